@@ -8,7 +8,7 @@
 namespace assize::scenarios {
 
 /// A key of Java's clients for which librdkafka has another name, unit or default.
-/// Source: CONFIGURATION.md of librdkafka 2.0.
+/// Source: the table of configuration properties of librdkafka 2.0.
 struct LibrdkafkaKey {
     std::string_view java;
     std::string_view names;              // Separated by blanks. The first is the usual one.

@@ -46,5 +46,6 @@ def audit(out: Path, *arguments, runs: int = 1) -> dict:
 
 
 def table_of(result: dict) -> dict:
-    columns = "runs", "lost", "duplicated", "reordered", "skipped", "write_outage_s", "read_outage_s"
+    columns = ("runs", "lost", "duplicated", "reordered", "skipped",
+               "write_outage_s", "read_outage_s")
     return {row["fault"]: [row[each] for each in columns] for row in result["rows"]}

@@ -28,8 +28,8 @@ def understood(test, servers: str, *arguments) -> str:
     """Returns the cluster that the audit reads, as a scenario."""
     path = test.folder / "understood.toml"
     path.unlink(missing_ok=True)
-    done = assize("audit", "--bootstrap-server", servers, "--emit-scenario", path, "--budget", "1ms",
-                  "--out", test.folder / "out", *arguments)
+    done = assize("audit", "--bootstrap-server", servers, "--emit-scenario", path,
+                  "--budget", "1ms", "--out", test.folder / "out", *arguments)
     test.assertEqual((done.returncode, "%3|" in done.stderr), (0, False), done.stderr)
     test.assertNotIn(PASSWORD, done.stdout + done.stderr + path.read_text())
     return path.read_text()
@@ -109,16 +109,19 @@ class NoCluster(ServeTest):
 
 
 class SecureCluster(SecureTest):
+    def assert_logs_in(self, server, path):
+        self.assertIn("brokers = 3", understood(self, address(server), "--command-config", path))
+
     def test_the_files_of_java_and_librdkafka_log_in_and_each_refusal_has_its_reason(self):
         server = self.secure('protocol = "sasl_ssl"\nmechanism = "SCRAM-SHA-512"')
         for name in "java.properties", "librdkafka.properties":
-            self.assertIn("brokers = 3",
-                          understood(self, address(server), "--command-config", server.config / name))
+            self.assert_logs_in(server, server.config / name)
         alice = server.user("alice")
         for config, words in ((alice, "needs the ACL DescribeConfigs"),
                               (self.changed(alice, {PASSWORD: "a-wrong-guess"}), "login failed"),
                               (self.changed(alice, {r"ssl\.truststore.*\n": ""}), "certificate"),
-                              (self.changed(alice, {"SASL_SSL": "PLAINTEXT"}), "security.protocol")):
+                              (self.changed(alice, {"SASL_SSL": "PLAINTEXT"}),
+                               "security.protocol")):
             said = refusal(self, address(server), "--command-config", config / "java.properties")
             self.assertIn(words, said)
             self.assertNotRegex(said, f"{PASSWORD}|a-wrong-guess")
@@ -126,7 +129,7 @@ class SecureCluster(SecureTest):
     def test_a_certificate_logs_in_from_pem_from_pkcs12_and_from_the_properties_themselves(self):
         server = self.secure('protocol = "ssl"')
         own = settings_in(server.config)
-        ca, certificate, key = (own[f"ssl.{each}.location"] for each in ("ca", "certificate", "key"))
+        ca, certificate, key = (own[f"ssl.{it}.location"] for it in ("ca", "certificate", "key"))
         export = ["openssl", "pkcs12", "-export", "-passout", f"pass:{PASSWORD}", "-out"]
         run(export, self.folder / "key.p12", "-in", certificate, "-inkey", key)
         run(export, self.folder / "trust.p12", "-in", ca, "-nokeys")
@@ -139,8 +142,9 @@ class SecureCluster(SecureTest):
                                ("keystore.certificate.chain", certificate)):
                 with open(path) as pem:
                     print(f"ssl.{name}=" + " \\\n  ".join(pem.read().splitlines()), file=file)
-        for path in server.config / "java.properties", self.folder / "pkcs12", self.folder / "inline":
-            self.assertIn("brokers = 3", understood(self, address(server), "--command-config", path))
+        self.assert_logs_in(server, server.config / "java.properties")
+        self.assert_logs_in(server, self.folder / "pkcs12")
+        self.assert_logs_in(server, self.folder / "inline")
 
 
 if __name__ == "__main__":

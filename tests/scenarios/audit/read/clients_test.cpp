@@ -269,8 +269,8 @@ TEST(TopicDescriptionsFile, IsReadInTheLayoutOfEachRelease) {
     const Deployment read = deployment_in_texts({{"topics.txt", R"($ kafka-topics --describe
 Topic:old	PartitionCount:1	ReplicationFactor:2	Configs:	MarkedForDeletion:true
 	Topic: old	Partition: 0	Leader: -1	Replicas: 0,7	Isr: 7
-Topic: moving  PartitionCount: 1  ReplicationFactor: 3  Configs: cleanup.policy=compact,delete,min.insync.replicas=2
-    Topic: moving  Partition: 0  Leader: 0  Replicas: 7,9,0  Isr: 0,7,9  Adding Replicas: 9  Removing Replicas: 0
+Topic: t  PartitionCount: 1  ReplicationFactor: 3  Configs: cleanup.policy=compact,delete,flush.ms=2
+  Topic: t Partition: 0 Leader: 0 Replicas: 7,9,0 Isr: 0,7,9 Adding Replicas: 9 Removing Replicas: 0
 Topic: new	TopicId: XJsEDRJttT9Y9WF6gGm2EA	PartitionCount: 2	ReplicationFactor: 1	Configs:
 	Topic: new	Partition: 0	Leader: none	Replicas: 9	Isr: 	Elr: 9	LastKnownElr: 9
 	Topic: new	Partition: 1	Leader: 7	Replicas: 7	Isr: 7	Elr: N/A	LastKnownElr: N/A
@@ -280,7 +280,7 @@ Topic: new	TopicId: XJsEDRJttT9Y9WF6gGm2EA	PartitionCount: 2	ReplicationFactor: 
     EXPECT_EQ(read.topics[0].assignment, (Replicas{{0, 7}}));
     EXPECT_EQ(read.topics[1].replication_factor, 2);
     EXPECT_EQ(read.topics[1].config,
-              (Settings{{"cleanup.policy", "compact,delete"}, {"min.insync.replicas", "2"}}));
+              (Settings{{"cleanup.policy", "compact,delete"}, {"flush.ms", "2"}}));
     EXPECT_EQ(read.topics[2].assignment, (Replicas{{9}, {7}}));
     EXPECT_EQ(read.nodes.size(), 3U);
     EXPECT_THAT(text_of_all_notes(read), HasSubstr("out of sync in 2 of the partitions"));

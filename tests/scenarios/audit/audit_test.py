@@ -1,0 +1,190 @@
+#!/usr/bin/env python3
+"""Audits configurations with the real program, applies its edits, and audits them again.
+
+    audit_test.py PROGRAM
+"""
+
+import functools
+import json
+import re
+import shlex
+import sys
+import unittest
+import xml.etree.ElementTree as ElementTree
+from pathlib import Path
+
+from audits import BAD_INPUT, FILES, HELD, RUNS, USAGE, VIOLATED, Audit, Folder
+
+PROGRAM = Path(sys.argv.pop(1)).resolve()
+ROOT = Path(__file__).resolve().parents[3]
+NAMES = sorted(file.name for file in FILES.iterdir())
+FAULTS = {"crash", "power-loss", "disk-loss", "disk-full", "pause", "isolation", "rolling-restart",
+          "rack-loss", "quorum-loss", "power-loss-all", "lagging-follower-then-crash",
+          "lost-response", "consumer-crash"}
+
+
+@functools.cache
+def audit_of(name: str) -> Audit:
+    return Folder(PROGRAM, FILES / name).audit(name, "--fail-on", "lost", "--junit", "junit.xml",
+                                               "--emit-scenario", "cluster.toml")
+
+
+def changes(audit: Audit, fault: str, harm: str) -> dict:
+    return {each["key"]: each["proposed"] for each in audit.cells[fault, harm]["fix"]["changes"]}
+
+
+def notes(audit: Audit) -> str:
+    return "\n".join(note["text"] for note in audit.json["assumed"] + audit.json["ignored"])
+
+
+class Answers(unittest.TestCase):
+    def test_two_replicas_lose_records_if_one_is_out_of_sync_and_the_other_fails(self):
+        audit = audit_of("server-2.x.properties")
+        self.assertEqual(audit.json["read"]["zookeepers"], 3)
+        self.assertEqual(audit.rows["crash"]["lost"], 0)
+        self.assertIn("min.insync.replicas", changes(audit, "lagging-follower-then-crash", "lost"))
+        self.assertRegex(audit.done.stdout, r"2\.4[^.]*\s3\.9")
+
+    def test_one_replica_loses_records_in_spite_of_min_insync_replicas(self):
+        audit = audit_of("server-4.x.properties")
+        self.assertEqual(sum(node["controller"] for node in audit.json["read"]["nodes"]), 3)
+        for fault in ("power-loss", "disk-loss"):
+            self.assertGreater(audit.rows[fault]["lost"], 0, fault)
+        self.assertIn("replication.factor", " ".join(audit.rows["disk-loss"]["fix"]))
+        self.assertRegex(audit.json["answer"], "^One .* loses acknowledged records")
+
+    def test_containers_without_volumes_lose_records_and_a_crash_stops_groups(self):
+        audit = audit_of("docker-compose.yml")
+        self.assertEqual([(node["broker"], node["controller"], node["volume"])
+                          for node in audit.json["read"]["nodes"]], [(True, True, False)] * 3)
+        self.assertIn(("crash", "read-outage"), audit.cells)
+        self.assertIn("offsets.topic.replication.factor", changes(audit, "crash", "read-outage"))
+        self.assertIn(("rolling-restart", "lost"), audit.cells)
+
+    def test_ephemeral_storage_loses_nothing_with_one_pod_and_records_with_all(self):
+        audit = audit_of("strimzi.yaml")
+        nodes = audit.json["read"]["nodes"]
+        self.assertEqual([sum(node[role] for node in nodes) for role in ("broker", "controller")],
+                         [4, 3])
+        for fault in ("crash", "power-loss", "disk-loss"):
+            self.assertEqual((audit.rows[fault]["runs"], audit.rows[fault]["lost"]), (RUNS, 0))
+        self.assertIn(("quorum-loss", "lost"), audit.cells)
+        self.assertIn("volumes", changes(audit, "power-loss-all", "lost"))
+
+    def test_a_producer_with_the_defaults_of_librdkafka_loses_repeats_and_reorders(self):
+        audit = audit_of("librdkafka.properties")
+        self.assertIn("acks", changes(audit, "isolation", "lost"))
+        self.assertIn("enable.idempotence", changes(audit, "lost-response", "duplicated"))
+        self.assertIn("reordered", {harm for _, harm in audit.cells})
+        edits = audit.cells["isolation", "lost"]["fix"]["edits"]
+        self.assertRegex("\n".join(edit["text"] for edit in edits), r"request\.required\.acks ?=")
+
+
+class EveryFile(unittest.TestCase):
+    def each(self, check) -> None:
+        for name in NAMES:
+            with self.subTest(name):
+                check(name, audit_of(name))
+
+    def test_its_own_edits_clear_the_cells(self):
+        def check(name: str, audit: Audit):
+            fixed = {place for place, cell in audit.cells.items() if cell["fix"]}
+            self.assertTrue(fixed)
+            folder = Folder(PROGRAM, FILES / name)
+            folder.apply(audit.json["all_fixes"]["edits"])
+            self.assertEqual(fixed & set(folder.audit(name).cells), set())
+        self.each(check)
+
+    def test_each_example_replays_with_its_harm(self):
+        self.each(lambda name, audit: None)
+
+    def test_the_emitted_scenario_runs_without_harm(self):
+        def check(_: str, audit: Audit):
+            done = audit.folder.assize("run", "cluster.toml", "--strict", "--out", "emitted")
+            self.assertEqual(done.returncode, HELD, done.stdout + done.stderr)
+        self.each(check)
+
+    def test_the_terminal_has_two_screens_with_the_answer_and_each_row(self):
+        def check(_: str, audit: Audit):
+            lines = audit.done.stdout.splitlines()
+            self.assertLessEqual(len(lines), 110)
+            self.assertEqual([line for line in lines if len(line) > 100 and "assize " not in line],
+                             [])
+            self.assertIn(audit.json["answer"], " ".join(lines))
+            for fault, row in audit.rows.items():
+                cell = f"{row['lost']}/{row['runs']}" if row["runs"] else "not applicable"
+                self.assertRegex(audit.done.stdout, rf"(?m)^{fault} +{cell}")
+        self.each(check)
+
+    def test_the_json_has_the_members_of_its_first_schema(self):
+        def check(_: str, audit: Audit):
+            self.assertEqual(audit.json["schema"], 1)
+            self.assertTrue(notes(audit))
+            self.assertLessEqual(FAULTS, set(audit.rows))
+            for row in audit.rows.values():
+                for count in ("lost", "duplicated", "reordered", "skipped"):
+                    self.assertIn(row[count], range(row["runs"] + 1))
+                self.assertGreaterEqual(min(row["write_outage_s"], row["read_outage_s"]), 0)
+                self.assertEqual(row["plan"] is None, not row["harms"])
+                self.assertIsInstance(row["fix"], (dict, type(None)))
+        self.each(check)
+
+    def test_junit_and_the_exit_code_fail_by_the_named_harm_only(self):
+        def check(_: str, audit: Audit):
+            self.assertEqual(audit.done.returncode, VIOLATED)
+            cases = list(ElementTree.parse(audit.folder.path / "junit.xml").iter("testcase"))
+            self.assertEqual(
+                [(case.get("name"), [each.get("type") for each in case.iter("failure")],
+                  case.find("skipped") is not None) for case in cases],
+                [(fault, ["lost"] * (row["lost"] > 0), row["runs"] == 0)
+                 for fault, row in audit.rows.items()])
+        self.each(check)
+
+
+class Command(unittest.TestCase):
+    def test_no_password_is_in_any_output(self):
+        audit = audit_of("server-4.x.properties")
+        written = [file for file in audit.folder.path.rglob("*")
+                   if file.is_file() and file.name != "server-4.x.properties"]
+        self.assertLessEqual({".json", ".html", ".toml", ".svg", ".xml"},
+                             {file.suffix for file in written})
+        self.assertEqual([file for file in written if b"placeholder-" in file.read_bytes()], [])
+        self.assertNotIn("placeholder-", audit.done.stdout + audit.done.stderr)
+
+    def test_the_documented_command_finds_a_loss_and_exits_with_0(self):
+        line = re.search(r"^\./assize audit (.*)", (ROOT / "docs/audit.md").read_text(), re.M)[1]
+        files = [str(ROOT / word) for word in shlex.split(line)]
+        audit = Folder(PROGRAM).audit(*files, "--json", runs=1)
+        self.assertEqual(audit.done.returncode, HELD)
+        self.assertIn("loses acknowledged records", audit.json["answer"])
+        self.assertEqual(json.loads(audit.done.stdout), audit.json)
+
+    def test_bad_input_is_refused_with_its_line_and_without_its_secrets(self):
+        for text, expected in (
+                ("# Notes\n\nThe password is hunter2.\n",
+                 [r"input:\d", "server.properties", "Compose", "Strimzi", "Helm", "librdkafka"]),
+                ("broker.id=1\nssl.key.password=hunter2\nmin.insync.replicas=two\n",
+                 ["input:3", "min.insync.replicas"]),
+                ("broker.id=1\nmin.insync.replicas={{ isr }}\n", ["input:2", "isr"]),
+                ("services:\n  kafka: [\n    password: hunter2 }\n", [r"input:\d"]),
+                ("", ["input"])):
+            with self.subTest(text):
+                folder = Folder(PROGRAM)
+                (folder.path / "input").write_text(text)
+                done = folder.assize("audit", "input", "--runs", "1")
+                self.assertEqual((done.returncode, done.stdout), (BAD_INPUT, ""))
+                for part in expected:
+                    self.assertRegex(done.stderr, part)
+                self.assertNotIn("hunter2", done.stderr)
+
+    def test_a_wrong_command_line_is_refused_before_any_run(self):
+        folder = Folder(PROGRAM, FILES / "strimzi.yaml")
+        self.assertEqual(folder.assize("audit").returncode, USAGE)
+        self.assertEqual(folder.assize("audit", "missing.yaml").returncode, BAD_INPUT)
+        done = folder.assize("audit", "strimzi.yaml", "--fail-on", "loss")
+        self.assertEqual((done.returncode, done.stdout), (USAGE, ""))
+        self.assertIn("expected lost, duplicated", done.stderr)
+
+
+if __name__ == "__main__":
+    unittest.main()

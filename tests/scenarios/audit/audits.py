@@ -1,0 +1,53 @@
+"""Runs `assize audit` in a folder of its own, for the tests of the command and of its page."""
+
+import json
+import shutil
+import subprocess
+import tempfile
+from pathlib import Path
+
+FILES = Path(__file__).resolve().parent / "files/findings"
+HELD, VIOLATED, USAGE, BAD_INPUT = 0, 1, 64, 65  # As in scenarios/cli/exit_code.h.
+RUNS = 4
+
+
+class Folder:
+    """A working directory with input files."""
+
+    def __init__(self, program: Path, *inputs: Path):
+        self.program = program
+        self.directory = tempfile.TemporaryDirectory()
+        self.path = Path(self.directory.name)
+        for file in inputs:
+            shutil.copy(file, self.path)
+
+    def assize(self, *arguments: str) -> subprocess.CompletedProcess:
+        return subprocess.run([self.program, *arguments], cwd=self.path, capture_output=True,
+                              text=True, encoding="utf-8", check=False)
+
+    def audit(self, *arguments: str, out: str = "out", runs: int = RUNS) -> "Audit":
+        done = self.assize("audit", *arguments, "--runs", str(runs), "--seed", "1", "--out", out)
+        if done.returncode not in (HELD, VIOLATED):
+            raise AssertionError(f"exit code {done.returncode}: {done.stdout}{done.stderr}")
+        return Audit(self, done, next((self.path / out).rglob("audit.json")))
+
+    def apply(self, edits: list[dict]) -> None:
+        """Edits the files as audit.json says, from the last line to the first."""
+        for edit in reversed(edits):
+            if edit["kind"] == "manual":
+                continue
+            file = self.path / edit["path"]
+            lines = file.read_text(encoding="utf-8").splitlines()
+            begin = edit["line"] - (edit["kind"] == "replace")
+            lines[begin:begin + edit["lines"]] = edit["text"].splitlines()
+            file.write_text("\n".join(lines) + "\n", encoding="utf-8")
+
+
+class Audit:
+    def __init__(self, folder: Folder, done: subprocess.CompletedProcess, file: Path):
+        self.folder, self.done, self.path = folder, done, file.parent
+        self.json = json.loads(file.read_text(encoding="utf-8"))
+        self.rows = {row["fault"]: row for row in self.json["rows"]}
+        # The harmed cells, by fault and harm.
+        self.cells = {(fault, harm): cell for fault, row in self.rows.items()
+                      for harm, cell in row["harms"].items()}

@@ -7,10 +7,14 @@ assize_test(
   cluster/fault_rows_test.cpp
   cluster/small_cluster_test.cpp
   read/clients_test.cpp
+  report_test.cpp
   search_test.cpp
   DEPENDS
   assize::scenarios)
 
+assize_script_test(audit_command SCRIPT audit_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>)
+assize_script_test(audit_page_in_a_browser SCRIPT page_test.py LABEL reports ARGUMENTS
+                   $<TARGET_FILE:assize>)
 assize_script_test(scenarios_audit_live SCRIPT live/read_cluster_test.py LABEL serve ARGUMENTS
                    $<TARGET_FILE:assize>)
 set_tests_properties(scenarios_audit_live

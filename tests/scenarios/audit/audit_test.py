@@ -33,6 +33,17 @@ def changes(audit: Audit, fault: str, harm: str) -> dict:
     return {each["key"]: each["proposed"] for each in audit.cells[fault, harm]["fix"]["changes"]}
 
 
+def harms_of(account: dict) -> set[str]:
+    """Returns the columns in which a run with this `account` of verdict.json counts."""
+    counts = {harm: account[harm] for harm in ("lost", "reordered", "skipped")}
+    counts["duplicated"] = account["repeated"] + sum(
+        topic["processed_twice"] for topic in account["topics"])
+    for side in ("write", "read"):
+        begin, end = (account.get(f"longest_{side}_outage") or {}).get("span_ms", (0, 0))
+        counts[f"{side}-outage"] = end - begin > 55_000
+    return {harm for harm, count in counts.items() if count}
+
+
 def notes(audit: Audit) -> str:
     return "\n".join(note["text"] for note in audit.json["assumed"] + audit.json["ignored"])
 
@@ -96,7 +107,12 @@ class EveryFile(unittest.TestCase):
         self.each(check)
 
     def test_each_example_replays_with_its_harm(self):
-        self.each(lambda name, audit: None)
+        def check(_: str, audit: Audit):
+            for plan in {cell["plan"] for cell in audit.cells.values()}:
+                done = audit.folder.assize("replay", plan, "--json")
+                expected = {harm for (_, harm), cell in audit.cells.items() if cell["plan"] == plan}
+                self.assertLessEqual(expected, harms_of(json.loads(done.stdout)["account"]), plan)
+        self.each(check)
 
     def test_the_emitted_scenario_runs_without_harm(self):
         def check(_: str, audit: Audit):

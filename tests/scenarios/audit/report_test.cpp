@@ -13,14 +13,15 @@ using reports::Color;
 #define EXPECT_NOT_SHOWN(text, part) EXPECT_PRED_FORMAT2(::testing::IsNotSubstring, part, text)
 
 AuditResult harmless_audit() {
-    return {.deployment = {.sources = {{"compose.yml", Format::kCompose}}},
-            .groups = {{"a", {"a", "b", "c"}, "1 replica"},
-                       {"__consumer_offsets", {"__consumer_offsets"}, "1 replica", true}},
-            .rows = {{"crash", "One crash", 20},
-                     {"power-loss", "One power loss", 20},
-                     {"disk-loss", "One lost disk", 20},
-                     {.fault = "rack-loss", .subject = "A lost rack", .not_applicable = "no racks"}},
-            .reproduce = "assize audit compose.yml"};
+    return {
+        .deployment = {.sources = {{"compose.yml", Format::kCompose}}},
+        .groups = {{"a", {"a", "b", "c"}, "1 replica"},
+                   {"__consumer_offsets", {"__consumer_offsets"}, "1 replica", true}},
+        .rows = {{"crash", "One crash", 20},
+                 {"power-loss", "One power loss", 20},
+                 {"disk-loss", "One lost disk", 20},
+                 {.fault = "rack-loss", .subject = "A lost rack", .not_applicable = "no racks"}},
+        .reproduce = "assize audit compose.yml"};
 }
 
 Cell& do_harm(AuditResult& result, std::size_t row, Harm harm) {

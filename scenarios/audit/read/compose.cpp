@@ -97,12 +97,14 @@ void read_broker_storage(const ComposeService& service, const ContainerImage& im
     // Without a hostname, each container has a new one, and so a new folder.
     const bool is_renamed =
         has_any_part(logs, "$HOSTNAME") && !(*service.with("hostname").node)["hostname"];
+    const bool is_manual = node.section.for_other_keys->edit.kind == Edit::Kind::kManual;
     for (const std::string key : {"log.dirs", "metadata.log.dir"}) {
         for (const std::string& folder : parts_of(key == "log.dirs" ? logs : node[key], ',')) {
             if (is_on_volume(folder, mounts) && !is_renamed) continue;
             note_lost_folder(service, folder, reading);
             node.has_volume = false;
-            if ((folder + "/").starts_with(image.volume + "/") && !is_renamed) continue;
+            if (is_manual || ((folder + "/").starts_with(image.volume + "/") && !is_renamed))
+                continue;
             // The image's user can write only to a volume at the expected folder.
             const std::string moved = image.volume + (key == "log.dirs" ? "" : "/metadata");
             const auto own = node.section.places.find(key);
@@ -113,7 +115,12 @@ void read_broker_storage(const ComposeService& service, const ContainerImage& im
             node.section.places.emplace(Change::kVolumes, place);
         }
     }
-    if (node.has_volume || is_on_volume(image.volume, mounts)) return;
+    if (!node.has_volume && is_manual) {
+        node.section.places.emplace(Change::kVolumes,
+                                    manual_place("Give each node a volume at " + image.volume +
+                                                 ", and set log.dirs to that"));
+    }
+    if (node.has_volume || is_manual || is_on_volume(image.volume, mounts)) return;
     for (const Place& place : service.places_of_volume(image.volume)) {
         node.section.places.emplace(Change::kVolumes, place);
     }
@@ -273,7 +280,8 @@ ServiceKind kind_of_service(const ComposeService& service, const std::string& im
                                          "_PROCESS_ROLES");
     // Kafka's images also run its tools.
     const bool starts_kafka =
-        command.empty() || has_any_part(command, "kafka-server-start start-kafka /run /launch");
+        command.empty() ||
+        has_any_part(command, "kafka-server-start start-kafka docker/run /run.sh docker/launch");
     const bool is_known = image_among(kKafkaImages, image).names != ":";
     return (has_listeners && has_quorum) || (is_known && starts_kafka) ? ServiceKind::kBroker
                                                                        : ServiceKind::kOther;
@@ -361,8 +369,11 @@ void read_compose(const std::vector<InputFile>& files, Reading& reading) {
 }
 
 bool is_compose(const InputFile& file) {
-    return file.documents.size() == 1 && file.documents[0]["services"].kind == Yaml::Kind::kMap &&
-           !file.documents[0]["image"];
+    if (file.documents.size() != 1) return false;
+    const Yaml& root = file.documents[0];
+    // One of several files may have only their networks.
+    return !root["image"] &&
+           (root["services"].kind == Yaml::Kind::kMap || (root["networks"] && root["version"]));
 }
 
 }  // namespace

@@ -57,7 +57,9 @@ void add_service_parts(const ComposeService::Part& part, int depth,
         }
         const std::string name = base.text + base["service"].text;
         if (depth == 0 || file->documents.empty() || !file->documents[0]["services"][name]) {
-            reading.refuse(part.file->path, base.line, "cannot find the service to extend");
+            reading.refuse(part.file->path, base.line,
+                           fmt::format("cannot find the service {} in {}", name,
+                                       base["file"] ? base["file"].text : "this file"));
         } else {
             add_service_parts({file, &file->documents[0]["services"][name]}, depth - 1, parts,
                               reading);
@@ -202,8 +204,8 @@ std::vector<ComposeService> compose_services(const std::vector<InputFile>& files
                            "Included files are read only if they are given too.", file->path,
                            others.line);
         }
-        if (all.children.size() * (variables.size() + 1) > 100'000) {
-            reading.refuse(file->path, all.line, "too many services");
+        if (all.children.size() > 1000) {
+            reading.refuse(file->path, all.line, "too many services; expected at most 1000");
             break;
         }
         for (const Yaml& node : all.children) {

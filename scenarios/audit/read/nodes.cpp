@@ -124,6 +124,7 @@ void add_quorum(const std::vector<Configuration>& configurations, Reading& readi
     if (present == 0) added.roles = ProcessRoles::kController;
     for (auto i = present; i < quorum.size; ++i) {
         added.id = unused_id(nodes);
+        added.rack = nodes[static_cast<std::size_t>(i - present)].rack;
         nodes.push_back(added);
     }
     reading.assume(Note::Weight::kLoss,
@@ -137,7 +138,10 @@ void add_quorum(const std::vector<Configuration>& configurations, Reading& readi
 
 void Configuration::put(Written setting, std::optional<Place> place) {
     section.places.erase(setting.key);
-    if (place) section.places.emplace(setting.key, std::move(*place));
+    // An unknown key may be the rest of a broken line with a secret.
+    if (place && model::config::find_key(section.scope, setting.key)) {
+        section.places.emplace(setting.key, std::move(*place));
+    }
     settings.insert_or_assign(std::string(setting.key), std::move(setting));
 }
 
@@ -231,6 +235,10 @@ void add_topic(const InputFile& file, const Yaml& declaration, const std::string
     Topic topic{.name = name, .partitions = number("partitions", "num.partitions")};
     topic.replication_factor = static_cast<std::int16_t>(
         std::min(number(replicas_key, "default.replication.factor"), kMostNodesRead));
+    if (!declaration[replicas_key] && reading.deployment.nodes.empty()) {
+        reading.assume(Note::Weight::kLoss, "A topic without a number of replicas has one.",
+                       file.path, declaration.line);
+    }
     if (name.empty()) reading.refuse(file.path, declaration.line, "the topic has no name");
     Configuration own{.path = file.path, .section = {.scope = Scope::kTopic, .topic = name}};
     own.put_all(file, declaration["config"], reading);

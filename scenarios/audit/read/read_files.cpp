@@ -19,14 +19,8 @@ namespace {
 /// A file has the first format that recognises it. The formats are read in this order too, but
 /// those of kClusterReaders before all others.
 const std::array kReaders = {
-    &kComposeReader,
-    &kStrimziReader,
-    &kSpringBootReader,
-    &kHelmReader,
-    &kTopicDescriptionsReader,
-    &kLibrdkafkaReader,
-    &kJavaClientReader,
-    &kServerPropertiesReader,
+    &kComposeReader,           &kStrimziReader,    &kSpringBootReader, &kHelmReader,
+    &kTopicDescriptionsReader, &kLibrdkafkaReader, &kJavaClientReader, &kServerPropertiesReader,
 };
 const std::array kClusterReaders = {&kComposeReader, &kStrimziReader, &kHelmReader,
                                     &kServerPropertiesReader};
@@ -134,8 +128,13 @@ void merge_topics(std::vector<Topic>& topics) {
 
 void add_listed_notes(Reading& reading) {
     for (const auto& [sentence, names] : reading.ignored_names) {
+        const auto shown = std::min<std::ptrdiff_t>(std::ssize(names), 12);
         reading.ignore(Note::Weight::kNone,
-                       fmt::format("{}: {}.", sentence, fmt::join(names, ", ")));
+                       fmt::format("{}: {}{}.", sentence,
+                                   fmt::join(names.begin(), std::next(names.begin(), shown), ", "),
+                                   shown < std::ssize(names)
+                                       ? fmt::format(" and {} more", std::ssize(names) - shown)
+                                       : ""));
     }
     if (reading.defaulted_variables.empty()) return;
     reading.assume(Note::Weight::kLoss,

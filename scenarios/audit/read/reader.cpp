@@ -26,13 +26,17 @@ void note_unknown_key(Reading& reading, model::config::Scope scope, const Writte
     // The rest of a broken line, which may be a secret, is read as a key too.
     if (key.size() > 80 || key.find('.') == key.npos ||
         key.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789._-") != key.npos) {
-        return reading.ignore(Note::Weight::kNone,
-                              fmt::format("Line {} has no key of Kafka.", setting.line),
-                              setting.path, setting.line);
+        reading.ignored_names["Lines of " + setting.path + " without a key of Kafka"].insert(
+            std::to_string(setting.line));
+        return;
     }
-    const auto nearest = model::config::nearest_key(scope, key);
+    const std::string unknown = "Keys that Kafka 3.9 and 4.4 do not have";
+    // The search for a similar key is slow.
+    const bool are_many =
+        reading.ignored_names.contains(unknown) && reading.ignored_names[unknown].size() > 200;
+    const auto nearest = are_many ? std::nullopt : model::config::nearest_key(scope, key);
     if (!nearest || !sim::most_similar(key, {&*nearest, 1}, decides_loss(*nearest) ? 4 : 2)) {
-        reading.ignored_names["Keys that Kafka 3.9 and 4.4 do not have"].insert(key);
+        reading.ignored_names[unknown].insert(key);
         return;
     }
     reading.ignore(decides_loss(*nearest) ? Note::Weight::kLoss : Note::Weight::kNone,

@@ -55,7 +55,7 @@ void infer_brokers(const std::string& path, std::ptrdiff_t files, Reading& readi
         if (!key.ends_with("replication.factor")) continue;
         wanted = std::max(wanted, std::min<std::int64_t>(*model::config::read_number(value), 99));
     }
-    for (added.id = 0; std::ranges::count_if(nodes, is_broker) < wanted; ++added.id) {
+    for (added.id %= 1'000'000'000; std::ranges::count_if(nodes, is_broker) < wanted; ++added.id) {
         if (std::ranges::count(nodes, added.id, &Node::id) == 0) nodes.push_back(added);
     }
     const auto brokers = std::ranges::count_if(nodes, is_broker);
@@ -66,8 +66,8 @@ void infer_brokers(const std::string& path, std::ptrdiff_t files, Reading& readi
                                      "replication factors. One file for each would tell it.",
                                      brokers),
                    path);
-    if (added.rack && brokers > files) {
-        assume_three_racks("broker.rack is known only for some", path, 0, reading);
+    if (added.rack && files == 1 && brokers > 1) {
+        assume_three_racks("broker.rack is known for only one broker", path, 0, reading);
     }
 }
 

@@ -6,7 +6,6 @@
 
 #include <algorithm>
 #include <map>
-#include <set>
 #include <span>
 #include <sstream>
 #include <utility>
@@ -91,7 +90,7 @@ private:
 
     static Yaml paired(std::span<Yaml> parts) {
         Yaml map{.kind = Yaml::Kind::kMap};
-        std::set<std::string> keys;
+        std::map<std::string, std::size_t> indexes;
         std::vector<Yaml> merged;
         for (std::size_t i = 0; i + 1 < parts.size(); i += 2) {
             const Yaml& key = parts[i];
@@ -107,19 +106,17 @@ private:
                     std::ranges::move(value.children, std::back_inserter(merged));
                 continue;
             }
-            // Helm and docker-compose accept a repeated key, and take its last value.
-            if (!keys.insert(key.text).second) {
-                std::erase_if(map.children, [&](const Yaml& each) { return each.key == key.text; });
-            }
             value.key = key.text;
             value.line = key.line;
             value.column = key.column;
-            map.children.push_back(std::move(value));
+            // Helm and docker-compose accept a repeated key, and take its last value.
+            const auto [index, is_new] = indexes.emplace(key.text, map.children.size());
+            (is_new ? map.children.emplace_back() : map.children[index->second]) = std::move(value);
         }
         for (Yaml& other : merged) {
             for (Yaml& child : other.children) {
                 child.is_merged = true;
-                if (keys.insert(child.key).second) map.children.push_back(std::move(child));
+                if (indexes.emplace(child.key, 0).second) map.children.push_back(std::move(child));
             }
         }
         return map;

@@ -32,6 +32,7 @@ function(assize_fuzz name)
   add_dependencies(fuzz_tests ${name}_fuzz)
 endfunction()
 
+assize_fuzz(audit SOURCES audit_fuzz.cpp DEPENDS assize::scenarios)
 assize_fuzz(gateway SOURCES gateway_fuzz.cpp DEPENDS assize::scenarios)
 assize_fuzz(jute SOURCES jute_fuzz.cpp DEPENDS assize::model)
 assize_fuzz(login SOURCES login_fuzz.cpp DEPENDS assize::model)

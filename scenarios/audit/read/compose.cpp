@@ -91,7 +91,9 @@ void note_lost_folder(const ComposeService& service, const std::string& folder, 
 
 void read_broker_storage(const ComposeService& service, const ContainerImage& image,
                          Configuration& node, Reading& reading) {
-    const auto mounts = service.mounts(reading);
+    auto mounts = service.mounts(reading);
+    // These images declare the folder, so an anonymous volume hides a mount above it.
+    if (image.logs == image.volume) mounts.emplace(image.volume, "");
     std::string logs = node["log.dirs"].empty() ? node["log.dir"] : node["log.dirs"];
     if (logs.empty()) logs = image.logs;
     // Without a hostname, each container has a new one, and so a new folder.

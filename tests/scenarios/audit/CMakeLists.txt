@@ -7,10 +7,13 @@ assize_test(
   cluster/fault_rows_test.cpp
   cluster/small_cluster_test.cpp
   read/clients_test.cpp
+  read/read_files_test.cpp
   report_test.cpp
   search_test.cpp
   DEPENDS
   assize::scenarios)
+target_compile_definitions(scenarios_audit_test
+                           PRIVATE ASSIZE_SOURCE_FOLDER="${PROJECT_SOURCE_DIR}")
 
 assize_script_test(audit_command SCRIPT audit_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>)
 assize_script_test(audit_page_in_a_browser SCRIPT page_test.py LABEL reports ARGUMENTS

@@ -1,0 +1,352 @@
+#include "scenarios/audit/read/read_files.h"
+
+#include <fmt/format.h>
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <fstream>
+#include <sstream>
+
+#include "scenarios/audit/cluster/changes.h"
+#include "scenarios/os/input_file.h"
+#include "scenarios/os/private_folder.h"
+
+namespace assize::scenarios::audit::read_files_test {
+namespace {
+
+using model::config::ProcessRoles;
+using model::config::Scope;
+using testing::HasSubstr;
+using testing::Not;
+
+FileText stored(const std::string& name) {
+    const std::string path = ASSIZE_SOURCE_FOLDER "/tests/scenarios/audit/files/" + name;
+    return {path, read_whole_file(path).value()};
+}
+
+Deployment understood(std::vector<FileText> files) {
+    auto deployment = read_texts(std::move(files));
+    EXPECT_TRUE(deployment) << to_string(deployment.error());
+    return deployment.value_or(Deployment());
+}
+
+std::string refusal(std::vector<FileText> files) {
+    const auto deployment = read_texts(std::move(files));
+    return deployment ? "understood" : to_string(deployment.error());
+}
+
+/// Brokers (b), controllers (c), combined nodes (x) and ZooKeeper's servers (z); ! is no volume.
+std::string nodes_in(const Deployment& deployment) {
+    std::vector<std::string> nodes(static_cast<std::size_t>(deployment.zookeepers),
+                                   deployment.zookeepers_have_volumes ? "z" : "z!");
+    for (const Node& node : deployment.nodes) {
+        nodes.push_back("bcx"[static_cast<int>(node.roles)] +
+                        std::string(node.has_volume ? "" : "!"));
+    }
+    std::ranges::sort(nodes);
+    return fmt::format("{}", fmt::join(nodes, " "));
+}
+
+std::string settings_in(const Deployment& deployment) {
+    std::string text;
+    for (const Node& node : deployment.nodes) {
+        std::string own;
+        for (const auto& [key, value] : node.config) own += fmt::format("{}={} ", key, value);
+        if (text.find(own + "\n") == text.npos) text += own + "\n";
+    }
+    for (const Topic& topic : deployment.topics) {
+        text += fmt::format("{}:{}:{} ", topic.name, topic.partitions, topic.replication_factor);
+        for (const auto& [key, value] : topic.config) text += fmt::format("{}={} ", key, value);
+    }
+    return text;
+}
+
+std::string notes_in(const Deployment& deployment) {
+    std::string text;
+    for (const auto* notes : {&deployment.assumed, &deployment.ignored}) {
+        for (const Note& note : *notes) {
+            text += (note.weight == Note::Weight::kLoss ? "loss: " : "") + note.text + "\n";
+        }
+    }
+    return text;
+}
+
+FileText edited(const FileText& file, const std::vector<Change>& changes) {
+    std::vector<std::string> lines;
+    std::istringstream stream(file.text);
+    for (std::string line; std::getline(stream, line);) lines.push_back(line);
+    const std::vector<Edit> edits = edits_of(changes, understood({file}));
+    for (auto edit = edits.rbegin(); edit != edits.rend(); ++edit) {
+        if (edit->kind == Edit::Kind::kManual) continue;
+        auto at = lines.begin() + edit->line;
+        if (edit->kind == Edit::Kind::kReplace) at = lines.erase(at - 1, at - 1 + edit->lines);
+        lines.insert(at, edit->text);
+    }
+    return {file.path, fmt::format("{}\n", fmt::join(lines, "\n"))};
+}
+
+struct Shape {
+    const char* file;
+    const char* release;
+    const char* nodes;
+    const char* settings;  // A part of them.
+    const char* note;
+};
+
+const Shape kShapes[] = {
+    {"findings/server-2.x.properties", "2.4", "b b b z z z", "default.replication.factor=2",
+     "loss: The number of brokers is 3"},
+    {"findings/server-4.x.properties", "4.4", "b b b c c c", "min.insync.replicas=2", "SASL"},
+    {"findings/docker-compose.yml", "4.0", "x! x! x!", "offsets.topic.replication.factor=1",
+     "no volume keeps /tmp/kafka-logs"},
+    {"findings/strimzi.yaml", "4.1", "b! b! b! b! c! c! c!", "default.replication.factor=3", ""},
+    {"shapes/confluent_zookeeper.yml", "2.7", "b b! z!", "offsets.topic.replication.factor=2",
+     "loss: The topics that setup creates are not known"},
+    {"shapes/apache_anchors.yml", "4.1", "b! b! c!", "min.insync.replicas=1", "profile: spare"},
+    {"shapes/bitnami_list.yml", "3.6", "x",
+     "default.replication.factor=2 offsets.topic.replication.factor=1",
+     "loss: The image ignores KAFKA_MIN_INSYNC_REPLICAS"},
+    {"shapes/wurstmeister.yml", "2.5", "b! b! z!", "clicks:4:1 prices:1:2 cleanup.policy=compact",
+     "no volume keeps /kafka/kafka-logs-$HOSTNAME"},
+    {"shapes/own_image.yml", "", "x!", "offsets.topic.replication.factor=1", "like bitnami/kafka"},
+    {"shapes/strimzi_zookeeper.yaml", "3.5", "b! b! b! z!",
+     "bills:6:2 min.insync.replicas=1 plain:1:1 ", "Resources of the cluster other are left out"},
+    {"shapes/strimzi_pools.yaml", "", "b b b! c", "", ""},
+    {"shapes/chart_19.yaml", "3.4", "b! b! z!",
+     "log.flush.interval.ms=1000 log.retention.bytes=2000000000", "chart before version 24"},
+    {"shapes/chart_26.yaml", "3.7", "b! b! c", "carts:3:2 mails:1:1 flush.messages=100",
+     "loss: This version of the chart has no value replicaCount"},
+    {"shapes/chart_32.yaml", "4.0", "x x x", "default.replication.factor=2 min.insync.replicas=2",
+     "chart from version 24"},
+    {"shapes/sample.properties", "", "x", "transaction.state.log.replication.factor=1", "/tmp"},
+    {"shapes/template.properties", "", "b b b b z z z", "default.replication.factor=4",
+     "loss: Kafka ignores the unknown key min.insync.replica; did you mean min.insync.replicas?"},
+};
+
+TEST(ReadFiles, each_shape_gives_its_release_its_nodes_and_its_settings) {
+    for (const Shape& shape : kShapes) {
+        SCOPED_TRACE(shape.file);
+        const Deployment deployment = understood({stored(shape.file)});
+        const auto& version = deployment.version;
+        EXPECT_EQ(version ? fmt::format("{}.{}", version->major, version->minor) : "",
+                  shape.release);
+        EXPECT_EQ(nodes_in(deployment), shape.nodes);
+        EXPECT_THAT(settings_in(deployment), HasSubstr(shape.settings));
+        EXPECT_THAT(notes_in(deployment), HasSubstr(shape.note));
+    }
+}
+
+TEST(ReadFiles, no_secret_enters_a_deployment) {
+    for (const Shape& shape : kShapes) {
+        const Deployment deployment = understood({stored(shape.file)});
+        std::string all = settings_in(deployment) + notes_in(deployment);
+        for (const Section& section : deployment.sections) {
+            for (const auto& [key, place] : section.places) all += key + place.edit.text;
+            if (section.for_other_keys) all += section.for_other_keys->edit.text;
+        }
+        EXPECT_THAT(all, Not(testing::ContainsRegex("hunter2|placeholder-"))) << shape.file;
+    }
+}
+
+TEST(ReadFiles, an_edited_file_gives_the_changed_deployment) {
+    for (const Shape& shape : kShapes) {
+        SCOPED_TRACE(shape.file);
+        const FileText file = stored(shape.file);
+        const Deployment before = understood({file});
+        std::vector<Change> changes = {
+            {Scope::kBroker, Change::kVolumes, "false", "true"},
+            {Scope::kBroker, "min.insync.replicas", "1", "3"},
+            {Scope::kBroker, "transaction.state.log.replication.factor", "1", "4"},
+            {Scope::kBroker, "unclean.leader.election.enable", "false", "true"},
+            {Scope::kTopic, Change::kReplicationFactor, "1", "4"},
+            {Scope::kTopic, "flush.messages", "100", "1"}};
+        for (const Topic& topic : before.topics) {
+            changes.push_back({Scope::kTopic, Change::kReplicationFactor, "1", "3", {topic.name}});
+            if (before.sources[0].format == Format::kCompose) continue;
+            changes.push_back({Scope::kTopic, "min.insync.replicas", "1", "2", {topic.name}});
+            changes.push_back({Scope::kTopic, "flush.messages", "100", "2", {topic.name}});
+        }
+        const FileText changed = edited(file, changes);
+        const Deployment after = understood({changed});
+        EXPECT_EQ(settings_in(after), settings_in(with_changes(before, changes))) << changed.text;
+        EXPECT_THAT(nodes_in(after), Not(HasSubstr("!"))) << changed.text;
+    }
+}
+
+TEST(ReadFiles, operators_and_charts_get_more_nodes_by_an_edit) {
+    const std::vector<Change> changes = {{Scope::kBroker, Change::kBrokers, "3", "5"},
+                                         {Scope::kBroker, Change::kVoters, "1", "3"},
+                                         {Scope::kBroker, Change::kVolumes, "false", "true"}};
+    for (const char* name :
+         {"findings/strimzi.yaml", "shapes/strimzi_zookeeper.yaml", "shapes/strimzi_pools.yaml",
+          "shapes/chart_19.yaml", "shapes/chart_26.yaml"}) {
+        EXPECT_EQ(nodes_in(understood({edited(stored(name), changes)})),
+                  nodes_in(with_changes(understood({stored(name)}), changes)))
+            << name;
+    }
+    EXPECT_EQ(nodes_in(understood({edited(stored("shapes/chart_32.yaml"), changes)})), "x x x x x");
+}
+
+TEST(ReadFiles, a_change_without_a_place_is_an_instruction) {
+    const auto instruction = [](const FileText& file, const Change& change) {
+        const auto edits = edits_of({&change, 1}, understood({file}));
+        EXPECT_EQ(edits.size(), 1U);
+        EXPECT_EQ(edits.at(0).kind, Edit::Kind::kManual);
+        return edits.at(0).text;
+    };
+    const FileText file = stored("shapes/wurstmeister.yml");
+    EXPECT_EQ(instruction(file, {Scope::kBroker, Change::kVoters, "1", "3"}),
+              "Run 3 ZooKeeper servers, not 1");
+    EXPECT_THAT(
+        instruction(file, {Scope::kTopic, "flush.messages", "9", "1", {"clicks"}}),
+        HasSubstr("--add-config flush.messages=1 --entity-type topics --entity-name clicks"));
+    EXPECT_EQ(instruction(file, {Scope::kProducer, "acks", "1", "all"}),
+              "Set acks=all in each producer");
+    EXPECT_EQ(instruction({"v.yaml", "kraft: {}\nextraConfigYaml: {a.password: hunter2}\n"},
+                          {Scope::kBroker, "min.insync.replicas", "1", "2"}),
+              "In line 2 of v.yaml, set extraConfigYaml: min.insync.replicas: 2");
+}
+
+TEST(ReadFiles, a_file_of_no_format_is_refused_with_its_line_and_the_formats) {
+    const std::pair<std::string, std::string> cases[] = {
+        {"", "f: the file is empty"},
+        {"# Nothing.\n\n", "f: the file is empty"},
+        {std::string("PK\3\4\0", 5), "f: it is binary"},
+        {"# ZooKeeper\ndataDir=/data\npassword=hunter2\n", "f:2:1: the format is not recognised"},
+        {"replicaCount: 3\nimage:\n  repository: redis\n", "f:1:1: the format is not recognised"},
+        {"controller:\n  replicaCount: 2\n", "f:1:1: the format is not recognised"},
+        {"services:\n  a:\n    image: \"\\qhunter2\"\n", "f:3:1: invalid YAML"},
+        {"a: 1\n---\n, b: 2\n", "f:3:1: invalid YAML"},
+        {"a: &a [*a]\n", "f:1:1: invalid YAML"},
+        {"a: " + std::string(300, '[') + std::string(300, ']'), "nested too deeply"},
+        {"kind: Kafka\nspec:\n  a: 1\n{{- if .Values.b }}\n  b: 2\n", "f:4:1: the template {{if}}"},
+    };
+    for (const auto& [text, error] : cases) {
+        const std::string message = refusal({{"f", text}});
+        EXPECT_THAT(message, HasSubstr(error));
+        EXPECT_THAT(message, testing::ContainsRegex("Docker Compose; .*server.properties"));
+        EXPECT_THAT(message, Not(HasSubstr("hunter2")));
+    }
+}
+
+TEST(ReadFiles, aliases_and_devices_cannot_exhaust_the_memory) {
+    std::string bomb = "a0: &a0 " + std::string(10'000, 'x') + "\n";
+    for (int i = 1; i < 30; ++i) bomb += fmt::format("a{0}: &a{0} [*a{1}, *a{1}]\n", i, i - 1);
+    EXPECT_THAT(refusal({{"f", bomb}}), HasSubstr("too large with its aliases"));
+    const std::vector<std::string> endless = {"/dev/zero"};
+    EXPECT_THAT(to_string(read_files(endless).error()), HasSubstr("more than 64 MiB"));
+}
+
+TEST(ReadFiles, a_value_that_matters_must_be_known_and_valid) {
+    const std::string broker = "services:\n  k:\n    image: apache/kafka\n";
+    const std::string strimzi = "apiVersion: kafka.strimzi.io/v1\nkind: ";
+    const std::pair<std::string, std::string> cases[] = {
+        {"broker.id=1\nmin.insync.replicas=${ISR:hunter2}\n",
+         "f:2:1: min.insync.replicas depends on ${ISR}, which"},
+        {"broker.id=1\nnum.partitions=hunter2\n",
+         "f:2:1: invalid value of num.partitions; expected at least 1\n"},
+        {broker + "    environment:\n      - KAFKA_DEFAULT_REPLICATION_FACTOR=$COPIES\n",
+         "f:5:1: default.replication.factor depends on ${COPIES}"},
+        {broker + "    env_file: none.env\n", "f:4:1: cannot read none.env"},
+        {broker + "    volumes: [./none:/etc/kafka/server.properties]\n", "cannot read ./none"},
+        {"services:\n  db:\n    image: postgres\n", "f:1:1: no service is a broker"},
+        {strimzi + "KafkaTopic\nmetadata: {name: a}\nspec:\n  replicas: {{ .Values.copies }}\n",
+         "f:5:1: replicas depends on {{.Values.copies}}"},
+        {strimzi + "Kafka\nspec:\n  kafka:\n    version: 4.0.0\n", "expected its KafkaNodePools"},
+        {strimzi + "KafkaConnect\nspec: {a: 1}\n", "no file has the resource of kind Kafka"},
+        {"kraft: {enabled: true}\nexistingConfigmap: own\n",
+         "f:2:1: the settings are in a ConfigMap"},
+        {"process.roles=controller\nnode.id=1\n", "no node is a broker"},
+    };
+    for (const auto& [text, error] : cases) EXPECT_THAT(refusal({{"f", text}}), HasSubstr(error));
+    EXPECT_THAT(notes_in(understood({stored("shapes/template.properties")})),
+                HasSubstr("log.retention.hours has its default, since ${HOURS} is not resolved"));
+}
+
+TEST(ReadFiles, files_of_different_clusters_are_refused) {
+    const FileText first{"a", "broker.id=1\nzookeeper.connect=z:2181\n"};
+    EXPECT_THAT(refusal({first, {"b", first.text}}),
+                HasSubstr("b:1:1: a second node has the id 1"));
+    EXPECT_THAT(
+        refusal({first, {"b", "node.id=2\ncontroller.quorum.voters=1@a:1\n"}}),
+        HasSubstr("b:2:1: controller.quorum.voters contradicts zookeeper.connect in line 2"));
+    EXPECT_THAT(refusal({first, stored("findings/strimzi.yaml")}),
+                HasSubstr("expected one cluster"));
+}
+
+TEST(ReadFiles, each_node_can_have_its_own_file) {
+    std::vector<FileText> files;
+    for (const int id : {4, 5, 6, 7}) {
+        files.push_back({fmt::format("{}", id),
+                         fmt::format("node.id={0}\r\nprocess.roles=broker\r\nbroker.rack=r{0}\r\n"
+                                     "controller.quorum.voters=1@a:1,2@b:1,3@c:1\r\n",
+                                     id)});
+    }
+    const Deployment deployment = understood(files);
+    EXPECT_EQ(nodes_in(deployment), "b b b b c c c");
+    EXPECT_EQ(deployment.nodes.at(3).rack, "r7");
+    EXPECT_NE(deployment.nodes.at(4).rack, deployment.nodes.at(5).rack);
+    const Change change{Scope::kBroker, "min.insync.replicas", "1", "2"};
+    EXPECT_EQ(edits_of({&change, 1}, deployment).size(), 4U);
+}
+
+TEST(ReadFiles, described_replicas_name_the_brokers) {
+    const FileText topics{"t",
+                          "Topic: a\tPartitionCount: 1\tReplicationFactor: 4\tConfigs: \n"
+                          "\tTopic: a\tPartition: 0\tLeader: 1\tReplicas: 1,2,3,9\tIsr: 1\n"};
+    std::vector<std::int32_t> brokers;
+    for (const Node& node : understood({topics, stored("findings/server-4.x.properties")}).nodes) {
+        if (node.roles == ProcessRoles::kBroker) brokers.push_back(node.id);
+    }
+    EXPECT_THAT(brokers, testing::UnorderedElementsAre(1, 2, 3, 9));
+    EXPECT_THAT(refusal({topics, stored("findings/docker-compose.yml")}),
+                HasSubstr("the replicas are on 4 brokers, but the cluster has fewer"));
+}
+
+TEST(ReadFiles, compose_takes_values_from_the_files_beside_it_and_from_later_ones) {
+    const PrivateFolder folder = make_private_folder().value();
+    std::ofstream(*folder / ".env") << "TAG=7.4.1 # Pinned.\nexport LEAST='2'\n";
+    std::ofstream(*folder / "k.env")
+        << "KAFKA_NUM_PARTITIONS=8\nKAFKA_MIN_INSYNC_REPLICAS=$LEAST\n";
+    const Deployment deployment =
+        understood({{*folder / "common.yml", "version: '3'\nnetworks:\n  shop: {}\n"},
+                    {*folder / "compose.yml",
+                     "services:\n  k:\n    image: confluentinc/cp-kafka:${TAG:-5.0.0}\n    "
+                     "env_file: [k.env]\n"},
+                    {*folder / "override.yml",
+                     "services:\n  k:\n    environment:\n      KAFKA_NUM_PARTITIONS: 9\n"
+                     "    volumes:\n      - data:/var/lib/kafka\n"}});
+    EXPECT_EQ(deployment.version, (KafkaVersion{3, 4}));
+    EXPECT_EQ(settings_in(deployment), "min.insync.replicas=2 num.partitions=9 \n");
+    const Change change{Scope::kBroker, "min.insync.replicas", "2", "3"};
+    EXPECT_THAT(edits_of({&change, 1}, deployment),
+                testing::ElementsAre(Edit{Edit::Kind::kReplace, "KAFKA_MIN_INSYNC_REPLICAS=3",
+                                          *folder / "k.env", 2}));
+}
+
+TEST(ReadFiles, a_volume_above_the_one_that_an_image_declares_does_not_keep_the_logs) {
+    const auto nodes = [](const std::string& image, const std::string& volume) {
+        return nodes_in(understood(
+            {{"/nowhere/f", fmt::format("services:\n  k:\n    image: {}\n    volumes: ['{}']\n",
+                                        image, volume)}}));
+    };
+    EXPECT_EQ(nodes("confluentinc/cp-kafka", "data:/var/lib/kafka/data"), "x");
+    EXPECT_EQ(nodes("confluentinc/cp-kafka", "data:/var/lib/kafka"), "x!");
+    EXPECT_EQ(nodes("confluentinc/cp-kafka", "/var/lib/kafka/data"), "x!");
+    EXPECT_EQ(nodes("apache/kafka", "data:/var/lib/kafka/data"), "x!");
+}
+
+TEST(ReadFiles, options_of_the_command_override_the_settings) {
+    const Deployment deployment = understood({{"/nowhere/f", R"(services:
+  k:
+    image: quay.io/strimzi/kafka:0.40.0-kafka-3.7.0
+    command: [sh, -c, "bin/kafka-server-start.sh s --override min.insync.replicas=$${LEAST}"]
+    environment: [LEAST=2]
+)"}});
+    EXPECT_EQ(deployment.version, (KafkaVersion{3, 7}));
+    EXPECT_THAT(settings_in(deployment), HasSubstr("min.insync.replicas=2"));
+}
+
+}  // namespace
+}  // namespace assize::scenarios::audit::read_files_test

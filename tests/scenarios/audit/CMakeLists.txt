@@ -11,7 +11,8 @@ assize_test(
   report_test.cpp
   search_test.cpp
   DEPENDS
-  assize::scenarios)
+  assize::scenarios
+  GTest::gmock)
 target_compile_definitions(scenarios_audit_test
                            PRIVATE ASSIZE_SOURCE_FOLDER="${PROJECT_SOURCE_DIR}")
 

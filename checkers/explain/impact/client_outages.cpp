@@ -231,16 +231,16 @@ std::optional<ClientOutage> longest_read_outage(const OutageEvidence& evidence,
     const ledger::Ledger& ledger = evidence.run.ledger();
     // Without the facts of their groups, a partition that moved on looks like one that waits.
     if (setup.has_real_clients) return std::nullopt;
-    struct Reader {
+    struct WaitingReader {
         WaitingClient client;
         std::map<std::uint32_t, std::vector<const ledger::ReadSpan*>> partitions = {};
     };
-    std::map<std::string, Reader> readers;
-    std::map<std::string_view, Reader*> of_process;
+    std::map<std::string, WaitingReader> readers;
+    std::map<std::string_view, WaitingReader*> of_process;
     for (const ConsumerSetup& each : setup.consumers) {
         if (each.name == setup.reader || each.name == kCommittedReader) continue;
         const std::string name = each.membership ? "group " + each.membership->group : each.name;
-        Reader& reader = *(of_process[each.name] = &readers[name]);
+        WaitingReader& reader = *(of_process[each.name] = &readers[name]);
         reader.client.name = name;
         reader.client.processes.push_back(each.name);
         reader.client.reads_committed = each.reads_committed;

@@ -108,7 +108,7 @@ private:
         } else if (follows_fault && wait.length() > client.busy_for) {
             const std::string during = faults.during(wait.span);
             wait.cause = during.empty() ? "it had not recovered from an earlier fault"
-                                        : "its requests did not succeed" + during;
+                                        : "it was held up" + during;
         }
     }
 

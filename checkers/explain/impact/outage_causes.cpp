@@ -217,13 +217,13 @@ private:
             return {text + ", and without a controller the ISR cannot shrink"};
         }
         if (is_fenced && setup_.cluster.session_timeout <= lag) {
-            return until_session_ends(text + ", and leaves the ISR only after");
+            return until_session_ends(text + ", and a replica leaves the ISR only after");
         }
         if (span.length() > lag * 3 / 2 + kNoticedWait)
             return {text + ", and the ISR did not shrink"};
         if (!is_fenced && span.length() < lag * 3 / 4) return {text};
-        return until_timeout(text + ", and leaves the ISR only after", "replica.lag.time.max.ms",
-                             lag);
+        return until_timeout(text + ", and a replica leaves the ISR only after",
+                             "replica.lag.time.max.ms", lag);
     }
 
     /// `first_client` tells from when on the coordinator is needed.

@@ -172,6 +172,13 @@ class Report(unittest.TestCase):
         self.assertAlmostEqual(width, 505 / 3101.204, 2)
         self.assertEqual(len(self.browser.find_elements(By.CSS_SELECTOR, "#outages .fault")), 2)
 
+    def test_outages_and_the_waits_of_clients_have_their_lengths_and_causes(self):
+        self.open("harmed")
+        self.assertIn("orders-0 had no leader 505 ms 2.2 s 1 broker-1 was down (crashed)",
+                      self.text("#outage-causes"))
+        self.assertIn("consumer-1 got nothing from orders-0 2 s 1.0 s consumer-1 was paused",
+                      self.text("#waits"))
+
     def test_groups_have_their_account_with_causes_and_their_lag(self):
         self.open("repeating")
         self.assertIn("812 3 0", self.text("#groups"))

@@ -57,6 +57,13 @@ RunSummary harmed_run() {
                      Duration::milliseconds(250), Duration::milliseconds(1200)}},
         .impacts = {{checkers::Impact::kLost, 12, 42, "acknowledged records",
                      "durability.acked-survives", ""}}};
+    run.verdict.run_impact.cluster_outages = {{checkers::OutageKind::kNoLeader,
+                                               "orders-0",
+                                               {at_ms(2195), at_ms(2700)},
+                                               "orders-0 had no leader",
+                                               "broker-1 was down (crashed)"}};
+    run.verdict.run_impact.longest_read_outage = {
+        {at_ms(1000), at_ms(3000)}, "consumer-1", "orders", "orders-0", "consumer-1 was paused"};
     run.verdict.advice = {{"durability.acked-survives", "producer-1", "acks", "1", "all",
                            "a send waits for all in-sync replicas"}};
     return run;

@@ -77,6 +77,13 @@ TEST(VerdictJson, HoldsTheAccountOfTheRunAndTheAdvice) {
                            .longest_without_leader = 9600_ms,
                            .leaderless_since = sim::Instant::origin() + 7123456_us,
                            .elections = 2}};
+    const checkers::TimeSpan span{sim::Instant::at(1_s), sim::Instant::at(46_s)};
+    run_impact.cluster_outages = {
+        {checkers::OutageKind::kDeadMember, "g", span, "what", "why", "key", 2}};
+    run_impact.longest_write_outage = {span, "producer-1", "t", "t-0", "why"};
+    run_impact.longest_read_outage = {span,  "group g", "t",
+                                      "t-0", "why",     checkers::OutageKind::kDeadMember};
+    run_impact.topics = {{"t", 1, 2, 3, 4, 5}};
     run_impact.latency = {{checkers::FaultPeriod::kDuring, 40, 2100_us, 9_s, 10_s}};
     run.verdict.advice = {{"durability.acked-survives", "producer-1", "acks", "1", "all", "time"}};
     const std::string text = to_verdict_json(run);
@@ -87,6 +94,10 @@ TEST(VerdictJson, HoldsTheAccountOfTheRunAndTheAdvice) {
               run_impact.outages[0].leaderless_since);
     EXPECT_EQ(again->verdict.run_impact.outages[0].below_min_isr_since, std::nullopt);
     const json verdict = json::parse(text);
+    EXPECT_EQ(verdict["account"]["cluster_outages"][0]["longest_ms"][1], 46000);
+    EXPECT_EQ(verdict["account"]["longest_read_outage"]["kind"], "dead_member");
+    EXPECT_FALSE(verdict["account"]["longest_write_outage"].contains("kind"));
+    EXPECT_EQ(verdict["account"]["topics"][0]["processed_twice"], 3);
     EXPECT_EQ(verdict["account"]["harms"][0]["harm"], "lost");
     EXPECT_EQ(verdict["account"]["latency"][0]["worst_ms"], 10000);
     EXPECT_EQ(verdict["advice"][0]["proposed"], "all");

@@ -48,19 +48,27 @@ TEST(RunImpact, NamesTheErrorsOfSendsAndTheRecordsThatAreInTheLogAllTheSame) {
               "NOT_ENOUGH_REPLICAS; 1 without an answer to the end of the run\n");
 }
 
-TEST(RunImpact, HasTheLongestOutageOfEachKind) {
-    EXPECT_EQ(text_of({.outages = {{.partition = "orders-0",
-                                    .longest_without_leader = 9600_ms,
-                                    .elections = 2,
-                                    .unclean_elections = 1},
-                                   {.partition = "orders-1",
-                                    .longest_without_leader = 300_ms,
-                                    .longest_below_min_isr = 12_s,
-                                    .elections = 1}},
-                       .elections = 3}),
-              "records: 0 acknowledged\n"
-              "outages: orders-0 had no leader for 9.6 s (1 more for less); orders-1 had fewer "
-              "in-sync replicas than min.insync.replicas for 12 s; 3 elections (1 unclean)\n");
+TEST(RunImpact, HasTheLongestOutageOfEachKindWithItsCauseAndTheWaitsOfClients) {
+    using checkers::OutageKind;
+    const auto lasting = [](sim::Duration length) {
+        return checkers::TimeSpan{sim::Instant::origin(), sim::Instant::at(length)};
+    };
+    RunImpact run_impact{.outages = {{.partition = "t-0", .unclean_elections = 1}}, .elections = 3};
+    run_impact.cluster_outages = {
+        {OutageKind::kRebalance, "g", lasting(12_s), "g was in a rebalance", "one was late"},
+        {OutageKind::kNoLeader, "t-0", lasting(9600_ms), "t-0 had no leader", "it crashed", "", 2},
+        {OutageKind::kNoLeader, "t-1", lasting(300_ms), "t-1 had no leader", "it crashed"}};
+    run_impact.longest_write_outage = {lasting(9_s), "p",     "t",
+                                       "t-0",        "above", OutageKind::kNoLeader};
+    run_impact.longest_read_outage = {lasting(20_s), "c", "t", "t-1", "c was paused"};
+    EXPECT_EQ(
+        text_of(run_impact),
+        "records: 0 acknowledged\n"
+        "outages: g was in a rebalance for 12 s: one was late\n"
+        ": t-0 had no leader for 9.6 s: it crashed; 2 more for less, 3 elections (1 unclean)\n"
+        "waits: p could not write to t-0 for 9.0 s; c got nothing from t-1 for 20 s: c was "
+        "paused\n");
+    EXPECT_EQ(in_lines(run_impact, OutageLines::kLongest).size(), 2u);
 }
 
 TEST(RunImpact, ComparesLatenciesWithThoseOfTheFaults) {

@@ -15,3 +15,6 @@ assize_test(
 target_compile_definitions(scenarios_advice_test
                            PRIVATE ASSIZE_SCENARIO_FOLDER="${scenario_library}"
                                    ASSIZE_INCIDENT_FOLDER="${CMAKE_CURRENT_SOURCE_DIR}/incidents")
+
+# The same for outages, which have to shrink.
+assize_script_test(outages SCRIPT outages_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>)

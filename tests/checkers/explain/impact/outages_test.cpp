@@ -91,6 +91,132 @@ TEST(Outages, an_unclean_election_is_counted_as_such) {
     EXPECT_EQ(trial.finish().run_impact.outages.at(0).unclean_elections, 1);
 }
 
+TEST(Outages, a_leader_whose_high_watermark_stands_still_names_the_follower_that_is_down) {
+    ToldTrial trial;
+    trial.begin();
+    trial.fault();
+    trial.crash("broker-2");
+    trial.wait(20_s);  // Nothing is written, so nobody waits.
+    trial.append(1, 0, 0);
+    trial.wait(8_s);
+    trial.high_watermark(1, 1);
+    trial.wait(20_s);
+    trial.write(1);
+    const std::vector<Outage>& outages = trial.finish().run_impact.cluster_outages;
+    ASSERT_EQ(outages.size(), 1u);
+    EXPECT_EQ(outages[0].kind, OutageKind::kStalledIsr);
+    EXPECT_EQ(outages[0].length(), 8_s);
+    EXPECT_TRUE(outages[0].cause.starts_with("broker-2 was down (crashed)")) << outages[0].cause;
+}
+
+TEST(Outages, a_controller_without_a_majority_is_none_and_a_quick_failover_is_no_outage) {
+    ToldTrial trial;
+    const auto activate = [&](std::int32_t id) {
+        trial.tell(
+            "broker-" + std::to_string(id),
+            model::ControllerActivated{.controller = id, .epoch = id, .end = 0, .digest = 0});
+    };
+    trial.wait(30_s);  // The start of a cluster does not count.
+    activate(1);
+    trial.crash("broker-1");
+    trial.wait(3_s);
+    activate(2);
+    trial.wait(1_s);
+    trial.pause("broker-3");
+    trial.wait(5_s);
+    trial.resume("broker-3");
+    const std::vector<Outage>& outages = trial.finish().run_impact.cluster_outages;
+    ASSERT_EQ(outages.size(), 1u);
+    EXPECT_EQ(outages[0].length(), 5_s);
+    EXPECT_EQ(outages[0].times, 1);
+    EXPECT_EQ(outages[0].cause, "2 of 3 voters were down");
+}
+
+TEST(Outages, sends_that_fail_one_after_another_are_one_wait_of_their_producer) {
+    ToldTrial trial;
+    trial.begin();
+    trial.fault();
+    trial.crash("broker-1");
+    for (std::int64_t n = 0; n < 4; ++n) {
+        trial.invoke(n);
+        trial.wait(500_ms);
+        trial.end_send(n, std::nullopt, model::SendOutcome::kFail, "NOT_LEADER_OR_FOLLOWER");
+        trial.wait(1500_ms);
+    }
+    trial.elect(2, 1, {2, 3});
+    trial.wait(60_s);  // It has nothing to send.
+    trial.invoke(4);
+    trial.end_send(4, 0);
+    const auto& wait = trial.finish().run_impact.longest_write_outage;
+    ASSERT_TRUE(wait);
+    EXPECT_EQ(wait->length(), 6500_ms);
+    EXPECT_EQ(wait->client, "producer-1");
+    EXPECT_EQ(wait->topic, "orders");
+    EXPECT_EQ(wait->kind, OutageKind::kNoLeader);
+}
+
+TEST(Outages, slow_sends_are_no_outage_while_some_are_acknowledged_nor_after_a_crash) {
+    ToldTrial trial;
+    trial.begin();
+    trial.fault();
+    for (std::int64_t n = 0; n < 10; ++n) trial.invoke(n);
+    for (std::int64_t n = 0; n < 9; ++n) {
+        trial.wait(900_ms);
+        trial.end_send(n, n);
+    }
+    trial.crash("producer-1");
+    trial.wait(60_s);
+    trial.phase(model::Phase::kFinalCheck);
+    EXPECT_FALSE(trial.finish().run_impact.longest_write_outage);
+}
+
+TEST(Outages, a_reader_waits_from_the_acknowledgement_of_a_record_until_it_gets_one) {
+    ToldTrial trial;
+    trial.begin();
+    trial.assign("consumer-1", 0);
+    trial.fault();
+    trial.pause("consumer-1");
+    trial.wait(30_s);  // There is nothing to read.
+    trial.write(0);
+    trial.wait(4_s);
+    trial.resume("consumer-1");
+    trial.deliver("consumer-1", 0, ToldTrial::value_of(0));
+    trial.wait(30_s);
+    trial.assign("consumer-1", 0);  // A record that it gets again has not waited.
+    trial.deliver("consumer-1", 0, ToldTrial::value_of(0));
+    trial.read({0}, 1);
+    const auto& wait = trial.finish().run_impact.longest_read_outage;
+    ASSERT_TRUE(wait);
+    EXPECT_EQ(wait->length(), 4_s);
+    EXPECT_EQ(wait->partition, "orders-0");
+    EXPECT_EQ(wait->cause, "consumer-1 was paused");
+}
+
+TEST(Outages, a_record_that_is_never_read_waits_to_the_end_unless_it_was_lost) {
+    for (const bool is_lost : {false, true}) {
+        ToldTrial trial;
+        trial.begin();
+        trial.assign("consumer-1", 0);
+        trial.fault();
+        trial.write_one(0);
+        if (is_lost) {
+            trial.elect(2, 1);
+            trial.truncate(1, 0);
+        }
+        trial.wait(30_s);
+        is_lost ? trial.read({}, 0) : trial.read({0}, 1);
+        const RunImpact& run_impact = trial.finish().run_impact;
+        ASSERT_EQ(run_impact.longest_read_outage.has_value(), !is_lost);
+        ASSERT_EQ(run_impact.topics.size(), is_lost ? 1u : 0u);
+        if (is_lost) {
+            EXPECT_EQ(run_impact.topics[0].topic, "orders");
+            EXPECT_EQ(run_impact.topics[0].lost, 1);
+        } else {
+            EXPECT_EQ(run_impact.longest_read_outage->length(), 30_s);
+        }
+    }
+}
+
 TEST(Outages, the_latency_of_sends_is_told_before_during_and_after_the_faults) {
     ToldTrial trial;
     trial.begin();

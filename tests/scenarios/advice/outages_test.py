@@ -1,0 +1,189 @@
+"""Each kind of outage has its length and its cause, and shrinks with the advice that it gets.
+
+Usage: outages_test.py ASSIZE
+"""
+
+import json
+import pathlib
+import re
+import subprocess
+import sys
+import tempfile
+import unittest
+
+ASSIZE = None
+TABLE = pathlib.Path(__file__).parents[3] / "checkers/explain/advice/advice_for_outages.cpp"
+
+WRITER = """topic = [{ name = "t", assignment = [[1, 2, 3]] }]
+producer = [{ topic = "t", rate = 5 }]
+"""
+GROUP = WRITER + 'consumer = [{ group = "g", topics = ["t"], commit = "after" }]\n'
+TRANSACTIONS = """topic = [{ name = "t" }]
+producer = [{ topic = "t", rate = 5, transactional_id = "pay" }, { topic = "t", rate = 5 }]
+consumer = [{ topics = ["t"], config = { "isolation.level" = "read_committed" } }]
+"""
+FEW_PARTITIONS = ["cluster.config.offsets.topic.num.partitions=1",
+                  "cluster.config.transaction.state.log.num.partitions=1"]
+NEW_PROTOCOL = ["consumer.0.config.group.protocol=consumer"]
+ZOOKEEPER = ["cluster.zookeepers=3"]
+
+
+def faults(seconds, *tables):
+    listed = ", ".join("{ %s }" % each for each in tables)
+    return f'phases = {{ faults = "{seconds}s" }}\nfault = [{listed}]\n'
+
+
+def crash(target, seconds):
+    return f'at = "5s", crash = {json.dumps(target)}, for = "{seconds}s"'
+
+
+NO_COORDINATOR = GROUP + faults(60, crash("coordinator(g)", 50))
+MEMBER_RESTARTS = GROUP + faults(60, crash("consumer-1", 1))
+NO_MAJORITY = """topic = [{ name = "t", assignment = [[1, 2, 3], [2, 3, 1]] }]
+producer = [{ topic = "t", rate = 2, keys = 20 }]
+""" + faults(155, crash(["controller-101", "controller-102", "broker-1"], 150))
+MEMBER_DIES = GROUP + faults(60, crash("member(g, 0)", 55))
+TWO_MEMBERS = ["consumer.0.count=2", "topic.0.assignment=[[1, 2, 3], [2, 3, 1]]",
+               "producer.0.keys=20"]
+FOLLOWER_DIES = WRITER + faults(35, crash("broker-2", 30))
+LEADER_DIES = WRITER + faults(35, crash("broker-1", 30))
+TRANSACTION_COORDINATOR_DIES = TRANSACTIONS + faults(45, crash("coordinator(pay)", 40))
+
+# By the key of the advice: a scenario, its settings, the kind of outage, words of its cause, the
+# least seconds that it takes, and the most that it takes with the advice.
+CASES = {
+    "replication.factor": (
+        LEADER_DIES, ["topic.0.assignment=[[1]]"], "no_leader", "t-0 has no other replica", 30, 10),
+    "offsets.topic.replication.factor": (
+        NO_COORDINATOR, ["cluster.config.offsets.topic.replication.factor=1"],
+        "no_group_coordinator", "__consumer_offsets-0 has no other replica", 50, 10),
+    "transaction.state.log.replication.factor": (
+        TRANSACTION_COORDINATOR_DIES, ["cluster.config.transaction.state.log.replication.factor=1",
+                                       "cluster.config.transaction.state.log.min.isr=1"],
+        "no_transaction_coordinator", "__transaction_state-0 has no other replica", 40, 10),
+    "min.insync.replicas": (
+        FOLLOWER_DIES, ["topic.0.config.min.insync.replicas=3"], "below_min_isr",
+        "broker-2 was down (crashed), which left 2 of 3 in sync", 20, 0),
+    "transaction.state.log.min.isr": (
+        TRANSACTIONS + faults(45, crash("broker-2", 40)),
+        ["cluster.config.transaction.state.log.min.isr=3"],
+        "no_transaction_coordinator", "transaction.state.log.min.isr=3", 30, 10),
+    "broker.session.timeout.ms": (
+        FOLLOWER_DIES, [], "stalled_isr", "broker.session.timeout.ms=9000", 7, 6.5),
+    "zookeeper.session.timeout.ms": (
+        LEADER_DIES, ZOOKEEPER, "no_leader", "zookeeper.session.timeout.ms=18000", 12, 9),
+    "replica.lag.time.max.ms": (
+        WRITER + faults(60, 'at = "5s", cut = { from = ["broker-1"], to = ["broker-2"] }'),
+        [], "stalled_isr", "a follower did not fetch", 30, 16),
+    "controller.quorum.voters": (
+        NO_MAJORITY, [], "no_controller", "2 of 3 voters were down", 150, 10),
+    "zookeeper.connect": (
+        WRITER + faults(35, crash(["zookeeper-1", "zookeeper-2"], 30)), ZOOKEEPER, "no_controller",
+        "2 of 3 ZooKeeper servers were down, so the ensemble had no quorum", 30, 10),
+    "group.instance.id": (
+        MEMBER_RESTARTS, [], "dead_member", "session.timeout.ms=45000", 42, 1.1),
+    "session.timeout.ms": (
+        MEMBER_DIES, TWO_MEMBERS, "dead_member", "session.timeout.ms=45000", 42, 13),
+    "group.consumer.session.timeout.ms": (
+        MEMBER_DIES, TWO_MEMBERS + NEW_PROTOCOL, "dead_member",
+        "group.consumer.session.timeout.ms=45000", 40, 20),
+    "max.poll.records": (
+        GROUP + 'phases = { faults = "70s" }\n',
+        ["consumer.0.count=3", "topic.0.assignment=[[1, 2, 3], [2, 3, 1]]",
+         "producer.0.partition=0",
+         "producer.0.records=150", "producer.0.rate=100", "consumer.0.processing=200ms",
+         'consumer.0.joins=["0s", "0s", "10s"]'],
+        "rebalance", "the records of its last poll()", 15, 0),
+    "transaction.timeout.ms": (
+        TRANSACTIONS + faults(85, crash("producer-1", 80)), [], "open_transaction",
+        "transaction.timeout.ms=60000", 60, 21),
+}
+
+
+def settings_for(advice):
+    """Returns the arguments of --set that follow an advice."""
+    key, value, where = advice["key"], advice["proposed"], advice["where"]
+    if where == "cluster":
+        nodes = "zookeepers" if key == "zookeeper.connect" else "controllers"
+        return [f"cluster.{nodes}={value.split()[0]}"]
+    if key == "replication.factor":
+        return [f"topic.0.assignment={[list(range(1, int(value) + 1))]}"]
+    if key == "group.consumer.session.timeout.ms":  # Its cost names the second key.
+        return [f"cluster.config.{key}={value}",
+                f"cluster.config.group.consumer.min.session.timeout.ms={value}"]
+    table = "cluster" if where == "brokers" else re.match("[a-z]+", where)[0] + ".0"
+    return [f"{table}.config.{key}={value}"]
+
+
+def run(scenario, settings=()):
+    """Returns the page as one line, and verdict.json."""
+    with tempfile.TemporaryDirectory() as folder:
+        pathlib.Path(folder, "s.toml").write_text(scenario)
+        arguments = [f"--set={each}" for each in FEW_PARTITIONS + list(settings)]
+        done = subprocess.run([ASSIZE, "run", "s.toml", "--seed", "1", *arguments], cwd=folder,
+                              capture_output=True, text=True)
+        assert done.returncode == 0, done.stdout + done.stderr
+        verdict = json.loads(pathlib.Path(folder, "out/s-1/verdict.json").read_text())
+    return " ".join(done.stdout.split()), verdict
+
+
+def seconds(span):
+    return (span[1] - span[0]) / 1000
+
+
+def longest(verdict, kind):
+    outages = verdict["account"]["cluster_outages"]
+    return next((each for each in outages if each["kind"] == kind), None)
+
+
+class Outages(unittest.TestCase):
+    def test_each_row_of_the_table_of_advice_has_a_case(self):
+        keys = re.findall(r'^    \{"([a-z.]+)",', TABLE.read_text(), re.M)
+        self.assertEqual(set(keys), set(CASES))
+
+    def test_an_outage_has_its_cause_and_shrinks_with_its_advice(self):
+        for key, (scenario, settings, kind, cause, before, after) in CASES.items():
+            with self.subTest(key):
+                page, verdict = run(scenario, settings)
+                outage = longest(verdict, kind)
+                self.assertIsNotNone(outage, page)
+                self.assertIn(cause, outage["cause"])
+                self.assertIn(outage["cause"], page)
+                self.assertGreaterEqual(seconds(outage["longest_ms"]), before, page)
+                advice = [each for each in verdict["advice"] if each["key"] == key]
+                self.assertTrue(advice, page)
+                page, verdict = run(scenario, settings + settings_for(advice[0]))
+                outage = longest(verdict, kind)
+                self.assertLessEqual(seconds(outage["longest_ms"]) if outage else 0, after, page)
+
+    def test_a_group_without_a_coordinator_reads_nothing_while_producers_write(self):
+        page, verdict = run(NO_COORDINATOR, ["cluster.config.offsets.topic.replication.factor=1"])
+        self.assertIn("group g had no coordinator for 50 s", page)
+        self.assertIn("offsets.topic.replication.factor=3 instead of 1", page)
+        wait = verdict["account"]["longest_read_outage"]
+        self.assertEqual((wait["client"], wait["topic"], wait["kind"]),
+                         ("group g", "t", "no_group_coordinator"))
+        self.assertGreater(seconds(wait["span_ms"]), 39)
+
+    def test_without_a_controller_no_leader_is_elected_and_no_isr_shrinks(self):
+        page, verdict = run(NO_MAJORITY)
+        self.assertRegex(page, r"no controller was active for 15\d s: 2 of 3 voters were down")
+        self.assertRegex(page, r"t-0 had no leader for 15\d s: [^:]* no controller could elect")
+        self.assertRegex(page, r"t-1 acknowledged nothing with acks=all for 1\d\d s: "
+                               r"[^:]* the ISR cannot shrink")
+        wait = verdict["account"]["longest_write_outage"]
+        self.assertGreater(seconds(wait["span_ms"]), 145)
+
+    def test_joins_transactions_and_slow_applications_are_no_outages(self):
+        joining = ["consumer.0.count=3", 'consumer.0.joins=["0s", "5s", "10s"]',
+                   "consumer.0.processing=150ms"]
+        for scenario, settings in [(GROUP, joining), (TRANSACTIONS, []),
+                                   (GROUP, joining + NEW_PROTOCOL)]:
+            page, verdict = run(scenario + 'phases = { faults = "20s" }\n', settings)
+            self.assertNotRegex(page, " (outages|waits|advice) ")
+            self.assertEqual(verdict["account"]["cluster_outages"], [])
+
+
+if __name__ == "__main__":
+    ASSIZE = str(pathlib.Path(sys.argv.pop(1)).resolve())
+    unittest.main()

@@ -36,8 +36,11 @@ std::string struck_in_words(const Loss& loss, const Observation& seen) {
         racks.insert(node.rack);
     }
     std::string text;
-    for (const auto& [fault, names] : by_fault)
-        text += fmt::format("{} {} {}", text.empty() ? ":" : ",", fmt::join(names, " and "), fault);
+    for (const auto& [fault, names] : by_fault) {
+        text += fmt::format("{} {}{}{} {}", text.empty() ? ":" : ",",
+                            fmt::join(names.begin(), names.end() - 1, ", "),
+                            names.size() > 1 ? " and " : "", names.back(), fault);
+    }
     if (loss.struck.size() > 1 && racks.size() == 1 && !racks.contains(""))
         text += fmt::format(", {} in rack {}", loss.struck.size() == 2 ? "both" : "all",
                             *racks.begin());

@@ -75,6 +75,11 @@ constexpr auto kAdviceTable = std::to_array<AdviceRow>({
     {Impact::kRepeated, kAnyProperty, "offsets.topic.replication.factor",
      "more copies of each commit; an existing __consumer_offsets has to be reassigned",
      cluster::more_offsets_replicas},
+    {Impact::kRepeated, kAnyProperty, "log.flush.interval.messages",
+     "each append waits for the disk, also that of a commit", cluster::flush_offsets},
+    {Impact::kRepeated, Property::kAtMostOnce, "producer.id.expiration.ms",
+     "brokers keep the state of idle producers in memory for longer",
+     cluster::producer_id_expiration},
 
     // --- Reordered.
     {Impact::kReordered, Property::kOrderProducer, "max.in.flight.requests.per.connection",

@@ -22,6 +22,9 @@ std::int64_t size_for(std::int64_t largest_value, std::int64_t limit);
 /// Returns true if the key is behind an error that the client returned.
 bool has_error_by(const Situation& run, std::string_view client, std::string_view key);
 
+/// Returns true if only losses of power took the records: no disk was lost, or ignored syncs.
+bool is_by_power_loss(const Situation& run, const Loss& loss);
+
 /// These change the row's key wherever it is behind a refusal (ClientError).
 namespace changes_for_errors {
 
@@ -80,6 +83,8 @@ std::vector<Change> heartbeat_interval(const Situation& run);
 /// Lowers the row's key, which is about an internal topic, to the number of running brokers.
 std::vector<Change> fewer_internal_replicas(const Situation& run);
 std::vector<Change> more_offsets_replicas(const Situation& run);
+std::vector<Change> flush_offsets(const Situation& run);
+std::vector<Change> producer_id_expiration(const Situation& run);
 std::vector<Change> offsets_retention(const Situation& run);
 std::vector<Change> eligible_leader_replicas(const Situation& run);
 std::vector<Change> transaction_version(const Situation& run);

@@ -39,6 +39,27 @@ std::vector<Change> more_offsets_replicas(const Situation& run) {
     return {{"brokers", std::to_string(topic->replication_factor), "3"}};
 }
 
+std::vector<Change> flush_offsets(const Situation& run) {
+    const TopicSetup* topic = run.setup.topic("__consumer_offsets");
+    const auto took_offsets = [&](const Loss& loss) {
+        return loss.partition.starts_with("__consumer_offsets-") && is_by_power_loss(run, loss);
+    };
+    if (!topic || topic->flush_messages == 1 || !has_group_cause(run, "offset_lost") ||
+        std::ranges::none_of(run.state.losses().losses(), took_offsets))
+        return {};
+    return {{"brokers",
+             topic->flush_messages ? std::to_string(*topic->flush_messages) : "unlimited", "1"}};
+}
+
+std::vector<Change> producer_id_expiration(const Situation& run) {
+    constexpr std::int64_t kDefaultMs = 86'400'000;
+    if (std::ranges::count(run.verdict.caveats(), "producer-id-expired", &CaveatInfo::id) == 0)
+        return {};
+    const std::string present = run.setup.value_of(KeyOwner::kBrokers, "", run.key);
+    if (present.empty() || std::atoll(present.c_str()) >= kDefaultMs) return {};
+    return {{"brokers", present, std::to_string(kDefaultMs)}};
+}
+
 std::vector<Change> offsets_retention(const Situation& run) {
     constexpr std::int64_t kDefaultMinutes = 10'080;
     if (!has_group_cause(run, "offset_expired")) return {};

@@ -19,6 +19,15 @@ std::int64_t size_for(std::int64_t largest_value, std::int64_t limit) {
     return static_cast<std::int64_t>(std::bit_ceil(needed));
 }
 
+bool is_by_power_loss(const Situation& run, const Loss& loss) {
+    return loss.cause == Loss::Cause::kAllLost &&
+           std::ranges::all_of(loss.struck, [&](std::int32_t broker) {
+               const Processes::Process& process =
+                   run.state.processes().find(run.setup.node_name(broker));
+               return process.power_losses > 0 && process.wipes == 0 && !process.has_false_syncs;
+           });
+}
+
 namespace changes_of_topics {
 
 namespace {
@@ -125,16 +134,10 @@ std::vector<Change> replicas_on_running_brokers(const Situation& run) {
     return changes;
 }
 
-/// It helps against losses of power, unless a disk was lost or ignored syncs.
 std::vector<Change> flush_messages(const Situation& run) {
-    const auto only_lost_power = [&](std::int32_t broker) {
-        const Processes::Process& process = run.state.processes().find(run.setup.node_name(broker));
-        return process.power_losses > 0 && process.wipes == 0 && !process.has_false_syncs;
-    };
     std::set<std::string> topics;
     for (const Loss* loss : losses_by_faults(run)) {
-        if (std::ranges::all_of(loss->struck, only_lost_power))
-            topics.emplace(topic_of(loss->partition));
+        if (is_by_power_loss(run, *loss)) topics.emplace(topic_of(loss->partition));
     }
     return for_each(run, topics, [](const TopicSetup& topic) -> Values {
         if (topic.flush_messages == 1) return std::nullopt;

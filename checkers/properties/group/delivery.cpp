@@ -164,6 +164,10 @@ GroupDelivery::Part GroupDelivery::analyse(PartitionHistory& history, const RunS
         part.owned_since = owner->assigned;
     }
     part.skips = find_skips(ledger_, history, part.repeats.offsets);
+    // An owner that never got a position has not begun behind any record.
+    const ConsumerSetup* member = run.setup().consumer(part.owner);
+    if (history.stretches.empty() && member && member->from_earliest)
+        part.skips.behind += std::exchange(part.skips.before_start, 0);
     if (part.skips.behind > 0) part.slow_interval = interval_if_busy(part.owner, run);
     part.repeats.offsets = {};  // It refers to the history.
     for (std::vector<Incident>* all : {&part.repeats.incidents, &part.skips.incidents}) {

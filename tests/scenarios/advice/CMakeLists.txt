@@ -11,7 +11,8 @@ assize_test(
   incidents.cpp
   with_advice.cpp
   DEPENDS
-  assize::scenarios)
+  assize::scenarios
+  GTest::gmock)
 target_compile_definitions(scenarios_advice_test
                            PRIVATE ASSIZE_SCENARIO_FOLDER="${scenario_library}"
                                    ASSIZE_INCIDENT_FOLDER="${CMAKE_CURRENT_SOURCE_DIR}/incidents")

@@ -64,6 +64,8 @@ std::vector<AdviceCase> cases_of_incidents() {
         incident("offsets_expire", Impact::kRepeated, "offsets.retention.minutes"),
         incident("brokers_removed", Impact::kStuck, "replicas"),
         incident("no_keys", Impact::kRefused, "cleanup.policy"),
+        {"offsets_topic_power_loss", Impact::kRepeated, {"log.flush.interval.messages"}},
+        {"producer_state_lost", Impact::kRepeated, {"producer.id.expiration.ms"}},
         {"power_loss_all", Impact::kLost, {"flush.messages"}},
         short_case("slow_record", Impact::kStuck, {"max.poll.records", "max.poll.interval.ms"},
                    R"toml(

@@ -198,9 +198,10 @@ void grow_to(Deployment& deployment, model::config::ProcessRoles role, std::int6
         if (!deployment.nodes.empty()) {
             const Node& first = brokers.empty() ? deployment.nodes.front() : *brokers.front();
             node.config = first.config;
-            node.has_volume = others.empty() ? first.has_volume : others[turn]->has_volume;
+            node.has_volume =
+                others.empty() ? first.has_volume : others[turn % others.size()]->has_volume;
         }
-        if (!others.empty()) node.rack = others[turn]->rack;
+        if (!others.empty()) node.rack = others[turn % others.size()]->rack;
         deployment.nodes.push_back(std::move(node));
     }
 }

@@ -52,7 +52,7 @@ class RealKafka(ServeTest):
         described = self.folder / "topics.txt"
         described.write_text(self.tool(*topics[0], "--describe"))
         real = audit(self.folder / "real", "--bootstrap-server", f"127.0.0.1:{ports[0]}", runs=3)
-        self.assertGreater(table_of(real)["disk-loss"][1], 0)
+        self.assertTrue(any(row["lost"] for row in real["rows"]))
         self.assertEqual(table_of(audit(self.folder / "files", *files, described, runs=3)),
                          table_of(real))
 

@@ -94,10 +94,11 @@ sim::Result<void, FileError> AdminClient::connect(
         rd_kafka_poll(handle_.get(), 0);
         if (are_all_down_) end = std::min(end, now_ms() + kOtherAddressesMs);
     }
-    const std::string message =
-        with_reason(is_refused_ ? "the login failed" : "no broker has answered");
+    if (is_refused_) return fail(with_reason("the login failed"));
+    const std::string message = with_reason("no broker has answered") +
+                                "; check the address, and the settings in --command-config";
     // A thread may be waiting for a name server, and destroying the handle would wait for it.
-    if (!is_refused_ && !are_all_down_) static_cast<void>(handle_.release());
+    if (!are_all_down_) static_cast<void>(handle_.release());
     return fail(message);
 }
 
@@ -159,8 +160,7 @@ void AdminClient::on_error(rd_kafka_t*, int code, const char* reason, void* self
 
 std::string AdminClient::with_reason(const std::string& failure) {
     rd_kafka_poll(handle_.get(), 0);
-    if (!reason_.empty()) return fmt::format("{}: {}", failure, reason_);
-    return failure + ": check the address, and security.protocol in --command-config";
+    return reason_.empty() ? failure : fmt::format("{}: {}", failure, reason_);
 }
 
 }  // namespace assize::scenarios::audit

@@ -29,7 +29,7 @@ def understood(test, servers: str, *arguments) -> str:
     path = test.folder / "understood.toml"
     path.unlink(missing_ok=True)
     done = assize("audit", "--bootstrap-server", servers, "--emit-scenario", path,
-                  "--budget", "1ms", "--out", test.folder / "out", *arguments)
+                  "--budget", "1s", "-j1", "--out", test.folder / "out", *arguments)
     test.assertEqual((done.returncode, "%3|" in done.stderr), (0, False), done.stderr)
     test.assertNotIn(PASSWORD, done.stdout + done.stderr + path.read_text())
     return path.read_text()
@@ -73,11 +73,20 @@ class PlainCluster(ServeTest):
         files = one_cluster.write_server_properties(self.folder, list(range(9092, 9098)))
         self.assertEqual(table_of(audit(self.folder / "files", *files, described, client)),
                          table_of(live))
-        self.assertGreater(table_of(live)["disk-loss"][1], 0)
+        self.assertTrue(any(row["lost"] for row in live["rows"]))
 
     def test_zookeeper_is_recognised(self):
         server = self.serve("--set", "cluster.zookeepers=3")
         self.assertIn("zookeepers = 3", understood(self, address(server)))
+
+    def test_all_topics_are_read_while_a_broker_is_down(self):
+        topics = "".join(f'[[topic]]\nname = "t{it}"\nassignment = [[1]]\n' for it in range(120))
+        server = self.serve(self.scenario(
+            topics + '[[fault]]\nat = "0s"\nstop = "broker-3"\nfor = "30m"\n'), "--speed", 5)
+        time.sleep(2)
+        result = audit(self.folder / "out", "--bootstrap-server", address(server), "--budget", "1s")
+        self.assertIn("Broker 3 is down", str(result["assumed"]))
+        self.assertEqual(len(set(re.findall(r"'t\d+'", str(result["read"])))), 120)
 
 
 class NoCluster(ServeTest):

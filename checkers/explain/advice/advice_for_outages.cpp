@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <functional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -61,7 +62,11 @@ Changes more_voters(const Outage&, const RunConfig& setup) {
     const auto nodes = [](std::int64_t count) {
         return std::to_string(count) + (count == 1 ? " node" : " nodes");
     };
-    return {{"cluster", nodes(present), nodes(present < 3 ? 3 : 5)}};
+    std::set<std::string> racks;
+    for (const NodeSetup& node : setup.nodes) racks.insert(node.rack);
+    // One of two racks has at least half of the voters, however many there are.
+    const char* where = racks.size() == 2 && !racks.contains("") ? " in three racks" : "";
+    return {{"cluster", nodes(present), nodes(present < 3 ? 3 : 5) + where}};
 }
 
 /// Calls make(consumer, membership) for each member of the group of an outage.

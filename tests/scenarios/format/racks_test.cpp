@@ -81,7 +81,8 @@ TEST(DrawnPlans, CanBeReadAgainWhateverTheClusterAndTheTarget) {
         cluster.rack_link = [{ racks = ["a", "c"], latency = "5ms", bandwidth = "1MB/s" }]
         random_faults = [{ every = "100ms", at_once = 100, kinds = ["crash"], targets = [
             "random node", "random client", "random leader", "random follower", "random rack",
-            "nodes", "brokers", "clients", "controller", "isr(t-0)", ["random broker", "rack(a)"]] }]
+            "nodes", "brokers", "clients", "controller", "isr(t-0)",
+            ["random broker", "rack(a)"]] }]
         )x";
     for (const char* cluster : {"cluster.brokers = 1\ncluster.roles = 'combined'",
                                 "cluster.brokers = 1\ncluster.controllers = 1",

@@ -267,7 +267,8 @@ TEST(Refusals, AreTargetsThatThereAreNot) {
               "broker-2, broker-3, controller-101, controller-102, controller-103, producer-1, "
               "producer-2, consumer-1), brokers, controllers, nodes, clients, controller, "
               "zookeepers, zookeeper leader, "
-              "leader(PARTITION), followers(PARTITION), follower(PARTITION, N), isr(PARTITION), "
+              "leader(PARTITION), followers(PARTITION), follower(PARTITION, N), rack(NAME), "
+              "isr(PARTITION), "
               "coordinator(GROUP or TRANSACTIONAL-ID), member(GROUP, N), and in scenarios 'random "
               "broker' and the like\n");
     EXPECT_EQ(crash("random brokr"),

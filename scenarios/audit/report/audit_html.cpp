@@ -96,12 +96,13 @@ private:
     void write_table() {
         put(R"(<div class="scroll"><table id="faults"><thead><tr><th scope="col">fault</th>)");
         for (const auto& names : wording::kHarmNames) {
-            put(R"(<th scope="col"><span>{}</span></th>)", names.heading);
+            put(R"(<th scope="col">{}</th>)", names.heading);
         }
         put("</tr></thead><tbody>\n");
         for (const Row& row : result_.rows) {
-            put(R"(<tr><th scope="row" title="{}">{}</th>)", row.description, row.subject);
             const std::string why = wording::why_empty(row);
+            put(R"(<tr class="{}"><th scope="row" title="{}">{}</th>)", why.empty() ? "" : "off",
+                row.description, row.fault);
             if (!why.empty()) put(R"(<td colspan="6">{}</td>)", why);
             for (std::size_t harm = 0; why.empty() && harm < kHarms; ++harm) {
                 const wording::Place place{&row, harm};
@@ -159,8 +160,8 @@ private:
     void write_bugs() {
         if (result_.known_bugs.empty()) return;
         put("<section id=\"bugs\"><h2>{}</h2>", wording::bugs_title(result_));
-        for (const KnownBug& bug : result_.known_bugs) {
-            put(R"(<article>{}<dl class="facts">)", wording::bug_sentence(bug));
+        for (const auto& [sentence, bug] : wording::bug_texts(result_)) {
+            put(R"(<article>{}<dl class="facts">)", sentence);
             write_entry("workaround", {bug.workaround});
             put("</dl>");
             if (!bug.plan.empty()) write_command(wording::replay_command(bug.plan));

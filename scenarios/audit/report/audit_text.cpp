@@ -69,15 +69,17 @@ private:
     reports::TextWrapper wrapper_{kColumns};
 };
 
-constexpr std::size_t kFaultColumns = 28;
-constexpr std::size_t kCellColumns = 12;   // A number, right-aligned, and four for its mark.
-constexpr std::size_t kLinesOfFixes = 36;  // Later fixes are shown without edits and examples.
+constexpr std::size_t kFaultColumns = 34;
+constexpr std::size_t kCellColumns = 11;  // A number, right-aligned, and four for its mark.
+// The result should fit on two screens. audit.html has what exceeds these.
+constexpr std::size_t kLinesOfEdits = 8;   // Of one fix.
+constexpr std::size_t kLinesOfFixes = 48;  // Later fixes are shown without edits and examples.
 
 std::string row_line(const AuditScreen& screen, const Row& row,
                      const std::vector<wording::Advice>& advice) {
     std::string line = reports::padded(row.fault, kFaultColumns);
     if (const std::string why = wording::why_empty(row); !why.empty()) {
-        return reports::clipped(line + "    " + reports::clean(why), AuditScreen::kColumns);
+        return reports::clipped(line + reports::clean(why), AuditScreen::kColumns);
     }
     for (std::size_t harm = 0; harm < kHarms; ++harm) {
         const wording::Place place{&row, harm};
@@ -91,25 +93,32 @@ std::string row_line(const AuditScreen& screen, const Row& row,
     return line.erase(line.find_last_not_of(' ') + 1);
 }
 
+void write_edits(AuditScreen& screen, const Fix& fix) {
+    const std::vector<wording::EditText> edits = wording::edit_texts(fix);
+    const std::size_t end = screen.height() + kLinesOfEdits;
+    for (std::size_t at = 0; at < edits.size(); ++at) {
+        const auto& [instruction, text] = edits[at];
+        if (screen.height() >= end) {
+            return screen.entry("", fmt::format("and {} more in audit.html", edits.size() - at));
+        }
+        screen.verbatim(at == 0 ? "  edit" : "",
+                        instruction.empty() ? text : instruction + "\n" + text);
+    }
+}
+
 void write_advice(AuditScreen& screen, const wording::Advice& advice) {
+    const bool is_first = screen.height() == 0;
     const bool is_short = screen.height() >= kLinesOfFixes && advice.fix;
-    screen.line();
+    if (!is_short) screen.line();
     screen.paragraph("[" + advice.mark + "] ", advice.title, reports::kBoldCode);
     std::vector<std::string> cells = cells_by_harm(advice);
     if (advice.fix) cells.push_back(evidence_of(advice));
     screen.phrases(advice.fix ? "  clears" : "  harm", cells);
     if (is_short) return;
-    if (advice.fix) {
-        std::string_view name = "  edit";
-        for (const wording::EditText& edit : wording::edit_texts(*advice.fix)) {
-            if (!edit.instruction.empty())
-                screen.verbatim(std::exchange(name, ""), edit.instruction);
-            screen.verbatim(std::exchange(name, ""), edit.text);
-        }
-        if (!advice.fix->price.empty()) screen.entry("  price", advice.fix->price);
-    }
+    if (advice.fix) write_edits(screen, *advice.fix);
+    if (advice.fix && !advice.fix->price.empty()) screen.entry("  price", advice.fix->price);
     const Cell& example = advice.places.front().cell();
-    if (!example.cause.empty()) screen.entry("  cause", example.cause);
+    if (!example.cause.empty() && (is_first || !advice.fix)) screen.entry("  cause", example.cause);
     if (!example.plan.empty()) screen.verbatim("  example", wording::replay_command(example.plan));
 }
 
@@ -121,7 +130,7 @@ std::string understood_text(const AuditResult& result, reports::Color color) {
     for (const wording::Entry& entry : wording::understood(result)) {
         screen.first_of(entry.name, entry.texts, 3);
     }
-    screen.first_of("assumed", wording::note_texts(deployment.assumed, deployment), 6);
+    screen.first_of("assumed", wording::note_texts(deployment.assumed, deployment), 8);
     screen.first_of("ignored", wording::note_texts(deployment.ignored, deployment), 3);
     return screen.text();
 }
@@ -159,8 +168,8 @@ std::string details_text(const AuditResult& result, reports::Color color) {
         screen.line();
         screen.paragraph("", wording::bugs_title(result), reports::kBoldCode);
     }
-    for (const KnownBug& bug : result.known_bugs) {
-        screen.paragraph("  ", wording::bug_sentence(bug));
+    for (const auto& [sentence, bug] : wording::bug_texts(result)) {
+        screen.paragraph("  ", sentence);
         if (!bug.workaround.empty()) screen.entry("  avoid", bug.workaround);
         if (!bug.plan.empty()) screen.verbatim("  example", wording::replay_command(bug.plan));
     }

@@ -3,6 +3,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <limits>
 #include <map>
 #include <set>
 
@@ -47,10 +48,10 @@ std::string cluster_sentence(const Deployment& deployment) {
     add(combined, "node", " as broker and controller");
     add(brokers - combined, "broker");
     add(controllers - combined, "controller");
+    if (without_volume > 0) parts.push_back(fmt::format("{} without a volume", without_volume));
+    add(std::ssize(racks), "rack");
     add(deployment.zookeepers, "ZooKeeper server",
         deployment.zookeepers_have_volumes ? "" : " without a volume");
-    add(std::ssize(racks), "rack");
-    add(without_volume, "node", " without a volume");
     for (const auto scope : {model::config::Scope::kProducer, model::config::Scope::kConsumer}) {
         add(std::ranges::count(deployment.clients, scope, &Client::scope),
             scope == model::config::Scope::kProducer ? "producer" : "consumer");
@@ -70,7 +71,7 @@ std::string of_topics(const AuditResult& result, const Cell& cell) {
     }
     if (own.size() == 1) parts.push_back("topic " + own.front());
     if (own.size() > 1) parts.push_back(amount(std::ssize(own), "topic"));
-    if (has_defaults) parts.push_back("topics with the default settings");
+    if (has_defaults) parts.push_back("topics with default settings");
     if (parts.empty()) parts = internal;
     return parts.empty() ? "" : " of " + listed(parts, 3);
 }
@@ -86,17 +87,28 @@ std::vector<Place> harmed_places(const AuditResult& result) {
     return places;
 }
 
+std::string change_text(const Change& change) {
+    using model::config::Scope;
+    if (change.key == Change::kVolumes) return "a volume for each node";
+    const std::string owner = change.scope == Scope::kProducer   ? " for producers"
+                              : change.scope == Scope::kConsumer ? " for consumers"
+                              : change.topics.empty()            ? ""
+                                                      : " for " + listed(change.topics, 3);
+    const bool is_unlimited =
+        change.present == std::to_string(std::numeric_limits<std::int64_t>::max());
+    const bool is_count = change.key == Change::kBrokers || change.key == Change::kVoters ||
+                          change.key == Change::kRacks;
+    return fmt::format(
+        "{}{} (now {})",
+        is_count ? change.proposed + " " + change.key : change.key + "=" + change.proposed, owner,
+        change.present.empty() ? "not set"
+        : is_unlimited         ? "unlimited"
+                               : change.present);
+}
+
 std::string fix_title(const Fix& fix) {
     Texts parts;
-    for (const Change& change : fix.changes) {
-        using model::config::Scope;
-        const std::string owner = change.scope == Scope::kProducer   ? " for producers"
-                                  : change.scope == Scope::kConsumer ? " for consumers"
-                                  : change.topics.empty()            ? ""
-                                                          : " for " + listed(change.topics, 3);
-        parts.push_back(fmt::format("{}={}{} (now {})", change.key, change.proposed, owner,
-                                    change.present.empty() ? "not set" : change.present));
-    }
+    for (const Change& change : fix.changes) parts.push_back(change_text(change));
     return fmt::format("{}", fmt::join(parts, ", "));
 }
 
@@ -171,13 +183,13 @@ Answer answer_of(const AuditResult& result) {
                 same_harm.push_back(place.row->fault);
             }
         }
-        if (!same_harm.empty()) details.push_back("Also by " + listed(same_harm, 5) + ".");
+        if (!same_harm.empty()) details.push_back("Also by " + listed(same_harm, 4) + ".");
         if (worst.harm != static_cast<std::size_t>(Harm::kLost)) {
             details.push_back("No acknowledged record was lost in " + amount(runs, "run") + ".");
         }
     }
     if (!untried.empty()) details.push_back("Nothing is known of " + listed(untried, 4) + ".");
-    if (!result.known_bugs.empty()) details.push_back("Some runs broke a guarantee of Kafka.");
+    if (!result.known_bugs.empty()) details.push_back("Some runs met a bug.");
     if (places.empty() && !details.empty()) answer.tone = reports::Tone::kUnsure;
     answer.detail = fmt::format("{}", fmt::join(details, " "));
     return answer;
@@ -313,9 +325,23 @@ std::string_view bugs_title(const AuditResult& result) {
                : "Guarantees that broke, by a bug of Kafka or of Assize";
 }
 
-std::string bug_sentence(const KnownBug& bug) {
-    return fmt::format("{}, in {} of {}: {}", bug.caveat.empty() ? "Unknown cause" : bug.caveat,
-                       amount(bug.runs, "run"), bug.fault, bug.summary);
+std::vector<BugText> bug_texts(const AuditResult& result) {
+    std::map<std::string, std::vector<const KnownBug*>> by_caveat;
+    for (const KnownBug& bug : result.known_bugs) by_caveat[bug.caveat].push_back(&bug);
+    std::vector<BugText> texts;
+    for (const auto& [caveat, bugs] : by_caveat) {
+        std::int64_t runs = 0;
+        Texts faults;
+        for (const KnownBug* bug : bugs) {
+            runs += bug->runs;
+            faults.push_back(bug->fault);
+        }
+        texts.push_back(
+            {fmt::format("{}, in {} of {}: {}", caveat.empty() ? "Unknown cause" : caveat,
+                         amount(runs, "run"), listed(faults, 3), bugs.front()->summary),
+             *bugs.front()});
+    }
+    return texts;
 }
 
 std::string replay_command(const std::string& plan) {

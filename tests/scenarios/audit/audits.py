@@ -8,7 +8,7 @@ from pathlib import Path
 
 FILES = Path(__file__).resolve().parent / "files/findings"
 HELD, VIOLATED, USAGE, BAD_INPUT = 0, 1, 64, 65  # As in scenarios/cli/exit_code.h.
-RUNS = 4
+RUNS = 2  # Enough to hit a coordinator and a leader.
 
 
 class Folder:

@@ -21,9 +21,8 @@ struct FaultLengths {
     sim::Duration session = sim::Duration::zero();  // After which a silent broker counts as dead.
     sim::Duration down = sim::Duration::zero();     // An outage that lasts as long is a harm.
     sim::Duration lagging = sim::Duration::zero();  // After which a follower has left the ISR.
-    sim::Duration request = sim::Duration::zero();
-    sim::Duration member = sim::Duration::zero();  // After which a silent member counts as dead.
-    sim::Duration commit = sim::Duration::zero();  // Between two automatic commits.
+    sim::Duration member = sim::Duration::zero();   // After which a silent member counts as dead.
+    sim::Duration commit = sim::Duration::zero();   // Between two automatic commits.
 
     explicit FaultLengths(const Scenario& scenario);
 };
@@ -42,9 +41,6 @@ FaultLengths::FaultLengths(const Scenario& scenario) {
     down = std::max(kLongestFailover + 15_s, session + 10_s);
     // The controller removes a follower that it cannot hear, and a leader one that does not fetch.
     lagging = std::min(session, time(cluster, kBroker, "replica.lag.time.max.ms") * 3 / 2) + 3_s;
-    for (const auto& each : scenario.producers) {
-        request = std::max(request, time(each, kProducer, "request.timeout.ms"));
-    }
     for (const auto& each : scenario.consumers) {
         member = std::max(member, time(each, kConsumer, "session.timeout.ms"));
         commit = std::max(commit, time(each, kConsumer, "auto.commit.interval.ms"));
@@ -318,7 +314,7 @@ void RowFaults::lost_response() {
     fault::Message message{.api = "Produce", .side = fault::Message::Side::kResponse};
     if (next_of(2) == 0) {
         message.nth = 1;
-        return add(message, lengths_.request + 5_s);
+        return add(message, 5_s);
     }
     message.fate = fault::Message::Fate::kHold;
     add(message, 2010_ms);
@@ -329,7 +325,10 @@ void RowFaults::lost_response() {
 
 void RowFaults::consumer_crash() {
     using namespace sim::literals;
-    const bool is_slow = next_of(2) == 0;
+    const bool is_slow = next_of(2) == 0 &&
+                         std::ranges::any_of(scenario_.consumers, [](const ConsumerScenario& each) {
+                             return each.concurrent.has_value();
+                         });
     away_ = seconds(1, 3);
     const std::vector<std::string> consumers = file::names_of_consumers(scenario_);
     for (const std::string& name : consumers) {

@@ -73,10 +73,14 @@ public:
     void one_death() {
         const Victim victim = any_victim();
         if (victim.has_slow_followers) slow_down_followers(victim);
+        restart_members_of(victim);
         kill(victim, kDeath);
     }
     void full_disk() {
-        add(fault::DiskFull{any_victim().target}, away_);
+        const Victim victim = any_victim();
+        restart_members_of(victim);
+        add(fault::DiskFull{victim.target}, away_);
+        scenario_.faults.back().optional = true;  // Not every node writes.
         // A broker exits when its disk is full, and only the healing starts it again.
         end_ = now_ + away_;
     }
@@ -103,7 +107,7 @@ public:
 
     Plan plan() && {
         scenario_.phases.faults = std::max(now_, end_);
-        scenario_.phases.within = scenario_.phases.within + lengths_.session;
+        scenario_.phases.within = kLongestFailover + lengths_.session;
         return scenarios::plan_of(scenario_, seed_);
     }
 
@@ -132,6 +136,7 @@ private:
     Victim leader_of(const TopicPlan& topic) const;
     Victim any_victim();
     void slow_down_followers(const Victim& leader);
+    void restart_members_of(const Victim& coordinator);
     void kill(const Victim& victim, Death death);
     void shut_down(const std::string& name, sim::Duration away);
     /// Adds a fault that begins now. The run goes on until the cluster has reacted to it.
@@ -217,6 +222,15 @@ void RowFaults::slow_down_followers(const Victim& leader) {
     now_ = now_ + 1_s;
 }
 
+/// Lets the members of groups leave before their coordinator fails, and start after it. A member
+/// that has its partitions reads on without a coordinator, and never needs its committed offsets.
+void RowFaults::restart_members_of(const Victim& coordinator) {
+    using namespace sim::literals;
+    if (coordinator.target != "coordinator(group-1)") return;
+    add(fault::ShutDown{list_of(file::names_of_consumers(scenario_))}, 3_s);
+    now_ = now_ + 2_s;
+}
+
 void RowFaults::kill(const Victim& victim, Death death) {
     if (death == Death::kDiskLoss || !victim.has_volume) {
         add(fault::Wipe{victim.target}, away_);
@@ -249,12 +263,15 @@ void RowFaults::isolation() {
 void RowFaults::rolling_restart() {
     using namespace sim::literals;
     std::vector<std::string> nodes = file::names_of_nodes(scenario_);
-    std::ranges::rotate(nodes, nodes.begin() + static_cast<std::ptrdiff_t>(next_of(nodes.size())));
+    std::rotate(nodes.begin(), nodes.begin() + static_cast<std::ptrdiff_t>(next_of(nodes.size())),
+                nodes.end());
     for (const std::string& name : nodes) {
         shut_down(name, 3_s);
-        // The next node waits until this one is in sync. A wiped one may wait for its old session.
-        const bool waits = !named(name).has_volume && name.starts_with("broker");
-        now_ = now_ + seconds(4, 5) + (waits ? lengths_.session : 0_s);
+        // The next node waits until this one is in sync. A broker first waits for the end of its
+        // old session, unless it has closed that in ZooKeeper.
+        const bool has_closed = scenario_.cluster.has_zookeeper() && named(name).has_volume;
+        const bool waits = name.starts_with("broker") && !has_closed;
+        now_ = now_ + seconds(3, 4) + (waits ? lengths_.session + 3_s : 0_s);
     }
 }
 
@@ -427,7 +444,9 @@ std::vector<Row> rows_of(const SmallCluster& cluster) {
         row.description = fmt::format(
             fmt::runtime(kind.description),
             fmt::arg("victim", "a leader, a follower, a coordinator or the active controller"),
-            fmt::arg("behind", "In some runs the followers are 1s behind, as under load."),
+            fmt::arg("behind",
+                     "Before some faults of a leader its followers are 1s behind, as under load; "
+                     "around that of a coordinator the consumers restart."),
             fmt::arg("out", "One follower is cut off until it has left the ISR. Then the leader"),
             fmt::arg("away", "1s to " + to_words(lengths.down)),
             fmt::arg("more", "up to " + to_words(lengths.session + sim::Duration::seconds(6))));

@@ -85,6 +85,28 @@ TEST(FaultRows, WithoutVolumesOneNewPodLosesNothingButAllAtOnceDo) {
     EXPECT_TRUE(row_shows(deployment, "restart-all", kLostRecords));
 }
 
+TEST(FaultRows, OneReplicaOfTheOffsetsStopsGroupsInACrash) {
+    Deployment deployment = sound_brokers();
+    const auto read_outage = [&] {
+        const RunResult result = run(plan_of(valid_cluster_of(deployment), "crash", 1));
+        return result.verdict.run_impact.longest_read_outage.value().length();
+    };
+    EXPECT_LT(read_outage(), kLongestFailover);
+    deployment.topics = {{"__consumer_offsets", 50, 1}};
+    EXPECT_GT(read_outage(), kLongestFailover);
+}
+
+TEST(FaultRows, ARollingRestartKeepsEnoughReplicasInSync) {
+    const SmallCluster cluster = valid_cluster_of(sound_brokers());
+    for (std::uint64_t seed = 0; seed < 3; ++seed) {
+        const RunResult result = run(plan_of(cluster, "rolling-restart", seed));
+        EXPECT_EQ(result.stats.faults, 6);
+        for (const auto& outage : result.verdict.run_impact.outages) {
+            EXPECT_EQ(outage.longest_below_min_isr, sim::Duration::zero()) << outage.partition;
+        }
+    }
+}
+
 TEST(FaultRows, AWeakProducerLosesRepeatsAndReordersRecords) {
     Deployment deployment = sound_brokers();
     deployment.clients = {{Scope::kProducer, 0, {{"acks", "1"}, {"linger.ms", "200"}}}};

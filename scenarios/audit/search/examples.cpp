@@ -63,9 +63,11 @@ sim::Result<void, std::string> Examples::write_next(std::int64_t tries,
     plan.scenario = result_.rows[example.job.row].fault;
     RunHarm shown = *runs_.find(example.job);
 
+    // The harm alone could get a simpler cause, such as a fault before a group's first commit.
     const auto shows_all = [&](const Outcome& outcome) {
         const RunHarm run = harm_of(outcome, runs_.release());
-        return std::ranges::all_of(example.harms, [&](Harm harm) { return run.has(harm); });
+        return std::ranges::includes(run.violations, shown.violations) &&
+               std::ranges::all_of(example.harms, [&](Harm harm) { return run.has(harm); });
     };
     const Shrunk shrunk = shrink(plan, {},
                                  {.workers = workers_,
@@ -108,7 +110,8 @@ bool Examples::draw() {
         return status.has_value();
     });
     for (; !written_.empty() && std::cmp_less(drawings_.size(), workers_); written_.pop_front()) {
-        Drawing& drawing = drawings_.emplace_back(written_.front());
+        Drawing& drawing = drawings_.emplace_back();
+        drawing.example = written_.front();
         const std::vector<std::string> command{program_,
                                                "run",
                                                "--quiet",

@@ -17,7 +17,7 @@ namespace assize::scenarios::audit {
 
 /// The example of each harmed cell: a shrunk plan, and the folder that `assize run` writes for it.
 /// Cells share an example if they choose the same run. Shrinking keeps the user's cluster, topics
-/// and clients; it removes faults, records and time.
+/// and clients, and all violations with their causes; it removes faults, records and time.
 class Examples {
 public:
     /// `program` is the path of `assize`; if it is empty, only plans are written.

@@ -86,8 +86,8 @@ void FixSearch::set_goals(const AuditResult& result) {
                       .has_loss = cells[static_cast<std::size_t>(Harm::kLost)].runs > 0};
             const std::vector<const RunHarm*> runs = runs_.unchanged(row);
             for (std::size_t run = 0; run < runs.size(); ++run) goal.runs.push_back(run);
-            std::ranges::stable_partition(goal.runs,
-                                          [&](std::size_t run) { return runs[run]->has(harm); });
+            std::stable_partition(goal.runs.begin(), goal.runs.end(),
+                                  [&](std::size_t run) { return runs[run]->has(harm); });
             goals_.push_back(std::move(goal));
         }
     }
@@ -253,6 +253,12 @@ void FixSearch::fill(AuditResult& result) {
         cell.fix.reset();
         if (goal.fix.empty()) continue;
         cell.fix = fix_of(goal.fix, {goal.row});
+        // A report shows equal fixes as one, so their price is that of all their rows.
+        Indexes alike;
+        for (const Goal& other : goals_) {
+            if (other.fix == goal.fix) alike = followed_by(alike, {other.row});
+        }
+        if (alike.size() > 1) cell.fix->price = fix_of(goal.fix, alike).price;
         rows = followed_by(rows, {goal.row});
     }
     result.all_fixes.reset();

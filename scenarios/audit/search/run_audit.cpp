@@ -4,6 +4,7 @@
 #include <poll.h>
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 #include "scenarios/audit/cluster/fault_rows.h"
@@ -119,22 +120,27 @@ void Auditor::count_runs() {
         fmt::format("{} --seed {} --runs {}", options_.command, options_.seed, most);
 }
 
-/// Lists each bug once for each row that met it, with the plan of the first such run.
+/// Lists each bug once, with the plan of the first run that met it. Violations without a known
+/// cause may be of different bugs, so they are listed for each row.
 sim::Result<void, std::string> Auditor::list_bugs() {
     std::vector<KnownBug>& bugs = result_.known_bugs;
     for (std::size_t row = 0; row < result_.rows.size(); ++row) {
         const std::string& fault = result_.rows[row].fault;
         const std::vector<const RunHarm*> runs = runs_.unchanged(row);
+        std::set<std::string> counted;  // The caveats that name this row.
         for (std::size_t run = 0; run < runs.size(); ++run) {
             for (KnownBug met : runs[run]->bugs) {
                 const auto listed = std::ranges::find_if(bugs, [&](const KnownBug& each) {
-                    return each.caveat == met.caveat && each.fault == fault;
+                    return each.caveat == met.caveat &&
+                           (!met.caveat.empty() || each.fault == fault);
                 });
                 if (listed != bugs.end()) {
                     ++listed->runs;
+                    if (counted.insert(met.caveat).second) listed->fault += ", " + fault;
                     continue;
                 }
                 const std::string name = met.caveat.empty() ? "unknown-cause" : met.caveat;
+                counted.insert(met.caveat);
                 met.fault = fault;
                 met.runs = 1;
                 met.plan = (options_.folder / fmt::format("{}-{}.toml", fault, name)).string();

@@ -30,8 +30,6 @@ bool release_has_bug(KafkaVersion release, const checkers::CaveatInfo& bug) {
 std::string explanation_of(const checkers::ImpactTotal& total, const Outcome& outcome) {
     const auto failure = std::ranges::find(outcome.failures, total.property, &Failure::property);
     if (failure == outcome.failures.end()) return total.sentence;
-    const checkers::CaveatInfo* caveat = checkers::find_caveat(failure->caveat);
-    if (caveat) return std::string(caveat->summary);
     return failure->unpromised.empty() ? failure->summary : failure->unpromised;
 }
 
@@ -104,6 +102,8 @@ RunHarm harm_of(const Outcome& outcome, KafkaVersion release) {
         outage_column(impact.longest_write_outage, "write to");
     run.columns.at(static_cast<std::size_t>(Harm::kReadOutage)) =
         outage_column(impact.longest_read_outage, "read");
+    for (const Failure& each : outcome.failures)
+        run.violations.insert(each.property + " " + each.caveat);
     run.sent = impact.sent;
     run.unacknowledged = impact.sent - impact.acknowledged;
     for (const checkers::LatencySummary& each : impact.latency) {

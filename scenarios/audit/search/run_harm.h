@@ -35,7 +35,8 @@ struct RunHarm {
     /// False if the run is no evidence about the user's cluster. It then has no harm.
     bool has_verdict = false;
     std::array<Column, kHarms> columns = {};
-    std::vector<KnownBug> bugs = {};  // Without `fault`, `runs` and `plan`.
+    std::vector<KnownBug> bugs = {};        // Without `fault`, `runs` and `plan`.
+    std::set<std::string> violations = {};  // Each a property and its known cause, if any.
     std::int64_t sent = 0;
     std::int64_t unacknowledged = 0;                      // Sends that failed or had no end.
     std::optional<sim::Duration> latency = std::nullopt;  // The median of sends before the fault.

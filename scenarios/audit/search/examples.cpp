@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <map>
 #include <utility>
 
 #include "scenarios/format/plan_file.h"
@@ -15,7 +16,8 @@ namespace assize::scenarios::audit {
 
 namespace {
 
-/// Returns the first run with the harm and the least worse harm, since a timeline shows the worst.
+/// Returns the first run with the harm and the least worse harm, since a report begins with the
+/// worst.
 std::size_t clearest_run(const std::vector<const RunHarm*>& runs, Harm harm) {
     const auto distraction = [&](const RunHarm* run) {
         int weight = run->has(harm) ? 0 : 1;
@@ -48,10 +50,6 @@ Examples::Examples(const RowRuns& runs, AuditResult& result, std::filesystem::pa
             example.harms.push_back(harm);
         }
     }
-}
-
-Cell& Examples::cell_of(const Example& example, Harm harm) {
-    return result_.rows[example.job.row].cells[static_cast<std::size_t>(harm)];
 }
 
 sim::Result<void, std::string> Examples::write_next(std::int64_t tries,
@@ -87,41 +85,54 @@ sim::Result<void, std::string> Examples::write_next(std::int64_t tries,
         }
     }
 
-    example.run = folder_ / run_name(plan.scenario, plan.seed);
-    example.plan = example.run.string() + ".toml";
-    if (auto written = write_whole_file(example.plan, to_toml(plan)); !written) return written;
+    const std::filesystem::path run = folder_ / run_name(plan.scenario, plan.seed);
+    const std::string path = run.string() + ".toml";
+    if (auto written = write_whole_file(path, to_toml(plan)); !written) return written;
+    std::map<Harm, Cell*> cells;
     for (const Harm harm : example.harms) {
-        cell_of(example, harm).plan = example.plan.string();
-        cell_of(example, harm).cause = shown.of(harm).cause;
+        Cell& cell = result_.rows[example.job.row].cells[static_cast<std::size_t>(harm)];
+        cell.plan = path;
+        cell.cause = shown.of(harm).cause;
+        cells[harm] = &cell;
     }
-    if (!program_.empty()) written_.push_back(std::move(example));
+    if (program_.empty()) return {};
+    const auto on_written = [this, cells, shown, run] {
+        for (const auto& [harm, cell] : cells) {
+            cell->report = run / kReportFile;
+            cell->timeline = run / kTimelineSvgFile;
+            queue_timeline(*cell, shown.of(harm), run);
+        }
+    };
+    waiting_.push_back({{"run", "--out", folder_, "--", path}, on_written});
     return {};
 }
 
+/// The timeline of a run shows its worst violation, which may not be the harm of the cell.
+void Examples::queue_timeline(Cell& cell, const RunHarm::Column& shown,
+                              const std::filesystem::path& run) {
+    if (shown.property.empty()) return;
+    const char* dash = shown.partition.empty() ? "" : "-";
+    const std::string path = run / fmt::format("{}{}{}.svg", shown.property, dash, shown.partition);
+    std::vector<std::string> arguments{"timeline", "--property", shown.property, "-o", path};
+    if (!shown.partition.empty()) arguments.push_back("--slice=" + shown.partition);
+    arguments.insert(arguments.end(), {"--", run.string()});
+    waiting_.push_front({std::move(arguments), [&cell, path] { cell.timeline = path; }});
+}
+
 bool Examples::draw() {
-    drawings_.remove_if([&](Drawing& drawing) {
-        const std::optional<int> status = drawing.process.exit_status();
-        const Example& example = drawing.example;
-        // Up to 2 the exit code is a verdict.
-        for (const Harm harm : status&&* status <= 2 ? example.harms : std::vector<Harm>{}) {
-            cell_of(example, harm).timeline = (example.run / kTimelineSvgFile).string();
-            cell_of(example, harm).report = (example.run / kReportFile).string();
-        }
+    running_.remove_if([](std::pair<Drawing, ChildProcess>& each) {
+        const std::optional<int> status = each.second.exit_status();
+        if (status && status <= 2) each.first.on_written();  // A verdict.
         return status.has_value();
     });
-    for (; !written_.empty() && std::cmp_less(drawings_.size(), workers_); written_.pop_front()) {
-        Drawing& drawing = drawings_.emplace_back();
-        drawing.example = written_.front();
-        const std::vector<std::string> command{program_,
-                                               "run",
-                                               "--quiet",
-                                               "--out",
-                                               folder_.string(),
-                                               "--",
-                                               drawing.example.plan.string()};
-        if (!drawing.process.start(command, StandardOutput::kToStandardError)) drawings_.pop_back();
+    for (; !waiting_.empty() && std::cmp_less(running_.size(), workers_); waiting_.pop_front()) {
+        auto& [drawing, process] = running_.emplace_back();
+        drawing = std::move(waiting_.front());
+        drawing.arguments.insert(drawing.arguments.begin(), {program_, "--quiet"});
+        if (!process.start(drawing.arguments, StandardOutput::kToStandardError))
+            running_.pop_back();
     }
-    return !drawings_.empty();
+    return !running_.empty();
 }
 
 }  // namespace assize::scenarios::audit

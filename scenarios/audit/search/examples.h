@@ -4,8 +4,10 @@
 #include <cstdint>
 #include <deque>
 #include <filesystem>
+#include <functional>
 #include <list>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "scenarios/audit/audit_result.h"
@@ -39,15 +41,14 @@ private:
     struct Example {
         RowRuns::Job job;
         std::vector<Harm> harms;
-        std::filesystem::path plan = {};
-        std::filesystem::path run = {};  // The folder.
     };
+    /// A command of `program_` that writes files.
     struct Drawing {
-        Example example;
-        ChildProcess process = {};
+        std::vector<std::string> arguments;
+        std::function<void()> on_written;
     };
 
-    Cell& cell_of(const Example& example, Harm harm);
+    void queue_timeline(Cell& cell, const RunHarm::Column& shown, const std::filesystem::path& run);
 
     const RowRuns& runs_;
     AuditResult& result_;
@@ -55,8 +56,8 @@ private:
     const std::string program_;
     const int workers_;
     std::deque<Example> chosen_;
-    std::deque<Example> written_;
-    std::list<Drawing> drawings_;
+    std::deque<Drawing> waiting_;
+    std::list<std::pair<Drawing, ChildProcess>> running_;
 };
 
 }  // namespace assize::scenarios::audit

@@ -48,8 +48,7 @@ std::string price_of(PricedRuns before, PricedRuns after) {
     const auto compare = [&](std::string_view what, std::string (*measure)(PricedRuns)) {
         const std::string was = measure(before);
         const std::string is = measure(after);
-        parts.push_back(was == is ? fmt::format("{} {} as before", what, is)
-                                  : fmt::format("{} {} instead of {}", what, is, was));
+        if (was != is) parts.push_back(fmt::format("{} {} instead of {}", what, is, was));
     };
     compare("median latency of a send", median_latency_text);
     compare("failed sends", failed_share_text);
@@ -61,6 +60,7 @@ std::string price_of(PricedRuns before, PricedRuns after) {
         if (runs == 0 || std::ranges::any_of(before, has_it)) continue;
         parts.push_back(fmt::format("records {} in {} of the runs instead of none", verb, runs));
     }
+    if (parts.empty()) return "none in these runs: latency, failed sends and outages are the same";
     return fmt::format("{}", fmt::join(parts, "; "));
 }
 

@@ -7,8 +7,8 @@
 
 namespace assize::scenarios::audit {
 
-/// Returns a sentence that compares runs before and after a change: the latency of sends, the sends
-/// that failed, the longest outages, and any harm to records that only the runs after it have.
+/// Returns a sentence with the differences between runs before and after a change: in the latency
+/// of sends, failed sends and the longest outages, and any harm to records that is new.
 std::string price_of(std::span<const RunHarm* const> before, std::span<const RunHarm* const> after);
 
 }  // namespace assize::scenarios::audit

@@ -43,6 +43,7 @@ void add_record_harm(const Outcome& outcome, RunHarm& run) {
             std::ranges::find(impacts, kCountedImpacts[i], &checkers::ImpactTotal::impact);
         if (total == impacts.end()) continue;
         const auto& [harm, verb] = kHarmsToRecords[i];
+        column(harm).property = total->property;
         column(harm).cause = fmt::format("{} of {} {} {} {}: {}", total->records, total->of,
                                          total->what, total->records == 1 ? "was" : "were", verb,
                                          explanation_of(*total, outcome));
@@ -66,7 +67,9 @@ RunHarm::Column outage_column(const std::optional<checkers::ClientOutage>& outag
                                  outage->partition, outage->length() / sim::Duration::seconds(1),
                                  outage->cause),
             .topics = {outage->topic},
-            .longest = outage->length()};
+            .longest = outage->length(),
+            .property = std::string(to_string(checkers::Property::kClusterRecovers)),
+            .partition = outage->partition};
 }
 
 }  // namespace

@@ -18,6 +18,7 @@
 #include "scenarios/cli/output/print_error.h"
 #include "scenarios/cli/output/timeline_output.h"
 #include "scenarios/cli/saved_run.h"
+#include "scenarios/plan/property_names.h"
 #include "scenarios/plan/suggest.h"
 
 namespace assize::scenarios {
@@ -34,6 +35,7 @@ struct TimelineCommand {
     std::string view = "sequence";
     std::vector<std::string> outputs;
     std::vector<std::string> slices;
+    std::string property;
     std::string from;
     std::string to;
     bool all = false;
@@ -119,6 +121,20 @@ std::optional<std::string> check_slices(const std::vector<SubjectRange>& slices,
     return std::nullopt;
 }
 
+// Removes the other properties from the verdict, so that this one leads if it is violated.
+std::optional<std::string> keep_property(const std::string& name, checkers::Verdict& verdict) {
+    if (name.empty()) return std::nullopt;
+    if (!verdict.find(name)) {
+        return fmt::format("this run has no property '{}'{}", name,
+                           did_you_mean(name, file::property_names()));
+    }
+    std::erase_if(verdict.properties, [&](const auto& each) { return each.name != name; });
+    std::erase_if(verdict.run_impact.impacts,
+                  [&](const auto& each) { return each.property != name; });
+    verdict.expectations.clear();
+    return std::nullopt;
+}
+
 void print_json(const std::vector<reports::Timeline>& pages,
                 const std::vector<std::string>& written) {
     std::int64_t shown = 0;
@@ -150,7 +166,7 @@ ExitCode tell(const TimelineCommand& command, const SavedRun& run,
         print_json(pages, written);
     } else if (command.outputs.empty()) {
         fmt::print("{}", pages_as_text(pages, command.text));
-    } else {
+    } else if (!common.quiet) {
         fmt::print("wrote {}\n", fmt::join(written, " "));
     }
     return ExitCode::kHeld;
@@ -159,7 +175,7 @@ ExitCode tell(const TimelineCommand& command, const SavedRun& run,
 ExitCode draw_causes(const TimelineCommand& command, const CLI::App& parser,
                      const CommonOptions& common) {
     for (const std::string option :
-         {"--slice", "--from", "--to", "--all", "--rows", "--width", "--ascii"}) {
+         {"--slice", "--property", "--from", "--to", "--all", "--rows", "--width", "--ascii"}) {
         if (parser.count(option) == 0) continue;
         return print_error(ExitCode::kUsage, option + " does not apply to --view causes");
     }
@@ -227,10 +243,11 @@ ExitCode run_timeline(const TimelineCommand& command, const CLI::App& parser,
                                                          command.text.width, kWidthLeast));
     }
     if (command.rows < 2) return print_error(ExitCode::kUsage, "the minimum of --rows is 2");
-    const auto run = read_saved_run(command.run);
+    auto run = read_saved_run(command.run);
     if (!run) return print_error(ExitCode::kBadInput, run.error());
-    if (const auto failure = check_slices(options.subjects, run->log)) {
-        return print_error(ExitCode::kUsage, *failure);
+    for (const auto& failure : {check_slices(options.subjects, run->log),
+                                keep_property(command.property, run->summary.verdict)}) {
+        if (failure) return print_error(ExitCode::kUsage, *failure);
     }
     return tell(command, *run, reports::make_timelines(run->log, run->summary.verdict, options),
                 common);
@@ -259,6 +276,8 @@ Command add_timeline(CLI::App& line, const CommonOptions& common) {
         ->add_option("--view", command->view,
                      "sequence (default), or causes: the happens-before graph")
         ->type_name("VIEW");
+    parser->add_option("--property", command->property, "Show its violation; default: the worst")
+        ->type_name("NAME");
     parser->add_option("--from", command->from, "Start time: 2943.190 (in ms), 2.9s")
         ->type_name("TIME");
     parser->add_option("--to", command->to, "End time")->type_name("TIME");

@@ -89,7 +89,6 @@ TEST(PriceOfFix, NamesFailedSendsAndNewHarm) {
     after.columns[static_cast<std::size_t>(Harm::kDuplicated)].cause = "a retry";
     EXPECT_EQ(price_of(std::vector{&before}, std::vector<const RunHarm*>{&after}),
               "median latency of a send 4.0 ms instead of 1.5 ms; failed sends 1% instead of 0%; "
-              "longest write outage 0 s as before; longest read outage 0 s as before; "
               "records duplicated in 1 of the runs instead of none");
 }
 

@@ -84,6 +84,12 @@ class TimelineCommand(unittest.TestCase):
         self.assertNotIn("send producer-1/41", text)
         self.assertIn("the events of orders-0\n", self.text("--slice", "orders-0"))
 
+    def test_a_property_decides_which_violation_is_shown(self):
+        self.assertEqual(self.text("--property", "durability.acked-survives"), self.text())
+        verdict = json.loads(Path(self.path("run"), "verdict.json").read_text())
+        held = next(each["name"] for each in verdict["properties"] if each["status"] == "held")
+        self.assertNotIn("VIOLATION", self.text("--property", held))
+
     def test_a_window_leaves_out_what_is_before_and_after(self):
         text = self.text("--from", "2192.880", "--to", "2195.000")
         self.assertIn("acked @41", text)
@@ -131,6 +137,8 @@ class TimelineCommand(unittest.TestCase):
                 ("--slice is 'orders-0@x'", "--slice", "orders-0@x"),
                 ("--slice is 'orders-0@5..3'", "--slice", "orders-0@5..3"),
                 ("did you mean orders-0?", "--slice", "order-0"),
+                ("did you mean durability.acked-survives?",
+                 "--property", "durability.acked-survive"),
                 ("--from is 'soon'", "--from", "soon"),
                 ("--to is before --from", "--from", "3s", "--to", "2s"),
                 ("the minimum is 40 columns", "--width", "10"),

@@ -80,7 +80,11 @@ Place place_of(const InputFile& file, const BrokerFile::Property& property) {
         kept = skip_blanks(line, kept + 1);
     }
     int lines = 1;
-    while (line_at(file, property.line + lines - 1).ends_with('\\')) ++lines;
+    for (int last = property.line; last < std::ssize(file.lines); ++last, ++lines) {
+        const std::string_view text = line_at(file, last);
+        const std::size_t backslashes = text.size() - (text.find_last_not_of('\\') + 1);
+        if (backslashes % 2 == 0) break;
+    }
     return {{Edit::Kind::kReplace, std::string(line.substr(0, kept)) + "{value}", file.path,
              property.line, lines}};
 }

@@ -169,7 +169,8 @@ TEST(ReadFiles, an_edited_file_gives_the_changed_deployment) {
         }
         const FileText changed = edited(file, changes);
         const Deployment after = understood({changed});
-        EXPECT_EQ(settings_in(after), settings_in(with_changes(before, changes))) << changed.text;
+        EXPECT_EQ(settings_in(with_changes(after, {})), settings_in(with_changes(before, changes)))
+            << changed.text;
         EXPECT_THAT(nodes_in(after), Not(HasSubstr("!"))) << changed.text;
     }
 }

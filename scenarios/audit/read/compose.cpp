@@ -138,11 +138,11 @@ void read_created_topics(const ComposeService::Variable& variable, Reading& read
         words.resize(std::max<std::size_t>(words.size(), 3));
         if (words[0].empty()) continue;
         Topic topic{.name = words[0]};
-        const auto number = [&](const std::string& word) {
-            return reading.count({key, word.empty() ? each : word, path, line}, 1);
-        };
-        topic.partitions = number(words[1]);
-        topic.replication_factor = static_cast<std::int16_t>(std::min(number(words[2]), 2000));
+        // A variable can stand for all of an entry.
+        if (words[1].empty()) words[1] = words[2] = unresolved_in(each);
+        topic.partitions = reading.count({key, words[1], path, line}, 1);
+        topic.replication_factor = static_cast<std::int16_t>(
+            std::min(reading.count({key, words[2], path, line}, 1), 2000));
         if (words.size() > 3) {
             reading.set(model::config::Scope::kTopic, {"cleanup.policy", words[3], path, line},
                         topic.config);

@@ -154,7 +154,8 @@ bool matches_profiles(const std::string& expression, const std::set<std::string>
 class SpringApplication {
 public:
     SpringApplication(std::vector<const InputFile*> files, Reading& reading) : reading_(reading) {
-        std::ranges::stable_partition(files, [](auto* it) { return profile_in_name(*it).empty(); });
+        std::stable_partition(files.begin(), files.end(),
+                              [](auto* it) { return profile_in_name(*it).empty(); });
         std::vector<SpringDocument> all;
         for (const InputFile* file : files) {
             for (auto& each : spring_documents_of(*file)) all.push_back(std::move(each));

@@ -63,7 +63,7 @@ ImpactLine sends_line(const RunImpact& run_impact) {
 std::string elections_in_words(const RunImpact& run_impact) {
     std::int64_t unclean = 0;
     for (const PartitionOutage& each : run_impact.outages) unclean += each.unclean_elections;
-    return fmt::format("{} election{}{}", grouped(run_impact.elections),
+    return fmt::format("{} leader election{}{}", grouped(run_impact.elections),
                        run_impact.elections == 1 ? "" : "s",
                        unclean > 0 ? fmt::format(" ({} unclean)", grouped(unclean)) : "");
 }

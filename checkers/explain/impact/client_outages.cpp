@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <functional>
+#include <iterator>
 #include <map>
 #include <string>
 #include <tuple>
@@ -106,9 +107,7 @@ private:
         } else if (was_absent) {
             wait.cause = times.absence_of(client.processes.front(), wait.span)->text;
         } else if (follows_fault && wait.length() > client.busy_for) {
-            const std::string during = faults.during(wait.span);
-            wait.cause = during.empty() ? "it had not recovered from an earlier fault"
-                                        : "it was held up" + during;
+            wait.cause = "it was held up" + faults.during(wait.span);
         }
     }
 
@@ -118,8 +117,8 @@ private:
 /// Returns the time at which a call ended, or else its producer.
 sim::Instant end_of_wait(const OutageEvidence& evidence, const std::string& producer,
                          sim::EventId began, sim::EventId ended) {
-    if (ended != ledger::kNoEvent) return evidence.times.of(ended);
-    return evidence.times.death_of(producer, evidence.times.of(began));
+    const RunTimes& times = evidence.times;
+    return std::min(times.of(ended), times.death_of(producer, times.of(began)));
 }
 
 void add_send(ClientWaits& waits, const ledger::Send& send, const ledger::Send* before,
@@ -204,22 +203,33 @@ std::optional<ClientOutage> longest_write_outage(const OutageEvidence& evidence,
         std::map<std::tuple<std::uint32_t, std::uint32_t, std::uint32_t>,
                  std::pair<ClientWaits, const ledger::Send*>>
             streams;
+        // A send that expired before it was sent has no partition, but its key has one.
+        std::map<std::pair<std::uint32_t, std::uint32_t>, std::uint32_t> of_key;
+        for (const ledger::Send& send : ledger.sends().of(producer)) {
+            if (send.key == ledger::kNoNumber || send.partition == ledger::kNoNumber) continue;
+            of_key[{send.topic, send.key}] = send.partition;
+        }
         for (const ledger::Send& send : ledger.sends().of(producer)) {
             if (!send.invoked_at_all()) continue;
-            auto& [waits, last] = streams[{send.incarnation, send.topic, send.partition}];
+            std::uint32_t partition = send.partition;
+            if (partition == ledger::kNoNumber && of_key.contains({send.topic, send.key})) {
+                partition = of_key.at({send.topic, send.key});
+            }
+            auto& [waits, last] = streams[{send.incarnation, send.topic, partition}];
             add_send(waits, send, std::exchange(last, &send), name, evidence);
         }
-        // Any acknowledgement of its topic is progress for a send that never got a partition.
-        std::map<std::uint32_t, std::vector<sim::Instant>> progress;
+        // Sends without a known partition come last, and count with all others of their topic.
+        std::map<std::uint32_t, ClientWaits> of_topics;
         for (auto& [key, stream] : streams) {
             const auto [incarnation, topic, partition] = key;
-            std::vector<sim::Instant>& of_topic = progress[topic];
-            ClientWaits& waits = stream.first;
-            of_topic.insert(of_topic.end(), waits.progress.begin(), waits.progress.end());
+            ClientWaits& all = of_topics[topic];
+            std::ranges::copy(stream.first.waits, std::back_inserter(all.waits));
+            std::ranges::copy(stream.first.progress, std::back_inserter(all.progress));
             const bool is_placed = partition != ledger::kNoNumber;
-            if (!is_placed) waits.progress = of_topic;
+
             stall.offer({name, name, {name}}, ledger.word(topic),
-                        is_placed ? std::string_view(ledger.partition_name(partition)) : "", waits);
+                        is_placed ? std::string_view(ledger.partition_name(partition)) : "",
+                        is_placed ? stream.first : all);
         }
     }
     return stall.longest;
@@ -256,7 +266,10 @@ std::optional<ClientOutage> longest_read_outage(const OutageEvidence& evidence,
     }
     for (const ledger::ReadSpan& span : ledger.read_spans().all()) {
         const auto found = of_process.find(ledger.read_spans().reader_name(span.reader));
-        if (found != of_process.end()) found->second->partitions[span.partition].push_back(&span);
+        if (found == of_process.end()) continue;
+        // A worker of a pipeline also reads its own output, once, to restore its state.
+        const bool is_input = span.is_of_group() || found->second->client.subject.empty();
+        if (is_input) found->second->partitions[span.partition].push_back(&span);
     }
     LongestStall stall(evidence, times);
     for (const auto& [name, reader] : readers) {

@@ -11,21 +11,24 @@ void FaultTimes::on_event(const Events& event) {
             first_at_ = event.at;
         }
         last_at_ = event.at;
-        if (began->lasting != model::Lasting::kUntilEnd) return;
-        open_.insert(began->fault);
-        lasting_.insert_or_assign(began->fault,
-                                  Fault{{event.at, sim::Instant::never()}, began->what});
+        const bool lasts = began->lasting == model::Lasting::kUntilEnd;
+        if (lasts) open_.insert(began->fault);
+        faults_.insert_or_assign(
+            began->fault, Fault{{event.at, lasts ? sim::Instant::never() : event.at}, began->what});
     } else if (const auto* ended = event.as<model::FaultEnded>()) {
         last_at_ = event.at;
-        if (open_.erase(ended->fault) > 0) lasting_.at(ended->fault).span.to = event.at;
+        if (open_.erase(ended->fault) > 0) faults_.at(ended->fault).span.to = event.at;
     }
 }
 
 std::string FaultTimes::during(TimeSpan span) const {
-    const auto shared = [&](const auto& each) { return overlap(each.second.span, span); };
-    const auto most = std::ranges::max_element(lasting_, {}, shared);
-    if (most == lasting_.end() || shared(*most) <= sim::Duration::zero()) return {};
-    return " during \"" + most->second.what + "\"";
+    const Fault* most = nullptr;
+    for (const auto& [number, fault] : faults_) {
+        if (fault.span.from >= span.to) continue;
+        if (!most || overlap(fault.span, span) > overlap(most->span, span)) most = &fault;
+    }
+    if (!most) return {};
+    return (most->span.to <= span.from ? " after \"" : " during \"") + most->what + "\"";
 }
 
 FaultPeriod FaultTimes::period_of(sim::Instant at) const {

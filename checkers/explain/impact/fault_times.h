@@ -32,7 +32,7 @@ public:
     /// Returns true if no fault had begun before the event.
     bool is_before_faults(sim::EventId event) const { return !first_ || event < *first_; }
     /// Returns ` during "cut broker-1 | broker-2"`, for the fault that shares most time with a
-    /// span; an empty text if none does.
+    /// span, or ` after "..."` for the nearest one if that had ended; else an empty text.
     std::string during(TimeSpan span) const;
 
 private:
@@ -41,7 +41,7 @@ private:
         std::string what;
     };
 
-    std::map<std::int64_t, Fault> lasting_;  // By their numbers in the plan.
+    std::map<std::int64_t, Fault> faults_;  // By their numbers in the plan.
     std::optional<sim::EventId> first_;
     sim::Instant first_at_ = sim::Instant::never();
     sim::Instant last_at_ = sim::Instant::origin();  // The last time that a fault began or ended.

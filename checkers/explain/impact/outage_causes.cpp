@@ -357,7 +357,8 @@ private:
         const std::string& name =
             ledger_.sends().producer_name(ledger_.sends().batches()[first.sent].producer);
         const ProducerSetup* producer = setup_.producer(name);
-        const auto* absence = times.absence_of(name, span);
+        const auto* absence =
+            times.was_mostly_absent(name, span) ? times.absence_of(name, span) : nullptr;
         OutageCause cause{absence ? absence->text : name + " did not end it" + faults.during(span)};
         const bool is_committed = marker && marker->part == ledger::TransactionPart::kCommitMarker;
         if (is_mostly(Kind::kNoTransactionCoordinator, name, span)) {
@@ -366,7 +367,7 @@ private:
                    is_mostly(Kind::kBelowMinIsr, partition, span) ||
                    is_mostly(Kind::kStalledIsr, partition, span)) {
             return;
-        } else if (producer && !marker && span.length() > producer->transaction_timeout) {
+        } else if (!marker) {
             cause.text = fmt::format("no marker ever ended the transaction of {}", name);
         } else if (producer && !is_committed) {
             cause = until_timeout(cause.text + ", and a transaction stays open for up to",

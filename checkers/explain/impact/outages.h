@@ -69,7 +69,8 @@ public:
         Stopwatch without_leader = {};
         Stopwatch below_min_isr = {};
         /// With a leader and enough replicas in sync, and yet the high watermark stood still.
-        Stopwatch uncommitted = {.ignores = sim::Duration::seconds(1)};
+        /// After a change of leaders a follower may back off for a second.
+        Stopwatch uncommitted = {.ignores = sim::Duration::milliseconds(1500)};
         std::int64_t elections = 0;
         std::int64_t unclean_elections = 0;
 

@@ -61,13 +61,13 @@ TEST(RunImpact, HasTheLongestOutageOfEachKindWithItsCauseAndTheWaitsOfClients) {
     run_impact.longest_write_outage = {lasting(9_s), "p",     "t",
                                        "t-0",        "above", OutageKind::kNoLeader};
     run_impact.longest_read_outage = {lasting(20_s), "c", "t", "t-1", "c was paused"};
-    EXPECT_EQ(
-        text_of(run_impact),
-        "records: 0 acknowledged\n"
-        "outages: g was in a rebalance for 12 s: one was late\n"
-        ": t-0 had no leader for 9.6 s: it crashed; 2 more for less, 3 elections (1 unclean)\n"
-        "waits: p could not write to t-0 for 9.0 s; c got nothing from t-1 for 20 s: c was "
-        "paused\n");
+    EXPECT_EQ(text_of(run_impact),
+              "records: 0 acknowledged\n"
+              "outages: g was in a rebalance for 12 s: one was late\n"
+              ": t-0 had no leader for 9.6 s: it crashed; 2 more for less, 3 leader elections (1 "
+              "unclean)\n"
+              "waits: p could not write to t-0 for 9.0 s; c got nothing from t-1 for 20 s: c was "
+              "paused\n");
     EXPECT_EQ(in_lines(run_impact, OutageLines::kLongest).size(), 2u);
 }
 

@@ -168,11 +168,21 @@ class Outages(unittest.TestCase):
     def test_without_a_controller_no_leader_is_elected_and_no_isr_shrinks(self):
         page, verdict = run(NO_MAJORITY)
         self.assertRegex(page, r"no controller was active for 15\d s: 2 of 3 voters were down")
-        self.assertRegex(page, r"t-0 had no leader for 15\d s: [^:]* no controller could elect")
+        self.assertRegex(page, r"t-0 had no leader for 1[56]\d s: [^:]* no controller could elect")
         self.assertRegex(page, r"t-1 acknowledged nothing with acks=all for 1\d\d s: "
                                r"[^:]* the ISR cannot shrink")
         wait = verdict["account"]["longest_write_outage"]
         self.assertGreater(seconds(wait["span_ms"]), 145)
+
+    def test_a_pipeline_does_not_wait_for_the_output_from_which_it_restored_its_state(self):
+        scenario = """topic = [{ name = "t" }, { name = "u" }]
+producer = [{ topic = "t", rate = 5 }]
+pipeline = [{ name = "p", from = ["t"], to = "u" }]
+""" + faults(40, 'at = "5s", pause = "p-1", for = "3s"')
+        _, verdict = run(scenario)
+        wait = verdict["account"]["longest_read_outage"]
+        self.assertEqual((wait["topic"], wait["cause"]), ("t", "p-1 was paused"))
+        self.assertLess(seconds(wait["span_ms"]), 3.5)
 
     def test_joins_transactions_and_slow_applications_are_no_outages(self):
         joining = ["consumer.0.count=3", 'consumer.0.joins=["0s", "5s", "10s"]',

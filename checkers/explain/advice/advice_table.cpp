@@ -16,6 +16,7 @@ namespace topics = changes_of_topics;
 
 constexpr std::nullopt_t kAnyProperty = std::nullopt;
 
+constexpr std::string_view kLaterEviction = "a group waits for longer for a member that hangs";
 constexpr std::string_view kMorePolls = "more calls of poll(), and more commits";
 constexpr std::string_view kFewerCopies =
     "fewer copies of that internal topic; or start more brokers";
@@ -70,6 +71,8 @@ constexpr auto kAdviceTable = std::to_array<AdviceRow>({
     {Impact::kRepeated, Property::kExactlyOnce, "ConsumerGroupMetadata",
      "a worker that lost its partition has to abort its transaction", consumers::group_metadata},
     {Impact::kRepeated, kAnyProperty, "max.poll.records", kMorePolls, consumers::max_poll_records},
+    {Impact::kRepeated, kAnyProperty, "max.poll.interval.ms", kLaterEviction,
+     consumers::max_poll_interval},
     {Impact::kRepeated, kAnyProperty, "offsets.retention.minutes",
      "coordinators keep the offsets of unused groups for longer", cluster::offsets_retention},
     {Impact::kRepeated, kAnyProperty, "offsets.topic.replication.factor",
@@ -94,8 +97,8 @@ constexpr auto kAdviceTable = std::to_array<AdviceRow>({
      topics::replicas_on_running_brokers},
     {Impact::kStuck, Property::kConsumersCatchUp, "max.poll.records", kMorePolls,
      consumers::max_poll_records},
-    {Impact::kStuck, Property::kConsumersCatchUp, "max.poll.interval.ms",
-     "a group waits for longer for a member that hangs", consumers::max_poll_interval},
+    {Impact::kStuck, Property::kConsumersCatchUp, "max.poll.interval.ms", kLaterEviction,
+     consumers::max_poll_interval},
     {Impact::kStuck, Property::kConsumersCatchUp, "offsets.topic.replication.factor", kFewerCopies,
      cluster::fewer_internal_replicas},
     {Impact::kStuck, Property::kTransactionsClose, "transaction.partition.verification.enable",

@@ -67,7 +67,16 @@ std::vector<AdviceCase> cases_of_incidents() {
         {"offsets_topic_power_loss", Impact::kRepeated, {"log.flush.interval.messages"}},
         {"producer_state_lost", Impact::kRepeated, {"producer.id.expiration.ms"}},
         {"power_loss_all", Impact::kLost, {"flush.messages"}},
-        short_case("slow_record", Impact::kStuck, {"max.poll.records", "max.poll.interval.ms"},
+        short_case("slow_record_blocks", Impact::kStuck, {"max.poll.interval.ms"}, R"toml(
+            producer = [{ topic = "t", records = 3, rate = 50 }]
+            [[consumer]]
+            group = "g"
+            topics = ["t"]
+            commit = "after"
+            processing = "2s"
+            config = { "max.poll.interval.ms" = 1000, "max.poll.records" = 1 })toml"),
+        short_case("slow_record_repeats", Impact::kRepeated,
+                   {"max.poll.records", "max.poll.interval.ms"},
                    R"toml(
             producer = [{ topic = "t", records = 3, rate = 50 }]
             [[consumer]]
@@ -76,14 +85,17 @@ std::vector<AdviceCase> cases_of_incidents() {
             commit = "after"
             processing = "2s"
             config = { "max.poll.interval.ms" = 1000 })toml"),
-        short_case("wiped_coordinator", Impact::kRepeated, {"offsets.topic.replication.factor"},
+        short_case("coordinator_loses_power", Impact::kRepeated,
+                   {"offsets.topic.replication.factor"},
                    R"toml(
-            cluster = { config = { "offsets.topic.replication.factor" = 1 } }
+            cluster.config = { "offsets.topic.replication.factor" = 1 }
+            cluster.disk = { nothing_survives = 100 }
+            topic = [{ name = "t", config = { "flush.messages" = 1 } }]
             producer = [{ topic = "t", records = 5, rate = 5 }]
             consumer = [{ group = "g", topics = ["t"], commit = "after" }]
             phases = { faults = "30s" }
             fault = [{ at = "6s", shut_down = "consumer-1", for = "20s" },
-                     { at = "7s", wipe = "coordinator(g)", for = "1s" }])toml"),
+                     { at = "7s", power_loss = "coordinator(g)", for = "1s" }])toml"),
     };
 }
 

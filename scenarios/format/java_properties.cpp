@@ -173,6 +173,8 @@ sim::Result<BrokerFile, FileError> read_server_properties(std::string_view text,
                                    "values and the settings of clients",
                                    found)});
     };
+    auto file = read_properties(text, path);
+    if (!file || file->properties.empty()) return file;
     Lines lines(text);
     while (const auto line = lines.next()) {
         const auto [key, value] = split(line->text);
@@ -182,8 +184,6 @@ sim::Result<BrokerFile, FileError> read_server_properties(std::string_view text,
             return refuse(line->number, "another format");
         }
     }
-    auto file = read_properties(text, path);
-    if (!file || file->properties.empty()) return file;
     int of_brokers = 0;
     int of_clients = 0;
     for (const auto& [key, value, line] : file->properties) {

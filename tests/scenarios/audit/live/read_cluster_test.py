@@ -82,8 +82,9 @@ class PlainCluster(ServeTest):
     def test_all_topics_are_read_while_a_broker_is_down(self):
         topics = "".join(f'[[topic]]\nname = "t{it}"\nassignment = [[1]]\n' for it in range(120))
         server = self.serve(self.scenario(
-            topics + '[[fault]]\nat = "0s"\nstop = "broker-3"\nfor = "30m"\n'), "--speed", 5)
-        time.sleep(2)
+            topics + '[[fault]]\nat = "0s"\nshut_down = "broker-3"\nfor = "30m"\n'))
+        while "broker 3 at" in run(["kcat", "-L", "-t", "orders", "-b", address(server)]).stdout:
+            time.sleep(0.2)
         result = audit(self.folder / "out", "--bootstrap-server", address(server), "--budget", "1s")
         self.assertIn("Broker 3 is down", str(result["assumed"]))
         self.assertEqual(len(set(re.findall(r"'t\d+'", str(result["read"])))), 120)

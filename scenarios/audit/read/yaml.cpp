@@ -78,7 +78,9 @@ private:
         node.line = mark.line + 1;
         node.column = mark.column;
         node.is_in_flow = open_.back().is_flow;
-        if (node || open_.size() > 1) open_.back().node.children.push_back(std::move(node));
+        // An empty item is left out, since the parser gives it the position of the next one.
+        Yaml& parent = open_.back().node;
+        if (node || parent.kind == Yaml::Kind::kMap) parent.children.push_back(std::move(node));
     }
 
     void close() {
@@ -99,6 +101,7 @@ private:
             if (key.kind == Yaml::Kind::kMap && key.is_in_flow && !key.children.empty()) {
                 return {.kind = Yaml::Kind::kScalar, .text = "{{" + key.children[0].key + "}}"};
             }
+            if (key.text.empty()) continue;
             if (key.text == "<<") {
                 if (value.kind == Yaml::Kind::kMap)
                     merged.push_back(std::move(value));

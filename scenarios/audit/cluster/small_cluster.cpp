@@ -94,6 +94,17 @@ void SmallClusterWriter::bound_groups() {
             "No topic is given: one with the defaults of the brokers. The "
             "output of kafka-topics --describe tells the real ones.");
     }
+    for (const Topic& topic : deployment_.topics) {
+        if (topic.name != model::metadata::kTransactionsTopic ||
+            topics_.back().name == topic.name) {
+            continue;
+        }
+        cluster_.ignored.push_back(
+            {Note::Weight::kOutage,
+             fmt::format("{} (replication.factor={}): give a producer with a transactional.id to "
+                         "simulate it.",
+                         topic.name, topic.replication_factor)});
+    }
     if (groups_.size() <= kSimulatedGroupsMost) return;
     std::size_t topics = 0;
     for (std::size_t i = kSimulatedGroupsMost; i < groups_.size(); ++i) topics += groups_[i].size();

@@ -116,6 +116,17 @@ TEST(SmallCluster, IgnoredKeysAreListedByReasonWithAMisspeltOneFirst) {
     EXPECT_FALSE(cluster.scenario.cluster.config.contains("ssl.client.auth"));
 }
 
+TEST(SmallCluster, TheTopicOfTransactionsIsSimulatedOnlyWithThemAndOtherwiseNamed) {
+    Deployment deployment = sound_brokers();
+    deployment.topics = {{"__transaction_state", 50, 2}};
+    EXPECT_THAT(joined_notes(valid_cluster_of(deployment).ignored),
+                HasSubstr("__transaction_state (replication.factor=2)"));
+    deployment.clients = {{Scope::kProducer, 0, {{"transactional.id", "shop"}}}};
+    const SmallCluster cluster = valid_cluster_of(deployment);
+    EXPECT_TRUE(cluster.ignored.empty());
+    EXPECT_EQ(cluster.scenario.cluster.config.at("transaction.state.log.replication.factor"), "2");
+}
+
 TEST(SmallCluster, AnInvalidValueOrAConflictIsAnErrorOfItsFile) {
     const auto invalid = small_cluster_of(brokers_with(3, {{"min.insync.replicas", "many"}}));
     ASSERT_FALSE(invalid);

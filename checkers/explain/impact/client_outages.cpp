@@ -125,8 +125,14 @@ void add_send(ClientWaits& waits, const ledger::Send& send, const ledger::Send* 
               const std::string& producer, const OutageEvidence& evidence) {
     const RunTimes& times = evidence.times;
     const sim::Instant ended = end_of_wait(evidence, producer, send.invoked, send.ended);
-    const bool fails_again = before && !before->ok() && !send.ok();
-    waits.waits.push_back({times.of(fails_again ? before->invoked : send.invoked), ended});
+    TimeSpan wait{times.of(send.invoked), ended};
+    // The time between a send that failed and the next one counts, unless that succeeds at once.
+    if (before && before->outcome && !before->ok() &&
+        (!send.ok() || wait.length() > kNoticedWait)) {
+        const sim::Instant failed = times.of(before->ended);
+        if (wait.from - failed <= kOrdinaryWait) wait.from = std::min(wait.from, failed);
+    }
+    waits.waits.push_back(wait);
     if (send.ok()) waits.progress.push_back(ended);
     if (send.transaction == ledger::kNoNumber) return;
     if (before && before->transaction == send.transaction) return;

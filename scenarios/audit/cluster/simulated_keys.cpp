@@ -90,8 +90,12 @@ std::vector<FileError> keep_simulated_keys(Deployment& deployment) {
         if (std::ranges::count(errors, error) == 0) errors.push_back(error);
     };
     for (Node& node : deployment.nodes) keep(node.config, kBroker, 0, "");
+    // Thousands of topics have few different settings, and the search does this for each change.
+    std::map<model::config::Settings, model::config::Settings> kept;
     for (Topic& topic : deployment.topics) {
-        keep(topic.config, kTopic, 0, fmt::format("topic {}: ", topic.name));
+        const auto [known, is_new] = kept.try_emplace(topic.config, topic.config);
+        if (is_new) keep(known->second, kTopic, 0, fmt::format("topic {}: ", topic.name));
+        topic.config = known->second;
     }
     for (Client& client : deployment.clients) keep(client.config, client.scope, client.source, "");
     deployment.ignored.clear();

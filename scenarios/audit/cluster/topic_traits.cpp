@@ -115,7 +115,11 @@ std::vector<TopicTraits> traits_of_topics(const Deployment& deployment) {
     for (std::size_t rack = 0; rack < map.racks.size(); ++rack) {
         for (const Node* node : map.racks[rack]) map.rack_of[node->id] = rack;
     }
-    const model::config::Settings& broker = brokers_in(deployment).front()->config;
+    model::config::Settings broker = brokers_in(deployment).front()->config;
+    for (const auto& [of_topic, key] : kTopicKeysThatMatter) {
+        // Looks up each default once, and not for each topic.
+        broker.emplace(key, value_in(broker, model::config::Scope::kBroker, key));
+    }
     std::vector<TopicTraits> topics;
     for (const Topic& topic : deployment.topics) {
         if (model::metadata::is_internal_topic(topic.name)) continue;

@@ -63,6 +63,8 @@ void FixSearch::set_goals(const AuditResult& result) {
     goals_.clear();
     for (std::size_t column = 0; column < kHarms; ++column) {
         const auto harm = static_cast<Harm>(column);
+        const auto is_clear = [&](const Row& row) { return row.cells[column].runs == 0; };
+        if (std::ranges::all_of(result.rows, is_clear)) continue;
         // Only a loss is confined to the topics that show it: the cause of other harm can be in an
         // internal topic. All rows get the same candidates, so that their fixes are alike.
         std::set<std::size_t> groups;
@@ -78,8 +80,8 @@ void FixSearch::set_goals(const AuditResult& result) {
             if (known == candidates_.end()) candidates_.push_back(std::move(each));
         }
         for (std::size_t row = 0; row < result.rows.size(); ++row) {
+            if (is_clear(result.rows[row])) continue;
             const auto& cells = result.rows[row].cells;
-            if (cells[column].runs == 0) continue;
             Goal goal{.row = row,
                       .harm = harm,
                       .candidates = set,

@@ -61,6 +61,10 @@ sim::Result<ParsedFile, std::string> parse_input(const std::string& path, std::s
         bytes.remove_prefix(line.size());
         bytes.remove_prefix(bytes.starts_with("\r\n") ? 2 : bytes.empty() ? 0 : 1);
         text.append(parsed.file.lines.emplace_back(line)) += '\n';
+        // Maven fills in "@project.name@", which is a variable too, but not YAML before that.
+        if (const std::size_t at = line.find(": @"); at != line.npos) {
+            text[text.size() - line.size() + at + 1] = '$';
+        }
         const std::size_t mark = line.find_first_of(":=#");
         if (mark != line.npos && line[mark] != '#') more_colons += line[mark] == ':' ? 1 : -1;
     }

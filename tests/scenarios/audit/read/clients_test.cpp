@@ -169,6 +169,7 @@ TEST(LibrdkafkaFile, HasAConsumerThatStoresOffsetsBeforeItProcessesRecords) {
 TEST(SpringBootFile, IsBoundAsSpringBindsIt) {
     const Deployment read = deployment_in_texts({{"application.yml", R"(
 app.tries: 7
+app.version: @project.version@
 spring:
   kafka:
     properties: {acks: 0, session.timeout.ms: 20000, retry.backoff.ms: 1}
@@ -203,7 +204,7 @@ spring:
                         {"session.timeout.ms", "20000"},
                         {"retry.backoff.ms", "1"}}));
     EXPECT_THAT(text_of_all_notes(read),
-                HasSubstr("10: spring.kafka.producer.enable-idempotence has no effect"));
+                HasSubstr("11: spring.kafka.producer.enable-idempotence has no effect"));
     EXPECT_THAT(text_of_all_notes(read), HasSubstr("have their defaults: ACKS."));
     EXPECT_THAT(refusal_of_text("a.properties", "a=${a}\nspring.kafka.producer.acks=${a}\n"),
                 HasSubstr("a.properties:2:1: acks depends on ${a}"));

@@ -69,18 +69,20 @@ std::string elections_in_words(const RunImpact& run_impact) {
 }
 
 // A line for the longest outage of each of the first kinds; the others are counted.
-void add_outages(std::vector<ImpactLine>& lines, const RunImpact& run_impact, std::size_t most) {
+void add_outages(std::vector<ImpactLine>& lines, const RunImpact& run_impact, OutageLines room) {
+    const bool is_short = room == OutageLines::kLongest;
+    const std::size_t most = is_short ? 1 : 4;
     std::vector<std::string> texts;
     std::set<checkers::OutageKind> kinds;
     for (const checkers::Outage& each : run_impact.cluster_outages) {
         if (texts.size() == most || !kinds.insert(each.kind).second) continue;
-        texts.push_back(
-            fmt::format("{} for {}: {}", each.what, short_duration(each.length()), each.cause));
+        texts.push_back(fmt::format("{} for {}{}", each.what, short_duration(each.length()),
+                                    is_short ? "" : ": " + each.cause));
     }
     std::int64_t others = -std::ssize(texts);
     for (const checkers::Outage& each : run_impact.cluster_outages) others += each.times;
     std::vector<std::string> rest;
-    add_count(rest, others, "more for less");
+    add_count(rest, is_short ? 0 : others, "more for less");
     if (run_impact.elections > 0) rest.push_back(elections_in_words(run_impact));
     if (texts.empty()) return lines.push_back({"outages", std::move(rest)});
     if (!rest.empty()) texts.back() += fmt::format("; {}", fmt::join(rest, ", "));
@@ -164,9 +166,8 @@ ImpactLine quotas_line(const RunImpact& run_impact) {
 }  // namespace
 
 std::vector<ImpactLine> in_lines(const RunImpact& run_impact, OutageLines outages) {
-    constexpr std::size_t kKinds = 4;
     std::vector<ImpactLine> lines{records_line(run_impact), sends_line(run_impact)};
-    add_outages(lines, run_impact, outages == OutageLines::kAll ? kKinds : 1);
+    add_outages(lines, run_impact, outages);
     if (outages == OutageLines::kAll) lines.push_back(waits_line(run_impact));
     lines.push_back(latency_line(run_impact));
     lines.push_back(quotas_line(run_impact));

@@ -215,10 +215,22 @@ private:
         return lines;
     }
 
+    bool has_witness() const { return headline_.about && !headline_.about->witness.empty(); }
+
+    // The advice for an outage stands only where its cause does.
+    std::vector<checkers::Advice> advice_to_show() const {
+        std::vector<checkers::Advice> advice = run_.verdict.advice;
+        std::erase_if(advice, [&](const checkers::Advice& each) {
+            return has_witness() && each.property.empty() &&
+                   std::ranges::count(run_.verdict.run_impact.cluster_outages, each.key,
+                                      &checkers::Outage::setting) > 0;
+        });
+        return advice;
+    }
+
     // What the users saw of the run, in numbers.
     void write_run_impact() {
-        const bool has_witness = headline_.about && !headline_.about->witness.empty();
-        const OutageLines outages = has_witness ? OutageLines::kLongest : OutageLines::kAll;
+        const OutageLines outages = has_witness() ? OutageLines::kLongest : OutageLines::kAll;
         for (const ImpactLine& line : in_lines(run_.verdict.run_impact, outages)) {
             wrapper_.phrases(padded(line.of, kIndent.size()), line.phrases, ", ", kIndent.size());
         }
@@ -255,7 +267,7 @@ private:
         write_run_impact();
         write_some("error", errors_in_words(run_.verdict.run_impact, headline_.detail), kErrors,
                    kIndent.size());
-        write_some("advice", in_words(run_.verdict.advice), kAdvice, kIndent.size());
+        write_some("advice", in_words(advice_to_show()), kAdvice, kIndent.size());
         write_summaries();
         write_rest_of_foot();
     }

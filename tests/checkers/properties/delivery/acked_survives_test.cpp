@@ -277,7 +277,7 @@ TEST_F(AckedSurvivesTest, the_last_isr_member_may_lose_records_in_a_power_loss) 
     EXPECT_EQ(answer(trial), "violated all-replicas-lose-data");
     EXPECT_EQ(trial.about(Property::kAckedSurvives).reason,
               "broker 1 was elected in epoch 1 of orders-0 after faults had taken records from all "
-              "members of ISR and ELR");
+              "members of ISR and ELR: broker-1 lost power");
 }
 
 TEST_F(AckedSurvivesTest, a_power_loss_of_one_of_two_isr_members_allows_no_loss) {

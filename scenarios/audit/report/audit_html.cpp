@@ -160,8 +160,8 @@ private:
     void write_bugs() {
         if (result_.known_bugs.empty()) return;
         put("<section id=\"bugs\"><h2>{}</h2>", wording::bugs_title(result_));
-        for (const auto& [sentence, bug] : wording::bug_texts(result_)) {
-            put(R"(<article>{}<dl class="facts">)", sentence);
+        for (const KnownBug& bug : result_.known_bugs) {
+            put(R"(<article>{}<dl class="facts">)", wording::bug_sentence(bug));
             write_entry("workaround", {bug.workaround});
             put("</dl>");
             if (!bug.plan.empty()) write_command(wording::replay_command(bug.plan));

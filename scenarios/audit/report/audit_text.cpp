@@ -99,7 +99,10 @@ void write_edits(AuditScreen& screen, const Fix& fix) {
     for (std::size_t at = 0; at < edits.size(); ++at) {
         const auto& [instruction, text] = edits[at];
         if (screen.height() >= end) {
-            return screen.entry("", fmt::format("and {} more in audit.html", edits.size() - at));
+            return screen.entry(
+                "", fmt::format("and {} in audit.html",
+                                wording::amount(std::ssize(edits) - static_cast<std::int64_t>(at),
+                                                "more edit")));
         }
         screen.verbatim(at == 0 ? "  edit" : "",
                         instruction.empty() ? text : instruction + "\n" + text);
@@ -168,8 +171,8 @@ std::string details_text(const AuditResult& result, reports::Color color) {
         screen.line();
         screen.paragraph("", wording::bugs_title(result), reports::kBoldCode);
     }
-    for (const auto& [sentence, bug] : wording::bug_texts(result)) {
-        screen.paragraph("  ", sentence);
+    for (const KnownBug& bug : result.known_bugs) {
+        screen.paragraph("  ", wording::bug_sentence(bug));
         if (!bug.workaround.empty()) screen.entry("  avoid", bug.workaround);
         if (!bug.plan.empty()) screen.verbatim("  example", wording::replay_command(bug.plan));
     }

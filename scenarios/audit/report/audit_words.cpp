@@ -88,12 +88,8 @@ std::vector<Place> harmed_places(const AuditResult& result) {
 }
 
 std::string change_text(const Change& change) {
-    using model::config::Scope;
     if (change.key == Change::kVolumes) return "a volume for each node";
-    const std::string owner = change.scope == Scope::kProducer   ? " for producers"
-                              : change.scope == Scope::kConsumer ? " for consumers"
-                              : change.topics.empty()            ? ""
-                                                      : " for " + listed(change.topics, 3);
+    const std::string owner = change.topics.empty() ? "" : " for " + listed(change.topics, 3);
     const bool is_unlimited =
         change.present == std::to_string(std::numeric_limits<std::int64_t>::max());
     const bool is_count = change.key == Change::kBrokers || change.key == Change::kVoters ||
@@ -147,7 +143,7 @@ std::vector<Entry> understood(const AuditResult& result) {
     }
     const std::string cluster = cluster_sentence(result.deployment);
     return {{"read", sources},
-            {"cluster", cluster.empty() ? Texts{} : Texts{cluster}},
+            {"found", cluster.empty() ? Texts{} : Texts{cluster}},
             {"topics", topics}};
 }
 
@@ -325,23 +321,9 @@ std::string_view bugs_title(const AuditResult& result) {
                : "Guarantees that broke, by a bug of Kafka or of Assize";
 }
 
-std::vector<BugText> bug_texts(const AuditResult& result) {
-    std::map<std::string, std::vector<const KnownBug*>> by_caveat;
-    for (const KnownBug& bug : result.known_bugs) by_caveat[bug.caveat].push_back(&bug);
-    std::vector<BugText> texts;
-    for (const auto& [caveat, bugs] : by_caveat) {
-        std::int64_t runs = 0;
-        Texts faults;
-        for (const KnownBug* bug : bugs) {
-            runs += bug->runs;
-            faults.push_back(bug->fault);
-        }
-        texts.push_back(
-            {fmt::format("{}, in {} of {}: {}", caveat.empty() ? "Unknown cause" : caveat,
-                         amount(runs, "run"), listed(faults, 3), bugs.front()->summary),
-             *bugs.front()});
-    }
-    return texts;
+std::string bug_sentence(const KnownBug& bug) {
+    return fmt::format("{}, in {} of {}: {}", bug.caveat.empty() ? "Unknown cause" : bug.caveat,
+                       amount(bug.runs, "run"), bug.fault, bug.summary);
 }
 
 std::string replay_command(const std::string& plan) {

@@ -58,11 +58,6 @@ struct Advice {
     std::vector<Place> places = {};  // The worst first. Never empty.
 };
 
-struct BugText {
-    std::string sentence;   // "stale-min-isr, in 2 runs of crash and pause: ..."
-    const KnownBug& first;  // Its example.
-};
-
 struct Answer {
     reports::Tone tone;
     std::string sentence;  // "One lost disk loses acknowledged records of 14 topics"
@@ -73,7 +68,7 @@ struct Answer {
 std::string amount(std::int64_t number, std::string_view thing);
 std::string_view format_name(Format format);
 
-/// Returns "read", "cluster" and "topics".
+/// Returns "read", "found" and "topics".
 std::vector<Entry> understood(const AuditResult& result);
 /// Returns the notes with their files and lines.
 std::vector<std::string> note_texts(const std::vector<Note>& notes, const Deployment& deployment);
@@ -101,8 +96,8 @@ std::string evidence_of(const Advice& advice);
 std::string all_fixes_sentence(const AuditResult& result, const std::vector<Advice>& advice);
 std::vector<EditText> edit_texts(const Fix& fix);
 std::string_view bugs_title(const AuditResult& result);
-/// Returns each bug once, those without a known cause first.
-std::vector<BugText> bug_texts(const AuditResult& result);
+/// Returns "stale-min-isr, in 2 runs of crash: ...".
+std::string bug_sentence(const KnownBug& bug);
 /// Returns the shell command that replays a plan.
 std::string replay_command(const std::string& plan);
 

@@ -13,11 +13,14 @@ import unittest
 import xml.etree.ElementTree as ElementTree
 from pathlib import Path
 
-from audits import BAD_INPUT, FILES, HELD, RUNS, USAGE, VIOLATED, Audit, Folder
+from audits import (BAD_INPUT, FILES, HELD, LONG_FAULTS, RUNS, SHORT_FAULTS, USAGE, VIOLATED, Audit,
+                    Folder)
 
 PROGRAM = Path(sys.argv.pop(1)).resolve()
 ROOT = Path(__file__).resolve().parents[3]
-NAMES = sorted(file.name for file in FILES.iterdir())
+SEEDS = {"docker-compose.yml": LONG_FAULTS, "librdkafka.properties": SHORT_FAULTS,
+         "server-2.x.properties": SHORT_FAULTS, "server-4.x.properties": SHORT_FAULTS,
+         "strimzi.yaml": SHORT_FAULTS}
 FAULTS = {"crash", "power-loss", "disk-loss", "disk-full", "pause", "isolation", "rolling-restart",
           "rack-loss", "quorum-loss", "power-loss-all", "lagging-follower-then-crash",
           "lost-response", "consumer-crash"}
@@ -26,7 +29,7 @@ FAULTS = {"crash", "power-loss", "disk-loss", "disk-full", "pause", "isolation",
 @functools.cache
 def audit_of(name: str) -> Audit:
     return Folder(PROGRAM, FILES / name).audit(name, "--fail-on", "lost", "--junit", "junit.xml",
-                                               "--emit-scenario", "cluster.toml")
+                                               "--emit-scenario", "cluster.toml", seed=SEEDS[name])
 
 
 def changes(audit: Audit, fault: str, harm: str) -> dict:
@@ -53,8 +56,10 @@ class Answers(unittest.TestCase):
         audit = audit_of("server-2.x.properties")
         self.assertEqual(audit.json["read"]["zookeepers"], 3)
         self.assertEqual(audit.rows["crash"]["lost"], 0)
-        self.assertIn("min.insync.replicas", changes(audit, "lagging-follower-then-crash", "lost"))
-        self.assertRegex(audit.done.stdout, r"2\.4[^.]*\s3\.9")
+        self.assertIn("min.insync.replicas", changes(audit, "lagging-follower-then-disk-loss",
+                                                     "lost"))
+        self.assertIn(("lagging-follower-then-power-loss", "lost"), audit.cells)
+        self.assertRegex(audit.done.stdout, r"2\.4 is simulated as 3\.9")
 
     def test_one_replica_loses_records_in_spite_of_min_insync_replicas(self):
         audit = audit_of("server-4.x.properties")
@@ -93,17 +98,18 @@ class Answers(unittest.TestCase):
 
 class EveryFile(unittest.TestCase):
     def each(self, check) -> None:
-        for name in NAMES:
+        for name in SEEDS:
             with self.subTest(name):
                 check(name, audit_of(name))
 
     def test_its_own_edits_clear_the_cells(self):
         def check(name: str, audit: Audit):
-            fixed = {place for place, cell in audit.cells.items() if cell["fix"]}
+            fixed = {place for place, cell in audit.cells.items() if cell["fix"]
+                     and any(edit["kind"] != "manual" for edit in cell["fix"]["edits"])}
             self.assertTrue(fixed)
             folder = Folder(PROGRAM, FILES / name)
             folder.apply(audit.json["all_fixes"]["edits"])
-            self.assertEqual(fixed & set(folder.audit(name).cells), set())
+            self.assertEqual(fixed & set(folder.audit(name, seed=SEEDS[name]).cells), set())
         self.each(check)
 
     def test_each_example_replays_with_its_harm(self):

@@ -8,7 +8,10 @@ from pathlib import Path
 
 FILES = Path(__file__).resolve().parent / "files/findings"
 HELD, VIOLATED, USAGE, BAD_INPUT = 0, 1, 64, 65  # As in scenarios/cli/exit_code.h.
-RUNS = 2  # Enough to hit a coordinator and a leader.
+# The seeds take turns among victims and lengths. Two runs from either of these hit a coordinator
+# and a leader. Long faults cost twice as much.
+RUNS = 2
+LONG_FAULTS, SHORT_FAULTS = 1, 11
 
 
 class Folder:
@@ -25,11 +28,11 @@ class Folder:
         return subprocess.run([self.program, *arguments], cwd=self.path, capture_output=True,
                               text=True, encoding="utf-8", check=False)
 
-    def audit(self, *arguments: str, out: str = "out", runs: int = RUNS) -> "Audit":
-        done = self.assize("audit", *arguments, "--runs", str(runs), "--seed", "1", "--out", out)
+    def audit(self, *arguments: str, seed: int = SHORT_FAULTS, runs: int = RUNS) -> "Audit":
+        done = self.assize("audit", *arguments, f"--runs={runs}", f"--seed={seed}", "--out=out")
         if done.returncode not in (HELD, VIOLATED):
             raise AssertionError(f"exit code {done.returncode}: {done.stdout}{done.stderr}")
-        return Audit(self, done, next((self.path / out).rglob("audit.json")))
+        return Audit(self, done, self.path / "out/audit.json")
 
     def apply(self, edits: list[dict]) -> None:
         """Edits the files as audit.json says, from the last line to the first."""

@@ -72,7 +72,7 @@ private:
 constexpr std::size_t kFaultColumns = 34;
 constexpr std::size_t kCellColumns = 11;  // A number, right-aligned, and four for its mark.
 // The result should fit on two screens. audit.html has what exceeds these.
-constexpr std::size_t kLinesOfEdits = 8;   // Of one fix.
+constexpr std::size_t kLinesOfEdits = 5;   // Of one fix; an edit that has begun is completed.
 constexpr std::size_t kLinesOfFixes = 48;  // Later fixes are shown without edits and examples.
 
 std::string row_line(const AuditScreen& screen, const Row& row,

@@ -20,7 +20,7 @@ PROGRAM = Path(sys.argv.pop(1)).resolve()
 ROOT = Path(__file__).resolve().parents[3]
 SEEDS = {"docker-compose.yml": LONG_FAULTS, "librdkafka.properties": SHORT_FAULTS,
          "server-2.x.properties": SHORT_FAULTS, "server-4.x.properties": SHORT_FAULTS,
-         "strimzi.yaml": SHORT_FAULTS}
+         "strimzi.yaml": 10}  # Few runs lose records with the quorum: that of this seed does.
 FAULTS = {"crash", "power-loss", "disk-loss", "disk-full", "pause", "isolation", "rolling-restart",
           "rack-loss", "quorum-loss", "power-loss-all", "lagging-follower-then-crash",
           "lost-response", "consumer-crash"}
@@ -56,9 +56,10 @@ class Answers(unittest.TestCase):
         audit = audit_of("server-2.x.properties")
         self.assertEqual(audit.json["read"]["zookeepers"], 3)
         self.assertEqual(audit.rows["crash"]["lost"], 0)
-        self.assertIn("min.insync.replicas", changes(audit, "lagging-follower-then-disk-loss",
-                                                     "lost"))
-        self.assertIn(("lagging-follower-then-power-loss", "lost"), audit.cells)
+        for fault in ("lagging-follower-then-power-loss", "lagging-follower-then-disk-loss"):
+            # Each of the two puts a second replica of every acknowledged record in the ISR.
+            self.assertIn(changes(audit, fault, "lost"),
+                          ({"default.replication.factor": "3"}, {"min.insync.replicas": "2"}))
         self.assertRegex(audit.done.stdout, r"2\.4 is simulated as 3\.9")
 
     def test_one_replica_loses_records_in_spite_of_min_insync_replicas(self):

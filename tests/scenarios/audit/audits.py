@@ -1,5 +1,6 @@
 """Runs `assize audit` in a folder of its own, for the tests of the command and of its page."""
 
+import atexit
 import json
 import shutil
 import subprocess
@@ -19,8 +20,8 @@ class Folder:
 
     def __init__(self, program: Path, *inputs: Path):
         self.program = program
-        self.directory = tempfile.TemporaryDirectory()
-        self.path = Path(self.directory.name)
+        self.path = Path(tempfile.mkdtemp())
+        atexit.register(shutil.rmtree, self.path)
         for file in inputs:
             shutil.copy(file, self.path)
 

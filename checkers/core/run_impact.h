@@ -164,13 +164,25 @@ struct TopicImpact {
 enum class FaultPeriod : std::uint8_t { kBefore, kDuring, kAfter };
 std::string_view to_string(FaultPeriod period);
 
-/// The time from a send to its acknowledgement, over all sends that began in one period.
+/// The time from a send to its acknowledgement or processing, over all sends that began in one
+/// period. The percentiles are exact up to 4 096 sends, and then at most 0.4 % off.
 struct LatencySummary {
     FaultPeriod period;
-    std::int64_t sends = 0;  // Acknowledged ones, at least 1.
+    std::int64_t sends = 0;  // Those that were measured, at least 1.
     sim::Duration median = sim::Duration::zero();
     sim::Duration p99 = sim::Duration::zero();
     sim::Duration worst = sim::Duration::zero();
+};
+
+/// The rates of a run, and the records that its readers were behind. A reader is a group, which
+/// processes records, or a consumer without a group, which is given them. Repeats do not count.
+struct Throughput {
+    double acknowledged_per_second = 0;  // From the first send to the last acknowledgement.
+    /// By the slowest reader that got any record, from the first send to its last record.
+    double processed_per_second = 0;
+    /// The largest lag of a reader when the producers stopped: the offsets between its last
+    /// records and the last acknowledged ones, in all partitions.
+    std::int64_t lag = 0;
 };
 
 /// A client that had to wait because of one quota.
@@ -209,6 +221,10 @@ struct RunImpact {
     std::vector<TopicImpact> topics = {};  // By name; topics without harm are not here.
     std::vector<LatencySummary> latency =
         {};  // By period; those without an acknowledged send are not here.
+    /// The same from the send until a reader processed the record. Of a producer with more than
+    /// 65 536 sends, an even sample is measured.
+    std::vector<LatencySummary> end_to_end = {};
+    Throughput throughput = {};
     std::vector<ThrottledClient> throttled = {};  // The one that waited longest first.
     std::vector<ImpactTotal> impacts = {};     // The worst first; empty if nothing befell anybody.
     std::vector<AccessRefusal> refusals = {};  // In the order of time.

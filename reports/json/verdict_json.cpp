@@ -289,6 +289,12 @@ static void members(JsonMembers& json, checkers::LatencySummary& latency) {
     json.required("worst_ms", latency.worst);
 }
 
+static void members(JsonMembers& json, checkers::Throughput& throughput) {
+    json.required("acknowledged_per_second", throughput.acknowledged_per_second);
+    json.required("processed_per_second", throughput.processed_per_second);
+    json.required("lag", throughput.lag);
+}
+
 static void members(JsonMembers& json, checkers::ThrottledClient& client) {
     json.required("user", client.user);
     json.required("client_id", client.client_id);
@@ -315,6 +321,8 @@ static void members(JsonMembers& json, checkers::RunImpact& run_impact) {
     json.if_any("longest_read_outage", run_impact.longest_read_outage);
     json.optional("topics", run_impact.topics);
     json.required("latency", run_impact.latency);
+    json.optional("end_to_end", run_impact.end_to_end);
+    json.optional("throughput", run_impact.throughput);
     json.optional("throttled", run_impact.throttled);
     json.optional("refusals", run_impact.refusals);
     json.optional("client_errors", run_impact.client_errors);

@@ -36,3 +36,8 @@ assize_program(
   rdkafka::rdkafka
   DESTINATION
   "${CMAKE_INSTALL_LIBEXECDIR}/assize")
+
+# `assize bench scale` only starts other programs, so it is a script.
+set(scale "${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/assize-bench-scale")
+configure_file(scale.py "${scale}" COPYONLY)
+install(PROGRAMS "${scale}" DESTINATION "${CMAKE_INSTALL_LIBEXECDIR}/assize")

@@ -20,19 +20,20 @@ namespace {
 namespace fs = std::filesystem;
 
 const std::vector<std::string> kBenchmarks{"kernel", "cluster", "checkers", "timeline",
-                                           "hunt",   "serve",   "audit"};
+                                           "hunt",   "serve",   "audit",    "scale"};
 
 struct BenchOptions {
     std::string benchmark = kBenchmarks.front();
-    std::string out;  // Empty: standard output.
+    std::string out;                    // Empty: standard output.
+    std::vector<std::string> of_scale;  // Options of `bench scale`, as "--name=value".
 };
 
-// Finds the separate program with the benchmarks. It is beside this one in a build tree, and in
+// Finds a separate program with benchmarks. It is beside this one in a build tree, and in
 // libexec/assize after an installation.
-std::optional<fs::path> find_bench_program() {
+std::optional<fs::path> find_bench_program(const std::string& name) {
     const fs::path here = fs::read_symlink("/proc/self/exe").parent_path();
     for (const fs::path& folder : {here, here.parent_path() / "libexec" / "assize"}) {
-        if (fs::exists(folder / "assize-bench")) return folder / "assize-bench";
+        if (fs::exists(folder / name)) return folder / name;
     }
     return std::nullopt;
 }
@@ -57,10 +58,18 @@ ExitCode run_bench(const BenchOptions& options, const CommonOptions& common) {
         return print_error(ExitCode::kUsage,
                            unknown_word("benchmark", options.benchmark, kBenchmarks));
     }
-    const std::optional<fs::path> program = find_bench_program();
-    if (!program) return print_error(ExitCode::kInternal, "assize-bench is not installed");
+    const bool is_scale = options.benchmark == "scale";
+    if (!is_scale && !options.of_scale.empty()) {
+        return print_error(ExitCode::kUsage, "only `bench scale` takes " + options.of_scale[0]);
+    }
+    const std::string name = is_scale ? "assize-bench-scale" : "assize-bench";
+    const std::optional<fs::path> program = find_bench_program(name);
+    if (!program) return print_error(ExitCode::kInternal, name + " is not installed");
 
-    std::vector<std::string> command{program->string(), options.benchmark};
+    std::vector<std::string> command{
+        program->string(),
+        is_scale ? fs::read_symlink("/proc/self/exe").string() : options.benchmark};
+    command.insert(command.end(), options.of_scale.begin(), options.of_scale.end());
     if (common.json) command.emplace_back("--json");
     if (!options.out.empty()) return measure_into(options.out, command);
     become(command);
@@ -74,9 +83,22 @@ Command add_bench(CLI::App& line, const CommonOptions& common) {
     const auto options = std::make_shared<BenchOptions>();
     parser->add_option(
         "benchmark", options->benchmark,
-        "What to measure: kernel, cluster, checkers, timeline, hunt, serve or audit");
+        "What to measure: kernel, cluster, checkers, timeline, hunt, serve, audit or scale");
     parser->add_option("--out", options->out, "Write to FILE instead of standard output")
         ->type_name("FILE");
+    const auto pass_on = [&](const std::string& name, const char* type, const char* meaning) {
+        const auto add = [options, name](const std::string& value) {
+            options->of_scale.push_back(name + "=" + value);
+        };
+        parser->add_option_function<std::string>(name, add, meaning)
+            ->type_name(type)
+            ->group("Options of scale");
+    };
+    pass_on("--before", "PROGRAM", "An earlier assize to compare with");
+    pass_on("--kafka", "HOSTS", "A real Kafka of three nodes to compare with");
+    pass_on("--size", "PERCENT", "Of the records, partitions and times; default: 100");
+    pass_on("--pairs", "N", "Measurements for each ratio; default: 5");
+    pass_on("--only", "NAME[,NAME]", "Parts of the benchmark: see docs/performance.md");
     return Command{.parser = parser,
                    .run = [options, &common] { return run_bench(*options, common); }};
 }

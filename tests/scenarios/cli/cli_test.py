@@ -82,7 +82,7 @@ class CommandLine(unittest.TestCase):
         self.assert_refused(
             ["bench", "krenel"],
             "unknown benchmark 'krenel' (did you mean kernel?); "
-            "the benchmarks are kernel, cluster, checkers, timeline, hunt, serve, audit")
+            "the benchmarks are kernel, cluster, checkers, timeline, hunt, serve, audit, scale")
 
     def test_a_word_unlike_any_other_is_refused(self):
         self.assert_refused(["launch"],
@@ -92,7 +92,7 @@ class CommandLine(unittest.TestCase):
         self.assert_refused(
             ["bench", "x"],
             "unknown benchmark 'x'; "
-            "the benchmarks are kernel, cluster, checkers, timeline, hunt, serve, audit")
+            "the benchmarks are kernel, cluster, checkers, timeline, hunt, serve, audit, scale")
 
     def test_too_little_or_too_much_is_refused(self):
         self.assert_refused(
@@ -366,6 +366,12 @@ class Bench(unittest.TestCase):
     def test_bench_runs_the_benchmark_that_was_asked_for(self):
         self.assertEqual(self.bench("kernel").stdout, "kernel\n")
         self.assertEqual(self.bench("kernel", "--json").stdout, "kernel --json\n")
+
+    def test_only_the_benchmark_of_scale_gets_its_options_and_the_program(self):
+        write_program(self.folder / "libexec/assize/assize-bench-scale", '#!/bin/sh\necho "$@"\n')
+        self.assertEqual(self.bench("scale", "--size", "5", "--json").stdout,
+                         f"{self.program.resolve()} --size=5 --json\n")
+        self.assertEqual(self.bench("kernel", "--size", "5").returncode, USAGE)
 
     def test_the_result_is_written_where_it_was_asked_for(self):
         result = self.folder / "result.json"

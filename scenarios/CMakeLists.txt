@@ -27,11 +27,12 @@ add_subdirectory(faults)
 add_subdirectory(run)
 add_subdirectory(hunt)
 add_subdirectory(audit)
+add_subdirectory(sweep)
 add_subdirectory(serve)
 add_subdirectory(testing)
 add_subdirectory(cli)
 
 assize_unit(assize_scenarios plans -Og)
-assize_unit(assize_scenarios audit -Og MATCHING "/scenarios/audit/")
+assize_unit(assize_scenarios audit -Og MATCHING "/scenarios/(audit|sweep)/")
 assize_unit(assize_scenarios events -O2 MATCHING
             "/scenarios/(target|workloads|run|serve|hunt/probes)[/.]|/event_trigger")

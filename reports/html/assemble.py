@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Makes page.cpp, the fixed parts of report.html and audit.html, out of the files of this folder.
+"""Makes page.cpp, the fixed parts of each .html page, out of the files of this folder.
 
     assemble.py OUT.cpp FILE...
 

@@ -7,6 +7,8 @@ set(page_parts
     audit.html
     audit.css
     audit.js
+    sweep.html
+    sweep.js
     style.css
     print.css
     page.js

@@ -40,6 +40,7 @@ add_library(
   commands/serve.cpp
   commands/show.cpp
   commands/shrink.cpp
+  commands/sweep.cpp
   commands/timeline.cpp
   commands/why.cpp
   crash_guard.cpp

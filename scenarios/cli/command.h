@@ -42,6 +42,7 @@ Command add_serve(CLI::App& line, const CommonOptions& common,
                   std::vector<std::string> client_command);
 Command add_show(CLI::App& line, const CommonOptions& common);
 Command add_shrink(CLI::App& line, const CommonOptions& common);
+Command add_sweep(CLI::App& line, const CommonOptions& common);
 Command add_timeline(CLI::App& line, const CommonOptions& common);
 Command add_why(CLI::App& line, const CommonOptions& common);
 

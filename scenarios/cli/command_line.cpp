@@ -82,15 +82,16 @@ ExitCode run_command_line(int argc, const char* const* argv) {
     const auto own_end =
         std::find(std::find(argv, end, std::string_view("serve")), end, std::string_view("--"));
     const std::vector<Command> commands{
-        add_audit(line, common),    add_bench(line, common),
-        add_check(line, common),    add_corpus(line, common),
-        add_diff(line, common),     add_doctor(line, common),
-        add_hunt(line, common),     add_list(line, common),
-        add_log(line, common),      add_merge(line, common),
-        add_replay(line, common),   add_run(line, common),
-        add_schema(line, common),   add_serve(line, common, {std::min(own_end + 1, end), end}),
-        add_show(line, common),     add_shrink(line, common),
-        add_timeline(line, common), add_why(line, common),
+        add_audit(line, common),  add_bench(line, common),
+        add_check(line, common),  add_corpus(line, common),
+        add_diff(line, common),   add_doctor(line, common),
+        add_hunt(line, common),   add_list(line, common),
+        add_log(line, common),    add_merge(line, common),
+        add_replay(line, common), add_run(line, common),
+        add_schema(line, common), add_serve(line, common, {std::min(own_end + 1, end), end}),
+        add_show(line, common),   add_shrink(line, common),
+        add_sweep(line, common),  add_timeline(line, common),
+        add_why(line, common),
     };
 
     try {

@@ -62,7 +62,7 @@ LAYERS = {
                  "contract", "attribution", "caveats", "explain", "decision", "check"],
     "reports": ["trace", "words", "timeline", "drawing", "terminal", "json", "html"],
     "scenarios": ["os", "plan", "generate", "format", "target", "workloads", "faults", "run",
-                  "hunt", "audit", "serve", "testing", "cli"],
+                  "hunt", "audit", "sweep", "serve", "testing", "cli"],
 }
 
 # Exceptions: the rule, the path or folder, and the reason.

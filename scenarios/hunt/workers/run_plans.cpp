@@ -26,6 +26,7 @@ void run_plans(const std::vector<const Plan*>& plans, const RunPlansOptions& opt
     if (plans.empty()) return;
     Workers workers({.count = options.workers,
                      .limits = options.limits,
+                     .wall_seconds = options.wall_seconds,
                      .start = start_for(plans, options.workers)},
                     [&plans](std::uint64_t job) { return *plans[job]; });
     std::size_t needed = plans.size();

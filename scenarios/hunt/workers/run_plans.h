@@ -14,6 +14,7 @@ struct RunPlansOptions {
     int workers = 1;
     AttemptLimits limits = {};
     std::function<bool()> interrupted = {};
+    int wall_seconds = 60;  // A run that takes longer is stopped: kOverLimit.
 };
 
 /// Receives the outcome of the plan with that index. Returns how many plans are still needed,

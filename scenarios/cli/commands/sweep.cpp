@@ -1,0 +1,156 @@
+#include "scenarios/sweep/sweep.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <limits>
+#include <memory>
+
+#include "scenarios/cli/build_info.h"
+#include "scenarios/cli/command.h"
+#include "scenarios/cli/interrupt.h"
+#include "scenarios/cli/options/plan_options.h"
+#include "scenarios/cli/output/print_error.h"
+#include "scenarios/cli/output/progress.h"
+#include "scenarios/format/units.h"
+#include "scenarios/hunt/workers/run_plans.h"
+#include "scenarios/os/cores.h"
+#include "scenarios/os/output_file.h"
+#include "scenarios/sweep/sweep_report.h"
+
+namespace assize::scenarios {
+
+namespace {
+
+struct SweepOptions : PlanOptions {
+    std::vector<std::string> varied;
+    int workers = number_of_cores();
+    std::string max_wall = "1h";
+};
+
+/// Returns the plan of each run, and sets the commands that repeat them.
+sim::Result<std::vector<Plan>, LoadError> load_swept_plans(Sweep& sweep, const PlanChoice& base) {
+    const auto text = read_scenario_text(base.path);
+    if (!text) return sim::Failure(text.error());
+    std::vector<Plan> plans;
+    for (SweepRun& run : sweep.runs) {
+        const std::vector<std::string> varied = sweep.settings_of(run);
+        PlanChoice choice = base;
+        choice.settings.insert(choice.settings.end(), varied.begin(), varied.end());
+        auto plan = load_plan(choice, *text);
+        if (!plan) {
+            plan.error().why += fmt::format("\nin the run with {}", fmt::join(varied, " "));
+            return sim::Failure(plan.error());
+        }
+        run.reproduce = command_for(choice, plan->seed);
+        plans.push_back(std::move(*plan));
+    }
+    return plans;
+}
+
+void run_swept_plans(Sweep& sweep, const std::vector<Plan>& plans, RunPlansOptions how,
+                     const CommonOptions& common) {
+    std::vector<const Plan*> all;
+    for (const Plan& plan : plans) all.push_back(&plan);
+    ProgressLine progress(common, "sweeping");
+    std::size_t ended = 0;
+    how.interrupted = [&] {
+        progress.show([&] { return fmt::format("{} of {} runs", ended, all.size()); });
+        return InterruptGuard::is_interrupt_requested();
+    };
+    run_plans(all, how, [&](std::size_t index, const Outcome& outcome) {
+        sweep.runs[index].outcome = outcome;
+        ended += 1;
+        return all.size();
+    });
+}
+
+sim::Result<void, std::string> write_sweep(const std::filesystem::path& folder,
+                                           const std::string& json) {
+    const auto written = write_whole_file(folder / "sweep.json", json);
+    return written ? write_whole_file(folder / "sweep.html", sweep_html(json)) : written;
+}
+
+ExitCode exit_code_of_sweep(const Sweep& sweep) {
+    if (InterruptGuard::is_interrupt_requested()) return ExitCode::kInterrupted;
+    const auto count = [&](Outcome::Ending ending) {
+        return std::ranges::count_if(
+            sweep.runs, [&](const SweepRun& run) { return run.outcome->ending == ending; });
+    };
+    if (count(Outcome::Ending::kCrashed) > 0) return ExitCode::kCrashed;
+    if (count(Outcome::Ending::kViolated) > 0) return ExitCode::kViolated;
+    const bool all_held = count(Outcome::Ending::kHeld) == std::ssize(sweep.runs);
+    return all_held ? ExitCode::kHeld : ExitCode::kUndecided;
+}
+
+ExitCode run_sweep_command(const SweepOptions& options, const CommonOptions& common) {
+    const auto choice = choice_of(options);
+    if (!choice) return print_error(ExitCode::kUsage, choice.error());
+    const auto wall = file::read_duration(options.max_wall).value_or(sim::Duration::zero());
+    const std::int64_t wall_seconds = wall / sim::Duration::seconds(1);
+    if (wall_seconds < 1 || wall_seconds > std::numeric_limits<int>::max()) {
+        return print_error(ExitCode::kUsage, "--max-wall is '" + options.max_wall +
+                                                 "'; it is a duration from 1s, such as 5m");
+    }
+    auto sweep = sweep_of(options.varied);
+    if (!sweep) return print_error(ExitCode::kUsage, "--vary: " + sweep.error());
+    if (choice->seed && std::ranges::count(sweep->keys, "seed") > 0) {
+        return print_error(ExitCode::kUsage, "--seed excludes --vary seed=...");
+    }
+    const auto plans = load_swept_plans(*sweep, *choice);
+    if (!plans) return print_error_lines(plans.error().code, plans.error().why);
+    sweep->scenario = std::filesystem::path(options.path).stem();
+
+    const InterruptGuard interrupt_guard;
+    const auto folder = std::filesystem::path(options.out) / ("sweep-" + sweep->scenario);
+    // Replaces the files of an earlier sweep, and finds a wrong path before the long work.
+    auto written = write_sweep(folder, sweep_json(*sweep, build_info().git_revision));
+    if (!written) return print_error(ExitCode::kCannotWrite, written.error());
+
+    const AttemptLimits limits{.max_events = std::numeric_limits<std::uint64_t>::max(),
+                               .max_time = RunOptions().max_time,
+                               .judged = options.strict ? Judged::kAll : Judged::kPromises,
+                               .caveats = options.caveats};
+    run_swept_plans(*sweep, *plans,
+                    {.workers = options.workers,
+                     .limits = limits,
+                     .wall_seconds = static_cast<int>(wall_seconds)},
+                    common);
+
+    const std::string json = sweep_json(*sweep, build_info().git_revision);
+    const bool prints_text = !common.json && !common.quiet;
+    if (common.json) fmt::print("{}", json);
+    if (prints_text) fmt::print("{}", sweep_table(*sweep));
+    written = write_sweep(folder, json);
+    if (!written) return print_error(ExitCode::kCannotWrite, written.error());
+    if (prints_text) fmt::print("\nwrote  {}/  sweep.html sweep.json\n", folder.string());
+    return exit_code_of_sweep(*sweep);
+}
+
+}  // namespace
+
+Command add_sweep(CLI::App& line, const CommonOptions& common) {
+    CLI::App* parser = line.add_subcommand(
+        "sweep", "Compare throughput, latency and outages of a scenario with different settings");
+    const auto options = std::make_shared<SweepOptions>();
+    parser->add_option("scenario", options->path, "A name of the library, a scenario or a plan")
+        ->type_name("SCENARIO")
+        ->required();
+    parser->add_option("--vary", options->varied, "A key as for --set, and its values; repeatable")
+        ->type_name("KEY=A,B,C")
+        ->expected(1)
+        ->multi_option_policy(CLI::MultiOptionPolicy::TakeAll)
+        ->required();
+    add_plan_options(*parser, *options);
+    parser->add_option("-j,--jobs", options->workers, "Processes; default: all cores")
+        ->type_name("N")
+        ->check(CLI::Range(1, kWorkersMost));
+    parser->add_option("--max-wall", options->max_wall, "Real time of each run; default: 1h")
+        ->type_name("TIME");
+    return Command{.parser = parser,
+                   .run = [options, &common] { return run_sweep_command(*options, common); }};
+}
+
+}  // namespace assize::scenarios

@@ -13,7 +13,9 @@ namespace assize::sim {
 
 namespace {
 
-constexpr std::size_t kLinesAtATime = 128 * 1024;
+constexpr std::size_t kTextBytesInFrame = 1024 * 1024;
+/// On traces it is faster and compresses better than both the default and the negative levels.
+constexpr int kTraceCompressionLevel = 1;
 
 FileError error_of(const std::filesystem::path& path, int system_error) {
     return FileError{fmt::format("cannot write {}: {}", path.string(),
@@ -41,8 +43,7 @@ TraceFile::TraceFile(std::filesystem::path path, std::filesystem::path part, std
       part_(std::move(part)),
       file_(file),
       compressor_(ZSTD_createCCtx()),
-      trace_(&trace),
-      compressed_(ZSTD_CStreamOutSize(), '\0') {
+      trace_(&trace) {
     trace.subscribe(*this);
 }
 
@@ -52,13 +53,17 @@ TraceFile::~TraceFile() {
 }
 
 void TraceFile::on_event(const Event& event) {
+    if (lines_.size() == 0) {
+        index_.first_id = event.id.value();
+        index_.first_ns = event.at.since_origin().nanoseconds();
+    }
     append_trace_line(lines_, event, *trace_);
-    if (lines_.size() >= kLinesAtATime) compress(Flush::kWhenFull);
+    if (lines_.size() >= kTextBytesInFrame) write_frame();
 }
 
 Result<void, FileError> TraceFile::finish() {
     stop_listening();
-    if (!error_) compress(Flush::kAll);
+    if (lines_.size() > 0 || index_.frame_bytes == 0) write_frame();
     if (!error_ && std::fclose(file_.release()) != 0) error_ = error_of(path_, errno);
     if (!error_ && std::rename(part_.c_str(), path_.c_str()) != 0) error_ = error_of(path_, errno);
     if (!error_) return {};
@@ -66,20 +71,20 @@ Result<void, FileError> TraceFile::finish() {
     return Failure(*error_);
 }
 
-void TraceFile::compress(Flush flush) {
-    const ZSTD_EndDirective directive = flush == Flush::kAll ? ZSTD_e_end : ZSTD_e_continue;
-    ZSTD_inBuffer in{lines_.data(), lines_.size(), 0};
-    std::size_t left = 1;
-    while (!error_ && (in.pos < in.size || (flush == Flush::kAll && left != 0))) {
-        ZSTD_outBuffer out{compressed_.data(), compressed_.size(), 0};
-        left = ZSTD_compressStream2(compressor_.get(), &out, &in, directive);
-        write(compressed_.data(), out.pos);
-    }
+void TraceFile::write_frame() {
+    compressed_.resize(ZSTD_compressBound(lines_.size()));
+    index_.frame_bytes =
+        ZSTD_compressCCtx(compressor_.get(), compressed_.data(), compressed_.size(), lines_.data(),
+                          lines_.size(), kTraceCompressionLevel);
+    if (ZSTD_isError(index_.frame_bytes) && !error_) error_ = error_of(path_, ENOMEM);
+    static_assert(sizeof index_ == 32);
+    write(&index_, sizeof index_);
+    write(compressed_.data(), index_.frame_bytes);
     lines_.clear();
 }
 
-void TraceFile::write(const char* bytes, std::size_t count) {
-    if (count == 0) return;
+void TraceFile::write(const void* bytes, std::size_t count) {
+    if (error_) return;
     if (std::fwrite(bytes, 1, count, file_.get()) != count) error_ = error_of(path_, errno);
 }
 

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <cstdint>
 #include <cstdio>
 #include <filesystem>
 #include <memory>
@@ -21,6 +22,11 @@ struct FileError {
 };
 
 /// Writes each fact of a trace as a line of JSON (trace_line.h) into a zstd-compressed file.
+///
+/// The file is a sequence of independent frames. Each ends with the first line that reaches 1 MiB
+/// of text. Before each is a skippable frame of 32 bytes, by which a reader finds an event without
+/// decompressing the others. Little-endian: u32 0x184D2A50, u32 24, u64 id of the first event,
+/// i64 its time in nanoseconds, u64 bytes of the frame that follows.
 ///
 /// While it is written, the file is called `<name>.part`; finish() renames it. The destructor
 /// removes an unfinished file.
@@ -47,12 +53,18 @@ private:
     struct FreeCompressor {
         void operator()(ZSTD_CCtx_s* compressor) const;
     };
-    enum class Flush : bool { kWhenFull, kAll };
+    struct FrameIndex {
+        std::uint32_t magic = 0x184D2A50;
+        std::uint32_t bytes_after = 24;
+        std::uint64_t first_id = 1;
+        std::int64_t first_ns = 0;
+        std::uint64_t frame_bytes = 0;
+    };
 
     TraceFile(std::filesystem::path path, std::filesystem::path part, std::FILE* file,
               Trace& trace);
-    void compress(Flush flush);
-    void write(const char* bytes, std::size_t count);
+    void write_frame();
+    void write(const void* bytes, std::size_t count);
     void stop_listening();
 
     const std::filesystem::path path_;
@@ -61,6 +73,7 @@ private:
     std::unique_ptr<ZSTD_CCtx_s, FreeCompressor> compressor_;
     Trace* trace_;  // Null when unsubscribed.
     fmt::memory_buffer lines_;
+    FrameIndex index_;  // Of lines_. Its frame_bytes is 0 until a frame has been written.
     std::string compressed_;
     std::optional<FileError> error_;  // The first error: nothing is written after it.
 };

@@ -1,6 +1,9 @@
 #include "sim/trace_line.h"
 
+#include <fmt/compile.h>
+
 #include <algorithm>
+#include <array>
 #include <nlohmann/json.hpp>
 #include <string>
 
@@ -8,84 +11,115 @@ namespace assize::sim {
 
 namespace {
 
-using nlohmann::json;
+/// True for the bytes that JSON has as they are.
+constexpr std::array<bool, 256> kIsPlainInJson = [] {
+    std::array<bool, 256> plain{};
+    for (std::size_t c = ' '; c <= '~'; ++c) plain[c] = c != '"' && c != '\\';
+    return plain;
+}();
 
-class FactWriter final : public FieldReader {
+bool is_plain_in_json(std::string_view text) {
+    bool plain = true;
+    for (const char c : text) plain &= kIsPlainInJson[static_cast<unsigned char>(c)];
+    return plain;
+}
+
+/// Appends the parts of a line to a buffer. It copies them itself: format strings would take most
+/// of the time of a served record.
+class TraceLineWriter final : public FieldReader {
 public:
-    explicit FactWriter(fmt::memory_buffer& out) : out_(fmt::appender(out)) {}
+    struct Quoted {
+        std::string_view text;
+    };
 
-    void number(std::string_view field, std::int64_t value) override {
-        fmt::format_to(out_, "{}\"{}\":{}", comma(), field, value);
+    explicit TraceLineWriter(fmt::memory_buffer& out) : out_(out) {}
+
+    template <class... Parts>
+    [[gnu::always_inline]] void put(const Parts&... parts) {
+        (put_one(parts), ...);
     }
+    /// Puts a comma before the parts, unless they follow an opening bracket.
+    template <class... Parts>
+    [[gnu::always_inline]] void put_item(const Parts&... parts) {
+        const char last = out_[out_.size() - 1];
+        if (last != '{' && last != '[') put(",");
+        put(parts...);
+    }
+
+    void number(std::string_view field, std::int64_t value) override { put_field(field, value); }
     void text(std::string_view field, std::string_view value) override {
-        fmt::format_to(out_, "{}\"{}\":{}", comma(), field, json_quoted(value));
+        put_field(field, Quoted{value});
     }
     void flag(std::string_view field, bool value) override {
-        fmt::format_to(out_, "{}\"{}\":{}", comma(), field, value);
+        value ? put_field(field, "true") : put_field(field, "false");
     }
     void numbers(std::string_view field, const std::vector<std::int64_t>& values) override {
-        fmt::format_to(out_, "{}\"{}\":[{}]", comma(), field, fmt::join(values, ","));
+        put_field(field, "[");
+        for (const std::int64_t value : values) put_item(value);
+        put("]");
     }
-    void nothing(std::string_view field) override {
-        fmt::format_to(out_, "{}\"{}\":null", comma(), field);
-    }
+    void nothing(std::string_view field) override { put_field(field, "null"); }
 
 private:
-    std::string_view comma() { return first_ ? (first_ = false, "") : ","; }
+    void put_field(std::string_view field, const auto& value) {
+        put_item("\"", field, "\":", value);
+    }
+    [[gnu::always_inline]] char* room_for(std::size_t bytes) {
+        out_.reserve(out_.size() + bytes);
+        return out_.data() + out_.size();
+    }
+    [[gnu::always_inline]] void put_one(std::string_view part) {
+        std::copy_n(part.data(), part.size(), room_for(part.size()));
+        out_.resize(out_.size() + part.size());
+    }
+    void put_one(std::integral auto value) {
+        constexpr std::size_t kDigitsMax = 20;
+        const char* end = fmt::format_to(room_for(kDigitsMax), FMT_COMPILE("{}"), value);
+        out_.resize(static_cast<std::size_t>(end - out_.data()));
+    }
+    void put_one(Quoted part) {
+        if (!is_plain_in_json(part.text)) return put_one(json_quoted(part.text));
+        put("\"", part.text, "\"");
+    }
 
-    fmt::appender out_;
-    bool first_ = true;
+    fmt::memory_buffer& out_;
 };
-
-void append_subjects(fmt::appender out, const ListOf<Subject>& subjects, const Trace& trace) {
-    std::string_view comma;
-    fmt::format_to(out, ",\"subjects\":[");
-    for (const Subject& subject : subjects) {
-        fmt::format_to(out, "{}{{\"kind\":\"{}\",\"name\":{},\"begin\":{},\"end\":{}}}", comma,
-                       subject.kind, json_quoted(trace.name(subject.name)), subject.begin,
-                       subject.end);
-        comma = ",";
-    }
-    fmt::format_to(out, "]");
-}
-
-void append_causes(fmt::appender out, const ListOf<EventId>& causes) {
-    std::string_view comma;
-    fmt::format_to(out, ",\"causes\":[");
-    for (EventId cause : causes) {
-        fmt::format_to(out, "{}{}", comma, cause.value());
-        comma = ",";
-    }
-    fmt::format_to(out, "]");
-}
 
 }  // namespace
 
 std::string json_quoted(std::string_view text) {
-    const auto is_plain = [](char c) { return c >= ' ' && c <= '~' && c != '"' && c != '\\'; };
-    if (std::ranges::all_of(text, is_plain)) return fmt::format("\"{}\"", text);
-    return json(text).dump(-1, ' ', false, json::error_handler_t::replace);
+    if (is_plain_in_json(text)) return std::string("\"").append(text).append("\"");
+    return nlohmann::json(text).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
 }
 
 void append_trace_line(fmt::memory_buffer& buffer, const Event& event, const Trace& trace) {
-    const auto out = fmt::appender(buffer);
-    fmt::format_to(out, "{{\"id\":{},\"t\":{}", event.id.value(),
-                   event.at.since_origin().nanoseconds());
+    using Quoted = TraceLineWriter::Quoted;
+    TraceLineWriter out(buffer);
+    out.put("{\"id\":", event.id.value(), ",\"t\":", event.at.since_origin().nanoseconds());
     if (event.emitter) {
-        fmt::format_to(out, ",\"process\":{},\"incarnation\":{}",
-                       json_quoted(trace.name(event.emitter->process)),
-                       event.emitter->incarnation.value());
+        out.put(",\"process\":", Quoted{trace.name(event.emitter->process)},
+                ",\"incarnation\":", event.emitter->incarnation.value());
     }
     const About& about = event.about;
-    fmt::format_to(out, ",\"kind\":\"{}\",\"changed\":{}", event.kind.name,
-                   about.changed == Changed::kYes);
-    if (!about.causes.empty()) append_causes(out, about.causes);
-    if (about.message) fmt::format_to(out, ",\"message\":{}", about.message->value());
-    if (!about.subjects.empty()) append_subjects(out, about.subjects, trace);
-    fmt::format_to(out, ",\"fact\":{{");
-    FactWriter fields(buffer);
-    event.kind.read_fields(event.fact, fields);
-    fmt::format_to(out, "}}}}\n");
+    out.put(",\"kind\":\"", event.kind.name, "\"");
+    out.flag("changed", about.changed == Changed::kYes);
+    if (!about.causes.empty()) {
+        out.put(",\"causes\":[");
+        for (const EventId cause : about.causes) out.put_item(cause.value());
+        out.put("]");
+    }
+    if (about.message) out.put(",\"message\":", about.message->value());
+    if (!about.subjects.empty()) {
+        out.put(",\"subjects\":[");
+        for (const Subject& each : about.subjects) {
+            out.put_item("{\"kind\":\"", each.kind, "\",\"name\":", Quoted{trace.name(each.name)},
+                         ",\"begin\":", each.begin, ",\"end\":", each.end, "}");
+        }
+        out.put("]");
+    }
+    out.put(",\"fact\":{");
+    event.kind.read_fields(event.fact, out);
+    out.put("}}\n");
 }
 
 }  // namespace assize::sim

@@ -73,6 +73,31 @@ TEST_F(TraceFileTest, ALineSaysAllThatAFactSays) {
         "fact": {"host": 3, "by_ns": -5000000000}})"));
 }
 
+TEST_F(TraceFileTest, EachFrameCanBeFoundByItsIndexAndReadAlone) {
+    auto file = TraceFile::create(path_, trace_);
+    for (std::int64_t id = 1; id <= 30'000; ++id) {
+        trace_.emit(Instant::at(Duration::nanoseconds(id * 7)), std::nullopt, HostBooted{HostId(1)},
+                    {.changed = Changed::kYes});
+    }
+    ASSERT_TRUE((*file)->finish());
+    std::ifstream in(path_, std::ios::binary);
+    std::uint64_t next_id = 1;
+    int frames = 0;
+    for (std::uint64_t index[4]; in.read(reinterpret_cast<char*>(index), sizeof index); ++frames) {
+        EXPECT_EQ(index[0], 0x18'184D2A50u);
+        EXPECT_EQ(index[1], next_id);
+        EXPECT_EQ(index[2], next_id * 7);
+        std::string packed(index[3], '\0');
+        in.read(packed.data(), std::ssize(packed));
+        std::string text((1 << 20) + 100, '\0');
+        text.resize(ZSTD_decompress(text.data(), text.size(), packed.data(), packed.size()));
+        EXPECT_TRUE(text.starts_with(fmt::format("{{\"id\":{},", next_id)) && text.ends_with('\n'));
+        for (const char c : text) next_id += c == '\n';
+    }
+    EXPECT_EQ(frames, 3);
+    EXPECT_EQ(next_id, 30'001u);
+}
+
 TEST_F(TraceFileTest, TheFileAppearsOnlyWhenItIsComplete) {
     auto file = TraceFile::create(path_, trace_);
     ASSERT_TRUE(file);

@@ -11,17 +11,33 @@
 #include "scenarios/cli/output/print_error.h"
 #include "scenarios/cli/output/progress.h"
 #include "scenarios/format/units.h"
+#include "scenarios/os/output_file.h"
 #include "scenarios/run/history_file.h"
 
 namespace assize::scenarios {
 
 namespace {
 
-/// Records the history, and returns it after the run.
+/// Records the history, and writes it after the run. Adds a note or an error to `outcome`.
 class HistoryKeeper final : public sim::TraceSubscriber {
 public:
-    HistoryKeeper(sim::Trace& trace, std::string& into) : recorder_(trace), into_(into) {}
-    ~HistoryKeeper() override { into_ = recorder_.to_json_lines(); }
+    HistoryKeeper(sim::Trace& trace, const LiveOptions& options, RunResult& outcome)
+        : recorder_(trace, options.history_sends_max), options_(options), outcome_(outcome) {}
+    ~HistoryKeeper() override {
+        if (!recorder_.is_whole()) {
+            outcome_.notes.push_back(
+                fmt::format("no history.jsonl for more than {} sends; assize replay RUN --history "
+                            "FILE writes it",
+                            options_.history_sends_max));
+            return;
+        }
+        const auto written =
+            OutputFile::create(options_.history_file).and_then([&](OutputFile&& file) {
+                recorder_.write_lines([&](std::string_view line) { file.append(line); });
+                return file.write("");
+            });
+        if (!written) outcome_.file_errors.push_back(written.error());
+    }
     HistoryKeeper(const HistoryKeeper&) = delete;
     HistoryKeeper& operator=(const HistoryKeeper&) = delete;
 
@@ -29,7 +45,8 @@ public:
 
 private:
     HistoryRecorder recorder_;
-    std::string& into_;
+    const LiveOptions& options_;
+    RunResult& outcome_;
 };
 
 void note_limit(RunResult& result, const std::string& limit) {
@@ -58,9 +75,12 @@ LiveRun run_live(const Plan& plan, const LiveOptions& options, const CommonOptio
     run_options.observers.push_back([&](sim::Trace& trace) {
         return std::make_unique<reports::EventRecorder>(trace, live_run.log);
     });
-    run_options.observers.push_back([&](sim::Trace& trace) {
-        return std::make_unique<HistoryKeeper>(trace, live_run.history);
-    });
+    RunResult of_history;
+    if (!options.history_file.empty()) {
+        run_options.observers.push_back([&](sim::Trace& trace) {
+            return std::make_unique<HistoryKeeper>(trace, options, of_history);
+        });
+    }
     run_options.interrupted = [&] {
         if (options.ends_itself) return false;
         progress.show([&] {
@@ -85,6 +105,9 @@ LiveRun run_live(const Plan& plan, const LiveOptions& options, const CommonOptio
     };
     run_options.on_last_event = [&] { limit_guard.stop_timer(); };
     live_run.result = run(plan, run_options);
+    for (const std::string& note : of_history.notes) live_run.result.notes.push_back(note);
+    for (const std::string& error : of_history.file_errors)
+        live_run.result.file_errors.push_back(error);
 
     const auto limit = live_run.result.livelock ? live_run.result.livelock : limit_guard.reached();
     if (live_run.result.stopped_early || (limit && options.ends_itself)) {

@@ -14,12 +14,13 @@ namespace assize::scenarios {
 struct LiveRun {
     RunResult result;
     reports::EventLog log;
-    std::string history;  // Content of history.jsonl.
 };
 
 struct LiveOptions {
     std::string reproduce;                        // The command that repeats this run.
     std::string trace_file = {};                  // File for all facts. Empty: no file.
+    std::string history_file = {};                // File for the history. Empty: no file.
+    std::size_t history_sends_max = 500'000;      // With more sends a note replaces that file.
     ExternalClients* external_clients = nullptr;  // See RunOptions.
     bool ends_itself =
         false;  // `external_clients` reacts to Ctrl-C and limits, and reports progress.

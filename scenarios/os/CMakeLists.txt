@@ -10,6 +10,7 @@ assize_sources(
   output_file.h
   owned_descriptor.h
   private_folder.h
+  scratch_file.h
   stopwatch.h
   subprocess.h
   SOURCES
@@ -20,5 +21,6 @@ assize_sources(
   memory.cpp
   output_file.cpp
   private_folder.cpp
+  scratch_file.cpp
   stopwatch.cpp
   subprocess.cpp)

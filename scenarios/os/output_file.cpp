@@ -35,11 +35,15 @@ OutputFile::~OutputFile() {
     if (stream_ && written_to_ != path_) std::remove(written_to_.c_str());
 }
 
+void OutputFile::append(std::string_view part) {
+    if (!part.empty()) std::fwrite(part.data(), 1, part.size(), stream_.get());
+}
+
 sim::Result<void, std::string> OutputFile::write(std::string_view content) {
-    const bool arrived =
-        std::fwrite(content.data(), 1, content.size(), stream_.get()) == content.size() &&
-        std::fflush(stream_.get()) == 0;
-    if (!arrived) return sim::Failure(cannot_write(path_));
+    append(content);
+    if (std::fflush(stream_.get()) != 0 || std::ferror(stream_.get()) != 0) {
+        return sim::Failure(cannot_write(path_));
+    }
     if (written_to_ != path_ && std::rename(written_to_.c_str(), path_.c_str()) != 0) {
         return sim::Failure(cannot_write(path_));
     }

@@ -23,7 +23,9 @@ public:
     /// Removes the temporary file if write() was not called or failed.
     ~OutputFile();
 
-    /// Writes the whole content. Called once.
+    /// Writes a part of the content. write() reports its errors.
+    void append(std::string_view part);
+    /// Writes the whole content, or the rest of it. Called once.
     sim::Result<void, std::string> write(std::string_view content);
 
 private:

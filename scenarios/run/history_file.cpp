@@ -1,9 +1,11 @@
 #include "scenarios/run/history_file.h"
 
+#include <fmt/compile.h>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <cstring>
 #include <iterator>
 
 #include "scenarios/run/final_read.h"
@@ -11,15 +13,8 @@
 
 namespace assize::scenarios {
 
-namespace {
-
-std::string list(const std::vector<std::string>& items) {
-    return fmt::format("[{}]", fmt::join(items, ","));
-}
-
-}  // namespace
-
-HistoryRecorder::HistoryRecorder(sim::Trace& trace) : trace_(trace) {
+HistoryRecorder::HistoryRecorder(sim::Trace& trace, std::size_t sends_max)
+    : trace_(trace), sends_max_(sends_max) {
     trace_.subscribe(*this);
 }
 
@@ -28,6 +23,8 @@ HistoryRecorder::~HistoryRecorder() {
 }
 
 void HistoryRecorder::on_event(const sim::Event& event) {
+    if (!is_whole()) return;
+    if (!recent_.empty() && recent_.back().first.at != event.at) spool_recent();
     if (const auto* invoked = event.as<model::SendInvoked>()) return on(event, *invoked);
     if (const auto* ended = event.as<model::SendEnded>()) return on(event, *ended);
     if (const auto* began = event.as<model::TransactionBegan>()) return on(event, *began);
@@ -50,60 +47,61 @@ void HistoryRecorder::on_event(const sim::Event& event) {
 // --- Recording.
 
 void HistoryRecorder::on(const sim::Event& event, const model::SendInvoked& fact) {
-    const std::string producer = name_of(event);
-    const std::size_t send = sends_.size();
-    const std::int64_t process = take_process(producer);
-    sends_.push_back(
-        {.producer = producer,
-         .topic = std::string(fact.topic),
-         .key = fact.partition ? fmt::format("{}-{}", fact.topic, *fact.partition) : "",
-         .value = std::string(fact.value),
-         .process = process,
-         .transaction = fact.transaction});
-    open_sends_[{producer, fact.send}] = send;
-    sends_by_value_.emplace(fact.value, send);
-    operations_.push_back({event.at, process, Type::kInvoke, Kind::kSend, send});
+    Client& client = client_of(event);
+    const Send send{keys_of_sends_.size(), std::string(fact.value), take_process(client),
+                    fact.transaction};
+    const std::string partition = fact.partition ? std::to_string(*fact.partition) : "?";
+    keys_of_sends_.push_back(index_of_key(std::string(fact.topic).append("-").append(partition)));
+    if (!fact.partition && !fact.repeats) sends_without_key_.emplace(send.value, send.index);
+    add({event.at, send.process, Type::kInvoke, Kind::kSend, send.index}, send.value);
+    client.sends.insert_or_assign(client.sends.end(), fact.send, send);
 }
 
 void HistoryRecorder::on(const sim::Event& event, const model::SendEnded& fact) {
-    const auto found = open_sends_.find({name_of(event), fact.send});
-    if (found == open_sends_.end()) return;
-    const std::size_t number = found->second;
-    open_sends_.erase(found);
-    Send& send = sends_[number];
-    if (!fact.partition.empty()) send.key = fact.partition;
+    Client& client = client_of(event);
+    const auto open = client.sends.extract(fact.send);
+    if (!open) return;
+    Send& send = open.mapped();
+    if (!fact.partition.empty()) {
+        keys_of_sends_[send.index] = index_of_key(fact.partition);
+        const auto waiting = sends_without_key_.find(send.value);
+        if (waiting != sends_without_key_.end() && waiting->second == send.index) {
+            sends_without_key_.erase(waiting);
+        }
+    }
     send.offset = fact.offset;
     if (fact.outcome == model::SendOutcome::kOk && send.transaction) {
-        undecided_sends_[{send.producer, *send.transaction}].push_back(number);
-        return;
+        return client.undecided[*send.transaction].push_back(send);
     }
     Type type = Type::kOk;
     if (fact.outcome == model::SendOutcome::kFail) type = Type::kFail;
     if (fact.outcome == model::SendOutcome::kInfo) type = Type::kInfo;
-    end_send(event, number, type);
+    end_send(event, client, send, type);
 }
 
 /// A new producer of the same process counts its transactions from 1 again. The outcome of those
 /// with the same number remains unknown.
 void HistoryRecorder::on(const sim::Event& event, const model::TransactionBegan& fact) {
-    undecided_sends_.erase({name_of(event), fact.transaction});
+    client_of(event).undecided.erase(fact.transaction);
 }
 
 void HistoryRecorder::on(const sim::Event& event, const model::TransactionEnded& fact) {
     if (fact.outcome == model::TransactionOutcome::kUnknown) return;
     const bool committed = fact.commit && fact.outcome == model::TransactionOutcome::kDone;
-    const auto sends = undecided_sends_.extract({name_of(event), fact.transaction});
+    Client& client = client_of(event);
+    const auto sends = client.undecided.extract(fact.transaction);
     if (!sends) return;
-    for (const std::size_t send : sends.mapped()) {
-        end_send(event, send, committed ? Type::kOk : Type::kFail);
+    for (const Send& send : sends.mapped()) {
+        end_send(event, client, send, committed ? Type::kOk : Type::kFail);
     }
 }
 
-void HistoryRecorder::end_send(const sim::Event& event, std::size_t number, Type type) {
-    const Send& send = sends_[number];
-    operations_.push_back({event.at, send.process, type, Kind::kSend, number});
+void HistoryRecorder::end_send(const sim::Event& event, Client& client, const Send& send,
+                               Type type) {
+    const auto offset = type == Type::kOk ? send.offset : std::nullopt;
+    add({event.at, send.process, type, Kind::kSend, send.index, offset}, send.value);
     // A Jepsen process with an unknown outcome is never used again.
-    if (type != Type::kInfo) free_processes_[send.producer].push_back(send.process);
+    if (type != Type::kInfo) client.free_processes.push_back(send.process);
 }
 
 void HistoryRecorder::on(const sim::Event& event, const model::ReaderAssigned& fact) {
@@ -115,28 +113,29 @@ void HistoryRecorder::on(const sim::Event& event, const model::ReaderAssigned& f
     reader.assign = assigns_.size();
     reader.at = event.at;
     assigns_.push_back({.keys = {std::string(fact.partition)}});
-    operations_.push_back({event.at, reader.process, Type::kInvoke, Kind::kAssign, *reader.assign});
-    operations_.push_back({event.at, reader.process, Type::kOk, Kind::kAssign, *reader.assign});
+    add({event.at, reader.process, Type::kInvoke, Kind::kAssign, *reader.assign});
+    add({event.at, reader.process, Type::kOk, Kind::kAssign, *reader.assign});
     begin_poll(event, reader);
 }
 
 void HistoryRecorder::on(const sim::Event& event, const model::RecordDelivered& fact) {
     Reader& reader = reader_of(event);
     if (!reader.poll) begin_poll(event, reader);
-    const bool goes_on = polls_[*reader.poll].ended && reader.at == event.at;
+    const bool goes_on = polls_ended_[*reader.poll] && reader.at == event.at;
     if (!goes_on) {
-        if (polls_[*reader.poll].ended) begin_poll(event, reader);
-        polls_[*reader.poll].ended = true;
+        if (polls_ended_[*reader.poll]) begin_poll(event, reader);
+        polls_ended_[*reader.poll] = true;
         reader.at = event.at;
-        operations_.push_back({event.at, reader.process, Type::kOk, Kind::kPoll, *reader.poll});
+        add({event.at, reader.process, Type::kOk, Kind::kPoll, *reader.poll});
     }
-    polls_[*reader.poll].messages[std::string(fact.partition)].push_back(
-        {fact.offset, std::string(fact.value)});
+    std::string& records = records_of_polls_[*reader.poll][std::string(fact.partition)];
+    records += fmt::format(FMT_COMPILE("{}[{},{}]"), records.empty() ? "" : ",", fact.offset,
+                           sim::json_quoted(fact.value));
     // If the partition of a send is not known, the delivery of its record shows it.
-    const auto send = sends_by_value_.find(fact.value);
-    if (send != sends_by_value_.end() && sends_[send->second].key.empty()) {
-        sends_[send->second].key = fact.partition;
-    }
+    const auto waiting = sends_without_key_.find(fact.value);
+    if (waiting == sends_without_key_.end()) return;
+    keys_of_sends_[waiting->second] = index_of_key(fact.partition);
+    sends_without_key_.erase(waiting);
 }
 
 void HistoryRecorder::on(const sim::Event& event, const model::PartitionAssigned& fact) {
@@ -164,7 +163,7 @@ void HistoryRecorder::on(const sim::Event& event, const model::PartitionRevoked&
 /// Merges several changes at the same time into one operation, unless records came in between.
 void HistoryRecorder::assign_owned(const sim::Event& event, Reader& reader, Membership membership) {
     const std::vector<std::string> keys(reader.owned.begin(), reader.owned.end());
-    const bool is_polling = reader.poll && !polls_[*reader.poll].ended;
+    const bool is_polling = reader.poll && !polls_ended_[*reader.poll];
     if (reader.assign && is_polling && reader.at == event.at) {
         assigns_[*reader.assign] = {keys, std::move(membership)};
         return;
@@ -172,43 +171,51 @@ void HistoryRecorder::assign_owned(const sim::Event& event, Reader& reader, Memb
     reader.assign = assigns_.size();
     reader.at = event.at;
     assigns_.push_back({keys, std::move(membership)});
-    operations_.push_back({event.at, reader.process, Type::kInvoke, Kind::kAssign, *reader.assign});
-    operations_.push_back({event.at, reader.process, Type::kOk, Kind::kAssign, *reader.assign});
+    add({event.at, reader.process, Type::kInvoke, Kind::kAssign, *reader.assign});
+    add({event.at, reader.process, Type::kOk, Kind::kAssign, *reader.assign});
     begin_poll(event, reader);
 }
 
 void HistoryRecorder::on(const sim::Event& event, const model::OffsetCommitBegan& fact) {
-    const std::string consumer = name_of(event);
-    const std::int64_t process = take_process(consumer);
-    open_commits_[{consumer, fact.commit, std::string(fact.partition)}] = commits_.size();
-    operations_.push_back({event.at, process, Type::kInvoke, Kind::kCommit, commits_.size()});
-    commits_.push_back({.key = std::string(fact.partition),
-                        .offset = fact.offset,
-                        .membership = {std::string(fact.group), fact.generation},
-                        .consumer = consumer,
-                        .process = process});
+    Client& client = client_of(event);
+    const Commit commit{fmt::format("{{{}:{}}}{}", sim::json_quoted(fact.partition), fact.offset,
+                                    fields_of({std::string(fact.group), fact.generation})),
+                        take_process(client)};
+    add({event.at, commit.process, Type::kInvoke, Kind::kCommit}, commit.text);
+    client.commits.insert_or_assign({fact.commit, std::string(fact.partition)}, commit);
 }
 
 void HistoryRecorder::on(const sim::Event& event, const model::OffsetCommitEnded& fact) {
-    const auto found =
-        open_commits_.find({name_of(event), fact.commit, std::string(fact.partition)});
-    if (found == open_commits_.end()) return;
-    const Commit& commit = commits_[found->second];
+    Client& client = client_of(event);
+    const auto open = client.commits.extract({fact.commit, std::string(fact.partition)});
+    if (!open) return;
+    const Commit& commit = open.mapped();
     const Type type = fact.outcome == model::CommitOutcome::kOk     ? Type::kOk
                       : fact.outcome == model::CommitOutcome::kFail ? Type::kFail
                                                                     : Type::kInfo;
-    operations_.push_back({event.at, commit.process, type, Kind::kCommit, found->second});
-    if (type != Type::kInfo) free_processes_[commit.consumer].push_back(commit.process);
-    open_commits_.erase(found);
+    add({event.at, commit.process, type, Kind::kCommit}, commit.text);
+    if (type != Type::kInfo) client.free_processes.push_back(commit.process);
 }
 
 void HistoryRecorder::on_fault(const sim::Event& event, std::string f, std::string value) {
-    operations_.push_back({event.at, 0, Type::kInfo, Kind::kNemesis, nemeses_.size()});
+    add({event.at, 0, Type::kInfo, Kind::kNemesis, nemeses_.size()});
     nemeses_.push_back({std::move(f), std::move(value)});
 }
 
-std::string HistoryRecorder::name_of(const sim::Event& event) const {
-    return event.emitter ? std::string(trace_.name(event.emitter->process)) : std::string();
+std::uint32_t HistoryRecorder::index_of_key(std::string_view key) {
+    const auto found = indexes_of_keys_.find(key);
+    if (found != indexes_of_keys_.end()) return found->second;
+    keys_.push_back(sim::json_quoted(key));
+    return indexes_of_keys_[std::string(key)] = static_cast<std::uint32_t>(keys_.size() - 1);
+}
+
+std::string_view HistoryRecorder::name_of(const sim::Event& event) const {
+    return event.emitter ? trace_.name(event.emitter->process) : "";
+}
+
+HistoryRecorder::Client& HistoryRecorder::client_of(const sim::Event& event) {
+    const auto found = clients_.find(name_of(event));
+    return found != clients_.end() ? found->second : clients_[std::string(name_of(event))];
 }
 
 HistoryRecorder::Reader& HistoryRecorder::reader_of(const sim::Event& event) {
@@ -220,44 +227,60 @@ HistoryRecorder::Reader& HistoryRecorder::reader_of(const sim::Event& event) {
 }
 
 void HistoryRecorder::begin_poll(const sim::Event& event, Reader& reader) {
-    reader.poll = polls_.size();
-    polls_.emplace_back();
-    operations_.push_back({event.at, reader.process, Type::kInvoke, Kind::kPoll, *reader.poll});
+    reader.poll = polls_ended_.size();
+    polls_ended_.push_back(false);
+    add({event.at, reader.process, Type::kInvoke, Kind::kPoll, *reader.poll});
 }
 
-std::int64_t HistoryRecorder::take_process(const std::string& producer) {
-    std::vector<std::int64_t>& free = free_processes_[producer];
+std::int64_t HistoryRecorder::take_process(Client& client) {
+    std::vector<std::int64_t>& free = client.free_processes;
     if (free.empty()) return next_process_++;
     const std::int64_t process = free.back();
     free.pop_back();
     return process;
 }
 
+void HistoryRecorder::add(const Operation& operation, std::string text) {
+    recent_.emplace_back(operation, std::move(text));
+}
+
+void HistoryRecorder::spool_recent() {
+    for (auto& [operation, text] : recent_) {
+        if (operation.kind == Kind::kPoll && operation.type == Type::kOk) {
+            for (const auto& [key, records] : records_of_polls_[operation.what]) {
+                text += fmt::format("{}{}:[{}]", text.empty() ? "" : ",", sim::json_quoted(key),
+                                    records);
+            }
+        }
+        operation.text_bytes = text.size();
+        spool_.append(&operation, sizeof operation);
+        spool_.append(text.data(), text.size());
+    }
+    recent_.clear();
+    records_of_polls_.clear();
+}
+
 // --- Writing.
 
-std::string HistoryRecorder::to_json_lines() const {
+void HistoryRecorder::write_lines(const std::function<void(std::string_view)>& write) {
     constexpr std::string_view kTypes[] = {"invoke", "ok", "fail", "info"};
-    constexpr std::string_view kKinds[] = {"send", "poll", "assign", "commit"};
-    fmt::memory_buffer out;
+    spool_recent();
     std::size_t index = 0;
     // Jepsen's checks expect read_committed: with transactions only that final read counts.
     const auto hidden = process_of(kCommittedReader) ? process_of(kFinalReader) : std::nullopt;
-    for (const Operation& operation : operations_) {
-        if (operation.kind != Kind::kNemesis && operation.process == hidden) continue;
-        if (operation.kind == Kind::kPoll && !polls_[operation.what].ended) continue;
+    Operation operation{sim::Instant::origin(), 0, Type::kInfo, Kind::kNemesis};
+    for (std::uint64_t at = 0; at < spool_.size(); at += sizeof operation + operation.text_bytes) {
+        std::memcpy(&operation, spool_.read(at, sizeof operation).data(), sizeof operation);
         const bool is_nemesis = operation.kind == Kind::kNemesis;
-        fmt::format_to(
-            std::back_inserter(out),
-            R"({{"index":{},"time":{},"process":{},"type":"{}","f":{},"value":{}{}}})"
-            "\n",
+        if (!is_nemesis && operation.process == hidden) continue;
+        if (operation.kind == Kind::kPoll && !polls_ended_[operation.what]) continue;
+        write(fmt::format(
+            FMT_COMPILE("{{\"index\":{},\"time\":{},\"process\":{},\"type\":\"{}\",{}}}\n"),
             index++, operation.at.since_origin().nanoseconds(),
             is_nemesis ? "\"nemesis\"" : std::to_string(operation.process),
             kTypes[static_cast<std::size_t>(operation.type)],
-            is_nemesis ? sim::json_quoted(nemeses_[operation.what].f)
-                       : fmt::format("\"{}\"", kKinds[static_cast<std::size_t>(operation.kind)]),
-            value_of(operation), membership_of(operation));
+            fields_of(operation, spool_.read(at + sizeof operation, operation.text_bytes))));
     }
-    return fmt::to_string(out);
 }
 
 std::optional<std::int64_t> HistoryRecorder::process_of(std::string_view consumer) const {
@@ -267,52 +290,35 @@ std::optional<std::int64_t> HistoryRecorder::process_of(std::string_view consume
     return std::nullopt;
 }
 
-std::string HistoryRecorder::membership_of(const Operation& operation) const {
-    const Membership* membership = nullptr;
-    if (operation.kind == Kind::kAssign) membership = &assigns_[operation.what].membership;
-    if (operation.kind == Kind::kCommit) membership = &commits_[operation.what].membership;
-    if (!membership || membership->group.empty()) return "";
-    return fmt::format(R"(,"group":{},"generation":{})", sim::json_quoted(membership->group),
-                       membership->generation);
-}
-
-std::string HistoryRecorder::value_of(const Operation& operation) const {
-    const bool invoked = operation.type == Type::kInvoke;
+std::string HistoryRecorder::fields_of(const Operation& operation, std::string_view text) const {
     switch (operation.kind) {
-        case Kind::kSend: return value_of(sends_[operation.what], operation.type == Type::kOk);
-        case Kind::kPoll: return value_of(polls_[operation.what], !invoked);
-        case Kind::kNemesis: return sim::json_quoted(nemeses_[operation.what].value);
-        case Kind::kCommit: {
-            const Commit& commit = commits_[operation.what];
-            return fmt::format("{{{}:{}}}", sim::json_quoted(commit.key), commit.offset);
+        case Kind::kSend: {
+            std::string value = sim::json_quoted(text);
+            if (operation.offset)
+                value = fmt::format(FMT_COMPILE("[{},{}]"), *operation.offset, value);
+            return fmt::format(FMT_COMPILE(R"("f":"send","value":[["send",{},{}]])"),
+                               keys_[keys_of_sends_[operation.what]], value);
         }
+        case Kind::kPoll:
+            if (operation.type == Type::kInvoke) return R"("f":"poll","value":[["poll"]])";
+            return fmt::format(R"("f":"poll","value":[["poll",{{{}}}]])", text);
+        case Kind::kCommit: return fmt::format(R"("f":"commit","value":{})", text);
+        case Kind::kNemesis:
+            return fmt::format(R"("f":{},"value":{})", sim::json_quoted(nemeses_[operation.what].f),
+                               sim::json_quoted(nemeses_[operation.what].value));
         case Kind::kAssign: break;
     }
+    const Assign& assign = assigns_[operation.what];
     std::vector<std::string> keys;
-    for (const std::string& key : assigns_[operation.what].keys)
-        keys.push_back(sim::json_quoted(key));
-    return list(keys);
+    for (const std::string& key : assign.keys) keys.push_back(sim::json_quoted(key));
+    return fmt::format(R"("f":"assign","value":[{}]{})", fmt::join(keys, ","),
+                       fields_of(assign.membership));
 }
 
-std::string HistoryRecorder::value_of(const Send& send, bool with_offset) const {
-    const std::string key = sim::json_quoted(send.key.empty() ? send.topic + "-?" : send.key);
-    const std::string value = sim::json_quoted(send.value);
-    if (!with_offset || !send.offset) return fmt::format(R"([["send",{},{}]])", key, value);
-    return fmt::format(R"([["send",{},[{},{}]]])", key, *send.offset, value);
-}
-
-std::string HistoryRecorder::value_of(const Poll& poll, bool ended) const {
-    if (!ended) return R"([["poll"]])";
-    std::vector<std::string> keys;
-    for (const auto& [key, messages] : poll.messages) {
-        std::vector<std::string> pairs;
-        for (const Message& message : messages) {
-            pairs.push_back(
-                fmt::format("[{},{}]", message.offset, sim::json_quoted(message.value)));
-        }
-        keys.push_back(fmt::format("{}:{}", sim::json_quoted(key), list(pairs)));
-    }
-    return fmt::format(R"([["poll",{{{}}}]])", fmt::join(keys, ","));
+std::string HistoryRecorder::fields_of(const Membership& membership) {
+    if (membership.group.empty()) return "";
+    return fmt::format(R"(,"group":{},"generation":{})", sim::json_quoted(membership.group),
+                       membership.generation);
 }
 
 }  // namespace assize::scenarios

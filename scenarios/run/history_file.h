@@ -1,16 +1,17 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <optional>
 #include <set>
 #include <string>
 #include <string_view>
-#include <tuple>
 #include <utility>
 #include <vector>
 
 #include "model/facts.h"
+#include "scenarios/os/scratch_file.h"
 #include "sim/trace.h"
 
 namespace assize::scenarios {
@@ -24,46 +25,46 @@ namespace assize::scenarios {
 /// assignment of a group's member is an `assign` operation with the group and generation. Commits
 /// of offsets have these, too, and processes of their own like sends. A send in a transaction
 /// succeeds if the transaction is committed, and fails if it is aborted.
-/// Memory: about 200 bytes per operation.
+///
+/// Later facts change earlier lines, so operations wait in a ScratchFile until the run has ended.
+/// Memory: the open operations, the assignments and faults, and four bytes for each send.
 class HistoryRecorder final : public sim::TraceSubscriber {
 public:
-    /// Subscribes to the trace. Requires: `trace` outlives this object.
-    explicit HistoryRecorder(sim::Trace& trace);
+    /// Subscribes to the trace, and gives up after `sends_max` sends.
+    /// Requires: `trace` outlives this object.
+    explicit HistoryRecorder(sim::Trace& trace, std::size_t sends_max = SIZE_MAX);
     ~HistoryRecorder() override;
     HistoryRecorder(const HistoryRecorder&) = delete;
     HistoryRecorder& operator=(const HistoryRecorder&) = delete;
 
     void on_event(const sim::Event& event) override;
 
-    /// Returns one op map per line. Omits polls that returned no records.
-    std::string to_json_lines() const;
+    /// Returns false if it has given up. A part of a history would show anomalies that are none.
+    bool is_whole() const { return keys_of_sends_.size() <= sends_max_; }
+    /// Passes each op map to `write` as a line. Omits polls that returned no records.
+    /// Requires: is_whole(); no more facts follow.
+    void write_lines(const std::function<void(std::string_view)>& write);
 
 private:
     enum class Type : std::uint8_t { kInvoke, kOk, kFail, kInfo };
     enum class Kind : std::uint8_t { kSend, kPoll, kAssign, kCommit, kNemesis };
+    /// An operation in spool_, where its text follows: the value of a send, or the JSON of the
+    /// records of a poll or of the offset of a commit.
     struct Operation {
         sim::Instant at;
         std::int64_t process;
         Type type;
         Kind kind;
-        std::size_t what;  // Index in sends_, polls_, assigns_, commits_ or nemeses_.
+        std::size_t what = 0;  // Index in keys_of_sends_, polls_ended_, assigns_ or nemeses_.
+        std::optional<std::int64_t> offset = std::nullopt;  // Of a send that succeeded.
+        std::size_t text_bytes = 0;
     };
     struct Send {
-        std::string producer;
-        std::string topic;
-        std::string key;  // "orders-0"; empty if not known yet.
+        std::size_t index;  // In keys_of_sends_.
         std::string value;
-        std::optional<std::int64_t> offset = std::nullopt;
         std::int64_t process;
-        std::optional<std::int64_t> transaction = std::nullopt;
-    };
-    struct Message {
-        std::int64_t offset;
-        std::string value;
-    };
-    struct Poll {
-        std::map<std::string, std::vector<Message>> messages = {};  // By key.
-        bool ended = false;
+        std::optional<std::int64_t> transaction;
+        std::optional<std::int64_t> offset = std::nullopt;
     };
     /// The group and generation of a consumer; the group is empty if it is in none.
     struct Membership {
@@ -75,11 +76,16 @@ private:
         Membership membership = {};
     };
     struct Commit {
-        std::string key;
-        std::int64_t offset;
-        Membership membership;
-        std::string consumer;
+        std::string text;
         std::int64_t process;
+    };
+    /// The open operations of a client, in all its incarnations.
+    struct Client {
+        std::map<std::int64_t, Send> sends;  // By number.
+        /// Acknowledged sends of transactions that have not ended, by transaction.
+        std::map<std::int64_t, std::vector<Send>> undecided;
+        std::map<std::pair<std::int64_t, std::string>, Commit> commits;  // By number, partition.
+        std::vector<std::int64_t> free_processes;
     };
     struct Nemesis {
         std::string f;
@@ -108,34 +114,36 @@ private:
     void on(const sim::Event& event, const model::OffsetCommitEnded& fact);
     void assign_owned(const sim::Event& event, Reader& reader, Membership membership);
     void on_fault(const sim::Event& event, std::string f, std::string value);
-    void end_send(const sim::Event& event, std::size_t send, Type type);
-    std::string name_of(const sim::Event& event) const;
+    void end_send(const sim::Event& event, Client& client, const Send& send, Type type);
+    std::uint32_t index_of_key(std::string_view key);
+    std::string_view name_of(const sim::Event& event) const;
+    Client& client_of(const sim::Event& event);
     Reader& reader_of(const sim::Event& event);
     void begin_poll(const sim::Event& event, Reader& reader);
-    std::int64_t take_process(const std::string& producer);
+    std::int64_t take_process(Client& client);
+    void add(const Operation& operation, std::string text = {});
+    void spool_recent();
 
     /// Returns the process of the first incarnation of a consumer, if it has read.
     std::optional<std::int64_t> process_of(std::string_view consumer) const;
-    /// Returns the fields that only operations of group members have.
-    std::string membership_of(const Operation& operation) const;
-    std::string value_of(const Operation& operation) const;
-    std::string value_of(const Send& send, bool with_offset) const;
-    std::string value_of(const Poll& poll, bool ended) const;
+    /// Returns the fields of an operation after its type.
+    std::string fields_of(const Operation& operation, std::string_view text) const;
+    static std::string fields_of(const Membership& membership);
 
     sim::Trace& trace_;
-    std::vector<Operation> operations_;
-    std::vector<Send> sends_;
-    std::vector<Poll> polls_;
+    const std::size_t sends_max_;
+    ScratchFile spool_;
+    /// The operations of the latest instant, whose polls can still get records.
+    std::vector<std::pair<Operation, std::string>> recent_;
+    std::map<std::size_t, std::map<std::string, std::string>> records_of_polls_;  // JSON, by key.
+    std::vector<bool> polls_ended_;
     std::vector<Assign> assigns_;
-    std::vector<Commit> commits_;
     std::vector<Nemesis> nemeses_;
-    std::map<std::pair<std::string, std::int64_t>, std::size_t> open_sends_;
-    /// Acknowledged sends of transactions that have not ended, by producer and transaction.
-    std::map<std::pair<std::string, std::int64_t>, std::vector<std::size_t>> undecided_sends_;
-    /// By consumer, commit number and partition.
-    std::map<std::tuple<std::string, std::int64_t, std::string>, std::size_t> open_commits_;
-    std::map<std::string, std::size_t, std::less<>> sends_by_value_;
-    std::map<std::string, std::vector<std::int64_t>> free_processes_;  // By producer.
+    std::vector<std::string> keys_;  // As JSON: "orders-0", or "orders-?" for no known partition.
+    std::map<std::string, std::uint32_t, std::less<>> indexes_of_keys_;
+    std::vector<std::uint32_t> keys_of_sends_;                           // Indexes in keys_.
+    std::map<std::string, std::size_t, std::less<>> sends_without_key_;  // By value.
+    std::map<std::string, Client, std::less<>> clients_;
     std::map<Incarnation, Reader> readers_;
     std::int64_t next_process_ = 0;
 };

@@ -46,9 +46,7 @@ sim::Result<RunFolder, std::string> RunFolder::create(const fs::path& out,
 sim::Result<void, std::string> RunFolder::write(std::string_view file, std::string_view content) {
     auto output = OutputFile::create(path_of(file));
     if (!output) return sim::Failure(std::move(output.error()));
-    auto written = output->write(content);
-    if (written) add(file);
-    return written;
+    return output->write(content);
 }
 
 sim::Result<void, std::string> RunFolder::become_latest() const {

@@ -3,7 +3,6 @@
 #include <filesystem>
 #include <string>
 #include <string_view>
-#include <vector>
 
 #include "sim/result.h"
 
@@ -22,10 +21,6 @@ public:
     std::filesystem::path path_of(std::string_view file) const { return path_ / file; }
 
     sim::Result<void, std::string> write(std::string_view file, std::string_view content);
-    /// Adds a file that other code has written.
-    void add(std::string_view file) { files_.emplace_back(file); }
-    /// Returns the written files, in that order.
-    const std::vector<std::string>& files() const { return files_; }
 
     /// Links `latest`, beside this folder, to it.
     sim::Result<void, std::string> become_latest() const;
@@ -34,7 +29,6 @@ private:
     explicit RunFolder(std::filesystem::path path) : path_(std::move(path)) {}
 
     std::filesystem::path path_;
-    std::vector<std::string> files_;
 };
 
 // Names of the files in the folder.

@@ -35,6 +35,7 @@ namespace {
 struct ReplayOptions {
     std::string path;
     std::string as_plan;
+    std::string history;
     bool strict = false;
     Limits limits = {};
     checkers::CaveatPolicy caveats = {};
@@ -112,8 +113,11 @@ ExitCode run_replay(const ReplayOptions& options, const CommonOptions& common) {
                            fmt::format("--as-plan is for runs of assize serve; {} needs no session",
                                        saved->plan_path));
     }
-    const LiveOptions live{
-        .reproduce = reproduce, .limits = options.limits, .caveats = options.caveats};
+    const LiveOptions live{.reproduce = reproduce,
+                           .history_file = options.history,
+                           .history_sends_max = SIZE_MAX,
+                           .limits = options.limits,
+                           .caveats = options.caveats};
     const auto replayed =
         is_served ? replay_session(*plan, saved->plan_path, options.as_plan, live, common)
                   : run_live(*plan, live, common);
@@ -147,6 +151,8 @@ Command add_replay(CLI::App& line, const CommonOptions& common) {
     parser
         ->add_option("--as-plan", options->as_plan,
                      "Write a plan with simulated clients in place of the real ones")
+        ->type_name("FILE");
+    parser->add_option("--history", options->history, "Write history.jsonl, however long it is")
         ->type_name("FILE");
     add_strict(*parser, options->strict);
     add_caveat_policy(*parser, options->caveats);

@@ -43,6 +43,7 @@ ExitCode run_plan(const Plan& plan, const PlanChoice& choice, const RunCommandOp
     const LiveRun live_run = run_live(plan,
                                       {.reproduce = reproduce,
                                        .trace_file = folder->path_of(kTraceFile).string(),
+                                       .history_file = folder->path_of(kHistoryFile).string(),
                                        .limits = options.limits,
                                        .caveats = options.caveats},
                                       common);
@@ -50,10 +51,9 @@ ExitCode run_plan(const Plan& plan, const PlanChoice& choice, const RunCommandOp
     if (!live_run.result.file_errors.empty()) {
         return print_run_error(plan, choice.path, live_run.result, reproduce);
     }
-    if (auto written = write_record(*folder, live_run); !written) {
+    if (auto written = folder->become_latest(); !written) {
         return print_error(ExitCode::kCannotWrite, written.error());
     }
-    phases.done("the history");
     if (!has_verdict(plan, live_run.result)) {
         return print_run_error(plan, choice.path, live_run.result, reproduce);
     }

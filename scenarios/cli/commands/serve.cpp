@@ -262,6 +262,7 @@ ExitCode serve_plan(const Plan& plan, const serve::SessionSecurity& security, Se
     LiveRun live_run = run_live(*served,
                                 {.reproduce = reproduce,
                                  .trace_file = folder->path_of(kTraceFile).string(),
+                                 .history_file = folder->path_of(kHistoryFile).string(),
                                  .external_clients = &clients,
                                  .ends_itself = true,
                                  .limits = options.limits,
@@ -280,7 +281,7 @@ ExitCode serve_plan(const Plan& plan, const serve::SessionSecurity& security, Se
     }
     if (session.file_error()) result.file_errors.push_back(*session.file_error());
     if (session.command_failure()) result.notes.push_back(session.command_failure()->what);
-    written = write_record(*folder, live_run);
+    written = folder->become_latest();
     if (!written) result.file_errors.push_back(written.error());
     if (!has_verdict(plan, result)) return print_run_error(plan, path, result, reproduce);
     reports::RunSummary summary = summary_of(plan, path, result, reproduce);

@@ -9,18 +9,15 @@
 
 namespace assize::scenarios {
 
-sim::Result<void, std::string> write_record(RunFolder& folder, const LiveRun& live_run) {
-    folder.add(kTraceFile);
-    if (auto written = folder.write(kHistoryFile, live_run.history); !written) return written;
-    return folder.become_latest();
-}
-
 sim::Result<void, std::string> write_reports(RunFolder& folder, reports::RunSummary& summary,
                                              const LiveRun& live_run, const std::string& plan_text,
                                              StepTimer& phases) {
     summary.folder = folder.path().string();
     for (const std::string_view file : {kReportFile, kTimelineSvgFile, kTimelineTextFile, kPlanFile,
                                         kVerdictFile, kHistoryFile, kTraceFile}) {
+        std::error_code ignored;
+        if (file == kHistoryFile && !std::filesystem::exists(folder.path_of(file), ignored))
+            continue;
         summary.files.emplace_back(file);
     }
     if (live_run.result.served) summary.files.emplace_back(kSessionFile);

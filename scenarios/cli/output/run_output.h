@@ -29,9 +29,6 @@ private:
     std::int64_t begun_ = 0;
 };
 
-/// Writes the files that each run has, even without a verdict.
-sim::Result<void, std::string> write_record(RunFolder& folder, const LiveRun& live_run);
-
 /// Writes the files of a run with a verdict, and lists them in `summary`. The verdict comes last:
 /// it completes the folder.
 sim::Result<void, std::string> write_reports(RunFolder& folder, reports::RunSummary& summary,

@@ -207,6 +207,9 @@ class Run(Runs):
         self.run_it(text=SCENARIO[:SCENARIO.index("[[fault]]")])
         history = self.out / "latest" / "history.jsonl"
         self.assertEqual(assize("check", str(history)).returncode, HELD)
+        again = self.folder / "again.jsonl"
+        assize("replay", str(history.parent), "--history", str(again))
+        self.assertEqual(again.read_text(), history.read_text())
         # Nobody was given the first record.
         lost = "\n".join(re.sub(r'\[0,"producer-1/0"\],?', "", line) if '"poll"' in line else line
                          for line in history.read_text().splitlines())

@@ -38,13 +38,19 @@ Checked check(const std::string& text) {
     return checked;
 }
 
+std::string lines_of(HistoryRecorder& recorder) {
+    std::string text;
+    recorder.write_lines([&](std::string_view line) { text += line; });
+    return text;
+}
+
 std::string history_of(const Plan& plan) {
     std::string text;
     RunOptions options;
     class Keeper final : public sim::TraceSubscriber {
     public:
         Keeper(sim::Trace& trace, std::string& text) : recorder_(trace), text_(text) {}
-        ~Keeper() override { text_ = recorder_.to_json_lines(); }
+        ~Keeper() override { text_ = lines_of(recorder_); }
         void on_event(const sim::Event&) override {}
 
     private:
@@ -90,7 +96,7 @@ TEST(HistoryFile, OfAPipelineThatAbortsIsValid) {
 /// States facts by hand, as the users of clients would.
 class Facts {
 public:
-    Facts() : recorder_(trace_) {
+    explicit Facts(std::size_t sends_max = SIZE_MAX) : recorder_(trace_, sends_max) {
         for (const char* name : {"producer-1", "reader-1"}) trace_.add_process(name);
     }
 
@@ -118,7 +124,8 @@ public:
                                        .key = std::nullopt,
                                        .value = value(number)});
     }
-    std::string history() const { return recorder_.to_json_lines(); }
+    std::string history() { return lines_of(recorder_); }
+    bool is_whole() const { return recorder_.is_whole(); }
 
 private:
     static std::string value(std::int64_t number) { return fmt::format("producer-1/{}", number); }
@@ -164,6 +171,29 @@ TEST(HistoryFile, GivesEachSendInFlightAProcessOfItsOwn) {
                                    line(1, 2, 1, "invoke", R"("producer-1/1")") +
                                    line(2, 3, 0, "ok", R"([0,"producer-1/0"])") +
                                    line(3, 4, 0, "invoke", R"("producer-1/2")"));
+}
+
+TEST(HistoryFile, OfManySendsHasWhatItLearnedAfterTheirLinesWentToDisk) {
+    Facts facts;
+    facts.send(0, std::nullopt);
+    for (std::int64_t number = 1; number < 30'000; ++number) {
+        facts.send(number);
+        facts.end(number, model::SendOutcome::kOk, number);
+    }
+    facts.assign();
+    for (std::int64_t number = 0; number < 30'000; ++number) facts.deliver(number, number);
+    const std::string history = facts.history();
+    EXPECT_EQ(std::ranges::count(history, '\n'), 120'001);
+    EXPECT_EQ(history.find("orders-?"), std::string::npos);
+    EXPECT_EQ(check(history).anomalies, std::vector<std::string>{});
+}
+
+TEST(HistoryFile, IsNotWholeBeyondItsLimitOfSends) {
+    Facts facts(1);
+    facts.send(0);
+    EXPECT_TRUE(facts.is_whole());
+    facts.send(1);
+    EXPECT_FALSE(facts.is_whole());
 }
 
 TEST(HistoryFile, LearnsFromAReaderWhereARecordWentThatNobodyAnsweredFor) {

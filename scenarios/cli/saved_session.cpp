@@ -2,7 +2,10 @@
 
 #include <fmt/format.h>
 
+#include <cerrno>
+#include <cstring>
 #include <filesystem>
+#include <fstream>
 #include <string_view>
 #include <utility>
 #include <vector>
@@ -23,18 +26,19 @@ std::string beside_plan(const std::string& plan_path, std::string_view file) {
     return std::filesystem::path(plan_path).replace_filename(file).string();
 }
 
-sim::Result<serve::Session, LoadError> load_session(const std::string& plan_path) {
-    const std::string path = beside_plan(plan_path, kSessionFile);
-    const auto text = read_text(path);
-    if (!text) return sim::Failure(text.error());
-    auto session = serve::read_session(model::wire::Bytes::copy_of(*text));
+/// Reads all inputs once, so that a damaged session is refused before it runs. Returns true if it
+/// has an end.
+sim::Result<bool, std::string> verify_session(std::ifstream& file, const std::string& plan_path) {
+    if (!file) return sim::Failure(std::string(std::strerror(errno)));
+    serve::SessionReader session(file);
+    while (session.next()) continue;
+    if (session.error()) return sim::Failure(*session.error());
+    file.clear();
     std::error_code ignored;
     const bool was_finished =
         std::filesystem::exists(beside_plan(plan_path, kVerdictFile), ignored);
-    if (session && (session->is_whole() || !was_finished)) return std::move(*session);
-    return sim::Failure(
-        LoadError{ExitCode::kBadInput,
-                  fmt::format("{}: {}", path, session ? "its end is missing" : session.error())});
+    if (session.is_whole() || !was_finished) return session.is_whole();
+    return sim::Failure(std::string("its end is missing"));
 }
 
 std::string violations_in(const checkers::Verdict& verdict) {
@@ -94,15 +98,22 @@ sim::Result<LiveRun, LoadError> replay_session(const Plan& plan, const std::stri
             LoadError{ExitCode::kUsage,
                       fmt::format("--as-plan: the session needs {}; name another file", as_plan)});
     }
-    const auto session = load_session(plan_path);
-    if (!session) return sim::Failure(session.error());
-    const auto served = serve::with_listeners(plan, session->header);
+    const std::string path = beside_plan(plan_path, kSessionFile);
+    std::ifstream file(path, std::ios::binary);
+    const auto is_whole = verify_session(file, plan_path);
+    if (!is_whole) {
+        return sim::Failure(
+            LoadError{ExitCode::kBadInput, fmt::format("{}: {}", path, is_whole.error())});
+    }
+    serve::SessionReader session(file);
+    const auto served = serve::with_listeners(plan, session.header());
     if (!served) return sim::Failure(LoadError{ExitCode::kBadInput, served.error()});
-    serve::Recording recording(*session);
-    serve::RealClients clients(session->header, recording);
+    serve::Recording recording([&] { return session.next(); });
+    serve::RealClients clients(session.header(), recording,
+                               as_plan.empty() ? serve::SendList::kNone : serve::SendList::kKept);
     options.external_clients = &clients;
     LiveRun again = run_live(*served, options, common);
-    if (!session->is_whole()) again.result.notes.emplace_back("the recording has no end");
+    if (!*is_whole) again.result.notes.emplace_back("the recording has no end");
     if (as_plan.empty() || again.result.stopped_early || !has_verdict(plan, again.result))
         return again;
     const auto written =

@@ -6,18 +6,21 @@
 
 namespace assize::scenarios::serve {
 
-Recording::Recording(Session session) : session_(std::move(session)) {
-    if (session_.is_whole()) return;
-    const auto last = session_.inputs.empty() ? sim::Instant::origin() : session_.inputs.back().at;
-    session_.inputs.push_back({.kind = Input::Kind::kEnd, .at = last + sim::Duration::seconds(60)});
+Recording::Recording(std::function<std::optional<Input>()> read) : read_(std::move(read)) {
+    advance();
+}
+
+void Recording::advance() {
+    if (next_->kind == Input::Kind::kEnd) return next_.reset();
+    next_ = read_().value_or(
+        Input{.kind = Input::Kind::kEnd, .at = next_->at + sim::Duration::seconds(60)});
 }
 
 void Recording::run_until(Gateway& gateway, sim::Instant limit) {
     sim::Simulation& simulation = gateway.simulation();
-    for (; next_ < session_.inputs.size() && session_.inputs[next_].at < limit; ++next_) {
-        const Input& input = session_.inputs[next_];
-        if (input.at > simulation.now()) simulation.run_until(input.at);
-        gateway.apply(input);
+    for (; next_ && next_->at < limit; advance()) {
+        if (next_->at > simulation.now()) simulation.run_until(next_->at);
+        gateway.apply(*next_);
     }
     simulation.run_until(limit);
     gateway.take_outputs();

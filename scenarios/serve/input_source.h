@@ -1,6 +1,7 @@
 #pragma once
 
-#include <cstddef>
+#include <functional>
+#include <optional>
 
 #include "scenarios/serve/gateway.h"
 
@@ -22,12 +23,15 @@ public:
 /// The inputs of a recorded session. One that was cut off ends a minute after its last input.
 class Recording final : public InputSource {
 public:
-    explicit Recording(Session session);
+    /// `read` returns the inputs in order of time, and then none.
+    explicit Recording(std::function<std::optional<Input>()> read);
     void run_until(Gateway& gateway, sim::Instant limit) override;
 
 private:
-    Session session_;
-    std::size_t next_ = 0;
+    void advance();
+
+    std::function<std::optional<Input>()> read_;
+    std::optional<Input> next_ = Input{Input::Kind::kOpen};  // None after the end.
 };
 
 }  // namespace assize::scenarios::serve

@@ -46,7 +46,7 @@ void RealClients::open(World& world, checkers::RunConfig& setup) {
         for (const auto& [name, id] : image->topics.ids_by_name()) names.add(to_string(id), name);
     }
     sim::Process& process = world.add_external_clients(*this);
-    recorder_ = std::make_unique<Recorder>(process.host(), setup, std::move(names));
+    recorder_ = std::make_unique<Recorder>(process.host(), setup, std::move(names), list_);
     gateway_ = std::make_unique<Gateway>(process, std::move(listeners), *recorder_);
     source_.on_ready(*gateway_);
 }
@@ -88,8 +88,7 @@ void RealClients::report(RunResult& result) const {
     result.served = true;
     if (!gateway_) return;
     for (const ObservedProducer& producer : recorder_->producers()) {
-        result.stats.records_acked +=
-            std::ranges::count_if(producer.sends(), &ObservedProducer::Send::acknowledged);
+        result.stats.records_acked += producer.acknowledged();
     }
     for (const ObservedConsumer& consumer : recorder_->consumers()) {
         result.stats.records_delivered += consumer.delivered();

@@ -15,8 +15,8 @@ namespace assize::scenarios::serve {
 /// Requires: the plan of the run comes from with_listeners(); this object outlives the run.
 class RealClients final : public ExternalClients {
 public:
-    RealClients(const SessionHeader& header, InputSource& source)
-        : date_shift_(header.date_shift), source_(source) {}
+    RealClients(const SessionHeader& header, InputSource& source, SendList list = SendList::kNone)
+        : date_shift_(header.date_shift), source_(source), list_(list) {}
 
     sim::Duration date_shift() const override { return date_shift_; }
     void open(World& world, checkers::RunConfig& setup) override;
@@ -42,6 +42,7 @@ private:
 
     sim::Duration date_shift_;
     InputSource& source_;
+    SendList list_;
     World* world_ = nullptr;
     checkers::RunConfig* setup_ = nullptr;
     std::unique_ptr<Recorder> recorder_;

@@ -36,11 +36,12 @@ std::optional<model::wire::RecordBatchView> valid_batch_in(
 
 }  // namespace
 
-Recorder::Recorder(sim::Host& host, checkers::RunConfig& setup, TopicNames topics)
+Recorder::Recorder(sim::Host& host, checkers::RunConfig& setup, TopicNames topics, SendList list)
     : trace_(host.simulation().trace()),
       setup_(setup),
       processes_(host),
-      topics_(std::move(topics)) {
+      topics_(std::move(topics)),
+      list_(list) {
     trace_.subscribe(*this);
 }
 
@@ -136,7 +137,7 @@ ObservedProducer* Recorder::producer_of(const Exchange& exchange,
                                 .enable_idempotence = id.has_value(),
                                 .transactional_id = request.transactional_id.value_or(""),
                                 .is_real = true});
-    known = &producers_.emplace_back(incarnation, setup_.producers.back(), names_);
+    known = &producers_.emplace_back(incarnation, setup_.producers.back(), names_, list_);
     return known;
 }
 

@@ -45,7 +45,7 @@ class Recorder final : public sim::TraceSubscriber {
 public:
     /// Adds clients to `setup`, and their processes to `host`. Requires: this object outlives the
     /// simulation; only producers() and consumers() may be called after that has ended.
-    Recorder(sim::Host& host, checkers::RunConfig& setup, TopicNames topics);
+    Recorder(sim::Host& host, checkers::RunConfig& setup, TopicNames topics, SendList list);
 
     /// May change the frame: see ObservedProducer::on_sent(). Requires: it begins with its size.
     /// Fails: kTooManyRecords, kTooManyClients.
@@ -78,6 +78,7 @@ private:
     checkers::RunConfig& setup_;
     ClientProcesses processes_;
     TopicNames topics_;
+    SendList list_;
     RecordNames names_;
     std::deque<ObservedProducer> producers_;
     std::deque<ObservedConsumer> consumers_;

@@ -2,10 +2,13 @@
 
 #include <fmt/format.h>
 
+#include <array>
+#include <limits>
 #include <span>
 #include <string_view>
 #include <utility>
 
+#include "model/wire/compression.h"
 #include "model/wire/crc32c.h"
 #include "model/wire/reader.h"
 #include "model/wire/writer.h"
@@ -17,6 +20,9 @@ namespace {
 constexpr std::string_view kSessionMagic = "assize session 1\n";
 constexpr std::size_t kEntryPrefix = 8;  // Size and checksum.
 constexpr auto kEntryFormat = model::wire::Format::kFlexible;
+constexpr auto kFrameCodec = model::wire::Compression::kZstd;
+constexpr std::int8_t kIsCompressed = 0x40;  // A bit beside the kind of an input.
+constexpr std::size_t kCompressedFromBytes = 16 * 1024;
 
 std::vector<std::byte> entry_after(std::string_view prefix, const std::vector<std::byte>& body) {
     model::wire::Writer entry(prefix.size() + kEntryPrefix + body.size());
@@ -25,30 +31,6 @@ std::vector<std::byte> entry_after(std::string_view prefix, const std::vector<st
     entry.uint32(model::wire::crc32c(body));
     entry.raw(body);
     return entry.take();
-}
-
-/// Returns false if the entry is invalid.
-bool add_header(Session& session, const model::wire::Bytes& entry) {
-    model::wire::Reader reader(entry);
-    session.header.date_shift = sim::Duration::nanoseconds(reader.int64());
-    session.header.host = reader.string(kEntryFormat);
-    session.header.ports.resize(reader.uint16());
-    for (std::uint16_t& port : session.header.ports) port = reader.uint16();
-    return reader.ok();
-}
-
-/// Returns false if the entry is invalid.
-bool add_input(Session& session, const model::wire::Bytes& entry) {
-    model::wire::Reader reader(entry);
-    Input input{.kind = static_cast<Input::Kind>(reader.int8()),
-                .socket = reader.uint32(),
-                .detail = static_cast<std::uint8_t>(reader.int8()),
-                .frame = reader.bytes(kEntryFormat),
-                .at = sim::Instant::at(sim::Duration::nanoseconds(reader.int64()))};
-    if (!reader.ok() || input.kind > Input::Kind::kEnd || session.is_whole()) return false;
-    if (!session.inputs.empty() && input.at < session.inputs.back().at) return false;
-    session.inputs.push_back(std::move(input));
-    return true;
 }
 
 }  // namespace
@@ -63,11 +45,15 @@ std::vector<std::byte> to_bytes(const SessionHeader& header) {
 }
 
 std::vector<std::byte> to_bytes(const Input& input) {
-    model::wire::Writer body(input.frame.size() + 32);
-    body.int8(static_cast<std::int8_t>(input.kind));
+    const bool is_large = input.frame.size() >= kCompressedFromBytes;
+    const model::wire::Bytes frame =
+        is_large ? model::wire::Bytes(compress(kFrameCodec, input.frame.span(), -1)) : input.frame;
+    model::wire::Writer body(frame.size() + 32);
+    body.int8(
+        static_cast<std::int8_t>(static_cast<int>(input.kind) | (is_large ? kIsCompressed : 0)));
     body.uint32(input.socket);
     body.int8(static_cast<std::int8_t>(input.detail));
-    body.bytes(kEntryFormat, input.frame);
+    body.bytes(kEntryFormat, frame);
     body.int64(input.at.since_origin().nanoseconds());
     return entry_after("", body.take());
 }
@@ -90,24 +76,66 @@ std::optional<model::security::Certificate> certificate_in(const model::wire::By
     return certificate;
 }
 
-sim::Result<Session, std::string> read_session(const model::wire::Bytes& file) {
-    if (!file.text().starts_with(kSessionMagic)) {
-        return sim::Failure(std::string("it is not a session of this version of Assize"));
+SessionReader::SessionReader(std::istream& file)
+    : file_(file), size_(file.seekg(0, std::ios::end).tellg()) {
+    std::string magic(kSessionMagic.size(), '\0');
+    if (!file_.seekg(0).read(magic.data(), std::ssize(magic)) || magic != kSessionMagic) {
+        error_ = "it is not a session of this version of Assize";
+    } else if (const auto entry = next_entry()) {
+        model::wire::Reader reader(*entry);
+        header_.date_shift = sim::Duration::nanoseconds(reader.int64());
+        header_.host = reader.string(kEntryFormat);
+        header_.ports.resize(reader.uint16());
+        for (std::uint16_t& port : header_.ports) port = reader.uint16();
+        if (!reader.ok()) damaged();
     }
-    Session session;
-    for (std::size_t at = kSessionMagic.size(); file.size() - at >= kEntryPrefix;) {
-        const auto size = model::wire::load_big_endian<std::uint32_t>(file.data() + at);
-        const auto crc = model::wire::load_big_endian<std::uint32_t>(file.data() + at + 4);
-        if (size > file.size() - at - kEntryPrefix) break;
-        const model::wire::Bytes entry = file.slice(at + kEntryPrefix, size);
-        const auto add = at == kSessionMagic.size() ? add_header : add_input;
-        if (model::wire::crc32c(entry.span()) != crc || !add(session, entry)) {
-            return sim::Failure(fmt::format("it is damaged at byte {}", at));
-        }
-        at += kEntryPrefix + size;
+    if (!error_ && header_.ports.empty()) error_ = "it has no header";
+}
+
+std::optional<Input> SessionReader::next() {
+    const auto entry = next_entry();
+    if (!entry) return std::nullopt;
+    model::wire::Reader reader(*entry);
+    const std::int8_t kind = reader.int8();
+    Input input{.kind = static_cast<Input::Kind>(kind & ~kIsCompressed),
+                .socket = reader.uint32(),
+                .detail = static_cast<std::uint8_t>(reader.int8()),
+                .frame = reader.bytes(kEntryFormat),
+                .at = sim::Instant::at(sim::Duration::nanoseconds(reader.int64()))};
+    if (!reader.ok() || input.kind > Input::Kind::kEnd || is_whole_ || input.at < last_at_) {
+        return damaged();
     }
-    if (session.header.ports.empty()) return sim::Failure(std::string("it has no header"));
-    return session;
+    if ((kind & kIsCompressed) != 0) {
+        auto frame =
+            decompress(kFrameCodec, input.frame.span(), std::numeric_limits<std::int32_t>::max());
+        if (!frame) return damaged();
+        input.frame = model::wire::Bytes(std::move(*frame));
+    }
+    last_at_ = input.at;
+    is_whole_ = input.kind == Input::Kind::kEnd;
+    return input;
+}
+
+std::optional<model::wire::Bytes> SessionReader::next_entry() {
+    if (error_) return std::nullopt;
+    entry_at_ = file_.tellg();
+    std::array<std::byte, kEntryPrefix> prefix;
+    if (!file_.read(reinterpret_cast<char*>(prefix.data()), kEntryPrefix)) return std::nullopt;
+    const auto size = model::wire::load_big_endian<std::uint32_t>(prefix.data());
+    const auto crc = model::wire::load_big_endian<std::uint32_t>(prefix.data() + 4);
+    if (size > size_ - entry_at_ - std::ssize(prefix)) {
+        file_.setstate(std::ios::failbit);
+        return std::nullopt;
+    }
+    std::vector<std::byte> entry(size);
+    file_.read(reinterpret_cast<char*>(entry.data()), size);
+    if (model::wire::crc32c(entry) != crc) return damaged();
+    return model::wire::Bytes(std::move(entry));
+}
+
+std::nullopt_t SessionReader::damaged() {
+    error_ = fmt::format("it is damaged at byte {}", entry_at_);
+    return std::nullopt;
 }
 
 }  // namespace assize::scenarios::serve

@@ -2,6 +2,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <istream>
 #include <optional>
 #include <string>
 #include <vector>
@@ -42,16 +43,8 @@ struct SessionHeader {
     bool operator==(const SessionHeader&) const = default;
 };
 
-/// All that determines a run with real clients, besides its plan.
-struct Session {
-    SessionHeader header;
-    std::vector<Input> inputs = {};  // In order of time.
-
-    /// Returns false if the program was killed or crashed while it recorded.
-    bool is_whole() const { return !inputs.empty() && inputs.back().kind == Input::Kind::kEnd; }
-};
-
-/// Return the parts of a session file: its header, then each input. Each has a checksum.
+/// Return the parts of a session file: its header, then each input. Each has a checksum. Large
+/// frames are compressed. With its plan, the file determines a run with real clients.
 std::vector<std::byte> to_bytes(const SessionHeader& header);
 std::vector<std::byte> to_bytes(const Input& input);
 
@@ -59,8 +52,32 @@ std::vector<std::byte> to_bytes(const Input& input);
 model::wire::Bytes to_bytes(const model::security::Certificate& certificate);
 std::optional<model::security::Certificate> certificate_in(const model::wire::Bytes& bytes);
 
-/// Reads a session file, and ignores an incomplete input at its end.
-/// Fails: with a description, if the file is damaged or of another format.
-sim::Result<Session, std::string> read_session(const model::wire::Bytes& file);
+/// Reads a session file, one input at a time.
+class SessionReader {
+public:
+    /// Reads the header. Requires: `file` outlives this object, and can seek.
+    explicit SessionReader(std::istream& file);
+
+    const SessionHeader& header() const { return header_; }
+    /// Returns the inputs in order of time; none at the end of the file, at an incomplete input,
+    /// or after an error.
+    std::optional<Input> next();
+    /// Returns true if the end of the session was read. A program that was killed has written none.
+    bool is_whole() const { return is_whole_; }
+    /// Returns a description if the file is damaged or of another format, as far as it was read.
+    const std::optional<std::string>& error() const { return error_; }
+
+private:
+    std::optional<model::wire::Bytes> next_entry();
+    std::nullopt_t damaged();
+
+    std::istream& file_;
+    std::streamoff size_;
+    std::streamoff entry_at_ = 0;
+    SessionHeader header_;
+    sim::Instant last_at_ = sim::Instant::origin();
+    bool is_whole_ = false;
+    std::optional<std::string> error_;
+};
 
 }  // namespace assize::scenarios::serve

@@ -25,7 +25,6 @@ ProducerPlan simulated_producer(const ObservedProducer& real, const RealClients&
                                  {"enable.idempotence", is_idempotent ? "true" : "false"},
                                  {"linger.ms", "0"}}};
     for (const ObservedProducer::Send& send : real.sends()) {
-        if (!send.batch) continue;
         const model::TopicPartition& to = send.batch->partition;
         const auto topic = clients.topics().find(to.topic);
         if (topic == clients.topics().end() || to.partition >= topic->second.partitions) continue;
@@ -35,7 +34,6 @@ ProducerPlan simulated_producer(const ObservedProducer& real, const RealClients&
                               .key = send.key,
                               .value_bytes = send.value_bytes});
     }
-    std::ranges::stable_sort(plan.sends, {}, &SendPlan::at);
     if (const std::int64_t count = real.transactions().count(); count > 0 && is_idempotent) {
         const auto records = static_cast<std::int32_t>(std::ssize(plan.sends) / count);
         plan.transactions = {.transactional_id = setup.transactional_id,

@@ -15,7 +15,7 @@ struct StandalonePlan {
 
 /// Returns a plan in which simulated clients send records at the times of the real ones, with the
 /// same partitions, keys and sizes, and read the same topics. It has another trace.
-/// Requires: `clients` have had a run of `served`.
+/// Requires: `clients` have had a run of `served`, with SendList::kKept.
 StandalonePlan standalone_plan(const Plan& served, const RealClients& clients);
 
 }  // namespace assize::scenarios::serve

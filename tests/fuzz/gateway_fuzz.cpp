@@ -21,8 +21,13 @@ using namespace assize;
 using namespace assize::scenarios;
 using namespace sim::literals;
 
+struct Session {
+    serve::SessionHeader header;
+    std::vector<serve::Input> inputs = {};
+};
+
 /// Returns a session in which one client sends the frames in these bytes.
-serve::Session session_of(const std::uint8_t* data, std::size_t size) {
+Session session_of(const std::uint8_t* data, std::size_t size) {
     constexpr std::size_t kBytesMax = 16 * 1024;
     constexpr auto kReady = sim::Instant::at(5_s);
     using Kind = serve::Input::Kind;
@@ -34,7 +39,7 @@ serve::Session session_of(const std::uint8_t* data, std::size_t size) {
     send(client.get(), data, std::min(size, kBytesMax), 0);
     served.on_ready(POLLIN);
 
-    serve::Session session{.header = {.date_shift = 24 * 3650 * 3600_s, .ports = {9092}}};
+    Session session{.header = {.date_shift = 24 * 3650 * 3600_s, .ports = {9092}}};
     session.inputs.push_back({.kind = Kind::kOpen, .at = kReady});
     while (served.has_frame()) {
         session.inputs.push_back(
@@ -47,7 +52,7 @@ serve::Session session_of(const std::uint8_t* data, std::size_t size) {
 /// Applies the inputs of a session 20 ms apart, through the filter of the live side.
 class Filtered final : public serve::InputSource {
 public:
-    Filtered(serve::Session session, Secrets secrets)
+    Filtered(Session session, Secrets secrets)
         : inputs_(std::move(session.inputs)), secrets_(std::move(secrets)) {}
 
     void run_until(serve::Gateway& gateway, sim::Instant limit) override {
@@ -79,7 +84,7 @@ private:
 }  // namespace
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
-    const serve::Session session = session_of(data, size);
+    const Session session = session_of(data, size);
     Plan plan{.scenario = "fuzz",
               .cluster = model::ClusterConfig::combined(1),
               .topics = {{.name = "orders", .replication_factor = 1}}};
@@ -92,7 +97,8 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
         plan.cluster.settings["listener.name.clients.sasl.enabled.mechanisms"] =
             "PLAIN,SCRAM-SHA-256";
     }
-    serve::Recording recording(session);
+    serve::Recording recording(
+        [&, next = std::size_t{0}]() mutable { return session.inputs.at(next++); });
     Filtered filtered(session, secrets);
     serve::RealClients clients(session.header,
                                logs_in ? static_cast<serve::InputSource&>(filtered) : recording);

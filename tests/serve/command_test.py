@@ -104,6 +104,12 @@ class Command(ServeTest):
         path.unlink()
         self.assert_refused(65, "session.bin", "replay", server.run)
 
+    def test_a_large_request_is_compressed_in_the_session_and_replayed(self):
+        server = self.serve(self.scenario())
+        write_to_leader(server.ports, batch(b"x" * 50_000))
+        self.assert_replays(server, server.stop())
+        self.assertLess((server.run / "session.bin").stat().st_size, 20_000)
+
     def test_the_session_of_a_killed_server_can_be_replayed(self):
         server = self.serve(self.scenario())
         write_to_leader(server.ports, batch(b"x"))

@@ -2,6 +2,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <span>
 #include <string>
@@ -15,23 +16,23 @@
 
 namespace assize::scenarios::serve {
 
+/// Whether producers keep an entry for each send, which a standalone plan needs.
+enum class SendList : bool { kNone, kKept };
+
 /// A real producer as its requests show it. Emits the facts that a simulated one and its
 /// application would. A send begins with its first attempt, and ends with its acknowledgement.
 class ObservedProducer {
 public:
     struct Send {
-        const ObservedBatch* batch =
-            nullptr;  // Of its first attempt. Null: the number is reserved.
-        sim::Instant at = sim::Instant::origin();
-        std::optional<std::string> key = std::nullopt;
-        std::int32_t value_bytes = 0;
-        bool acknowledged = false;
-        std::string_view error = {};  // Of the last failed attempt.
+        const ObservedBatch* batch;  // Of its first attempt.
+        sim::Instant at;
+        std::optional<std::string> key;
+        std::int32_t value_bytes;
     };
 
     /// Requires: `names` outlives this object.
     ObservedProducer(sim::Incarnation incarnation, checkers::ProducerSetup setup,
-                     RecordNames& names);
+                     RecordNames& names, SendList list);
 
     /// Notes an attempt to send `bytes`, a valid batch with these records.
     /// Checkers tell batches apart by their checksums. So a batch without a producer id that
@@ -49,7 +50,9 @@ public:
 
     const sim::Incarnation& incarnation() const { return incarnation_; }
     const checkers::ProducerSetup& setup() const { return setup_; }
+    /// Returns the sends in order of time. Requires: SendList::kKept.
     const std::vector<Send>& sends() const { return sends_; }
+    std::int64_t acknowledged() const { return acknowledged_; }
     ObservedTransactions& transactions() { return transactions_; }
     const ObservedTransactions& transactions() const { return transactions_; }
 
@@ -57,10 +60,14 @@ private:
     ObservedBatch& store(ObservedBatch batch, std::span<std::byte> bytes);
     void invoke(std::int64_t number, const ObservedBatch& batch,
                 const model::wire::RecordBatchView& view, const model::wire::Record& record);
-    void end(std::int64_t number, std::optional<std::int64_t> offset);
+    bool is_open(std::int64_t number) const;
+    sim::Subject subject_of(std::int64_t number) const {
+        return {"send", name_, number, number + 1};
+    }
     template <class Fact>
     void emit(const Fact& fact, const ObservedBatch& batch) const;
-    Send& send_at(std::int64_t number);
+    /// Returns the value that facts have for a send. It is valid until the next call.
+    std::string_view value_of(std::int64_t number);
     std::int8_t acks() const { return static_cast<std::int8_t>(setup_.acks); }
 
     sim::Incarnation incarnation_;
@@ -69,8 +76,14 @@ private:
     RecordNames& names_;
     SendNumbers numbers_;
     ObservedTransactions transactions_;
-    std::vector<Send> sends_;  // By number.
-    std::uint64_t batches_ = 0;
+    SendList list_;
+    std::vector<Send> sends_;
+    std::vector<const ObservedBatch*> batches_;
+    std::vector<bool> is_invoked_;  // By number. False: the number is reserved.
+    std::vector<bool> is_acknowledged_;
+    std::int64_t acknowledged_ = 0;
+    std::map<std::int64_t, std::string_view> errors_;  // Of the last attempts of open sends.
+    std::string value_;
     std::int32_t marks_ = 0;  // Numbers that were put into equal batches.
 };
 

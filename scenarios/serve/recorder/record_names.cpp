@@ -1,8 +1,10 @@
 #include "scenarios/serve/recorder/record_names.h"
 
+#include <fmt/compile.h>
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cstring>
 #include <string_view>
 #include <tuple>
 #include <utility>
@@ -24,6 +26,28 @@ Fingerprint fingerprint_of(const model::wire::Record& record) {
         add(header.value);
     }
     return {hash.value(), record.timestamp_ms};
+}
+
+std::uint64_t Fingerprints::add(std::span<const Fingerprint> records) {
+    file_.append(records.data(), records.size_bytes());
+    return file_.size() / sizeof(Fingerprint) - records.size();
+}
+
+Fingerprint Fingerprints::operator[](std::uint64_t index) const {
+    Fingerprint record;
+    std::memcpy(&record, file_.read(index * sizeof record, sizeof record).data(), sizeof record);
+    return record;
+}
+
+void SendRuns::push_back(std::int64_t number) {
+    if (runs_.empty() || runs_.back().end != number) runs_.push_back({size_, number, number});
+    runs_.back().end += 1;
+    size_ += 1;
+}
+
+std::int64_t SendRuns::operator[](std::size_t index) const {
+    const Run& run = *std::prev(std::ranges::upper_bound(runs_, index, {}, &Run::index));
+    return run.begin + static_cast<std::int64_t>(index - run.index);
 }
 
 std::optional<std::string> printable_key(const model::wire::Record& record) {
@@ -55,18 +79,21 @@ void RecordNames::on_appended(const std::string& partition, const model::BatchAp
     const ObservedBatch* batch = find(partition, fact.sent_crc.value_or(fact.crc));
     if (!batch) return;
     const std::size_t topic = topics_.emplace(fact.topic_id, topics_.size()).first->second;
-    auto& copies = partitions_[partition].by_offset;
-    for (std::uint32_t i = 0; i < batch->sends.size(); ++i) {
-        copies.emplace_hint(copies.end(), fact.base + i, Copy{batch, i, fact.leader_epoch, topic});
-    }
+    auto& lists = partitions_[partition].copies;
+    auto list = std::ranges::find_if(
+        lists, [&](const std::vector<Copy>& each) { return each.back().end() <= fact.base; });
+    if (list == lists.end()) list = lists.emplace(list);
+    list->push_back({batch, fact.base, fact.leader_epoch, topic, copies_++});
 }
 
 model::wire::Record RecordNames::labelled(const model::TopicPartition& partition,
                                           const model::wire::Record& record) const {
     const Copy* copy = copy_of(to_string(partition), record);
-    const std::string name =
-        copy ? fmt::format("{}/{}", copy->batch->producer, copy->batch->sends[copy->index])
-             : "unknown";
+    std::string name = "unknown";
+    if (copy) {
+        const auto index = static_cast<std::size_t>(record.offset.value() - copy->base);
+        name = fmt::format(FMT_COMPILE("{}/{}"), copy->batch->producer, copy->batch->sends[index]);
+    }
     model::wire::Record label{.offset = record.offset,
                               .key = std::nullopt,
                               .value = model::wire::Bytes::copy_of(name),
@@ -82,15 +109,18 @@ const RecordNames::Copy* RecordNames::copy_of(const std::string& partition,
     const auto known = partitions_.find(partition);
     if (known == partitions_.end()) return nullptr;
     const Fingerprint read = fingerprint_of(record);
-    const auto rank = [&](const Copy& copy) {
-        return std::tuple(copy.batch->records[copy.index] == read, copy.topic, copy.leader_epoch);
-    };
+    const std::int64_t offset = record.offset.value();
     const Copy* best = nullptr;
-    const auto [begin, end] = known->second.by_offset.equal_range(record.offset.value());
-    for (auto each = begin; each != end; ++each) {
-        const Copy& copy = each->second;
-        if (copy.batch->records[copy.index].content != read.content) continue;
-        if (!best || rank(copy) >= rank(*best)) best = &copy;
+    std::tuple<bool, std::size_t, std::int32_t, std::size_t> best_rank;
+    for (const std::vector<Copy>& list : known->second.copies) {
+        const auto copy = std::ranges::upper_bound(list, offset, {}, &Copy::end);
+        if (copy == list.end() || copy->base > offset) continue;
+        const auto index = static_cast<std::uint64_t>(offset - copy->base);
+        const Fingerprint sent = fingerprints_[copy->batch->first_record + index];
+        const auto rank = std::tuple(sent == read, copy->topic, copy->leader_epoch, copy->number);
+        if (sent.content != read.content || (best && rank < best_rank)) continue;
+        best = &*copy;
+        best_rank = rank;
     }
     return best;
 }

@@ -5,12 +5,14 @@
 #include <deque>
 #include <map>
 #include <optional>
+#include <span>
 #include <string>
 #include <vector>
 
 #include "model/facts/log.h"
 #include "model/types.h"
 #include "model/wire/record.h"
+#include "scenarios/os/scratch_file.h"
 
 namespace assize::scenarios::serve {
 
@@ -22,6 +24,38 @@ struct Fingerprint {
 };
 Fingerprint fingerprint_of(const model::wire::Record& record);
 
+/// The fingerprints of all records that real producers have sent, in that order. They are on disk,
+/// and never dropped: a stale replica or a late response can show a record long after its deletion.
+class Fingerprints {
+public:
+    /// Returns the index of the first.
+    std::uint64_t add(std::span<const Fingerprint> records);
+    Fingerprint operator[](std::uint64_t index) const;
+
+private:
+    ScratchFile file_;
+};
+
+/// The send numbers of the records of a batch, as runs of consecutive numbers.
+class SendRuns {
+public:
+    struct Run {
+        std::size_t index;  // Of its first record in the batch.
+        std::int64_t begin;
+        std::int64_t end;
+        bool operator==(const Run&) const = default;
+    };
+    void push_back(std::int64_t number);
+    std::int64_t operator[](std::size_t index) const;
+    std::size_t size() const { return size_; }
+    const std::vector<Run>& runs() const { return runs_; }
+    bool operator==(const SendRuns&) const = default;
+
+private:
+    std::vector<Run> runs_;
+    std::size_t size_ = 0;
+};
+
 /// Returns the key of a record for facts: itself if it is short and printable, otherwise a hash.
 std::optional<std::string> printable_key(const model::wire::Record& record);
 
@@ -29,8 +63,8 @@ std::optional<std::string> printable_key(const model::wire::Record& record);
 struct ObservedBatch {
     std::string producer;  // Name of its process.
     model::TopicPartition partition;
-    std::vector<std::int64_t> sends = {};  // The number of each record's send.
-    std::vector<Fingerprint> records = {};
+    std::uint64_t first_record = 0;  // Index in Fingerprints.
+    SendRuns sends = {};
     std::optional<model::ProducerEpoch> epoch = std::nullopt;  // None: it has no sequence.
     std::uint64_t number = 0;                                  // Among the batches of its producer.
     std::uint32_t attempts = 0;
@@ -38,8 +72,10 @@ struct ObservedBatch {
 
 /// The sends to which the records in logs belong. Real records can be equal, so a record is
 /// identified by the batch that a leader wrote at its offset, and verified by its content.
+/// Memory: one entry for each batch, and one for each time that a leader wrote it.
 class RecordNames {
 public:
+    Fingerprints& fingerprints() { return fingerprints_; }
     /// Returns the last batch with that checksum, or null.
     ObservedBatch* find(const std::string& partition, std::uint32_t crc);
     /// Returns the stored batch, which stays valid.
@@ -52,18 +88,25 @@ public:
                                  const model::wire::Record& record) const;
 
 private:
+    /// A batch in the log of a leader.
     struct Copy {
         const ObservedBatch* batch;
-        std::uint32_t index;
+        std::int64_t base;
         std::int32_t leader_epoch;
-        std::size_t topic;  // Higher if the topic was deleted and created again.
+        std::size_t topic;   // Higher if the topic was deleted and created again.
+        std::size_t number;  // Higher if it was written later.
+
+        std::int64_t end() const { return base + static_cast<std::int64_t>(batch->sends.size()); }
     };
     struct Partition {
         std::map<std::uint32_t, ObservedBatch*> by_crc;
-        std::multimap<std::int64_t, Copy> by_offset;
+        /// Each list is in order of offsets, without overlaps. A truncation may begin another.
+        std::vector<std::vector<Copy>> copies;
     };
     const Copy* copy_of(const std::string& partition, const model::wire::Record& record) const;
 
+    Fingerprints fingerprints_;
+    std::size_t copies_ = 0;
     std::deque<ObservedBatch> batches_;
     std::map<std::string, Partition> partitions_;
     std::map<std::string, std::size_t> topics_;  // By id: the order of their first appends.

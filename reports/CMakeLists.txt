@@ -16,6 +16,7 @@ assize_library(
 # Subfolders add their files to the library. Each depends only on those above it in this list.
 add_subdirectory(trace)
 add_subdirectory(words)
+add_subdirectory(outline)
 add_subdirectory(timeline)
 add_subdirectory(drawing)
 add_subdirectory(terminal)

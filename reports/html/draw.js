@@ -203,7 +203,10 @@ class Painter {
       return;
     }
     const y = this.middle(isShown ? otherRow : row);
-    this.arrow(timeline.lanes.laneOf(index), this.middle(row), peer, y, other !== undefined);
+    // In a long run a message may arrive among the events that the page does not have.
+    const arrived = other !== undefined ||
+      timeline.run.outline?.lost_messages.includes(timeline.events.message(index)) === false;
+    this.arrow(timeline.lanes.laneOf(index), this.middle(row), peer, y, arrived);
   }
 
   arrow(fromLane, fromY, toLane, toY, arrived) {

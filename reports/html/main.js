@@ -26,6 +26,19 @@ function listenToKeys(timeline) {
   });
 }
 
+function longRunNotice(run, events) {
+  const cut = run.outline.cut_kinds.join(", ");
+  const command = (text) => element("code", {}, text.replace("RUN", () => run.folder));
+  return element("p", {id: "long-run", class: "notice long-run"},
+    `This run is long, so the page has only ${grouped(events.size)} of its ` +
+    `${grouped(run.stats.events)} events: faults, the changes of processes, leaders, groups and ` +
+    "transactions, the witness, and the events around the witness and the first faults. " +
+    (cut ? `Of these kinds it has the first and the last events: ${cut}. ` : "") +
+    "The plots are made from all events. For the others use ",
+    command("assize log RUN --from 60s --to 61s"), ", or for a page with them ",
+    command("assize timeline RUN --from 60s --to 61s -o part.html"), ".");
+}
+
 async function main() {
   const run = JSON.parse(byId("run").textContent);
   let timeline = null;
@@ -51,6 +64,7 @@ async function main() {
     byId("timeline").append(element("p", {class: "quiet"}, "The events of this run were not kept."));
     return;
   }
+  if (run.outline) byId("timeline").firstElementChild.after(longRunNotice(run, events));
   timeline = new Timeline(run, events, new Describer(run, events));
   listenToKeys(timeline);
   showFaults(timeline);

@@ -103,6 +103,23 @@ function lagRows(events) {
   return {names, rows: thinned(rows)};
 }
 
+// Returns a plot of a long run, from the lines of its outline (reports/trace/run_outline.h). `order` has
+// the names of lines whose colours are fixed.
+function outlineRows(outline, plot, order = null) {
+  const lines = outline.plots[plot] ?? {};
+  const names = order ?? Object.keys(lines);
+  const valueAt = (name, step) => {
+    const value = lines[name]?.[step] ?? -1;
+    if (value < 0) return null;
+    if (plot === "sends" || plot === "reads") return value / seconds(outline.step_ns);
+    return plot === "latency" || plot === "end_to_end" ? Math.max(value / 1e6, 0.001) : value;
+  };
+  const rows = (Object.values(lines)[0] ?? []).map((_, step) =>
+    [seconds(step * outline.step_ns), ...names.map((name) => valueAt(name, step))]);
+  const hasValues = rows.some((row) => row.slice(1).some((value) => value !== null));
+  return {names, rows: hasValues ? rows : []};
+}
+
 // Reduces the number of rows.
 function thinned(rows, most = 4000) {
   const step = Math.ceil(rows.length / most);

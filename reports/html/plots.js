@@ -2,18 +2,31 @@
 // Plots over the time of the run, by dygraphs. Zooming one zooms all. Faults are bands behind them.
 
 function showPlots(run, events, faults, describer) {
-  const groups = groupLagRows(events, describer);
-  const lag = lagRows(events);
-  const stable = stableOffsetRows(events, describer);
+  // The page of a long run has too few events for plots: its outline has their lines.
+  const of = (plot, ofEvents, order) =>
+    run.outline ? outlineRows(run.outline, plot, order) : ofEvents();
+  const none = () => ({names: [], rows: []});
+  const outcomes = ["sent", "acknowledged", "failed or unknown"];
+  const results = ["acknowledged", "failed", "unknown"];
+  const sends = of("sends", () => ({rows: rateRows(events)}), outcomes);
+  const latency = of("latency", () => ({rows: fewerPoints(latencyRows(events))}), results);
+  const reads = of("reads", none);
+  const endToEnd = of("end_to_end", none);
+  const groups = of("groups", () => groupLagRows(events, describer));
+  const lag = of("lag", () => lagRows(events));
+  const stable = of("stable", () => stableOffsetRows(events, describer));
   const isr = isrRows(events);
   const hues = ["leader", "good", "unsure", "in-sync", "quiet"].map(color);
   const plots = [
-    ["Sends a second", rateRows(events), ["sent", "acknowledged", "failed or unknown"],
+    ["Sends a second", sends.rows, outcomes,
      {colors: [color("faint"), color("good"), color("bad")]}],
-    ["Latency of sends, in milliseconds", fewerPoints(latencyRows(events)),
-     ["acknowledged", "failed", "unknown"],
+    ["Records read a second", reads.rows, reads.names, {colors: hues}],
+    [`${run.outline ? "Worst latency" : "Latency"} of sends, in milliseconds`, latency.rows, results,
      {colors: [color("good"), color("bad"), color("unsure")], drawPoints: true, strokeWidth: 0,
       pointSize: 2, logscale: true}],
+    ["Worst time from the send to the reading of sampled records, in milliseconds",
+     endToEnd.rows, endToEnd.names,
+     {colors: hues, drawPoints: true, strokeWidth: 0, pointSize: 2, logscale: true}],
     ["Records that a consumer has not read yet", lag.rows, lag.names,
      {colors: hues, stepPlot: true, fillGraph: lag.names.length === 1}],
     ["Records that a group has not committed or processed yet", groups.rows, groups.names,

@@ -143,7 +143,7 @@ std::string run_data(const RunSummary& run, const EventLog& log, const Describer
                      std::string_view plan) {
     const nlohmann::ordered_json verdict = verdict_document(run);
     const Headline headline = headline_of(run.verdict);
-    const Json data{
+    Json data{
         {"scenario", run.scenario},
         {"path", run.path},
         {"title", run.title},
@@ -186,6 +186,12 @@ std::string run_data(const RunSummary& run, const EventLog& log, const Describer
         {"event_groups", event_groups()},
         {"plan", plan},
     };
+    if (const RunOutline* outline = log.outline()) {
+        data["outline"] = {{"cut_kinds", outline->cut_kinds},
+                           {"lost_messages", outline->lost_messages},
+                           {"step_ns", outline->step_ns},
+                           {"plots", outline->plots}};
+    }
     // No "<" at all, so that no text of the run can end the script tag or begin a comment.
     const std::string json = data.dump(-1, ' ', false, Json::error_handler_t::replace);
     std::string safe;

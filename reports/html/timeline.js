@@ -135,7 +135,8 @@ class Timeline {
         `${name} `, element("span", {class: "quiet"}, grouped(layers.counts[group])))]));
     const left = layers.leftOut();
     const total = left.reduce((sum, [count]) => sum + count, 0);
-    byId("left-out").textContent = total === 0 ? "Nothing is left out." :
+    byId("left-out").textContent = total === 0
+      ? `Nothing${this.run.outline ? " else" : ""} is left out.` :
       `Left out here: ${grouped(total)} of ${grouped(this.events.size)} events: ` +
       left.slice(0, 6).map(([count, what]) => `${grouped(count)} ${what}`).join(", ") +
       (left.length > 6 ? ` and ${left.length - 6} other kinds.` : ".");

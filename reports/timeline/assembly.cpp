@@ -44,6 +44,13 @@ Assembly::Assembly(const Parts& parts, const Selection& selection)
 
 // Counts sends and acknowledgements up to each place in the log where a count changes.
 void Assembly::learn_sends() {
+    if (const RunOutline* outline = parts_.log.outline()) {
+        for (const auto& [id, counts] : outline->sends) {
+            const auto index = parts_.log.find(sim::EventId(id));
+            if (index) sends_.emplace(*index, Sends{counts.first, counts.second});
+        }
+        return;
+    }
     const auto invoked = parts_.log.name_of("send_invoked");
     const auto ended = parts_.log.name_of("send_ended");
     Sends sends;
@@ -67,6 +74,9 @@ Timeline Assembly::assemble() {
     timeline_.about = parts_.focus.name();
     timeline_.omitted = selection_.omitted;
     timeline_.command = parts_.options.command;
+    if (parts_.log.outline() && !timeline_.command.empty()) {
+        timeline_.command += " --from TIME --to TIME";
+    }
     add_lanes();
     add_rows();
     timeline_.states =

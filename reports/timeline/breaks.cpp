@@ -53,6 +53,13 @@ std::vector<Timeline::Break> breaks_of(const EventLog& log, const Messages& mess
                             .events = 0,
                             .by_kind = {}};
         for (; index < end && index <= stop; ++index) {
+            const auto missing = index > begin ? log.missing_between(index - 1, index) : 0;
+            if (missing > 0) {
+                if (gap.events == 0) gap.from = log[index - 1].at;
+                gap.to = log[index].at;
+                gap.events += static_cast<std::int64_t>(missing);
+                kinds["only in the trace"] += static_cast<std::int64_t>(missing);
+            }
             if (shown[index - begin]) continue;
             if (gap.events == 0) gap.from = log[index].at;
             gap.to = log[index].at;

@@ -26,9 +26,17 @@ Messages::Messages(const EventLog& log, const Describer& describer)
     const auto died = log.name_of("process_died");
     const std::array leaders{log.name_of("became_leader"), log.name_of("fetcher_started"),
                              log.name_of("became_follower"), log.name_of("controller_activated")};
+    // In a long run a message may arrive among the events that are missing: it was not lost.
+    std::set<std::uint64_t> known_ends;
+    if (log.outline()) known_ends = log.outline()->lost_messages;
+    for (std::size_t i = 0; log.outline() && i < log.size(); ++i) {
+        if (log[i].kind == received) known_ends.insert(log[i].message.value_or(0));
+    }
     for (std::size_t i = 0; i < log.size(); ++i) {
         const EventLog::Name kind = log[i].kind;
-        if (kind == sent) learn_sent(i);
+        if (kind == sent && (!log.outline() || known_ends.contains(log[i].message.value_or(0)))) {
+            learn_sent(i);
+        }
         if (kind == received) learn_received(i);
         if (kind == batch_sent) learn_batch(i);
         if (kind == started || kind == died)
@@ -289,6 +297,7 @@ const Message* Messages::last_received(std::size_t index, std::string_view api, 
     for (std::size_t looked = 0; which != taken->second.begin() && looked < kLookedAtMost;
          ++looked) {
         const Message& message = messages_[*--which];
+        if (log_.missing_between(*message.received, index) > 0) return nullptr;
         if (log_[*message.received].incarnation != log_[index].incarnation) return nullptr;
         if (message.api == api && message.is_request == is_request && is_from(message, from)) {
             return &message;

@@ -8,6 +8,7 @@ assize_sources(
   kind_table.h
   producer_ids.h
   replica_state.h
+  run_outline.h
   run_summary.h
   timeline.h
   trace_reader.h

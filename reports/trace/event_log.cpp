@@ -14,6 +14,11 @@ std::optional<std::size_t> EventLog::find(sim::EventId id) const {
     return static_cast<std::size_t>(found - rows_.begin());
 }
 
+std::uint64_t EventLog::missing_between(std::size_t first, std::size_t last) const {
+    if (!outline()) return 0;
+    return rows_[last].event.id.value() - rows_[first].event.id.value() - (last - first);
+}
+
 template <class T>
 std::span<const T> EventLog::part(const std::vector<T>& all, std::uint32_t Row::*first,
                                   std::size_t index) const {
@@ -132,6 +137,28 @@ void EventLog::add_numbers(Name field, std::span<const std::int64_t> numbers) {
     add_field(field, {Value::Type::kNumbers, static_cast<std::int64_t>(numbers_.size())});
     numbers_.push_back(static_cast<std::int64_t>(numbers.size()));
     numbers_.insert(numbers_.end(), numbers.begin(), numbers.end());
+}
+
+void EventLog::add_copy(const EventLog& other, std::size_t index) {
+    const auto own = [&](Name name) { return intern(other.text(name)); };
+    Event event = other[index];
+    event.kind = own(event.kind);
+    if (event.process) event.process = own(*event.process);
+    add(event);
+    for (const std::uint64_t cause : other.causes_of(index)) add_cause(cause);
+    for (const Subject& subject : other.subjects_of(index)) {
+        add_subject({own(subject.kind), own(subject.name), subject.begin, subject.end});
+    }
+    for (Field each : other.fields_of(index)) {
+        if (each.value.type == Value::Type::kText) {
+            each.value.number = own(Name(static_cast<std::uint32_t>(each.value.number))).value();
+        }
+        if (each.value.type == Value::Type::kNumbers) {
+            add_numbers(own(each.name), other.numbers_of(each.value));
+        } else {
+            add_field(own(each.name), each.value);
+        }
+    }
 }
 
 // --- Recording.

@@ -2,19 +2,24 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <filesystem>
 #include <map>
+#include <memory>
 #include <optional>
 #include <span>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
+#include "reports/trace/run_outline.h"
 #include "sim/trace.h"
 
 namespace assize::reports {
 
-/// All facts of a run without their types: the input of all reports. It is the same whether it was
-/// recorded during the run or read from the trace file.
+/// The facts of a run without their types: the input of all reports. It is the same whether it was
+/// recorded during the run or read from the trace file. Of a long run it has only some, and an
+/// outline of all (reports/outline/excerpt.h).
 /// Memory: some 60 bytes a fact, 16 a field and 24 a subject; texts are kept once.
 class EventLog {
 public:
@@ -51,6 +56,18 @@ public:
         bool changed;
         std::optional<std::uint64_t> message;
     };
+
+    /// The trace that the events were read from.
+    struct Origin {
+        std::filesystem::path file = {};
+        std::shared_ptr<const RunOutline> outline = {};  // Null unless the run is long.
+        std::shared_ptr<const void> owner = {};          // Keeps a temporary file.
+    };
+    const Origin& origin() const { return origin_; }
+    /// Returns null if the log has all events of its run.
+    const RunOutline* outline() const { return origin_.outline.get(); }
+    /// Returns the number of events of the run between two places that the log does not have.
+    std::uint64_t missing_between(std::size_t first, std::size_t last) const;
 
     std::size_t size() const { return rows_.size(); }
     bool empty() const { return rows_.empty(); }
@@ -91,6 +108,9 @@ public:
     void add_numbers(Name field, std::span<const std::int64_t> numbers);
     void add_subject(const Subject& subject) { subjects_.push_back(subject); }
     void add_cause(std::uint64_t cause) { causes_.push_back(cause); }
+    /// Adds an event of another log with all its parts.
+    void add_copy(const EventLog& other, std::size_t index);
+    void set_origin(Origin origin) { origin_ = std::move(origin); }
 
 private:
     struct Row {
@@ -104,6 +124,7 @@ private:
     std::span<const T> part(const std::vector<T>& all, std::uint32_t Row::*first,
                             std::size_t index) const;
 
+    Origin origin_;
     std::vector<Row> rows_;
     std::vector<Field> fields_;
     std::vector<Subject> subjects_;

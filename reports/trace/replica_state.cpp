@@ -23,6 +23,11 @@ bool ReplicaHistory::is_about_it(std::size_t index) const {
 }
 
 void ReplicaHistory::take(std::size_t index) {
+    // Events that the log does not have may have moved both.
+    if (index > 0 && log_.missing_between(index - 1, index) > 0) {
+        state_.log_end.reset();
+        state_.high_watermark.reset();
+    }
     if (!process_ || log_[index].process != process_) return;
     const std::string_view kind = log_.kind_of(index);
     if (kind == "process_died") {

@@ -11,6 +11,7 @@
 #include <optional>
 #include <string_view>
 #include <system_error>
+#include <utility>
 #include <vector>
 
 namespace assize::reports {
@@ -24,11 +25,15 @@ using Read = tl::expected<void, TraceReadError>;
 /// Turns lines into events of a log. JSON errors are thrown within this file, and caught here.
 class LineReader {
 public:
-    explicit LineReader(EventLog& log) : log_(log) {}
+    using Wanted = std::function<bool(std::uint64_t)>;
+    /// The number of a line is the id of its event. Without `wanted` all lines are read.
+    LineReader(EventLog& log, std::int64_t lines_before, Wanted wanted)
+        : log_(log), wanted_(std::move(wanted)), line_(lines_before) {}
 
     /// Requires: SIMDJSON_PADDING bytes behind the line may be read.
     Read read(std::string_view line, std::size_t capacity) {
         line_ += 1;
+        if (wanted_ && !wanted_(static_cast<std::uint64_t>(line_))) return {};
         try {
             json::document document = parser_.iterate(line.data(), line.size(), capacity);
             return read_event(document.get_object());
@@ -161,8 +166,9 @@ private:
     }
 
     EventLog& log_;
+    const Wanted wanted_;
     json::parser parser_;
-    std::int64_t line_ = 0;
+    std::int64_t line_;
     std::uint64_t last_id_ = 0;
     std::vector<std::uint64_t> causes_;
     std::vector<EventLog::Subject> subjects_;
@@ -219,23 +225,29 @@ tl::unexpected<TraceReadError> cannot_open(int system_error) {
 /// Unpacks a file piece by piece.
 class TraceParser {
 public:
-    explicit TraceParser(EventLog& log) : lines_(log) {}
+    explicit TraceParser(EventLog& log, std::int64_t lines_before = 0,
+                         LineReader::Wanted wanted = {})
+        : lines_(log, lines_before, std::move(wanted)) {}
 
     Read read(std::FILE* file) {
         std::size_t got = 0;
-        while ((got = std::fread(packed_.data(), 1, packed_.size(), file)) > 0) {
-            if (Read unpacked = unpack(got); !unpacked) return unpacked;
+        std::string piece(ZSTD_DStreamInSize(), '\0');
+        while ((got = std::fread(piece.data(), 1, piece.size(), file)) > 0) {
+            if (Read unpacked = unpack({piece.data(), got}); !unpacked) return unpacked;
         }
         if (std::ferror(file) != 0) return cannot_open(errno);
+        return finish();
+    }
+
+    Read finish() const {
         if (left_ != 0 || !text_.empty()) {
             return lines_.fail(Cause::kDamaged, "after it the file is cut off");
         }
         return {};
     }
 
-private:
-    Read unpack(std::size_t packed) {
-        ZSTD_inBuffer in{packed_.data(), packed, 0};
+    Read unpack(std::string_view piece) {
+        ZSTD_inBuffer in{piece.data(), piece.size(), 0};
         bool more = true;
         while (more) {
             char* end = (static_cast<void>(text_.room()), text_.end());
@@ -247,15 +259,15 @@ private:
             }
             text_.grow(out.pos);
             if (Read read = text_.hand_on(lines_); !read) return read;
-            more = in.pos < in.size || out.pos == out.size;
+            more = in.pos < in.size || (out.pos == out.size && left_ != 0);
         }
         return {};
     }
 
+private:
     LineReader lines_;
     LineBuffer text_;
     std::unique_ptr<ZSTD_DCtx, FreeUnpacker> unpacker_{ZSTD_createDCtx()};
-    std::string packed_ = std::string(ZSTD_DStreamInSize(), '\0');
     std::size_t left_ = 1;  // 0 at the end of what was packed.
 };
 
@@ -267,6 +279,52 @@ tl::expected<EventLog, TraceReadError> read_trace(const std::filesystem::path& p
     EventLog log;
     TraceParser reading(log);
     if (Read read = reading.read(file.get()); !read) return tl::unexpected(read.error());
+    return log;
+}
+
+tl::expected<TraceFrames, TraceReadError> TraceFrames::open(const std::filesystem::path& path) {
+    constexpr std::uint64_t kHeadStart = std::uint64_t{24} << 32 | ZSTD_MAGIC_SKIPPABLE_START;
+    TraceFrames trace;
+    trace.file_.open(path, std::ios::binary);
+    if (!trace.file_) return cannot_open(errno);
+    std::error_code error;
+    const std::uint64_t size = std::filesystem::file_size(path, error);
+    if (error) return cannot_open(error.value());
+    for (std::uint64_t position = 0; position < size;) {
+        unsigned char bytes[32] = {};
+        trace.file_.seekg(static_cast<std::streamoff>(position));
+        trace.file_.read(reinterpret_cast<char*>(bytes), sizeof bytes);
+        std::uint64_t head[4] = {};
+        for (std::size_t i = 0; i < sizeof bytes; ++i) {
+            head[i / 8] |= std::uint64_t{bytes[i]} << i % 8 * 8;
+        }
+        if (!trace.file_ || head[0] != kHeadStart || head[3] > size - position - sizeof bytes) {
+            return tl::unexpected(TraceReadError{
+                Cause::kDamaged, 0,
+                fmt::format("byte {}: expected a whole frame with its head", position)});
+        }
+        const auto since_origin = sim::Duration::nanoseconds(static_cast<std::int64_t>(head[2]));
+        position += sizeof bytes;
+        trace.frames_.push_back({head[1], sim::Instant::at(since_origin), position, head[3]});
+        position += head[3];
+    }
+    return trace;
+}
+
+std::string TraceFrames::bytes_of(std::size_t frame) {
+    std::string bytes(frames_[frame].size, '\0');
+    file_.seekg(static_cast<std::streamoff>(frames_[frame].position));
+    file_.read(bytes.data(), static_cast<std::streamsize>(bytes.size()));
+    return bytes;
+}
+
+tl::expected<EventLog, TraceReadError> TraceFrames::read(
+    std::size_t frame, const std::function<bool(std::uint64_t)>& wanted) {
+    EventLog log;
+    TraceParser reading(log, static_cast<std::int64_t>(frames_[frame].first_id - 1), wanted);
+    Read parsed = reading.unpack(bytes_of(frame));
+    if (parsed) parsed = reading.finish();
+    if (!parsed) return tl::unexpected(parsed.error());
     return log;
 }
 

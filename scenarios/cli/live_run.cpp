@@ -2,17 +2,23 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <cstdint>
 #include <memory>
+#include <utility>
 
+#include "reports/outline/outline_recorder.h"
 #include "scenarios/cli/crash_guard.h"
 #include "scenarios/cli/interrupt.h"
 #include "scenarios/cli/options/seed.h"
 #include "scenarios/cli/output/print_error.h"
 #include "scenarios/cli/output/progress.h"
+#include "scenarios/cli/saved_run.h"
 #include "scenarios/format/units.h"
 #include "scenarios/os/output_file.h"
+#include "scenarios/os/private_folder.h"
 #include "scenarios/run/history_file.h"
+#include "scenarios/run/run_folder.h"
 
 namespace assize::scenarios {
 
@@ -62,18 +68,49 @@ void note_limit(RunResult& result, const std::string& limit) {
     }
 }
 
+sim::Result<reports::EventLog::Origin, std::string> origin_of(const LiveOptions& options) {
+    if (!options.trace_file.empty()) return reports::EventLog::Origin{.file = options.trace_file};
+    const auto folder = make_private_folder();
+    if (!folder) return sim::Failure(folder.error());
+    return reports::EventLog::Origin{.file = **folder / kTraceFile, .owner = *folder};
+}
+
+bool is_long(const reports::RunOutline& outline, const Limits& limits) {
+    constexpr std::int64_t kEventsMost = 1'000'000;
+    constexpr std::int64_t kBytesOfEvent = 500;  // In the log, and while its reports are made.
+    return static_cast<std::int64_t>(outline.events) >
+           std::min(kEventsMost, limits.memory_bytes / kBytesOfEvent);
+}
+
+void read_log(const reports::EventLog::Origin& origin, LiveRun& live_run) {
+    RunResult& result = live_run.result;
+    if (!result.file_errors.empty() || result.interrupted || result.stats.events == 0) return;
+    auto excerpt = read_events(origin, result.verdict);
+    if (excerpt) {
+        live_run.log = std::move(excerpt->log);
+    } else {
+        result.file_errors.push_back(excerpt.error());
+    }
+}
+
 }  // namespace
 
 LiveRun run_live(const Plan& plan, const LiveOptions& options, const CommonOptions& common) {
     LiveRun live_run;
+    auto origin = origin_of(options);
+    if (!origin) {
+        live_run.result.file_errors.push_back(origin.error());
+        return live_run;
+    }
     ProgressLine progress(common, fmt::format("running {}", plan.scenario));
     RunOptions run_options{.reproduce = options.reproduce,
-                           .trace_file = options.trace_file,
+                           .trace_file = origin->file.string(),
                            .external_clients = options.external_clients,
                            .caveats = options.caveats};
     if (options.external_clients) run_options.max_time = sim::Duration::max();
+    const auto outline = std::make_shared<reports::RunOutline>();
     run_options.observers.push_back([&](sim::Trace& trace) {
-        return std::make_unique<reports::EventRecorder>(trace, live_run.log);
+        return std::make_unique<reports::OutlineRecorder>(trace, *outline);
     });
     RunResult of_history;
     if (!options.history_file.empty()) {
@@ -84,16 +121,13 @@ LiveRun run_live(const Plan& plan, const LiveOptions& options, const CommonOptio
     run_options.interrupted = [&] {
         if (options.ends_itself) return false;
         progress.show([&] {
-            const auto at = live_run.log.empty()
-                                ? sim::Duration::zero()
-                                : live_run.log[live_run.log.size() - 1].at.since_origin();
-            return fmt::format("{} events, {} s of virtual time", live_run.log.size(),
-                               at / sim::Duration::seconds(1));
+            return fmt::format("{} events, {} s of virtual time", outline->events,
+                               outline->last_ns / sim::Duration::seconds(1).nanoseconds());
         });
         return InterruptGuard::is_interrupt_requested();
     };
 
-    const std::string half_written = options.trace_file.empty() ? "" : options.trace_file + ".part";
+    const std::string half_written = run_options.trace_file + ".part";
     const InterruptGuard interrupt_guard;
     const CrashGuard crash_guard(
         fmt::format("assize: the code under test crashed, with seed {}\nreproduce  {}\n",
@@ -114,6 +148,9 @@ LiveRun run_live(const Plan& plan, const LiveOptions& options, const CommonOptio
         note_limit(live_run.result,
                    limit.value_or(file::to_text(run_options.max_time) + " of virtual time"));
     }
+    outline->events = live_run.result.stats.events;  // The file ends before the teardown.
+    if (is_long(*outline, options.limits)) origin->outline = outline;
+    read_log(*origin, live_run);
     return live_run;
 }
 

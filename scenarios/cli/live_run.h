@@ -13,12 +13,12 @@ namespace assize::scenarios {
 /// A run with all data for its reports.
 struct LiveRun {
     RunResult result;
-    reports::EventLog log;
+    reports::EventLog log;  // Read from the trace file; of a long run only an excerpt.
 };
 
 struct LiveOptions {
     std::string reproduce;                        // The command that repeats this run.
-    std::string trace_file = {};                  // File for all facts. Empty: no file.
+    std::string trace_file = {};                  // File for all facts. Empty: a temporary one.
     std::string history_file = {};                // File for the history. Empty: no file.
     std::size_t history_sends_max = 500'000;      // With more sends a note replaces that file.
     ExternalClients* external_clients = nullptr;  // See RunOptions.

@@ -3,12 +3,15 @@
 #include <fmt/format.h>
 
 #include <filesystem>
+#include <memory>
 #include <utility>
 
 #include "checkers/check.h"
+#include "reports/json/outline_json.h"
 #include "reports/json/verdict_json.h"
 #include "reports/trace/trace_reader.h"
 #include "scenarios/os/input_file.h"
+#include "scenarios/run/run_folder.h"
 
 namespace assize::scenarios {
 
@@ -37,7 +40,34 @@ std::string why_no_trace(const fs::path& path, const reports::TraceReadError& er
 
 }  // namespace
 
-sim::Result<SavedRun, std::string> read_saved_run(const std::string& folder) {
+sim::Result<reports::Excerpt, std::string> read_events(const reports::EventLog::Origin& origin,
+                                                       const checkers::Verdict& verdict,
+                                                       const reports::Interest& interest) {
+    auto excerpt = reports::read_excerpt(origin, verdict, interest);
+    if (!excerpt) return sim::Failure(why_no_trace(origin.file, excerpt.error()));
+    return std::move(*excerpt);
+}
+
+sim::Result<reports::Excerpt, std::string> read_events_in(const fs::path& folder,
+                                                          const checkers::Verdict& verdict,
+                                                          const reports::Interest& interest) {
+    reports::EventLog::Origin origin{.file = folder / kTraceFile};
+    const std::string path = (folder / kOutlineFile).string();
+    if (std::error_code ignored; fs::exists(path, ignored)) {
+        const auto text = read_whole_file(path);
+        if (!text) return sim::Failure(text.error());
+        auto outline = reports::read_outline_json(*text);
+        if (!outline) {
+            return sim::Failure(
+                fmt::format("{}: {}; run the scenario again", path, outline.error()));
+        }
+        origin.outline = std::make_shared<const reports::RunOutline>(std::move(*outline));
+    }
+    return read_events(origin, verdict, interest);
+}
+
+sim::Result<SavedRun, std::string> read_saved_run(const std::string& folder,
+                                                  const reports::Interest& interest) {
     std::error_code ignored;
     if (!fs::is_directory(folder, ignored)) return sim::Failure(why_no_folder(folder));
     const fs::path path(folder);
@@ -46,12 +76,11 @@ sim::Result<SavedRun, std::string> read_saved_run(const std::string& folder) {
     if (!text) return sim::Failure(text.error());
     auto summary = reports::read_verdict_json(*text, verdict, checkers::list_caveats());
     if (!summary) return sim::Failure(std::move(summary.error()));
-    const fs::path trace = path / "trace.jsonl.zst";
-    auto log = reports::read_trace(trace);
-    if (!log) return sim::Failure(why_no_trace(trace, log.error()));
+    auto excerpt = read_events_in(path, summary->verdict, interest);
+    if (!excerpt) return sim::Failure(std::move(excerpt.error()));
     return SavedRun{.folder = folder,
                     .summary = std::move(*summary),
-                    .log = std::move(*log),
+                    .log = std::move(excerpt->log),
                     .plan = read_whole_file((path / "plan.toml").string()).value_or("")};
 }
 

@@ -12,6 +12,7 @@ assize_test(
   terminal/summary_text_test.cpp
   words/describe_test.cpp
   trace/event_filter_test.cpp
+  outline/excerpt_test.cpp
   trace/group_history_test.cpp
   html/html_report_test.cpp
   trace/replica_state_test.cpp

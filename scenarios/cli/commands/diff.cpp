@@ -54,10 +54,11 @@ std::string subjects_in_words(const std::vector<checkers::SubjectRange>& subject
     return words.empty() ? "the cluster" : words;
 }
 
-/// Returns the event at that place as `assize log` shows it.
-std::string event_at(const ExaminedRun& run, std::size_t place) {
-    if (place >= run.log.size()) return "nothing: the run has ended";
-    return event_line(run.log, reports::Describer(run.log), place);
+/// Returns the event that follows so many as `assize log` shows it.
+std::string event_after(const ExaminedRun& run, std::size_t events) {
+    const auto place = place_after(run.log, events);
+    if (!place) return "nothing: the run has ended";
+    return event_line(run.log, reports::Describer(run.log), *place);
 }
 
 std::string time_in(const ExaminedRun& run, const std::optional<DescribedEvent>& event) {
@@ -83,14 +84,14 @@ void print_diff(const RunComparison& comparison, const ExaminedRun& one, const E
     wrapper.blank();
     if (!comparison.first_difference) {
         wrapper.line(fmt::format("Both runs are the same: {} events, trace {}",
-                                 reports::grouped(static_cast<std::int64_t>(one.log.size())),
+                                 reports::grouped(one.summary.stats.events),
                                  reports::hash_text(one.summary.trace_hash)));
     } else {
-        const std::size_t place = *comparison.first_difference;
+        const std::size_t same = *comparison.first_difference;
         wrapper.line(fmt::format("The first {} events are the same. Then:",
-                                 reports::grouped(static_cast<std::int64_t>(place))));
-        wrapper.line("  first    " + event_at(one, place));
-        wrapper.line("  second   " + event_at(other, place));
+                                 reports::grouped(static_cast<std::int64_t>(same))));
+        wrapper.line("  first    " + event_after(one, same));
+        wrapper.line("  second   " + event_after(other, same));
         wrapper.blank();
         wrapper.line(fmt::format("Events about {}", subjects_in_words(comparison.subjects)));
         write_rows(wrapper, comparison, one, other);
@@ -102,12 +103,12 @@ Json json_of_run(const ExaminedRun& run) {
     return {{"run", run.path},
             {"result", to_string(run.summary.verdict.result)},
             {"trace_hash", reports::hash_text(run.summary.trace_hash)},
-            {"events", run.log.size()}};
+            {"events", run.summary.stats.events}};
 }
 
 Json event_or_null(const ExaminedRun& run, const reports::Describer& describer,
                    std::optional<std::size_t> place) {
-    return place && *place < run.log.size() ? event_json(run.log, describer, *place) : Json();
+    return place ? event_json(run.log, describer, *place) : Json();
 }
 
 void print_diff_json(const RunComparison& comparison, const ExaminedRun& one,
@@ -125,26 +126,29 @@ void print_diff_json(const RunComparison& comparison, const ExaminedRun& one,
     for (const AlignedRow& row : comparison.rows) {
         rows.push_back(pair(place_of(row.one), place_of(row.other)));
     }
-    const auto& place = comparison.first_difference;
-    const Json json{{"first", json_of_run(one)},
-                    {"second", json_of_run(other)},
-                    {"same", !place.has_value()},
-                    {"first_difference", place ? pair(place, place) : Json()},
-                    {"events", std::move(rows)}};
+    const auto& same = comparison.first_difference;
+    const Json json{
+        {"first", json_of_run(one)},
+        {"second", json_of_run(other)},
+        {"same", !same.has_value()},
+        {"first_difference",
+         same ? pair(place_after(one.log, *same), place_after(other.log, *same)) : Json()},
+        {"events", std::move(rows)}};
     fmt::print("{}\n", json.dump(2, ' ', false, Json::error_handler_t::replace));
 }
 
 ExitCode run_diff(const DiffCommand& command, const CommonOptions& common) {
-    const auto one = examine(command.one, common);
+    auto one = examine(command.one, common);
     if (!one) return print_error_lines(one.error().code, one.error().why);
-    const auto other =
+    auto other =
         command.other.empty() ? nearest_passing_run(*one, common) : examine(command.other, common);
     if (!other) return print_error_lines(other.error().code, other.error().why);
-    const RunComparison comparison = compare(*one, *other, command.rows);
+    const auto comparison = compare(*one, *other, command.rows);
+    if (!comparison) return print_error(ExitCode::kBadInput, comparison.error());
     if (common.json) {
-        print_diff_json(comparison, *one, *other);
+        print_diff_json(*comparison, *one, *other);
     } else {
-        print_diff(comparison, *one, *other);
+        print_diff(*comparison, *one, *other);
     }
     return ExitCode::kHeld;
 }

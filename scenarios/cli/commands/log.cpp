@@ -75,22 +75,39 @@ std::optional<std::string> check_processes(const std::vector<std::string>& proce
     return std::nullopt;
 }
 
-void print(const reports::EventLog& log, const std::vector<std::size_t>& events) {
+// Prints the events of the filter with ids in (after, until], one per line. `separator` is that
+// before the next one in JSON.
+void print_matching(const reports::EventLog& log, const reports::Interest& interest,
+                    std::optional<std::uint64_t> until, bool as_json, std::string_view& separator) {
     const reports::Describer describer(log);
-    for (const std::size_t each : events) fmt::print("{}\n", event_line(log, describer, each));
+    for (const std::size_t each : reports::matching(log, *interest.filter)) {
+        const std::uint64_t id = log[each].id.value();
+        if (id <= interest.after || id > until.value_or(id)) continue;
+        if (!as_json) {
+            fmt::print("{}\n", event_line(log, describer, each));
+            continue;
+        }
+        const Json json = event_json(log, describer, each);
+        fmt::print("{}{}", separator, json.dump(-1, ' ', false, Json::error_handler_t::replace));
+        separator = ",\n";
+    }
 }
 
-// Prints one document with one event per line.
-void print_json(const reports::EventLog& log, const std::vector<std::size_t>& events) {
-    const reports::Describer describer(log);
-    std::string_view comma = "\n";
-    fmt::print("{{\"events\":[");
-    for (const std::size_t each : events) {
-        const Json json = event_json(log, describer, each);
-        fmt::print("{}{}", comma, json.dump(-1, ' ', false, Json::error_handler_t::replace));
-        comma = ",\n";
+// Reads and prints a long run in parts.
+ExitCode print_log(const SavedRun& run, const reports::EventFilter& filter, bool as_json) {
+    reports::Interest interest{.filter = filter};
+    std::string_view separator = "\n";
+    if (as_json) fmt::print("{{\"events\":[");
+    if (!run.log.outline()) print_matching(run.log, interest, std::nullopt, as_json, separator);
+    while (run.log.outline()) {
+        const auto part = read_events(run.log.origin(), {}, interest);
+        if (!part) return print_error(ExitCode::kBadInput, part.error());
+        print_matching(part->log, interest, part->filtered_until, as_json, separator);
+        if (!part->filtered_until) break;
+        interest.after = *part->filtered_until;
     }
-    fmt::print("\n]}}\n");
+    if (as_json) fmt::print("\n]}}\n");
+    return ExitCode::kHeld;
 }
 
 ExitCode run_log(const LogOptions& options, const CommonOptions& common) {
@@ -106,9 +123,7 @@ ExitCode run_log(const LogOptions& options, const CommonOptions& common) {
     if (const auto failure = check_processes(options.processes, run->log)) {
         return print_error(ExitCode::kUsage, *failure);
     }
-    const auto events = reports::matching(run->log, filter);
-    common.json ? print_json(run->log, events) : print(run->log, events);
-    return ExitCode::kHeld;
+    return print_log(*run, filter, common.json);
 }
 
 }  // namespace

@@ -10,7 +10,6 @@
 #include "checkers/check.h"
 #include "reports/json/verdict_json.h"
 #include "reports/terminal/terminal.h"
-#include "reports/trace/trace_reader.h"
 #include "scenarios/cli/command.h"
 #include "scenarios/cli/exit_status.h"
 #include "scenarios/cli/live_run.h"
@@ -20,6 +19,7 @@
 #include "scenarios/cli/output/print_error.h"
 #include "scenarios/cli/output/run_output.h"
 #include "scenarios/cli/output/summary.h"
+#include "scenarios/cli/saved_run.h"
 #include "scenarios/cli/saved_session.h"
 #include "scenarios/format/plan_file.h"
 #include "scenarios/os/subprocess.h"
@@ -94,9 +94,9 @@ std::string what_differs(const SavedPlan& saved, const reports::RunSummary& now,
         what += fmt::format("; the last run used assize {} ({}), this one {} ({})",
                             saved.summary->version, saved.summary->git, now.version, now.git);
     }
-    const auto before = reports::read_trace(saved.folder / kTraceFile);
-    if (!before) return what + "\n  its trace cannot be read: " + before.error().what;
-    return what + "\n  " + first_difference(*before, log).value_or("all events are the same");
+    const auto before = read_events_in(saved.folder, saved.summary->verdict);
+    if (!before) return what + "\n  its trace cannot be read: " + before.error();
+    return what + "\n  " + first_difference(before->log, log).value_or("all events are the same");
 }
 
 ExitCode run_replay(const ReplayOptions& options, const CommonOptions& common) {

@@ -147,7 +147,7 @@ ExitCode run_show(const std::string& folder, const std::string& event,
             ExitCode::kUsage,
             fmt::format("'{}' is not the id of an event; use an id such as #38", event));
     }
-    const auto run = read_saved_run(folder);
+    const auto run = read_saved_run(folder, {.events = {*id}});
     if (!run) return print_error(ExitCode::kBadInput, run.error());
     const auto index = run->log.find(sim::EventId(*id));
     if (!index) {

@@ -110,7 +110,8 @@ std::optional<std::string> check_slices(const std::vector<SubjectRange>& slices,
                 if (log.text(subject.kind) == kind) known.emplace(log.text(subject.name));
             }
         }
-        if (known.contains(slice.name)) continue;
+        // The log of a long run may have no event about the records of a partition.
+        if (known.contains(slice.name) || (log.outline() && log.name_of(slice.name))) continue;
         if (known.empty()) {
             return fmt::format("no event of this run is about '{}', or any {}", slice.name, kind);
         }
@@ -213,6 +214,14 @@ ExitCode draw_causes(const TimelineCommand& command, const CLI::App& parser,
     return ExitCode::kHeld;
 }
 
+reports::Interest interest_of(const TimelineCommand& command,
+                              const reports::TimelineOptions& options) {
+    reports::Interest interest{.property = command.property, .subjects = options.subjects};
+    if (options.from || options.to)
+        interest.filter = reports::EventFilter{.from = options.from, .to = options.to};
+    return interest;
+}
+
 ExitCode run_timeline(const TimelineCommand& command, const CLI::App& parser,
                       const CommonOptions& common) {
     if (command.view == "causes") return draw_causes(command, parser, common);
@@ -243,7 +252,7 @@ ExitCode run_timeline(const TimelineCommand& command, const CLI::App& parser,
                                                          command.text.width, kWidthLeast));
     }
     if (command.rows < 2) return print_error(ExitCode::kUsage, "the minimum of --rows is 2");
-    auto run = read_saved_run(command.run);
+    auto run = read_saved_run(command.run, interest_of(command, options));
     if (!run) return print_error(ExitCode::kBadInput, run.error());
     for (const auto& failure : {check_slices(options.subjects, run->log),
                                 keep_property(command.property, run->summary.verdict)}) {

@@ -8,6 +8,7 @@
 #include "reports/timeline/make_timeline.h"
 #include "reports/words/describe.h"
 #include "scenarios/cli/output/first_difference.h"
+#include "scenarios/cli/saved_run.h"
 
 namespace assize::scenarios {
 
@@ -25,7 +26,9 @@ std::vector<checkers::SubjectRange> leading_subjects(const ExaminedRun& run) {
 class ShownRun {
 public:
     ShownRun(const ExaminedRun& run, const RunComparison& comparison, std::size_t rows_most)
-        : run_(run), describer_(run.log), from_(comparison.first_difference.value_or(0)) {
+        : run_(run),
+          describer_(run.log),
+          from_(place_after(run.log, *comparison.first_difference).value_or(run.log.size())) {
         const reports::TimelineOptions options{
             .subjects = comparison.subjects, .brief = true, .rows_most = rows_most};
         for (const auto& page : reports::make_timelines(run.log, run.summary.verdict, options)) {
@@ -46,8 +49,9 @@ public:
         std::map<Words, int> missing;
         std::set<std::string_view> kinds;
         for (const std::size_t place : shown_there) {
-            if (place < from_) {
-                places_.insert(place);  // The same event in both.
+            if (place < other.from_) {  // The same event in both.
+                if (const auto here = run_.log.find(other.run_.log[place].id))
+                    places_.insert(*here);
                 continue;
             }
             ++missing[other.words_of(place)];
@@ -63,6 +67,7 @@ public:
     }
 
     const std::set<std::size_t>& places() const { return places_; }
+    bool is_before_difference(const DescribedEvent& event) const { return event.index < from_; }
 
     std::vector<DescribedEvent> events() const {
         std::vector<DescribedEvent> events;
@@ -85,9 +90,9 @@ private:
 };
 
 /// Leaves out all but the last rows before the first difference.
-void drop_common_rows(RunComparison& comparison) {
+void drop_common_rows(RunComparison& comparison, const ShownRun& one, const ShownRun& other) {
     const auto is_common = [&](const AlignedRow& row) {
-        return row.event().index < *comparison.first_difference;
+        return (row.one ? one : other).is_before_difference(row.event());
     };
     const auto end = std::ranges::find_if_not(comparison.rows, is_common);
     const auto common = static_cast<std::size_t>(end - comparison.rows.begin());
@@ -96,18 +101,33 @@ void drop_common_rows(RunComparison& comparison) {
 
 }  // namespace
 
-RunComparison compare(const ExaminedRun& one, const ExaminedRun& other, std::size_t rows_most) {
-    RunComparison comparison{.first_difference = first_different_event(one.log, other.log),
-                             .subjects = leading_subjects(one)};
-    if (!comparison.first_difference) return comparison;
+std::optional<std::size_t> place_after(const reports::EventLog& log, std::size_t events) {
+    return log.find(sim::EventId(events + 1));
+}
+
+sim::Result<RunComparison, std::string> compare(ExaminedRun& one, ExaminedRun& other,
+                                                std::size_t rows_most) {
+    const auto difference = find_first_difference(one.log, other.log);
+    if (!difference) return sim::Failure(difference.error());
+    RunComparison comparison{.first_difference = {}, .subjects = leading_subjects(one)};
+    if (!*difference) return comparison;
+    comparison.first_difference = (*difference)->same;
     if (comparison.subjects.empty()) comparison.subjects = leading_subjects(other);
+    for (ExaminedRun* run : {&one, &other}) {
+        if (!run->log.outline()) continue;
+        auto excerpt =
+            read_events(run->log.origin(), run->summary.verdict,
+                        {.events = {(*difference)->same + 1}, .subjects = comparison.subjects});
+        if (!excerpt) return sim::Failure(excerpt.error());
+        run->log = std::move(excerpt->log);
+    }
     ShownRun first(one, comparison, rows_most);
     ShownRun second(other, comparison, rows_most);
     const std::set<std::size_t> shown_first = first.places();
     first.complete(second, second.places());
     second.complete(first, shown_first);
     comparison.rows = aligned(first.events(), second.events());
-    drop_common_rows(comparison);
+    drop_common_rows(comparison, first, second);
     return comparison;
 }
 

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "reports/html/html_report.h"
+#include "reports/json/outline_json.h"
 #include "reports/json/verdict_json.h"
 #include "reports/terminal/terminal.h"
 #include "scenarios/cli/output/timeline_files.h"
@@ -19,6 +20,11 @@ sim::Result<void, std::string> write_reports(RunFolder& folder, reports::RunSumm
         if (file == kHistoryFile && !std::filesystem::exists(folder.path_of(file), ignored))
             continue;
         summary.files.emplace_back(file);
+    }
+    if (const reports::RunOutline* outline = live_run.log.outline()) {
+        summary.files.emplace_back(kOutlineFile);
+        auto written = folder.write(kOutlineFile, reports::to_outline_json(*outline));
+        if (!written) return written;
     }
     if (live_run.result.served) summary.files.emplace_back(kSessionFile);
     if (auto written = write_timelines(folder, summary, live_run.log); !written) return written;

@@ -215,5 +215,53 @@ class Causes(unittest.TestCase):
                 "--set=cluster.timeouts=default", f"--set=cluster.zookeepers={zookeepers}"))
 
 
+class LongRun(unittest.TestCase):
+    """The same loss after five minutes. With little memory that is a long run."""
+
+    assize = staticmethod(Explain.assize)
+
+    @classmethod
+    def setUpClass(cls):
+        cls.folder = tempfile.TemporaryDirectory()
+        scenario = Path(cls.folder.name) / "loses.toml"
+        scenario.write_text(SCENARIO.replace('up = "500ms"', 'up = "5m"'), encoding="utf-8")
+        cls.long, cls.whole = (Path(cls.folder.name) / name / "latest" for name in ("a", "b"))
+        cls.pages = [cls.assize("run", scenario, "--out", run.parent, "--max-memory", most).stdout
+                     for run, most in ((cls.long, "100MiB"), (cls.whole, "1GiB"))]
+
+    @classmethod
+    def tearDownClass(cls):
+        cls.folder.cleanup()
+
+    def answers(self, command, *options):
+        return [self.assize(command, run, *options).stdout for run in (self.long, self.whole)]
+
+    def test_the_loss_has_the_same_story_as_with_all_events(self):
+        self.assertTrue((self.long / "outline.json").exists())
+        self.assertFalse((self.whole / "outline.json").exists())
+        long, whole = ([line for line in page.splitlines() if " #" in line] for page in self.pages)
+        self.assertGreater(len(long), 3)
+        self.assertEqual(long, whole)
+
+    def test_the_page_is_small_and_the_folder_gives_it_again(self):
+        page = (self.long / "report.html").read_bytes()
+        self.assertLess(len(page), (self.whole / "report.html").stat().st_size / 2)
+        again = Path(self.folder.name) / "again.html"
+        self.assize("timeline", self.long, "-o", again)
+        self.assertTrue(again.read_bytes() == page)
+
+    def test_log_and_show_find_the_events_that_the_page_leaves_out(self):
+        for command in (("log", "--kind", "message_sent", "--to", "280s"), ("show", "100000")):
+            long, whole = self.answers(*command)
+            self.assertGreater(len(long), 100)
+            self.assertTrue(long == whole, command)
+
+    def test_diff_finds_the_fault_that_was_left_out(self):
+        diff = json.loads(self.assize("diff", self.long, self.whole, "--json").stdout)
+        self.assertTrue(diff["same"])
+        diff = json.loads(self.assize("diff", self.long, "--json").stdout)
+        self.assertEqual(diff["first_difference"]["first"]["kind"], "fault_began")
+
+
 if __name__ == "__main__":
     unittest.main()

@@ -1,0 +1,64 @@
+#include "reports/outline/outline_recorder.h"
+
+#include <string_view>
+
+#include "reports/words/event_words.h"
+
+namespace assize::reports {
+
+namespace {
+
+std::size_t key_events_most(std::string_view kind) {
+    std::size_t most = 0;
+    for (const EventGroup& group : all_event_words()) {
+        for (const EventWords& words : group.words) {
+            if (words.kind != kind || words.scope == Scope::kRecords) continue;
+            if (words.weight == Weight::kMust) return OutlineRecorder::kNeededEventsMost;
+            if (words.weight != Weight::kNone) most = OutlineRecorder::kOtherEventsMost;
+        }
+    }
+    return most;
+}
+
+}  // namespace
+
+OutlineRecorder::OutlineRecorder(sim::Trace& trace, RunOutline& outline)
+    : trace_(trace), outline_(outline), plots_(trace) {
+    trace_.subscribe(*this);
+}
+
+OutlineRecorder::~OutlineRecorder() {
+    trace_.unsubscribe(*this);
+    plots_.finish(outline_);
+}
+
+void OutlineRecorder::on_event(const sim::Event& event) {
+    outline_.events = event.id.value();
+    outline_.last_ns = event.at.since_origin().nanoseconds();
+    plots_.on_event(event);
+    if (const auto& message = event.about.message) {
+        auto& lost = outline_.lost_messages;
+        if (event.as<model::MessageSent>()) lost.insert(lost.end(), message->value());
+        if (event.as<model::MessageReceived>()) lost.erase(message->value());
+        if (lost.size() > kLostMessagesMost) lost.erase(lost.begin());
+    }
+    const auto [kind, is_new] = kinds_.try_emplace(event.kind.name_hash);
+    if (is_new) kind->second.most = key_events_most(event.kind.name);
+    if (kind->second.most > 0) keep(event, kind->second);
+}
+
+void OutlineRecorder::keep(const sim::Event& event, KeyKind& kind) {
+    const std::uint64_t id = event.id.value();
+    outline_.key_events.insert(outline_.key_events.end(), id);
+    if (event.as<model::FaultBegan>() || event.as<model::PhaseBegan>()) {
+        outline_.sends[id] = plots_.sends();
+    }
+    if (++kind.count > kind.most / 2) kind.last.push_back(id);
+    if (kind.count <= kind.most) return;
+    if (kind.count == kind.most + 1) outline_.cut_kinds.emplace(event.kind.name);
+    outline_.key_events.erase(kind.last.front());
+    outline_.sends.erase(kind.last.front());
+    kind.last.pop_front();
+}
+
+}  // namespace assize::reports

@@ -170,12 +170,11 @@ bool CheckerSet::is_pending() const {
 void CheckerSet::observe_causes() {
     Anomalies wanted;
     for (const Findings& findings : findings_) {
-        for (const Violation& each : findings.violations) {
-            if (wanted.contains(each.anomaly) ||
-                !contract_.of(findings.property, each).is_promised())
-                continue;
-            wanted = wanted | Anomalies{each.anomaly};
-        }
+        findings.for_each_violation([&](const Violation& each) {
+            if (!wanted.contains(each.anomaly) &&
+                contract_.of(findings.property, each).is_promised())
+                wanted = wanted | Anomalies{each.anomaly};
+        });
     }
     attribution_.observe(wanted);
 }

@@ -17,7 +17,7 @@ bool is_within_limits(const CaveatInfo& caveat) {
 }  // namespace
 
 Decision::Judged Decision::judge(Property property, const Violation& violation) const {
-    Judged judged{&violation, contract_.of(property, violation), nullptr, Severity::kNotPromised};
+    Judged judged{{}, contract_.of(property, violation), nullptr, Severity::kNotPromised};
     if (!judged.guarantee.is_promised()) {
         if (!violation.own_cause.empty()) judged.guarantee.reason = violation.own_cause;
         return judged;
@@ -53,14 +53,16 @@ PropertyVerdict Decision::verdict_on(const Findings& findings) const {
                             .status = findings.was_tested ? Status::kHeld : Status::kVacuous,
                             .exposure = findings.exposure};
     std::optional<Judged> worst;
-    for (const Violation& violation : findings.violations) {
+    findings.for_each_violation([&](const Violation& violation) {
         Judged judged = judge(findings.property, violation);
         verdict.cases += violation.cases;
         if (judged.cause && std::ranges::count(verdict.caveats, judged.cause->caveat) == 0) {
             verdict.caveats.push_back(judged.cause->caveat);
         }
-        if (!worst || judged.severity > worst->severity) worst = std::move(judged);
-    }
+        if (worst && judged.severity <= worst->severity) return;
+        worst = std::move(judged);
+        worst->describe = violation.describe;
+    });
     std::ranges::sort(verdict.caveats, {}, &CaveatInfo::id);
     if (worst && (worst->guarantee.is_promised() || !findings.reports_doubts_first)) {
         report(*worst, verdict);
@@ -74,7 +76,7 @@ void Decision::report(const Judged& worst, PropertyVerdict& verdict) const {
     verdict.status = Status::kViolated;
     verdict.promise = worst.guarantee.promise;
     verdict.reason = worst.guarantee.reason;
-    worst.violation->describe(verdict);
+    worst.describe(verdict);
     if (!worst.cause) return;
     verdict.caveat = worst.cause->caveat;
     verdict.choice = policy_.choice_for(verdict.caveat->id);

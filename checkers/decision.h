@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 
 #include "checkers/attribution/attribution.h"
 #include "checkers/contract/contract.h"
@@ -35,7 +36,7 @@ private:
         kUnexplained,
     };
     struct Judged {
-        const Violation* violation;
+        std::function<void(PropertyVerdict&)> describe;  // Only of the worst violation.
         Guarantee guarantee;
         const Occurrence* cause;
         Severity severity;

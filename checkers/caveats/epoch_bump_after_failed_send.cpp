@@ -23,7 +23,7 @@ void observe_epoch_bump_after_failed_send(Observation& seen) {
         for (std::uint32_t number = 0; number < sends.of(producer).size(); ++number) {
             const ledger::Send& send = sends.of(producer)[number];
             const ledger::SentBatch* batch = sends.batch_of({producer, number});
-            if (!send.outcome || send.ok() || !batch || send.partition != each.first.partition)
+            if (!send.has_ended || send.ok() || !batch || send.partition != each.first.partition)
                 continue;
             if (batch->producer_id != each.first.producer_id ||
                 batch->producer_epoch != each.first.producer_epoch)

@@ -13,18 +13,47 @@
 
 namespace assize::checkers {
 
+/// Gets the violations of a search, one by one.
+using ViolationSink = std::function<void(const Violation&)>;
+
 /// The result of a checker. It does not depend on the contract or on caveats.
 struct Findings {
     Property property;
     bool was_tested = false;  // Something in the run could have violated the property.
     std::map<std::string, std::int64_t> exposure = {};
-    std::vector<Violation> violations = {};  // All of them. Of equal ones, the first is reported.
+    std::vector<Violation> violations = {};  // Of equal ones, the first is reported.
     /// Violations that the run neither shows nor rules out.
     std::vector<Violation> doubts = {};
     /// True if a doubt about a promise matters more than a violation of none.
     bool reports_doubts_first = false;
     /// The part of a cluster that the property is about, if the run has none: "an authorizer".
     std::string_view lacks = {};
+    /// The searches that found more than the kKept violations that they added to `violations`.
+    std::vector<std::function<void(const ViolationSink&)>> long_searches = {};
+
+    static constexpr std::int64_t kKept = 1000;
+
+    /// Calls search(sink), adds its violations and returns its result. A million lost records must
+    /// not take a gigabyte, so the search is repeated for those that are not kept.
+    /// Requires: it finds the same each time, and all that it refers to outlives this.
+    template <class Search>
+    auto add_search(Search search) {
+        std::int64_t found = 0;
+        return search(ViolationSink([&](const Violation& violation) {
+            if (found < kKept) violations.push_back(violation);
+            if (found++ == kKept) long_searches.emplace_back(search);
+        }));
+    }
+    /// Visits all violations, also those that are not kept.
+    void for_each_violation(const ViolationSink& visit) const {
+        for (const Violation& each : violations) visit(each);
+        for (const auto& search : long_searches) {
+            std::int64_t found = 0;
+            search([&](const Violation& each) {
+                if (found++ >= kKept) visit(each);
+            });
+        }
+    }
 };
 
 /// Called at once when a property is violated, while the run goes on.

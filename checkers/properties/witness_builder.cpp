@@ -27,8 +27,8 @@ std::string WitnessBuilder::partition_of(SendRef send) const {
 
 std::string WitnessBuilder::outcome(SendRef ref) const {
     const Send& send = ledger_.sends().at(ref);
-    if (!send.outcome) return "not ended";
-    std::string text(to_string(*send.outcome));
+    if (!send.has_ended) return "not ended";
+    std::string text(to_string(send.told));
     if (send.error != kNoNumber) text += " (" + ledger_.word(send.error) + ")";
     return text;
 }

@@ -28,6 +28,7 @@ assize_sources(
   group_positions.h
   ledger.h
   offset_map.h
+  packed_vector.h
   record_index.h
   transaction_outcomes.h
   SOURCES

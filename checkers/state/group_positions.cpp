@@ -82,7 +82,7 @@ std::vector<PartitionHistory> histories_of(const ledger::Ledger& ledger) {
         add_stretches(read_span, static_cast<std::uint32_t>(history.read_spans.size()),
                       history.stretches);
         history.read_spans.push_back(&read_span);
-        history.processed.emplace_back(read_span.processed);
+        history.processed.push_back(&read_span.processed);
     }
     std::vector<PartitionHistory> sorted;
     for (auto& [key, history] : all) {

@@ -4,7 +4,6 @@
 #include <cstdint>
 #include <optional>
 #include <set>
-#include <span>
 #include <vector>
 
 #include "checkers/state/ledger.h"
@@ -40,9 +39,9 @@ struct PartitionHistory {
     std::vector<Stretch> stretches = {};
     std::vector<std::vector<std::uint32_t>> stretches_of = {};  // By the index of the read span.
     /// The records that its application processed, in order of time; by the index of the read span.
-    std::vector<std::span<const ledger::Processing>> processed = {};
+    std::vector<const ledger::PackedVector<ledger::Processing>*> processed = {};
     /// The same of a pipeline, if `processed` refers to it.
-    std::vector<std::vector<ledger::Processing>> inputs = {};
+    std::vector<ledger::PackedVector<ledger::Processing>> inputs = {};
     /// The inputs of a pipeline with a result whose transaction has no marker yet.
     std::set<std::int64_t> undecided = {};
     /// True if its consumers do not get the records of aborted transactions.

@@ -33,7 +33,8 @@ namespace assize::checkers::ledger {
 /// it not, acknowledged offsets and delivered records have to do, and a send of which neither is
 /// known remains an open question.
 ///
-/// Memory and time are linear in the records: about 350 bytes for each, with three readers.
+/// Time is linear in the records. Memory is linear in the batches and in the distinct keys; the
+/// records of a batch add a few bytes each (PackedVector).
 /// Source: docs/kafka/invariants.md#histories-of-clients, C1 to C7.
 class Ledger {
 public:

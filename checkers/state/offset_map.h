@@ -1,87 +1,93 @@
 #pragma once
 
-#include <algorithm>
-#include <array>
+#include <bitset>
 #include <cstddef>
 #include <cstdint>
 #include <map>
-#include <memory>
+#include <optional>
+#include <vector>
+
+#include "checkers/state/packed_vector.h"
 
 namespace assize::checkers::ledger {
 
-/// A value for each offset that was spoken of: dense where offsets are, and no larger for an offset
-/// that is far beyond all others.
+/// A value for each offset that was set: dense where offsets are, and no larger for an offset that
+/// is far beyond all others. The values are in a PackedVector, so they go in and out by value.
 template <class T>
 class OffsetMap {
 public:
-    /// Null when nothing is known of it.
-    const T* find(std::int64_t offset) const {
-        const auto chunk = chunks_.find(offset >> kBits);
-        if (chunk == chunks_.end()) return nullptr;
-        const std::size_t index = index_of(offset);
-        return chunk->second->known[index] ? &chunk->second->values[index] : nullptr;
+    std::optional<T> find(std::int64_t offset) const {
+        const std::size_t page = page_of(offset);
+        if (page == kNoPage || !known_[page][index_of(offset)]) return std::nullopt;
+        return values_[page * kSize + index_of(offset)];
     }
-    T* find(std::int64_t offset) {
-        return const_cast<T*>(static_cast<const OffsetMap&>(*this).find(offset));
+    /// Returns the defaults of T for an offset that was not set.
+    T get(std::int64_t offset) const { return find(offset).value_or(T{}); }
+    void set(std::int64_t offset, const T& value) {
+        if (page_of(offset) == kNoPage) {
+            pages_.emplace(offset >> kBits, known_.size());
+            known_.emplace_back();
+        }
+        const std::size_t page = page_of(offset);
+        known_[page][index_of(offset)] = true;
+        const std::size_t index = page * kSize + index_of(offset);
+        values_.grow_to(index + 1, value);
+        values_.set(index, value);
     }
-    /// Makes one, with all at its defaults, when there is none.
-    T& at(std::int64_t offset) {
-        Chunk& chunk = chunk_of(offset);
-        const std::size_t index = index_of(offset);
-        chunk.known[index] = true;
-        return chunk.values[index];
+    /// Calls edit(T&) on the result of get(), and stores that.
+    template <class Edit>
+    void update(std::int64_t offset, Edit edit) {
+        T value = get(offset);
+        edit(value);
+        set(offset, value);
     }
-    /// In the order of offsets.
+
+    /// Calls visit(offset, value) in the order of offsets. It may set the offset that it is given.
     template <class Visit>
     void for_each(Visit visit) const {
-        for (const auto& [number, chunk] : chunks_) visit_known(number, *chunk, visit);
+        for (const auto& [number, page] : pages_) visit_page(number, page, 0, kSize, visit);
     }
-    /// Of the offsets [begin, end).
+    /// The same for the offsets [begin, end).
     template <class Visit>
     void for_each_in(std::int64_t begin, std::int64_t end, Visit visit) const {
-        auto chunk = chunks_.lower_bound(begin >> kBits);
-        for (; chunk != chunks_.end() && (chunk->first << kBits) < end; ++chunk) {
-            const std::int64_t first = chunk->first << kBits;
-            const std::int64_t from = std::max(begin, first);
-            const std::int64_t to = std::min(end, first + static_cast<std::int64_t>(kSize));
-            for (std::int64_t offset = from; offset < to; ++offset) {
-                const std::size_t index = index_of(offset);
-                if (chunk->second->known[index]) visit(offset, chunk->second->values[index]);
-            }
+        if (begin >= end) return;
+        const std::int64_t first = begin >> kBits, last = (end - 1) >> kBits;
+        for (auto it = pages_.lower_bound(first); it != pages_.end() && it->first <= last; ++it) {
+            visit_page(it->first, it->second, it->first == first ? index_of(begin) : 0,
+                       it->first == last ? index_of(end - 1) + 1 : kSize, visit);
         }
     }
 
 private:
     static constexpr int kBits = 9;
     static constexpr std::size_t kSize = std::size_t{1} << kBits;
-    struct Chunk {
-        std::array<T, kSize> values = {};
-        std::array<bool, kSize> known = {};
-    };
+    static constexpr std::size_t kNoPage = SIZE_MAX;
 
     template <class Visit>
-    static void visit_known(std::int64_t number, const Chunk& chunk, Visit& visit) {
-        for (std::size_t i = 0; i < kSize; ++i) {
-            if (!chunk.known[i]) continue;
-            visit((number << kBits) + static_cast<std::int64_t>(i), chunk.values[i]);
+    void visit_page(std::int64_t number, std::size_t page, std::size_t begin, std::size_t end,
+                    Visit& visit) const {
+        for (std::size_t i = begin; i < end; ++i) {
+            if (!known_[page][i]) continue;
+            visit((number << kBits) + static_cast<std::int64_t>(i), values_[page * kSize + i]);
         }
     }
     static std::size_t index_of(std::int64_t offset) {
         return static_cast<std::size_t>(offset) & (kSize - 1);
     }
-    Chunk& chunk_of(std::int64_t offset) {
-        const std::int64_t number = offset >> kBits;
-        if (last_ && last_number_ == number) return *last_;
-        auto& chunk = chunks_[number];
-        if (!chunk) chunk = std::make_unique<Chunk>();
-        last_number_ = number;
-        last_ = chunk.get();
-        return *last_;
+    std::size_t page_of(std::int64_t offset) const {
+        if (last_page_ == kNoPage || last_number_ != offset >> kBits) {
+            last_number_ = offset >> kBits;
+            const auto found = pages_.find(last_number_);
+            last_page_ = found == pages_.end() ? kNoPage : found->second;
+        }
+        return last_page_;
     }
 
-    std::map<std::int64_t, std::unique_ptr<Chunk>> chunks_;
-    std::int64_t last_number_ = 0;
-    Chunk* last_ = nullptr;
+    std::map<std::int64_t, std::size_t> pages_;  // By offset / kSize; counted in order of creation.
+    std::vector<std::bitset<kSize>> known_;      // By page.
+    PackedVector<T> values_;                     // kSize for each page; the last may have fewer.
+    mutable std::int64_t last_number_ = 0;
+    mutable std::size_t last_page_ = kNoPage;
 };
 
 }  // namespace assize::checkers::ledger

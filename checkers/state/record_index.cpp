@@ -10,7 +10,7 @@ namespace assize::checkers::ledger {
 namespace {
 
 /// A send with more places than this is hopeless anyway; it must not cost the square of them.
-constexpr std::uint8_t kMaxPlaces = 32;
+constexpr int kMaxPlaces = 32;
 
 }  // namespace
 
@@ -77,26 +77,31 @@ void RecordIndex::number_sends() {
         base_.push_back(count);
         count += sends_.of(producer).size();
     }
-    first_location_.assign(count, kNoNumber);
-    location_count_.assign(count, 0);
+    locations_.grow_to(count, {.partition = kNoNumber, .offset = kNoOffset});
     itemises_.assign(sends_.producers(), false);
     for (const SentBatch& batch : sends_.batches()) {
         if (batch.run_count > 0) itemises_[batch.producer] = true;
     }
 }
 
-RecordLocation* RecordIndex::location(SendRef send, std::uint32_t partition, std::int64_t offset) {
-    const std::size_t index = index_of(send);
-    for (std::uint32_t at = first_location_[index]; at != kNoNumber; at = locations_[at].next) {
-        RecordLocation& known = locations_[at];
-        if (known.offset == offset && known.partition == partition) return &known;
+template <class Edit>
+void RecordIndex::update_location(SendRef send, std::uint32_t partition, std::int64_t offset,
+                                  Edit edit) {
+    int places = 0;
+    for (std::size_t at = index_of(send); at != kNoNumber; ++places) {
+        const RecordLocation known = locations_[at];
+        if (known.offset == offset && known.partition == partition)
+            return locations_.update(at, edit);
+        at = known.next;
     }
-    if (location_count_[index] == kMaxPlaces) return nullptr;
-    location_count_[index] += 1;
-    locations_.push_back(
-        {.partition = partition, .offset = offset, .next = first_location_[index]});
-    first_location_[index] = static_cast<std::uint32_t>(locations_.size() - 1);
-    return &locations_.back();
+    if (places == kMaxPlaces) return;
+    RecordLocation added{.partition = partition, .offset = offset};
+    if (const RecordLocation latest = locations_[index_of(send)]; latest.partition != kNoNumber) {
+        added.next = static_cast<std::uint32_t>(locations_.size());
+        locations_.push_back(latest);
+    }
+    edit(added);
+    locations_.set(index_of(send), added);
 }
 
 void RecordIndex::enter_deliveries() {
@@ -110,18 +115,17 @@ void RecordIndex::enter_deliveries() {
 
 void RecordIndex::enter_delivery(std::uint32_t read_span, const Delivery& delivery) {
     const std::uint32_t partition = read_spans_.all()[read_span].partition;
-    OffsetRow& row = offsets_[partition].at(delivery.offset);
+    OffsetRow row = offsets_[partition].get(delivery.offset);
     if (row.send == delivery.send) return;
-    if (RecordLocation* at = location(delivery.send, partition, delivery.offset)) {
-        if (at->delivered == kNoEvent || delivery.event < at->delivered) {
-            at->delivered = delivery.event;
-        }
-    }
+    update_location(delivery.send, partition, delivery.offset, [&](RecordLocation& at) {
+        if (at.delivered == kNoEvent || delivery.event < at.delivered)
+            at.delivered = delivery.event;
+    });
     if (!row.send.known()) {
         row.send = delivery.send;
         row.seen = delivery.event;
         row.read_span = read_span;
-        return;
+        return offsets_[partition].set(delivery.offset, row);
     }
     disagreement_count_ += 1;
     if (disagreements_.size() == kMaxKept) return;
@@ -140,13 +144,12 @@ void RecordIndex::enter_final_reads() {
         if (!read_span) continue;
         for (const Delivery& delivery : read_span->deliveries) {
             if (!delivery.send.known()) continue;
-            OffsetRow& row = offsets_[read_span->partition].at(delivery.offset);
-            row.send = delivery.send;
-            row.fate = OffsetFate::kRead;
-            if (RecordLocation* at =
-                    location(delivery.send, read_span->partition, delivery.offset)) {
-                at->final_read = delivery.event;
-            }
+            offsets_[read_span->partition].update(delivery.offset, [&](OffsetRow& row) {
+                row.send = delivery.send;
+                row.fate = OffsetFate::kRead;
+            });
+            update_location(delivery.send, read_span->partition, delivery.offset,
+                            [&](RecordLocation& at) { at.final_read = delivery.event; });
         }
     }
 }
@@ -173,14 +176,14 @@ void RecordIndex::enter_written(std::uint32_t number) {
     }
     for (std::int64_t offset = batch.base; offset < batch.end(); ++offset) {
         enter_written(number, offset, {});
-        const bool unknown = batch.by_client && !offsets_[batch.partition].at(offset).send.known();
+        const bool unknown = batch.by_client && !offsets_[batch.partition].get(offset).send.known();
         if (unknown) unattributed_[batch.partition] += 1;
     }
 }
 
 void RecordIndex::enter_written(std::uint32_t number, std::int64_t offset, SendRef send) {
     const WrittenBatch& batch = logs_.written()[number];
-    OffsetRow& row = offsets_[batch.partition].at(offset);
+    OffsetRow row = offsets_[batch.partition].get(offset);
     const bool read = row.fate == OffsetFate::kRead;
     // A batch that was cut off uncommitted takes the place of no other record that was read there.
     const bool is_other = row.seen != kNoEvent && send.known() && send != row.send;
@@ -192,16 +195,17 @@ void RecordIndex::enter_written(std::uint32_t number, std::int64_t offset, SendR
     if (batch.survives && !read) {
         row.fate = batch.control ? OffsetFate::kControl : OffsetFate::kUnread;
     }
+    offsets_[batch.partition].set(offset, row);
     // If the send is unknown, the batch holds the record that was delivered from that offset.
     const SendRef whose = send.known() ? send : row.send;
     if (!whose.known() || batch.control) return;
-    RecordLocation* at = location(whose, batch.partition, offset);
-    if (!at) return;
-    // A replaced leader may write the record at the same offset later.
-    const bool is_outdated = at->written != kNoNumber &&
-                             batch.leader_epoch < logs_.written()[at->written].leader_epoch &&
-                             !batch.survives;
-    if (!is_outdated && (send.known() || !at->was_read_before(batch))) at->written = number;
+    update_location(whose, batch.partition, offset, [&](RecordLocation& at) {
+        // A replaced leader may write the record at the same offset later.
+        const bool is_outdated = at.written != kNoNumber &&
+                                 batch.leader_epoch < logs_.written()[at.written].leader_epoch &&
+                                 !batch.survives;
+        if (!is_outdated && (send.known() || !at.was_read_before(batch))) at.written = number;
+    });
 }
 
 void RecordIndex::enter_told() {
@@ -210,11 +214,12 @@ void RecordIndex::enter_told() {
         for (std::uint32_t number = 0; number < sends.size(); ++number) {
             const Send& send = sends[number];
             if (!send.ok() || send.offset == kNoOffset || send.partition == kNoNumber) continue;
-            OffsetRow& row = offsets_[send.partition].at(send.offset);
-            if (!row.send.known()) row.send = {producer, number};
-            if (RecordLocation* at = location({producer, number}, send.partition, send.offset)) {
-                at->told = true;
+            if (OffsetRow row = offsets_[send.partition].get(send.offset); !row.send.known()) {
+                row.send = {producer, number};
+                offsets_[send.partition].set(send.offset, row);
             }
+            update_location({producer, number}, send.partition, send.offset,
+                            [](RecordLocation& at) { at.told = true; });
         }
     }
 }
@@ -222,15 +227,17 @@ void RecordIndex::enter_told() {
 void RecordIndex::enter_seen_fates(const CommittedRead& read) {
     for (std::uint32_t producer = 0; producer < sends_.producers(); ++producer) {
         for (SendRef send{producer, 0}; send.number < sends_.of(producer).size(); ++send.number) {
-            for (std::uint32_t at = first_location_[index_of(send)]; at != kNoNumber;
-                 at = locations_[at].next) {
-                RecordLocation& each = locations_[at];
+            for_each_location(send, [&](const RecordLocation& each) {
                 const bool is_kept =
                     each.final_read != kNoEvent && !compaction_.partitions[each.partition];
-                each.seen_fate = read.fate_of(send, each.partition, each.offset, is_kept);
-                OffsetRow& row = offsets_[each.partition].at(each.offset);
-                if (row.send == send) row.seen_fate = each.seen_fate;
-            }
+                const TransactionFate fate =
+                    read.fate_of(send, each.partition, each.offset, is_kept);
+                update_location(send, each.partition, each.offset,
+                                [&](RecordLocation& at) { at.seen_fate = fate; });
+                offsets_[each.partition].update(each.offset, [&](OffsetRow& row) {
+                    if (row.send == send) row.seen_fate = fate;
+                });
+            });
         }
     }
 }
@@ -257,26 +264,22 @@ void RecordIndex::settle_compacted(std::uint32_t partition) {
             (row.written != kNoNumber && logs_.written()[row.written].committed != kNoEvent);
         if (is_committed && key_of(row) != kNoNumber) last[key_of(row)] = offset;
     });
-    std::vector<std::int64_t> replaced;
-    rows.for_each([&](std::int64_t offset, const OffsetRow& row) {
+    const auto& logs = logs_.partitions();
+    const std::int64_t cleaned_end = partition < logs.size() ? logs[partition].cleaned_end : 0;
+    rows.for_each([&](std::int64_t offset, OffsetRow row) {
         if (is_behind(offset)) return;
         const auto later = last.find(key_of(row));
         const bool is_replaced = later != last.end() && later->second > offset;
         const bool is_expired = compaction_.expired_tombstones.contains(row.send);
         if (is_replaced || is_aborted(row) || (is_expired && !with_value.contains(key_of(row)))) {
-            replaced.push_back(offset);
+            row.compacted_elsewhere = offset < cleaned_end;
+            row.is_expired_tombstone = is_expired;
+            if (row.fate != OffsetFate::kRead) row.fate = OffsetFate::kDeleted;
+            rows.set(offset, row);
         }
         const bool has_value = !sends_.tombstones().contains(row.send) && !is_aborted(row);
         if (row.fate == OffsetFate::kRead && has_value) with_value.insert(key_of(row));
     });
-    const auto& logs = logs_.partitions();
-    const std::int64_t cleaned_end = partition < logs.size() ? logs[partition].cleaned_end : 0;
-    for (const std::int64_t offset : replaced) {
-        OffsetRow& row = rows.at(offset);
-        row.compacted_elsewhere = offset < cleaned_end;
-        row.is_expired_tombstone = compaction_.expired_tombstones.contains(row.send);
-        if (row.fate != OffsetFate::kRead) row.fate = OffsetFate::kDeleted;
-    }
 }
 
 /// Marks the records that compaction deleted because of a committed batch that was lost afterwards:
@@ -295,12 +298,13 @@ void RecordIndex::settle_compacted_before_loss(std::uint32_t partition, const Lo
             const std::uint32_t key = sends_.at({sent.producer, send}).key;
             if (!batch.survives || ends.commit) replaced_keys.insert(key);
             const bool may_be_gone = ends.abort || replaced_keys.contains(key);
-            OffsetRow& row = offsets_[partition].at(batch.base + index);
-            if (!batch.survives || !may_be_gone) return;
-            if (row.fate == OffsetFate::kRead) row.compacted_elsewhere = true;
-            if (row.fate != OffsetFate::kUnread && row.fate != OffsetFate::kDeleted) return;
-            row.fate = OffsetFate::kDeleted;
-            row.compacted_before_loss = true;
+            offsets_[partition].update(batch.base + index, [&](OffsetRow& row) {
+                if (!batch.survives || !may_be_gone) return;
+                if (row.fate == OffsetFate::kRead) row.compacted_elsewhere = true;
+                if (row.fate != OffsetFate::kUnread && row.fate != OffsetFate::kDeleted) return;
+                row.fate = OffsetFate::kDeleted;
+                row.compacted_before_loss = true;
+            });
         });
     }
 }
@@ -310,7 +314,8 @@ void RecordIndex::settle_aborted_before_loss(const LostMarkers& lost) {
         if (!lost[number].abort) continue;
         const WrittenBatch& batch = logs_.written()[number];
         for (std::int64_t offset = batch.base; offset < batch.end(); ++offset) {
-            offsets_[batch.partition].at(offset).aborted_before_loss = true;
+            offsets_[batch.partition].update(
+                offset, [](OffsetRow& row) { row.aborted_before_loss = true; });
         }
     }
 }
@@ -323,26 +328,26 @@ void RecordIndex::settle_offsets(std::uint32_t partition) {
     const std::int64_t start = std::max(log.deleted_below(), last ? last->final_from : 0);
     std::int64_t next = last ? last->final_from : 0;
     OffsetMap<OffsetRow>& rows = offsets_[partition];
-    std::vector<std::int64_t> deleted, beyond;
-    rows.for_each([&](std::int64_t offset, const OffsetRow& row) {
+    rows.for_each([&](std::int64_t offset, OffsetRow row) {
         if (last && offset >= last->final_from && offset < last->final_end) {
             if (offset > next) holes_.push_back({partition, next, offset});
             next = offset + 1;
         }
         // Nobody misses a deleted control record.
         if (row.fate == OffsetFate::kRead || row.fate == OffsetFate::kControl) return;
-        if (offset < start) deleted.push_back(offset);
-        const bool unseen = last && offset >= last->final_end;
-        if (unseen && row.fate == OffsetFate::kUnread) beyond.push_back(offset);
+        const bool is_beyond = last && offset >= last->final_end && row.fate == OffsetFate::kUnread;
+        if (!is_beyond && offset >= start) return;
+        row.fate = is_beyond ? OffsetFate::kNotCommitted : OffsetFate::kDeleted;
+        rows.set(offset, row);
     });
     if (last && next < last->final_end) holes_.push_back({partition, next, last->final_end});
-    for (const std::int64_t offset : deleted) rows.at(offset).fate = OffsetFate::kDeleted;
-    for (const std::int64_t offset : beyond) rows.at(offset).fate = OffsetFate::kNotCommitted;
 }
 
 void RecordIndex::settle_locations() {
-    for (RecordLocation& location : locations_) {
-        const OffsetRow* row = offsets_[location.partition].find(location.offset);
+    for (std::size_t index = 0; index < locations_.size(); ++index) {
+        RecordLocation location = locations_[index];
+        if (location.partition == kNoNumber) continue;
+        const auto row = offsets_[location.partition].find(location.offset);
         const ReadSpan* last = final_[location.partition];
         const WrittenBatch* batch =
             location.written == kNoNumber ? nullptr : &logs_.written()[location.written];
@@ -354,6 +359,7 @@ void RecordIndex::settle_locations() {
             location.survives =
                 location.survives || (batch && batch->survives && !location.deleted);
         }
+        locations_.set(index, location);
     }
 }
 

@@ -12,21 +12,22 @@
 #include "checkers/state/cluster/lost_markers.h"
 #include "checkers/state/cluster/written_batches.h"
 #include "checkers/state/offset_map.h"
+#include "checkers/state/packed_vector.h"
 
 namespace assize::checkers::ledger {
 
 /// An offset at which a send's record is or was, as far as anybody says so.
 struct RecordLocation {
     std::uint32_t partition;
+    std::uint32_t next = kNoNumber;  // The location of the same send that was found before.
     std::int64_t offset;
-    std::uint32_t written = kNoNumber;   // The last batch that a leader wrote there.
-    sim::EventId delivered = kNoEvent;   // The first delivery.
-    sim::EventId final_read = kNoEvent;  // The delivery to the final read.
-    bool told = false;                   // The offset was reported to the application.
-    bool survives = false;               // The final read has it, or else the last leader's log.
+    std::uint32_t written = kNoNumber;  // The last batch that a leader wrote there.
+    bool told = false;                  // The offset was reported to the application.
+    bool survives = false;              // The final read has it, or else the last leader's log.
     bool deleted = false;  // By retention, compaction, DeleteRecords or deletion of the topic.
     TransactionFate seen_fate = TransactionFate::kNone;  // By clients, if brokers gave no facts.
-    std::uint32_t next = kNoNumber;  // The next location of the same send, in locations_.
+    sim::EventId delivered = kNoEvent;                   // The first delivery.
+    sim::EventId final_read = kNoEvent;                  // The delivery to the final read.
 
     /// Returns true if the record that was read here came from an earlier batch, which was lost.
     bool was_read_before(const WrittenBatch& batch) const {
@@ -57,7 +58,9 @@ struct OffsetRow {
     bool compacted_before_loss = false;  // Compaction deleted it for a batch that was lost later.
     bool compacted_elsewhere = false;    // A cleaner of some replica may have removed it.
     bool aborted_before_loss = false;    // It had a committed abort marker, which was lost.
+    std::uint16_t unused = 0;            // Takes the place of padding.
 
+    void operator&() const = delete;
     /// Returns true if a fetch may have left the record out, although the log has it at the end.
     bool may_be_left_out(bool reads_committed) const {
         return compacted_elsewhere || (reads_committed && aborted_before_loss);
@@ -116,8 +119,11 @@ public:
     SendRow row_of(SendRef send) const;
     template <class Visit>
     void for_each_location(SendRef send, Visit visit) const {
-        std::uint32_t at = first_location_[index_of(send)];
-        for (; at != kNoNumber; at = locations_[at].next) visit(locations_[at]);
+        for (std::size_t at = index_of(send); at != kNoNumber;) {
+            const RecordLocation location = locations_[at];
+            if (location.partition != kNoNumber) visit(location);
+            at = location.next;
+        }
     }
     /// In order of partition and offset.
     std::vector<RecordLocation> locations_of(SendRef send) const;
@@ -131,6 +137,8 @@ public:
     const OffsetMap<OffsetRow>& offsets(std::uint32_t partition) const {
         return offsets_[partition];
     }
+    /// Returns the last read of all that a partition holds. Null if there was none.
+    const ReadSpan* final_read(std::uint32_t partition) const { return final_[partition]; }
     std::uint32_t partitions() const { return static_cast<std::uint32_t>(offsets_.size()); }
 
     static constexpr std::size_t kMaxKept = 100;
@@ -147,7 +155,9 @@ public:
 
 private:
     std::size_t index_of(SendRef send) const { return base_[send.producer] + send.number; }
-    RecordLocation* location(SendRef send, std::uint32_t partition, std::int64_t offset);
+    /// Calls edit(RecordLocation&) for the location of a send, which is added if it is new.
+    template <class Edit>
+    void update_location(SendRef send, std::uint32_t partition, std::int64_t offset, Edit edit);
     void number_sends();
     void enter_deliveries();
     void enter_delivery(std::uint32_t read_span, const Delivery& delivery);
@@ -169,9 +179,9 @@ private:
     const Logs& logs_;
     const ReadSpans& read_spans_;
     std::vector<std::size_t> base_;  // By producer: the index of its first send.
-    std::vector<std::uint32_t> first_location_;
-    std::vector<std::uint8_t> location_count_;
-    std::vector<RecordLocation> locations_;
+    /// By index_of(): the latest location of each send, or one without a partition. Earlier ones
+    /// follow. The records of one partition may be far apart here.
+    PackedVector<RecordLocation> locations_ = PackedVector<RecordLocation>(32);
     std::vector<OffsetMap<OffsetRow>> offsets_;
     std::vector<const ReadSpan*> final_;      // By partition.
     std::vector<std::int64_t> unattributed_;  // By partition: records that nobody knows.

@@ -97,6 +97,8 @@ assize_test(
   state/clients/commits_test.cpp
   state/ledger_test.cpp
   state/cluster/lost_markers_test.cpp
+  state/long_run_test.cpp
+  state/packed_vector_test.cpp
   state/planted_test.cpp
   state/script.cpp
   properties/delivery/at_least_once_test.cpp

@@ -19,8 +19,23 @@ namespace {
 
 /// The dealings of one client with one partition.
 struct ClientWaits {
-    std::vector<TimeSpan> waits = {};  // One for each record.
+    std::vector<TimeSpan> waits = {};
     std::vector<sim::Instant> progress = {};
+
+    /// Extends the last wait if this one begins within it.
+    void add_wait(TimeSpan wait) {
+        if (waits.empty() || wait.from < waits.back().from || wait.from > waits.back().to)
+            return waits.push_back(wait);
+        waits.back().to = std::max(waits.back().to, wait.to);
+    }
+    /// Replaces the last progress if no stall fits between its neighbours.
+    void add_progress(sim::Instant at) {
+        const std::size_t size = progress.size();
+        const bool is_between =
+            size > 1 && progress[size - 2] <= progress.back() && progress.back() <= at;
+        if (is_between && at - progress[size - 2] <= kNoticedWait) progress.pop_back();
+        progress.push_back(at);
+    }
 
     /// Returns the times above kNoticedWait in which records waited, and there was no progress.
     std::vector<TimeSpan> stalls() {
@@ -121,26 +136,24 @@ sim::Instant end_of_wait(const OutageEvidence& evidence, const std::string& prod
     return std::min(times.of(ended), times.death_of(producer, times.of(began)));
 }
 
-void add_send(ClientWaits& waits, const ledger::Send& send, const ledger::Send* before,
+void add_send(ClientWaits& waits, const ledger::Send& send, const ledger::Send& before,
               const std::string& producer, const OutageEvidence& evidence) {
     const RunTimes& times = evidence.times;
     const sim::Instant ended = end_of_wait(evidence, producer, send.invoked, send.ended);
     TimeSpan wait{times.of(send.invoked), ended};
     // The time between a send that failed and the next one counts, unless that succeeds at once.
-    if (before && before->outcome && !before->ok() &&
-        (!send.ok() || wait.length() > kNoticedWait)) {
-        const sim::Instant failed = times.of(before->ended);
+    if (before.has_ended && !before.ok() && (!send.ok() || wait.length() > kNoticedWait)) {
+        const sim::Instant failed = times.of(before.ended);
         if (wait.from - failed <= kOrdinaryWait) wait.from = std::min(wait.from, failed);
     }
-    waits.waits.push_back(wait);
-    if (send.ok()) waits.progress.push_back(ended);
+    waits.add_wait(wait);
+    if (send.ok()) waits.add_progress(ended);
     if (send.transaction == ledger::kNoNumber) return;
-    if (before && before->transaction == send.transaction) return;
+    if (before.transaction == send.transaction) return;
     const auto& transaction = evidence.run.ledger().transactions().all()[send.transaction];
     if (transaction.end_began == ledger::kNoEvent) return;
-    waits.waits.push_back(
-        {times.of(transaction.end_began),
-         end_of_wait(evidence, producer, transaction.end_began, transaction.ended)});
+    waits.add_wait({times.of(transaction.end_began),
+                    end_of_wait(evidence, producer, transaction.end_began, transaction.ended)});
 }
 
 /// Returns the time from which a reader can be given a record; none if it was not acknowledged.
@@ -170,21 +183,21 @@ ClientWaits waits_of_reader(const WaitingClient& client, std::uint32_t partition
     ClientWaits found;
     const auto add = [&](ledger::SendRef send, sim::Instant until) {
         const std::optional<sim::Instant> due = due_at(send, client, evidence);
-        if (due && *due < until) found.waits.push_back({std::max(*due, began), until});
+        if (due && *due < until) found.add_wait({std::max(*due, began), until});
     };
     ledger::OffsetMap<ledger::SendRef> given;
     std::int64_t position = 0;
     for (const ledger::ReadSpan* span : read_spans) {
         for (const ledger::Delivery& each : span->deliveries) {
-            found.progress.push_back(times.of(each.event));
-            if (std::exchange(given.at(each.offset), each.send) != each.send) {
-                add(each.send, found.progress.back());
-            }
+            const sim::Instant delivered = times.of(each.event);
+            found.add_progress(delivered);
+            if (given.get(each.offset) != each.send) add(each.send, delivered);
+            given.set(each.offset, each.send);
             position = std::max(position, each.offset + 1);
         }
         for (const auto& each : span->turns) position = std::max(position, each.position);
-        for (const auto& each : span->processed) found.progress.push_back(times.of(each.event));
-        for (const auto& each : span->transformed) found.progress.push_back(times.of(each.event));
+        for (const auto& each : span->processed) found.add_progress(times.of(each.event));
+        for (const auto& each : span->transformed) found.add_progress(times.of(each.event));
     }
     const ledger::RecordIndex& index = evidence.run.ledger().record_index();
     if (partition >= index.partitions()) return found;
@@ -207,7 +220,7 @@ std::optional<ClientOutage> longest_write_outage(const OutageEvidence& evidence,
         const std::string& name = ledger.sends().producer_name(producer);
         // By incarnation, topic and partition, with the last send.
         std::map<std::tuple<std::uint32_t, std::uint32_t, std::uint32_t>,
-                 std::pair<ClientWaits, const ledger::Send*>>
+                 std::pair<ClientWaits, ledger::Send>>
             streams;
         // A send that expired before it was sent has no partition, but its key has one.
         std::map<std::pair<std::uint32_t, std::uint32_t>, std::uint32_t> of_key;
@@ -222,7 +235,7 @@ std::optional<ClientOutage> longest_write_outage(const OutageEvidence& evidence,
                 partition = of_key.at({send.topic, send.key});
             }
             auto& [waits, last] = streams[{send.incarnation, send.topic, partition}];
-            add_send(waits, send, std::exchange(last, &send), name, evidence);
+            add_send(waits, send, std::exchange(last, send), name, evidence);
         }
         // Sends without a known partition come last, and count with all others of their topic.
         std::map<std::uint32_t, ClientWaits> of_topics;

@@ -30,7 +30,7 @@ void count_sends(RunImpact& run_impact, const Ledger& ledger) {
             if (!send.invoked_at_all()) continue;
             run_impact.sent += 1;
             run_impact.acknowledged += send.ok() ? 1 : 0;
-            run_impact.unanswered += send.outcome ? 0 : 1;
+            run_impact.unanswered += send.has_ended ? 0 : 1;
             run_impact.lost += ledger.record_index().is_lost({producer, number}) ? 1 : 0;
             run_impact.repeated += ledger.record_index().is_duplicated({producer, number}) ? 1 : 0;
         }

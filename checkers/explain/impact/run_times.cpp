@@ -3,14 +3,14 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <iterator>
 
 #include "checkers/explain/impact/fault_times.h"
 
 namespace assize::checkers {
 
 void RunTimes::on_event(const Events& event) {
-    if (times_.empty() || times_.back().second != event.at) times_.emplace_back(event.id, event.at);
+    times_.grow_to(event.id.value(), times_.empty() ? sim::Instant::never() : times_.back());
+    times_.grow_to(event.id.value() + 1, event.at);
     if (!event.emitter || !event.name().starts_with("process_")) return;
     const std::string name(run_.trace().name(event.emitter->process));
     Process& process = processes_.try_emplace(name, Process{event.at}).first->second;
@@ -27,9 +27,8 @@ void RunTimes::on_event(const Events& event) {
 }
 
 sim::Instant RunTimes::of(sim::EventId event) const {
-    const auto next =
-        std::ranges::upper_bound(times_, event, {}, &decltype(times_)::value_type::first);
-    return next == times_.begin() ? run_.now() : std::prev(next)->second;
+    if (times_.empty()) return run_.now();
+    return std::min(times_[std::min<std::size_t>(event.value(), times_.size() - 1)], run_.now());
 }
 
 sim::Instant RunTimes::start_of(std::string_view process) const {

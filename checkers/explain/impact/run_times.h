@@ -4,19 +4,19 @@
 #include <map>
 #include <string>
 #include <string_view>
-#include <utility>
 #include <vector>
 
 #include "checkers/core/event_of.h"
 #include "checkers/core/run_impact.h"
 #include "checkers/properties/run_state.h"
+#include "checkers/state/packed_vector.h"
 #include "model/facts.h"
 #include "sim/trace.h"
 
 namespace assize::checkers {
 
 /// The times of the events that the ledger has by their ids, and the times in which processes did
-/// not run. Memory is linear in the records.
+/// not run. Memory: about half a byte an event, and some bytes for each time that has Events.
 class RunTimes {
 public:
     using Events = EventOf<WorldFacts, model::SendInvoked, model::SendEnded, model::BatchAppended,
@@ -54,7 +54,8 @@ private:
     };
 
     const RunState& run_;
-    std::vector<std::pair<sim::EventId, sim::Instant>> times_;  // The first event of each time.
+    /// By event id: the time of the last of the Events up to it; never() before the first.
+    ledger::PackedVector<sim::Instant> times_ = ledger::PackedVector<sim::Instant>(8);
     std::map<std::string, Process, std::less<>> processes_;
 };
 

@@ -23,15 +23,16 @@ std::vector<TopicImpact> topic_impacts(const ledger::Ledger& ledger,
                 topics[topic].repeated_in_log += 1;
         }
     }
-    std::map<std::string_view, std::map<Property, std::int64_t>> violations;
+    std::map<std::string, std::map<Property, std::int64_t>> violations;
     for (const Findings& each : findings) {
-        for (const Violation& violation : each.violations) {
+        each.for_each_violation([&](const Violation& violation) {
             // Its other violations are the losses, and the skips of groups.
             if (each.property == Property::kAtLeastOnce && violation.anomaly != Anomaly::kPollSkip)
-                continue;
-            if (violation.scope.partition.empty()) continue;
-            violations[topic_of(violation.scope.partition)][each.property] += violation.cases;
-        }
+                return;
+            if (violation.scope.partition.empty()) return;
+            violations[std::string(topic_of(violation.scope.partition))][each.property] +=
+                violation.cases;
+        });
     }
     for (auto& [name, cases] : violations) {
         TopicImpact& topic = topics[name];

@@ -115,8 +115,8 @@ private:
             const auto& sends = ledger_.sends().of(producer);
             for (std::uint32_t number = 0; number < sends.size(); ++number) {
                 const Send& send = sends[number];
-                if (!send.outcome) continue;
-                add("send", to_string(*send.outcome), send.error,
+                if (!send.has_ended) continue;
+                add("send", to_string(send.told), send.error,
                     was_written(ledger_, {producer, number}));
             }
         }

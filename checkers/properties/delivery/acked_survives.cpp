@@ -4,7 +4,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <ranges>
+#include <charconv>
 
 #include "checkers/core/witness.h"
 #include "checkers/properties/ledger_property.h"
@@ -15,7 +15,9 @@ namespace assize::checkers {
 
 namespace {
 
-std::string acks_in_words(std::int8_t acks) {
+constexpr PartitionEvents::Append kUnknownAppend{0, 0, -1, -1, ledger::kNoEvent};
+
+std::string acks_in_words(std::int32_t acks) {
     return acks < 0 ? "acks=all" : fmt::format("acks={}", acks);
 }
 
@@ -25,11 +27,7 @@ std::string acks_in_words(std::int8_t acks) {
 
 void AckedSurvives::on_event(const Events& event) {
     partition_events_.on_event(event);
-    if (const auto* invoked = event.as<model::SendInvoked>()) {
-        if (event.emitter) {
-            open_[{event.emitter->process, invoked->send}] = {invoked->acks, invoked->key};
-        }
-    } else if (const auto* ended = event.as<model::SendEnded>()) {
+    if (const auto* ended = event.as<model::SendEnded>()) {
         if (event.emitter) on(*ended, event);
     } else if (const auto* deleted = event.as<model::TopicDeleted>()) {
         forget_topic(deleted->topic);
@@ -51,7 +49,9 @@ void AckedSurvives::on_batch(const Events& event) {
         if (sent_to == sent_to_.end()) return;
         if (told->base_offset) {
             const std::int64_t begin = told->base_offset->value();
-            answers_.insert_or_assign(key, Answer{begin, begin + told->records, sent_to->second});
+            const std::uint32_t partition = number_of(told->partition);
+            partitions_[partition].answers[producer] = {begin, begin + told->records,
+                                                        sent_to->second};
         }
         sent_to_.erase(sent_to);
     } else if (const auto* failed = event.as<model::ProducerBatchFailed>()) {
@@ -61,16 +61,16 @@ void AckedSurvives::on_batch(const Events& event) {
 
 void AckedSurvives::on(const model::SendEnded& fact, const sim::Event& event) {
     const sim::ProcessId producer = event.emitter->process;
-    auto node = open_.extract({producer, fact.send});
-    Open open = node.empty() ? Open() : std::move(node.mapped());
     if (fact.outcome != model::SendOutcome::kOk) return;
     if (!fact.offset) {
         without_offset_ += 1;
         return;
     }
-    const auto answer = answers_.find({producer, std::string(fact.partition)});
+    const std::uint32_t partition = number_of(fact.partition);
+    const auto& answers = partitions_[partition].answers;
+    const auto answer = answers.find(producer);
     std::optional<std::int32_t> broker;
-    if (answer != answers_.end() && answer->second.begin <= *fact.offset &&
+    if (answer != answers.end() && answer->second.begin <= *fact.offset &&
         *fact.offset < answer->second.end) {
         broker = answer->second.broker;
     }
@@ -78,17 +78,19 @@ void AckedSurvives::on(const model::SendEnded& fact, const sim::Event& event) {
     const auto* append = of_partition.append_of(*fact.offset, broker);
     // The topic was deleted before the producer got the response.
     if (!append && of_partition.was_deleted) return;
-    std::optional<PartitionEvents::Append> known;
-    if (append) known = *append;
-    partitions_[std::string(fact.partition)].acked.push_back({.offset = *fact.offset,
-                                                              .send = fact.send,
-                                                              .value = std::string(fact.value),
-                                                              .key = std::move(open.key),
-                                                              .producer = producer,
-                                                              .acks = open.acks,
-                                                              .event = event.id,
-                                                              .at = event.at,
-                                                              .append = known});
+    const ledger::SendRef ref = ledger_.sends().find(fact.value);
+    const ledger::Send send = ref.known() ? ledger_.sends().at(ref) : ledger::Send{.acks = -1};
+    acked_.push_back({.offset = *fact.offset,
+                      .send = fact.send,
+                      .event = event.id,
+                      .at = event.at,
+                      .append = append ? *append : kUnknownAppend,
+                      .value = value_of(fact.value),
+                      .ref = ref,
+                      .producer = producer,
+                      .partition = partition,
+                      .key = send.key,
+                      .acks = send.acks});
 }
 
 void AckedSurvives::on_read(const Events& event) {
@@ -96,153 +98,179 @@ void AckedSurvives::on_read(const Events& event) {
     const std::string_view name = trace_.name(event.emitter->process);
     if (const auto* delivered = event.as<model::RecordDelivered>()) {
         if (!name.starts_with("reader-")) return;
-        partitions_[std::string(delivered->partition)].read.insert_or_assign(
-            delivered->offset, Read{std::string(delivered->value), delivered->key});
+        const std::uint32_t partition = number_of(delivered->partition);
+        Read read{value_of(delivered->value)};
+        if (delivered->key) read.key = texts_.of(*delivered->key);
+        partitions_[partition].read.set(delivered->offset, read);
     } else if (const auto* ended = event.as<model::FinalReadEnded>()) {
-        partitions_[std::string(ended->partition)].final_read = FinalRead{
+        const std::uint32_t partition = number_of(ended->partition);
+        partitions_[partition].final_read = FinalRead{
             .from = ended->from, .end = ended->end, .event = event.id, .reader = std::string(name)};
     }
 }
 
-/// Removes the acknowledged records of a deleted topic: their loss is no violation.
+/// Marks the partitions of a deleted topic: the loss of their records is no violation.
 void AckedSurvives::forget_topic(std::string_view topic) {
-    for (auto& [name, partition] : partitions_) {
-        if (topic_of(name) != topic) continue;
-        of_deleted_topics_.emplace(name, std::move(partition.acked));
-        partition = Partition();
+    for (std::uint32_t number = names_.size(); number-- > 0;) {
+        if (partitions_[number].is_deleted || topic_of(names_[number]) != topic) continue;
+        names_.renew(number);
+        partitions_.push_back({.answers = partitions_[number].answers});
+        partitions_[number] = {.is_deleted = true};
     }
+}
+
+std::uint32_t AckedSurvives::number_of(std::string_view partition) {
+    const std::uint32_t number = names_.of(partition);
+    if (number == partitions_.size()) partitions_.emplace_back();
+    return number;
+}
+
+AckedSurvives::Value AckedSurvives::value_of(std::string_view text) {
+    const std::size_t slash = text.rfind('/');
+    const std::string_view digits = slash == text.npos ? "" : text.substr(slash + 1);
+    std::uint32_t number = ledger::kNoNumber;
+    const char* const end = digits.data() + digits.size();
+    const bool is_number = std::from_chars(digits.data(), end, number).ptr == end &&
+                           number != ledger::kNoNumber && (digits[0] != '0' || digits.size() == 1);
+    return is_number ? Value{texts_.of(text.substr(0, slash)), number} : Value{texts_.of(text)};
+}
+
+std::string AckedSurvives::text_of(Value value) const {
+    if (value.number == ledger::kNoNumber) return texts_[value.text];
+    return fmt::format("{}/{}", texts_[value.text], value.number);
 }
 
 // --- Verdict ---------------------------------------------------------------------------------
 
-/// Returns the last offset of each key, among records that exist or should exist.
-AckedSurvives::OffsetsByKey AckedSurvives::last_offsets(const std::string& name,
-                                                        const Partition& partition) const {
-    OffsetsByKey last;
-    const auto note = [&](const std::optional<std::string>& key, std::int64_t offset) {
-        if (!key || is_aborted(name, offset)) return;
-        std::int64_t& known = last[*key];
+void AckedSurvives::note_deletions(const RunState& run) {
+    const auto note = [&](std::uint32_t partition, std::string_view key, std::int64_t offset) {
+        if (is_aborted(partition, offset)) return;
+        std::int64_t& known = partitions_[partition].last_offsets[key];
         known = std::max(known, offset);
     };
-    for (const auto& [offset, read] : partition.read) note(read.key, offset);
-    for (const Acked& acked : partition.acked) {
-        const ledger::OffsetRow* row = row_at(name, acked.offset);
-        if (acked.acks < 0 || (row && row->is_expired_tombstone)) note(acked.key, acked.offset);
+    for (std::uint32_t number = 0; number < partitions_.size(); ++number) {
+        Partition& partition = partitions_[number];
+        partition.deleted_below = run.deleted_below(names_[number]);
+        partition.is_compacted = !partition.is_deleted && run.may_compact(names_[number]);
+        if (!partition.is_compacted) continue;
+        partition.read.for_each([&](std::int64_t offset, const Read& read) {
+            if (read.key != ledger::kNoNumber) note(number, texts_[read.key], offset);
+        });
     }
-    return last;
+    if (std::ranges::none_of(partitions_, &Partition::is_compacted)) return;
+    for (const Acked& acked : acked_) {
+        if (acked.key == ledger::kNoNumber || !partitions_[acked.partition].is_compacted) continue;
+        const auto row = row_at(acked.partition, acked.offset);
+        if (acked.acks < 0 || (row && row->is_expired_tombstone))
+            note(acked.partition, ledger_.word(acked.key), acked.offset);
+    }
 }
 
-const ledger::OffsetRow* AckedSurvives::row_at(const std::string& partition,
-                                               std::int64_t offset) const {
-    const std::uint32_t number = ledger_.find_partition(partition);
-    return number == ledger::kNoNumber ? nullptr
-                                       : ledger_.record_index().offsets(number).find(offset);
+std::optional<ledger::OffsetRow> AckedSurvives::row_at(std::uint32_t partition,
+                                                       std::int64_t offset) const {
+    const std::uint32_t number = ledger_.find_partition(names_[partition]);
+    if (number == ledger::kNoNumber) return std::nullopt;
+    return ledger_.record_index().offsets(number).find(offset);
 }
 
-bool AckedSurvives::is_aborted(const std::string& partition, std::int64_t offset) const {
-    const ledger::OffsetRow* row = row_at(partition, offset);
+bool AckedSurvives::is_aborted(std::uint32_t partition, std::int64_t offset) const {
+    const auto row = row_at(partition, offset);
     return row && ledger_.fate_of(*row) == ledger::TransactionFate::kAborted;
 }
 
-void AckedSurvives::judge(const std::string& name, const Partition& partition, const RunState& run,
-                          Tally& tally) const {
-    const bool is_compacted = run.may_compact(name);
-    const OffsetsByKey last = is_compacted ? last_offsets(name, partition) : OffsetsByKey();
-    const auto is_replaced = [&](const Acked& acked) {
-        if (!is_compacted) return false;
-        const ledger::OffsetRow* row = row_at(name, acked.offset);
-        if (row && (row->compacted_before_loss || row->is_expired_tombstone)) return true;
-        if (is_aborted(name, acked.offset)) return true;
-        const auto found = acked.key ? last.find(*acked.key) : last.end();
-        return found != last.end() && found->second > acked.offset;
-    };
-    const std::int64_t deleted_below = run.deleted_below(name);
-    bool awaited = false;
-    for (const Acked& acked : partition.acked) {
-        tally.with_all += acked.acks < 0 ? 1 : 0;
-        if (acked.offset < deleted_below) {
-            if (!add_if_lost_earlier(name, acked, run, tally)) tally.deleted += 1;
-            continue;
-        }
-        if (!partition.final_read) {
-            tally.unknown += 1;
-            awaited = awaited || acked.acks < 0;
-            continue;
-        }
-        if (acked.offset >= partition.final_read->end && run.is_too_late_to_check(acked.event)) {
-            const ledger::OffsetRow* row = row_at(name, acked.offset);
-            if (row && row->fate == ledger::OffsetFate::kNotCommitted) {
-                tally.unknown += 1;
-                continue;
-            }
-        }
-        const auto found = partition.read.find(acked.offset);
-        if (found != partition.read.end() && found->second.value == acked.value) {
-            tally.survived += 1;
-        } else if (found == partition.read.end() && is_replaced(acked)) {
-            tally.deleted += 1;
-        } else {
-            std::optional<std::string> instead;
-            if (found != partition.read.end()) instead = found->second.value;
-            tally.lost.push_back({&name, &acked, &*partition.final_read, std::move(instead)});
-        }
-    }
-    if (awaited) tally.unread.push_back(&name);
+bool AckedSurvives::is_compacted_away(const Acked& acked) const {
+    if (!partitions_[acked.partition].is_compacted) return false;
+    const auto row = row_at(acked.partition, acked.offset);
+    if (row && (row->compacted_before_loss || row->is_expired_tombstone)) return true;
+    if (is_aborted(acked.partition, acked.offset)) return true;
+    if (acked.key == ledger::kNoNumber) return false;
+    const auto& last = partitions_[acked.partition].last_offsets;
+    const auto found = last.find(ledger_.word(acked.key));
+    return found != last.end() && found->second > acked.offset;
 }
 
-bool AckedSurvives::add_if_lost_earlier(const std::string& name, const Acked& acked,
-                                        const RunState& run, Tally& tally) const {
-    if (!run.setup().has_real_clients) return false;
-    const ledger::SendRef send = ledger_.sends().find(acked.value);
-    if (!send.known()) return false;
+std::optional<AckedSurvives::Lost> AckedSurvives::judge(const Acked& acked, const RunState& run,
+                                                        Tally& tally) const {
+    const Partition& partition = partitions_[acked.partition];
+    if (partition.is_deleted) return lost_earlier(acked, run);
+    const auto count_in = [](std::int64_t& count) -> std::optional<Lost> {
+        count += 1;
+        return std::nullopt;
+    };
+    tally.acknowledged += 1;
+    tally.with_all += acked.acks < 0 ? 1 : 0;
+    if (acked.offset < partition.deleted_below) {
+        const auto lost = lost_earlier(acked, run);
+        return lost ? lost : count_in(tally.deleted);
+    }
+    if (!partition.final_read) {
+        if (acked.acks < 0) tally.unread.insert(names_[acked.partition]);
+        return count_in(tally.unknown);
+    }
+    if (acked.offset >= partition.final_read->end && run.is_too_late_to_check(acked.event)) {
+        const auto row = row_at(acked.partition, acked.offset);
+        if (row && row->fate == ledger::OffsetFate::kNotCommitted) return count_in(tally.unknown);
+    }
+    const auto found = partition.read.find(acked.offset);
+    if (found && found->value == acked.value) return count_in(tally.survived);
+    if (!found && is_compacted_away(acked)) return count_in(tally.deleted);
+    return Lost{acked, &*partition.final_read, found ? std::optional(found->value) : std::nullopt};
+}
+
+std::optional<AckedSurvives::Lost> AckedSurvives::lost_earlier(const Acked& acked,
+                                                               const RunState& run) const {
+    if (!run.setup().has_real_clients || !acked.ref.known()) return std::nullopt;
     const ledger::Logs& logs = ledger_.logs();
     const ledger::Logs::Election* election = nullptr;
-    for (const ledger::RecordLocation& location : ledger_.record_index().locations_of(send)) {
-        if (location.written == ledger::kNoNumber) return false;
+    for (const ledger::RecordLocation& location : ledger_.record_index().locations_of(acked.ref)) {
+        if (location.written == ledger::kNoNumber) return std::nullopt;
         const ledger::Logs::Partition& log = logs.partitions()[location.partition];
         election =
             log.election_without(location.offset, logs.written()[location.written].leader_epoch);
         const auto* deletion = log.deletion_of(location.offset);
-        if (!election || !deletion || deletion->event < election->event) return false;
+        if (!election || !deletion || deletion->event < election->event) return std::nullopt;
     }
-    if (!election) return false;
-    tally.lost.push_back({&name, &acked, nullptr, std::nullopt, election->event});
-    return true;
+    if (!election) return std::nullopt;
+    return Lost{acked, nullptr, std::nullopt, election->event};
 }
 
 Findings AckedSurvives::finish(const RunState& run) {
-    Tally found;
-    std::int64_t acknowledged = 0;
-    for (const auto& [name, partition] : partitions_) {
-        acknowledged += std::ssize(partition.acked);
-        judge(name, partition, run, found);
-    }
-    for (const auto& [name, all] : of_deleted_topics_) {
-        for (const Acked& acked : all) add_if_lost_earlier(name, acked, run, found);
-    }
-    std::ranges::sort(found.lost, {}, [](const Lost& lost) { return lost.acked->event; });
-    Findings findings{.property = Property::kAckedSurvives,
-                      .was_tested = acknowledged > 0,
-                      .reports_doubts_first = !found.unread.empty()};
-    findings.exposure = {{"acknowledged", acknowledged},   {"with_acks_all", found.with_all},
-                         {"survived", found.survived},     {"deleted", found.deleted},
-                         {"lost", std::ssize(found.lost)}, {"without_offset", without_offset_}};
-    for (const Lost& lost : found.lost) findings.violations.push_back(violation_of(lost, run));
+    note_deletions(run);
+    Findings findings{.property = Property::kAckedSurvives};
+    const Tally found = findings.add_search([this, &run](const ViolationSink& sink) {
+        Tally tally;
+        for (const Acked& acked : acked_) {
+            const auto lost = judge(acked, run, tally);
+            if (!lost) continue;
+            tally.lost += 1;
+            sink(violation_of(*lost, run));
+        }
+        return tally;
+    });
+    findings.was_tested = found.acknowledged > 0;
+    findings.reports_doubts_first = !found.unread.empty();
+    findings.exposure = {{"acknowledged", found.acknowledged},
+                         {"with_acks_all", found.with_all},
+                         {"survived", found.survived},
+                         {"deleted", found.deleted},
+                         {"lost", found.lost},
+                         {"without_offset", without_offset_}};
     if (found.unknown == 0) return findings;
     findings.doubts = {unchecked_records(
-        found.unknown, found.unread.empty() ? "" : why_unread(*found.unread.front(), run))};
+        found.unknown,
+        found.unread.empty() ? "" : why_unread(std::string(*found.unread.begin()), run))};
     findings.doubts.front().acks = found.with_all > 0 ? -1 : 1;
     return findings;
 }
 
 Violation AckedSurvives::violation_of(const Lost& lost, const RunState& run) const {
-    const Acked& acked = *lost.acked;
-    const ledger::SendRef send = ledger_.sends().find(acked.value);
+    const Acked& acked = lost.acked;
+    const std::string& partition = names_[acked.partition];
     const ledger::RecordLocation location =
-        location_of(ledger_, send, ledger_.find_partition(*lost.partition), acked.offset);
-    Scope scope = scope_of(ledger_, send, location);
-    scope.partition = *lost.partition;
-    scope.leader_epochs = Range::of(acked.append ? acked.append->leader_epoch : -1);
+        location_of(ledger_, acked.ref, ledger_.find_partition(partition), acked.offset);
+    Scope scope = scope_of(ledger_, acked.ref, location);
+    scope.partition = partition;
+    scope.leader_epochs = Range::of(acked.append.leader_epoch);
     scope.client = trace_.name(acked.producer);
     const sim::EventId removed = lost.read ? removal_of(ledger_, location) : lost.election;
     return {
@@ -251,23 +279,23 @@ Violation AckedSurvives::violation_of(const Lost& lost, const RunState& run) con
         .at = removed != ledger::kNoEvent ? removed : lost.read->event,
         .describe = [this, lost, &run](PropertyVerdict& verdict) { explain(lost, run, verdict); },
         .producer = scope.client,
-        .acks = acked.acks};
+        .acks = static_cast<std::int8_t>(acked.acks)};
 }
 
 // --- Text ------------------------------------------------------------------------------------
 
 void AckedSurvives::explain(const Lost& lost, const RunState& run, PropertyVerdict& verdict) const {
-    const Acked& acked = *lost.acked;
-    const std::string& where = *lost.partition;
+    const Acked& acked = lost.acked;
+    const std::string& where = names_[acked.partition];
+    const std::string value = text_of(acked.value);
     const TopicSetup* topic = run.setup().topic(topic_of(where));
     std::string setting = acks_in_words(acked.acks);
     if (acked.acks < 0 && topic) {
         setting += fmt::format(", min.insync.replicas={}", topic->min_insync_replicas);
     }
-    verdict.summary =
-        fmt::format("record {} of {} was acknowledged and then lost", acked.value, where);
+    verdict.summary = fmt::format("record {} of {} was acknowledged and then lost", value, where);
     verdict.expected = fmt::format("{}@{} = {}, readable from {} on ({})", where, acked.offset,
-                                   acked.value, in_ms(acked.at), setting);
+                                   value, in_ms(acked.at), setting);
     verdict.subjects = {
         {"records", where, acked.offset, acked.offset + 1},
         {"send", std::string(trace_.name(acked.producer)), acked.send, acked.send + 1}};
@@ -279,16 +307,18 @@ void AckedSurvives::explain(const Lost& lost, const RunState& run, PropertyVerdi
         return;
     }
     if (lost.instead) {
-        verdict.observed = fmt::format("{} read {} at {}@{}", lost.read->reader, *lost.instead,
-                                       where, acked.offset);
+        verdict.observed = fmt::format("{} read {} at {}@{}", lost.read->reader,
+                                       text_of(*lost.instead), where, acked.offset);
     } else {
         verdict.observed =
             fmt::format("{} read {} from {} up to {}: nothing at {}", lost.read->reader, where,
                         lost.read->from, lost.read->end, acked.offset);
     }
+    std::optional<PartitionEvents::Append> append;
+    if (acked.append.event != ledger::kNoEvent) append = acked.append;
     verdict.witness = witness_of_loss({.partition = where,
                                        .offset = acked.offset,
-                                       .append = acked.append,
+                                       .append = append,
                                        .acked_at = acked.event,
                                        .missed_at = lost.read->event},
                                       partition_events_, run);

@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -23,13 +24,13 @@ namespace assize::checkers {
 /// Undecided if a partition with acknowledged records was not read to its end.
 class AckedSurvives final : public PropertyChecker {
 public:
-    using Events = EventOfAll<
-        PartitionEvents::Events,
-        EventOf<model::SendInvoked, model::SendEnded, model::TopicDeleted, model::ProducerBatchSent,
-                model::ProducerBatchAcknowledged, model::ProducerBatchFailed,
-                model::RecordDelivered, model::FinalReadEnded>>;
+    using Events =
+        EventOfAll<PartitionEvents::Events,
+                   EventOf<model::SendEnded, model::TopicDeleted, model::ProducerBatchSent,
+                           model::ProducerBatchAcknowledged, model::ProducerBatchFailed,
+                           model::RecordDelivered, model::FinalReadEnded>>;
 
-    /// Requires: the arguments outlive this object; the ledger handles each event.
+    /// Requires: the arguments outlive this object; the ledger has seen each event before.
     AckedSurvives(const sim::Trace& trace, const ledger::Ledger& ledger)
         : trace_(trace), ledger_(ledger), partition_events_(trace) {}
 
@@ -37,16 +38,25 @@ public:
     Findings finish(const RunState& run) override;
 
 private:
+    /// The value "producer-1/41" as a text in `texts_` and a number; any other as a text alone.
+    struct Value {
+        std::uint32_t text = ledger::kNoNumber;
+        std::uint32_t number = ledger::kNoNumber;
+
+        bool operator==(const Value&) const = default;
+    };
     struct Acked {
         std::int64_t offset;
         std::int64_t send;
-        std::string value;
-        std::optional<std::string> key;
-        sim::ProcessId producer;
-        std::int8_t acks;
         sim::EventId event;
         sim::Instant at;
-        std::optional<PartitionEvents::Append> append;  // The append that was acknowledged.
+        PartitionEvents::Append append;  // That was acknowledged; without an event if unknown.
+        Value value;
+        ledger::SendRef ref;
+        sim::ProcessId producer;
+        std::uint32_t partition;  // In `partitions_`.
+        std::uint32_t key;        // A word of the ledger.
+        std::int32_t acks;
     };
     struct FinalRead {
         std::int64_t from;
@@ -56,39 +66,40 @@ private:
     };
     /// A record that the reader got.
     struct Read {
-        std::string value;
-        std::optional<std::string> key;
+        Value value;
+        std::uint32_t key = ledger::kNoNumber;  // In `texts_`.
     };
-    struct Partition {
-        std::vector<Acked> acked = {};
-        std::map<std::int64_t, Read> read = {};  // By offset.
-        std::optional<FinalRead> final_read = {};
-    };
-    struct Open {
-        std::int8_t acks = -1;
-        std::optional<std::string> key = std::nullopt;
-    };
-    using OffsetsByKey = std::map<std::string_view, std::int64_t>;
     /// The last acknowledged batch of a producer, and the broker that acknowledged it.
     struct Answer {
         std::int64_t begin;
         std::int64_t end;
         std::int32_t broker;
     };
+    struct Partition {
+        std::map<sim::ProcessId, Answer> answers = {};
+        ledger::OffsetMap<Read> read = {};
+        std::optional<FinalRead> final_read = {};
+        bool is_deleted = false;  // With its topic. Its name refers to a later one.
+
+        // Known after the run.
+        std::int64_t deleted_below = 0;
+        bool is_compacted = false;
+        /// If it is compacted: the last offset of each key, among records that should exist.
+        std::map<std::string_view, std::int64_t> last_offsets = {};
+    };
     struct Lost {
-        const std::string* partition;
-        const Acked* acked;
+        Acked acked;
         const FinalRead* read;
-        std::optional<std::string> instead;        // The record that the reader found there.
+        std::optional<Value> instead;              // The record that the reader found there.
         sim::EventId election = ledger::kNoEvent;  // If `read` is null: it lost the record.
     };
-    /// All records that were lost or could not be checked.
     struct Tally {
-        std::vector<Lost> lost;
-        std::vector<const std::string*> unread;  // Partitions with records of acks=all.
-        std::int64_t with_all = 0;               // Acknowledged with acks=all.
+        std::set<std::string_view> unread = {};  // Partitions with records of acks=all.
+        std::int64_t acknowledged = 0;
+        std::int64_t with_all = 0;  // Acknowledged with acks=all.
         std::int64_t survived = 0;
         std::int64_t deleted = 0;
+        std::int64_t lost = 0;
         std::int64_t unknown = 0;
     };
     using ByProducerAndPartition = std::pair<sim::ProcessId, std::string>;
@@ -97,28 +108,32 @@ private:
     void on_batch(const Events& event);
     void on_read(const Events& event);
     void forget_topic(std::string_view topic);
+    /// Returns the index in `partitions_` of the latest partition with that name.
+    std::uint32_t number_of(std::string_view partition);
+    Value value_of(std::string_view text);
+    std::string text_of(Value value) const;
 
-    OffsetsByKey last_offsets(const std::string& name, const Partition& partition) const;
+    void note_deletions(const RunState& run);
     /// Returns true for records of aborted transactions, which compaction removes.
-    bool is_aborted(const std::string& partition, std::int64_t offset) const;
-    const ledger::OffsetRow* row_at(const std::string& partition, std::int64_t offset) const;
-    void judge(const std::string& name, const Partition& partition, const RunState& run,
-               Tally& tally) const;
-    /// Adds a record that no final read can find, if an election had lost it before it was deleted.
-    /// Only for real clients: test suites delete their topics. Returns true if it was added.
-    bool add_if_lost_earlier(const std::string& name, const Acked& acked, const RunState& run,
-                             Tally& tally) const;
+    bool is_aborted(std::uint32_t partition, std::int64_t offset) const;
+    std::optional<ledger::OffsetRow> row_at(std::uint32_t partition, std::int64_t offset) const;
+    bool is_compacted_away(const Acked& acked) const;
+    /// Counts a record, and returns it if it is lost.
+    std::optional<Lost> judge(const Acked& acked, const RunState& run, Tally& tally) const;
+    /// Returns a record that no final read can find, if an election had lost it before it was
+    /// deleted. Only for real clients: test suites delete their topics.
+    std::optional<Lost> lost_earlier(const Acked& acked, const RunState& run) const;
     Violation violation_of(const Lost& lost, const RunState& run) const;
     void explain(const Lost& lost, const RunState& run, PropertyVerdict& verdict) const;
 
     const sim::Trace& trace_;
     const ledger::Ledger& ledger_;
     PartitionEvents partition_events_;
-    std::map<std::string, Partition, std::less<>> partitions_;
-    std::multimap<std::string, std::vector<Acked>> of_deleted_topics_;  // By partition.
-    std::map<std::pair<sim::ProcessId, std::int64_t>, Open> open_;      // By producer and send.
+    ledger::Names texts_;
+    ledger::Names names_;  // Of `partitions_`.
+    std::vector<Partition> partitions_;
+    ledger::PackedVector<Acked> acked_;  // In order of time.
     std::map<std::pair<ByProducerAndPartition, std::uint64_t>, std::int32_t> sent_to_;  // By batch.
-    std::map<ByProducerAndPartition, Answer> answers_;
     std::int64_t without_offset_ = 0;
 };
 

@@ -41,7 +41,6 @@ struct Missing {
 };
 
 struct MissingSends {
-    std::vector<Missing> cases;
     std::int64_t acknowledged = 0;
     std::int64_t deleted = 0;        // By retention or DeleteRecords.
     std::int64_t unchecked = 0;      // The final check did not read their partitions to the end.
@@ -53,9 +52,12 @@ struct MissingSends {
     const ReadSpan* late = nullptr;
 };
 
+Violation violation_of(const Missing& missing, const RunState& run);
+
 class MissingSearch {
 public:
-    explicit MissingSearch(const RunState& run) : ledger_(run.ledger()), run_(run) {}
+    MissingSearch(const RunState& run, const ViolationSink& sink)
+        : ledger_(run.ledger()), run_(run), sink_(sink) {}
 
     MissingSends search() {
         for (std::uint32_t producer = 0; producer < ledger_.sends().producers(); ++producer) {
@@ -82,7 +84,6 @@ private:
     /// Looks for an acknowledged record in the final read.
     void look_for(SendRef send) {
         found_.acknowledged += 1;
-        const ledger::SendRow row = ledger_.record_index().row_of(send);
         bool read = false, deleted = false, survives = false;
         ledger_.record_index().for_each_location(send, [&](const RecordLocation& location) {
             read = read || location.final_read != kNoEvent;
@@ -92,12 +93,13 @@ private:
         if (read) return;
         const std::uint32_t partition = ledger_.sends().at(send).partition;
         const ReadSpan* last =
-            partition == kNoNumber ? nullptr : ledger_.read_spans().final_of(partition);
+            partition == kNoNumber ? nullptr : ledger_.record_index().final_read(partition);
         // A retry may have written another copy, which the final read cannot see.
         if (deleted && (last || !survives)) {
             found_.deleted += 1;
             return;
         }
+        const ledger::SendRow row = ledger_.record_index().row_of(send);
         if (!last && !nobody_has(row.fate)) {
             found_.unchecked += 1;
             if (found_.why_unchecked.empty() && partition != kNoNumber) {
@@ -115,7 +117,7 @@ private:
         const auto locations = ledger_.record_index().locations_of(send);
         Missing missing{.send = send, .read_span = last};
         if (!locations.empty()) missing.location = best(send, locations);
-        found_.cases.push_back(missing);
+        sink_(violation_of(missing, run_));
     }
 
     static bool nobody_has(SendFate fate) {
@@ -132,10 +134,11 @@ private:
     /// Checks that a running consumer got all records that the final read found, from its first
     /// position on, except those that its application skipped.
     void look_at(const ReadSpan& read_span) {
-        ledger::OffsetMap<bool> given;
+        ledger::OffsetMap<SendRef> given;
         const std::int64_t begin = begin_of(read_span);
         const std::int64_t end = end_of(read_span, begin);
-        for (const Delivery& delivery : read_span.deliveries) given.at(delivery.offset) = true;
+        for (const Delivery& delivery : read_span.deliveries)
+            given.set(delivery.offset, delivery.send);
         look_at_jumps(read_span, begin, given);
         for_each_due(read_span, begin, INT64_MAX, [&](std::int64_t offset, const OffsetRow& row) {
             found_.for_consumers += 1;
@@ -192,7 +195,7 @@ private:
     /// Adds the records that a consumer skipped because of auto.offset.reset. Marks all records as
     /// delivered that were skipped by setting the position.
     void look_at_jumps(const ReadSpan& read_span, std::int64_t begin,
-                       ledger::OffsetMap<bool>& given) {
+                       ledger::OffsetMap<SendRef>& given) {
         std::int64_t next = begin;
         std::size_t delivery = 0;
         for (const ReadSpan::Turn& turn : read_span.turns) {
@@ -202,7 +205,7 @@ private:
             for_each_due(read_span, next, turn.position,
                          [&](std::int64_t offset, const OffsetRow& row) {
                              if (given.find(offset)) return;
-                             given.at(offset) = true;
+                             given.set(offset, row.send);
                              const bool is_skipped =
                                  turn.reason == model::PositionReason::kReset &&
                                  !was_deleted_before(turn.event, read_span.partition, offset);
@@ -216,7 +219,7 @@ private:
     }
 
     void count_expired(const ReadSpan& read_span, std::int64_t begin, const ReadSpan::Turn& turn,
-                       const ledger::OffsetMap<bool>& given) {
+                       const ledger::OffsetMap<SendRef>& given) {
         const auto& logs = ledger_.logs().partitions();
         if (read_span.partition >= logs.size()) return;
         const auto& rows = ledger_.record_index().offsets(read_span.partition);
@@ -242,16 +245,18 @@ private:
     void miss(const ReadSpan& read_span, std::int64_t offset, const OffsetRow& row,
               const ReadSpan::Turn* reset = nullptr, std::int64_t position_before_reset = 0) {
         found_.passed += 1;
-        found_.cases.push_back(
-            {.send = row.send,
-             .location = location_of(ledger_, row.send, read_span.partition, offset),
-             .read_span = &read_span,
-             .reset = reset,
-             .position_before_reset = position_before_reset});
+        sink_(violation_of(
+            Missing{.send = row.send,
+                    .location = location_of(ledger_, row.send, read_span.partition, offset),
+                    .read_span = &read_span,
+                    .reset = reset,
+                    .position_before_reset = position_before_reset},
+            run_));
     }
 
     const Ledger& ledger_;
     const RunState& run_;
+    const ViolationSink& sink_;
     MissingSends found_;
 };
 
@@ -373,7 +378,8 @@ Violation doubt_about_late_consumer(const MissingSends& missing, const Ledger& l
 }  // namespace
 
 void add_missing_sends(Findings& findings, const RunState& run) {
-    const MissingSends missing = MissingSearch(run).search();
+    const MissingSends missing = findings.add_search(
+        [&run](const ViolationSink& sink) { return MissingSearch(run, sink).search(); });
     findings.was_tested = missing.acknowledged > 0;
     findings.exposure["acknowledged"] = missing.acknowledged;
     findings.exposure["deleted_by_right"] = missing.deleted;
@@ -382,8 +388,6 @@ void add_missing_sends(Findings& findings, const RunState& run) {
         findings.exposure["for_consumers"] = missing.for_consumers;
         findings.exposure["passed_by_consumers"] = missing.passed;
     }
-    for (const Missing& each : missing.cases)
-        findings.violations.push_back(violation_of(each, run));
     if (missing.unchecked > 0) {
         findings.doubts.push_back(unchecked_records(missing.unchecked, missing.why_unchecked));
     }

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <iterator>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <utility>
@@ -61,18 +62,18 @@ private:
     }
 
     void look_at(const ReadSpan& read_span) {
-        std::map<SendRef, const Delivery*> met;
+        std::map<SendRef, Delivery> met;
         for_each_delivery(read_span, [&](const Delivery& delivery, std::int64_t at_least,
-                                         const Delivery* before) {
+                                         const std::optional<Delivery>& before) {
             if (!delivery.send.known()) return;
             if (before && delivery.offset < at_least) {
                 give_again(read_span, delivery, delivery);
                 return;
             }
             if (!suspects_.contains(delivery.send)) return;
-            const auto [known, is_new] = met.try_emplace(delivery.send, &delivery);
-            if (is_new || known->second->offset == delivery.offset) return;
-            give_again(read_span, *known->second, delivery);
+            const auto [known, is_new] = met.try_emplace(delivery.send, delivery);
+            if (is_new || known->second.offset == delivery.offset) return;
+            give_again(read_span, known->second, delivery);
             suspects_.erase(delivery.send);
         });
     }

@@ -57,19 +57,20 @@ public:
     explicit RepeatSearch(const PartitionHistory& history) : history_(history) {}
 
     Repeats search() {
-        struct InReadSpan {
-            const Processing* processing;
-            std::size_t read_span;
-        };
-        std::vector<InReadSpan> entries;
-        for (std::size_t i = 0; i < history_.read_spans.size(); ++i) {
-            for (const Processing& each : history_.processed[i]) {
-                entries.push_back({&each, i});
-            }
+        // Merges the read spans by time: the event of the next record of each, and its index.
+        std::map<std::pair<sim::EventId, std::size_t>, std::size_t> next;
+        for (std::size_t i = 0; i < history_.processed.size(); ++i) {
+            if (!history_.processed[i]->empty())
+                next[{history_.processed[i]->front().event, i}] = 0;
         }
-        std::ranges::stable_sort(entries, {},
-                                 [](const InReadSpan& each) { return each.processing->event; });
-        for (const InReadSpan& each : entries) take(*each.processing, each.read_span);
+        while (!next.empty()) {
+            auto first = next.extract(next.begin());
+            const auto& processed = *history_.processed[first.key().second];
+            take(processed[first.mapped()++], first.key().second);
+            if (first.mapped() == processed.size()) continue;
+            first.key().first = processed[first.mapped()].event;
+            next.insert(std::move(first));
+        }
         for (auto& [key, incident] : incidents_) found_.incidents.push_back(incident);
         return std::move(found_);
     }
@@ -78,7 +79,7 @@ private:
     void take(const Processing& now, std::size_t read_span) {
         const Stretch* stretch = history_.stretch_with(read_span, now.offset, now.event);
         if (!stretch) return;
-        Processed& known = found_.offsets.at(now.offset);
+        Processed known = found_.offsets.get(now.offset);
         if (known.times == 0 || known.send != now.send) {  // Another record, after a truncation.
             known = {.send = now.send, .times = 0};
             found_.records += 1;
@@ -88,6 +89,7 @@ private:
         known.times += 1;
         known.last = now.event;
         known.stretch = stretch;
+        found_.offsets.set(now.offset, known);
     }
 
     void add(const Processed& known, const Processing& now, const Stretch& stretch) {

@@ -12,7 +12,7 @@ namespace assize::checkers {
 /// The number of times that a group processed the record at an offset.
 struct Processed {
     ledger::SendRef send = {};
-    std::uint32_t times = 0;
+    std::int64_t times = 0;
     sim::EventId last = ledger::kNoEvent;
     const Stretch* stretch = nullptr;  // Of the last time.
 };

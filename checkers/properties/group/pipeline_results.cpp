@@ -91,7 +91,7 @@ void take_results(PartitionHistory& history, const Ledger& ledger) {
                     {.offset = made.offset, .event = made.event, .send = made.input});
             }
         }
-        history.processed[i] = history.inputs[i];
+        history.processed[i] = &history.inputs[i];
     }
 }
 

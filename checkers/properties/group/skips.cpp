@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <map>
+#include <optional>
 #include <tuple>
 #include <utility>
 
@@ -73,15 +74,15 @@ private:
     void note_deliveries() {
         for (const ReadSpan* read_span : history_.read_spans) {
             for (const Delivery& delivery : read_span->deliveries) {
-                FirstDelivery& given = given_.at(delivery.offset);
+                const FirstDelivery given = given_.get(delivery.offset);
                 if (given.event != kNoEvent && given.event < delivery.event) continue;
-                given = {delivery.event, read_span};
+                given_.set(delivery.offset, {delivery.event, read_span});
             }
         }
     }
 
     bool is_processed(std::int64_t offset, const OffsetRow& row) const {
-        const Processed* known = processed_.find(offset);
+        const auto known = processed_.find(offset);
         return known && known->times > 0 && (!row.send.known() || known->send == row.send);
     }
 
@@ -115,7 +116,7 @@ private:
 
     void look_at(std::int64_t offset, const OffsetRow& row, std::size_t last) {
         const Stretch& stretch = history_.stretches[last];
-        const FirstDelivery* given = given_.find(offset);
+        const auto given = given_.find(offset);
         Incident found{.anomaly = GroupAnomaly::kSkipped,
                        .kind = CauseKind::kNotDelivered,
                        .group = history_.group,
@@ -155,7 +156,7 @@ private:
                        .first = offset,
                        .last = offset,
                        .send = row.send};
-        explain(found, history_.stretches.front(), nullptr);
+        explain(found, history_.stretches.front(), std::nullopt);
         add(found, history_.stretches.size());
     }
 
@@ -169,7 +170,8 @@ private:
 
     /// No consumer began again behind the record. It is still to come if its consumer reads on, or
     /// if the next one will begin before it.
-    bool explain_last(Incident& found, const Stretch& stretch, const FirstDelivery* given) const {
+    bool explain_last(Incident& found, const Stretch& stretch,
+                      const std::optional<FirstDelivery>& given) const {
         const ReadSpan& read_span = *stretch.read_span;
         if (read_span.over != kNoEvent) {
             if (!last_commit_ || last_commit_->offset <= found.first) return false;
@@ -178,14 +180,14 @@ private:
             return true;
         }
         if (!given) return found.first < stretch.end;
-        const ledger::Processing* later = highest_[stretch.read_span_index];
+        const auto& later = highest_[stretch.read_span_index];
         if (!later || later->offset < found.first) return false;
         found.kind = CauseKind::kNotProcessed;
         found.again = later->event;
         return true;
     }
 
-    void explain(Incident& found, const Stretch& next, const FirstDelivery* given) {
+    void explain(Incident& found, const Stretch& next, const std::optional<FirstDelivery>& given) {
         found.other = next.read_span;
         found.began = next.began;
         found.began_at = next.begin;
@@ -234,10 +236,11 @@ private:
     }
 
     void note_processed() {
-        for (const auto& processed : history_.processed) {
-            const auto highest =
-                std::ranges::max_element(processed, {}, &ledger::Processing::offset);
-            highest_.push_back(highest == processed.end() ? nullptr : &*highest);
+        for (const auto* processed : history_.processed) {
+            std::optional<ledger::Processing>& highest = highest_.emplace_back();
+            for (const ledger::Processing& each : *processed) {
+                if (!highest || each.offset > highest->offset) highest = each;
+            }
         }
     }
 
@@ -251,9 +254,9 @@ private:
     std::map<Key, Incident> incidents_;  // By the last stretch, and the kind of the cause.
     std::vector<std::size_t> last_;      // Stretches, whose begins get lower.
     ledger::OffsetMap<FirstDelivery> given_;
-    std::vector<const ledger::Processing*> highest_;  // By read span. Null: it processed nothing.
-    const CommitRequest* last_commit_ = nullptr;      // That was acknowledged.
-    const Stretch* request_of_ = nullptr;             // The stretch that `request_` is about.
+    std::vector<std::optional<ledger::Processing>> highest_;  // By read span.
+    const CommitRequest* last_commit_ = nullptr;              // That was acknowledged.
+    const Stretch* request_of_ = nullptr;  // The stretch that `request_` is about.
     const CommitRequest* request_ = nullptr;
 };
 

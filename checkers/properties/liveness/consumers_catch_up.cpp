@@ -103,7 +103,7 @@ std::optional<ConsumersCatchUp::Due> ConsumersCatchUp::due_in(std::string_view p
     if (from >= end) return std::nullopt;
     if (number == ledger::kNoNumber) return Due{from, end - 1};
     const auto& rows = ledger_.record_index().offsets(number);
-    const ledger::OffsetRow* last = rows.find(end - 1);
+    const auto last = rows.find(end - 1);
     if (!reads_committed && !(last && last->compacted_elsewhere)) return Due{from, end - 1};
     std::optional<Due> found;
     rows.for_each_in(from, end, [&](std::int64_t offset, const ledger::OffsetRow& row) {

@@ -100,6 +100,8 @@ void KeyOrder::on_event(const Events& event) {
 
 Findings KeyOrder::finish(const RunState&) {
     Findings findings{.property = Property::kOrderKey, .was_tested = has_keys(ledger_)};
+    count_risks(findings, ledger_);
+    if (!findings.was_tested) return findings;
     for (const Reordering& each : find_reorderings(ledger_, OrderOf::kKey)) {
         findings.violations.push_back(violation_of(each, ledger_));
     }
@@ -118,7 +120,6 @@ Findings KeyOrder::finish(const RunState&) {
              .describe = [this, each](PropertyVerdict& verdict) { tell(verdict, ledger_, each); },
              .producer = producer_of(ledger_, each.other)});
     }
-    count_risks(findings, ledger_);
     return findings;
 }
 

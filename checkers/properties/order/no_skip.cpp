@@ -4,9 +4,11 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <functional>
 #include <limits>
+#include <optional>
 #include <string>
-#include <vector>
+#include <utility>
 
 #include "checkers/properties/witness_builder.h"
 #include "checkers/state/clients/segments.h"
@@ -35,20 +37,20 @@ struct Skip {
 
 class SkipSearch {
 public:
-    SkipSearch(const Ledger& ledger, const RunState& run) : ledger_(ledger), run_(run) {}
+    SkipSearch(const RunState& run, std::function<void(const Skip&)> report)
+        : ledger_(run.ledger()), run_(run), report_(std::move(report)) {}
 
-    std::vector<Skip> search() {
+    void search() {
         for (const ReadSpan& read_span : ledger_.read_spans().all()) {
             // If the first position is unknown, any is correct.
             bool known = read_span.from != ledger::kNoOffset || begins_with_turn(read_span);
             hides_aborted_ = reads_committed(run_, ledger_, read_span);
             for_each_delivery(read_span, [&](const Delivery& delivery, std::int64_t at_least,
-                                             const Delivery* before) {
+                                             const std::optional<Delivery>& before) {
                 if (known) look_between(read_span, before, delivery, at_least);
                 known = true;
             });
         }
-        return std::move(found_);
     }
 
 private:
@@ -56,8 +58,8 @@ private:
         return !read_span.turns.empty() && read_span.turns.front().index == 0;
     }
 
-    void look_between(const ReadSpan& read_span, const Delivery* before, const Delivery& after,
-                      std::int64_t from) {
+    void look_between(const ReadSpan& read_span, const std::optional<Delivery>& before,
+                      const Delivery& after, std::int64_t from) {
         const auto& rows = ledger_.record_index().offsets(read_span.partition);
         rows.for_each_in(from, after.offset, [&](std::int64_t offset, const OffsetRow& row) {
             if (!was_there(read_span.partition, offset, row, after.event)) return;
@@ -69,14 +71,13 @@ private:
                 ledger_.logs().was_cleaned(read_span.partition, offset, after.event);
             if (was_compacted) return;
             Skip skip{.read_span = &read_span,
-                      .before = std::nullopt,
+                      .before = before,
                       .after = after,
                       .offset = offset,
                       .send = row.send};
-            if (before) skip.before = *before;
             skip.leader_epoch =
                 std::min(epoch_of(ledger_, row.written), epoch_read(skip)).value_or(-1);
-            found_.push_back(skip);
+            report_(skip);
         });
     }
 
@@ -122,8 +123,8 @@ private:
 
     const Ledger& ledger_;
     const RunState& run_;
+    std::function<void(const Skip&)> report_;
     bool hides_aborted_ = false;  // True if the current reader has read_committed.
-    std::vector<Skip> found_;
 };
 
 void tell(PropertyVerdict& verdict, const Ledger& ledger, const Skip& found) {
@@ -155,6 +156,20 @@ void tell(PropertyVerdict& verdict, const Ledger& ledger, const Skip& found) {
     builder.close();
 }
 
+Violation violation_of(const Skip& found, const RunState& run) {
+    const Ledger& ledger = run.ledger();
+    Scope scope = scope_of(ledger, found.send,
+                           {.partition = found.read_span->partition, .offset = found.offset});
+    scope.leader_epochs = Range::of(found.leader_epoch);
+    scope.client = ledger.read_spans().reader_name(found.read_span->reader);
+    return {
+        .anomaly = Anomaly::kPollSkip,
+        .scope = std::move(scope),
+        .at = std::max({found.after.event, last_change_of(found.send, run),
+                        last_change_of(found.after.send, run)}),
+        .describe = [&ledger, found](PropertyVerdict& verdict) { tell(verdict, ledger, found); }};
+}
+
 }  // namespace
 
 Findings NoSkip::finish(const RunState& run) {
@@ -162,18 +177,9 @@ Findings NoSkip::finish(const RunState& run) {
     Findings findings{.property = Property::kNoSkip,
                       .was_tested = delivered > 0,
                       .exposure = {{"delivered", delivered}}};
-    for (const Skip& each : SkipSearch(ledger_, run).search()) {
-        Scope scope = scope_of(ledger_, each.send,
-                               {.partition = each.read_span->partition, .offset = each.offset});
-        scope.leader_epochs = Range::of(each.leader_epoch);
-        scope.client = ledger_.read_spans().reader_name(each.read_span->reader);
-        findings.violations.push_back(
-            {.anomaly = Anomaly::kPollSkip,
-             .scope = std::move(scope),
-             .at = std::max({each.after.event, last_change_of(each.send, run),
-                             last_change_of(each.after.send, run)}),
-             .describe = [this, each](PropertyVerdict& verdict) { tell(verdict, ledger_, each); }});
-    }
+    findings.add_search([&run](const ViolationSink& sink) {
+        SkipSearch(run, [&](const Skip& each) { sink(violation_of(each, run)); }).search();
+    });
     return findings;
 }
 

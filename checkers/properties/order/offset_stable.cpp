@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <optional>
 #include <string>
@@ -20,7 +21,6 @@ using ledger::Disagreement;
 using ledger::kNoEvent;
 using ledger::kNoNumber;
 using ledger::Ledger;
-using ledger::OffsetRow;
 using ledger::RecordLocation;
 using ledger::Send;
 using ledger::SendRef;
@@ -40,9 +40,10 @@ struct Conflict {
 
 class ConflictSearch {
 public:
-    explicit ConflictSearch(const Ledger& ledger) : ledger_(ledger) {}
+    ConflictSearch(const Ledger& ledger, std::function<void(const Conflict&)> report)
+        : ledger_(ledger), report_(std::move(report)) {}
 
-    std::vector<Conflict> search() {
+    void search() {
         for (const Disagreement& found : ledger_.record_index().disagreements()) {
             add(found);
             compare_others(found);
@@ -53,19 +54,18 @@ public:
                 compare_told({producer, number}, sends[number]);
             }
         }
-        return std::move(found_);
     }
 
 private:
     void add(const Disagreement& found) {
-        found_.push_back({.partition = found.partition,
-                          .offset = found.offset,
-                          .one = found.one,
-                          .one_said = found.one_seen,
-                          .one_by = reader(found.one_read_span),
-                          .other = found.other,
-                          .other_said = found.other_seen,
-                          .other_by = reader(found.other_read_span)});
+        report_({.partition = found.partition,
+                 .offset = found.offset,
+                 .one = found.one,
+                 .one_said = found.one_seen,
+                 .one_by = reader(found.one_read_span),
+                 .other = found.other,
+                 .other_said = found.other_seen,
+                 .other_by = reader(found.other_read_span)});
     }
 
     // All are compared with the first record read there. If that was lost, the later
@@ -88,19 +88,19 @@ private:
 
     void compare_told(SendRef ref, const Send& send) {
         if (!send.ok() || send.offset == ledger::kNoOffset || send.partition == kNoNumber) return;
-        const OffsetRow* row = ledger_.record_index().offsets(send.partition).find(send.offset);
+        const auto row = ledger_.record_index().offsets(send.partition).find(send.offset);
         if (!row || row->read_span == kNoNumber || row->send == ref) return;
         const sim::EventId seen = seen_at(row->send, send.partition, send.offset);
         if (seen == kNoEvent) return;
-        found_.push_back({.partition = send.partition,
-                          .offset = send.offset,
-                          .one = ref,
-                          .one_said = send.ended,
-                          .one_by = ledger_.sends().producer_name(ref.producer),
-                          .other = row->send,
-                          .other_said = seen,
-                          .other_by = reader(row->read_span),
-                          .acks = send.acks});
+        report_({.partition = send.partition,
+                 .offset = send.offset,
+                 .one = ref,
+                 .one_said = send.ended,
+                 .one_by = ledger_.sends().producer_name(ref.producer),
+                 .other = row->send,
+                 .other_said = seen,
+                 .other_by = reader(row->read_span),
+                 .acks = send.acks});
     }
 
     sim::EventId seen_at(SendRef send, std::uint32_t partition, std::int64_t offset) const {
@@ -116,8 +116,8 @@ private:
     }
 
     const Ledger& ledger_;
+    std::function<void(const Conflict&)> report_;
     std::map<std::pair<std::uint32_t, std::int64_t>, Disagreement> last_at_;  // By place.
-    std::vector<Conflict> found_;
 };
 
 /// Returns the lower leader epoch of the two records, or -1 if one of them is unknown.
@@ -159,6 +159,20 @@ void tell(PropertyVerdict& verdict, const Ledger& ledger, const Conflict& found)
     builder.close();
 }
 
+Violation violation_of(const Conflict& found, const Ledger& ledger) {
+    Violation violation{
+        .anomaly = Anomaly::kInconsistentOffsets,
+        .scope =
+            scope_of(ledger, found.one, {.partition = found.partition, .offset = found.offset}),
+        .at = std::max(found.one_said, found.other_said),
+        .describe = [&ledger, found](PropertyVerdict& verdict) { tell(verdict, ledger, found); },
+        .acks = found.acks};
+    violation.scope.leader_epochs = Range::of(older_epoch(found, ledger));
+    violation.scope.client = found.one_by;
+    violation.scope.peer = found.other_by;
+    return violation;
+}
+
 }  // namespace
 
 Findings OffsetStable::finish(const RunState&) {
@@ -169,19 +183,10 @@ Findings OffsetStable::finish(const RunState&) {
     for (const auto& partition : ledger_.logs().partitions()) {
         findings.exposure["truncations"] += static_cast<std::int64_t>(partition.truncations);
     }
-    for (const Conflict& each : ConflictSearch(ledger_).search()) {
-        Violation violation{
-            .anomaly = Anomaly::kInconsistentOffsets,
-            .scope =
-                scope_of(ledger_, each.one, {.partition = each.partition, .offset = each.offset}),
-            .at = std::max(each.one_said, each.other_said),
-            .describe = [this, each](PropertyVerdict& verdict) { tell(verdict, ledger_, each); },
-            .acks = each.acks};
-        violation.scope.leader_epochs = Range::of(older_epoch(each, ledger_));
-        violation.scope.client = each.one_by;
-        violation.scope.peer = each.other_by;
-        findings.violations.push_back(std::move(violation));
-    }
+    findings.add_search([this](const ViolationSink& sink) {
+        const auto report = [&](const Conflict& each) { sink(violation_of(each, ledger_)); };
+        ConflictSearch(ledger_, report).search();
+    });
     // The ledger keeps only the first disagreements.
     const ledger::RecordIndex& index = ledger_.record_index();
     if (!findings.violations.empty()) {

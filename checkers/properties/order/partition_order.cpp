@@ -61,13 +61,12 @@ Findings PartitionOrder::finish(const RunState&) {
                                    {"readings", std::ssize(ledger_.read_spans().all())}}};
     for (const ReadSpan& read_span : ledger_.read_spans().all()) {
         for_each_delivery(read_span, [&](const Delivery& delivery, std::int64_t at_least,
-                                         const Delivery* before) {
+                                         const std::optional<Delivery>& before) {
             if (delivery.offset >= at_least) return;
-            OffsetRegression found{.read_span = &read_span,
-                                   .delivery = delivery,
-                                   .before = std::nullopt,
-                                   .at_least = at_least};
-            if (before) found.before = *before;
+            const OffsetRegression found{.read_span = &read_span,
+                                         .delivery = delivery,
+                                         .before = before,
+                                         .at_least = at_least};
             findings.violations.push_back(
                 {.anomaly = Anomaly::kNonmonotonicPoll,
                  .scope = {.partition = ledger_.partition_name(read_span.partition),

@@ -105,7 +105,7 @@ private:
 struct DirtyRead {
     const ReadSpan* read_span;
     Delivery delivery;
-    const OffsetRow* row;
+    OffsetRow row;
     Opened transaction;  // That was aborted, or that the reader did not wait for.
 };
 
@@ -133,8 +133,7 @@ public:
 
 private:
     void look_at(const ReadSpan& read_span, const Delivery& delivery) {
-        const OffsetRow* row =
-            ledger_.record_index().offsets(read_span.partition).find(delivery.offset);
+        const auto row = ledger_.record_index().offsets(read_span.partition).find(delivery.offset);
         // Another record is there now: the one that was read is lost.
         if (!row || row->send != delivery.send) return;
         if (ledger_.sees_nodes()) {
@@ -144,13 +143,13 @@ private:
         if (ledger_.fate_of(*row) == TransactionFate::kAborted) {
             aborted_ += 1;
             found_.push_back(
-                {&read_span, delivery, row, opened_at(delivery.offset, *row, ledger_)});
+                {&read_span, delivery, *row, opened_at(delivery.offset, *row, ledger_)});
             return;
         }
         const Opened* open = stable_[read_span.partition].open_at(delivery.offset, delivery.event);
         // A transaction that began after the read is in another log, which replaced that one.
         if (open && open->began < delivery.event)
-            found_.push_back({&read_span, delivery, row, *open});
+            found_.push_back({&read_span, delivery, *row, *open});
     }
 
     const Ledger& ledger_;
@@ -183,18 +182,17 @@ void tell(PropertyVerdict& verdict, const Ledger& ledger, const DirtyRead& found
     const std::string record =
         found.delivery.send.known() ? builder.name(found.delivery.send) : std::string("a record");
     const Opened& opened = found.transaction;
-    if (found.row->written != kNoNumber) {
-        builder.step(ledger.logs().written()[found.row->written].written, record + " is written");
+    if (found.row.written != kNoNumber) {
+        builder.step(ledger.logs().written()[found.row.written].written, record + " is written");
     }
-    if (ledger.fate_of(*found.row) == TransactionFate::kAborted) {
+    if (ledger.fate_of(found.row) == TransactionFate::kAborted) {
         const std::string name = about_transaction(verdict, ledger, found.delivery.send);
         verdict.summary = fmt::format("{} read record {} of {}, which is aborted", reader, record,
                                       builder.partition(read_span.partition));
         verdict.expected = fmt::format("no record of {}", name);
         builder.step(opened.ended, "its transaction is aborted there");
     } else {
-        const OffsetRow* first =
-            ledger.record_index().offsets(read_span.partition).find(opened.first);
+        const auto first = ledger.record_index().offsets(read_span.partition).find(opened.first);
         const std::string name =
             about_transaction(verdict, ledger, first ? first->send : ledger::SendRef{});
         verdict.summary = fmt::format("{} read {} before {} had ended", reader, location, name);
@@ -216,17 +214,17 @@ Violation violation_of(const DirtyRead& found, const RunState& run) {
     const Ledger& ledger = run.ledger();
     const Opened& opened = found.transaction;
     const std::uint32_t partition = found.read_span->partition;
-    const OffsetRow* first = ledger.record_index().offsets(partition).find(opened.first);
+    const auto first = ledger.record_index().offsets(partition).find(opened.first);
     Scope scope = scope_of(
         ledger, first ? first->send : ledger::SendRef{},
-        {.partition = partition, .offset = found.delivery.offset, .written = found.row->written});
+        {.partition = partition, .offset = found.delivery.offset, .written = found.row.written});
     scope.peer =
         std::exchange(scope.client, ledger.read_spans().reader_name(found.read_span->reader));
-    const TransactionFate fate = ledger.fate_of(*found.row);
+    const TransactionFate fate = ledger.fate_of(found.row);
     const bool is_aborted = fate == TransactionFate::kAborted;
     const bool is_own =
         fate != TransactionFate::kNone &&
-        opened_at(found.delivery.offset, *found.row, ledger).producer_id == opened.producer_id;
+        opened_at(found.delivery.offset, found.row, ledger).producer_id == opened.producer_id;
     // Until the marker is committed, a loss can change the outcome that the reader relied on.
     const sim::EventId closed = opened.stable == kNever ? run.last_event() : opened.stable;
     return {

@@ -6,13 +6,15 @@
 #include <vector>
 
 #include "checkers/state/clients/names.h"
+#include "checkers/state/packed_vector.h"
 #include "model/facts.h"
 #include "sim/trace.h"
 
 namespace assize::checkers::ledger {
 
 // The entries of the ledger hold numbers only, since a run may have millions of them. A text is its
-// number in Names, or kNoNumber; an event is its id, or kNoEvent.
+// number in Names, or kNoNumber; an event is its id, or kNoEvent. Those that exist for each record
+// are kept in a PackedVector, which returns copies. They have no padding, and no address to keep.
 
 inline constexpr sim::EventId kNoEvent{0};
 inline constexpr std::int64_t kNoOffset = -1;
@@ -41,13 +43,15 @@ struct Send {
     /// The first send of this record, if the application sent it again after a failure.
     std::uint32_t repeats = kNoNumber;
     std::uint32_t transaction = kNoNumber;  // In Transactions; none: it is in no transaction.
-    std::optional<model::SendOutcome> outcome = std::nullopt;
+    bool has_ended = false;
+    model::SendOutcome told = model::SendOutcome::kInfo;  // If it has ended.
     std::int8_t acks = 0;
     bool partition_asked = false;
 
+    void operator&() const = delete;
     bool invoked_at_all() const { return invoked != kNoEvent; }
-    bool ok() const { return outcome == model::SendOutcome::kOk; }
-    bool failed() const { return outcome == model::SendOutcome::kFail; }
+    bool ok() const { return told == model::SendOutcome::kOk; }
+    bool failed() const { return told == model::SendOutcome::kFail; }
 };
 
 /// Sends of one producer [begin, end) that follow each other in a batch.
@@ -138,6 +142,8 @@ struct Delivery {
     std::int64_t offset;
     sim::EventId event;
     SendRef send;  // None: nobody sent such a value.
+
+    void operator&() const = delete;
 };
 
 /// A record that the application of a consumer group has processed.
@@ -145,6 +151,8 @@ struct Processing {
     std::int64_t offset;
     sim::EventId event;
     SendRef send;  // None: nobody sent such a value.
+
+    void operator&() const = delete;
 };
 
 /// A record that the application of a pipeline made out of one that it had read.
@@ -175,12 +183,12 @@ struct ReadSpan {
     std::uint32_t incarnation;
     sim::EventId assigned = kNoEvent;
     std::int64_t from = kNoOffset;  // None: by auto.offset.reset.
-    std::vector<Delivery> deliveries = {};
+    PackedVector<Delivery> deliveries = {};
 
     // The part of a consumer in a group.
     std::uint32_t group = kNoNumber;
     std::int32_t generation = -1;
-    std::vector<Processing> processed = {};        // Also after the read span was over.
+    PackedVector<Processing> processed = {};       // Also after the read span was over.
     std::vector<Transformation> transformed = {};  // The same of a pipeline.
     std::uint32_t before = kNoNumber;              // The reader's last read span of this partition.
     std::size_t processed_next = 0;                // Index of the delivery that comes next.

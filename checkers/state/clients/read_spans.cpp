@@ -1,6 +1,5 @@
 #include "checkers/state/clients/read_spans.h"
 
-#include <algorithm>
 #include <string_view>
 
 #include "checkers/core/field.h"
@@ -112,16 +111,16 @@ void ReadSpans::on(const model::RecordTransformed& fact, const sim::Event& event
 
 ReadSpan& ReadSpans::processed_by(ReadSpan& current, std::int64_t offset) {
     for (ReadSpan* read_span = &current;; read_span = &all_[read_span->before]) {
-        const std::vector<Delivery>& given = read_span->deliveries;
+        const PackedVector<Delivery>& given = read_span->deliveries;
         std::size_t& next = read_span->processed_next;
         if (next >= given.size() || given[next].offset != offset) {
-            const auto found = std::ranges::find(given.rbegin(), given.rend(), offset,
-                                                 [](const Delivery& each) { return each.offset; });
-            if (found == given.rend()) {
+            std::size_t end = given.size();
+            while (end > 0 && given[end - 1].offset != offset) --end;
+            if (end == 0) {
                 if (read_span->before == kNoNumber) return current;
                 continue;
             }
-            next = static_cast<std::size_t>(given.rend() - found) - 1;
+            next = end - 1;
         }
         next += 1;
         return *read_span;

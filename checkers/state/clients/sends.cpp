@@ -31,34 +31,39 @@ std::string label_of(std::string_view topic, std::int32_t partition) {
 }  // namespace
 
 void Sends::on(const model::SendInvoked& fact, const sim::Event& event) {
-    Send* send = slot(fact.value);
-    if (!send) return;
-    send->invoked = event.id;
-    send->topic = words_.of(fact.topic);
+    const SendRef ref = slot(fact.value);
+    if (!ref.known()) return;
+    Send send = at(ref);
+    send.invoked = event.id;
+    send.topic = words_.of(fact.topic);
     if (fact.partition) {
-        send->partition = partitions_.of(label_of(fact.topic, *fact.partition));
-        send->partition_asked = true;
+        send.partition = partitions_.of(label_of(fact.topic, *fact.partition));
+        send.partition_asked = true;
     }
-    if (fact.key) send->key = words_.of(*fact.key);
-    send->acks = fact.acks;
-    if (fact.is_tombstone) tombstones_.emplace(find(fact.value), event.at);
-    if (fact.repeats) send->repeats = static_cast<std::uint32_t>(*fact.repeats);
-    if (fact.transaction) send->transaction = transactions_.find(event, *fact.transaction);
-    if (event.emitter) send->incarnation = event.emitter->incarnation.value();
+    if (fact.key) send.key = words_.of(*fact.key);
+    send.acks = fact.acks;
+    if (fact.is_tombstone) tombstones_.emplace(ref, event.at);
+    if (fact.repeats) send.repeats = static_cast<std::uint32_t>(*fact.repeats);
+    if (fact.transaction) send.transaction = transactions_.find(event, *fact.transaction);
+    if (event.emitter) send.incarnation = event.emitter->incarnation.value();
+    producers_[ref.producer].sends.set(ref.number, send);
 }
 
 void Sends::on(const model::SendEnded& fact, const sim::Event& event) {
-    Send* send = slot(fact.value);
-    if (!send) return;
-    send->ended = event.id;
-    send->outcome = fact.outcome;
+    const SendRef ref = slot(fact.value);
+    if (!ref.known()) return;
+    Send send = at(ref);
+    send.ended = event.id;
+    send.has_ended = true;
+    send.told = fact.outcome;
     // If several partitions had that name, the batch shows which one it was.
-    const bool is_placed = partitions_.has_renewed() && send->batch != kNoNumber;
-    if (!fact.partition.empty() && !send->partition_asked && !is_placed) {
-        send->partition = partitions_.of(fact.partition);
+    const bool is_placed = partitions_.has_renewed() && send.batch != kNoNumber;
+    if (!fact.partition.empty() && !send.partition_asked && !is_placed) {
+        send.partition = partitions_.of(fact.partition);
     }
-    if (fact.offset) send->offset = *fact.offset;
-    if (!fact.error.empty()) send->error = words_.of(fact.error);
+    if (fact.offset) send.offset = *fact.offset;
+    if (!fact.error.empty()) send.error = words_.of(fact.error);
+    producers_[ref.producer].sends.set(ref.number, send);
 }
 
 void Sends::on(const model::ProducerBatchSent& fact, const sim::Event& event) {
@@ -115,9 +120,11 @@ SentBatch& Sends::new_batch(const model::ProducerBatchSent& fact, const sim::Eve
         runs_.push_back(run);
         batch.run_count += 1;
         for (std::uint32_t i = run.begin; i < run.end; ++i) {
-            sends[i].batch = number;
-            sends[i].index_in_batch = index++;
-            if (!sends[i].partition_asked) sends[i].partition = partition;
+            sends.update(i, [&](Send& send) {
+                send.batch = number;
+                send.index_in_batch = index++;
+                if (!send.partition_asked) send.partition = partition;
+            });
         }
     }
     by_crc_.add(batches_);
@@ -173,7 +180,7 @@ std::uint32_t Sends::note_append(std::uint32_t partition, std::uint32_t crc,
     }
     if (partitions_.has_renewed()) {
         for_each_send_in(batches_[best], [&](std::uint32_t, std::uint32_t number) {
-            sends[number].partition = partition;
+            sends.update(number, [&](Send& send) { send.partition = partition; });
         });
     }
     return best;
@@ -201,13 +208,14 @@ std::uint32_t Sends::producer(std::string_view name) {
     return number;
 }
 
-Send* Sends::slot(std::string_view value) {
+SendRef Sends::slot(std::string_view value) {
     const auto parsed = parse(value);
-    if (!parsed) return nullptr;
-    auto& sends = producers_[producer(parsed->producer)].sends;
-    if (parsed->number > sends.size() + kLargestGap) return nullptr;
-    if (sends.size() <= parsed->number) sends.resize(parsed->number + 1);
-    return &sends[parsed->number];
+    if (!parsed) return {};
+    const SendRef ref{producer(parsed->producer), parsed->number};
+    auto& sends = producers_[ref.producer].sends;
+    if (ref.number > sends.size() + kLargestGap) return {};
+    sends.grow_to(std::size_t{ref.number} + 1, Send());
+    return ref;
 }
 
 Sends::Incarnation* Sends::incarnation_of(const sim::Event& event, std::uint32_t& producer_of) {

@@ -40,8 +40,10 @@ public:
     /// Returns the number of a producer, or kNoNumber if it has sent nothing.
     std::uint32_t find_producer(std::string_view name) const { return names_.find(name); }
     /// By number; those that were never invoked are blank.
-    const std::vector<Send>& of(std::uint32_t producer) const { return producers_[producer].sends; }
-    const Send& at(SendRef send) const { return of(send.producer)[send.number]; }
+    const PackedVector<Send>& of(std::uint32_t producer) const {
+        return producers_[producer].sends;
+    }
+    Send at(SendRef send) const { return of(send.producer)[send.number]; }
     /// What was sent under that value by now. Unknown when nobody did.
     SendRef find(std::string_view value) const;
 
@@ -75,12 +77,14 @@ private:
         std::vector<std::uint32_t> batches = {};  // By batch number; kNoNumber if not sent.
     };
     struct Producer {
-        std::vector<Send> sends = {};
+        /// The records of one partition may be far apart here.
+        PackedVector<Send> sends = PackedVector<Send>(8);
         std::vector<Incarnation> incarnations = {};
     };
 
     std::uint32_t producer(std::string_view name);
-    Send* slot(std::string_view value);
+    /// Returns the send of a value, which is added if it is new. Unknown if the value is malformed.
+    SendRef slot(std::string_view value);
     Incarnation* incarnation_of(const sim::Event& event, std::uint32_t& producer);
     SentBatch* batch_of(const sim::Event& event, std::uint64_t number);
     SentBatch& new_batch(const model::ProducerBatchSent& fact, const sim::Event& event,

@@ -1,9 +1,11 @@
 #include <gtest/gtest.h>
 
+#include <string>
 #include <utility>
 
 #include "checkers/properties/property.h"
 #include "scenarios/run/run.h"
+#include "tests/checkers/state/scoped_packing.h"
 #include "tests/scenarios/run/plans.h"
 
 namespace assize::checkers {
@@ -107,6 +109,21 @@ TEST(JudgedRun, the_last_replica_standing_loses_what_was_not_promised) {
     const PropertyVerdict& durability = *verdict.find(Property::kAckedSurvives);
     EXPECT_EQ(durability.status, Status::kViolated);
     EXPECT_EQ(durability.promise, Promise::kNone);
+}
+
+TEST(JudgedRun, packed_and_plain_entries_give_one_verdict_on_groups_and_pipelines) {
+    for (Plan plan : {plan_with_group(Commits::kAuto), plan_with_pipeline()}) {
+        all_to_one(plan, "1");
+        plan.faults = {fault_at(1_s, fault::Cut{{"broker-1"}, {"broker-2", "broker-3"}}, 1500_ms),
+                       fault_at(2_s, fault::Crash{"broker-1"}, 3_s)};
+        const auto verdict_with = [&](ledger::Packing sizes) {
+            const ScopedPacking packing(sizes);
+            return properties_in_full(judged(plan));
+        };
+        const std::string plain = verdict_with(ScopedPacking::kNever);
+        EXPECT_NE(plain.find("was acknowledged and then lost"), std::string::npos);
+        EXPECT_EQ(verdict_with(ScopedPacking::kAtOnce), plain);
+    }
 }
 
 }  // namespace

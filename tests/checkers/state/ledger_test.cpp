@@ -93,7 +93,7 @@ TEST(Ledger, a_batch_that_was_lost_replaces_no_record_that_was_read) {
     script.truncate(1, 1, 0);
     script.delete_below(1);
     script.final_read(1, 1, {});
-    const auto* row = script.ledger().record_index().offsets(0).find(0);
+    const auto row = script.ledger().record_index().offsets(0).find(0);
     ASSERT_TRUE(row);
     EXPECT_EQ(row->send.number, 0u);
 }

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "sim/random.h"
+#include "tests/checkers/state/scoped_packing.h"
 #include "tests/checkers/state/script.h"
 
 namespace assize::checkers {
@@ -268,6 +269,16 @@ RC_GTEST_PROP(PlantedAnomalies, each_planted_anomaly_is_found, (std::uint64_t se
         RC_ASSERT(history.script->status(expected.property) == "violated*");
         RC_ASSERT(!history.script->verdict(expected.property).witness.empty());
     }
+}
+
+RC_GTEST_PROP(PlantedAnomalies, packed_and_plain_entries_give_one_verdict, (std::uint64_t seed)) {
+    const std::size_t kind = seed % (kExpected.size() + 1);
+    const auto verdict_with = [&](ledger::Packing sizes) {
+        const ScopedPacking packing(sizes);
+        RandomHistory history(seed, static_cast<Planted>(kind));
+        return properties_in_full(history.script->finish());
+    };
+    RC_ASSERT(verdict_with(ScopedPacking::kAtOnce) == verdict_with(ScopedPacking::kNever));
 }
 
 }  // namespace

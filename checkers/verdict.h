@@ -96,6 +96,11 @@ struct Backlog {
     sim::Duration needs = sim::Duration::zero();  // For the rest, by the member that needs longest.
     double written_per_second = 0;                // To its topics, while they were written.
     double processed_per_second = 0;              // By its slow members, at the end of the run.
+    /// The limit that such load reaches first: "retention.ms=604800000". Empty if there is none.
+    std::string retention = {};
+    /// The time of writing at these rates after which it deletes unread records. Zero: never.
+    sim::Duration retention_after = sim::Duration::zero();
+    bool is_overtaken = false;  // It would delete some of the rest, even without further writes.
 };
 
 /// The records that a consumer group had to process, and the result.

@@ -168,7 +168,7 @@ std::string_view to_string(FaultPeriod period);
 /// period. The percentiles are exact up to 4 096 sends, and then at most 0.4 % off.
 struct LatencySummary {
     FaultPeriod period;
-    std::int64_t sends = 0;  // Those that were measured, at least 1.
+    std::int64_t sends = 0;  // At least 1.
     sim::Duration median = sim::Duration::zero();
     sim::Duration p99 = sim::Duration::zero();
     sim::Duration worst = sim::Duration::zero();
@@ -222,7 +222,7 @@ struct RunImpact {
     std::vector<LatencySummary> latency =
         {};  // By period; those without an acknowledged send are not here.
     /// The same from the send until a reader processed the record. Of a producer with more than
-    /// 65 536 sends, an even sample is measured.
+    /// 65 536 sends, an even sample is measured: then `sends` and `worst` are estimates.
     std::vector<LatencySummary> end_to_end = {};
     Throughput throughput = {};
     std::vector<ThrottledClient> throttled = {};  // The one that waited longest first.

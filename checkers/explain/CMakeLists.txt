@@ -16,6 +16,7 @@ assize_sources(
   impact/deletions.h
   impact/error_causes.h
   impact/fault_times.h
+  impact/flow.h
   impact/impact_collector.h
   impact/impact_totals.h
   impact/latencies.h
@@ -46,6 +47,7 @@ assize_sources(
   impact/deletions.cpp
   impact/error_causes.cpp
   impact/fault_times.cpp
+  impact/flow.cpp
   impact/impact_collector.cpp
   impact/impact_totals.cpp
   impact/latencies.cpp

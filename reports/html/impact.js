@@ -4,7 +4,9 @@
 
 function showAccount(run, goTo) {
   byId("account").append(recordsBar(run.account), element("div", {class: "side-by-side"},
-    recordsTable(run.account), failuresTable(run.account), latencyTable(run.account)),
+    recordsTable(run.account), failuresTable(run.account), ratesTable(run.account),
+    latencyTable("latency", "Latency of acknowledged sends", run.account.latency),
+    latencyTable("end-to-end", "Latency from send to processing", run.account.end_to_end ?? [])),
     throttledTable(run.account), ...harmsTable(run, goTo), refusalsTable(run.account, goTo),
     clientErrorsTable(run.account, goTo), ...adviceTable(run.advice), waitsTable(run.account),
     causesTable(run.account), ...outagesChart(run));
@@ -115,16 +117,24 @@ function adviceTable(advice) {
 
 const milliseconds = (value) => lasting(Math.round(value * 1e6));
 
-function latencyTable(account) {
-  const most = Math.max(...account.latency.map((each) => each.worst_ms), 1);
+function ratesTable({throughput}) {
+  return plainTable("rates", "Throughput", ["Records", "Number"],
+    throughput?.acknowledged_per_second ? [
+      ["acknowledged a second", Math.round(throughput.acknowledged_per_second)],
+      ["processed a second by the slowest reader", Math.round(throughput.processed_per_second)],
+      ["behind when the producers stopped", throughput.lag]] : []);
+}
+
+function latencyTable(id, title, periods) {
+  const most = Math.max(...periods.map((each) => each.worst_ms), 1);
   // On a scale of powers of ten, from a tenth of a millisecond on.
   const place = (value) => 100 * Math.max(0, Math.log10(value * 10) / Math.log10(most * 10));
   const scale = (each) => element("div", {class: "range", title: "median, p99 and slowest"},
     element("i", {style: `left:${place(each.median_ms)}%;` +
                          `width:${place(each.worst_ms) - place(each.median_ms)}%`}),
     element("b", {style: `left:${place(each.p99_ms)}%`}));
-  return plainTable("latency", "Latency of acknowledged sends",
-    ["Faults", "Sends", "Median", "p99", "Slowest", "From median to slowest, p99 marked"], account.latency.map((each) =>
+  return plainTable(id, title,
+    ["Faults", "Sends", "Median", "p99", "Slowest", "From median to slowest, p99 marked"], periods.map((each) =>
       [each.period, each.sends, milliseconds(each.median_ms), milliseconds(each.p99_ms),
        milliseconds(each.worst_ms), scale(each)]));
 }

@@ -42,7 +42,15 @@ function backlogsOf(accounts) {
   return accounts.filter((each) => each.backlog).map(({group, backlog}) => element("p", {},
     `${group} is slow, not stuck: it needs ${grouped(Math.ceil(backlog.needs_ms / 1000))} s more, ` +
     `and processes ${rate(backlog.processed_per_second)} a second of ` +
-    `${rate(backlog.written_per_second)} written.`));
+    `${rate(backlog.written_per_second)} written.${retentionOf(backlog)}`));
+}
+
+function retentionOf({retention, is_overtaken: isOvertaken, retention_after_ms: after}) {
+  if (!retention) return "";
+  if (isOvertaken) return ` ${retention} would delete records first.`;
+  const time = after < 7.2e6 ? milliseconds(after) : `${grouped(Math.round(after / 3.6e6))} h`;
+  return ` It would catch up before ${retention} deletes any` +
+    `${after ? `, but not after ${time} of such load` : ""}.`;
 }
 
 function causesOf(accounts, things, skipped, goTo) {

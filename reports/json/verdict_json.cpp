@@ -131,6 +131,9 @@ static void members(JsonMembers& json, checkers::Backlog& backlog) {
     json.required("needs_ms", backlog.needs);
     json.required("written_per_second", backlog.written_per_second);
     json.required("processed_per_second", backlog.processed_per_second);
+    json.optional("retention", backlog.retention);
+    json.optional("retention_after_ms", backlog.retention_after);
+    json.optional("is_overtaken", backlog.is_overtaken);
 }
 
 static void backlog_member(JsonMembers& json, checkers::Backlog& backlog) {

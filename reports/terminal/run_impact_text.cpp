@@ -4,6 +4,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <cmath>
 #include <optional>
 #include <set>
 #include <string_view>
@@ -134,14 +135,22 @@ std::string in_one(const LatencySummary& latency) {
 }
 
 // Without faults there is one period, and no word of it.
-ImpactLine latency_line(const RunImpact& run_impact) {
+ImpactLine latency_line(const std::vector<LatencySummary>& periods, std::string_view head) {
     ImpactLine line{.of = "latency", .phrases = {}};
-    for (const LatencySummary& each : run_impact.latency) {
-        const bool is_alone = run_impact.latency.size() == 1 && each.period == FaultPeriod::kBefore;
-        line.phrases.push_back(fmt::format("{}{}{}",
-                                           line.phrases.empty() ? "median/99%/worst " : "",
-                                           in_one(each), is_alone ? "" : when(each.period)));
+    for (const LatencySummary& each : periods) {
+        const bool is_alone = periods.size() == 1 && each.period == FaultPeriod::kBefore;
+        line.phrases.push_back(fmt::format("{}{}{}", line.phrases.empty() ? head : "", in_one(each),
+                                           is_alone ? "" : when(each.period)));
     }
+    return line;
+}
+
+ImpactLine rates_line(const checkers::Throughput& throughput) {
+    ImpactLine line{.of = "rates", .phrases = {}};
+    add_count(line.phrases, std::llround(throughput.acknowledged_per_second),
+              "records a second acknowledged");
+    add_count(line.phrases, std::llround(throughput.processed_per_second), "processed");
+    add_count(line.phrases, throughput.lag, "behind when the producers stopped");
     return line;
 }
 
@@ -169,7 +178,11 @@ std::vector<ImpactLine> in_lines(const RunImpact& run_impact, OutageLines outage
     std::vector<ImpactLine> lines{records_line(run_impact), sends_line(run_impact)};
     add_outages(lines, run_impact, outages);
     if (outages == OutageLines::kAll) lines.push_back(waits_line(run_impact));
-    lines.push_back(latency_line(run_impact));
+    // The rates of a run with fewer records are only those of its scenario.
+    const bool has_load = outages == OutageLines::kAll && run_impact.acknowledged >= 10'000;
+    if (has_load) lines.push_back(rates_line(run_impact.throughput));
+    lines.push_back(latency_line(run_impact.latency, "median/99%/worst "));
+    if (has_load) lines.push_back(latency_line(run_impact.end_to_end, "from end to end "));
     lines.push_back(quotas_line(run_impact));
     std::erase_if(lines, [](const ImpactLine& line) { return line.phrases.empty(); });
     return lines;

@@ -34,6 +34,14 @@ std::vector<std::string> causes_in_words(const std::vector<checkers::GroupCause>
     return words;
 }
 
+std::string retention_in_words(const checkers::Backlog& backlog) {
+    if (backlog.retention.empty()) return "";
+    if (backlog.is_overtaken) return "; " + backlog.retention + " would delete records first";
+    std::string words = "; it would catch up before " + backlog.retention + " deletes any";
+    if (backlog.retention_after == sim::Duration::zero()) return words;
+    return words + ", but not after " + short_duration(backlog.retention_after) + " of such load";
+}
+
 /// "; slow, not stuck: ..."; empty unless the group is behind, and makes progress.
 std::string backlog_in_words(const checkers::Backlog& backlog) {
     if (backlog.needs == sim::Duration::zero()) return "";
@@ -42,8 +50,9 @@ std::string backlog_in_words(const checkers::Backlog& backlog) {
     };
     const std::int64_t seconds = (backlog.needs.nanoseconds() + 999'999'999) / 1'000'000'000;
     return fmt::format(
-        "; slow, not stuck: it needs {} s more, and processes {} a second of {} written",
-        grouped(seconds), rate(backlog.processed_per_second), rate(backlog.written_per_second));
+        "; slow, not stuck: it needs {} s more, and processes {} a second of {} written{}",
+        grouped(seconds), rate(backlog.processed_per_second), rate(backlog.written_per_second),
+        retention_in_words(backlog));
 }
 
 std::string_view requests_in_words(std::string_view request) {

@@ -57,6 +57,7 @@ std::vector<FailedSends> failed_sends(const std::vector<ErrorSummary>& errors) {
 void ImpactCollector::on_event(const Events& event) {
     faults_.on_event(event);
     latencies_.on_event(event);
+    flow_.on_event(event);
     times_.on_event(event);
     outages_.on_event(event);
     throttling_.on_event(event);
@@ -74,7 +75,9 @@ RunImpact ImpactCollector::add_up(const Verdict& verdict, const RunState& run) c
     run_impact.cluster_outages = longest_outages(outage_times);
     run_impact.longest_write_outage = longest_write_outage(evidence, outage_times);
     run_impact.longest_read_outage = longest_read_outage(evidence, outage_times);
-    run_impact.latency = latencies_.summarize(faults_);
+    run_impact.latency = latencies_.summarize();
+    run_impact.end_to_end = flow_.end_to_end();
+    run_impact.throughput = flow_.throughput();
     run_impact.throttled = throttling_.summarize();
     run_impact.deleted_unread = find_deleted_unread(ledger_);
     count_by_verdict(run_impact, verdict);

@@ -6,6 +6,7 @@
 #include "checkers/core/run_impact.h"
 #include "checkers/explain/impact/client_errors.h"
 #include "checkers/explain/impact/fault_times.h"
+#include "checkers/explain/impact/flow.h"
 #include "checkers/explain/impact/latencies.h"
 #include "checkers/explain/impact/outages.h"
 #include "checkers/explain/impact/run_times.h"
@@ -22,7 +23,7 @@ namespace assize::checkers {
 /// Memory and time are linear in the sends.
 class ImpactCollector {
 public:
-    using Events = EventOfAll<FaultTimes::Events, Latencies::Events, Outages::Events,
+    using Events = EventOfAll<FaultTimes::Events, Latencies::Events, Flow::Events, Outages::Events,
                               RunTimes::Events, Throttling::Events, ClientErrors::Events>;
 
     /// Requires: all outlive this, and the run has seen each event before.
@@ -30,6 +31,7 @@ public:
         : ledger_(run.ledger()),
           groups_(groups),
           client_errors_(run.trace()),
+          flow_(run.trace(), run.setup(), faults_),
           times_(run),
           outages_(run, faults_) {}
 
@@ -47,7 +49,8 @@ private:
     const GroupDelivery& groups_;
     ClientErrors client_errors_;
     FaultTimes faults_;
-    Latencies latencies_;
+    Latencies latencies_{faults_};
+    Flow flow_;
     RunTimes times_;
     Outages outages_;
     Throttling throttling_;

@@ -1,6 +1,7 @@
 #include "checkers/explain/impact/latencies.h"
 
 #include <algorithm>
+#include <bit>
 #include <cstddef>
 
 #include "model/facts.h"
@@ -9,44 +10,104 @@ namespace assize::checkers {
 
 namespace {
 
-/// The smallest value that at least `percent` of all values do not exceed.
-sim::Duration percentile(std::vector<sim::Duration>& values, std::size_t percent) {
-    const std::size_t rank = (values.size() * percent + 99) / 100;
-    const auto found = values.begin() + static_cast<std::ptrdiff_t>(rank - 1);
-    std::ranges::nth_element(values, found);
-    return *found;
+constexpr std::int64_t kExactDurationsMost = 4'096;
+constexpr std::uint64_t kBucketsPerDoubling = 128;
+
+std::size_t bucket_of_duration(sim::Duration duration) {
+    const auto ns = static_cast<std::uint64_t>(duration.nanoseconds());
+    const auto dropped = static_cast<std::uint64_t>(std::bit_width(ns / (2 * kBucketsPerDoubling)));
+    return dropped * kBucketsPerDoubling + (ns >> dropped);
+}
+
+sim::Duration middle_of_bucket(std::size_t bucket) {
+    const std::uint64_t dropped = std::max<std::uint64_t>(bucket / kBucketsPerDoubling, 1) - 1;
+    const std::uint64_t kept = bucket - dropped * kBucketsPerDoubling;
+    return sim::Duration::nanoseconds(static_cast<std::int64_t>(((2 * kept + 1) << dropped) / 2));
 }
 
 }  // namespace
 
-void Latencies::on_event(const Events& event) {
-    if (!event.emitter) return;
-    if (const auto* invoked = event.as<model::SendInvoked>()) {
-        open_.insert_or_assign({event.emitter->process, invoked->send}, event.at);
-    } else if (const auto* ended = event.as<model::SendEnded>()) {
-        const auto open = open_.find({event.emitter->process, ended->send});
-        if (open == open_.end()) return;
-        if (ended->outcome == model::SendOutcome::kOk) {
-            acknowledged_.push_back({open->second, event.at - open->second});
-        }
-        open_.erase(open);
+void DurationCounts::add(sim::Duration duration, std::int64_t times) {
+    count_ += times;
+    worst_ = std::max(worst_, duration);
+    if (count_ <= kExactDurationsMost) {
+        exact_.insert(exact_.end(), static_cast<std::size_t>(times), duration);
+        return;
     }
+    for (const sim::Duration each : std::exchange(exact_, {})) count(each, 1);
+    count(duration, times);
 }
 
-std::vector<LatencySummary> Latencies::summarize(const FaultTimes& faults) const {
-    std::map<FaultPeriod, std::vector<sim::Duration>> by_period;
-    for (const Acknowledged& each : acknowledged_) {
-        by_period[faults.period_of(each.sent)].push_back(each.took);
+void DurationCounts::add(const DurationCounts& other) {
+    for (const auto& [duration, times] : other.counts()) add(duration, times);
+    worst_ = std::max(worst_, other.worst_);
+}
+
+void DurationCounts::count(sim::Duration duration, std::int64_t times) {
+    const std::size_t bucket = bucket_of_duration(duration);
+    if (bucket >= buckets_.size()) buckets_.resize(bucket + 1);
+    buckets_[bucket] += times;
+}
+
+std::vector<std::pair<sim::Duration, std::int64_t>> DurationCounts::counts() const {
+    std::vector<std::pair<sim::Duration, std::int64_t>> all;
+    for (const sim::Duration each : exact_) all.emplace_back(each, 1);
+    std::ranges::sort(all);
+    for (std::size_t i = 0; i < buckets_.size(); ++i) {
+        if (buckets_[i] > 0) all.emplace_back(std::min(middle_of_bucket(i), worst_), buckets_[i]);
     }
+    return all;
+}
+
+LatencySummary DurationCounts::summarize(FaultPeriod period) const {
+    LatencySummary summary{.period = period, .sends = count_, .worst = worst_};
+    std::int64_t smaller = 0;
+    for (const auto& [duration, times] : counts()) {
+        if (smaller * 100 < count_ * 50) summary.median = duration;
+        if (smaller * 100 < count_ * 99) summary.p99 = duration;
+        smaller += times;
+    }
+    return summary;
+}
+
+/// The sends that seemed to come after all faults were between two of them.
+void PeriodLatencies::on_fault() {
+    of(FaultPeriod::kDuring).add(std::exchange(of(FaultPeriod::kAfter), {}));
+}
+
+void PeriodLatencies::add(sim::Instant sent, sim::Instant ended, std::int64_t sends) {
+    of(faults_.period_of(sent)).add(ended - sent, sends);
+}
+
+std::vector<LatencySummary> PeriodLatencies::summarize() const {
     std::vector<LatencySummary> summaries;
-    for (auto& [period, values] : by_period) {
-        summaries.push_back({.period = period,
-                             .sends = std::ssize(values),
-                             .median = percentile(values, 50),
-                             .p99 = percentile(values, 99),
-                             .worst = percentile(values, 100)});
+    for (std::size_t i = 0; i < periods_.size(); ++i) {
+        if (periods_[i].empty()) continue;
+        summaries.push_back(periods_[i].summarize(static_cast<FaultPeriod>(i)));
     }
     return summaries;
+}
+
+sim::Instant& Latencies::OpenSends::of(std::int64_t send) {
+    for (; !times.empty() && times.front() == sim::Instant::never(); ++first) times.pop_front();
+    if (times.empty()) first = send;
+    for (; send < first; --first) times.push_front(sim::Instant::never());
+    const auto index = static_cast<std::size_t>(send - first);
+    while (index >= times.size()) times.push_back(sim::Instant::never());
+    return times[index];
+}
+
+void Latencies::on_event(const Events& event) {
+    if (event.as<model::FaultBegan>() || event.as<model::FaultEnded>()) acknowledged_.on_fault();
+    if (!event.emitter) return;
+    if (const auto* invoked = event.as<model::SendInvoked>()) {
+        open_[event.emitter->process].of(invoked->send) = event.at;
+    } else if (const auto* ended = event.as<model::SendEnded>()) {
+        const sim::Instant sent =
+            std::exchange(open_[event.emitter->process].of(ended->send), sim::Instant::never());
+        if (sent <= event.at && ended->outcome == model::SendOutcome::kOk)
+            acknowledged_.add(sent, event.at, 1);
+    }
 }
 
 }  // namespace assize::checkers

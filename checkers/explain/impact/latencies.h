@@ -1,6 +1,8 @@
 #pragma once
 
+#include <array>
 #include <cstdint>
+#include <deque>
 #include <map>
 #include <utility>
 #include <vector>
@@ -13,26 +15,71 @@
 
 namespace assize::checkers {
 
-/// Measures the time from each send to its acknowledgement.
-/// Memory: 16 bytes an acknowledged send.
-class Latencies {
+/// A multiset of durations in bounded memory. It is exact up to 4 096 of them. Above that it keeps
+/// the 8 highest bits of each, and the exact maximum.
+class DurationCounts {
 public:
-    using Events = EventOf<model::SendInvoked, model::SendEnded>;
+    /// Requires: the duration is not negative.
+    void add(sim::Duration duration, std::int64_t times);
+    void add(const DurationCounts& other);
 
-    void on_event(const Events& event);
-
-    /// Returns the exact percentiles of each period, by nearest rank.
-    std::vector<LatencySummary> summarize(const FaultTimes& faults) const;
+    bool empty() const { return count_ == 0; }
+    /// Returns the percentiles by nearest rank. Requires: not empty.
+    LatencySummary summarize(FaultPeriod period) const;
 
 private:
-    struct Acknowledged {
-        sim::Instant sent;
-        sim::Duration took;
+    void count(sim::Duration duration, std::int64_t times);
+    /// Returns the durations in ascending order, each with its count.
+    std::vector<std::pair<sim::Duration, std::int64_t>> counts() const;
+
+    std::int64_t count_ = 0;
+    sim::Duration worst_ = sim::Duration::zero();
+    std::vector<sim::Duration> exact_;  // Empty if there are buckets.
+    std::vector<std::int64_t> buckets_;
+};
+
+/// Latencies by the period of the faults in which their sends began.
+class PeriodLatencies {
+public:
+    /// Requires: `faults` outlives this, and sees each event first.
+    explicit PeriodLatencies(const FaultTimes& faults) : faults_(faults) {}
+
+    /// Must be called when a fault begins or ends.
+    void on_fault();
+    /// Adds the latency of `sends` records. Requires: `ended` is the present time.
+    void add(sim::Instant sent, sim::Instant ended, std::int64_t sends);
+    std::vector<LatencySummary> summarize() const;
+
+private:
+    DurationCounts& of(FaultPeriod period) { return periods_[static_cast<std::size_t>(period)]; }
+
+    const FaultTimes& faults_;
+    std::array<DurationCounts, 3> periods_;
+};
+
+/// Measures the time from each send to its acknowledgement. Memory is linear in the open sends.
+class Latencies {
+public:
+    using Events =
+        EventOf<model::SendInvoked, model::SendEnded, model::FaultBegan, model::FaultEnded>;
+
+    /// Requires: as for PeriodLatencies.
+    explicit Latencies(const FaultTimes& faults) : acknowledged_(faults) {}
+
+    void on_event(const Events& event);
+    std::vector<LatencySummary> summarize() const { return acknowledged_.summarize(); }
+
+private:
+    /// The times of the sends of a process from its oldest open one on; never() if not open.
+    struct OpenSends {
+        std::int64_t first = 0;
+        std::deque<sim::Instant> times;
+
+        sim::Instant& of(std::int64_t send);
     };
 
-    /// The times of the sends in flight, by process and number.
-    std::map<std::pair<sim::ProcessId, std::int64_t>, sim::Instant> open_;
-    std::vector<Acknowledged> acknowledged_;
+    std::map<sim::ProcessId, OpenSends> open_;
+    PeriodLatencies acknowledged_;
 };
 
 }  // namespace assize::checkers

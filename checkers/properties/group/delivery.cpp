@@ -113,6 +113,39 @@ double per_second(sim::Duration interval) {
     return 1e9 / static_cast<double>(interval.nanoseconds());
 }
 
+/// Estimates whether the retention of a topic overtakes a group, and notes the limit if no other
+/// comes earlier. Records count with their largest value, and segments as if they were small.
+void compare_retention(Backlog& backlog, const TopicSetup& topic, std::int64_t behind,
+                       const RunState& run) {
+    const Paces::Pace pace = run.paces().of_topic(topic.name);
+    if (!topic.deletes || !pace.interval()) return;
+    const double written = per_second(*pace.interval());
+    const double growth = written * (1 - backlog.processed_per_second / backlog.written_per_second);
+    const auto compare = [&](std::string limit, double records_kept, bool is_overtaken) {
+        constexpr double kCentury = 3.15e18;  // In nanoseconds.
+        const double nanoseconds = growth > 0 ? std::min(1e9 * records_kept / growth, kCentury) : 0;
+        const auto after = sim::Duration::nanoseconds(static_cast<std::int64_t>(nanoseconds));
+        const bool is_first =
+            is_overtaken == backlog.is_overtaken ? after < backlog.retention_after : is_overtaken;
+        if (!backlog.retention.empty() && !is_first) return;
+        backlog.retention = std::move(limit);
+        backlog.retention_after = after;
+        backlog.is_overtaken = is_overtaken;
+    };
+    if (const auto ms = topic.retention_ms) {
+        const sim::Duration age_of_last = run.now() - pace.last + backlog.needs;
+        compare(fmt::format("retention.ms={}", *ms), written * static_cast<double>(*ms) / 1000,
+                age_of_last / sim::Duration::milliseconds(1) > *ms);
+    }
+    if (const auto bytes = topic.retention_bytes) {
+        std::int32_t size = 1;
+        for (const auto& each : run.setup().producers) size = std::max(size, each.largest_value);
+        const double kept = static_cast<double>(*bytes) * topic.partitions / size;
+        compare(fmt::format("retention.bytes={}", *bytes), kept,
+                static_cast<double>(behind) > kept);
+    }
+}
+
 }  // namespace
 
 std::vector<GroupCause> causes_of(const std::vector<const Incident*>& incidents,
@@ -215,11 +248,11 @@ void GroupDelivery::add_unread(const RunState& run) const {
 Backlog GroupDelivery::backlog_of(std::string_view group, const RunState& run) const {
     Backlog backlog;
     std::map<std::string_view, sim::Duration> needs;  // By member.
-    std::set<std::string_view> topics;
+    std::map<std::string_view, std::int64_t> behind;  // By topic.
     for (const Part& part : parts(run)) {
         if (part.group != group) continue;
         if (part.is_stalled()) return {};
-        topics.insert(topic_of(part.partition));
+        behind[topic_of(part.partition)] += part.skips.behind;
         if (!part.slow_interval) continue;
         const auto [member, is_new] = needs.try_emplace(part.owner, sim::Duration::zero());
         if (is_new) backlog.processed_per_second += per_second(*part.slow_interval);
@@ -227,9 +260,13 @@ Backlog GroupDelivery::backlog_of(std::string_view group, const RunState& run) c
         backlog.needs = std::max(backlog.needs, member->second);
     }
     if (needs.empty()) return {};
-    for (const std::string_view topic : topics) {
+    for (const auto& [topic, records] : behind) {
         const auto interval = run.paces().of_topic(topic).interval();
         if (interval) backlog.written_per_second += per_second(*interval);
+    }
+    for (const auto& [name, records] : behind) {
+        const TopicSetup* topic = run.setup().topic(name);
+        if (topic && records > 0) compare_retention(backlog, *topic, records, run);
     }
     return backlog;
 }

@@ -76,6 +76,36 @@ TEST(GroupAccounts, a_slow_group_is_not_stuck) {
                 static_cast<double>(group.behind), 2);
     EXPECT_NEAR(group.backlog.processed_per_second, 1, 0.1);
     EXPECT_NEAR(group.backlog.written_per_second, 10, 2);
+    EXPECT_EQ(group.backlog.retention, "retention.ms=604800000");
+    EXPECT_FALSE(group.backlog.is_overtaken);
+    EXPECT_NEAR(static_cast<double>(group.backlog.retention_after / sim::Duration::seconds(3600)),
+                168 / 0.9, 5);
+}
+
+TEST(GroupAccounts, a_backlog_has_its_rates_its_latency_and_the_retention_that_comes_first) {
+    for (const std::string limit : {"retention.ms", "retention.bytes"}) {
+        const bool is_long = limit == "retention.ms";  // Then only a sample of sends is measured.
+        const Verdict verdict = verdict_of_scenario(
+            "topic = [{ name = 't', config = { '" + limit + "' = 60000 } }]\n" +
+            "producer = [{ topic = 't', every = '" + (is_long ? "125us" : "1ms") + R"(' }]
+            consumer = [{ group = "g", topics = ["t"], processing = "10ms" }]
+            phases = { warm_up = "0s", faults = "10s", within = "10s" }
+            cluster.config = { "group.initial.rebalance.delay.ms" = 0 })");
+        const RunImpact& impact = verdict.run_impact;
+        const double rate = is_long ? 8'000 : 1'000;
+        EXPECT_EQ(verdict.result, Result::kHeld);
+        EXPECT_NEAR(impact.throughput.acknowledged_per_second, rate, rate / 100);
+        EXPECT_NEAR(impact.throughput.processed_per_second, 100, 5);
+        EXPECT_NEAR(static_cast<double>(impact.throughput.lag), 10 * (rate - 100), 150);
+        // Record n is sent after n / rate seconds, and processed after n / 100.
+        const auto processed = static_cast<double>(verdict.groups.at(0).processed_once);
+        const LatencySummary& latency = impact.end_to_end.at(0);
+        EXPECT_NEAR(static_cast<double>(latency.sends), processed, 2);
+        EXPECT_NEAR(static_cast<double>(latency.median / sim::Duration::milliseconds(1)),
+                    processed / 2 * (10 - 1000 / rate), 1'000);
+        EXPECT_EQ(verdict.groups.at(0).backlog.retention, limit + "=60000");
+        EXPECT_TRUE(verdict.groups.at(0).backlog.is_overtaken);
+    }
 }
 
 TEST(GroupAccounts, a_group_that_only_repeats_records_is_stuck) {

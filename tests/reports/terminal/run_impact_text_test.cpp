@@ -81,6 +81,16 @@ TEST(RunImpact, ComparesLatenciesWithThoseOfTheFaults) {
               "2.0 ms/9.0/10 s during\n");
 }
 
+TEST(RunImpact, HasRatesAndTheLatencyFromEndToEndUnderLoad) {
+    const RunImpact run_impact{.acknowledged = 10'000,
+                               .end_to_end = {{FaultPeriod::kBefore, 40, 2_s, 5_s, 9_s}},
+                               .throughput = {19'999.7, 100, 9'000}};
+    EXPECT_EQ(text_of(run_impact),
+              "records: 10 000 acknowledged\nrates: 20 000 records a second acknowledged; 100 "
+              "processed; 9 000 behind when the producers stopped\n"
+              "latency: from end to end 2.0/5.0/9.0 s\n");
+}
+
 TEST(Advice, NamesTheChangeItsPlacesAndItsCost) {
     checkers::Advice acks{.property = "durability.acked-survives",
                           .where = "producer-1",

@@ -54,6 +54,13 @@ TEST(Accounts, ASlowGroupHasTheTimeThatItNeedsAndBothRates) {
               "g: 85 records processed once, 0 duplicated, 0 skipped, 2 from before it began, 75 "
               "not processed yet; slow, not stuck: it needs 75 s "
               "more, and processes 0.5 a second of 10 written");
+    checkers::GroupSummary limited = slow;
+    limited.backlog.retention = "retention.ms=90000";
+    limited.backlog.retention_after = sim::Duration::seconds(95);
+    EXPECT_TRUE(in_words(limited).text.ends_with(
+        "catch up before retention.ms=90000 deletes any, but not after 95 s of such load"));
+    limited.backlog.is_overtaken = true;
+    EXPECT_TRUE(in_words(limited).text.ends_with("retention.ms=90000 would delete records first"));
 }
 
 TEST(Accounts, EachCauseIsALineWithItsRecords) {

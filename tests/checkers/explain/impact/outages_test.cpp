@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "checkers/explain/impact/latencies.h"
 #include "tests/checkers/properties/told_trial.h"
 
 namespace assize::checkers {
@@ -242,6 +243,18 @@ TEST(Outages, the_latency_of_sends_is_told_before_during_and_after_the_faults) {
     EXPECT_EQ(latency[0].p99, 9_ms);
     EXPECT_EQ(latency[1].worst, 700_ms);
     EXPECT_EQ(latency[2].worst, 2_ms);
+}
+
+TEST(DurationCounts, the_percentiles_of_many_durations_are_close_and_the_worst_is_exact) {
+    DurationCounts all;
+    DurationCounts odd;
+    for (std::int64_t i = 1; i <= 100'000; ++i) (i % 2 == 1 ? odd : all).add(1_us * i, 1);
+    all.add(odd);
+    const LatencySummary summary = all.summarize(FaultPeriod::kBefore);
+    EXPECT_EQ(summary.sends, 100'000);
+    EXPECT_NEAR(static_cast<double>(summary.median / 1_us), 50'000, 200);
+    EXPECT_NEAR(static_cast<double>(summary.p99 / 1_us), 99'000, 396);
+    EXPECT_EQ(summary.worst, 100_ms);
 }
 
 }  // namespace

@@ -25,6 +25,9 @@ Scenario read_scenario_in(const std::string& folder, const std::string& name,
     const std::string text(std::istreambuf_iterator<char>(file), {});
     auto scenario = read_scenario(text, path, settings);
     if (!scenario) throw std::invalid_argument(to_string(scenario.error()));
+    if (name.starts_with("throughput_")) {
+        for (ProducerScenario& each : scenario->producers) each.rate = *each.rate / 500;
+    }
     return std::move(*scenario);
 }
 

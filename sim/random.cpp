@@ -1,6 +1,7 @@
 #include "sim/random.h"
 
 #include <bit>
+#include <utility>
 
 #include <xxhash.h>
 
@@ -77,6 +78,12 @@ Reseeding::Reseeding(std::uint64_t seed) {
 
 Reseeding::~Reseeding() {
     current_salt = 0;
+}
+
+WithoutReseeding::WithoutReseeding() : salt_(std::exchange(current_salt, 0)) {}
+
+WithoutReseeding::~WithoutReseeding() {
+    current_salt = salt_;
 }
 
 Random::Random(std::uint64_t seed) : key_(seed) {

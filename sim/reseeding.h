@@ -17,4 +17,17 @@ public:
     Reseeding& operator=(const Reseeding&) = delete;
 };
 
+/// Suspends a Reseeding while it exists, for draws that are part of a plan and not of its run.
+/// Requires: no fiber waits while it exists.
+class WithoutReseeding {
+public:
+    WithoutReseeding();
+    ~WithoutReseeding();
+    WithoutReseeding(const WithoutReseeding&) = delete;
+    WithoutReseeding& operator=(const WithoutReseeding&) = delete;
+
+private:
+    const std::uint64_t salt_;
+};
+
 }  // namespace assize::sim

@@ -7,6 +7,7 @@
 #include "scenarios/cli/options/seed.h"
 #include "scenarios/cli/output/print_error.h"
 #include "scenarios/plan/caveat_names.h"
+#include "scenarios/plan/send_stream.h"
 
 namespace assize::scenarios {
 
@@ -20,7 +21,7 @@ bool has_work(const Plan& plan, const RunResult& result) {
     };
     if (std::ranges::any_of(result.verdict.properties, is_violated)) return true;
     return result.served || std::ranges::any_of(plan.producers, [](const ProducerPlan& each) {
-               return !each.sends.empty();
+               return SendStream(each).peek() != nullptr;
            });
 }
 

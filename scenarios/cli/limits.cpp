@@ -24,6 +24,8 @@ namespace {
 /// In processor time, so that a run that waits for real clients does not seem to be stuck.
 constexpr long kLimitTickNs = 20'000'000;
 constexpr int kTicksOfStuckRun = 25;
+/// A step of a very large cluster takes seconds, and is followed by a verdict.
+constexpr int kTicksOfLongestStep = 500;
 
 std::atomic<LimitGuard*> active_limit_guard = nullptr;
 
@@ -95,11 +97,15 @@ void LimitGuard::on_tick(int) {
     LimitGuard* const guard = active_limit_guard;
     if (!guard) return;
     const int errno_before = errno;
-    guard->check_memory();
+    const std::int64_t memory = guard->check_memory();
     guard->check_wall();
-    const bool is_stuck = ++guard->ticks_since_step_ >= kTicksOfStuckRun;
-    if (is_stuck && (InterruptGuard::is_interrupt_requested() || guard->reached_ != nullptr))
-        guard->end_program();
+    const int ticks = ++guard->ticks_since_step_;
+    if (ticks >= kTicksOfStuckRun) {
+        const bool is_urgent = InterruptGuard::is_interrupt_requested() ||
+                               memory / 3 * 2 >= guard->limits_.memory_bytes;
+        if (is_urgent || (guard->reached_ != nullptr && ticks >= kTicksOfLongestStep))
+            guard->end_program();
+    }
     errno = errno_before;
 }
 
@@ -108,8 +114,10 @@ void LimitGuard::reach(const std::string& limit) {
     reached_.compare_exchange_strong(none, &limit);
 }
 
-void LimitGuard::check_memory() {
-    if (resident_memory_bytes() >= limits_.memory_bytes) reach(memory_name_);
+std::int64_t LimitGuard::check_memory() {
+    const std::int64_t bytes = resident_memory_bytes();
+    if (bytes >= limits_.memory_bytes) reach(memory_name_);
+    return bytes;
 }
 
 void LimitGuard::check_wall() {

@@ -3,6 +3,7 @@
 #include <atomic>
 #include <cstdint>
 #include <ctime>
+#include <limits>
 #include <optional>
 #include <string>
 
@@ -17,14 +18,15 @@ std::int64_t default_memory_limit();
 /// The resources that a run may use.
 struct Limits {
     std::int64_t memory_bytes = default_memory_limit();  // Resident, of the whole process.
-    std::uint64_t events = 100'000'000;
+    std::uint64_t events = std::numeric_limits<std::uint64_t>::max();
     sim::Duration wall = sim::Duration::max();
 };
 
 /// Watches the limits of a run. The run calls step() regularly, and stops itself.
 ///
 /// Code under test that loops without waiting never returns to the run. So a timer ends the program
-/// if a limit or Ctrl-C is pending and there was no step for half a second of processor time.
+/// if a limit is pending and there was no step for ten seconds of processor time; for half a
+/// second after Ctrl-C, or if the memory is half above its limit.
 /// Requires: only one exists at a time.
 class LimitGuard {
 public:
@@ -47,7 +49,8 @@ public:
 private:
     static void on_tick(int);
     void reach(const std::string& limit);
-    void check_memory();
+    /// Returns the resident bytes.
+    std::int64_t check_memory();
     void check_wall();
     [[noreturn]] void end_program() const;
 

@@ -14,7 +14,6 @@
 #include "scenarios/cli/output/print_error.h"
 #include "scenarios/cli/output/progress.h"
 #include "scenarios/cli/saved_run.h"
-#include "scenarios/format/units.h"
 #include "scenarios/os/output_file.h"
 #include "scenarios/os/private_folder.h"
 #include "scenarios/run/history_file.h"
@@ -107,7 +106,6 @@ LiveRun run_live(const Plan& plan, const LiveOptions& options, const CommonOptio
                            .trace_file = origin->file.string(),
                            .external_clients = options.external_clients,
                            .caveats = options.caveats};
-    if (options.external_clients) run_options.max_time = sim::Duration::max();
     const auto outline = std::make_shared<reports::RunOutline>();
     run_options.observers.push_back([&](sim::Trace& trace) {
         return std::make_unique<reports::OutlineRecorder>(trace, *outline);
@@ -144,9 +142,8 @@ LiveRun run_live(const Plan& plan, const LiveOptions& options, const CommonOptio
         live_run.result.file_errors.push_back(error);
 
     const auto limit = live_run.result.livelock ? live_run.result.livelock : limit_guard.reached();
-    if (live_run.result.stopped_early || (limit && options.ends_itself)) {
-        note_limit(live_run.result,
-                   limit.value_or(file::to_text(run_options.max_time) + " of virtual time"));
+    if (limit && (live_run.result.stopped_early || options.ends_itself)) {
+        note_limit(live_run.result, *limit);
     }
     outline->events = live_run.result.stats.events;  // The file ends before the teardown.
     if (is_long(*outline, options.limits)) origin->outline = outline;

@@ -114,7 +114,7 @@ std::optional<sim::Duration> read_duration(ParseContext& context, const Value& v
     const auto duration = text ? read_duration(*text) : std::nullopt;
     if (!duration) {
         context.expect(value,
-                       "a duration in quotes with a unit (ns us ms s m h), such as \"250ms\"");
+                       "a duration in quotes with a unit (ns us ms s m h d), such as \"250ms\"");
         return std::nullopt;
     }
     if (*duration < least || *duration > most) {
@@ -130,7 +130,7 @@ Value write_duration(sim::Duration duration) {
 }
 
 Table duration_schema() {
-    return pattern_schema("^-?[0-9]+(\\.[0-9]+)? *(ns|us|ms|s|m|h)$");
+    return pattern_schema("^-?[0-9]+(\\.[0-9]+)? *(ns|us|ms|s|m|h|d)$");
 }
 
 std::optional<std::int64_t> read_bytes(ParseContext& context, const Value& value,

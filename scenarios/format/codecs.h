@@ -84,9 +84,11 @@ std::optional<sim::Duration> read_duration(ParseContext& context, const Value& v
 Table duration_schema();
 
 inline constexpr std::int64_t kHour = 3'600'000'000'000;
+/// A thousand days: sums and small multiples of such times do not overflow.
+inline constexpr std::int64_t kLongestTime = 1000 * 24 * kHour;
 
 /// Limits are in nanoseconds.
-template <std::int64_t least, std::int64_t most = 24 * kHour>
+template <std::int64_t least, std::int64_t most = kLongestTime>
 struct DurationCodec {
     using type = sim::Duration;
     static std::optional<type> read(ParseContext& context, const Value& value) {

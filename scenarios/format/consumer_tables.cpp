@@ -63,8 +63,8 @@ const std::vector<Field<ConsumerScenario>>& fields() {
             "commit_leader_epoch",
             "the application commits each offset with the leader epoch of its record (KIP-320); "
             "default: true"),
-        field<&C::processing, DurationCodec<0>>("processing",
-                                                "the processing time of each record; default: 0s"),
+        field<&C::processing, DurationCodec<0, 24 * kHour>>(
+            "processing", "the processing time of each record; default: 0s"),
         field<&C::concurrent, FlagCodec>(
             "concurrent",
             "a worker processes the records while the application polls on; default: false"),

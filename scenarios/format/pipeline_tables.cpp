@@ -84,8 +84,8 @@ const std::vector<Field<PipelinePlan>>& fields() {
         field<&P::commit_leader_epoch, FlagCodec>("commit_leader_epoch",
                                                   "commits have the leader epochs of the inputs "
                                                   "(KIP-320) and of the outputs; default: true"),
-        field<&P::processing, DurationCodec<0>>("processing",
-                                                "the processing time of each record; default: 0s"),
+        field<&P::processing, DurationCodec<0, 24 * kHour>>(
+            "processing", "the processing time of each record; default: 0s"),
         field<&P::joins, TimesCodec>(
             "joins",
             "the start time of a worker, from the beginning of the faults phase; an array has one "

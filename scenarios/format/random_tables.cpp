@@ -11,7 +11,7 @@ namespace {
 // "3s", or ["1s", "4s"].
 struct DurationRangeCodec {
     using type = DurationRange;
-    using One = DurationCodec<1'000'000, 24 * kHour>;
+    using One = DurationCodec<1'000'000>;
     static std::optional<type> read(ParseContext& context, const Value& value) {
         if (!value.array()) {
             const auto one = One::read(context, value);
@@ -97,7 +97,7 @@ template <>
 const std::vector<Field<RandomFaults>>& fields() {
     using R = RandomFaults;
     static const std::vector<Field<R>> kFields{
-        field<&R::every, DurationCodec<10'000'000, 24 * kHour>>(
+        field<&R::every, DurationCodec<10'000'000>>(
             "every",
             "the mean interval between two faults; intervals are random (exponential); default: "
             "5s"),

@@ -117,7 +117,7 @@ sim::Result<Scenario, std::vector<FileError>> read_file(Language language, std::
     context.validate(scenario);
     if (context.names_are_certain()) {
         validate_cluster(context, all, scenario);
-        validate_amounts(context, all, scenario);
+        validate_topic_configs(context, all, scenario);
     }
     if (!context.has_failed()) return scenario;
     std::vector<FileError> errors = context.errors();

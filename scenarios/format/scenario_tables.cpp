@@ -175,15 +175,15 @@ template <>
 const std::vector<Field<PhaseScenario>>& fields() {
     using P = PhaseScenario;
     static const std::vector<Field<P>> kFields{
-        field<&P::warm_up, DurationCodec<0, kHour>>("warm_up",
-                                                    "the time before the first fault; default: 2s"),
-        field<&P::faults, DurationCodec<1'000'000, 24 * kHour>>(
+        field<&P::warm_up, DurationCodec<0>>("warm_up",
+                                             "the time before the first fault; default: 2s"),
+        field<&P::faults, DurationCodec<1'000'000>>(
             "faults", "the time in which faults occur and clients send; default: 20s"),
         field<&P::heal, HealCodec>(
             "heal",
             "what is healed then: \"all\" (the default), an array of the nodes that are to live, "
             "or \"random core\": just enough for the promises, drawn by the seed"),
-        field<&P::within, DurationCodec<1'000'000, 24 * kHour>>(
+        field<&P::within, DurationCodec<1'000'000>>(
             "within", "the maximum time until the cluster has recovered; default: 120s"),
     };
     return kFields;
@@ -193,8 +193,8 @@ template <>
 const std::vector<Field<ReseedPlan>>& fields() {
     using R = ReseedPlan;
     static const std::vector<Field<R>> kFields{
-        field<&R::at, DurationCodec<0, 24 * kHour>>("at", "the time since the start of the run",
-                                                    Presence::kRequired),
+        field<&R::at, DurationCodec<0>>("at", "the time since the start of the run",
+                                        Presence::kRequired),
         field<&R::seed, SeedCodec>("seed", "the seed of all random numbers after that time",
                                    Presence::kRequired),
     };

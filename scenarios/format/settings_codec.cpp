@@ -79,7 +79,6 @@ Table key_schema(model::config::Scope scope, const model::config::KeyFacts& key)
     return schema;
 }
 
-// A broker creates all partitions of a topic within one event, where no limit of a run applies.
 void refuse_too_many_partitions(ParseContext& context, const FlatSettings& flat) {
     for (const char* key : {"num.partitions", "offsets.topic.num.partitions",
                             "transaction.state.log.num.partitions"}) {

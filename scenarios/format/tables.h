@@ -76,7 +76,7 @@ struct ScramUserCodec : TextCodec {
 using PartitionCount = NumberCodec<std::int32_t, 1, kPartitionsMost>;
 
 /// The maximum number of clients in one table.
-inline constexpr std::int32_t kClientsMost = 100;
+inline constexpr std::int32_t kClientsMost = 10'000;
 
 /// The bandwidth of a host's network interface.
 using HostBandwidth = BandwidthCodec<1'000'000'000'000>;
@@ -113,6 +113,8 @@ template <>
 const std::vector<Field<ClusterScenario>>& fields();
 template <>
 const std::vector<Field<TopicPlan>>& fields();
+template <>
+const std::vector<Field<SendRule>>& fields();
 template <>
 const std::vector<Field<ResendPlan>>& fields();
 template <>
@@ -210,9 +212,9 @@ SourceLocation location_of(const Value& table, std::string_view key);
 void validate_client_name(ParseContext& context, const Value& client,
                           const std::optional<std::string>& name, std::string_view kind);
 
-/// Check a scenario whose parts are valid: the cluster like Cluster::make(), and the amount of
-/// work.
+/// Check a scenario whose parts are valid: the cluster like Cluster::make(), and the keys of all
+/// topics together with those of the cluster.
 void validate_cluster(ParseContext& context, const Value& file, const Scenario& scenario);
-void validate_amounts(ParseContext& context, const Value& file, const Scenario& scenario);
+void validate_topic_configs(ParseContext& context, const Value& file, const Scenario& scenario);
 
 }  // namespace assize::scenarios::file

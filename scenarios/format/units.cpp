@@ -16,8 +16,13 @@ struct Unit {
 };
 
 constexpr std::array kTimes = {
-    Unit{"h", 3'600'000'000'000}, Unit{"m", 60'000'000'000}, Unit{"s", 1'000'000'000},
-    Unit{"ms", 1'000'000},        Unit{"us", 1'000},         Unit{"ns", 1},
+    Unit{"d", 86'400'000'000'000},
+    Unit{"h", 3'600'000'000'000},
+    Unit{"m", 60'000'000'000},
+    Unit{"s", 1'000'000'000},
+    Unit{"ms", 1'000'000},
+    Unit{"us", 1'000},
+    Unit{"ns", 1},
 };
 constexpr std::array kSizes = {
     Unit{"TiB", 1ll << 40},
@@ -94,7 +99,9 @@ std::optional<sim::Duration> read_duration(std::string_view text) {
 
 std::string to_text(sim::Duration duration) {
     if (duration == sim::Duration::zero()) return "0s";
-    return in_largest_whole_unit(duration.nanoseconds(), std::span(kTimes).subspan(2));
+    const bool is_days = duration.nanoseconds() % kTimes.front().size == 0;
+    return in_largest_whole_unit(duration.nanoseconds(),
+                                 std::span(kTimes).subspan(is_days ? 0 : 3));
 }
 
 std::optional<std::int64_t> read_bytes(std::string_view text) {

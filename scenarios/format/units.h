@@ -12,10 +12,10 @@ namespace assize::scenarios::file {
 
 // Quantities as text: a number, optionally with a decimal point, and a unit. Uses only integers.
 
-/// Parses "250ms", "1.5s", "-5s"; units ns, us, ms, s, m, h. Returns none if the text is invalid,
-/// is not a whole number of nanoseconds, or exceeds the range of Duration.
+/// Parses "250ms", "1.5s", "-5s"; units ns, us, ms, s, m, h, d. Returns none if the text is
+/// invalid, is not a whole number of nanoseconds, or exceeds the range of Duration.
 std::optional<sim::Duration> read_duration(std::string_view text);
-/// Uses the largest of s, ms, us and ns that gives a whole number.
+/// Uses the largest of d, s, ms, us and ns that gives a whole number.
 std::string to_text(sim::Duration duration);
 
 /// Parses "256KiB", "1.5MB", "100"; units B, KB, MB, GB, TB and KiB, MiB, GiB, TiB. Not negative.

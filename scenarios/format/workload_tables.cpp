@@ -17,16 +17,16 @@ using model::config::ProducerConfig;
 using model::config::TopicConfig;
 
 constexpr std::int32_t kReplicasMost = 100;
-constexpr std::int64_t kRateMost = 100'000;
 constexpr std::int32_t kValueBytesMost = 1 << 20;
-/// Limits for all records of a run, which its plan lists one by one.
-constexpr std::int64_t kSendsMost = 200'000;
-// A scenario is limited by its average. The number that is drawn for its plan can be higher.
-constexpr std::int64_t kSendsOfPlanMost = kSendsMost + kSendsMost / 10;
-constexpr std::int64_t kSentBytesMost = 1ll << 30;
 
 using PartitionNumber = NumberCodec<std::int32_t, 0, kPartitionsMost - 1>;
 using ValueBytes = NumberCodec<std::int32_t, 0, kValueBytesMost>;
+// Intervals are whole nanoseconds, so a higher rate would be more than 1 % off.
+using SendRate = NumberCodec<std::int64_t, 1, 10'000'000>;
+using SendInterval = DurationCodec<100>;
+using SendTime = DurationCodec<0, 2 * kLongestTime>;  // The warm-up and the faults phase.
+using SendCount = NumberCodec<std::int64_t, 1, 1'000'000'000'000'000>;
+using KeyCount = NumberCodec<std::int32_t, 0, 1'000'000'000>;
 
 // --- Topics.
 
@@ -92,8 +92,8 @@ struct SendCodec {
 };
 
 std::optional<sim::Duration> read_send_time(ParseContext& context, const Value& value) {
-    constexpr std::int64_t kMicrosecondsMost = 48 * kHour / 1000;
-    if (value.text()) return DurationCodec<0, 48 * kHour>::read(context, value);
+    constexpr std::int64_t kMicrosecondsMost = 2 * kLongestTime / 1000;
+    if (value.text()) return SendTime::read(context, value);
     const auto at = read_number(context, value, 0, kMicrosecondsMost);
     if (!at) return std::nullopt;
     return sim::Duration::microseconds(*at);
@@ -295,6 +295,25 @@ void StructValidator<TopicPlan>::validate(ParseContext& context, const Value& va
 }
 
 template <>
+const std::vector<Field<SendRule>>& fields() {
+    using R = SendRule;
+    static const std::vector<Field<R>> kFields{
+        field<&R::topic, TopicCodec>("topic", "the topic to send to", Presence::kRequired),
+        field<&R::partition, PartitionNumber>("partition", "default: chosen by the partitioner"),
+        field<&R::rate, SendRate>("rate", "the average number of records per second"),
+        field<&R::every, SendInterval>("every", "instead of 'rate': the interval between records"),
+        field<&R::from, SendTime>("from", "the start, since the warm-up began; default: 0s"),
+        field<&R::until, SendTime>("until", "the end, since the warm-up began",
+                                   Presence::kRequired),
+        field<&R::records, SendCount>("records", "the maximum number of records"),
+        field<&R::keys, KeyCount>("keys", "the number of different keys; default: 0"),
+        field<&R::value_bytes, ValueBytes>("value_bytes", "the size of a value; default: 100"),
+        field<&R::seed, SeedCodec>("seed", "the seed of times and keys", Presence::kRequired),
+    };
+    return kFields;
+}
+
+template <>
 const std::vector<Field<ResendPlan>>& fields() {
     using R = ResendPlan;
     static const std::vector<Field<R>> kFields{
@@ -328,22 +347,22 @@ const std::vector<Field<ProducerScenario>>& fields() {
             "count", "the number of clients; default: 1", Presence::kOptional, In::kScenarios),
         field<&P::topic, TopicCodec>("topic", "the topic to send to", Presence::kOptional,
                                      In::kScenarios),
-        field<&P::rate, NumberCodec<std::int64_t, 1, kRateMost>>(
+        field<&P::rate, SendRate>(
             "rate",
             "the average number of records per second, for each producer; intervals are random "
             "(exponential)",
             Presence::kOptional, In::kScenarios),
-        field<&P::every, DurationCodec<10'000, 24 * kHour>>(
-            "every", "instead of 'rate': the interval between two records", Presence::kOptional,
-            In::kScenarios),
-        field<&P::records, NumberCodec<std::int64_t, 1, kSendsMost>>(
+        field<&P::every, SendInterval>("every",
+                                       "instead of 'rate': the interval between two records",
+                                       Presence::kOptional, In::kScenarios),
+        field<&P::records, SendCount>(
             "records",
             "the maximum number of records, for each producer; default: no limit until the faults "
             "phase ends",
             Presence::kOptional, In::kScenarios),
-        field<&P::keys, NumberCodec<std::int32_t, 0, 1'000'000'000>>(
-            "keys", "the number of different keys; default: 0, records without keys",
-            Presence::kOptional, In::kScenarios),
+        field<&P::keys, KeyCount>("keys",
+                                  "the number of different keys; default: 0, records without keys",
+                                  Presence::kOptional, In::kScenarios),
         field<&P::value_bytes, ValueBytes>("value_bytes", "the size of a value; default: 100",
                                            Presence::kOptional, In::kScenarios),
         field<&P::partition, PartitionNumber>(
@@ -371,6 +390,9 @@ const std::vector<Field<ProducerScenario>>& fields() {
             "sends",
             "each record since the warm-up began: [microseconds, \"topic\", partition or -1, "
             "\"key\" or \"\", bytes of its value]"),
+        field<&P::rule, StructCodec<SendRule>>(
+            "rule", "instead of 'sends': the records are drawn while the plan runs",
+            Presence::kOptional, In::kPlans),
         field<&P::resend, ExplicitCodec<ResendPlan>>(
             "resend",
             "the application sends a record again when its send has failed: {} or { after = "
@@ -380,6 +402,17 @@ const std::vector<Field<ProducerScenario>>& fields() {
 }
 
 namespace {
+
+template <class Sends>
+void validate_chosen_partition(ParseContext& context, SourceLocation location, const Sends& sends) {
+    if (!sends.partition || sends.topic.empty()) return;
+    const model::TopicPartition partition{sends.topic, *sends.partition};
+    context.validate_later(location, [partition](const Scenario& scenario) {
+        // An unknown topic is reported separately.
+        if (!find_topic(scenario, partition.topic)) return std::string();
+        return validate_partition(to_string(partition), scenario);
+    });
+}
 
 void validate_transactions(ParseContext& context, const Value& value,
                            const ProducerScenario& producer) {
@@ -412,34 +445,18 @@ void StructValidator<ProducerScenario>::validate(ParseContext& context, const Va
     if (!std::ranges::is_sorted(producer.sends, {}, &SendPlan::at)) {
         context.refuse(location_of(value, "sends"), "'sends' must be in the order of time");
     }
-    if (producer.partition && !producer.topic.empty()) {
-        const model::TopicPartition partition{producer.topic, *producer.partition};
-        context.validate_later(location_of(value, "partition"),
-                               [partition](const Scenario& scenario) {
-                                   // An unknown topic is reported separately.
-                                   if (!find_topic(scenario, partition.topic)) return std::string();
-                                   return validate_partition(to_string(partition), scenario);
-                               });
+    validate_chosen_partition(context, location_of(value, "partition"), producer);
+    if (!producer.rule) return;
+    const SourceLocation location = location_of(value, "rule");
+    validate_chosen_partition(context, location, *producer.rule);
+    if (!producer.sends.empty()) context.refuse(location, "expected 'rule' or 'sends', not both");
+    if (producer.rule->rate.has_value() == producer.rule->every.has_value()) {
+        context.refuse(location, "a rule needs either 'rate' or 'every'");
     }
 }
 
-namespace {
-
-// Returns the average number of records of one of these producers, limited to just above the
-// maximum.
-std::int64_t sends_of_one(const ProducerScenario& producer, sim::Duration time) {
-    constexpr std::int64_t kTooMany = kSendsOfPlanMost + 1;
-    std::int64_t sends = static_cast<std::int64_t>(producer.sends.size());
-    if (producer.every) sends = time / *producer.every + 1;
-    if (producer.rate) {
-        const std::int64_t milliseconds = time / sim::Duration::milliseconds(1) + 1;
-        sends = *producer.rate * milliseconds / 1000 + 1;
-    }
-    return std::min({sends, producer.records.value_or(kTooMany), kTooMany});
-}
-
-// Checks the configuration of all topics together with that of the cluster.
 void validate_topic_configs(ParseContext& context, const Value& file, const Scenario& scenario) {
+    if (context.has_discounted_errors()) return;
     const model::ClusterConfig cluster = cluster_of(scenario.cluster);
     const auto node = std::ranges::find_if(cluster.nodes, &model::NodeConfig::is_broker);
     if (node == cluster.nodes.end()) return;  // A plan can list controllers only.
@@ -451,41 +468,6 @@ void validate_topic_configs(ParseContext& context, const Value& file, const Scen
                                                       scenario.topics[i].config);
         if (config) continue;
         context.refuse(location_of((*topics->value.array())[i], "config"), config.error().message);
-    }
-}
-
-}  // namespace
-
-void validate_amounts(ParseContext& context, const Value& file, const Scenario& scenario) {
-    if (!context.has_discounted_errors()) validate_topic_configs(context, file, scenario);
-    if (scenario.producers.empty()) return;
-    const Array& values = *file.table()->find("producer")->value.array();
-    if (values.size() != scenario.producers.size()) return;
-    const sim::Duration time = scenario.phases.warm_up + scenario.phases.faults;
-    const std::int64_t sends_most = context.is_plan() ? kSendsOfPlanMost : kSendsMost;
-    std::int64_t sends = 0;
-    std::int64_t bytes = 0;
-    for (std::size_t i = 0; i < scenario.producers.size(); ++i) {
-        const ProducerScenario& producer = scenario.producers[i];
-        const std::int64_t more = sends_of_one(producer, time) * producer.count;
-        sends += more;
-        bytes += more * producer.value_bytes;
-        const Value& value = values[i];
-        const SourceLocation location = location_of(value, producer.rate    ? "rate"
-                                                           : producer.every ? "every"
-                                                                            : "sends");
-        if (sends > sends_most) {
-            return context.refuse(
-                location,
-                fmt::format("a run sends at most {} records in all; with these it would be "
-                            "more, in {} of warm-up and faults",
-                            sends_most, to_text(time)));
-        }
-        if (bytes > kSentBytesMost) {
-            return context.refuse(
-                location, fmt::format("a run sends at most {} in all; with these it would be {}",
-                                      bytes_to_text(kSentBytesMost), bytes_to_text(bytes)));
-        }
     }
 }
 

@@ -15,7 +15,6 @@ namespace assize::scenarios::file {
 
 namespace {
 
-using sim::Duration;
 using Kind = TargetText::Kind;
 
 constexpr int kTriesMost = 100;  // Attempts to draw another target.
@@ -101,32 +100,6 @@ void shuffle(std::vector<std::string>& names, sim::Random& random) {
 }
 
 }  // namespace
-
-std::vector<SendPlan> draw_sends(const ProducerScenario& producer, const PhaseScenario& phases,
-                                 const sim::Random& random) {
-    sim::Random times = random.split("times");
-    sim::Random keys = random.split("keys");
-    const Duration end = phases.warm_up + phases.faults;
-    // A regular producer starts at a random time of its first interval, so that producers are not
-    // synchronized.
-    Duration at = Duration::zero();
-    if (producer.starts) at = phases.warm_up + *producer.starts;
-    if (producer.every) at += times.between(Duration::zero(), *producer.every);
-    std::vector<SendPlan> sends;
-    while (producer.rate || producer.every) {
-        if (producer.rate) at += times.exponential(Duration::seconds(1) / *producer.rate);
-        if (at >= end) break;
-        if (producer.records && static_cast<std::int64_t>(sends.size()) >= *producer.records) break;
-        SendPlan send{.at = Duration::microseconds(at / Duration::microseconds(1)),
-                      .topic = producer.topic,
-                      .partition = producer.partition,
-                      .value_bytes = producer.value_bytes};
-        if (producer.keys > 0) send.key = fmt::format("k{}", keys.between(1, producer.keys));
-        sends.push_back(std::move(send));
-        if (producer.every) at += *producer.every;
-    }
-    return sends;
-}
 
 void draw_targets(FaultPlan& fault, const Scenario& scenario, sim::Random& random) {
     std::vector<Target> met;

@@ -8,10 +8,6 @@ namespace assize::scenarios::file {
 
 // Functions that draw the random parts of a scenario.
 
-/// Draws the records of a producer, with times, keys and sizes.
-std::vector<SendPlan> draw_sends(const ProducerScenario& producer, const PhaseScenario& phases,
-                                 const sim::Random& random);
-
 /// Replaces random targets by names and roles, and random partitions by numbers. Within one fault
 /// no target is drawn twice if there are others.
 void draw_targets(FaultPlan& fault, const Scenario& scenario, sim::Random& random);

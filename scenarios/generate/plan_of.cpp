@@ -7,6 +7,7 @@
 #include "scenarios/generate/random_faults.h"
 #include "scenarios/plan/consumer_defaults.h"
 #include "scenarios/plan/membership.h"
+#include "scenarios/plan/send_stream.h"
 #include "scenarios/plan/topology.h"
 #include "sim/random.h"
 
@@ -21,7 +22,23 @@ model::config::Settings client_config(const Scenario& scenario, Scope scope,
     return file::with_defaults(scope, scenario.cluster.defaults, own);
 }
 
-std::vector<ProducerPlan> producers_of(const Scenario& scenario, const sim::Random& random) {
+std::optional<SendRule> rule_of_sends(const ProducerScenario& producer, const PhaseScenario& phases,
+                                      std::uint64_t seed) {
+    if (!producer.sends.empty() || (!producer.rate && !producer.every)) return producer.rule;
+    return SendRule{
+        .topic = producer.topic,
+        .partition = producer.partition,
+        .rate = producer.rate,
+        .every = producer.every,
+        .from = producer.starts ? phases.warm_up + *producer.starts : sim::Duration::zero(),
+        .until = phases.warm_up + phases.faults,
+        .records = producer.records,
+        .keys = producer.keys,
+        .value_bytes = producer.value_bytes,
+        .seed = seed};
+}
+
+std::vector<ProducerPlan> producers_of(const Scenario& scenario, std::uint64_t seed) {
     const std::vector<std::string> names = file::names_of_producers(scenario);
     std::vector<ProducerPlan> producers;
     for (const ProducerScenario& each : scenario.producers) {
@@ -35,14 +52,15 @@ std::vector<ProducerPlan> producers_of(const Scenario& scenario, const sim::Rand
                 .transactions = file::transactions_of(each, static_cast<std::size_t>(i)),
                 .timestamps = each.timestamps,
                 .sends = each.sends,
+                .rule = rule_of_sends(each, scenario.phases, seed),
                 .resend = each.resend,
                 .user = each.user};
-            if (producer.sends.empty()) {
-                producer.sends = file::draw_sends(each, scenario.phases, random.split(name));
-            }
             producers.push_back(std::move(producer));
         }
     }
+    // The file of a plan is read as it was written.
+    const auto has_rule = [](const ProducerScenario& each) { return each.rule.has_value(); };
+    if (std::ranges::none_of(scenario.producers, has_rule)) list_sends_if_few(producers);
     return producers;
 }
 
@@ -120,7 +138,7 @@ Plan plan_of(const Scenario& scenario, std::uint64_t seed) {
         .link = scenario.cluster.link,
         .rack_links = scenario.cluster.rack_links,
         .topics = scenario.topics,
-        .producers = producers_of(scenario, random.split("producers")),
+        .producers = producers_of(scenario, seed),
         .consumers = consumers_of(scenario),
         .pipelines = pipelines_of(scenario),
         .faults = faults_of(scenario, random),

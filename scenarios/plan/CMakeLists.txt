@@ -25,6 +25,7 @@ assize_sources(
   secrets.h
   secured_cluster.h
   security_plan.h
+  send_stream.h
   suggest.h
   target_text.h
   topic_plan.h
@@ -41,6 +42,7 @@ assize_sources(
   quantity_text.cpp
   secrets.cpp
   secured_cluster.cpp
+  send_stream.cpp
   suggest.cpp
   target_text.cpp
   topology.cpp)

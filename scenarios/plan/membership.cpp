@@ -61,6 +61,7 @@ ProducerScenario producer_table(const ProducerPlan& producer) {
                               .starts = producer.starts,
                               .timestamps = producer.timestamps,
                               .sends = producer.sends,
+                              .rule = producer.rule,
                               .resend = producer.resend,
                               .user = producer.user};
     if (!producer.transactions) return scenario;

@@ -33,6 +33,23 @@ struct SendPlan {
     bool operator==(const SendPlan&) const = default;
 };
 
+/// Sends as a rule, from which they are drawn while the plan runs: see SendStream.
+/// Invariant: exactly one of `rate` and `every` is set.
+struct SendRule {
+    std::string topic = {};
+    std::optional<std::int32_t> partition = std::nullopt;  // None: the partitioner chooses.
+    std::optional<std::int64_t> rate = std::nullopt;       // Records a second, at random times.
+    std::optional<sim::Duration> every = std::nullopt;
+    /// The sends are in [from, until), since the start of the warm-up.
+    sim::Duration from = sim::Duration::zero();
+    sim::Duration until = sim::Duration::zero();
+    std::optional<std::int64_t> records = std::nullopt;  // The maximum.
+    std::int32_t keys = 0;                               // Different keys; 0: none.
+    std::int32_t value_bytes = 100;
+    std::uint64_t seed = 1;  // Decides times and keys, together with the name of the producer.
+    bool operator==(const SendRule&) const = default;
+};
+
 /// Retries of an application: if its producer reports that a send failed, it sends the same record
 /// again, as a new send.
 struct ResendPlan {
@@ -87,6 +104,7 @@ struct ProducerPlan {
     /// Timestamps of the records, used in turn. Empty: the producer's clock.
     std::vector<RecordTimestamp> timestamps = {};
     std::vector<SendPlan> sends = {};                 // In order of time.
+    std::optional<SendRule> rule = std::nullopt;      // Instead of `sends`.
     std::optional<ResendPlan> resend = std::nullopt;  // None: no retries.
     std::string user = {};                            // Empty: kDefaultUser.
     bool operator==(const ProducerPlan&) const = default;

@@ -88,6 +88,7 @@ struct ProducerScenario {
     std::optional<sim::Chance> abort_ratio = std::nullopt;
     std::vector<RecordTimestamp> timestamps = {};
     std::vector<SendPlan> sends = {};
+    std::optional<SendRule> rule = std::nullopt;  // Only in plans.
     std::optional<ResendPlan> resend = std::nullopt;
     std::string user = {};
 

@@ -8,7 +8,8 @@
 
 namespace assize::scenarios {
 
-inline constexpr std::int32_t kPartitionsMost = 1000;
+/// Of one topic. More than any machine has memory for: it only refuses absurd files early.
+inline constexpr std::int32_t kPartitionsMost = 1'000'000;
 
 /// A topic to create.
 struct TopicPlan {

@@ -32,13 +32,11 @@ struct RunOptions {
     std::function<const Plan&()> branch = {};
     /// Called periodically. Returns true if the user wants to stop the run.
     std::function<bool()> interrupted = {};
-    bool stop_at_violation = false;                              // Of a white-box invariant.
-    sim::Duration max_time = sim::Duration::seconds(24 * 3600);  // Virtual.
-    ExternalClients* external_clients = nullptr;  // Null: the clients of the plan run.
+    bool stop_at_violation = false;                 // Of a white-box invariant.
+    sim::Duration max_time = sim::Duration::max();  // Virtual.
+    ExternalClients* external_clients = nullptr;    // Null: the clients of the plan run.
     /// Called periodically with the number of events. Returns true at a limit of the caller.
-    std::function<bool(std::uint64_t)> over_limit = [](std::uint64_t events) {
-        return events > 100'000'000;
-    };
+    std::function<bool(std::uint64_t)> over_limit = {};
     /// Called after the last event, before the run is checked.
     std::function<void()> on_last_event = {};
     checkers::CaveatPolicy caveats = {};

@@ -355,8 +355,9 @@ checkers::RunConfig run_config(const Plan& plan) {
     setup.value_of = KeyValues(plan);
     for (const ProducerPlan& producer : plan.producers) {
         setup.producers.push_back(producer_setup(producer.name, settings_of(producer)));
+        std::int32_t& largest = setup.producers.back().largest_value;
+        if (producer.rule) largest = producer.rule->value_bytes;
         for (const SendPlan& send : producer.sends) {
-            std::int32_t& largest = setup.producers.back().largest_value;
             largest = std::max(largest, send.value_bytes);
         }
     }

@@ -15,7 +15,10 @@ Plan without_workload(Plan plan) {
         plan.expect.clear();
         plan.expected_caveats.clear();
     }
-    for (ProducerPlan& producer : plan.producers) producer.sends.clear();
+    for (ProducerPlan& producer : plan.producers) {
+        producer.sends.clear();
+        producer.rule.reset();
+    }
     return plan;
 }
 

@@ -32,6 +32,25 @@ std::vector<model::TopicPartition> partitions_of(const World& world, const Consu
     return some;
 }
 
+/// Creates a topic, a large one with several requests: Kafka refuses one of 10 000 partitions.
+/// The client repeats a request that takes long, and then finds that it has taken effect.
+model::client::AdminResult<void> create_in_steps(sim::Fiber& fiber, model::client::Admin& admin,
+                                                 const TopicPlan& plan) {
+    using model::wire::ErrorCode;
+    constexpr std::int32_t kAtOnce = 5'000;
+    TopicPlan part = plan;
+    if (plan.assignment.empty()) part.partitions = std::min(plan.partitions, kAtOnce);
+    const auto made = admin.create_topic(fiber, new_topic(part));
+    if (!made && made.error().code != ErrorCode::kTopicAlreadyExists)
+        return sim::Failure(made.error());
+    while (part.partitions < plan.partitions) {
+        part.partitions = std::min(plan.partitions, part.partitions + kAtOnce);
+        const auto added = admin.create_partitions(fiber, plan.name, part.partitions);
+        if (!added && added.error().code != ErrorCode::kInvalidPartitions) return added;
+    }
+    return {};
+}
+
 }  // namespace
 
 // --- Workloads
@@ -223,15 +242,14 @@ std::int64_t Workloads::delivered() const {
 Topics::Topics(World& world, Operator& by) : world_(world) {
     for (const TopicPlan& plan : world.plan().topics) {
         by.begin([this, &plan](sim::Fiber& fiber, model::client::Admin& admin) {
-            auto made = admin.create_topic(fiber, new_topic(plan));
+            auto made = create_in_steps(fiber, admin, plan);
             // Another broker may have a valid certificate.
             while (!made &&
                    made.error().code == model::wire::ErrorCode::kSaslAuthenticationFailed) {
                 fiber.sleep(sim::Duration::milliseconds(100));
-                made = admin.create_topic(fiber, new_topic(plan));
+                made = create_in_steps(fiber, admin, plan);
             }
-            // The client repeats a request that takes long, and then finds its own topic.
-            if (!made && made.error().code != model::wire::ErrorCode::kTopicAlreadyExists) {
+            if (!made) {
                 errors_.push_back(fmt::format("topic '{}' cannot be created: {}: {}", plan.name,
                                               to_string(made.error().code), made.error().message));
             }

@@ -36,8 +36,6 @@ namespace assize::scenarios {
 namespace {
 
 constexpr int kPortMax = 65'535;
-/// The events of a session stay in memory for its reports.
-constexpr std::uint64_t kSessionEventsDefault = 10'000'000;
 
 /// The scenario of `assize serve` without one.
 constexpr std::string_view kQuietCluster = R"(title = "A cluster for development"
@@ -58,7 +56,7 @@ struct ServeOptions : PlanOptions {
     std::optional<std::string> advertise = std::nullopt;
     std::optional<std::string> security = std::nullopt;
     std::vector<std::string> command = {};
-    Limits limits = {.events = kSessionEventsDefault};
+    Limits limits = {};
 };
 
 std::optional<std::string> check_serve_options(const ServeOptions& options) {

@@ -31,8 +31,7 @@ void add_limits(CLI::App& parser, Limits& limits) {
                   return limits.memory_bytes > 0;
               })
         ->type_name("SIZE");
-    add_limit(parser, "--max-events",
-              fmt::format("Stop after this many events; default: {}", limits.events),
+    add_limit(parser, "--max-events", "Stop after this many events; default: no limit",
               "a number from 1",
               [&limits](const std::string& text) {
                   const char* const end = text.data() + text.size();

@@ -9,8 +9,8 @@
 
 #include "scenarios/format/plan_file.h"
 #include "scenarios/hunt/results/hunt_result.h"
-#include "scenarios/hunt/shrink/parts.h"
 #include "scenarios/plan/quantity_text.h"
+#include "scenarios/plan/send_stream.h"
 
 namespace assize::scenarios {
 
@@ -73,12 +73,13 @@ std::string note_of(const Shrunk& shrunk, const Plan& original) {
         const FaultPlan& fault = shrunk.plan.faults[needed.fault];
         note += fmt::format("  {}\n      {}\n", action_line(fault), when(fault, needed));
     }
-    const auto change = [](std::size_t from, std::size_t to, std::string_view what) {
+    const auto change = [](auto from, auto to, std::string_view what) {
         return fmt::format("{} {} -> {}", what, from, to);
     };
     note += fmt::format("Shrunk in {} runs: {}, {}, {}\n", shrunk.tries,
                         change(original.faults.size(), shrunk.plan.faults.size(), "faults"),
-                        change(count_records(original), count_records(shrunk.plan), "records"),
+                        change(expected_sends(original.producers),
+                               expected_sends(shrunk.plan.producers), "records"),
                         change(shrunk.events_at_first, shrunk.events, "events"));
     return note;
 }

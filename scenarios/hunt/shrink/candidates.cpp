@@ -17,7 +17,10 @@ bool keeps_fixed_parts(const Plan& plan, const Plan& candidate, Fixed fixed) {
     }
     if (fixed == Fixed::kCluster) return true;
     const auto without_sends = [](std::vector<ProducerPlan> producers) {
-        for (ProducerPlan& each : producers) each.sends.clear();
+        for (ProducerPlan& each : producers) {
+            each.sends.clear();
+            each.rule.reset();
+        }
         return producers;
     };
     return candidate.topics == plan.topics && candidate.consumers == plan.consumers &&

@@ -168,10 +168,12 @@ void fit_replicas(TopicPlan& topic, const Plan& plan, const Defined& defined) {
 
 void fit_clients(Plan& plan, const Defined& defined) {
     const auto is_gone = [&](const std::string& topic) { return !defined.has_topic(topic); };
+    const auto has_no_partition = [&](const auto& sends) {
+        return !defined.has_partition(sends.topic, sends.partition.value_or(0));
+    };
     for (ProducerPlan& producer : plan.producers) {
-        std::erase_if(producer.sends, [&](const SendPlan& send) {
-            return !defined.has_partition(send.topic, send.partition.value_or(0));
-        });
+        std::erase_if(producer.sends, has_no_partition);
+        if (producer.rule && has_no_partition(*producer.rule)) producer.rule.reset();
     }
     std::erase_if(plan.consumers, [&](ConsumerPlan& consumer) {
         std::erase_if(consumer.topics, is_gone);

@@ -16,7 +16,7 @@ struct Parts {
     void (*remove)(Plan& plan, std::size_t begin, std::size_t end);
 };
 
-/// Returns the number of records that all producers send.
+/// Returns the number of records in the lists of all producers.
 std::size_t count_records(const Plan& plan);
 
 /// Returns all types of parts. Those whose removal saves the most time for later runs come first.

@@ -8,6 +8,7 @@ std::span<const Simplification> shortening_simplifications() {
     static constexpr std::array kAll{
         Simplification{.name = "end earlier", .candidates = end_earlier},
         Simplification{.name = "begin earlier", .candidates = begin_earlier},
+        Simplification{.name = "send less", .candidates = send_less},
     };
     return kAll;
 }

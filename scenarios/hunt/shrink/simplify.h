@@ -25,6 +25,8 @@ struct Simplification {
 std::vector<Plan> end_earlier(const Plan& plan);
 /// Removes time before the first fault, and from the warm-up.
 std::vector<Plan> begin_earlier(const Plan& plan);
+/// Lowers the rates of rules, and replaces rules by lists when they have few sends.
+std::vector<Plan> send_less(const Plan& plan);
 /// Makes faults shorter, and rounds their times.
 std::vector<Plan> round_fault_times(const Plan& plan);
 /// Rounds the times of all sends.

@@ -34,6 +34,12 @@ constexpr void (*kProducerChanges[])(ProducerPlan& producer) = {
     [](ProducerPlan& producer) {
         if (producer.transactions) producer.transactions->abort_ratio = sim::Chance::never();
     },
+    [](ProducerPlan& producer) {
+        if (producer.rule) producer.rule->keys = 0;
+    },
+    [](ProducerPlan& producer) {
+        if (producer.rule) producer.rule->value_bytes = 100;
+    },
     [](ProducerPlan& producer) { producer.resend.reset(); },
     [](ProducerPlan& producer) { producer.starts.reset(); },
     [](ProducerPlan& producer) { producer.timestamps.clear(); },

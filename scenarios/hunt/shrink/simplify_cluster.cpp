@@ -92,6 +92,7 @@ void keep_sends(Plan& plan, const std::string& topic, std::int32_t partition,
         for (SendPlan& send : producer.sends) {
             if (send.topic == topic) send.partition.reset();
         }
+        if (producer.rule && producer.rule->topic == topic) producer.rule->partition.reset();
     }
 }
 

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "scenarios/hunt/shrink/simplify.h"
+#include "scenarios/plan/send_stream.h"
 
 namespace assize::scenarios {
 
@@ -55,6 +56,10 @@ void drop_sends(Plan& plan, Duration begin, Duration end) {
     for (ProducerPlan& producer : plan.producers) {
         std::erase_if(producer.sends,
                       [&](const SendPlan& send) { return send.at < begin || send.at >= end; });
+        if (!producer.rule) continue;
+        producer.rule->from = std::max(producer.rule->from, begin);
+        producer.rule->until = std::min(producer.rule->until, end);
+        if (producer.rule->from >= producer.rule->until) producer.rule.reset();
     }
 }
 
@@ -63,6 +68,9 @@ void send_earlier(Plan& plan, Duration by) {
     drop_sends(plan, by, Duration::max());
     for (ProducerPlan& producer : plan.producers) {
         for (SendPlan& send : producer.sends) send.at -= by;
+        if (!producer.rule) continue;
+        producer.rule->from -= by;
+        producer.rule->until -= by;
     }
 }
 
@@ -156,6 +164,21 @@ std::vector<Plan> begin_earlier(const Plan& plan) {
     }
     for (const Duration warm_up : {0_s, 100_ms, 500_ms, 1_s}) {
         if (warm_up < plan.phases.warm_up) plans.push_back(with_warm_up(plan, warm_up));
+    }
+    return plans;
+}
+
+std::vector<Plan> send_less(const Plan& plan) {
+    std::vector<Plan> plans{plan};
+    list_sends_if_few(plans.back().producers);
+    for (const int divisor : {64, 8, 2}) {
+        for (ProducerPlan& producer : plans.emplace_back(plan).producers) {
+            if (!producer.rule) continue;
+            SendRule& rule = *producer.rule;
+            if (rule.rate) rule.rate = std::max<std::int64_t>(*rule.rate / divisor, 1);
+            if (rule.every && *rule.every < rule.until / divisor)
+                rule.every = *rule.every * divisor;
+        }
     }
     return plans;
 }

@@ -27,7 +27,7 @@ void ProducerWorkload::stop() {
 }
 
 bool ProducerWorkload::is_done() const {
-    return journal_.is_idle() && resends_.empty() && (stopped_ || next_ == plan_.sends.size());
+    return journal_.is_idle() && resends_.empty() && (stopped_ || !sends_.peek());
 }
 
 sim::Duration ProducerWorkload::longest_send() const {
@@ -41,9 +41,7 @@ void ProducerWorkload::run(sim::Fiber& fiber) {
     const sim::Simulation& world = fiber.process().simulation();
     journal_.give_up_open(fiber.incarnation());
     resends_.clear();  // They were lost with the process.
-    if (std::exchange(lived_before_, true)) {
-        while (next_ < plan_.sends.size() && begin_ + plan_.sends[next_].at < world.now()) ++next_;
-    }
+    if (std::exchange(lived_before_, true)) sends_.skip_to(world.now() - begin_);
     while (!use_producer(fiber)) fiber.sleep(kPauseAfterRefusal);
 }
 
@@ -76,14 +74,18 @@ bool ProducerWorkload::use_producer(sim::Fiber& fiber) {
 
 std::optional<sim::Instant> ProducerWorkload::next_due() const {
     std::optional<sim::Instant> due;
-    if (!stopped_ && next_ < plan_.sends.size()) due = begin_ + plan_.sends[next_].at;
+    if (!stopped_ && sends_.peek()) due = begin_ + sends_.peek()->at;
     if (!resends_.empty() && (!due || resends_.front().due < *due)) due = resends_.front().due;
     return due;
 }
 
 ProducerWorkload::Attempt ProducerWorkload::take_next() {
     const bool is_resend = !resends_.empty() && resends_.front().due == next_due();
-    if (!is_resend) return Attempt{.record = next_++};
+    if (!is_resend) {
+        Attempt first{.send = *sends_.peek(), .record = sends_.index()};
+        sends_.pop();
+        return first;
+    }
     Attempt attempt = std::move(resends_.front().attempt);
     resends_.pop_front();
     resent_ += 1;
@@ -92,18 +94,20 @@ ProducerWorkload::Attempt ProducerWorkload::take_next() {
 
 void ProducerWorkload::send(sim::Fiber& fiber, model::client::Producer& producer,
                             const Attempt& attempt) {
-    const auto number = static_cast<std::int64_t>(next_ + resent_ - 1);
-    JournalSend send = send_of(plan_, attempt.record, number, fiber.wall_time());
+    const auto number = static_cast<std::int64_t>(sends_.index() + resent_ - 1);
+    JournalSend send = send_of(plan_, attempt.send, attempt.record, number, fiber.wall_time());
     send.repeats = attempt.first_send;
     // The value also contains the first send of the same record.
     if (attempt.first_send) send.text = "again " + journal_.identity_of(*attempt.first_send);
-    const sim::Incarnation incarnation = fiber.incarnation();
-    journal_.send(fiber, producer, std::move(send),
-                  [this, incarnation, number, attempt](const model::client::SendResult& result) {
-                      if (!plan_.resend) return;
-                      if (!result) resend_later(incarnation, number, attempt);
-                      changed_.notify_all();
-                  });
+    SendJournal::Done done;
+    if (plan_.resend) {
+        done = [this, incarnation = fiber.incarnation(), number,
+                attempt](const model::client::SendResult& result) {
+            if (!result) resend_later(incarnation, number, attempt);
+            changed_.notify_all();
+        };
+    }
+    journal_.send(fiber, producer, std::move(send), std::move(done));
 }
 
 void ProducerWorkload::resend_later(const sim::Incarnation& incarnation, std::int64_t number,

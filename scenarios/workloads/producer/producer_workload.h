@@ -9,6 +9,7 @@
 #include "model/client/producer.h"
 #include "model/config/client_config.h"
 #include "scenarios/plan/plan.h"
+#include "scenarios/plan/send_stream.h"
 #include "scenarios/workloads/producer/send_journal.h"
 #include "scenarios/workloads/producer/sending_workload.h"
 #include "sim/fiber.h"
@@ -44,6 +45,7 @@ public:
 private:
     /// A send that was made or is due.
     struct Attempt {
+        SendPlan send;
         std::size_t record;                           // Its index in the plan.
         std::int32_t retries = 0;                     // The number of earlier sends of the record.
         std::optional<std::int64_t> first_send = {};  // The number of the first of them.
@@ -64,8 +66,8 @@ private:
     const std::vector<sim::Address> bootstrap_;
     const sim::Instant begin_;
     SendJournal journal_;
-    std::size_t next_ = 0;        // The index of the plan's next record.
-    std::size_t resent_ = 0;      // Retries so far. The next send has the number next_ + resent_.
+    SendStream sends_{plan_};
+    std::size_t resent_ = 0;      // Retries so far. They have numbers among those of the sends.
     std::deque<Resend> resends_;  // Ordered by `due`.
     sim::Condition changed_;      // Notified when a send ends, and by stop().
     bool lived_before_ = false;

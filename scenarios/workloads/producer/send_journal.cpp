@@ -37,9 +37,8 @@ std::optional<std::int64_t> timestamp_of(const ProducerPlan& plan, std::size_t r
 
 }  // namespace
 
-JournalSend send_of(const ProducerPlan& plan, std::size_t record, std::int64_t number,
-                    sim::WallInstant now) {
-    const SendPlan& send = plan.sends[record];
+JournalSend send_of(const ProducerPlan& plan, const SendPlan& send, std::size_t record,
+                    std::int64_t number, sim::WallInstant now) {
     return {.number = number,
             .topic = send.topic,
             .partition = send.partition,

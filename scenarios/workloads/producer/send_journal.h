@@ -31,9 +31,10 @@ struct JournalSend {
     std::optional<std::int64_t> transaction = std::nullopt;   // As in model::SendInvoked.
 };
 
-/// Returns the send of a record of a plan by index. `now`: the time of the producer's host.
-JournalSend send_of(const ProducerPlan& plan, std::size_t record, std::int64_t number,
-                    sim::WallInstant now);
+/// Returns the send of a record of a plan, which has that index. `now`: the time of the producer's
+/// host.
+JournalSend send_of(const ProducerPlan& plan, const SendPlan& send, std::size_t record,
+                    std::int64_t number, sim::WallInstant now);
 
 /// The sends of an application: passes records to a producer, and emits a fact for each send and
 /// for its outcome.

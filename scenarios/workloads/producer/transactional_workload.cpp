@@ -44,16 +44,13 @@ sim::Duration TransactionalWorkload::longest_send() const {
 void TransactionalWorkload::run(sim::Fiber& fiber) {
     journal_.give_up_open(fiber.incarnation());
     is_writing_ = false;
-    if (std::exchange(lived_before_, true)) skip_missed(fiber.process().simulation().now());
+    // Records that were due while the process was down are skipped.
+    if (std::exchange(lived_before_, true))
+        sends_.skip_to(fiber.process().simulation().now() - begin_);
     while (has_work()) {
         use_producer(fiber);
         if (has_work()) fiber.sleep(kPauseAfterFatalError);
     }
-}
-
-/// Skips records that were due while the process was down.
-void TransactionalWorkload::skip_missed(sim::Instant now) {
-    while (next_ < plan_.sends.size() && begin_ + plan_.sends[next_].at < now) ++next_;
 }
 
 void TransactionalWorkload::use_producer(sim::Fiber& fiber) {
@@ -71,7 +68,7 @@ void TransactionalWorkload::use_producer(sim::Fiber& fiber) {
 bool TransactionalWorkload::wait_for_next(sim::Fiber& fiber) {
     const sim::Simulation& world = fiber.process().simulation();
     while (has_work()) {
-        const sim::Instant due = begin_ + plan_.sends[next_].at;
+        const sim::Instant due = begin_ + sends_.peek()->at;
         if (due <= world.now()) return true;
         // The wait uses the clock of the host, which may be wrong. So the time is checked again.
         changed_.wait(fiber, fiber.after(due - world.now()));
@@ -89,8 +86,10 @@ Ending TransactionalWorkload::run_transaction(sim::Fiber& fiber, TransactionalWr
 
 /// Returns false if the producer rejects the record. Then the transaction can only be aborted.
 bool TransactionalWorkload::send_next(sim::Fiber& fiber, TransactionalWriter& writer) {
-    const std::size_t record = next_++;
-    JournalSend send = send_of(plan_, record, static_cast<std::int64_t>(record), fiber.wall_time());
+    const std::size_t record = sends_.index();
+    JournalSend send = send_of(plan_, *sends_.peek(), record, static_cast<std::int64_t>(record),
+                               fiber.wall_time());
+    sends_.pop();
     send.transaction = writer.transaction();
     return journal_.send(fiber, writer.producer(), std::move(send));
 }

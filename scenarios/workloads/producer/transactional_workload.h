@@ -6,6 +6,7 @@
 
 #include "model/config/client_config.h"
 #include "scenarios/plan/plan.h"
+#include "scenarios/plan/send_stream.h"
 #include "scenarios/workloads/producer/chosen_aborts.h"
 #include "scenarios/workloads/producer/send_journal.h"
 #include "scenarios/workloads/producer/sending_workload.h"
@@ -40,9 +41,8 @@ public:
     sim::Duration longest_send() const override;
 
 private:
-    void skip_missed(sim::Instant now);
     /// Returns true if records are left to send.
-    bool has_work() const { return !stopped_ && next_ < plan_.sends.size(); }
+    bool has_work() const { return !stopped_ && sends_.peek(); }
     bool wait_for_next(sim::Fiber& fiber);
     void use_producer(sim::Fiber& fiber);
     TransactionalWriter::Ending run_transaction(sim::Fiber& fiber, TransactionalWriter& writer);
@@ -54,7 +54,7 @@ private:
     const sim::Instant begin_;
     SendJournal journal_;
     ChosenAborts aborts_;
-    std::size_t next_ = 0;     // The index of the plan's next record.
+    SendStream sends_{plan_};
     sim::Condition changed_;   // Notified by stop().
     bool is_writing_ = false;  // A transaction is open.
     bool lived_before_ = false;

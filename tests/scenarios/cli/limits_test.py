@@ -105,15 +105,22 @@ class Limits(unittest.TestCase):
             _, errors = process.communicate(timeout=PATIENCE)
             self.assertEqual(process.returncode, INTERRUPTED, errors)
 
+    def test_years_of_traffic_end_at_the_limit_of_memory_with_a_verdict(self):
+        text = ('topic = [{ name = "t" }]\nphases.faults = "1000d"\n'
+                'producer = [{ topic = "t", rate = 1000, value_bytes = 100000 }]')
+        answer = self.run_it("--json", "--max-memory", "200MiB", text=text)
+        self.assert_stopped_at("--max-memory 200MiB", answer)
+        self.assertGreater(json.loads(answer.stdout)["account"]["acknowledged"], 0)
+
     def test_too_many_partitions_are_refused_with_their_line(self):
         setting = '"offsets.topic.num.partitions" = 1'
         line = SCENARIO.splitlines().index(setting) + 1
         for key in ("num.partitions", "offsets.topic.num.partitions",
                     "transaction.state.log.num.partitions"):
-            answer = self.run_it(text=SCENARIO.replace(setting, f'"{key}" = 1001'))
+            answer = self.run_it(text=SCENARIO.replace(setting, f'"{key}" = 2000000000'))
             self.assertEqual(answer.returncode, BAD_INPUT, answer.stderr)
             self.assertIn(f"small.toml:{line}:", answer.stderr)
-            self.assertIn(f"'{key}' is 1001", answer.stderr)
+            self.assertIn(f"'{key}' is 2000000000", answer.stderr)
 
 
 if __name__ == "__main__":

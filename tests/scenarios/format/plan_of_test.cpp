@@ -10,6 +10,8 @@
 #include "scenarios/format/plan_file.h"
 #include "scenarios/format/read_scenario.h"
 #include "scenarios/generate/random_faults.h"
+#include "scenarios/plan/send_stream.h"
+#include "sim/reseeding.h"
 #include "tests/scenarios/format/files.h"
 
 namespace assize::scenarios {
@@ -167,15 +169,41 @@ TEST(PlanOfAScenario, CanBeReadWithAnyRandomFaultInAnyCluster) {
     }
 }
 
-TEST(PlanOfAScenario, CanBeReadWithMoreSendsThanAScenarioMayHaveOnAverage) {
-    const Scenario scenario = scenario_of(
-        "topic = [{ name = 't' }]\nproducer = [{ topic = 't', rate = 9999 }]\n"
-        "phases = { warm_up = '1s', faults = '19s' }\n");
-    for (std::uint64_t seed = 0; seed < 20; ++seed) {
-        const Plan plan = plan_of(scenario, seed);
-        if (plan.producers.at(0).sends.size() > 200'000) return expect_readable(plan);
+TEST(PlanOfAScenario, HasAFewLinesForAMonthOfTrafficAndComesBackFromThem) {
+    const Plan plan = plan_of(scenario_of("topic = [{ name = 't', partitions = 20000 }]\n"
+                                          "producer = [{ topic = 't', rate = 1000000, keys = 9 }]\n"
+                                          "phases = { warm_up = '0s', faults = '30d' }\n"),
+                              7);
+    EXPECT_EQ(expected_sends(plan.producers), 30 * 86'400 * 1'000'000ll);
+    EXPECT_LT(to_toml(plan).size(), 5'000u);
+    EXPECT_TRUE(read_plan(to_toml(plan), "plan.toml").value() == plan);
+}
+
+TEST(PlanOfAScenario, BeginsARuleWithTheSendsOfAShorterListEvenInAReseededRun) {
+    for (const std::string pace : {"rate = 100", "every = '10ms'"}) {
+        const std::string text = "topic = [{ name = 't' }]\nproducer = [{ topic = 't', keys = 9, " +
+                                 pace + ", starts = '1s' }]\n";
+        const ProducerPlan listed = plan_of(scenario_of(text), 7).producers.at(0);
+        const ProducerPlan ruled =
+            plan_of(scenario_of(text + "phases.faults = '1h'"), 7).producers.at(0);
+        ASSERT_GT(listed.sends.size(), 1'000u);
+        ASSERT_TRUE(ruled.rule && ruled.sends.empty());
+        const sim::Reseeding reseeding(3);
+        SendStream sends(ruled);
+        for (const SendPlan& send : listed.sends) {
+            ASSERT_TRUE(*sends.peek() == send) << pace << ", send " << sends.index();
+            sends.pop();
+        }
     }
-    FAIL() << "no seed drew more than the average";
+}
+
+TEST(PlanOfAScenario, IsRefusedWithARuleThatHasNoPace) {
+    std::string text = to_toml(plan_of(
+        scenario_of("topic = [{ name = 't' }]\nproducer = [{ topic = 't', rate = 9999 }]"), 1));
+    text.replace(text.find("rate = 9999"), 4, "keys");
+    const auto back = read_plan(text, "plan.toml");
+    ASSERT_FALSE(back);
+    EXPECT_EQ(back.error().at(0).message, "a rule needs either 'rate' or 'every'");
 }
 
 TEST(PlanOfAScenario, IsNotDrawnWithFaultsOfAHuntThatNeedAMissingTopic) {

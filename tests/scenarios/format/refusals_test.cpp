@@ -126,11 +126,11 @@ crash = "leader"
 )"),
               "s.toml:1:1: unknown key 'titel' (did you mean title?)\n"
               "s.toml:3:11: expected a whole number from 1 to 100, found 0\n"
-              "s.toml:6:14: expected a whole number from 1 to 1000, found 'many'\n"
+              "s.toml:6:14: expected a whole number from 1 to 1000000, found 'many'\n"
               "s.toml:10:12: Invalid value some for configuration acks: allowed is one of \"all\", "
               "\"-1\", \"0\", \"1\"\n"
               "s.toml:10:27: Unknown producer config name: linger.sm; did you mean linger.ms?\n"
-              "s.toml:12:6: expected a duration in quotes with a unit (ns us ms s m h), such as "
+              "s.toml:12:6: expected a duration in quotes with a unit (ns us ms s m h d), such as "
               "\"250ms\", found '5 parsecs'\n");
 }
 
@@ -158,9 +158,9 @@ crash = "broker-4"
 
 TEST(Refusals, SayWhatIsExpectedInsteadOfAWrongType) {
     EXPECT_EQ(refusal(with("rate = 20", "rate = \"20\"")),
-              "s.toml:8:8: expected a whole number from 1 to 100000, found '20'\n");
+              "s.toml:8:8: expected a whole number from 1 to 10000000, found '20'\n");
     EXPECT_EQ(refusal(with("rate = 20", "rate = 2.5")),
-              "s.toml:8:8: expected a whole number from 1 to 100000, found 2.5\n");
+              "s.toml:8:8: expected a whole number from 1 to 10000000, found 2.5\n");
     EXPECT_EQ(refusal(with("topics = [\"orders\"]", "topics = \"orders\"")),
               "s.toml:12:10: expected an array, found 'orders'\n");
     EXPECT_EQ(refusal("cluster = 3\n" + small_scenario()),
@@ -173,15 +173,15 @@ TEST(Refusals, SayWhatIsExpectedInsteadOfAWrongType) {
 
 TEST(Refusals, AreDurationsAndSizesThatAreNone) {
     EXPECT_EQ(refusal(with("\"2s\"", "\"2 sec\"")),
-              "s.toml:21:7: expected a duration in quotes with a unit (ns us ms s m h), such as "
+              "s.toml:21:7: expected a duration in quotes with a unit (ns us ms s m h d), such as "
               "\"250ms\", found '2 sec'\n");
     EXPECT_EQ(refusal(with("\"2s\"", "2")),
-              "s.toml:21:7: expected a duration in quotes with a unit (ns us ms s m h), such as "
+              "s.toml:21:7: expected a duration in quotes with a unit (ns us ms s m h d), such as "
               "\"250ms\", found 2\n");
     EXPECT_EQ(refusal(with("\"2s\"", "\"-2s\"")),
-              "s.toml:21:7: expected a duration from 1us to 86400s, found '-2s'\n");
+              "s.toml:21:7: expected a duration from 1us to 1000d, found '-2s'\n");
     EXPECT_EQ(refusal(with("\"2s\"", "\"99999999999999999999s\"")),
-              "s.toml:21:7: expected a duration in quotes with a unit (ns us ms s m h), such as "
+              "s.toml:21:7: expected a duration in quotes with a unit (ns us ms s m h d), such as "
               "\"250ms\", found '99999999999999999999s'\n");
     EXPECT_EQ(refusal(with("[cluster.link]\nbuffer = \"256 kib\"\n")),
               "s.toml:23:10: expected a size: a number of bytes, or with a unit such as "
@@ -197,26 +197,19 @@ TEST(Refusals, AreDurationsAndSizesThatAreNone) {
 }
 
 TEST(Refusals, AreNumbersThatAreTooLarge) {
-    EXPECT_EQ(refusal(with("rate = 20", "rate = 1000000000000000000")),
-              "s.toml:8:8: expected a whole number from 1 to 100000, found 1000000000000000000\n");
+    EXPECT_EQ(
+        refusal(with("rate = 20", "rate = 1000000000000000000")),
+        "s.toml:8:8: expected a whole number from 1 to 10000000, found 1000000000000000000\n");
     EXPECT_EQ(refusal(with("rate = 20", "rate = 99999999999999999999")),
               "s.toml:8:28: Error while parsing decimal integer: '99999999999999999999' is not "
               "representable in 64 bits\n");
-    EXPECT_EQ(refusal(with("rate = 20", "rate = 90000")),
-              "s.toml:8:8: a run sends at most 200000 records in all; with these it would be more, "
-              "in 6s of warm-up and faults\n");
-    EXPECT_EQ(refusal(with("rate = 20", "every = \"10us\"")),
-              "s.toml:8:9: a run sends at most 200000 records in all; with these it would be more, "
-              "in 6s of warm-up and faults\n");
-    EXPECT_EQ(refusal(with("rate = 20", "rate = 1000\nvalue_bytes = 1048576")),
-              "s.toml:8:8: a run sends at most 1GiB in all; with these it would be 12004MiB\n");
+    EXPECT_EQ(refusal(with("[[topic]]\nname = \"t\"\npartitions = 2000000000\n")),
+              "s.toml:24:14: expected a whole number from 1 to 1000000, found 2000000000\n");
     EXPECT_EQ(refusal(with("[cluster]\nbrokers = 1000000\n")),
               "s.toml:23:11: expected a whole number from 1 to 100, found 1000000\n");
     EXPECT_EQ(refusal(with("[[random_faults]]\nevery = \"10ms\"\nkinds = [\"crash\"]\n") +
                           "[cluster]\nbrokers = 3\n",
                       std::vector<std::string>{"phases.faults=24h"}),
-              "s.toml:8:8: a run sends at most 200000 records in all; with these it would be more, "
-              "in 86401s of warm-up and faults\n"
               "s.toml:23:9: these would be 8640000 faults; a run has at most 10000\n");
 }
 
@@ -454,7 +447,7 @@ TEST(Refusals, AreTimestampsAndHostsThatCannotBe) {
               "s.toml:9:14: expected a distance from the producer's clock such as \"-2h\", or a "
               "number of milliseconds since 1970, found true\n");
     EXPECT_EQ(refusal(with("keys = 5", "timestamps = [\"yesterday\"]")),
-              "s.toml:9:15: expected a duration in quotes with a unit (ns us ms s m h), such as "
+              "s.toml:9:15: expected a duration in quotes with a unit (ns us ms s m h d), such as "
               "\"250ms\", found 'yesterday'\n");
     EXPECT_EQ(refusal(with("keys = 5", "host = { clock = { ahead = \"2h\" } }")), "");
     EXPECT_EQ(refusal(with("keys = 5", "host.bandwith = \"1MB/s\"")),

@@ -4,8 +4,10 @@
 #include <functional>
 #include <string>
 
+#include "scenarios/hunt/shrink/candidates.h"
 #include "scenarios/hunt/shrink/parts.h"
 #include "scenarios/hunt/workers/run_plans.h"
+#include "scenarios/plan/send_stream.h"
 #include "scenarios/testing/any_plan.h"
 
 namespace assize::scenarios {
@@ -51,6 +53,24 @@ TEST(Generators, KeepTheGivenClusterWhileShrinking) {
     EXPECT_EQ(plan.faults.size(), 1u);
     EXPECT_EQ(count_records(plan), 0u);
     EXPECT_TRUE(plan.cluster == plan_of(ours, 1).cluster);
+}
+
+TEST(Generators, ShrinkARuleOfBillionsOfRecordsToAShortList) {
+    const std::string text = R"(
+        phases = { faults = "2d" }
+        topic = [{ name = "orders" }]
+        producer = [{ topic = "orders", rate = 100000 }])";
+    Plan plan = plan_of(read_scenario(text, "ours.toml").value(), 1);
+    Candidates candidates(plan, {.may_run_plan = false});
+    for (auto next = candidates.next(1); !next.empty(); next = candidates.next(1)) {
+        if (expected_sends(next[0].producers) < 500) continue;
+        plan = next[0];
+        candidates.accept(plan, 0);
+        if (count_records(plan) > 0) break;
+    }
+    EXPECT_FALSE(plan.producers.at(0).rule);
+    EXPECT_GE(count_records(plan), 500u);
+    EXPECT_LT(count_records(plan), 11'000u);
 }
 
 TEST(Generators, ShrinkAPlanThatFindsAPlantedBug) {

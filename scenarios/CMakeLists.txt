@@ -35,4 +35,4 @@ add_subdirectory(cli)
 assize_unit(assize_scenarios plans -Og)
 assize_unit(assize_scenarios audit -Og MATCHING "/scenarios/(audit|sweep)/")
 assize_unit(assize_scenarios events -O2 MATCHING
-            "/scenarios/(target|workloads|run|serve|hunt/probes)[/.]|/event_trigger|/scratch_file")
+            "/scenarios/(target|workloads|run|serve|hunt/probes)[/.]|/send_stream|/event_trigger|/scratch_file")

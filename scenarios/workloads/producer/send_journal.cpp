@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cstring>
 #include <utility>
 #include <vector>
 
@@ -18,11 +19,12 @@ using namespace sim::literals;
 namespace {
 
 /// Appends a space, and then dots up to the requested size: "producer-1/41 ....".
-std::string padded(std::string value, std::int32_t bytes) {
-    value += ' ';
+model::wire::Bytes padded(std::string_view text, std::int32_t bytes) {
     const auto size = static_cast<std::size_t>(std::max(bytes, 0));
-    if (value.size() < size) value.resize(size, '.');
-    return value;
+    std::vector<std::byte> value(std::max(size, text.size() + 1), std::byte{'.'});
+    std::memcpy(value.data(), text.data(), text.size());
+    value[text.size()] = std::byte{' '};
+    return model::wire::Bytes(std::move(value));
 }
 
 /// Returns the timestamp of a record in ms since 1970. Unset: that of the producer's clock.
@@ -48,22 +50,26 @@ JournalSend send_of(const ProducerPlan& plan, const SendPlan& send, std::size_t 
 }
 
 std::string SendJournal::identity_of(std::int64_t number) const {
-    return fmt::format("{}/{}", process_, number);
+    const fmt::format_int digits(number);
+    std::string identity(process_.size() + 1 + digits.size(), '/');
+    process_.copy(identity.data(), process_.size());
+    std::memcpy(identity.data() + process_.size() + 1, digits.data(), digits.size());
+    return identity;
 }
 
 bool SendJournal::send(sim::Fiber& fiber, model::client::Producer& producer, JournalSend send,
                        Done done) {
     const sim::Incarnation incarnation = fiber.incarnation();
-    emit_invoked(incarnation, send);
     std::string value = identity_of(send.number);
+    emit_invoked(incarnation, send, value);
     if (!send.text.empty()) value += " " + send.text;
     model::client::ProducerRecord record{.topic = std::move(send.topic),
                                          .partition = send.partition};
     if (send.key) record.key = model::wire::Bytes::copy_of(*send.key);
-    record.value = model::wire::Bytes::copy_of(padded(std::move(value), send.value_bytes));
+    record.value = padded(value, send.value_bytes);
     record.timestamp_ms = send.timestamp_ms;
     record.number = send.number;
-    std::string& partition = open_[send.number];
+    std::string& partition = open_.try_emplace(open_.end(), send.number)->second;
     if (send.partition) partition = to_string(model::TopicPartition{record.topic, *send.partition});
     const auto on_end = [this, incarnation, number = send.number,
                          done = std::move(done)](const model::client::SendResult& result) {
@@ -76,8 +82,8 @@ bool SendJournal::send(sim::Fiber& fiber, model::client::Producer& producer, Jou
     return taken.has_value();
 }
 
-void SendJournal::emit_invoked(const sim::Incarnation& incarnation, const JournalSend& send) const {
-    const std::string value = identity_of(send.number);
+void SendJournal::emit_invoked(const sim::Incarnation& incarnation, const JournalSend& send,
+                               std::string_view value) const {
     const sim::NameId name = incarnation.process().simulation().trace().intern(process_);
     incarnation.emit(SendInvoked{.send = send.number,
                                  .topic = send.topic,
@@ -100,7 +106,8 @@ void SendJournal::on_result(const sim::Incarnation& incarnation, std::int64_t nu
                    .partition = {},
                    .offset = std::nullopt,
                    .error = {}};
-    std::string partition = open_[number];
+    const auto open = open_.try_emplace(number).first;
+    std::string& partition = open->second;
     if (result) {
         partition = to_string(result->partition);
         if (result->offset) fact.offset = result->offset->value();
@@ -111,31 +118,32 @@ void SendJournal::on_result(const sim::Incarnation& incarnation, std::int64_t nu
         fact.error = model::wire::to_string(result.error().code);
     }
     fact.partition = partition;
-    end(incarnation, fact);
+    emit_ended(incarnation, fact);
+    open_.erase(open);
 }
 
 void SendJournal::give_up_open(const sim::Incarnation& incarnation) {
-    while (!open_.empty()) {
-        const auto [number, partition] = *open_.begin();
+    for (const auto& [number, partition] : std::exchange(open_, {})) {
         const std::string value = identity_of(number);
-        end(incarnation, {.send = number,
-                          .value = value,
-                          .outcome = SendOutcome::kInfo,
-                          .partition = partition,
-                          .offset = std::nullopt,
-                          .error = "CLIENT_CRASHED"});
+        emit_ended(incarnation, {.send = number,
+                                 .value = value,
+                                 .outcome = SendOutcome::kInfo,
+                                 .partition = partition,
+                                 .offset = std::nullopt,
+                                 .error = "CLIENT_CRASHED"});
     }
 }
 
-void SendJournal::end(const sim::Incarnation& incarnation, const SendEnded& fact) {
+void SendJournal::emit_ended(const sim::Incarnation& incarnation, const SendEnded& fact) const {
     sim::Trace& trace = incarnation.process().simulation().trace();
-    std::vector<sim::Subject> subjects{{"send", trace.intern(process_), fact.send, fact.send + 1}};
-    if (fact.offset) {
-        subjects.push_back(
-            {"records", trace.intern(fact.partition), *fact.offset, *fact.offset + 1});
+    const sim::Subject send{"send", trace.intern(process_), fact.send, fact.send + 1};
+    if (!fact.offset) {
+        incarnation.emit(fact, {.changed = sim::Changed::kYes, .subjects = {send}});
+        return;
     }
-    incarnation.emit(fact, {.changed = sim::Changed::kYes, .subjects = subjects});
-    open_.erase(fact.send);
+    const sim::Subject record{"records", trace.intern(fact.partition), *fact.offset,
+                              *fact.offset + 1};
+    incarnation.emit(fact, {.changed = sim::Changed::kYes, .subjects = {send, record}});
 }
 
 }  // namespace assize::scenarios

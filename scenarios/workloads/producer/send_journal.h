@@ -6,6 +6,7 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <utility>
 
 #include "model/client/producer.h"
@@ -60,10 +61,11 @@ public:
     std::int64_t acknowledged() const { return acknowledged_; }
 
 private:
-    void emit_invoked(const sim::Incarnation& incarnation, const JournalSend& send) const;
+    void emit_invoked(const sim::Incarnation& incarnation, const JournalSend& send,
+                      std::string_view value) const;
     void on_result(const sim::Incarnation& incarnation, std::int64_t number,
                    const model::client::SendResult& result);
-    void end(const sim::Incarnation& incarnation, const model::SendEnded& fact);
+    void emit_ended(const sim::Incarnation& incarnation, const model::SendEnded& fact) const;
 
     const std::string process_;
     const model::config::Acks acks_;

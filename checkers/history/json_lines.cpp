@@ -1,7 +1,6 @@
 #include "checkers/history/json_lines.h"
 
 #include <algorithm>
-#include <charconv>
 #include <cstddef>
 #include <iterator>
 #include <nlohmann/json.hpp>
@@ -156,66 +155,6 @@ private:
     ReadError error_;
 };
 
-// Reads the lines that programs usually write, several times as fast as the library: integers,
-// null, texts in ASCII without escapes, and no white space but blanks. Every other line, valid or
-// not, is left to the library.
-class PlainLine {
-public:
-    PlainLine(std::string_view line, std::uint32_t number, Forms& forms)
-        : at_(line.data()), line_(line), number_(number), forms_(forms) {}
-
-    bool parse() { return value(0) && at_ == end_; }
-
-private:
-    bool value(std::size_t depth) {
-        while (take(' ')) continue;
-        const SourcePosition place{number_, static_cast<std::uint32_t>(at_ - line_.data() + 1)};
-        const char* const begin = at_;
-        if (take('"')) {
-            while (at_ != end_ && *at_ >= ' ' && *at_ <= '~' && *at_ != '"' && *at_ != '\\') ++at_;
-            forms_.add_text(FormKind::kText, {begin + 1, at_}, place);
-            return take('"');
-        }
-        if (take('[')) return parts(FormKind::kList, ']', place, depth);
-        if (take('{')) return parts(FormKind::kMap, '}', place, depth);
-        if (std::string_view(at_, end_).starts_with("null")) {
-            at_ += 4;
-            forms_.add(FormKind::kNull, place);
-            return true;
-        }
-        std::int64_t integer = 0;
-        const auto read = std::from_chars(begin, end_, integer);
-        at_ = read.ptr;
-        forms_.add_integer(integer, place);
-        return read.ec == std::errc() && (at_ == begin + 1 || begin[*begin == '-'] != '0');
-    }
-    bool parts(FormKind kind, char last, SourcePosition place, std::size_t depth) {
-        if (depth == kMaxValueDepth) return false;
-        const std::size_t opened = forms_.open(kind, place);
-        while (!take(last)) {
-            if (forms_.size() > opened + 1 && !take(',')) return false;
-            const std::size_t part = forms_.size();
-            if (!value(depth + 1)) return false;
-            if (kind == FormKind::kList) continue;
-            if (forms_[part].kind != FormKind::kText || !take(':') || !value(depth + 1))
-                return false;
-        }
-        forms_.close(opened);
-        return true;
-    }
-    bool take(char character) {
-        const bool is_next = at_ != end_ && *at_ == character;
-        at_ += is_next ? 1 : 0;
-        return is_next;
-    }
-
-    const char* at_;
-    std::string_view line_;
-    const char* const end_ = line_.data() + line_.size();
-    std::uint32_t number_;
-    Forms& forms_;
-};
-
 // Turns a column counted in bytes into one counted in characters.
 ReadError in_characters(ReadError error, std::string_view line) {
     const std::string_view before = line.substr(0, error.place.column - 1);
@@ -238,10 +177,7 @@ std::optional<ReadError> read_json_lines(Source& source, OperationReader& operat
         }
         if (line.find_first_not_of(" \t\r") == std::string::npos) continue;
         forms.clear();
-        if (!PlainLine(line, number, forms).parse()) {
-            forms.clear();
-            if (!sax.parse(line, number)) return in_characters(sax.error(), line);
-        }
+        if (!sax.parse(line, number)) return in_characters(sax.error(), line);
         if (const auto error = operations.add(forms)) return in_characters(*error, line);
     }
     return operations.finish();

@@ -302,24 +302,6 @@ RC_GTEST_PROP(ReadHistory, damaged_bytes_never_do_harm, ()) {
     if (!file) RC_ASSERT(!file.error().what.empty());
 }
 
-// Only the library reads a line with a tab.
-RC_GTEST_PROP(ReadHistory, a_tab_after_a_damaged_line_of_json_changes_nothing, ()) {
-    std::string line = R"({"process":10, "type":"ok","f":"send","value":[["send","k",[0,-41]]],)"
-                       R"("rebalance-log":null,"else":{"a":[]}})";
-    for (int i = *rc::gen::inRange(0, 3); i > 0; --i) {
-        const auto at = *rc::gen::resize(100, rc::gen::inRange<std::size_t>(2, line.size()));
-        const auto removed = *rc::gen::element<std::size_t>(0U, 1U);
-        const char added = *rc::gen::elementOf(std::string(R"( ,:"[]{}\-019.en)"));
-        line.replace(at, removed, 1, added);
-    }
-    const auto outcome = [](const std::string& text) {
-        const auto file = read(text);
-        if (file) return contents(file->history);
-        return file.error().what.starts_with("this is not JSON") ? "no JSON" : refusal(text);
-    };
-    RC_ASSERT(outcome(line) == outcome(line + "\t"));
-}
-
 RC_GTEST_PROP(ReadHistory, edn_and_json_of_one_history_are_equal, ()) {
     const auto seed = *rc::gen::arbitrary<std::uint64_t>();
     const auto json = read(legal(Syntax::kJsonLines, seed));

@@ -10,6 +10,7 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/disk/page_pool.h"
 #include "sim/host.h"
 #include "sim/id.h"
 #include "sim/invariant.h"
@@ -71,6 +72,7 @@ public:
     std::size_t hosts() const { return hosts_.size(); }
     Process& process(ProcessId id) { return *processes_[id.value()]; }
     Network& network() { return *network_; }
+    PagePool& pages() { return pages_; }
     Trace& trace() { return trace_; }
     kernel::Scheduler& scheduler() { return scheduler_; }
 
@@ -116,6 +118,7 @@ private:
     const InvariantContext* witness_before_;
     Random random_;
     Trace trace_;
+    PagePool pages_;                             // Of all disks.
     std::deque<std::function<void()>> actions_;  // Passed to at(), by slot.
     std::vector<std::uint64_t> actions_free_;
     std::vector<std::unique_ptr<Host>> hosts_;

@@ -138,6 +138,8 @@ void CachedFile::unlink() {
 
 void CachedFile::close() {
     handles_ -= 1;
+    // Each replica has small files, and most of them are equal.
+    if (handles_ == 0 && !pages_.empty()) pages_.back().share();
     stop_counting_if_unreachable();
 }
 

@@ -18,7 +18,7 @@ DiskState::DiskState(Host& its_host, DiskProfile its_profile)
 DiskState::DiskState(Host& its_host, DiskProfile its_profile, const Random& random)
     : host(its_host),
       profile(std::move(its_profile)),
-      space(profile.capacity_bytes),
+      space(host.simulation().pages(), profile.capacity_bytes),
       random_of_power_loss(random.split("power loss")),
       device(host.simulation(), profile, random.split("latency")),
       faults(host, random.split("faults")) {}

@@ -61,9 +61,14 @@ public:
     void zero_from(PagePool& pool, std::size_t from);
     /// Changes a byte in all versions, without marking the page dirty.
     void corrupt(PagePool& pool, std::size_t at, std::byte mask);
+    /// Shares the memory of the cached version with equal pages of any disk, until it changes. A
+    /// write that reaches the end of the page calls this.
+    void share() {
+        if (cached_) cached_.share();
+    }
 
     /// True if it uses space. Otherwise it reads as zeros.
-    bool held() const { return cached_ != nullptr; }
+    bool held() const { return static_cast<bool>(cached_); }
     bool dirty() const { return dirty_; }
     bool in_writeback() const { return in_writeback_; }
     /// True if reading it does not need the device.
@@ -81,7 +86,7 @@ public:
 
     /// True if the durable version differs in the first `used` bytes.
     bool differs_from_durable(std::size_t used) const {
-        return durable_.own != nullptr || (cached_ != nullptr && durable_.used < used);
+        return durable_.own || (cached_ && durable_.used < used);
     }
 
     // Called after a power loss: first for each layer, in order, then for the whole page.

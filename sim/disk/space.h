@@ -12,7 +12,8 @@ namespace assize::sim {
 /// may exceed the capacity after a power loss has restored deleted files.
 class Space {
 public:
-    explicit Space(std::int64_t capacity_bytes) : capacity_bytes_(capacity_bytes) {}
+    Space(PagePool& memory, std::int64_t capacity_bytes)
+        : memory_(memory), capacity_bytes_(capacity_bytes) {}
 
     std::int64_t capacity_bytes() const { return capacity_bytes_; }
     std::int64_t used_bytes() const { return used_bytes_; }
@@ -39,7 +40,7 @@ private:
         return static_cast<std::int64_t>(pages * kPageBytes);
     }
 
-    PagePool memory_;
+    PagePool& memory_;
     std::int64_t capacity_bytes_;
     std::int64_t used_bytes_ = 0;
     std::uint64_t count_ = 0;

@@ -36,6 +36,7 @@ assize_test(
   disk/disk_test.cpp
   disk/fault_test.cpp
   disk/file_test.cpp
+  disk/page_pool_test.cpp
   disk/path_test.cpp
   disk/power_loss_test.cpp
   disk/survival_test.cpp

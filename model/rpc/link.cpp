@@ -44,10 +44,7 @@ sim::Result<void, RpcError> Link::send_only(sim::Fiber& fiber, Request request,
 
 sim::Result<wire::Bytes, RpcError> Link::exchange_bare(sim::Fiber& fiber, const wire::Bytes& token,
                                                        sim::Deadline deadline) {
-    wire::Writer frame;
-    wire::encode_frame_prefix(token.size(), frame);
-    frame.raw(token.span());
-    const auto sent = connection_.send(fiber, frame.take(), deadline);
+    const auto sent = connection_.send(fiber, wire::encode_frame(token.text()), deadline);
     if (!sent) return sim::Failure(rpc_error_of(sent.error()));
     return reader_.next(fiber, connection_, deadline).map_error([](FrameError error) {
         return error == FrameError::kTimedOut ? RpcError::kTimedOut : RpcError::kDisconnected;

@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "model/rpc/tls.h"
-#include "model/wire/big_endian.h"
+#include "model/wire/frame.h"
 #include "model/wire/messages/sasl_authenticate.h"
 #include "model/wire/messages/sasl_handshake.h"
 #include "sim/process.h"
@@ -160,10 +160,7 @@ HandlerResult ServerChannel::on_bare_token(sim::Fiber& fiber, std::string_view t
     const auto answer = evaluate(fiber, token);
     if (!answer) return HandlerResult::none();
     if (security_.bug == PlantedBug::kBareLoginNeverExpires) expiry_.reset();
-    std::vector<std::byte> frame(wire::kFramePrefixSize);
-    wire::store_big_endian(frame.data(), static_cast<std::uint32_t>(answer->size()));
-    for (const char c : *answer) frame.push_back(static_cast<std::byte>(c));
-    return HandlerResult(std::move(frame), wire::ErrorCode::kNone);
+    return HandlerResult(wire::encode_frame(*answer), wire::ErrorCode::kNone);
 }
 
 std::optional<std::string> ServerChannel::evaluate(sim::Fiber& fiber, std::string_view token) {

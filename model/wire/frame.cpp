@@ -91,4 +91,11 @@ void encode_frame_prefix(std::size_t size, Writer& writer) {
     writer.int32(static_cast<std::int32_t>(size));
 }
 
+std::vector<std::byte> encode_frame(std::string_view content) {
+    Writer writer(kFramePrefixSize + content.size());
+    encode_frame_prefix(content.size(), writer);
+    writer.raw(std::as_bytes(std::span(content)));
+    return writer.take();
+}
+
 }  // namespace assize::model::wire

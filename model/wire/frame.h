@@ -5,6 +5,7 @@
 #include <optional>
 #include <span>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "model/wire/api_key.h"
@@ -65,6 +66,9 @@ std::optional<std::int32_t> peek_correlation_id(std::span<const std::byte> frame
 
 /// Writes the four bytes before a frame of `size`.
 void encode_frame_prefix(std::size_t size, Writer& writer);
+
+/// Returns a frame without a header, such as that of a bare SASL token.
+std::vector<std::byte> encode_frame(std::string_view content);
 
 /// Returns a complete frame. Requires: the header has the API key of M and one of its versions.
 template <class M>

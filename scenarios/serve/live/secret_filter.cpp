@@ -25,13 +25,6 @@ constexpr std::string_view kUnknownSecret = "[unknown]";
 /// A random nonce can contain a shorter password by chance.
 constexpr std::size_t kUnlikelyBytes = 8;
 
-wire::Bytes frame_with(std::string_view content) {
-    wire::Writer writer(wire::kFramePrefixSize + content.size());
-    wire::encode_frame_prefix(content.size(), writer);
-    writer.raw(std::as_bytes(std::span(content)));
-    return wire::Bytes(writer.take());
-}
-
 bool is_allowed(const SessionSecrets::Salting& salting) {
     const auto& [mechanism, salt, iterations] = salting;
     return (mechanism == security::Mechanism::kScramSha256 ||
@@ -129,11 +122,11 @@ wire::Bytes SecretFilter::on_request(const wire::Bytes& frame) {
     const wire::Bytes content = frame.slice(wire::kFramePrefixSize);
     if (dialogue_ && dialogue_->has_bare_tokens) {
         awaited_ = wire::RequestPeek{ApiKey::kSaslAuthenticate, 0, 0};
-        return frame_with(hide_token(content.text()));
+        return wire::Bytes(wire::encode_frame(hide_token(content.text())));
     }
     wire::Reader body(content);
     const auto header = wire::decode_request_header(body);
-    if (!header) return frame_with(kUnknownSecret);
+    if (!header) return wire::Bytes(wire::encode_frame(kUnknownSecret));
     const ApiKey key = header->api_key;
     if (key == ApiKey::kSaslHandshake || key == ApiKey::kSaslAuthenticate) {
         awaited_ = wire::peek_request(frame.span());
@@ -177,7 +170,7 @@ wire::Bytes SecretFilter::on_request(const wire::Bytes& frame) {
     if (!is_known(key, header->api_version)) rest = {key, header->api_version, 0, std::nullopt};
     wire::Writer writer(encoded_size(rest));
     encode(rest, writer);
-    return frame_with(wire::Bytes(writer.take()).text());
+    return wire::Bytes(wire::encode_frame(wire::Bytes(writer.take()).text()));
 }
 
 std::string SecretFilter::hide_token(std::string_view token) {
@@ -243,7 +236,8 @@ wire::Bytes SecretFilter::on_response(const wire::Bytes& frame) {
     if (!awaited_ || frame.size() < wire::kFramePrefixSize) return frame;
     if (dialogue_ && dialogue_->has_bare_tokens) {
         awaited_.reset();
-        return frame_with(on_server_token(frame.slice(wire::kFramePrefixSize).text()));
+        return wire::Bytes(
+            wire::encode_frame(on_server_token(frame.slice(wire::kFramePrefixSize).text())));
     }
     if (wire::peek_correlation_id(frame.span()) != awaited_->correlation_id) return frame;
     const wire::RequestPeek asked = *std::exchange(awaited_, std::nullopt);

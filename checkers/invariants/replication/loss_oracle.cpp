@@ -29,8 +29,10 @@ LossOracle::Ghost& LossOracle::ghost_of(const PartitionShadow& partition) {
 
 const LossOracle::Ghost* LossOracle::latest_ghost(std::string_view partition) const {
     const Ghost* latest = nullptr;
-    for (const Ghost& ghost : ghosts_) {
-        if (!ghost.partition || ghost.partition->label != partition || !ghost.in_force) continue;
+    for (const auto& shadow : shadows_.with_label(partition)) {
+        if (shadow->number >= ghosts_.size()) continue;
+        const Ghost& ghost = ghosts_[shadow->number];
+        if (!ghost.in_force) continue;
         if (!latest || latest->in_force->decided_at < ghost.in_force->decided_at) latest = &ghost;
     }
     return latest;

@@ -67,11 +67,18 @@ PartitionShadow* Shadows::find_decided(const sim::Event& event, std::string_view
 }
 
 const PartitionShadow* Shadows::latest(std::string_view label) const {
-    for (const auto& incarnations : by_name_) {
-        if (!incarnations.empty() && incarnations.back()->label == label)
-            return incarnations.back().get();
+    const auto name = names_.find(label);
+    return name == names_.end() ? nullptr : by_name_[name->second.value()].back().get();
+}
+
+std::span<const std::unique_ptr<PartitionShadow>> Shadows::with_label(
+    std::string_view label) const {
+    if (const auto name = names_.find(label); name != names_.end()) {
+        return by_name_[name->second.value()];
     }
-    return nullptr;
+    if (const auto unnamed = unnamed_.find(label); unnamed != unnamed_.end())
+        return unnamed->second;
+    return {};
 }
 
 const EpochRuns& Shadows::log_of(std::string_view label, std::int32_t broker) const {

@@ -4,6 +4,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -138,6 +139,8 @@ public:
     PartitionShadow* find_decided(const sim::Event& event, std::string_view topic_id);
     /// Returns the partition "orders-0" of a topic. No fact need have named it yet.
     PartitionShadow& find_by_label(const std::string& label, std::string_view topic_id);
+    /// Returns the partition "orders-0" of each topic that had this name, oldest first.
+    std::span<const std::unique_ptr<PartitionShadow>> with_label(std::string_view label) const;
     /// Returns the records of "orders-0" that a broker has now; none if unknown.
     const EpochRuns& log_of(std::string_view label, std::int32_t broker) const;
     /// Returns the same for the leader of an epoch.

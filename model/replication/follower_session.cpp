@@ -9,28 +9,24 @@ void FollowerSession::ask(const Wanted& wanted, wire::FetchRequest& request) {
     request.session_id = id_;
     request.session_epoch = epoch_;
     if (epoch_ == 0) known_.clear();
-    for (const auto& [key, asked] : wanted) {
-        const auto [known, is_new] = known_.try_emplace(key, asked);
-        if (!is_new && known->second == asked) continue;
-        known->second = asked;
-        add(key, asked, request);
-    }
-    if (known_.size() == wanted.size()) return;
-    for (auto known = known_.begin(); known != known_.end();) {
-        if (wanted.contains(known->first)) {
-            ++known;
-            continue;
-        }
+    auto known = known_.begin();
+    const auto forget_next = [&] {
         wire::topic_in(request.forgotten_topics_data, known->first.first,
                        &wire::FetchRequest::ForgottenTopicsData::topic_id)
             .partitions.push_back(known->first.second);
-        known = known_.erase(known);
+        ++known;
+    };
+    for (const auto& [key, asked] : wanted) {
+        while (known != known_.end() && known->first < key) forget_next();
+        const bool is_known = known != known_.end() && known->first == key;
+        if (!is_known || known->second != asked) {
+            wire::topic_in(request.topics, key.first, &wire::FetchRequest::Topic::topic_id)
+                .partitions.push_back(asked);
+        }
+        if (is_known) ++known;
     }
-}
-
-void FollowerSession::add(const Key& key, const Asked& asked, wire::FetchRequest& request) const {
-    wire::topic_in(request.topics, key.first, &wire::FetchRequest::Topic::topic_id)
-        .partitions.push_back(asked);
+    while (known != known_.end()) forget_next();
+    known_ = wanted;
 }
 
 bool FollowerSession::on_response(const wire::FetchResponse& response) {

@@ -1,10 +1,8 @@
 #pragma once
 
 #include <cstdint>
-#include <map>
-#include <optional>
-#include <set>
 #include <utility>
+#include <vector>
 
 #include "model/types.h"
 #include "model/wire/error_code.h"
@@ -19,7 +17,7 @@ class FollowerSession {
 public:
     using Key = std::pair<Uuid, std::int32_t>;  // Topic and partition.
     using Asked = wire::FetchRequest::Topic::Partition;
-    using Wanted = std::map<Key, Asked>;
+    using Wanted = std::vector<std::pair<Key, Asked>>;  // Sorted by key.
 
     /// Adds the wanted partitions to the request, or only those that changed.
     void ask(const Wanted& wanted, wire::FetchRequest& request);
@@ -34,8 +32,6 @@ public:
     std::int32_t epoch() const { return epoch_; }
 
 private:
-    void add(const Key& key, const Asked& asked, wire::FetchRequest& request) const;
-
     std::int32_t id_ = 0;     // 0: none yet.
     std::int32_t epoch_ = 0;  // Of the next request. 0: begins a session and closes `id_`.
     Wanted known_;            // The partitions in the session once the last request arrives.

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <vector>
 
 #include "model/facts/replication.h"
 #include "model/log/partition_log.h"
@@ -88,15 +89,19 @@ void ReplicaFetcher::run(sim::Fiber& fiber) {
 void ReplicaFetcher::wait_for_work(sim::Fiber& fiber) {
     for (;;) {
         auto earliest = sim::MonotonicInstant::never();
-        for (const auto& [key, each] : following_) earliest = std::min(earliest, each.not_before);
-        if (earliest <= fiber.now()) return;
+        for (const auto& [key, each] : following_) {
+            if (each.not_before <= fiber.now()) return;
+            earliest = std::min(earliest, each.not_before);
+        }
         given_.wait(fiber, sim::Deadline::at(earliest));
     }
 }
 
 void ReplicaFetcher::fetch_once(sim::Fiber& fiber) {
     FollowerSession::Wanted wanted;
-    std::map<Key, Asked> asked;
+    std::vector<Asked> asked;  // In the same order.
+    wanted.reserve(following_.size());
+    asked.reserve(following_.size());
     for (const auto& [key, each] : following_) {
         if (each.not_before > fiber.now()) continue;
         const bool is_throttled =
@@ -105,16 +110,15 @@ void ReplicaFetcher::fetch_once(sim::Fiber& fiber) {
         if (is_throttled) continue;
         const log::PartitionLog& log = *each.partition->log();
         const auto last_epoch = log.latest_epoch();
-        wanted.emplace_hint(
-            wanted.end(), key,
+        wanted.emplace_back(
+            key,
             FollowerSession::Asked{.partition = key.second,
                                    .current_leader_epoch = each.epoch.value(),
                                    .fetch_offset = log.log_end_offset().value(),
                                    .last_fetched_epoch = last_epoch ? last_epoch->value() : -1,
                                    .log_start_offset = log.log_start_offset().value(),
                                    .partition_max_bytes = options_.config.replica_fetch_max_bytes});
-        asked.emplace_hint(asked.end(), key,
-                           Asked{each.partition, each.epoch, log.log_end_offset()});
+        asked.push_back({each.partition, each.epoch, log.log_end_offset()});
     }
     // All partitions are throttled, and the fetch session has none left.
     if (wanted.empty() && session_.is_empty()) {
@@ -129,8 +133,11 @@ void ReplicaFetcher::fetch_once(sim::Fiber& fiber) {
     if (!session_.on_response(*response)) return;
     for (auto& topic : response->responses) {
         for (ResponsePartition& answer : topic.partitions) {
-            const auto found = asked.find({topic.topic_id, answer.partition_index});
-            if (found != asked.end()) take(fiber, found->second, answer);
+            const Key key(topic.topic_id, answer.partition_index);
+            const auto found = std::ranges::lower_bound(
+                wanted, key, {}, &FollowerSession::Wanted::value_type::first);
+            if (found == wanted.end() || found->first != key) continue;
+            take(fiber, asked[static_cast<std::size_t>(found - wanted.begin())], answer);
         }
     }
 }

@@ -4,6 +4,7 @@
 #include <rapidcheck/gtest.h>
 
 #include <limits>
+#include <map>
 #include <utility>
 
 #include "model/replication/follower_session.h"
@@ -136,7 +137,7 @@ TEST(FetchSessionTest, a_partition_that_got_records_moves_to_the_end) {
 RC_GTEST_PROP(FetchSessionTest, both_ends_agree_on_what_is_wanted_whatever_is_lost, ()) {
     FetchSessionCache cache = cache_of(4);
     FollowerSession follower;
-    FollowerSession::Wanted wanted;
+    std::map<FollowerSession::Key, FollowerSession::Asked> wanted;
     const auto steps = *rc::gen::container<std::vector<std::tuple<int, int, int>>>(
         rc::gen::tuple(rc::gen::inRange(0, 4), rc::gen::inRange(0, 5), rc::gen::inRange(0, 6)));
     for (const auto& [partition, offset, fate] : steps) {
@@ -148,7 +149,7 @@ RC_GTEST_PROP(FetchSessionTest, both_ends_agree_on_what_is_wanted_whatever_is_lo
         }
         if (wanted.empty()) continue;
         wire::FetchRequest asked;
-        follower.ask(wanted, asked);
+        follower.ask(FollowerSession::Wanted(wanted.begin(), wanted.end()), asked);
         if (fate == 0) {  // The request is lost.
             follower.on_failure();
             continue;

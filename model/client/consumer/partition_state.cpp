@@ -37,12 +37,12 @@ void PartitionState::resume_at(const sim::Incarnation& incarnation, const Offset
     if (!stored.leader_epoch) return;
     if (metadata.learn_epoch(partition_, *stored.leader_epoch))
         on_leader(*metadata.leader(partition_));
-    if (leader_.epoch) state_ = FetchState::kAwaitValidation;
+    if (leader_.epoch) begin_doubt(FetchState::kAwaitValidation);
 }
 
 void PartitionState::request_reset(const config::AutoOffsetReset& to) {
     reset_to_ = to;
-    state_ = FetchState::kAwaitReset;
+    begin_doubt(FetchState::kAwaitReset);
     version_ += 1;
     fetched_.reset();
     preferred_.reset();
@@ -54,11 +54,16 @@ void PartitionState::on_leader(const PartitionLeader& leader) {
     preferred_.reset();
     // Without a leader the position stays valid, and an automatic commit includes it.
     if (state_ == FetchState::kFetching && position_epoch_ && leader.epoch && leader.broker) {
-        state_ = FetchState::kAwaitValidation;
+        begin_doubt(FetchState::kAwaitValidation);
         version_ += 1;
         // The position must not move while it is validated. Source: Kafka, FetchCollector.
         fetched_.reset();
     }
+}
+
+void PartitionState::begin_doubt(FetchState state) {
+    state_ = state;
+    may_be_in_doubt_ = true;
 }
 
 void PartitionState::on_validated() {
@@ -109,6 +114,15 @@ sim::Result<std::vector<wire::Record>, wire::ErrorCode> PartitionState::take(
     return records;
 }
 
+bool Assignment::is_in_doubt() {
+    const auto awaits = [](const auto& entry) {
+        const FetchState state = entry.second->state();
+        return state == FetchState::kAwaitReset || state == FetchState::kAwaitValidation;
+    };
+    may_be_in_doubt = may_be_in_doubt && std::ranges::any_of(partitions, awaits);
+    return may_be_in_doubt;
+}
+
 PartitionState* Assignment::find(const TopicPartition& partition) const {
     const auto found = partitions.find(partition);
     return found == partitions.end() ? nullptr : found->second.get();
@@ -118,7 +132,8 @@ PartitionState& Assignment::add(const TopicPartition& partition, Metadata& metad
     constexpr std::uint64_t kVersionsOfOneAssignment = std::uint64_t{1} << 32;
     auto& state = partitions[partition];
     additions += 1;
-    state = std::make_unique<PartitionState>(partition, additions * kVersionsOfOneAssignment);
+    state = std::make_unique<PartitionState>(partition, additions * kVersionsOfOneAssignment,
+                                             may_be_in_doubt);
     metadata.add_topic(partition.topic);
     const PartitionLeader* leader = metadata.leader(partition);
     if (leader) state->on_leader(*leader);

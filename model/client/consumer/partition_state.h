@@ -40,8 +40,12 @@ std::optional<config::AutoOffsetReset> reset_policy(const config::ConsumerConfig
 class PartitionState {
 public:
     /// `first_version`: greater than all versions of an earlier assignment of the partition.
-    PartitionState(TopicPartition partition, std::uint64_t first_version)
-        : partition_(std::move(partition)), name_(to_string(partition_)), version_(first_version) {}
+    /// `may_be_in_doubt`: set whenever the state becomes kAwaitReset or kAwaitValidation.
+    PartitionState(TopicPartition partition, std::uint64_t first_version, bool& may_be_in_doubt)
+        : partition_(std::move(partition)),
+          name_(to_string(partition_)),
+          version_(first_version),
+          may_be_in_doubt_(may_be_in_doubt) {}
 
     const TopicPartition& partition() const { return partition_; }
     const std::string& name() const { return name_; }
@@ -108,6 +112,8 @@ private:
         sim::MonotonicInstant until;
     };
 
+    void begin_doubt(FetchState state);
+
     TopicPartition partition_;
     std::string name_;
     FetchState state_ = FetchState::kInitializing;
@@ -117,6 +123,7 @@ private:
     config::AutoOffsetReset reset_to_ = config::AutoOffsetReset::kLatest;
     PartitionLeader leader_;
     std::uint64_t version_;
+    bool& may_be_in_doubt_;
     bool paused_ = false;
     bool given_up_ = false;
     std::optional<Preferred> preferred_;
@@ -128,10 +135,13 @@ private:
 struct Assignment {
     std::map<TopicPartition, std::unique_ptr<PartitionState>> partitions = {};
     std::deque<ConsumerError> errors = {};
-    sim::Condition arrived = {};  // New records, errors, or positions.
-    sim::Condition work = {};     // New work for the fetching fibers.
-    std::uint64_t additions = 0;  // Partitions added so far.
+    sim::Condition arrived = {};   // New records, errors, or positions.
+    sim::Condition work = {};      // New work for the fetching fibers.
+    std::uint64_t additions = 0;   // Partitions added so far.
+    bool may_be_in_doubt = false;  // While false, is_in_doubt() need not look at the partitions.
 
+    /// Returns true if the position of any partition awaits a reset or a validation.
+    bool is_in_doubt();
     /// Returns null if the partition is not currently assigned.
     PartitionState* find(const TopicPartition& partition) const;
     /// Adds a partition, with its leader if that is known.

@@ -33,6 +33,7 @@ std::optional<LeaderEpoch> from_the_wire(std::int32_t epoch) {
 
 void PositionKeeper::run(sim::Fiber& fiber) {
     for (;;) {
+        while (!assignment_.is_in_doubt()) assignment_.work.wait(fiber, sim::Deadline::never());
         const Queries resets = in_doubt(fiber, FetchState::kAwaitReset);
         if (!resets.empty()) reset(fiber, resets);
         // Only now: partitions may have been revoked during that request.

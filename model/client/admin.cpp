@@ -16,6 +16,7 @@
 #include "model/wire/messages/incremental_alter_configs.h"
 #include "model/wire/messages/list_offsets.h"
 #include "model/wire/messages/unregister_broker.h"
+#include "model/wire/topic_entry.h"
 #include "sim/process.h"
 #include "sim/simulation.h"
 
@@ -198,6 +199,38 @@ AdminResult<ListedOffset> Admin::offset_at(sim::Fiber& fiber, const TopicPartiti
         if (told.leader_epoch >= 0) listed.leader_epoch = LeaderEpoch(told.leader_epoch);
         return listed;
     });
+}
+
+std::map<TopicPartition, Offset> Admin::list_offsets(sim::Fiber& fiber,
+                                                     const std::set<std::string>& topics,
+                                                     std::int64_t timestamp) {
+    std::map<BrokerId, std::vector<wire::ListOffsetsRequest::Topic>> by_leader;
+    for (const std::string& topic : topics) {
+        const auto known = metadata(fiber, topic);
+        if (!known) continue;
+        for (const auto& told : known->topics.front().partitions) {
+            wire::topic_in(by_leader[BrokerId(told.leader_id)], topic,
+                           &wire::ListOffsetsRequest::Topic::name)
+                .partitions.push_back(
+                    {.partition_index = told.partition_index, .timestamp = timestamp});
+        }
+    }
+    std::map<TopicPartition, Offset> offsets;
+    for (auto& [leader, asked] : by_leader) {
+        const auto connection = connections_.to(leader);
+        if (!connection) continue;
+        const wire::ListOffsetsRequest request{.replica_id = -1, .topics = std::move(asked)};
+        const auto answer = connection->call(fiber, request, versions::kListOffsets);
+        if (!answer) continue;
+        for (const auto& topic : answer->topics) {
+            for (const auto& told : topic.partitions) {
+                if (told.error_code != ErrorCode::kNone) continue;
+                offsets.emplace(TopicPartition{topic.name, told.partition_index},
+                                Offset(told.offset));
+            }
+        }
+    }
+    return offsets;
 }
 
 AdminResult<std::map<std::string, std::string>> Admin::describe_configs(sim::Fiber& fiber,

@@ -4,6 +4,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -160,6 +161,11 @@ public:
     AdminResult<Offset> end_offset(sim::Fiber& fiber, const TopicPartition& partition);
     /// Like end_offset(), with the epoch of the leader that answered: it may have been replaced.
     AdminResult<ListedOffset> end_with_epoch(sim::Fiber& fiber, const TopicPartition& partition);
+    /// Returns the offsets of all partitions of the topics, with one request to each leader. The
+    /// timestamp is that of ListOffsets. Does not retry: partitions with an error are missing.
+    std::map<TopicPartition, Offset> list_offsets(sim::Fiber& fiber,
+                                                  const std::set<std::string>& topics,
+                                                  std::int64_t timestamp);
 
     /// Returns the settings that differ from the defaults, or all settings.
     AdminResult<std::map<std::string, std::string>> describe_configs(sim::Fiber& fiber,

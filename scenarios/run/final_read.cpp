@@ -1,9 +1,11 @@
 #include "scenarios/run/final_read.h"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 #include "model/facts/trial.h"
+#include "model/log/log_types.h"
 #include "scenarios/target/external_clients.h"
 #include "scenarios/workloads/record_facts.h"
 
@@ -12,6 +14,10 @@ namespace assize::scenarios {
 using namespace sim::literals;
 
 namespace {
+
+/// Asking for the offsets of one partition takes four round trips, two of them for the metadata of
+/// its whole topic. With more partitions, only those that a request for all has missed are asked.
+constexpr std::size_t kPartitionsAskedSingly = 256;
 
 /// Returns the configuration of both readers. Their responses are small, so that they arrive within
 /// request.timeout.ms on slow links, too.
@@ -45,12 +51,20 @@ FinalRead::Spans FinalRead::ask_leaders(sim::Fiber& fiber) {
     config.request_timeout = 5_s;
     config.default_api_timeout = 15_s;
     model::client::Admin admin(fiber, world_.bootstrap(), config);
+    const std::vector<model::TopicPartition> partitions = world_.partitions();
+    std::set<std::string> topics;
+    if (partitions.size() > kPartitionsAskedSingly) {
+        for (const model::TopicPartition& partition : partitions) topics.insert(partition.topic);
+    }
+    const auto begins = admin.list_offsets(fiber, topics, model::log::kEarliestTimestamp);
+    const auto ends = admin.list_offsets(fiber, topics, model::log::kLatestTimestamp);
     Spans spans;
-    for (const model::TopicPartition& partition : world_.partitions()) {
+    for (const model::TopicPartition& partition : partitions) {
         const auto* state = world_.registration(partition);
         if (!state || !state->leader) continue;
-        const auto begin = admin.first_offset(fiber, partition);
-        const auto end = admin.end_offset(fiber, partition);
+        const bool is_listed = begins.contains(partition) && ends.contains(partition);
+        const auto begin = is_listed ? begins.at(partition) : admin.first_offset(fiber, partition);
+        const auto end = is_listed ? ends.at(partition) : admin.end_offset(fiber, partition);
         if (!begin || !end) continue;
         spans.emplace(partition, Span{*begin, *end});
         ends_.emplace(partition, *end);

@@ -55,10 +55,15 @@ std::string_view RecoveryCheck::missing_in_control_plane() const {
 bool RecoveryCheck::is_whole() const {
     const auto* image = world_.cluster().image();
     const auto runs = [&](const std::string& broker) { return missing_in(broker, *image).empty(); };
-    return missing_in_control_plane().empty() && std::ranges::all_of(world_.brokers(), runs) &&
-           std::ranges::all_of(all_partitions(world_), [&](const auto& partition) {
-               return missing_in(partition, "").empty();
-           });
+    if (!missing_in_control_plane().empty() || !std::ranges::all_of(world_.brokers(), runs)) {
+        return false;
+    }
+    const auto has_lack = [&](const auto& partition) { return !missing_in(partition, "").empty(); };
+    if (last_lack_ && world_.registration(*last_lack_) && has_lack(*last_lack_)) return false;
+    const std::vector<model::TopicPartition> all = all_partitions(world_);
+    const auto lacking = std::ranges::find_if(all, has_lack);
+    if (lacking != all.end()) last_lack_ = *lacking;
+    return lacking == all.end();
 }
 
 model::HealingEnded RecoveryCheck::result() const {

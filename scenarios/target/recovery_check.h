@@ -1,5 +1,6 @@
 #pragma once
 
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -38,6 +39,8 @@ private:
 
     const World& world_;
     const std::set<std::string> living_;
+    /// The partition that is_whole() found lacking last. It is checked before the list is built.
+    mutable std::optional<model::TopicPartition> last_lack_;
 };
 
 }  // namespace assize::scenarios

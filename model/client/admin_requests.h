@@ -83,7 +83,7 @@ AdminResult<typename Request::Response> Admin::ask_controller(sim::Fiber& fiber,
     const auto has_moved = [](wire::ErrorCode code) {
         return code == wire::ErrorCode::kNotController;
     };
-    if (answer && !has_moved(wire::first_error(*answer, has_moved))) return std::move(*answer);
+    if (answer && !has_moved(first_error(*answer, has_moved))) return std::move(*answer);
     controller_.reset();
     if (answer) return admin_failure(wire::ErrorCode::kNotController);
     return admin_failure(answer.error());

@@ -47,7 +47,8 @@ void Assembly::learn_sends() {
     if (const RunOutline* outline = parts_.log.outline()) {
         for (const auto& [id, counts] : outline->sends) {
             const auto index = parts_.log.find(sim::EventId(id));
-            if (index) sends_.emplace(*index, Sends{counts.first, counts.second});
+            if (index && counts.first > 0)
+                sends_.emplace(*index, Sends{counts.first, counts.second});
         }
         return;
     }

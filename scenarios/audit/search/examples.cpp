@@ -119,7 +119,7 @@ void Examples::queue_timeline(Cell& cell, const RunHarm::Column& shown,
     waiting_.push_front({std::move(arguments), [&cell, path] { cell.timeline = path; }});
 }
 
-bool Examples::draw() {
+std::size_t Examples::draw() {
     running_.remove_if([](std::pair<Drawing, ChildProcess>& each) {
         const std::optional<int> status = each.second.exit_status();
         if (status && status <= 2) each.first.on_written();  // A verdict.
@@ -132,7 +132,7 @@ bool Examples::draw() {
         if (!process.start(drawing.arguments, StandardOutput::kToStandardError))
             running_.pop_back();
     }
-    return !running_.empty();
+    return running_.size() + waiting_.size();
 }
 
 }  // namespace assize::scenarios::audit

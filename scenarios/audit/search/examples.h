@@ -34,8 +34,8 @@ public:
                                               const RowRuns::Stop& stop_shrinking,
                                               const RowRuns::Stop& stop);
     /// Begins to draw written plans, in other processes, and gives finished timelines and reports
-    /// to their cells. Does not wait. Returns true if some are not finished.
-    bool draw();
+    /// to their cells. Does not wait. Returns the number of unfinished drawings.
+    std::size_t draw();
 
 private:
     struct Example {

@@ -97,6 +97,7 @@ void FixSearch::set_goals(const AuditResult& result) {
 
 void FixSearch::fix_each() {
     using enum Cell::Remedy;
+    std::size_t most = 0;
     for (Goal& goal : goals_) {
         is_waiting_ = false;
         goal.fix = smallest_fix(goal, {});
@@ -108,7 +109,11 @@ void FixSearch::fix_each() {
         if (!earlier.empty() && std::ranges::any_of(goal.runs, refutes_earlier)) earlier.clear();
         goal.fix = earlier;
         goal.remedy = !goal.fix.empty() ? kFound : is_waiting_ ? kOutOfTime : kNone;
+        // A loss may need many short batches. Lesser harm then only gets the idle workers.
+        if (goal.harm == Harm::kLost && is_waiting_)
+            most = std::max(wanted_.size(), runs_.workers());
     }
+    if (most > 0) wanted_.resize(std::min(wanted_.size(), most));
 }
 
 /// Tries all fixes together. A cell that is not clear then gets one other fix, or else none.

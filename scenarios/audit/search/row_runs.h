@@ -37,8 +37,9 @@ public:
     const Deployment& deployment() const { return deployment_; }
     const SmallCluster& cluster() const { return clusters_[kUnchanged]; }
     KafkaVersion release() const { return deployment_.version.value_or(KafkaVersion{}); }
+    std::size_t workers() const { return static_cast<std::size_t>(workers_); }
     /// Returns a number of jobs with which run() keeps the workers busy for most of its time.
-    std::size_t batch_size() const { return 8 * static_cast<std::size_t>(workers_); }
+    std::size_t batch_size() const { return 8 * workers(); }
 
     /// Returns the number of the cluster after the changes; equal clusters have the same. None if
     /// Kafka would reject them.

@@ -180,9 +180,11 @@ sim::Result<AuditResult, std::string> Auditor::go() {
         auto written =
             examples_->write_next(static_cast<std::int64_t>(runs), until(end, step), stop);
         if (!written) return sim::Failure(std::move(written.error()));
+        // A timeline is worth more than a smaller plan, so shrinking waits for the drawings.
+        while (!stop() && examples_->draw() > (left > 1 ? runs_.workers() : 0))
+            poll(nullptr, 0, 10);
     }
     fixes_.search(result_, until(kLastFixesUntil, "trying changes of settings"));
-    while (!stop() && examples_->draw()) poll(nullptr, 0, 10);
     return std::move(result_);
 }
 

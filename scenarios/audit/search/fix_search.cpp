@@ -118,7 +118,7 @@ void FixSearch::fix_each() {
 
 /// Tries all fixes together. A cell that is not clear then gets one other fix, or else none.
 void FixSearch::reconcile() {
-    std::set<const Goal*> replaced;
+    std::set<std::pair<std::size_t, Harm>> replaced;
     while (true) {
         const Set all = all_fixes();
         Goal* harmed = nullptr;
@@ -131,7 +131,8 @@ void FixSearch::reconcile() {
             reconciled_ = all;
             return;
         }
-        const Set other = replaced.insert(harmed).second ? smallest_fix(*harmed, all) : Set{};
+        const bool is_first = replaced.emplace(harmed->row, harmed->harm).second;
+        const Set other = is_first ? smallest_fix(*harmed, all) : Set{};
         if (is_waiting_) return;
         if (other.empty()) resolve_conflict(*harmed, all);
         if (is_waiting_) return;

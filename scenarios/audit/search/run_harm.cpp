@@ -69,7 +69,8 @@ RunHarm::Column outage_column(const std::optional<checkers::ClientOutage>& outag
             .topics = {outage->topic},
             .longest = outage->length(),
             .property = std::string(to_string(checkers::Property::kClusterRecovers)),
-            .partition = outage->partition};
+            // Sends that never got a partition wait for their topic.
+            .partition = outage->partition == outage->topic ? "" : outage->partition};
 }
 
 }  // namespace

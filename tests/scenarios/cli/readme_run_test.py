@@ -81,8 +81,14 @@ class ReadmeRun(unittest.TestCase):
                 # These need the build tree or the git repository.
                 if command[0] != "./assize" or command[1] == "test" or "commit" in command:
                     self.assertTrue(is_run_by_ci(command))
-                else:
+                elif command[1] != "audit":  # That has its own test.
                     self.assize(*shortened(command[1:]))
+
+    def test_each_line_of_the_audit_that_is_shown_is_a_real_one(self):
+        [command] = [command for command in commands_of(README) if command[1] == "audit"]
+        shown = block_of(shlex.join(command[1:])).search(README.read_text(encoding="utf-8"))[0]
+        said = self.assize(*command[1:]).splitlines()
+        self.assertEqual([line for line in shown.splitlines() if line not in said], [])
 
     def test_the_planted_bug_of_the_examples_is_found(self):
         [command] = [command for command in commands_of(EXAMPLES) if "--bug" in command]

@@ -87,6 +87,7 @@ struct AuditResult {
     std::string reproduce = {};  // The command that repeats these runs.
     /// All fixes at once, if the runs of their rows were repeated so, and their cells stayed clear.
     std::optional<Fix> all_fixes = std::nullopt;
+    std::vector<std::string> topics_left_out = {};  // In no group: nothing is known of them.
 };
 
 }  // namespace assize::scenarios::audit

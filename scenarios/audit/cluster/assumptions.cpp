@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <charconv>
+#include <map>
 #include <set>
 
 namespace assize::scenarios::audit {
@@ -42,6 +43,14 @@ constexpr LaterProtection kLaterProtections[] = {
     {{2, 7}, "ISR changes by the controller (KIP-497)"},
     {{2, 8}, "topic ids (KIP-516)"},
     {{3, 6}, "the verification of transactional writes (KIP-890)"},
+};
+
+/// The defaults of topics. Each has true if a smaller value is weaker.
+constexpr std::pair<const char*, bool> kDefaultsOfTopics[] = {
+    {"default.replication.factor", true},       {"min.insync.replicas", true},
+    {"offsets.topic.replication.factor", true}, {"transaction.state.log.replication.factor", true},
+    {"transaction.state.log.min.isr", true},    {"unclean.leader.election.enable", false},
+    {"log.flush.interval.messages", false},     {"log.flush.interval.ms", false},
 };
 
 void add_assumption(Deployment& deployment, Note::Weight weight, std::string text) {
@@ -177,6 +186,36 @@ Deployment with_assumptions(Deployment deployment) {
     assume_earlier_defaults(deployment);
     assume_clients(deployment);
     return deployment;
+}
+
+void assume_weakest_broker(Deployment& deployment) {
+    const auto size = [](const std::string& value) {
+        return std::pair(value.empty() || value == "true", whole_number_in(value));
+    };
+    for (const auto& [key, is_smaller_weaker] : kDefaultsOfTopics) {
+        std::map<std::string, std::set<std::int32_t>> brokers;  // By value.
+        for (const Node* node : brokers_in(deployment)) {
+            brokers[value_in(node->config, model::config::Scope::kBroker, key)].insert(node->id);
+        }
+        if (brokers.size() < 2) continue;
+        std::vector<std::string> parts;
+        std::string weakest = brokers.begin()->first;
+        for (const auto& [value, ids] : brokers) {
+            parts.push_back(fmt::format("{} at broker {}", value.empty() ? "not set" : value,
+                                        fmt::join(ids, ", ")));
+            if ((size(value) < size(weakest)) == is_smaller_weaker) weakest = value;
+        }
+        for (Node& node : deployment.nodes) {
+            node.config[key] = weakest;
+            if (weakest.empty()) node.config.erase(key);
+        }
+        // It comes first, since a difference is probably a mistake.
+        deployment.assumed.insert(
+            deployment.assumed.begin(),
+            {Note::Weight::kLoss,
+             fmt::format("The brokers disagree on {} ({}): all are simulated with the weakest.",
+                         key, fmt::join(parts, "; "))});
+    }
 }
 
 std::vector<const Node*> brokers_in(const Deployment& deployment) {

@@ -14,6 +14,10 @@ namespace assize::scenarios::audit {
 /// an assumed client has an index beyond `sources`. A second call changes only the notes.
 Deployment with_assumptions(Deployment deployment);
 
+/// Where brokers disagree on a default of topics, gives all the weakest value, and adds a note.
+/// Requires: the values are canonical, as keep_simulated_keys() makes them.
+void assume_weakest_broker(Deployment& deployment);
+
 /// Returns the brokers or the controllers. A combined node is in both lists.
 std::vector<const Node*> brokers_in(const Deployment& deployment);
 std::vector<const Node*> controllers_in(const Deployment& deployment);

@@ -79,6 +79,7 @@ using RemedyOf = KnownRemedy::Of;
 using RemedyIf = KnownRemedy::If;
 /// The cheapest first: settings of clients, of the cluster, more hardware, and last a sync of each
 /// write. Timeouts return to Kafka's defaults. Rows without harms are only needed by others.
+/// A sync ends no outage, but a change that ends one may need it in order to lose nothing.
 constexpr KnownRemedy kKnownRemedies[] = {
     {"LS", RemedyOf::kProducers, "acks", RemedyIf::kOther, "all"},
     {"DO", RemedyOf::kProducers, "enable.idempotence", RemedyIf::kOther, "true",
@@ -92,7 +93,10 @@ constexpr KnownRemedy kKnownRemedies[] = {
     {"LDOS", RemedyOf::kTopics, "unclean.leader.election.enable", RemedyIf::kOther, "false"},
     {"LDOSWR", RemedyOf::kNodes, Change::kVolumes, RemedyIf::kOther, "true"},
     {"LDOSWR", RemedyOf::kTopics, Change::kRacks, RemedyIf::kLess, "3"},
-    {"LDOSWR", RemedyOf::kTopics, Change::kReplicationFactor, RemedyIf::kLess, "3", "brokers"},
+    // With three replicas and a minimum ISR of one, the rows of the last replica would lose
+    // records.
+    {"LDOSWR", RemedyOf::kTopics, Change::kReplicationFactor, RemedyIf::kLess, "3",
+     "min.insync.replicas brokers"},
     {"DSWR", RemedyOf::kInternalTopics, Change::kReplicationFactor, RemedyIf::kLess, "3",
      "brokers"},
     {"LDOS", RemedyOf::kTopics, "min.insync.replicas", RemedyIf::kLess, "2",
@@ -113,7 +117,7 @@ constexpr KnownRemedy kKnownRemedies[] = {
     {"", RemedyOf::kNodes, Change::kBrokers, RemedyIf::kLess, "3"},
     {"LDOSWR", RemedyOf::kNodes, Change::kVoters, RemedyIf::kLess, "3"},
     {"LSWR", RemedyOf::kNodes, Change::kRacks, RemedyIf::kLess, "3", "brokers"},
-    {"LDOS", RemedyOf::kTopics, "flush.messages", RemedyIf::kMore, "1"},
+    {"LDOSWR", RemedyOf::kTopics, "flush.messages", RemedyIf::kMore, "1"},
     {"DS", RemedyOf::kInternalTopics, "flush.messages", RemedyIf::kMore, "1"},
 };
 
@@ -222,6 +226,25 @@ void propose_remedy(Candidate& candidate, const KnownRemedy& remedy, const Deplo
     }
 }
 
+/// Adds a remedy, and if that changes anything, those that it needs, with their needs.
+void propose_with_needs(Candidate& candidate, const KnownRemedy& remedy,
+                        const Deployment& deployment, const std::vector<TopicTraits>& topics,
+                        std::set<const KnownRemedy*>& proposed) {
+    if (!proposed.insert(&remedy).second) return;
+    const std::size_t before = candidate.size();
+    propose_remedy(candidate, remedy, deployment, topics);
+    if (candidate.size() == before) return;
+    for (const std::string_view key : model::config::Words(remedy.needs)) {
+        for (const KnownRemedy& needed : kKnownRemedies) {
+            // Internal topics can inherit a minimum ISR, and then need replicas, but nothing else.
+            const bool is_needless =
+                needed.of == RemedyOf::kInternalTopics && key != Change::kReplicationFactor;
+            if (needed.key != key || is_needless) continue;
+            propose_with_needs(candidate, needed, deployment, topics, proposed);
+        }
+    }
+}
+
 }  // namespace
 
 Deployment with_changes(Deployment deployment, std::span<const Change> changes) {
@@ -241,6 +264,7 @@ std::vector<Candidate> candidate_changes(const Deployment& deployment, const Sma
                                          Harm harm, std::span<const std::size_t> groups) {
     Deployment whole = with_assumptions(deployment);
     keep_simulated_keys(whole);
+    assume_weakest_broker(whole);
     // Topics of groups that were not simulated may be harmed too, so they are not left out.
     std::set<std::string> unharmed;
     const bool names_a_topic = std::ranges::any_of(
@@ -258,14 +282,12 @@ std::vector<Candidate> candidate_changes(const Deployment& deployment, const Sma
     for (const KnownRemedy& remedy : kKnownRemedies) {
         if (remedy.harms.find(initial) == std::string_view::npos) continue;
         Candidate candidate;
-        propose_remedy(candidate, remedy, whole, topics);
-        if (candidate.empty()) continue;
-        for (const std::string_view key : model::config::Words(remedy.needs)) {
-            for (const KnownRemedy& needed : kKnownRemedies) {
-                if (needed.key == key) propose_remedy(candidate, needed, whole, topics);
-            }
-        }
-        if (std::ranges::count(candidates, candidate) == 0) candidates.push_back(candidate);
+        std::set<const KnownRemedy*> proposed;
+        propose_with_needs(candidate, remedy, whole, topics, proposed);
+        const bool is_new = std::ranges::none_of(candidates, [&](const Candidate& earlier) {
+            return std::ranges::is_permutation(earlier, candidate);
+        });
+        if (!candidate.empty() && is_new) candidates.push_back(candidate);
     }
     return candidates;
 }

@@ -101,6 +101,7 @@ public:
     }
     template <Death kDeath>
     void lagging_follower();
+    template <Death kDeath>
     void last_replica();
     void lost_response();
     void consumer_crash();
@@ -310,6 +311,7 @@ void RowFaults::lagging_follower() {
     kill(leader, kDeath);
 }
 
+template <RowFaults::Death kDeath>
 void RowFaults::last_replica() {
     using namespace sim::literals;
     const std::vector<TopicPlan> topics = topics_with_replicas(scenario_, 3);
@@ -323,7 +325,7 @@ void RowFaults::last_replica() {
     }
     now_ = loss;
     away_ = seconds(1, 8);
-    kill(named(fmt::format("broker-{}", replicas[0])), Death::kPowerLoss);
+    kill(named(fmt::format("broker-{}", replicas[0])), kDeath);
 }
 
 void RowFaults::lost_response() {
@@ -408,8 +410,12 @@ constexpr RowKind kRowKinds[] = {
      &RowFaults::lagging_follower<RowDeath::kDiskLoss>, "{out} gets an empty disk, after {away}.",
      RowKind::Needs::kTwoReplicas},
     {"last-replica-power-loss", "A power loss of the last replica in sync",
-     &RowFaults::last_replica,
+     &RowFaults::last_replica<RowDeath::kPowerLoss>,
      "The followers are shut down in turn. Then the leader loses power, and all are started.",
+     RowKind::Needs::kThreeReplicas},
+    {"last-replica-disk-loss", "A lost disk of the last replica in sync",
+     &RowFaults::last_replica<RowDeath::kDiskLoss>,
+     "The followers are shut down in turn. Then the leader loses its disk, and all are started.",
      RowKind::Needs::kThreeReplicas},
     {"lost-response", "One lost response", &RowFaults::lost_response,
      "A broker writes a batch, but its response is dropped, or its connection is reset."},

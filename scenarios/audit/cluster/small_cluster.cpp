@@ -4,6 +4,8 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <set>
+#include <tuple>
 
 #include "model/metadata/topic_name.h"
 #include "scenarios/audit/cluster/assumptions.h"
@@ -17,11 +19,51 @@ namespace assize::scenarios::audit {
 
 namespace {
 
-// These bounds keep the cost of a run below twice that of three brokers with one topic.
-constexpr std::size_t kSimulatedGroupsMost = 4;
+// These bounds keep the cost of a run within a few times that of three brokers with one topic.
+constexpr std::size_t kSimulatedGroupsMost = 6;  // The kinds of kind_of_weakness().
+constexpr std::size_t kGroupsByCleanupMost = 4;
 constexpr std::size_t kSimulatedRacksMost = 4;
 constexpr std::size_t kSimulatedVotersMost = 5;
 constexpr std::size_t kSimulatedClientsMost = 3;  // Producers, and consumers.
+
+int kind_of_weakness(const AlikeTopics& group) {
+    const TopicTraits& topic = *group.front();
+    if (topic.replicas() == 1) return 1;
+    if (topic.config.at("unclean.leader.election.enable") == "true") return 2;
+    if (topic.is_badly_spread) return 3;
+    if (topic.replicas() == 2) return 4;
+    return topic.min_isr() == 1 ? 5 : 6;
+}
+
+/// Returns a key that is smaller for a weaker client.
+auto weakness_of_client(const Client* client) {
+    const auto value = [&](const char* key) {
+        return value_in(client->config, client->scope, key);
+    };
+    const std::string acks = value("acks");
+    return std::tuple(
+        acks != "0", acks != "1", value("enable.idempotence") != "false", value("retries") != "0",
+        !value("transactional.id").empty(), value(Client::kAutoOffsetStore) != "true",
+        value("auto.offset.reset") != "latest", value("enable.auto.commit") != "true");
+}
+
+/// Keeps the first item of each kind, and then the first others, up to `most`. Returns the rest.
+/// Both keep their order.
+template <class Item, class KindOf>
+std::vector<Item> keep_each_kind(std::vector<Item>& items, std::size_t most, KindOf kind_of) {
+    std::set<decltype(kind_of(items.front()))> kinds;
+    std::set<std::size_t> places;
+    for (std::size_t i = 0; i < items.size() && places.size() < most; ++i) {
+        if (kinds.insert(kind_of(items[i])).second) places.insert(i);
+    }
+    for (std::size_t i = 0; places.size() < most; ++i) places.insert(i);
+    std::vector<Item> kept, rest;
+    for (std::size_t i = 0; i < items.size(); ++i) {
+        (places.contains(i) ? kept : rest).push_back(items[i]);
+    }
+    items = std::move(kept);
+    return rest;
+}
 
 /// Writes the scenario file of a small cluster. Reading it back checks it, and ensures that the
 /// emitted file is what the audit ran.
@@ -30,7 +72,7 @@ public:
     explicit SmallClusterWriter(const Deployment& deployment)
         : deployment_(deployment),
           topics_(traits_of_topics(deployment)),
-          groups_(group_topics(topics_, kSimulatedGroupsMost)),
+          groups_(group_topics(topics_, kGroupsByCleanupMost)),
           racks_(brokers_by_rack(deployment)),
           defaults_(brokers_in(deployment).front()->config) {
         cluster_.assumed = deployment.assumed;
@@ -105,16 +147,16 @@ void SmallClusterWriter::bound_groups() {
                          "simulate it.",
                          topic.name, topic.replication_factor)});
     }
-    if (groups_.size() <= kSimulatedGroupsMost) return;
-    std::size_t topics = 0;
-    for (std::size_t i = kSimulatedGroupsMost; i < groups_.size(); ++i) topics += groups_[i].size();
+    const auto rest = keep_each_kind(groups_, kSimulatedGroupsMost, kind_of_weakness);
+    if (rest.empty()) return;
+    for (const AlikeTopics& group : rest) {
+        for (const TopicTraits* topic : group) cluster_.topics_left_out.push_back(topic->name);
+    }
     say(Note::Weight::kLoss,
-        fmt::format("Only the {} weakest of {} groups of topics are simulated. The others have {} "
-                    "topics, the weakest of them {} ({}). Audit again after the changes.",
-                    kSimulatedGroupsMost, groups_.size(), topics,
-                    groups_[kSimulatedGroupsMost].front()->name,
-                    describe_topics(groups_[kSimulatedGroupsMost], racks_.size() > 1)));
-    groups_.resize(kSimulatedGroupsMost);
+        fmt::format("Only {} of {} groups of topics are simulated, with the weakest of each kind. "
+                    "The weakest other topic is {} ({}). Audit again after the changes.",
+                    groups_.size(), groups_.size() + rest.size(), rest.front().front()->name,
+                    describe_topics(rest.front(), racks_.size() > 1)));
 }
 
 void SmallClusterWriter::choose_brokers() {
@@ -150,6 +192,14 @@ void SmallClusterWriter::choose_brokers() {
     }
     std::erase_if(racks_, [](const auto& rack) { return rack.empty(); });
     if (chosen == brokers) return;
+    const auto durable =
+        static_cast<std::size_t>(std::ranges::count_if(brokers_in(deployment_), &Node::has_volume));
+    if (durable > 0 && durable < brokers) {
+        say(Note::Weight::kLoss,
+            fmt::format("{} of {} brokers have no volume. These were taken first, since Kafka "
+                        "places replicas without regard to volumes.",
+                        brokers - durable, brokers));
+    }
     say(Note::Weight::kNone,
         fmt::format("{} brokers are simulated as {}{}: a fault reaches a partition only through "
                     "its replicas.",
@@ -316,21 +366,27 @@ void SmallClusterWriter::add_group(const AlikeTopics& group, const std::string& 
 }
 
 void SmallClusterWriter::write_clients(model::config::Scope scope) {
-    std::vector<model::config::Settings> written;
+    std::vector<const Client*> clients;
     for (const Client& client : deployment_.clients) {
-        if (client.scope != scope || std::ranges::count(written, client.config) > 0) continue;
-        if (written.size() == kSimulatedClientsMost) {
-            cluster_.ignored.push_back(
-                {Note::Weight::kLoss,
-                 fmt::format("Only {} clients of a kind are simulated: audit this one separately.",
-                             kSimulatedClientsMost),
-                 deployment_.sources[client.source].path});
-            continue;
-        }
-        written.push_back(client.config);
+        const auto is_same = [&](const Client* other) { return other->config == client.config; };
+        if (client.scope != scope || std::ranges::any_of(clients, is_same)) continue;
+        clients.push_back(&client);
+    }
+    if (clients.size() > kSimulatedClientsMost) {
+        std::ranges::stable_sort(clients, {}, weakness_of_client);
+    }
+    for (const Client* left : keep_each_kind(clients, kSimulatedClientsMost, weakness_of_client)) {
+        cluster_.ignored.push_back(
+            {Note::Weight::kLoss,
+             fmt::format("Only {} clients of a kind are simulated, the weakest that differ: audit "
+                         "this one separately.",
+                         kSimulatedClientsMost),
+             deployment_.sources[left->source].path});
+    }
+    std::size_t number = 0;
+    for (const Client* client : clients) {
         for (std::size_t i = 0; i < groups_.size(); ++i) {
-            const std::size_t number = (written.size() - 1) * groups_.size() + i + 1;
-            write_client(client, cluster_.groups[i].simulated, std::to_string(number));
+            write_client(*client, cluster_.groups[i].simulated, std::to_string(++number));
         }
     }
 }
@@ -368,6 +424,7 @@ sim::Result<SmallCluster, std::vector<FileError>> small_cluster_of(const Deploym
     if (auto errors = keep_simulated_keys(whole); !errors.empty()) {
         return sim::Failure(std::move(errors));
     }
+    assume_weakest_broker(whole);
     SmallCluster cluster = SmallClusterWriter(whole).write();
     auto scenario = read_scenario(cluster.file, "audit.toml");
     if (!scenario) {

@@ -20,7 +20,8 @@ struct SmallCluster {
     std::string file;  // `scenario` as a scenario file, with comments.
     /// `simulated` is the name of a topic of `scenario`, or of an internal topic.
     std::vector<TopicGroup> groups = {};
-    std::vector<std::string> without_volume = {};  // Nodes of `scenario`: "broker-1".
+    std::vector<std::string> without_volume = {};   // Nodes of `scenario`: "broker-1".
+    std::vector<std::string> topics_left_out = {};  // In no group, the weakest first.
     /// Further to those of the deployment, the weightiest first.
     std::vector<Note> assumed = {};
     std::vector<Note> ignored = {};

@@ -46,6 +46,11 @@ std::string audit_junit(const AuditResult& result, const std::set<Harm>& fail_on
         }
         if (!tolerated.empty()) outcomes.push_back({"system-out", "", "", tolerated});
     }
+    if (!result.topics_left_out.empty()) {
+        const std::string topics = wording::amount(std::ssize(result.topics_left_out), "topic");
+        suite.cases.emplace_back(JunitCase{"other-topics"})
+            .outcomes.push_back({"skipped", "not simulated: " + topics});
+    }
     return to_junit(suite);
 }
 

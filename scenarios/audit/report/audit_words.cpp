@@ -185,6 +185,10 @@ Answer answer_of(const AuditResult& result) {
         }
     }
     if (!untried.empty()) details.push_back("Nothing is known of " + listed(untried, 4) + ".");
+    if (!result.topics_left_out.empty()) {
+        details.push_back("Topics that were not simulated: " + listed(result.topics_left_out, 4) +
+                          ".");
+    }
     if (!result.known_bugs.empty()) details.push_back("Some runs met a bug.");
     if (places.empty() && !details.empty()) answer.tone = reports::Tone::kUnsure;
     answer.detail = fmt::format("{}", fmt::join(details, " "));
@@ -283,7 +287,9 @@ std::string evidence_of(const Advice& advice) {
 
 std::string all_fixes_sentence(const AuditResult& result, const std::vector<Advice>& advice) {
     if (advice.size() < 2 || !advice[1].fix) return "";
-    if (!result.all_fixes) return "The fixes were not tried together.";
+    if (!result.all_fixes)
+        return "The audit was stopped, by its budget or by a signal, before it had tried the fixes "
+               "together.";
     return fmt::format("All fixes together kept their cells clear in {}.",
                        amount(result.all_fixes->runs, "run"));
 }
@@ -317,7 +323,7 @@ std::vector<EditText> edit_texts(const Fix& fix) {
 
 std::string_view bugs_title(const AuditResult& result) {
     return std::ranges::count(result.known_bugs, "", &KnownBug::caveat) == 0
-               ? "Known bugs of this Kafka release"
+               ? "Known bugs of Kafka that the simulation met"
                : "Guarantees that broke, by a bug of Kafka or of Assize";
 }
 

@@ -168,9 +168,14 @@ FixSearch::Set FixSearch::smallest_fix(const Goal& goal, const Set& others) {
         return run ? run : refuting_run(goal, set, runs);
     };
     Runs hardest{goal.runs.front()};
+    const auto clears = [&](const Set& each) { return !refuted_by(each, hardest); };
+    Set without_sync = goal.candidates;
+    std::erase_if(without_sync, [&](std::size_t each) {
+        return candidates_[each].front().key.find("flush.") != std::string::npos;
+    });
     while (true) {
-        const Set set = smallest_subset(
-            goal.candidates, [&](const Set& each) { return !refuted_by(each, hardest); });
+        Set set = smallest_subset(without_sync, clears);
+        if (set.empty()) set = smallest_subset(goal.candidates, clears);
         const auto run = set.empty() ? std::nullopt : refuted_by(set, goal.runs);
         if (!run) return set;
         hardest.insert(hardest.begin(), *run);

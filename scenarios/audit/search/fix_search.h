@@ -18,6 +18,8 @@ namespace assize::scenarios::audit {
 /// in their order until the cell is clear, and those that it does not need are removed again. A set
 /// is tried on the runs that refuted earlier sets, and only then on all runs of the row. A set
 /// that brings loss to a row without loss clears nothing. At the end all fixes are tried together.
+/// A sync of each write is tried only if no set clears the cell without it, since it costs the most
+/// and is no help against a lost disk.
 ///
 /// The search is a function of the results in RowRuns. It begins anew after each batch of runs, and
 /// asks for the first results that it lacks. So it can be stopped and continued at any time, and

@@ -54,6 +54,13 @@ std::string price_of(PricedRuns before, PricedRuns after) {
     compare("failed sends", failed_share_text);
     compare("longest write outage", longest_outage_text<Harm::kWriteOutage>);
     compare("longest read outage", longest_outage_text<Harm::kReadOutage>);
+    for (const Harm outage : {Harm::kWriteOutage, Harm::kReadOutage}) {
+        const auto has_it = [&](const RunHarm* run) { return run->has(outage); };
+        if (std::ranges::none_of(after, has_it) || std::ranges::any_of(before, has_it)) continue;
+        parts.insert(parts.begin(), fmt::format("it brings new harm, a {} outage of over {} s",
+                                                outage == Harm::kReadOutage ? "read" : "write",
+                                                kLongestFailover / sim::Duration::seconds(1)));
+    }
     for (const auto& [column, verb] : kHarmsToRecords) {
         const auto has_it = [harm = column](const RunHarm* run) { return run->has(harm); };
         const auto runs = std::ranges::count_if(after, has_it);

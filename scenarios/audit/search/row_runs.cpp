@@ -3,6 +3,7 @@
 #include <set>
 #include <utility>
 
+#include "scenarios/audit/cluster/assumptions.h"
 #include "scenarios/audit/cluster/changes.h"
 #include "scenarios/audit/cluster/fault_rows.h"
 #include "scenarios/hunt/workers/workers.h"
@@ -11,7 +12,11 @@ namespace assize::scenarios::audit {
 
 RowRuns::RowRuns(const Deployment& deployment, SmallCluster cluster, std::uint64_t seed,
                  int workers)
-    : deployment_(deployment), rows_(rows_of(cluster)), seed_(seed), workers_(workers) {
+    : deployment_(deployment),
+      release_(*with_assumptions(deployment).version),
+      rows_(rows_of(cluster)),
+      seed_(seed),
+      workers_(workers) {
     clusters_.push_back(std::move(cluster));
 }
 

@@ -36,7 +36,7 @@ public:
 
     const Deployment& deployment() const { return deployment_; }
     const SmallCluster& cluster() const { return clusters_[kUnchanged]; }
-    KafkaVersion release() const { return deployment_.version.value_or(KafkaVersion{}); }
+    KafkaVersion release() const { return release_; }
     std::size_t workers() const { return static_cast<std::size_t>(workers_); }
     /// Returns a number of jobs with which run() keeps the workers busy for most of its time.
     std::size_t batch_size() const { return 8 * workers(); }
@@ -56,6 +56,7 @@ public:
 
 private:
     const Deployment& deployment_;
+    const KafkaVersion release_;
     const std::vector<Row> rows_;
     const std::uint64_t seed_;
     const int workers_;

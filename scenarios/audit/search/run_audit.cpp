@@ -193,6 +193,7 @@ sim::Result<AuditResult, std::string> Auditor::go() {
 AuditResult result_before_runs(const Deployment& deployment, const SmallCluster& cluster) {
     AuditResult result{
         .deployment = deployment, .groups = cluster.groups, .rows = rows_of(cluster)};
+    result.topics_left_out = cluster.topics_left_out;
     const auto add = [](std::vector<Note>& notes, const std::vector<Note>& more) {
         notes.insert(notes.end(), more.begin(), more.end());
         std::ranges::stable_sort(notes, {}, &Note::weight);

@@ -18,13 +18,16 @@ using checkers::Impact;
 constexpr std::array kCountedImpacts{Impact::kLost, Impact::kRepeated, Impact::kReordered,
                                      Impact::kSkipped};
 
-/// Only a range excludes releases. Other texts name the release in which the bug was looked for.
-bool release_has_bug(KafkaVersion release, const checkers::CaveatInfo& bug) {
+/// Only a range excludes releases. Other texts name the release in which the bug was looked for,
+/// and give no answer about another.
+std::optional<bool> release_has_bug(KafkaVersion release, const checkers::CaveatInfo& bug) {
     KafkaVersion first;
     KafkaVersion last;
     const int numbers = std::sscanf(std::string(bug.versions).c_str(), "%d.%d to %d.%d",
                                     &first.major, &first.minor, &last.major, &last.minor);
-    return numbers < 4 || (first <= release && release <= last);
+    if (numbers == 4) return first <= release && release <= last;
+    if (bug.versions.starts_with("all") || (numbers == 2 && first == release)) return true;
+    return std::nullopt;
 }
 
 std::string explanation_of(const checkers::ImpactTotal& total, const Outcome& outcome) {
@@ -82,10 +85,15 @@ RunHarm harm_of(const Outcome& outcome, KafkaVersion release) {
         const checkers::CaveatInfo& caveat = *checkers::find_caveat(id);
         if (caveat.is_open()) return {};
         if (caveat.kind != checkers::CaveatKind::kKafkaBug) continue;
-        if (!release_has_bug(release, caveat)) return {};
+        const std::optional<bool> has_bug = release_has_bug(release, caveat);
+        if (has_bug == false) return {};
+        const std::string doubt =
+            has_bug ? ""
+                    : fmt::format("; it is not known whether {}.{} has it, and its harm is counted",
+                                  release.major, release.minor);
         run.bugs.push_back(
             {.caveat = id,
-             .summary = fmt::format("{} (known of: {})", caveat.summary, caveat.versions),
+             .summary = fmt::format("{} (known of: {}{})", caveat.summary, caveat.versions, doubt),
              .workaround = std::string(caveat.workaround),
              .fault = {}});
     }

@@ -104,7 +104,8 @@ ExitCode exit_code_of_audit(const audit::AuditResult& result,
         if (has_harm(row, fail_on)) return ExitCode::kViolated;
         // A check of a repository must not pass for lack of runs.
         const bool is_untried = row.runs == 0 && row.not_applicable.empty();
-        if (is_untried && !fail_on.empty()) code = ExitCode::kUndecided;
+        if ((is_untried || !result.topics_left_out.empty()) && !fail_on.empty())
+            code = ExitCode::kUndecided;
     }
     return code;
 }

@@ -57,9 +57,10 @@ class Answers(unittest.TestCase):
         self.assertEqual(audit.json["read"]["zookeepers"], 3)
         self.assertEqual(audit.rows["crash"]["lost"], 0)
         for fault in ("lagging-follower-then-power-loss", "lagging-follower-then-disk-loss"):
-            # Each of the two puts a second replica of every acknowledged record in the ISR.
-            self.assertIn(changes(audit, fault, "lost"),
-                          ({"default.replication.factor": "3"}, {"min.insync.replicas": "2"}))
+            # The offsets inherit the minimum, and with two replicas a crash would stop commits.
+            self.assertEqual(changes(audit, fault, "lost"),
+                             {"default.replication.factor": "3", "min.insync.replicas": "2",
+                              "offsets.topic.replication.factor": "3"})
         self.assertRegex(audit.done.stdout, r"2\.4 is simulated as 3\.9")
 
     def test_one_replica_loses_records_in_spite_of_min_insync_replicas(self):

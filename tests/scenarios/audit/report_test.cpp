@@ -56,6 +56,13 @@ TEST(AuditReport, ARowWithoutAVerdictDoesNotLookClean) {
     EXPECT_EQ(answer_line(result), "No run ended with a verdict");
 }
 
+TEST(AuditReport, ATopicThatWasNotSimulatedDoesNotLookClean) {
+    AuditResult result = harmless_audit();
+    result.topics_left_out = {"ledger"};
+    EXPECT_SHOWN(table_text(result, Color::kNo), "Topics that were not simulated: ledger.");
+    EXPECT_SHOWN(audit_junit(result, {}, ""), "not simulated: 1 topic");
+}
+
 TEST(AuditReport, AFixIsShownOnceWithAllItsCellsAndLines) {
     AuditResult result = harmless_audit();
     const Fix fix{{{model::config::Scope::kBroker, "min.insync.replicas", "1", "2"}},
@@ -82,7 +89,7 @@ TEST(AuditReport, AFixIsShownOnceWithAllItsCellsAndLines) {
 [?] No fix was found in time: try a larger --budget
   harm    duplicated: power-loss
 
-Known bugs of this Kafka release
+Known bugs of Kafka that the simulation met
   stale-min-isr, in 2 runs of crash: It is stale
   avoid   Restart
   example assize replay 'my plan.toml'

@@ -73,6 +73,15 @@ TEST(HarmOfRun, ABugOfKafkaCountsOnlyInTheReleasesThatHaveIt) {
     EXPECT_FALSE(later.has_verdict);
 }
 
+TEST(HarmOfRun, ABugThatWasSeenInAnotherReleaseCountsAndThatIsSaid) {
+    Outcome outcome = outcome_with_loss();
+    outcome.caveats = {"wiped-replica-not-elected"};
+    EXPECT_TRUE(harm_of(outcome, {4, 4}).bugs.at(0).summary.ends_with("(known of: 4.4.0)"));
+    const RunHarm earlier = harm_of(outcome, {3, 6});
+    EXPECT_TRUE(earlier.has(Harm::kLost));
+    EXPECT_NE(earlier.bugs.at(0).summary.find("not known whether 3.6 has it"), std::string::npos);
+}
+
 TEST(HarmOfRun, ABrokenPromiseWithoutAKnownCauseIsListed) {
     Outcome outcome = outcome_with_loss();
     outcome.failures = {{.property = "a", .signature = "a-1", .unpromised = "acks=1"}};
@@ -90,6 +99,42 @@ TEST(PriceOfFix, NamesFailedSendsAndNewHarm) {
     EXPECT_EQ(price_of(std::vector{&before}, std::vector<const RunHarm*>{&after}),
               "median latency of a send 4.0 ms instead of 1.5 ms; failed sends 1% instead of 0%; "
               "records duplicated in 1 of the runs instead of none");
+}
+
+TEST(PriceOfFix, BeginsWithAnOutageThatIsNewHarm) {
+    const RunHarm before;
+    RunHarm after;
+    after.columns[static_cast<std::size_t>(Harm::kReadOutage)] = {
+        .cause = "no leader", .longest = sim::Duration::seconds(116)};
+    EXPECT_EQ(price_of(std::vector{&before}, std::vector<const RunHarm*>{&after}),
+              "it brings new harm, a read outage of over 55 s; longest read outage 116 s instead "
+              "of 0 s");
+}
+
+TEST(SearchOnLastReplica, TwoChangesArePreferredToASyncOfEachWrite) {
+    const Deployment deployment =
+        read_texts({{"server.properties",
+                     "node.id=1\ndefault.replication.factor=3\n"
+                     "process.roles=broker,controller\n"
+                     "controller.quorum.voters=1@a:1,2@b:1,3@c:1\n"},
+                    {"producer.properties", "bootstrap.servers=a:9092\nacks=1\n"}})
+            .value();
+    const SmallCluster cluster = small_cluster_of(deployment).value();
+    for (const char* fault : {"last-replica-power-loss", "last-replica-disk-loss"}) {
+        AuditResult result = result_before_runs(deployment, cluster);
+        const auto row = std::ranges::find(result.rows, fault, &Row::fault);
+        const auto index = static_cast<std::size_t>(row - result.rows.begin());
+        RowRuns runs(deployment, cluster, 1, 1);
+        const RowRuns::Stop never = [] { return false; };
+        runs.run({{RowRuns::kUnchanged, index, 0}, {RowRuns::kUnchanged, index, 1}}, never);
+        Cell& lost = row->cells[static_cast<std::size_t>(Harm::kLost)];
+        for (const RunHarm* run : runs.unchanged(index)) lost.runs += run->has(Harm::kLost);
+        FixSearch(runs).search(result, never);
+        ASSERT_TRUE(lost.fix) << fault;
+        std::set<std::string> keys;
+        for (const Change& change : lost.fix->changes) keys.insert(change.key);
+        EXPECT_EQ(keys, (std::set<std::string>{"acks", "min.insync.replicas"})) << fault;
+    }
 }
 
 /// Three brokers whose topics have one replica, and three runs of the row of lost disks.

@@ -34,9 +34,16 @@ TEST(Changes, AgainstALossASoundClusterCanOnlySyncEachWrite) {
                 testing::ElementsAre("log.flush.interval.messages=1"));
 }
 
-TEST(Changes, ThreeReplicasBringThreeBrokers) {
+TEST(Changes, ThreeReplicasBringThreeBrokersAndAMinimumIsrOfTwo) {
     EXPECT_THAT(candidates_in_words(brokers_with(1, {}), Harm::kLost),
-                Contains("default.replication.factor=3 brokers=3"));
+                testing::ElementsAre("default.replication.factor=3 min.insync.replicas=2 "
+                                     "offsets.topic.replication.factor=3 brokers=3",
+                                     "log.flush.interval.messages=1"));
+}
+
+TEST(Changes, AFixOfAnOutageCanHaveASyncAgainstTheLossThatItBrings) {
+    EXPECT_THAT(candidates_in_words(sound_brokers(), Harm::kWriteOutage),
+                Contains("log.flush.interval.messages=1"));
 }
 
 TEST(Changes, IdempotenceBringsTheSettingsThatItNeeds) {

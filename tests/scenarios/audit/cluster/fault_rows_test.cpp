@@ -76,6 +76,9 @@ TEST(FaultRows, AMinimumIsrOfOneLosesRecordsWithTheLastReplicaInSync) {
     };
     EXPECT_TRUE(row_shows(with_replicas("2"), "lagging-follower-then-power-loss", kLostRecords));
     EXPECT_TRUE(row_shows(with_replicas("3"), "last-replica-power-loss", kLostRecords));
+    const Deployment syncing = brokers_with(
+        3, {{"default.replication.factor", "3"}, {"log.flush.interval.messages", "1"}});
+    EXPECT_TRUE(row_shows(syncing, "last-replica-disk-loss", kLostRecords));
 }
 
 TEST(FaultRows, WithoutVolumesOneNewPodLosesNothingButAllAtOnceDo) {

@@ -89,20 +89,60 @@ TEST(SmallCluster, ThousandsOfTopicsOnThirtyBrokersBecomeAFewOnFewWithTheSameRac
     EXPECT_EQ(*read_scenario(cluster.file, "audit.toml"), cluster.scenario);
 }
 
-TEST(SmallCluster, OfTooManyGroupsTheWeakestAreSimulatedAndThatIsSaid) {
+TEST(SmallCluster, OfTooManyGroupsTheWeakestOfEachKindAreSimulatedAndThatIsSaid) {
     Deployment deployment = sound_brokers();
     deployment.topics = {{"safe", 1, 3},
                          {"one", 1, 1},
                          {"compacted", 1, 1, {}, {{"cleanup.policy", "compact"}}},
+                         {"synced", 1, 1, {}, {{"flush.messages", "1"}}},
+                         {"rarely-synced", 1, 1, {}, {{"flush.messages", "100"}}},
                          {"two", 1, 2},
                          {"lax", 1, 3, {}, {{"min.insync.replicas", "1"}}},
                          {"unclean", 1, 3, {}, {{"unclean.leader.election.enable", "true"}}}};
     const SmallCluster cluster = valid_cluster_of(deployment);
     std::vector<std::string> simulated;
     for (const TopicPlan& topic : cluster.scenario.topics) simulated.push_back(topic.name);
-    EXPECT_THAT(simulated, ElementsAre("one", "two", "lax", "unclean"));
+    EXPECT_THAT(simulated, ElementsAre("one", "rarely-synced", "two", "lax", "unclean", "safe"));
     EXPECT_THAT(cluster.groups[0].names, ElementsAre("one", "compacted"));
-    EXPECT_THAT(joined_notes(cluster.assumed), HasSubstr("the weakest of them safe"));
+    EXPECT_THAT(joined_notes(cluster.assumed), HasSubstr("The weakest other topic is synced"));
+    EXPECT_THAT(cluster.topics_left_out, ElementsAre("synced"));
+}
+
+TEST(SmallCluster, OfTooManyClientsTheWeakestThatDifferAreSimulated) {
+    Deployment deployment = sound_brokers();
+    for (const char* acks : {"all", "1"}) {
+        for (const char* linger : {"1", "2", "3"}) {
+            deployment.clients.push_back(
+                {Scope::kProducer, 0, {{"acks", acks}, {"linger.ms", linger}}});
+        }
+    }
+    const SmallCluster cluster = valid_cluster_of(deployment);
+    std::vector<std::string> acks;
+    for (const auto& each : cluster.scenario.producers) acks.push_back(each.config.at("acks"));
+    EXPECT_THAT(acks, ElementsAre("1", "1", testing::Ne("1")));
+    EXPECT_EQ(cluster.ignored.size(), 3u);
+}
+
+TEST(SmallCluster, BrokersThatDisagreeAreNamedAndAllGetTheWeakestValue) {
+    for (const std::size_t odd : {0u, 2u}) {
+        Deployment deployment = sound_brokers();
+        deployment.nodes[odd].config["min.insync.replicas"] = "1";
+        deployment.nodes[odd].config["unclean.leader.election.enable"] = "true";
+        deployment.nodes[odd].config["log.flush.interval.ms"] = "10";
+        const SmallCluster cluster = valid_cluster_of(deployment);
+        EXPECT_EQ(cluster.groups[0].description,
+                  "3 replicas, min.insync.replicas=1, unclean.leader.election.enable=true, delete");
+        EXPECT_THAT(joined_notes(cluster.assumed),
+                    HasSubstr("min.insync.replicas (1 at broker " + std::to_string(odd + 1)));
+    }
+}
+
+TEST(SmallCluster, OfMixedBrokersThoseWithoutAVolumeAreTakenAndThatIsSaid) {
+    Deployment deployment = sound_brokers(6);
+    for (const std::size_t i : {3u, 4u, 5u}) deployment.nodes[i].has_volume = false;
+    const SmallCluster cluster = valid_cluster_of(deployment);
+    EXPECT_EQ(cluster.without_volume.size(), 3u);
+    EXPECT_THAT(joined_notes(cluster.assumed), HasSubstr("3 of 6 brokers have no volume"));
 }
 
 TEST(SmallCluster, IgnoredKeysAreListedByReasonWithAMisspeltOneFirst) {

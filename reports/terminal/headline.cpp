@@ -170,7 +170,14 @@ std::vector<std::string> others(const Lead& lead, const Verdict& verdict) {
     for (const PropertyVerdict& each : verdict.properties) {
         if (each.status != Status::kUndecided || !is_promised(each) || verdict.is_accepted(each))
             continue;
-        also.push_back("UNDECIDED " + each.summary);
+        // Without this, records would be called both lost and unchecked.
+        const bool is_beside_loss = lead.impact && lead.impact->impact == Impact::kLost &&
+                                    !each.caveat && each.name == "durability.acked-survives";
+        if (is_beside_loss) {
+            also.push_back(
+                fmt::format("UNDECIDED {}, which sees no logs but only the final read", each.name));
+        }
+        also.push_back((is_beside_loss ? "where " : "UNDECIDED ") + each.summary);
         break;
     }
     return also;

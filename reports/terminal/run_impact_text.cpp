@@ -82,7 +82,7 @@ void add_outages(std::vector<ImpactLine>& lines, const RunImpact& run_impact, Ou
     std::int64_t others = -std::ssize(texts);
     for (const checkers::Outage& each : run_impact.cluster_outages) others += each.times;
     std::vector<std::string> rest;
-    add_count(rest, is_short ? 0 : others, "more for less");
+    add_count(rest, is_short ? 0 : others, others == 1 ? "other outage" : "other outages");
     if (run_impact.elections > 0) rest.push_back(elections_in_words(run_impact));
     if (texts.empty()) return lines.push_back({"outages", std::move(rest)});
     if (!rest.empty()) texts.back() += fmt::format("; {}", fmt::join(rest, ", "));
@@ -159,7 +159,8 @@ ImpactLine quotas_line(const RunImpact& run_impact) {
     line.phrases.push_back(fmt::format("{} throttled for {} by {}",
                                        first.client_id.empty() ? first.user : first.client_id,
                                        short_duration(first.total), first.quota));
-    add_count(line.phrases, std::ssize(run_impact.throttled) - 1, "more for less");
+    const std::int64_t others = std::ssize(run_impact.throttled) - 1;
+    add_count(line.phrases, others, others == 1 ? "other client" : "other clients");
     return line;
 }
 
@@ -215,9 +216,15 @@ std::vector<std::string> in_words(const std::vector<checkers::Advice>& advice) {
             const bool is_known = std::ranges::find(where, each.where) != where.end();
             if (is_same(each) && !is_known) where.push_back(each.where);
         }
-        words.push_back(fmt::format("{}={} instead of {} ({}): {}", advice[i].key,
-                                    advice[i].proposed, advice[i].present, fmt::join(where, ", "),
-                                    advice[i].cost));
+        const checkers::Advice& own = advice[i];
+        // The values of these keys are addresses, of which the advice has only the number.
+        if (own.key == "controller.quorum.voters" || own.key == "zookeeper.connect") {
+            words.push_back(fmt::format("run the quorum on {} instead of {} (see {}): {}",
+                                        own.proposed, own.present, own.key, own.cost));
+            continue;
+        }
+        words.push_back(fmt::format("{}={} instead of {} ({}): {}", own.key, own.proposed,
+                                    own.present, fmt::join(where, ", "), own.cost));
     }
     return words;
 }

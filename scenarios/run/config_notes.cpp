@@ -179,6 +179,11 @@ std::vector<std::string> config_notes(const Plan& plan) {
             add(notes_on(scope, of_scope, plan.cluster.release()));
         }
     };
+    if (!setup.has_zookeeper() && plan.cluster.settings.contains("zookeeper.connect")) {
+        notes.push_back(
+            "the settings are those of a cluster with ZooKeeper, but this run has KRaft: for "
+            "ZooKeeper, add `--set cluster.zookeepers=3`");
+    }
     add_keys(NoteWeight::kOtherMode);
     if (!setup.has_zookeeper()) add(notes_on_heartbeats(setup.cluster));
     add(notes_on_replicas(setup));

@@ -47,7 +47,7 @@ void ClusterRecovers::tell(PropertyVerdict& verdict, const Scope& scope) const {
     verdict.summary = "the cluster did not recover: " + lacks;
     verdict.expected = fmt::format("a recovery of the cluster after {}, when healing began",
                                    in_ms(healing.began_at));
-    verdict.observed = fmt::format("at {}: {}", in_ms(healing.ended_at), lacks);
+    verdict.observed = fmt::format("no recovery until {}", in_ms(healing.ended_at));
     verdict.witness = {{*healing.ended, "violated here"},
                        {last_fault_, "the last fault"},
                        {*healing.began, "the healing begins"}};

@@ -93,9 +93,12 @@ public:
     void write_numbers() {
         const auto kinds = static_cast<std::int64_t>(result_.kinds.size());
         const std::int64_t ms = std::max<std::int64_t>(result_.wall_ns / 1'000'000, 1);
-        write("runs", fmt::format("{}, {} a second; {} of failure", many(result_.runs, "seed"),
-                                  reports::grouped(result_.runs * 1000 / ms),
-                                  kinds == 0 ? "no kind" : many(kinds, "kind")));
+        const std::string failures = kinds > 0 ? many(kinds, "kind") + " of failure"
+                                     : result_.loss_seeds.empty()
+                                         ? "no failure"
+                                         : "losses, but none that fails the hunt (see --strict)";
+        write("runs", fmt::format("{}, {} a second; {}", many(result_.runs, "seed"),
+                                  reports::grouped(result_.runs * 1000 / ms), failures));
         for (const auto& [reason, open] : result_.open) {
             write("open", fmt::format("{} {}, first with seed {}", many(open.runs, "run"), reason,
                                       seed_text(open.seed)));

@@ -64,7 +64,7 @@ TEST(RunImpact, HasTheLongestOutageOfEachKindWithItsCauseAndTheWaitsOfClients) {
     EXPECT_EQ(text_of(run_impact),
               "records: 0 acknowledged\n"
               "outages: g was in a rebalance for 12 s: one was late\n"
-              ": t-0 had no leader for 9.6 s: it crashed; 2 more for less, 3 leader elections (1 "
+              ": t-0 had no leader for 9.6 s: it crashed; 2 other outages, 3 leader elections (1 "
               "unclean)\n"
               "waits: p could not write to t-0 for 9.0 s; c got nothing from t-1 for 20 s: c was "
               "paused\n");

@@ -103,7 +103,7 @@ TEST_F(ClusterRecoversTest, rejects_a_crashed_leader_though_the_metadata_looks_h
     trial.crash("broker-1");
     trial.healed(true);
     EXPECT_EQ(in_short(verdict()), "violated*");
-    EXPECT_THAT(verdict().observed, HasSubstr("there is no leader of orders-0"));
+    EXPECT_THAT(verdict().summary, HasSubstr("there is no leader of orders-0"));
 }
 
 TEST_F(ClusterRecoversTest, rejects_a_missing_active_controller_though_a_majority_runs) {

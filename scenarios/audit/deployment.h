@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -96,6 +97,8 @@ struct Edit {
 struct Place {
     Edit edit;
     std::int32_t counted_elsewhere = 0;  // Is subtracted from a number of nodes.
+    /// fingerprint_of() the lines that it replaces, whose text could have a secret.
+    std::optional<std::size_t> replaced = std::nullopt;
 };
 
 /// The part of a file that configures some nodes, a topic or a client.
@@ -117,7 +120,8 @@ struct Deployment {
     std::vector<Client> clients = {};
     std::vector<Note> assumed = {};
     std::vector<Note> ignored = {};
-    std::vector<Section> sections = {};  // For edits_of().
+    std::vector<Section> sections = {};     // For edits_of().
+    std::set<std::string> side_files = {};  // Were read because of a source, as .env is.
 };
 
 /// A change of one setting of a deployment.

@@ -155,6 +155,13 @@ void read_java_clients(const std::vector<InputFile>& files, Reading& reading) {
 }
 
 void translate_from_librdkafka(Written& setting) {
+    // The keys of topics can have a prefix. Their automatic commits are for the legacy consumer.
+    constexpr std::string_view kPrefix = "topic.";
+    if (setting.key.starts_with(kPrefix) && !has_any_part(setting.key, "auto.commit") &&
+        is_key_of_librdkafka(setting.key) &&
+        is_key_of_librdkafka(setting.key.substr(kPrefix.size()))) {
+        setting.key.erase(0, kPrefix.size());
+    }
     if (const LibrdkafkaKey* key = find_librdkafka_key(setting.key)) {
         setting.key = key->java;
         const auto number = model::config::read_number(setting.value);

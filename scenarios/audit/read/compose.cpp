@@ -166,7 +166,7 @@ void put_mounted_properties(const ComposeService& service, Configuration& node, 
         const bool is_folder = target == "/mnt/shared/config";
         if (!is_folder && !target.ends_with("/server.properties")) continue;
         const std::string name = source + (is_folder ? "/server.properties" : "");
-        const auto file = read_beside(*service.with("volumes").file, name);
+        const auto file = read_beside(*service.with("volumes").file, name, reading);
         if (!file) {
             return reading.refuse(
                 node.path, node.line,

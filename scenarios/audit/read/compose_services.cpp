@@ -22,12 +22,13 @@ std::vector<ComposeService::Variable> variables_in(const InputFile& file) {
         if (equals == line.npos || words.empty() || words[0][0] == '#') continue;
         const std::string_view value = model::config::trimmed({line.data() + equals + 1});
         const bool is_quoted = value.starts_with('"') || value.starts_with('\'');
-        variables.push_back(
-            {{words.back(),
-              std::string(is_quoted ? value.substr(1, value.find(value[0], 1) - 1)
-                                    : value.substr(0, value.find(" #"))),
-              file.path, number},
-             {{Edit::Kind::kReplace, words.back() + "={value}", file.path, number}}});
+        variables.push_back({{words.back(),
+                              std::string(is_quoted ? value.substr(1, value.find(value[0], 1) - 1)
+                                                    : value.substr(0, value.find(" #"))),
+                              file.path, number},
+                             {{Edit::Kind::kReplace, words.back() + "={value}", file.path, number},
+                              0,
+                              fingerprint_of(line)}});
     }
     return variables;
 }
@@ -53,7 +54,7 @@ void add_service_parts(const ComposeService::Part& part, int depth,
         auto file = part.file;
         if (base["file"]) {
             file = std::make_shared<const InputFile>(
-                read_beside(*file, base["file"].text).value_or(InputFile()));
+                read_beside(*file, base["file"].text, reading).value_or(InputFile()));
         }
         const std::string name = base.text + base["service"].text;
         if (depth == 0 || file->documents.empty() || !file->documents[0]["services"][name]) {
@@ -123,7 +124,7 @@ std::map<std::string, ComposeService::Variable> ComposeService::environment(
     for (const auto& [file, node] : parts) {
         for (const Yaml& each : items_or_scalar((*node)["env_file"])) {
             const std::string path = resolved(each.text + each["path"].text, reading);
-            if (const auto other = read_beside(*file, path)) {
+            if (const auto other = read_beside(*file, path, reading)) {
                 std::ranges::for_each(variables_in(*other), add);
             } else if (each["required"].text != "false") {
                 reading.refuse(file->path, each.line,
@@ -165,7 +166,8 @@ std::map<std::string, std::string> ComposeService::mounts(Reading& reading) cons
             if (words.empty()) continue;
             std::string target = resolved(words.back(), reading);
             if (target.ends_with('/')) target.pop_back();
-            sources[target] = words[words.size() - 2];
+            const std::string& source = words[words.size() - 2];
+            sources[target] = volumes_in_memory.contains(source) ? "" : source;
         }
         for (const Yaml& each : items_or_scalar((*part.node)["tmpfs"])) {
             sources[each.text.substr(0, each.text.find(':'))] = "";
@@ -179,7 +181,9 @@ std::vector<Place> ComposeService::places_of_volume(const std::string& folder) c
     const std::string volume = name + "-" + folder.substr(folder.rfind('/') + 1) + "-volume";
     Place mount = place_in(*file, *node, {"volumes", "-"}, volume + ":" + folder);
     for (const Yaml& each : (*node)["volumes"].children) {
-        if (each.text == folder) mount = place_in(*file, each, {}, volume + ":" + folder);
+        if (std::ranges::count(parts_of(each.text + each["target"].text, ':'), folder) == 0)
+            continue;
+        mount = place_in(*file, each, {}, volume + ":" + folder);
     }
     // In a list that an anchor shares, all services would get the same volume.
     if (mount.edit.line < node->line) {
@@ -191,9 +195,16 @@ std::vector<Place> ComposeService::places_of_volume(const std::string& folder) c
 std::vector<ComposeService> compose_services(const std::vector<InputFile>& files,
                                              Reading& reading) {
     std::map<std::string, std::string> variables;
-    if (const auto file = read_beside(files[0], ".env")) {
+    if (const auto file = read_beside(files[0], ".env", reading)) {
         for (const auto& each : variables_in(*file))
             variables[each.setting.key] = each.setting.value;
+    }
+    std::set<std::string> in_memory;
+    for (const InputFile& file : files) {
+        for (const Yaml& each : file.documents[0]["volumes"].children) {
+            if (has_any_part(each["driver_opts"]["type"].text, "tmpfs ramfs"))
+                in_memory.insert(each.key);
+        }
     }
     std::vector<ComposeService> services;
     for (const InputFile& given : files) {
@@ -211,7 +222,7 @@ std::vector<ComposeService> compose_services(const std::vector<InputFile>& files
         for (const Yaml& node : all.children) {
             auto service = std::ranges::find(services, node.key, &ComposeService::name);
             if (service == services.end()) {
-                service = services.insert(service, {node.key, {}, variables});
+                service = services.insert(service, {node.key, {}, variables, in_memory});
             }
             add_service_parts({file, &node}, 20, service->parts, reading);
         }

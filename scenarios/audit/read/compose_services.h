@@ -2,6 +2,7 @@
 
 #include <map>
 #include <memory>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -25,6 +26,7 @@ struct ComposeService {
     std::string name;
     std::vector<Part> parts;                       // The strongest is the last.
     std::map<std::string, std::string> variables;  // Of the file .env.
+    std::set<std::string> volumes_in_memory;       // Named volumes of the type tmpfs or ramfs.
 
     /// Returns the strongest part that has the key, or else the last one.
     Part with(std::string_view key) const;
@@ -36,7 +38,8 @@ struct ComposeService {
     std::map<std::string, Variable> environment(Reading& reading) const;
     /// Returns the place that adds a variable.
     Place place_of_new(const std::string& variable, const std::string& value = "{value}") const;
-    /// Returns the sources by their paths in the container. That of an anonymous volume is empty.
+    /// Returns the sources by their paths in the container. That of a volume that is anonymous
+    /// or in memory is empty.
     std::map<std::string, std::string> mounts(Reading& reading) const;
     /// Returns the places that mount a new named volume.
     std::vector<Place> places_of_volume(const std::string& folder) const;

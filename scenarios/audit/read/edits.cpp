@@ -95,15 +95,17 @@ std::string with_key(std::string_view text, const Change& change, std::span<cons
     return result.append(text);
 }
 
-/// Edits without their values, in the order of edits_of(), each with its value.
+/// Edits without their values, in the order of edits_of(), each with its value and
+/// Place::replaced.
 using EditKey = std::tuple<bool, std::string, int, Edit::Kind, int, std::string>;
-using PendingEdits = std::map<EditKey, std::string>;
+using PendingEdits = std::map<EditKey, std::pair<std::string, std::optional<std::size_t>>>;
 
 void add_pending(const Place& place, const Change& change, std::span<const Change> all,
                  PendingEdits& pending) {
     const Edit& edit = place.edit;
-    std::string& value = pending[{edit.kind == Edit::Kind::kManual, edit.path, edit.line, edit.kind,
-                                  edit.lines, with_key(edit.text, change, all)}];
+    auto& [value, replaced] = pending[{edit.kind == Edit::Kind::kManual, edit.path, edit.line,
+                                       edit.kind, edit.lines, with_key(edit.text, change, all)}];
+    replaced = place.replaced;
     if (change.key != Change::kBrokers && change.key != Change::kVoters) {
         value = change.proposed;
         return;
@@ -136,10 +138,27 @@ void add_change(const Change& change, std::span<const Change> all, const Deploym
         add_pending(manual_place(instruction_for(change, deployment, topics)), change, all,
                     pending);
     }
+    // A cluster that has run before needs more than its files.
+    const auto instruct = [&](const char* text) {
+        add_pending(manual_place(text), change, all, pending);
+    };
     if (is_placed && change.key.ends_with(Change::kReplicationFactor)) {
-        add_pending(manual_place("Topics that exist keep their replicas: add more with "
-                                 "kafka-reassign-partitions.sh"),
-                    change, all, pending);
+        instruct(
+            "Topics that exist keep their replicas: add more with kafka-reassign-partitions.sh");
+    }
+    if (change.key == Change::kVolumes) {
+        instruct(
+            "The present data is not moved: copy it to the new volume while its node is stopped");
+    }
+    // Source: KIP-966. The controller stores the value when eligible leader replicas are enabled.
+    if (change.scope == Scope::kBroker && change.key == "min.insync.replicas" &&
+        deployment.zookeepers == 0 &&
+        deployment.version.value_or(KafkaVersion{}) >= KafkaVersion{4, 1}) {
+        instruct(
+            "# With eligible leader replicas, a value in the metadata overrides the files:\n"
+            "kafka-configs.sh --bootstrap-server \"$SERVERS\" --entity-type brokers "
+            "--entity-default \\\n"
+            "  --alter --add-config {key}={value}");
     }
 }
 
@@ -153,9 +172,11 @@ std::vector<Edit> edits_of(std::span<const Change> changes, const Deployment& de
     }
     std::vector<Edit> edits;
     std::string previous;
-    for (const auto& [key, value] : pending) {
+    for (const auto& [key, filling] : pending) {
+        const auto& [value, replaced] = filling;
         auto [is_manual, path, line, kind, lines, text] = key;
         if (const auto at = text.find("{value}"); at != text.npos) text.replace(at, 7, value);
+        if (replaced == fingerprint_of(text)) continue;
         if (is_manual || edits.empty() ||
             edits.back() != Edit{kind, edits.back().text, path, line, lines}) {
             edits.push_back({kind, text, path, line, lines});

@@ -57,6 +57,13 @@ std::string nested(std::span<const std::string> keys, const std::string& value) 
     return hanging("\n" + keys[0] + ":" + nested(keys.subspan(1), value), 2);
 }
 
+Place place_over(const InputFile& file, int line, int lines, std::string text) {
+    std::string present;
+    for (int each = line; each < line + lines; ++each) present += line_at(file, each);
+    return {.edit = {Edit::Kind::kReplace, std::move(text), file.path, line, lines},
+            .replaced = fingerprint_of(std::move(present))};
+}
+
 Place replacing(const InputFile& file, const Yaml& node, const std::string& text) {
     const std::string_view line = line_at(file, node.line);
     std::size_t kept = std::min(static_cast<std::size_t>(node.column), line.size());
@@ -66,9 +73,9 @@ Place replacing(const InputFile& file, const Yaml& node, const std::string& text
         if (line.substr(anchor).starts_with('&')) kept = line.find(' ', anchor);
     }
     const std::string rest = hanging(text, indentation_of(file, node));
-    return {{Edit::Kind::kReplace,
-             std::string(line.substr(0, kept)) + (node.key.empty() ? rest.substr(1) : rest),
-             file.path, node.line, last_line_of(file, node) - node.line + 1}};
+    return place_over(
+        file, node.line, last_line_of(file, node) - node.line + 1,
+        std::string(line.substr(0, kept)) + (node.key.empty() ? rest.substr(1) : rest));
 }
 
 }  // namespace
@@ -85,8 +92,13 @@ Place place_of(const InputFile& file, const BrokerFile::Property& property) {
         const std::size_t backslashes = text.size() - (text.find_last_not_of('\\') + 1);
         if (backslashes % 2 == 0) break;
     }
-    return {{Edit::Kind::kReplace, std::string(line.substr(0, kept)) + "{value}", file.path,
-             property.line, lines}};
+    return place_over(file, property.line, lines, std::string(line.substr(0, kept)) + "{value}");
+}
+
+std::size_t fingerprint_of(std::string text) {
+    std::erase_if(text,
+                  [](char c) { return std::string_view(" \t\n\"'").find(c) != std::string::npos; });
+    return std::hash<std::string>()(text);
 }
 
 Place place_at_end(const InputFile& file, std::string text) {

@@ -29,4 +29,7 @@ bool is_block_of_text(const InputFile& file, const Yaml& node);
 Place place_in(const InputFile& file, const Yaml& from, const std::vector<std::string>& keys,
                const std::string& value = "{value}");
 
+/// Returns a number that is equal for texts that differ only in blanks, line feeds and quotes.
+std::size_t fingerprint_of(std::string text);
+
 }  // namespace assize::scenarios::audit

@@ -146,10 +146,12 @@ void add_listed_notes(Reading& reading) {
                                fmt::join(reading.defaulted_variables, ", ")));
 }
 
-std::optional<InputFile> read_beside(const InputFile& from, const std::string& name) {
+std::optional<InputFile> read_beside(const InputFile& from, const std::string& name,
+                                     Reading& reading) {
     const auto path = (std::filesystem::path(from.path).parent_path() / name).lexically_normal();
     std::error_code error;
     if (!std::filesystem::is_regular_file(path, error)) return std::nullopt;
+    reading.deployment.side_files.insert(path);
     auto parsed = read_limited(path).and_then(
         [&](const std::string& text) { return parse_input(path, text); });
     return parsed ? std::optional(std::move(parsed->file)) : std::nullopt;

@@ -30,6 +30,7 @@ sim::Result<Deployment, std::vector<FileError>> read_texts(std::vector<FileText>
 /// Returns the changes in the syntax of the files of `deployment`, to which they have not been
 /// applied. The edits are ordered by path and line, with the manual ones last. They do not overlap,
 /// and their lines are those of the unchanged files: apply them from the last to the first.
+/// Lines that already have the new text get no edit.
 std::vector<Edit> edits_of(std::span<const Change> changes, const Deployment& deployment);
 
 }  // namespace assize::scenarios::audit

@@ -75,8 +75,9 @@ extern const Reader kJavaClientReader;
 void add_listed_notes(Reading& reading);
 
 /// Reads a file that `from` names, relative to its folder. Returns none unless it is a regular
-/// file with text.
-std::optional<InputFile> read_beside(const InputFile& from, const std::string& name);
+/// file with text. Adds it to Deployment::side_files.
+std::optional<InputFile> read_beside(const InputFile& from, const std::string& name,
+                                     Reading& reading);
 
 /// Returns true if the key decides whether records can be lost.
 bool decides_loss(std::string_view key);

@@ -193,11 +193,26 @@ public:
         }
         const bool produces = has("spring.kafka.producer.") || has("spring.kafka.template.");
         const bool consumes = has("spring.kafka.consumer.") || has("spring.kafka.listener.");
-        if (produces || !consumes) add(Scope::kProducer, "spring.kafka.producer.");
-        if (consumes || !produces) add(Scope::kConsumer, "spring.kafka.consumer.");
+        const auto has_common = [&](Scope scope) {
+            return std::ranges::any_of(below("spring.kafka.properties."), [&](const auto& each) {
+                return is_only_of(scope, each.written.key) && affects_delivery(each.written.key);
+            });
+        };
+        if (produces || !consumes || has_common(Scope::kProducer)) {
+            add(Scope::kProducer, "spring.kafka.producer.");
+        }
+        if (consumes || !produces || has_common(Scope::kConsumer)) {
+            add(Scope::kConsumer, "spring.kafka.consumer.");
+        }
     }
 
 private:
+    // Returns true if the other kind of client lacks a key that this one has.
+    static bool is_only_of(Scope scope, const std::string& key) {
+        const Scope other = scope == Scope::kProducer ? Scope::kConsumer : Scope::kProducer;
+        return model::config::find_key(scope, key) && !model::config::find_key(other, key);
+    }
+
     static std::vector<std::string> conditions_of(const SpringDocument& document) {
         for (const char* name : {"spring.config.activate.onprofile", "spring.profiles"}) {
             if (auto conditions = document.list(name); !conditions.empty()) return conditions;
@@ -330,10 +345,7 @@ private:
         };
         const Scope other = scope == Scope::kProducer ? Scope::kConsumer : Scope::kProducer;
         for (const ClientSetting& each : below("spring.kafka.properties.")) {
-            const auto is_of = [&](Scope of) {
-                return model::config::find_key(of, each.written.key);
-            };
-            if (is_of(scope) || !is_of(other)) take(each);
+            if (!is_only_of(other, each.written.key)) take(each);
         }
         for (ClientSetting each : below(prefix)) {
             const auto key = key_of(scope, prefix, each.written);

@@ -22,8 +22,11 @@ sim::Result<std::set<Harm>, std::string> parse_harms(std::string_view names);
 bool has_harm(const Row& row, const std::set<Harm>& harms);
 
 /// Returns the sources, the cluster in them, and the weightiest of what was assumed and ignored.
+/// No group of topics is left out, and no note that can affect loss.
 /// Needs only `deployment` and `groups`, so it can be printed before the first run.
 std::string understood_text(const AuditResult& result, reports::Color color);
+/// Like understood_text(), but leaves nothing out.
+std::string all_understood_text(const AuditResult& result, reports::Color color);
 /// Returns the answer in one sentence, and the table. Needs no fixes or examples.
 std::string table_text(const AuditResult& result, reports::Color color);
 /// Returns each distinct fix with the cells that it clears, its edits, its price and an example;

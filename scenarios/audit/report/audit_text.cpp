@@ -50,11 +50,13 @@ public:
             line(reports::padded(name, kMargin) + reports::clean(each));
         }
     }
-    /// Writes texts until they have taken `lines` lines, and counts the others.
-    void first_of(std::string_view name, const std::vector<std::string>& texts, std::size_t lines) {
+    /// Writes texts until they have taken `lines` lines, but at least `least`, and counts the
+    /// others.
+    void first_of(std::string_view name, const std::vector<std::string>& texts, std::size_t lines,
+                  std::size_t least) {
         const std::size_t end = height() + lines;
         for (std::size_t at = 0; at < texts.size(); ++at, name = "") {
-            if (height() >= end && at + 1 < texts.size()) {
+            if (at >= least && height() >= end && at + 1 < texts.size()) {
                 return entry("", fmt::format("and {} more in audit.html", texts.size() - at));
             }
             entry(name, texts[at]);
@@ -96,17 +98,19 @@ std::string row_line(const AuditScreen& screen, const Row& row,
 void write_edits(AuditScreen& screen, const Fix& fix) {
     const std::vector<wording::EditText> edits = wording::edit_texts(fix);
     const std::size_t end = screen.height() + kLinesOfEdits;
+    std::int64_t left_out = 0;
     for (std::size_t at = 0; at < edits.size(); ++at) {
         const auto& [instruction, text] = edits[at];
-        if (screen.height() >= end) {
-            return screen.entry(
-                "", fmt::format("and {} in audit.html",
-                                wording::amount(std::ssize(edits) - static_cast<std::int64_t>(at),
-                                                "more edit")));
+        // Commands and warnings come last, and the edits are not safe without them.
+        if (screen.height() >= end && !instruction.empty()) {
+            left_out += 1;
+            continue;
         }
         screen.verbatim(at == 0 ? "  edit" : "",
                         instruction.empty() ? text : instruction + "\n" + text);
     }
+    if (left_out == 0) return;
+    screen.entry("", fmt::format("and {} in audit.html", wording::amount(left_out, "more edit")));
 }
 
 void write_advice(AuditScreen& screen, const wording::Advice& advice) {
@@ -125,17 +129,30 @@ void write_advice(AuditScreen& screen, const wording::Advice& advice) {
     if (!example.plan.empty()) screen.verbatim("  example", wording::replay_command(example.plan));
 }
 
+std::string understood_lines(const AuditResult& result, reports::Color color, bool is_whole) {
+    AuditScreen screen(color);
+    for (const wording::Entry& entry : wording::understood(result)) {
+        screen.first_of(entry.name, entry.texts, 3,
+                        is_whole || entry.name == "topics" ? entry.texts.size() : 0);
+    }
+    const auto write = [&](const char* name, const std::vector<Note>& notes, std::size_t lines) {
+        const auto of_loss = std::ranges::count(notes, Note::Weight::kLoss, &Note::weight);
+        screen.first_of(name, wording::note_texts(notes, result.deployment), lines,
+                        is_whole ? notes.size() : static_cast<std::size_t>(of_loss));
+    };
+    write("assumed", result.deployment.assumed, 8);
+    write("ignored", result.deployment.ignored, 3);
+    return screen.text();
+}
+
 }  // namespace
 
 std::string understood_text(const AuditResult& result, reports::Color color) {
-    const Deployment& deployment = result.deployment;
-    AuditScreen screen(color);
-    for (const wording::Entry& entry : wording::understood(result)) {
-        screen.first_of(entry.name, entry.texts, 3);
-    }
-    screen.first_of("assumed", wording::note_texts(deployment.assumed, deployment), 8);
-    screen.first_of("ignored", wording::note_texts(deployment.ignored, deployment), 3);
-    return screen.text();
+    return understood_lines(result, color, false);
+}
+
+std::string all_understood_text(const AuditResult& result, reports::Color color) {
+    return understood_lines(result, color, true);
 }
 
 std::string table_text(const AuditResult& result, reports::Color color) {

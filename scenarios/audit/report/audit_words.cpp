@@ -76,6 +76,21 @@ std::string of_topics(const AuditResult& result, const Cell& cell) {
     return parts.empty() ? "" : " of " + listed(parts, 3);
 }
 
+/// Returns ": 7 topics in all", if all rows together do the harm of a cell to more than its topics.
+std::string topics_in_all(const AuditResult& result, Place place) {
+    std::int64_t own = 0, all = 0;
+    for (std::size_t index = 0; index < result.groups.size(); ++index) {
+        const auto harms = [&](const Row& row) {
+            return std::ranges::count(row.cells[place.harm].groups, index) > 0;
+        };
+        const TopicGroup& group = result.groups[index];
+        if (group.is_internal) continue;
+        if (harms(*place.row)) own += std::ssize(group.names);
+        if (std::ranges::any_of(result.rows, harms)) all += std::ssize(group.names);
+    }
+    return all > own ? ": " + amount(all, "topic") + " in all" : "";
+}
+
 /// Returns the harmed cells: the worst harm first, and within it the most common fault.
 std::vector<Place> harmed_places(const AuditResult& result) {
     std::vector<Place> places;
@@ -179,7 +194,10 @@ Answer answer_of(const AuditResult& result) {
                 same_harm.push_back(place.row->fault);
             }
         }
-        if (!same_harm.empty()) details.push_back("Also by " + listed(same_harm, 4) + ".");
+        if (!same_harm.empty()) {
+            details.push_back("Also by " + listed(same_harm, 4) + topics_in_all(result, worst) +
+                              ".");
+        }
         if (worst.harm != static_cast<std::size_t>(Harm::kLost)) {
             details.push_back("No acknowledged record was lost in " + amount(runs, "run") + ".");
         }

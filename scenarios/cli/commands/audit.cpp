@@ -54,7 +54,12 @@ sim::Result<audit::AuditOptions, std::string> audit_options(AuditSettings settin
     if (settings.seed.empty()) settings.seed = "1";
     HuntOptions hunt;
     if (const auto wrong = take_limits(settings, hunt)) return sim::Failure(wrong->why);
-    if (hunt.limits.runs == 0) return sim::Failure("--runs is '0'; it is a number from 1");
+    // A check of a repository must not pass without runs.
+    const bool is_check = !settings.fail_on.empty() || !settings.junit.empty();
+    if (hunt.limits.runs == 0 && (settings.emit_scenario.empty() || is_check)) {
+        return sim::Failure(
+            "--runs 0 needs --emit-scenario, and takes neither --fail-on nor --junit");
+    }
     audit::AuditOptions options{.seed = hunt.seed,
                                 .runs = hunt.limits.runs,
                                 .budget_seconds = hunt.limits.budget_seconds,
@@ -148,6 +153,24 @@ ExitCode audit_and_report(const audit::Deployment& deployment, const audit::Smal
     return exit_code_of_audit(*result, fail_on);
 }
 
+/// Returns a file that the audit has read and would write, if there is one.
+std::optional<std::string> overwritten_input(const AuditSettings& settings,
+                                             const audit::Deployment& deployment,
+                                             const std::filesystem::path& folder) {
+    std::set<std::string> inputs = deployment.side_files;
+    inputs.insert(settings.paths.begin(), settings.paths.end());
+    inputs.insert(settings.command_config);
+    const std::filesystem::path outputs[] = {settings.emit_scenario, settings.junit,
+                                             folder / "audit.json", folder / "audit.html"};
+    for (const std::string& input : inputs) {
+        for (const auto& output : outputs) {
+            std::error_code missing;
+            if (std::filesystem::equivalent(input, output, missing)) return input;
+        }
+    }
+    return std::nullopt;
+}
+
 ExitCode run_audit_command(const AuditSettings& settings, const CommonOptions& common) {
     const auto options = audit_options(settings);
     if (!options) return print_error(ExitCode::kUsage, options.error());
@@ -157,11 +180,26 @@ ExitCode run_audit_command(const AuditSettings& settings, const CommonOptions& c
 
     const auto deployment = read_sources(settings);
     if (!deployment) return print_error_lines(ExitCode::kBadInput, to_string(deployment.error()));
+    if (const auto input = overwritten_input(settings, *deployment, options->folder)) {
+        return print_error(
+            ExitCode::kUsage,
+            *input + " is an input of the audit, and would be overwritten; name another file");
+    }
     const auto cluster = small_cluster_of(*deployment);
     if (!cluster) return print_error_lines(ExitCode::kBadInput, to_string(cluster.error()));
     if (!settings.emit_scenario.empty()) {
         const auto written = write_whole_file(settings.emit_scenario, cluster->file);
         if (!written) return print_error(ExitCode::kCannotWrite, written.error());
+    }
+    if (options->runs == 0) {
+        const audit::AuditResult read = result_before_runs(*deployment, *cluster);
+        if (common.json) {
+            fmt::print("{}", audit_json(read, std::string(build_info().git_revision)));
+        } else if (!common.quiet) {
+            fmt::print("{}written   {}\n", all_understood_text(read, color_for(common)),
+                       settings.emit_scenario);
+        }
+        return ExitCode::kHeld;
     }
     return audit_and_report(*deployment, *cluster, *options, settings.junit, *fail_on, common);
 }
@@ -196,7 +234,8 @@ Command add_audit(CLI::App& line, const CommonOptions& common) {
         "LIST");
     add("--out", settings->out, "The folder for the results; default: out/audit-FILE", "DIR");
     add("--junit", settings->junit, "Write a JUnit file", "FILE");
-    add("--emit-scenario", settings->emit_scenario, "Write the cluster as a scenario", "FILE");
+    add("--emit-scenario", settings->emit_scenario,
+        "Write the cluster as a scenario; with --runs 0 only that", "FILE");
     return Command{.parser = parser,
                    .run = [settings, &common] { return run_audit_command(*settings, common); }};
 }

@@ -94,6 +94,9 @@ TEST(Advice, NamesTheChangeItsPlacesAndItsCost) {
               (std::vector<std::string>{"acks=all instead of 1 (producer-1, producer-2): a send "
                                         "waits for all in-sync replicas"}));
     EXPECT_TRUE(in_words(std::vector<checkers::Advice>()).empty());
+    const checkers::Advice voters{"", "cluster", "zookeeper.connect", "1 node", "3 nodes", "hosts"};
+    EXPECT_EQ(in_words(std::vector{voters}).at(0),
+              "run the quorum on 3 nodes instead of 1 node (see zookeeper.connect): hosts");
 }
 
 }  // namespace

@@ -201,6 +201,24 @@ class Command(unittest.TestCase):
                     self.assertRegex(done.stderr, part)
                 self.assertNotIn("hunter2", done.stderr)
 
+    def test_no_input_is_overwritten(self):
+        folder = Folder(PROGRAM, FILES / "docker-compose.yml")
+        (folder.path / ".env").write_text("A=1\n")
+        for option, name in (("--emit-scenario", "./docker-compose.yml"), ("--junit", ".env")):
+            before = (folder.path / name).read_text()
+            done = folder.assize("audit", "docker-compose.yml", "--runs=1", option, name)
+            self.assertEqual((done.returncode, (folder.path / name).read_text()), (USAGE, before))
+            self.assertIn("would be overwritten", done.stderr)
+
+    def test_without_runs_it_writes_only_the_scenario(self):
+        folder = Folder(PROGRAM, FILES / "strimzi.yaml")
+        command = ("audit", "strimzi.yaml", "--runs=0", "--emit-scenario=e.toml")
+        done = folder.assize(*command)
+        self.assertEqual(done.returncode, HELD, done.stderr)
+        self.assertIn("strimzi.yaml (Strimzi)", done.stdout)
+        self.assertEqual({file.name for file in folder.path.iterdir()}, {"strimzi.yaml", "e.toml"})
+        self.assertEqual(folder.assize(*command, "--fail-on=lost").returncode, USAGE)
+
     def test_a_wrong_command_line_is_refused_before_any_run(self):
         folder = Folder(PROGRAM, FILES / "strimzi.yaml")
         self.assertEqual(folder.assize("audit").returncode, USAGE)

@@ -43,6 +43,25 @@ TEST(AuditReport, TheAnswerIsTheWorstHarmOfTheMostCommonFault) {
     do_harm(result, 1, Harm::kLost).groups = {1};
     EXPECT_EQ(answer_line(result),
               "One power loss loses acknowledged records of __consumer_offsets");
+    EXPECT_SHOWN(table_text(result, Color::kNo), "Also by disk-loss: 3 topics in all.");
+    do_harm(result, 1, Harm::kLost);
+    EXPECT_SHOWN(table_text(result, Color::kNo), "Also by disk-loss.");
+}
+
+TEST(AuditReport, TheTerminalCutsNoGroupNoNoteOnLossAndNoWarning) {
+    AuditResult result = harmless_audit();
+    result.groups.resize(6, result.groups[0]);
+    result.deployment.ignored.assign(5, {Note::Weight::kLoss, "It matters."});
+    EXPECT_NOT_SHOWN(understood_text(result, Color::kNo), "more in audit.html");
+    result.deployment.ignored.resize(7, {Note::Weight::kOutage, "It matters less."});
+    EXPECT_SHOWN(understood_text(result, Color::kNo), "and 2 more in audit.html");
+    EXPECT_NOT_SHOWN(all_understood_text(result, Color::kNo), "more in audit.html");
+    do_harm(result, 0, Harm::kLost).fix = Fix{{},
+                                              {{Edit::Kind::kInsert, "1\n2\n3\n4", "a", 1},
+                                               {Edit::Kind::kInsert, "5", "b", 1},
+                                               {Edit::Kind::kManual, "Beware"}},
+                                              ""};
+    EXPECT_SHOWN(details_text(result, Color::kNo), "Beware\n          and 1 more edit in");
 }
 
 TEST(AuditReport, ARowWithoutAVerdictDoesNotLookClean) {

@@ -49,9 +49,10 @@ TEST(ConfigNotes, BeginWithWhatCanChangeTheResultMost) {
                      "background.threads"};
     for (const std::string& key : keys) plan.cluster.settings[key] = key == keys[2] ? "true" : "2";
     const Notes notes = config_notes(plan);
-    ASSERT_EQ(notes.size(), keys.size());
+    ASSERT_EQ(notes.size(), keys.size() + 1);
+    EXPECT_TRUE(notes[0].ends_with("KRaft: for ZooKeeper, add `--set cluster.zookeepers=3`"));
     for (std::size_t i = 0; i < keys.size(); ++i) {
-        EXPECT_TRUE(notes[i].starts_with("`" + keys[i] + "`")) << notes[i];
+        EXPECT_TRUE(notes[i + 1].starts_with("`" + keys[i] + "`")) << notes[i + 1];
     }
 }
 

@@ -166,6 +166,27 @@ TEST(LibrdkafkaFile, HasAConsumerThatStoresOffsetsBeforeItProcessesRecords) {
         HasSubstr("# The application stores each offset"));
 }
 
+TEST(LibrdkafkaFile, CanHaveAPrefixBeforeTheKeysOfTopics) {
+    const FileText file{
+        "p", "acks=all\ntopic.request.required.acks=1\ntopic.metadata.refresh.interval.ms=7\n"};
+    EXPECT_THAT(config_of_client(deployment_in_texts({file}), Scope::kProducer),
+                IsSupersetOf(Settings{{"acks", "1"}, {"metadata.max.age.ms", "7"}}));
+    EXPECT_THAT(with_safer_clients(file), HasSubstr("topic.request.required.acks=all"));
+}
+
+TEST(SpringBootFile, HasTheClientThatACommonPropertyBelongsTo) {
+    const auto config = [](const std::string& common, const std::string& own, Scope scope) {
+        const std::string text =
+            fmt::format("spring.kafka.properties.{}\nspring.kafka.{}\n", common, own);
+        return config_of_client(deployment_in_texts({{"application.properties", text}}), scope);
+    };
+    EXPECT_EQ(config("acks=1", "consumer.group-id=g", Scope::kProducer)["acks"], "1");
+    EXPECT_EQ(config("max.poll.records=7", "producer.acks=1", Scope::kConsumer)["max.poll.records"],
+              "7");
+    EXPECT_TRUE(
+        config("request.timeout.ms=900", "producer.acks=1", Scope::kConsumer).contains("missing"));
+}
+
 TEST(SpringBootFile, IsBoundAsSpringBindsIt) {
     const Deployment read = deployment_in_texts({{"application.yml", R"(
 app.tries: 7

@@ -205,8 +205,8 @@ TEST(ReadFiles, a_change_without_a_place_is_an_instruction) {
     EXPECT_EQ(instruction(file, {Scope::kProducer, "acks", "1", "all"}),
               "Set acks=all in each producer");
     EXPECT_EQ(instruction({"v.yaml", "kraft: {}\nextraConfigYaml: {a.password: hunter2}\n"},
-                          {Scope::kBroker, "min.insync.replicas", "1", "2"}),
-              "In line 2 of v.yaml, set extraConfigYaml: min.insync.replicas: 2");
+                          {Scope::kBroker, "log.flush.interval.ms", "9", "2"}),
+              "In line 2 of v.yaml, set extraConfigYaml: log.flush.interval.ms: 2");
 }
 
 TEST(ReadFiles, a_file_of_no_format_is_refused_with_its_line_and_the_formats) {
@@ -289,7 +289,41 @@ TEST(ReadFiles, each_node_can_have_its_own_file) {
     EXPECT_EQ(deployment.nodes.at(3).rack, "r7");
     EXPECT_NE(deployment.nodes.at(4).rack, deployment.nodes.at(5).rack);
     const Change change{Scope::kBroker, "min.insync.replicas", "1", "2"};
-    EXPECT_EQ(edits_of({&change, 1}, deployment).size(), 4U);
+    EXPECT_EQ(
+        std::ranges::count(edits_of({&change, 1}, deployment), Edit::Kind::kInsert, &Edit::kind),
+        4);
+}
+
+TEST(ReadFiles, min_insync_replicas_is_edited_where_it_differs_and_in_the_metadata_since_4_1) {
+    Deployment deployment = understood({{"a", "node.id=1\nmin.insync.replicas = 2\n"},
+                                        {"b", "node.id=2\nmin.insync.replicas=1\n"}});
+    const Change change{Scope::kBroker, "min.insync.replicas", "1", "2"};
+    const Edit of_file{Edit::Kind::kReplace, "min.insync.replicas=2", "b", 2};
+    const auto edits = edits_of({&change, 1}, deployment);
+    ASSERT_EQ(edits.size(), 2U);
+    EXPECT_EQ(edits[0], of_file);
+    EXPECT_THAT(
+        edits[1].text,
+        testing::EndsWith("--entity-default \\\n  --alter --add-config min.insync.replicas=2"));
+    deployment.version = {4, 0};
+    EXPECT_EQ(edits_of({&change, 1}, deployment), std::vector{of_file});
+}
+
+TEST(ReadFiles, a_named_volume_in_memory_is_replaced_with_a_warning) {
+    const FileText file{"/nowhere/f", R"(services:
+  k:
+    image: confluentinc/cp-kafka
+    volumes:
+      - fast:/var/lib/kafka/data
+volumes:
+  fast:
+    driver_opts: {type: tmpfs, device: tmpfs}
+)"};
+    const std::vector<Change> changes = {{Scope::kBroker, Change::kVolumes, "false", "true"}};
+    EXPECT_EQ(nodes_in(understood({file})), "x!");
+    EXPECT_EQ(nodes_in(understood({edited(file, changes)})), "x");
+    EXPECT_THAT(edited(file, changes).text, Not(HasSubstr("fast:/")));
+    EXPECT_THAT(edits_of(changes, understood({file})).back().text, HasSubstr("data is not moved"));
 }
 
 TEST(ReadFiles, described_replicas_name_the_brokers) {

@@ -99,7 +99,7 @@ constexpr KnownRemedy kKnownRemedies[] = {
      "min.insync.replicas brokers"},
     {"DSWR", RemedyOf::kInternalTopics, Change::kReplicationFactor, RemedyIf::kLess, "3",
      "brokers"},
-    {"LDOS", RemedyOf::kTopics, "min.insync.replicas", RemedyIf::kLess, "2",
+    {"LDOSWR", RemedyOf::kTopics, "min.insync.replicas", RemedyIf::kLess, "2",
      "replication.factor brokers"},
     {"DS", RemedyOf::kInternalTopics, "min.insync.replicas", RemedyIf::kLess, "2",
      "replication.factor brokers"},

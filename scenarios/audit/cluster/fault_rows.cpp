@@ -325,7 +325,20 @@ void RowFaults::last_replica() {
     }
     now_ = loss;
     away_ = seconds(1, 8);
-    kill(named(fmt::format("broker-{}", replicas[0])), kDeath);
+    const Victim leader = named(fmt::format("broker-{}", replicas[0]));
+    kill(leader, kDeath);
+    if (scenario_.cluster.has_zookeeper() || (kDeath != Death::kDiskLoss && leader.has_volume)) {
+        return;
+    }
+    // KRaft may elect an empty replica only after five minutes. The run would end before the loss.
+    now_ = now_ + away_ + lengths_.session + 4_s;
+    std::vector<TopicPlan> all = scenario_.topics;
+    all.push_back(topic_of_offsets(scenario_));
+    for (const TopicPlan& each : all) {
+        add(fault::ElectLeader{each.name + "-0"}, std::nullopt);
+        scenario_.faults.back().optional = true;
+    }
+    end_ = now_ + 4_s;
 }
 
 void RowFaults::lost_response() {
@@ -415,7 +428,8 @@ constexpr RowKind kRowKinds[] = {
      RowKind::Needs::kThreeReplicas},
     {"last-replica-disk-loss", "A lost disk of the last replica in sync",
      &RowFaults::last_replica<RowDeath::kDiskLoss>,
-     "The followers are shut down in turn. Then the leader loses its disk, and all are started.",
+     "The followers are shut down in turn. Then the leader loses its disk, and all are started. "
+     "With KRaft an operator then asks for the preferred leaders.",
      RowKind::Needs::kThreeReplicas},
     {"lost-response", "One lost response", &RowFaults::lost_response,
      "A broker writes a batch, but its response is dropped, or its connection is reset."},

@@ -81,6 +81,12 @@ TEST(FaultRows, AMinimumIsrOfOneLosesRecordsWithTheLastReplicaInSync) {
     EXPECT_TRUE(row_shows(syncing, "last-replica-disk-loss", kLostRecords));
 }
 
+TEST(FaultRows, WithoutEligibleLeaderReplicasTheDiskOfTheLastReplicaTakesRecordsWithIt) {
+    Deployment deployment = sound_brokers();
+    deployment.version = KafkaVersion{3, 6};
+    EXPECT_TRUE(row_shows(deployment, "last-replica-disk-loss", kLostRecords, 2));
+}
+
 TEST(FaultRows, WithoutVolumesOneNewPodLosesNothingButAllAtOnceDo) {
     Deployment deployment = sound_brokers();
     for (Node& node : deployment.nodes) node.has_volume = false;

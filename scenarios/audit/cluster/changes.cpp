@@ -229,8 +229,8 @@ void propose_remedy(Candidate& candidate, const KnownRemedy& remedy, const Deplo
 /// Adds a remedy, and if that changes anything, those that it needs, with their needs.
 void propose_with_needs(Candidate& candidate, const KnownRemedy& remedy,
                         const Deployment& deployment, const std::vector<TopicTraits>& topics,
-                        std::set<const KnownRemedy*>& proposed) {
-    if (!proposed.insert(&remedy).second) return;
+                        std::set<std::ptrdiff_t>& proposed) {
+    if (!proposed.insert(&remedy - std::data(kKnownRemedies)).second) return;
     const std::size_t before = candidate.size();
     propose_remedy(candidate, remedy, deployment, topics);
     if (candidate.size() == before) return;
@@ -282,7 +282,7 @@ std::vector<Candidate> candidate_changes(const Deployment& deployment, const Sma
     for (const KnownRemedy& remedy : kKnownRemedies) {
         if (remedy.harms.find(initial) == std::string_view::npos) continue;
         Candidate candidate;
-        std::set<const KnownRemedy*> proposed;
+        std::set<std::ptrdiff_t> proposed;
         propose_with_needs(candidate, remedy, whole, topics, proposed);
         const bool is_new = std::ranges::none_of(candidates, [&](const Candidate& earlier) {
             return std::ranges::is_permutation(earlier, candidate);

@@ -76,6 +76,21 @@ std::string of_topics(const AuditResult& result, const Cell& cell) {
     return parts.empty() ? "" : " of " + listed(parts, 3);
 }
 
+/// Returns ": 7 topics in all", if all rows together do the harm of a cell to more than its topics.
+std::string topics_in_all(const AuditResult& result, Place place) {
+    std::int64_t own = 0, all = 0;
+    for (std::size_t index = 0; index < result.groups.size(); ++index) {
+        const auto harms = [&](const Row& row) {
+            return std::ranges::count(row.cells[place.harm].groups, index) > 0;
+        };
+        const TopicGroup& group = result.groups[index];
+        if (group.is_internal) continue;
+        if (harms(*place.row)) own += std::ssize(group.names);
+        if (std::ranges::any_of(result.rows, harms)) all += std::ssize(group.names);
+    }
+    return all > own ? ": " + amount(all, "topic") + " in all" : "";
+}
+
 /// Returns the harmed cells: the worst harm first, and within it the most common fault.
 std::vector<Place> harmed_places(const AuditResult& result) {
     std::vector<Place> places;
@@ -179,12 +194,19 @@ Answer answer_of(const AuditResult& result) {
                 same_harm.push_back(place.row->fault);
             }
         }
-        if (!same_harm.empty()) details.push_back("Also by " + listed(same_harm, 4) + ".");
+        if (!same_harm.empty()) {
+            details.push_back("Also by " + listed(same_harm, 4) + topics_in_all(result, worst) +
+                              ".");
+        }
         if (worst.harm != static_cast<std::size_t>(Harm::kLost)) {
             details.push_back("No acknowledged record was lost in " + amount(runs, "run") + ".");
         }
     }
     if (!untried.empty()) details.push_back("Nothing is known of " + listed(untried, 4) + ".");
+    if (!result.topics_left_out.empty()) {
+        details.push_back("Topics that were not simulated: " + listed(result.topics_left_out, 4) +
+                          ".");
+    }
     if (!result.known_bugs.empty()) details.push_back("Some runs met a bug.");
     if (places.empty() && !details.empty()) answer.tone = reports::Tone::kUnsure;
     answer.detail = fmt::format("{}", fmt::join(details, " "));
@@ -283,7 +305,9 @@ std::string evidence_of(const Advice& advice) {
 
 std::string all_fixes_sentence(const AuditResult& result, const std::vector<Advice>& advice) {
     if (advice.size() < 2 || !advice[1].fix) return "";
-    if (!result.all_fixes) return "The fixes were not tried together.";
+    if (!result.all_fixes)
+        return "The audit was stopped, by its budget or by a signal, before it had tried the fixes "
+               "together.";
     return fmt::format("All fixes together kept their cells clear in {}.",
                        amount(result.all_fixes->runs, "run"));
 }
@@ -317,7 +341,7 @@ std::vector<EditText> edit_texts(const Fix& fix) {
 
 std::string_view bugs_title(const AuditResult& result) {
     return std::ranges::count(result.known_bugs, "", &KnownBug::caveat) == 0
-               ? "Known bugs of this Kafka release"
+               ? "Known bugs of Kafka that the simulation met"
                : "Guarantees that broke, by a bug of Kafka or of Assize";
 }
 

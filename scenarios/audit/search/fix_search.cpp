@@ -97,6 +97,7 @@ void FixSearch::set_goals(const AuditResult& result) {
 
 void FixSearch::fix_each() {
     using enum Cell::Remedy;
+    std::size_t most = 0;
     for (Goal& goal : goals_) {
         is_waiting_ = false;
         goal.fix = smallest_fix(goal, {});
@@ -108,12 +109,16 @@ void FixSearch::fix_each() {
         if (!earlier.empty() && std::ranges::any_of(goal.runs, refutes_earlier)) earlier.clear();
         goal.fix = earlier;
         goal.remedy = !goal.fix.empty() ? kFound : is_waiting_ ? kOutOfTime : kNone;
+        // A loss may need many short batches. Lesser harm then only gets the idle workers.
+        if (goal.harm == Harm::kLost && is_waiting_)
+            most = std::max(wanted_.size(), runs_.workers());
     }
+    if (most > 0) wanted_.resize(std::min(wanted_.size(), most));
 }
 
 /// Tries all fixes together. A cell that is not clear then gets one other fix, or else none.
 void FixSearch::reconcile() {
-    std::set<const Goal*> replaced;
+    std::set<std::pair<std::size_t, Harm>> replaced;
     while (true) {
         const Set all = all_fixes();
         Goal* harmed = nullptr;
@@ -126,7 +131,8 @@ void FixSearch::reconcile() {
             reconciled_ = all;
             return;
         }
-        const Set other = replaced.insert(harmed).second ? smallest_fix(*harmed, all) : Set{};
+        const bool is_first = replaced.emplace(harmed->row, harmed->harm).second;
+        const Set other = is_first ? smallest_fix(*harmed, all) : Set{};
         if (is_waiting_) return;
         if (other.empty()) resolve_conflict(*harmed, all);
         if (is_waiting_) return;
@@ -162,9 +168,14 @@ FixSearch::Set FixSearch::smallest_fix(const Goal& goal, const Set& others) {
         return run ? run : refuting_run(goal, set, runs);
     };
     Runs hardest{goal.runs.front()};
+    const auto clears = [&](const Set& each) { return !refuted_by(each, hardest); };
+    Set without_sync = goal.candidates;
+    std::erase_if(without_sync, [&](std::size_t each) {
+        return candidates_[each].front().key.find("flush.") != std::string::npos;
+    });
     while (true) {
-        const Set set = smallest_subset(
-            goal.candidates, [&](const Set& each) { return !refuted_by(each, hardest); });
+        Set set = smallest_subset(without_sync, clears);
+        if (set.empty()) set = smallest_subset(goal.candidates, clears);
         const auto run = set.empty() ? std::nullopt : refuted_by(set, goal.runs);
         if (!run) return set;
         hardest.insert(hardest.begin(), *run);

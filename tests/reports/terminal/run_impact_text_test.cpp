@@ -64,7 +64,7 @@ TEST(RunImpact, HasTheLongestOutageOfEachKindWithItsCauseAndTheWaitsOfClients) {
     EXPECT_EQ(text_of(run_impact),
               "records: 0 acknowledged\n"
               "outages: g was in a rebalance for 12 s: one was late\n"
-              ": t-0 had no leader for 9.6 s: it crashed; 2 more for less, 3 leader elections (1 "
+              ": t-0 had no leader for 9.6 s: it crashed; 2 other outages, 3 leader elections (1 "
               "unclean)\n"
               "waits: p could not write to t-0 for 9.0 s; c got nothing from t-1 for 20 s: c was "
               "paused\n");
@@ -104,6 +104,9 @@ TEST(Advice, NamesTheChangeItsPlacesAndItsCost) {
               (std::vector<std::string>{"acks=all instead of 1 (producer-1, producer-2): a send "
                                         "waits for all in-sync replicas"}));
     EXPECT_TRUE(in_words(std::vector<checkers::Advice>()).empty());
+    const checkers::Advice voters{"", "cluster", "zookeeper.connect", "1 node", "3 nodes", "hosts"};
+    EXPECT_EQ(in_words(std::vector{voters}).at(0),
+              "run the quorum on 3 nodes instead of 1 node (see zookeeper.connect): hosts");
 }
 
 }  // namespace

@@ -57,9 +57,10 @@ class Answers(unittest.TestCase):
         self.assertEqual(audit.json["read"]["zookeepers"], 3)
         self.assertEqual(audit.rows["crash"]["lost"], 0)
         for fault in ("lagging-follower-then-power-loss", "lagging-follower-then-disk-loss"):
-            # Each of the two puts a second replica of every acknowledged record in the ISR.
-            self.assertIn(changes(audit, fault, "lost"),
-                          ({"default.replication.factor": "3"}, {"min.insync.replicas": "2"}))
+            # The offsets inherit the minimum, and with two replicas a crash would stop commits.
+            self.assertEqual(changes(audit, fault, "lost"),
+                             {"default.replication.factor": "3", "min.insync.replicas": "2",
+                              "offsets.topic.replication.factor": "3"})
         self.assertRegex(audit.done.stdout, r"2\.4 is simulated as 3\.9")
 
     def test_one_replica_loses_records_in_spite_of_min_insync_replicas(self):
@@ -199,6 +200,24 @@ class Command(unittest.TestCase):
                 for part in expected:
                     self.assertRegex(done.stderr, part)
                 self.assertNotIn("hunter2", done.stderr)
+
+    def test_no_input_is_overwritten(self):
+        folder = Folder(PROGRAM, FILES / "docker-compose.yml")
+        (folder.path / ".env").write_text("A=1\n")
+        for option, name in (("--emit-scenario", "./docker-compose.yml"), ("--junit", ".env")):
+            before = (folder.path / name).read_text()
+            done = folder.assize("audit", "docker-compose.yml", "--runs=1", option, name)
+            self.assertEqual((done.returncode, (folder.path / name).read_text()), (USAGE, before))
+            self.assertIn("would be overwritten", done.stderr)
+
+    def test_without_runs_it_writes_only_the_scenario(self):
+        folder = Folder(PROGRAM, FILES / "strimzi.yaml")
+        command = ("audit", "strimzi.yaml", "--runs=0", "--emit-scenario=e.toml")
+        done = folder.assize(*command)
+        self.assertEqual(done.returncode, HELD, done.stderr)
+        self.assertIn("strimzi.yaml (Strimzi)", done.stdout)
+        self.assertEqual({file.name for file in folder.path.iterdir()}, {"strimzi.yaml", "e.toml"})
+        self.assertEqual(folder.assize(*command, "--fail-on=lost").returncode, USAGE)
 
     def test_a_wrong_command_line_is_refused_before_any_run(self):
         folder = Folder(PROGRAM, FILES / "strimzi.yaml")

@@ -280,13 +280,14 @@ class Painter {
     const before = shows[row - 1];
     const after = shows[row + 1];
     const {time} = timeline.events;
+    const between = timeline.events.id(after) - timeline.events.id(before) - 1;
     context.font = "12px system-ui, 'DejaVu Sans', sans-serif";
     context.fillStyle = this.colors.quiet;
     context.textAlign = "right";
     context.fillText("⌇", Painter.RULER - 14, this.middle(row));
     context.textAlign = "left";
     context.fillText(`${lasting(time[after] - time[before])}, ` +
-      `${grouped(after - before - 1)} events not shown`, this.textLeft, this.middle(row));
+      `${grouped(between)} events not shown`, this.textLeft, this.middle(row));
   }
 
   // Draws times at regular distances if rows are too narrow for text.

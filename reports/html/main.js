@@ -34,7 +34,7 @@ function longRunNotice(run, events) {
     `${grouped(run.stats.events)} events: faults, the changes of processes, leaders, groups and ` +
     "transactions, the witness, and the events around the witness and the first faults. " +
     (cut ? `Of these kinds it has the first and the last events: ${cut}. ` : "") +
-    "The plots are made from all events. For the others use ",
+    "The plots are made from all events. To see the events that are left out, use ",
     command("assize log RUN --from 60s --to 61s"), ", or for a page with them ",
     command("assize timeline RUN --from 60s --to 61s -o part.html"), ".");
 }

@@ -227,7 +227,7 @@ class LongRun(unittest.TestCase):
         scenario.write_text(SCENARIO.replace('up = "500ms"', 'up = "5m"'), encoding="utf-8")
         cls.long, cls.whole = (Path(cls.folder.name) / name / "latest" for name in ("a", "b"))
         cls.pages = [cls.assize("run", scenario, "--out", run.parent, "--max-memory", most).stdout
-                     for run, most in ((cls.long, "100MiB"), (cls.whole, "1GiB"))]
+                     for run, most in ((cls.long, "90MiB"), (cls.whole, "1GiB"))]
 
     @classmethod
     def tearDownClass(cls):

@@ -78,7 +78,7 @@ def run(program, seconds, rate, partitions=3, brokers=3, more="", group='group =
 class Benchmark:
     """A method for each part. It returns its figures, or None if it lacks an option."""
 
-    PARTS = ["kafka", "records", "retention", "hour", "partitions", "idle", "hunt", "check"]
+    PARTS = "kafka records retention hour partitions idle hunt check throughput".split()
 
     def __init__(self, options):
         self.options = options
@@ -116,7 +116,8 @@ class Benchmark:
         return {"bytes_per_record": (last_mib - first_mib) * 2**20 / (last - first), "costs": costs}
 
     def retention(self):
-        topic = json.dumps({"retention.bytes": str(64 << 20), "segment.bytes": str(16 << 20)})
+        topic = json.dumps({"retention.bytes": str(64 << 20), "segment.bytes": str(16 << 20),
+                            "file.delete.delay.ms": "1000"})
         cost = measured(self.program, "serve", "--port=0", "--quiet",
                         "--set=cluster.config.log.retention.check.interval.ms=1000", "--",
                         sys.executable, "-c", CLIENT, 1, self.scaled(60_000_000), 100_000, topic)
@@ -153,6 +154,15 @@ class Benchmark:
             run(self.options.before, 20, self.scaled(8_000))
         return self.speed_to_before(
             lambda program: measured(program, "check", "out/latest/history.jsonl", "--ww-deps"))
+
+    def throughput(self):
+        """Runs scenarios of the library. The rates are those of each of their producers."""
+        figures = {}
+        for name, rate in (("backlog", 20_000), ("backlog_fast", 20_000), ("100k", 25_000)):
+            cost = measured(self.program, "run", f"throughput_{name}", "--quiet",
+                            f"--set=producer.0.rate={self.scaled(rate)}")
+            figures |= {f"{name}_cpu_s": cost.cpu_s, f"{name}_rss_mib": cost.rss_mib}
+        return figures
 
 
 def costs_of(sizes, runs) -> list:

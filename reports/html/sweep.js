@@ -28,7 +28,7 @@ function drawFigure(key, colors) {
   const rows = steps.map((_, step) => [step, ...lines.map((runs) => runs[step][key])]);
   new Dygraph(canvas, rows, {
     labels: ["step", ...lines.map((runs) => asMarkup(runs[0].values.slice(1).join(" ")) || key)],
-    colors, drawPoints: true, pointSize: 3, strokeWidth: 1.5, includeZero: true, xRangePad: 40,
+    colors, drawPoints: true, pointSize: 3, strokeWidth: 1.5, includeZero: true, xRangePad: 50,
     gridLineColor: color("line"), axisLineColor: color("faint"), interactionModel: {},
     axes: {x: {ticker: () => steps.map((value, step) => ({v: step, label: asMarkup(value)})),
                valueFormatter: (step) => asMarkup(steps[step]), axisLabelWidth: 90},

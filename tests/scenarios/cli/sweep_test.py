@@ -19,9 +19,9 @@ HELD, VIOLATED, UNDECIDED, USAGE, BAD_INPUT, CANNOT_WRITE, INTERRUPTED = 0, 1, 2
 SMALL = """
 cluster = { controllers = 1 }
 topic = [{ name = "t" }]
-producer = [{ topic = "t", every = "20ms" }]
+producer = [{ topic = "t", every = "20ms", starts = "0s" }]
 consumer = [{ topics = ["t"] }]
-phases = { warm_up = "1s", faults = "1s" }
+phases = { warm_up = "2s", faults = "2s" }
 """
 LINGER = "producer.0.config.linger.ms"
 ENDLESS = ["--vary", "phases.faults=1s,20h", "-j1", "--set", "producer.0.every=1s"]

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cstring>
 #include <nlohmann/json.hpp>
 #include <string>
 
@@ -11,17 +12,13 @@ namespace assize::sim {
 
 namespace {
 
-/// True for the bytes that JSON has as they are.
-constexpr std::array<bool, 256> kIsPlainInJson = [] {
-    std::array<bool, 256> plain{};
-    for (std::size_t c = ' '; c <= '~'; ++c) plain[c] = c != '"' && c != '\\';
-    return plain;
-}();
-
 bool is_plain_in_json(std::string_view text) {
-    bool plain = true;
-    for (const char c : text) plain &= kIsPlainInJson[static_cast<unsigned char>(c)];
-    return plain;
+    static constexpr std::array<bool, 256> kIsPlain = [] {
+        std::array<bool, 256> plain{};
+        for (std::size_t c = ' '; c <= '~'; ++c) plain[c] = c != '"' && c != '\\';
+        return plain;
+    }();
+    return std::ranges::all_of(text, [](unsigned char c) { return kIsPlain[c]; });
 }
 
 /// Appends the parts of a line to a buffer. It copies them itself: format strings would take most
@@ -36,7 +33,10 @@ public:
 
     template <class... Parts>
     [[gnu::always_inline]] void put(const Parts&... parts) {
-        (put_one(parts), ...);
+        out_.reserve(out_.size() + (bytes_max(parts) + ...));
+        char* at = out_.data() + out_.size();
+        ((at = write(at, parts)), ...);
+        out_.resize(static_cast<std::size_t>(at - out_.data()));
     }
     /// Puts a comma before the parts, unless they follow an opening bracket.
     template <class... Parts>
@@ -61,25 +61,34 @@ public:
     void nothing(std::string_view field) override { put_field(field, "null"); }
 
 private:
-    void put_field(std::string_view field, const auto& value) {
+    [[gnu::always_inline]] void put_field(std::string_view field, const auto& value) {
         put_item("\"", field, "\":", value);
     }
-    [[gnu::always_inline]] char* room_for(std::size_t bytes) {
-        out_.reserve(out_.size() + bytes);
-        return out_.data() + out_.size();
+
+    static std::size_t bytes_max(std::string_view part) { return part.size(); }
+    static std::size_t bytes_max(std::integral auto) { return 20; }
+    static std::size_t bytes_max(Quoted part) { return 6 * part.text.size() + 2; }
+
+    /// Returns the end of the part. A short text is two copies that overlap, which need no call.
+    [[gnu::always_inline]] static char* write(char* at, std::string_view part) {
+        const std::size_t size = part.size();
+        if (size >= 8 && size <= 16) {
+            std::memcpy(at, part.data(), 8);
+            std::memcpy(at + size - 8, part.data() + size - 8, 8);
+        } else if (size >= 4 && size < 8) {
+            std::memcpy(at, part.data(), 4);
+            std::memcpy(at + size - 4, part.data() + size - 4, 4);
+        } else {
+            std::copy_n(part.data(), size, at);
+        }
+        return at + size;
     }
-    [[gnu::always_inline]] void put_one(std::string_view part) {
-        std::copy_n(part.data(), part.size(), room_for(part.size()));
-        out_.resize(out_.size() + part.size());
+    static char* write(char* at, std::integral auto value) {
+        return fmt::format_to(at, FMT_COMPILE("{}"), value);
     }
-    void put_one(std::integral auto value) {
-        constexpr std::size_t kDigitsMax = 20;
-        const char* end = fmt::format_to(room_for(kDigitsMax), FMT_COMPILE("{}"), value);
-        out_.resize(static_cast<std::size_t>(end - out_.data()));
-    }
-    void put_one(Quoted part) {
-        if (!is_plain_in_json(part.text)) return put_one(json_quoted(part.text));
-        put("\"", part.text, "\"");
+    static char* write(char* at, Quoted part) {
+        if (!is_plain_in_json(part.text)) return write(at, json_quoted(part.text));
+        return write(write(write(at, "\""), part.text), "\"");
     }
 
     fmt::memory_buffer& out_;

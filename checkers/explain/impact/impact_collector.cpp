@@ -59,6 +59,10 @@ void ImpactCollector::on_event(const Events& event) {
     latencies_.on_event(event);
     flow_.on_event(event);
     times_.on_event(event);
+    // The others would compare the names of the most frequent facts in vain.
+    if (event.as<model::SendInvoked>() || event.as<model::SendEnded>() ||
+        event.as<model::RecordDelivered>() || event.as<model::RecordProcessed>())
+        return;
     outages_.on_event(event);
     throttling_.on_event(event);
     client_errors_.on_event(event);

@@ -26,7 +26,8 @@ std::string acks_in_words(std::int32_t acks) {
 // --- Acknowledgements ------------------------------------------------------------------------
 
 void AckedSurvives::on_event(const Events& event) {
-    partition_events_.on_event(event);
+    if (!event.as<model::SendEnded>() && !event.as<model::RecordDelivered>())
+        partition_events_.on_event(event);
     if (const auto* ended = event.as<model::SendEnded>()) {
         if (event.emitter) on(*ended, event);
     } else if (const auto* deleted = event.as<model::TopicDeleted>()) {

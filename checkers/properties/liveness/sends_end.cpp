@@ -41,11 +41,10 @@ sim::Duration SendsEnd::took(const std::string& producer, const Send& send) cons
 }
 
 void SendsEnd::on_event(const Events& event) {
-    processes_.on_event(event);
-    if (!event.emitter) return;
     const auto* invoked = event.as<model::SendInvoked>();
     const auto* ended = event.as<model::SendEnded>();
-    if (!invoked && !ended) return;
+    if (!invoked && !ended) return processes_.on_event(event);
+    if (!event.emitter || (ended && open_.empty())) return;
     const std::string producer(trace_.name(event.emitter->process));
     if (invoked) {
         const ProducerSetup* known = setup_.producer(producer);

@@ -15,7 +15,7 @@
 namespace assize::checkers {
 namespace {
 
-/// The size of the runs, a multiple of 1000: ASSIZE_RECORDS=10000000 takes some minutes.
+/// The size of the runs, a multiple of 1000: ASSIZE_RECORDS=10000000 takes a minute for each.
 std::int64_t records_of_long_run() {
     const char* text = std::getenv("ASSIZE_RECORDS");
     return text ? std::atoll(text) : 300'000;
@@ -85,6 +85,13 @@ private:
         appended.crc = batch;
         appended.origin = model::AppendedBy::kClient;
         tell(kBroker, appended, about);
+        tell(kBroker,
+             model::HighWatermarkMoved{.broker = 1,
+                                       .topic_id = "",
+                                       .from = base,
+                                       .to = end,
+                                       .reason = model::HighWatermarkReason::kLeader},
+             about);
         now_ = now_ + sim::Duration::milliseconds(3);
         for (std::int64_t send = base; send < end; ++send) {
             tell(kProducer, model::SendEnded{.send = send,

@@ -34,5 +34,6 @@ add_subdirectory(cli)
 
 assize_unit(assize_scenarios plans -Og)
 assize_unit(assize_scenarios audit -Og MATCHING "/scenarios/(audit|sweep)/")
+set(per_event "/scenarios/(target|workloads|run|serve|hunt/probes)[/.]")
 assize_unit(assize_scenarios events -O2 MATCHING
-            "/scenarios/(target|workloads|run|serve|hunt/probes)[/.]|/send_stream|/event_trigger|/scratch_file")
+            "${per_event}|/send_stream|/event_trigger|/scratch_file")

@@ -42,6 +42,11 @@ TEST(Frame, ARequestHasItsSizeAHeaderAndTheMessage) {
         << "the name of the client keeps its old form";
 }
 
+TEST(Frame, ABareTokenHasOnlyItsSizeBeforeIt) {
+    EXPECT_EQ(to_hex(encode_frame("me")), "000000026d65");
+    EXPECT_EQ(to_hex(encode_frame("")), "00000000");
+}
+
 TEST(Frame, AResponseHasTagsInItsHeaderWhenFlexible) {
     const HeartbeatResponse response{.error_code = ErrorCode::kUnknownMemberId};
     EXPECT_EQ(to_hex(encode_response(7, 0, response)),

@@ -33,6 +33,19 @@ TEST(Run, DeliversToTheConsumerAndToTheFinalReaderAllThatWasAcknowledged) {
     EXPECT_EQ(run.count("final_read_ended"), 2u);
 }
 
+TEST(Run, TheFinalReadOfManyPartitionsAsksEachLeaderOnceForBeginsAndOnceForEnds) {
+    Plan plan = small_plan();
+    plan.topics.push_back({.name = "idle", .partitions = 300});
+    const Recorded run = record(plan);
+
+    EXPECT_EQ(run.result.verdict.result, checkers::Result::kHeld);
+    EXPECT_EQ(run.count("final_read_ended"), 302u);
+    EXPECT_EQ(run.all_by("record_delivered", "reader-1").size(),
+              static_cast<std::size_t>(run.result.stats.records_acked));
+    // Also counts the responses, and the requests of the consumer to two leaders.
+    EXPECT_LE(std::ranges::count(run.texts("message_sent", "api"), "ListOffsets"), 2 * (6 + 2));
+}
+
 TEST(Run, HoldsWhatItPromisesWhenNothingGoesWrong) {
     const RunResult result = run(small_plan());
 

@@ -76,7 +76,7 @@ struct ScramUserCodec : TextCodec {
 using PartitionCount = NumberCodec<std::int32_t, 1, kPartitionsMost>;
 
 /// The maximum number of clients in one table.
-inline constexpr std::int32_t kClientsMost = 10'000;
+inline constexpr std::int32_t kClientsMost = 5'000;
 
 /// The bandwidth of a host's network interface.
 using HostBandwidth = BandwidthCodec<1'000'000'000'000>;

@@ -21,6 +21,10 @@ struct SpareSlabs {
 };
 thread_local SpareSlabs spare;
 
+/// A guard page costs two mappings, and Linux allows a process 65 530 (vm.max_map_count). Later
+/// slabs have one only below their first stack.
+constexpr std::size_t kFullyGuardedSlabs = 384;
+
 void* take_slab(std::size_t bytes) {
     if (spare.count > 0) return spare.slabs[--spare.count];
     void* slab =
@@ -54,7 +58,10 @@ std::byte* StackSlabs::allocate() {
     }
     std::byte* guard = slabs_.back() + used_of_last_ * kStride;
     std::byte* bottom = guard + kGuardSize;
-    if (mprotect(bottom, kStackSize, PROT_READ | PROT_WRITE) != 0) throw std::bad_alloc();
+    const bool is_guarded = slabs_.size() <= kFullyGuardedSlabs || used_of_last_ == 0;
+    const std::size_t usable = is_guarded ? kStackSize : kStride;
+    if (mprotect(guard + kStride - usable, usable, PROT_READ | PROT_WRITE) != 0)
+        throw std::bad_alloc();
     used_of_last_ += 1;
     return bottom + kStackSize;
 }

@@ -42,8 +42,10 @@ TEST(Run, TheFinalReadOfManyPartitionsAsksEachLeaderOnceForBeginsAndOnceForEnds)
     EXPECT_EQ(run.count("final_read_ended"), 302u);
     EXPECT_EQ(run.all_by("record_delivered", "reader-1").size(),
               static_cast<std::size_t>(run.result.stats.records_acked));
-    // Also counts the responses, and the requests of the consumer to two leaders.
-    EXPECT_LE(std::ranges::count(run.texts("message_sent", "api"), "ListOffsets"), 2 * (6 + 2));
+    const auto lists_offsets = [&](std::size_t i) {
+        return run.log.text(i, "api") == "ListOffsets";
+    };
+    EXPECT_EQ(std::ranges::count_if(run.all_by("message_sent", "reader-1"), lists_offsets), 2 * 3);
 }
 
 TEST(Run, HoldsWhatItPromisesWhenNothingGoesWrong) {

@@ -17,7 +17,7 @@ set multiplot layout 2,3 columnsfirst
 for part, size in (("records", "records"), ("partitions", "partitions, with 5 to 50 brokers"),
                    ("hour", "virtual seconds")):
     costs = figures[part]["costs"]
-    ticks = ",".join(str(row[0]) for row in costs)
+    ticks = ",".join(str(row[0]) for row in costs[1:])
     script += f"${part} << END\n" + "".join("{} {} {}\n".format(*row) for row in costs) + "END\n"
     for column, cost, color in ((2, "CPU seconds", "#0072b2"), (3, "MiB", "#e69f00")):
         script += (f'set xlabel "{size}"; set ylabel "{cost}"; set xtics ({ticks})\n'

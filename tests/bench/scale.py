@@ -38,7 +38,9 @@ config = {**servers, "acks": "all", "queue.buffering.max.messages": 1_000_000,
           "delivery.report.only.error": True, "on_delivery": lambda error, _: errors.append(error)}
 single = Producer({**config, "linger.ms": 0})
 trip = statistics.median([seconds_for(1, single) for _ in range(trips)][trips // 3:])
-rate = records / seconds_for(records, Producer(config))
+many = Producer(config)
+seconds_for(1, many)  # A new producer may wait a second before it asks for the topic's metadata.
+rate = records / seconds_for(records, many)
 admin.delete_topics([topic])[topic].result(60)
 print(json.dumps({"round_trip_ms": trip * 1e3, "records_per_s": rate}))
 """

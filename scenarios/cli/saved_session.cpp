@@ -66,6 +66,8 @@ sim::Result<void, LoadError> write_standalone(const serve::StandalonePlan& made,
     if (common.quiet) return {};
 
     const LiveRun alone = run_live(*plan, {.reproduce = "assize run " + for_shell(path)}, common);
+    if (!alone.result.file_errors.empty())
+        return sim::Failure(LoadError{ExitCode::kCannotWrite, alone.result.file_errors.front()});
     const std::string now = violations_in(alone.result.verdict);
     const std::string before = violations_in(of_session);
     for (const std::string& note : made.notes) fmt::print(stderr, "assize: {}\n", note);

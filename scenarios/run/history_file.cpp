@@ -52,7 +52,7 @@ void HistoryRecorder::on(const sim::Event& event, const model::SendInvoked& fact
                     fact.transaction};
     const std::string partition = fact.partition ? std::to_string(*fact.partition) : "?";
     keys_of_sends_.push_back(index_of_key(std::string(fact.topic).append("-").append(partition)));
-    if (!fact.partition && !fact.repeats) sends_without_key_.emplace(send.value, send.index);
+    if (!fact.partition) sends_without_key_.emplace(send.value, send.index);
     add({event.at, send.process, Type::kInvoke, Kind::kSend, send.index}, send.value);
     client.sends.insert_or_assign(client.sends.end(), fact.send, send);
 }

@@ -41,17 +41,30 @@ def settings_in(folder: Path) -> dict[str, str]:
     return dict(line.split("=", 1) for line in lines)
 
 
+def zstd_frames_in(content: bytes) -> list[bytes]:
+    """Returns each zstd frame that begins anywhere in the content, decompressed."""
+    zstd = ctypes.CDLL("libzstd.so.1")
+    zstd.ZSTD_findFrameCompressedSize.argtypes = [ctypes.c_char_p, ctypes.c_size_t]
+    zstd.ZSTD_decompress.argtypes = [ctypes.c_char_p, ctypes.c_size_t] * 2
+    zstd.ZSTD_findFrameCompressedSize.restype = zstd.ZSTD_decompress.restype = ctypes.c_ssize_t
+    room = ctypes.create_string_buffer(256 << 20)
+    frames = []
+    for magic in re.finditer(rb"\x28\xb5\x2f\xfd", content):
+        rest = content[magic.start():]
+        packed = zstd.ZSTD_findFrameCompressedSize(rest, len(rest))
+        size = zstd.ZSTD_decompress(room, len(room), rest, packed) if packed > 0 else 0
+        if size > 0:
+            frames.append(ctypes.string_at(room, size))
+    return frames
+
+
 def unpacked(path: Path) -> bytes:
     """Returns a file of a run, followed by all that is compressed in it."""
     content = path.read_bytes()
-    if path.suffix == ".zst":
-        decompress = ctypes.CDLL("libzstd.so.1").ZSTD_decompress
-        decompress.argtypes = [ctypes.c_char_p, ctypes.c_size_t] * 2
-        decompress.restype = ctypes.c_ssize_t
-        room = ctypes.create_string_buffer(256 << 20)
-        size = decompress(room, len(room), content, len(content))
-        assert size > 0, path
-        return content + b"\n" + ctypes.string_at(room, size)
+    if path.suffix in (".zst", ".bin"):
+        frames = zstd_frames_in(content)
+        assert frames or path.suffix == ".bin", path
+        return content + b"\n" + b"".join(frames)
     if path.suffix == ".html":
         packed = re.search(rb'<script id="events" type="text/plain">(.*?)</script>', content, re.S)
         content += zlib.decompress(base64.b64decode(packed[1]))

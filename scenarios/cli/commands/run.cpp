@@ -63,6 +63,8 @@ ExitCode run_plan(const Plan& plan, const PlanChoice& choice, const RunCommandOp
     if (options.check_determinism && !live_run.result.stopped_early) {
         const LiveRun second =
             run_live(plan, {.reproduce = reproduce, .limits = options.limits}, common);
+        if (!second.result.file_errors.empty())
+            return print_error(ExitCode::kCannotWrite, second.result.file_errors.front());
         determinism = second.result.stopped_early ? ExitCode::kUndecided
                                                   : compare_runs(plan, live_run, second, reproduce);
         const bool is_same = determinism == ExitCode::kHeld;

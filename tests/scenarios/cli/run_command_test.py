@@ -252,6 +252,11 @@ class Run(Runs):
         answer = self.run_it("-v")
         self.assertRegex(answer.stderr, r"assize: the run took \d+ ms\n")
 
+    def test_a_second_run_without_a_temporary_folder_is_not_called_different(self):
+        answer = assize("run", self.scenario(SCENARIO), "--out", str(self.out),
+                        "--check-determinism", TMPDIR="/nonexistent")
+        self.assertEqual(answer.returncode, CANNOT_WRITE, answer.stderr)
+
     def test_a_run_is_the_same_twice(self):
         answer = self.run_it("--check-determinism")
         self.assertEqual(answer.returncode, HELD)

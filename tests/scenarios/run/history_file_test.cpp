@@ -100,13 +100,15 @@ public:
         for (const char* name : {"producer-1", "reader-1"}) trace_.add_process(name);
     }
 
-    void send(std::int64_t number, std::optional<std::int32_t> partition = 0) {
+    void send(std::int64_t number, std::optional<std::int32_t> partition = 0,
+              std::optional<std::int64_t> repeats = std::nullopt) {
         emit(0, model::SendInvoked{.send = number,
                                    .topic = "orders",
                                    .partition = partition,
                                    .key = std::nullopt,
                                    .value = value(number),
-                                   .acks = -1});
+                                   .acks = -1,
+                                   .repeats = repeats});
     }
     void end(std::int64_t number, model::SendOutcome outcome, std::optional<std::int64_t> offset,
              std::string_view partition = "orders-0") {
@@ -194,6 +196,18 @@ TEST(HistoryFile, IsNotWholeBeyondItsLimitOfSends) {
     EXPECT_TRUE(facts.is_whole());
     facts.send(1);
     EXPECT_FALSE(facts.is_whole());
+}
+
+TEST(HistoryFile, LearnsFromAReaderWhereAResendWent) {
+    Facts facts;
+    facts.send(0);
+    facts.end(0, model::SendOutcome::kFail, std::nullopt);
+    facts.send(1, std::nullopt, 0);
+    facts.end(1, model::SendOutcome::kInfo, std::nullopt, "");
+    facts.assign();
+    facts.deliver(0, 1);
+
+    EXPECT_EQ(facts.history().find("orders-?"), std::string::npos);
 }
 
 TEST(HistoryFile, LearnsFromAReaderWhereARecordWentThatNobodyAnsweredFor) {

@@ -82,7 +82,8 @@ TEST(RunImpact, ComparesLatenciesWithThoseOfTheFaults) {
 }
 
 TEST(RunImpact, HasRatesAndTheLatencyFromEndToEndUnderLoad) {
-    const RunImpact run_impact{.acknowledged = 10'000,
+    const RunImpact run_impact{.sent = 10'000,
+                               .acknowledged = 10'000,
                                .end_to_end = {{FaultPeriod::kBefore, 40, 2_s, 5_s, 9_s}},
                                .throughput = {19'999.7, 100, 9'000}};
     EXPECT_EQ(text_of(run_impact),

@@ -24,8 +24,8 @@ TEST(LossOfMetadata, a_topic_that_is_created_again_lacks_the_records_of_the_lost
         const LogDamage damage(trace, shadows, lives, indexes, differences);
         const UncleanShutdowns shutdowns{};
         LossOracle oracle(shadows, shutdowns, damage, differences);
-        PartitionShadow before{.number = 0, .topic_id = "a", .label = "orders-0"};
-        PartitionShadow after{.number = 1, .topic_id = "b", .label = "orders-0"};
+        PartitionShadow& before = shadows.find_by_label("orders-0", "a");
+        PartitionShadow& after = shadows.find_by_label("orders-0", "b");
         oracle.on_in_force(before, {.leader_epoch = 3, .leader = 1, .isr = {1}});
         if (is_lost) oracle.on_metadata_lost(sim::EventId(7));
         oracle.on_in_force(after, {.leader_epoch = 0, .leader = 2, .isr = {2}});

@@ -15,9 +15,9 @@ namespace assize::sim::kernel {
 #endif
 #endif
 
-/// Stacks for fibers, cut from slabs of address space. Each has a guard page below it, so that an
-/// overflow ends the program instead of corrupting another stack. Memory is committed page by page
-/// on first use: an idle fiber uses one page.
+/// Stacks for fibers, cut from slabs of address space. The first 24 576 have a guard page each, so
+/// that an overflow ends the program instead of corrupting another stack; later ones have one for
+/// each slab. Memory is committed page by page on first use: an idle fiber uses one page.
 class StackSlabs {
 public:
 #if defined(ASSIZE_ADDRESS_SANITIZER)

@@ -160,6 +160,21 @@ TEST(StuckClients, only_an_application_that_is_too_slow_after_the_faults_stops_i
     EXPECT_EQ(caveats_after_rejoin(sim::Duration::seconds(1), Phase::kFinalCheck, kLate), "");
 }
 
+TEST(StuckClients, only_a_lasting_error_of_poll_in_the_final_check_stops_a_consumer) {
+    ToldTrial trial(with_member());
+    trial.begin();
+    const auto fail = [&](std::string_view call, std::string_view error) {
+        trial.tell("consumer-1", model::CallFailed{.call = call, .error = error, .partition = ""});
+        return caveats_of_billing(trial);
+    };
+    EXPECT_EQ(fail("poll", "UNSUPPORTED_ASSIGNOR"), "") << "before the final check";
+    trial.phase(Phase::kFinalCheck);
+    EXPECT_EQ(fail("sendOffsetsToTransaction", "UNSUPPORTED_ASSIGNOR"), "") << "another call";
+    EXPECT_EQ(fail("poll", "UNSUPPORTED_ASSIGNOR"), "consumer-refused");
+    EXPECT_EQ(caveats_of_stuck(trial, "consumer-2"), "") << "another consumer";
+    EXPECT_EQ(fail("poll", "CORRUPT_MESSAGE"), "") << "no setting causes its last error";
+}
+
 TEST(StuckClients, a_member_with_an_invalid_session_timeout_cannot_join) {
     for (const bool is_valid : {true, false}) {
         ToldTrial trial(with_member({.group = "", .is_session_timeout_valid = is_valid}));

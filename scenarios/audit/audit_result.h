@@ -51,7 +51,7 @@ struct Cell {
     sim::Duration longest = sim::Duration::zero();  // Of an outage, also of a harmless one.
     std::vector<std::size_t> groups = {};           // Harmed; indexes in AuditResult::groups.
     std::string cause = {};                         // A sentence about the example.
-    /// Of a shrunk example, as paths that begin with the audit's folder. Empty without harm.
+    /// The paths of a shrunk example, which begin with the audit's folder. Empty without harm.
     std::string plan = {};
     std::string timeline = {};  // SVG
     std::string report = {};    // HTML

@@ -8,7 +8,7 @@
 
 namespace assize::scenarios {
 
-/// Of one topic. More than any machine has memory for: it only refuses absurd files early.
+/// The limit for one topic. No machine has memory for so many: it only refuses absurd files early.
 inline constexpr std::int32_t kPartitionsMost = 1'000'000;
 
 /// A topic to create.

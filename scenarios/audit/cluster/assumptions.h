@@ -14,7 +14,7 @@ namespace assize::scenarios::audit {
 /// an assumed client has an index beyond `sources`. A second call changes only the notes.
 Deployment with_assumptions(Deployment deployment);
 
-/// Where brokers disagree on a default of topics, gives all the weakest value, and adds a note.
+/// Gives all brokers the weakest value of a topic default on which they disagree, and adds a note.
 /// Requires: the values are canonical, as keep_simulated_keys() makes them.
 void assume_weakest_broker(Deployment& deployment);
 

@@ -203,7 +203,7 @@ private:
         }
         put("</dl>");
         if (!cell.plan.empty()) write_command(wording::replay_command(cell.plan));
-        // As an image, a timeline has ids of its own and runs no script.
+        // A timeline in an image has ids of its own and runs no script.
         if (const auto svg = timelines_.find(cell.timeline); svg != timelines_.end()) {
             put(R"(<div class="scroll"><img alt="Timeline: {}" src="data:image/svg+xml,{}"></div>)",
                 sentence, as_url(svg->second));

@@ -15,7 +15,7 @@ namespace assize::scenarios::audit {
 
 struct AuditOptions {
     std::uint64_t seed = 1;  // Of the first run of each row. The next run has the next seed.
-    /// Of each row. None: 20, and more if the budget allows it. Requires: one of the two is set.
+    /// Runs of each row. None: 20, or more if the budget allows. Requires: this or a budget is set.
     std::optional<std::int64_t> runs = std::nullopt;
     /// The real time for everything, by `clock`. Without it, the result does not depend on the
     /// machine or on `workers`.

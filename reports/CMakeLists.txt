@@ -23,6 +23,7 @@ add_subdirectory(terminal)
 add_subdirectory(json)
 include(html/page.cmake)
 add_subdirectory(html)
+add_subdirectory(live)
 
 assize_unit(assize_reports events -O2)
 assize_unit(assize_reports output -Og MATCHING "/reports/(terminal|json)/|/cause_graph")

@@ -1,6 +1,7 @@
 # Included by the folder above: only there can its library depend on what a command makes.
 #
-# The page is files of this folder, and dygraphs out of its package, put into one source.
+# The page is files of this folder and of ../live, and dygraphs out of its package, put into one
+# source.
 set(html "${CMAKE_CURRENT_LIST_DIR}")
 set(page_parts
     page.html
@@ -33,6 +34,9 @@ set(page_parts
     details.js
     main.js)
 list(TRANSFORM page_parts PREPEND "${html}/")
+set(live_parts live.html)
+list(TRANSFORM live_parts PREPEND "${html}/../live/")
+list(APPEND page_parts ${live_parts})
 set(page_source "${CMAKE_CURRENT_BINARY_DIR}/html_page.cpp")
 add_custom_command(
   OUTPUT "${page_source}"

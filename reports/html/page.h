@@ -20,4 +20,8 @@ std::span<const std::string_view> audit_after_data();
 std::span<const std::string_view> sweep_before_data();
 std::span<const std::string_view> sweep_after_data();
 
+// The same of the live page, which has no data between the two.
+std::span<const std::string_view> live_before_data();
+std::span<const std::string_view> live_after_data();
+
 }  // namespace assize::reports

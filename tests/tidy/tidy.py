@@ -60,7 +60,8 @@ MODEL_ROOMS = {
 LAYERS = {
     "checkers": ["core+verdict", "history", "jepsen", "state", "invariants", "properties",
                  "contract", "attribution", "caveats", "explain", "decision", "check"],
-    "reports": ["trace", "words", "outline", "timeline", "drawing", "terminal", "json", "html"],
+    "reports": ["trace", "words", "outline", "timeline", "drawing", "terminal", "json", "html",
+                "live"],
     "scenarios": ["os", "plan", "generate", "format", "target", "workloads", "faults", "run",
                   "hunt", "audit", "sweep", "serve", "testing", "cli"],
 }

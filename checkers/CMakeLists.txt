@@ -16,7 +16,8 @@ assize_library(
   fmt::fmt
   tl::expected
   PRIVATE
-  nlohmann_json::nlohmann_json)
+  nlohmann_json::nlohmann_json
+  simdjson::simdjson)
 
 # Subfolders add their files to the library. Each depends only on those above it in this list.
 add_subdirectory(core)
@@ -31,3 +32,4 @@ add_subdirectory(caveats)
 add_subdirectory(explain)
 
 assize_unit(assize_checkers events -O2)
+assize_unit(assize_checkers histories -O2 MATCHING "/checkers/(history|jepsen)/")

@@ -1,5 +1,7 @@
 #include "checkers/history/json_lines.h"
 
+#include <simdjson.h>
+
 #include <algorithm>
 #include <cstddef>
 #include <iterator>
@@ -60,6 +62,7 @@ public:
         number_ = number;
         farthest_ = seen_ = line.data();
         open_.clear();
+        forms_.clear();
         const char* const end = line_.data() + line_.size();
         return nlohmann::json::sax_parse(Cursor(line_.data(), &farthest_), Cursor(end, &farthest_),
                                          this);
@@ -155,6 +158,39 @@ private:
     ReadError error_;
 };
 
+// Adds the forms of a value that simdjson has read. That parser is several times as fast as the
+// other, but knows neither places nor the text of a number. So the column of a form is that of the
+// first plus its index. Returns false for a number that needs its text.
+bool add_forms(simdjson::dom::element value, SourcePosition first, Forms& forms) {
+    using Type = simdjson::dom::element_type;
+    const auto place = [&] {
+        return SourcePosition{first.line, first.column + static_cast<std::uint32_t>(forms.size())};
+    };
+    const std::size_t index = forms.size();
+    switch (value.type()) {
+        case Type::NULL_VALUE: forms.add(FormKind::kNull, place()); return true;
+        case Type::BOOL: forms.add(FormKind::kBoolean, place()); return true;
+        case Type::INT64: forms.add_integer(value, place()); return true;
+        case Type::STRING: forms.add_text(FormKind::kText, value, place()); return true;
+        case Type::ARRAY:
+            forms.open(FormKind::kList, place());
+            for (const simdjson::dom::element each : simdjson::dom::array(value)) {
+                if (!add_forms(each, first, forms)) return false;
+            }
+            break;
+        case Type::OBJECT:
+            forms.open(FormKind::kMap, place());
+            for (const simdjson::dom::key_value_pair each : simdjson::dom::object(value)) {
+                forms.add_text(FormKind::kText, each.key, place());
+                if (!add_forms(each.value, first, forms)) return false;
+            }
+            break;
+        default: return false;
+    }
+    forms.close(index);
+    return true;
+}
+
 // Turns a column counted in bytes into one counted in characters.
 ReadError in_characters(ReadError error, std::string_view line) {
     const std::string_view before = line.substr(0, error.place.column - 1);
@@ -168,6 +204,8 @@ ReadError in_characters(ReadError error, std::string_view line) {
 std::optional<ReadError> read_json_lines(Source& source, OperationReader& operations) {
     Forms forms;
     LineSax sax(forms);
+    simdjson::dom::parser parser;
+    const bool has_parser = parser.allocate(0, kMaxValueDepth) == simdjson::SUCCESS;
     std::string line;
     for (;;) {
         const std::uint32_t number = source.place().line;
@@ -175,10 +213,21 @@ std::optional<ReadError> read_json_lines(Source& source, OperationReader& operat
         if (line.size() > kMaxLine) {
             return ReadError{{.line = number, .column = kMaxLine}, "a line of more than 64 MiB"};
         }
-        if (line.find_first_not_of(" \t\r") == std::string::npos) continue;
+        const std::size_t blanks = line.find_first_not_of(" \t\r");
+        if (blanks == std::string::npos) continue;
+        const SourcePosition first{number, static_cast<std::uint32_t>(blanks + 1)};
+        simdjson::dom::element value;
         forms.clear();
-        if (!sax.parse(line, number)) return in_characters(sax.error(), line);
-        if (const auto error = operations.add(forms)) return in_characters(*error, line);
+        const bool lacks_places = has_parser &&
+                                  parser.parse(line).get(value) == simdjson::SUCCESS &&
+                                  add_forms(value, first, forms);
+        if (!lacks_places && !sax.parse(line, number)) return in_characters(sax.error(), line);
+        auto error = operations.add(forms);
+        if (!error) continue;
+        if (lacks_places && sax.parse(line, number)) {
+            error->place = forms[error->place.column - first.column].place;
+        }
+        return in_characters(*error, line);
     }
     return operations.finish();
 }

@@ -6,7 +6,7 @@
 #include "scenarios/audit/cluster/assumptions.h"
 #include "scenarios/audit/cluster/changes.h"
 #include "scenarios/audit/cluster/fault_rows.h"
-#include "scenarios/hunt/workers/workers.h"
+#include "scenarios/hunt/workers/run_plans.h"
 
 namespace assize::scenarios::audit {
 
@@ -39,16 +39,15 @@ Plan RowRuns::plan(const Job& job) const {
 bool RowRuns::run(std::vector<Job> jobs, const Stop& stop) {
     std::set<Job> seen;
     std::erase_if(jobs, [&](const Job& job) { return find(job) || !seen.insert(job).second; });
-    Workers workers({.count = workers_, .limits = kLimits},
-                    [&](std::uint64_t index) { return plan(jobs[index]); });
-    for (std::size_t given = 0, ended = 0; ended < jobs.size(); ++ended) {
-        if (stop()) return false;
-        while (given < jobs.size() && workers.has_room()) workers.give(given++);
-        const auto done = workers.take(stop);
-        if (!done) return false;
-        results_.emplace(jobs[done->job], harm_of(done->outcome, release()));
-    }
-    return true;
+    if (!jobs.empty() && stop()) return false;
+    std::size_t ended = 0;
+    const auto keep = [&](std::size_t index, const Outcome& outcome) {
+        results_.emplace(jobs[index], harm_of(outcome, release()));
+        return ++ended < jobs.size() && stop() ? 0 : jobs.size();
+    };
+    const auto make_plan = [&](std::uint64_t index) { return plan(jobs[index]); };
+    run_plans(jobs.size(), make_plan, {workers_, kLimits, stop}, keep);
+    return ended == jobs.size();
 }
 
 const RunHarm* RowRuns::find(const Job& job) const {

@@ -19,17 +19,14 @@ RunStart start_for(const std::vector<const Plan*>& plans, int workers) {
     return saves_time ? RunStart::kBranchPoint : RunStart::kBeginning;
 }
 
-}  // namespace
-
-void run_plans(const std::vector<const Plan*>& plans, const RunPlansOptions& options,
-               const OnOutcome& on_outcome) {
-    if (plans.empty()) return;
+void run_in_workers(std::size_t needed, const Workers::MakePlan& make_plan, RunStart start,
+                    const RunPlansOptions& options, const OnOutcome& on_outcome) {
+    if (needed == 0) return;
     Workers workers({.count = options.workers,
                      .limits = options.limits,
                      .wall_seconds = options.wall_seconds,
-                     .start = start_for(plans, options.workers)},
-                    [&plans](std::uint64_t job) { return *plans[job]; });
-    std::size_t needed = plans.size();
+                     .start = start},
+                    make_plan);
     std::size_t next = 0;
     std::set<std::size_t> running;
     while (true) {
@@ -44,6 +41,19 @@ void run_plans(const std::vector<const Plan*>& plans, const RunPlansOptions& opt
         running.erase(done->job);
         needed = std::min(needed, on_outcome(done->job, done->outcome));
     }
+}
+
+}  // namespace
+
+void run_plans(const std::vector<const Plan*>& plans, const RunPlansOptions& options,
+               const OnOutcome& on_outcome) {
+    const auto copy_plan = [&](std::uint64_t index) { return *plans[index]; };
+    run_in_workers(plans.size(), copy_plan, start_for(plans, options.workers), options, on_outcome);
+}
+
+void run_plans(std::size_t count, const std::function<Plan(std::uint64_t index)>& make_plan,
+               const RunPlansOptions& options, const OnOutcome& on_outcome) {
+    run_in_workers(count, make_plan, RunStart::kBeginning, options, on_outcome);
 }
 
 Outcome run_in_worker(const Plan& plan, const RunPlansOptions& options) {

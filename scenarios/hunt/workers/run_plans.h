@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <functional>
 #include <vector>
 
@@ -26,6 +27,10 @@ using OnOutcome = std::function<std::size_t(std::size_t index, const Outcome& ou
 /// If many plans have the same past, each worker runs it once and forks it for each plan.
 void run_plans(const std::vector<const Plan*>& plans, const RunPlansOptions& options,
                const OnOutcome& on_outcome);
+
+/// The same for plans that are made in the workers, from their index. Each runs from its beginning.
+void run_plans(std::size_t count, const std::function<Plan(std::uint64_t index)>& make_plan,
+               const RunPlansOptions& options, const OnOutcome& on_outcome);
 
 /// Runs one plan in another process. The outcome is kNoVerdict if it was interrupted.
 Outcome run_in_worker(const Plan& plan, const RunPlansOptions& options);

@@ -46,7 +46,8 @@ std::int64_t default_memory_limit() {
     return bytes / 2 / kMiB * kMiB;
 }
 
-LimitGuard::LimitGuard(const Limits& limits, const std::string& reproduce, std::string half_written)
+LimitGuard::LimitGuard(const Limits& limits, const std::string& reproduce,
+                       std::vector<std::string> half_written)
     : limits_(limits),
       memory_name_("--max-memory " + file::bytes_to_text(limits.memory_bytes)),
       events_name_(fmt::format("--max-events {}", limits.events)),
@@ -130,7 +131,7 @@ void LimitGuard::end_program() const {
     print_from_handler(is_interrupted ? "assize: interrupted" : "assize: the run reached ");
     if (!is_interrupted) print_from_handler(*reached_.load());
     print_from_handler(last_words_);
-    if (!half_written_.empty()) unlink(half_written_.c_str());
+    for (const std::string& path : half_written_) std::remove(path.c_str());
     ChildProcess::kill_latest();
     _exit(static_cast<int>(is_interrupted ? ExitCode::kInterrupted : ExitCode::kUndecided));
 }

@@ -6,6 +6,7 @@
 #include <limits>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "scenarios/os/stopwatch.h"
 #include "sim/time.h"
@@ -30,8 +31,10 @@ struct Limits {
 /// Requires: only one exists at a time.
 class LimitGuard {
 public:
-    /// If the timer ends the program, it prints `reproduce` and removes the file `half_written`.
-    LimitGuard(const Limits& limits, const std::string& reproduce, std::string half_written);
+    /// If the timer ends the program, it prints `reproduce` and removes `half_written`, as
+    /// CrashGuard does.
+    LimitGuard(const Limits& limits, const std::string& reproduce,
+               std::vector<std::string> half_written);
     ~LimitGuard() { stop_timer(); }
     LimitGuard(const LimitGuard&) = delete;
     LimitGuard& operator=(const LimitGuard&) = delete;
@@ -60,7 +63,7 @@ private:
     const std::string events_name_;
     const std::string wall_name_;
     const std::string last_words_;
-    const std::string half_written_;
+    const std::vector<std::string> half_written_;
     const Stopwatch stopwatch_;
     std::optional<timer_t> timer_;
     std::atomic<const std::string*> reached_ = nullptr;

@@ -125,7 +125,8 @@ LiveRun run_live(const Plan& plan, const LiveOptions& options, const CommonOptio
         return InterruptGuard::is_interrupt_requested();
     };
 
-    const std::string half_written = run_options.trace_file + ".part";
+    std::vector<std::string> half_written{run_options.trace_file + ".part"};
+    if (origin->owner) half_written.push_back(origin->file.parent_path().string());
     const InterruptGuard interrupt_guard;
     const CrashGuard crash_guard(
         fmt::format("assize: the code under test crashed, with seed {}\nreproduce  {}\n",

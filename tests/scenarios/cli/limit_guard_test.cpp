@@ -12,7 +12,7 @@ namespace {
 /// Loops for two minutes without a step, like a fiber that never waits.
 void loop_without_waiting(const Limits& limits, bool is_interrupted) {
     const InterruptGuard interrupt_guard;
-    const LimitGuard guard(limits, "assize run", "");
+    const LimitGuard guard(limits, "assize run", {});
     if (is_interrupted) std::raise(SIGINT);
     const Stopwatch stopwatch;
     while (stopwatch.elapsed_ns() < sim::Duration::seconds(120).nanoseconds()) {

@@ -531,6 +531,19 @@ class Interrupted(Runs):
             kept = {path.name for path in (self.out / "small-1").iterdir()}
             self.assertEqual(kept, {"plan.toml"})
 
+    def test_a_replay_that_crashes_leaves_no_temporary_folder(self):
+        self.interrupt(signal.SIGINT)
+        temporary = self.out / "temporary"
+        temporary.mkdir()
+        process = subprocess.Popen([PROGRAM, "replay", self.out / "small-1" / "plan.toml"],
+                                   env={**os.environ, "TMPDIR": str(temporary)},
+                                   stderr=subprocess.DEVNULL)
+        while process.poll() is None and not list(temporary.glob("*/*.part")):
+            time.sleep(0.01)
+        process.send_signal(signal.SIGABRT)
+        self.assertEqual(process.wait(), CRASHED)
+        self.assertEqual(list(temporary.iterdir()), [])
+
 
 class Replay(Runs):
     def setUp(self):

@@ -6,6 +6,7 @@ assize_sources(
   input_source.h
   live/client_socket.h
   live/live_source.h
+  live/mailbox.h
   live/secret_filter.h
   live/session_security.h
   live/sockets.h
@@ -27,6 +28,7 @@ assize_sources(
   input_source.cpp
   live/client_socket.cpp
   live/live_source.cpp
+  live/mailbox.cpp
   live/secret_filter.cpp
   live/session_security.cpp
   live/sockets.cpp

@@ -72,6 +72,9 @@ PLACES = [
     ("wall clock", "scenarios/os/stopwatch.cpp", "the user is told how long a run took"),
     ("wall clock", "scenarios/cli/limits.", "a timer ends a run whose virtual time stands still"),
     ("wall clock", "scenarios/serve/live/live_source.cpp", "real clients stamp the real date"),
+    *((rule, place, "HTTP clients have threads and deadlines, outside the simulation")
+      for rule in ("thread", "wall clock")
+      for place in ("scenarios/serve/http/", "scenarios/serve/live/mailbox.cpp")),
     ("floating point", "model/wire/float64.h", "Kafka sends quotas so; they become integers"),
     ("wall clock", "sim/kernel/boost_algorithm.", "Boost asks for the type; it is not read"),
     ("name", "model/", "Kafka's own names for its parts: LogManager, ReplicaManager"),

@@ -2,6 +2,7 @@
 assize_sources(
   scenarios
   HEADERS
+  fault_json.h
   fault_tables.h
   features_codec.h
   fields.h

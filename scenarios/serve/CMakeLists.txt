@@ -23,6 +23,7 @@ assize_sources(
   served_plan.h
   session.h
   standalone_plan.h
+  steering/steering.h
   SOURCES
   gateway.cpp
   input_source.cpp

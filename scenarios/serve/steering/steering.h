@@ -1,0 +1,91 @@
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <nlohmann/json_fwd.hpp>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "sim/trace.h"
+
+namespace assize::scenarios {
+class World;
+}
+
+namespace assize::scenarios::serve {
+
+class LiveSource;
+class RealClients;
+class Wait;
+
+/// The answer to a request of docs/control.md.
+struct SteeringAnswer {
+    int status;        // Of HTTP.
+    std::string body;  // JSON; {"error", "field"} unless the status is 200.
+};
+
+/// The requests that change or await the cluster of a session. It outlives the resets.
+/// Changes become recorded inputs. All else emits no event and schedules none.
+/// Requires: requests are made, and their tasks called, only in jobs of the source's mailbox.
+class Steering final : public sim::TraceSubscriber {
+public:
+    using Json = nlohmann::ordered_json;
+    /// Returns none until the answer is known. It is called in each turn of the mailbox.
+    using Task = std::function<std::optional<SteeringAnswer>()>;
+
+    /// Requires: `source` outlives this object, which outlives all runs.
+    explicit Steering(LiveSource& source) : source_(source) {}
+
+    // --- Faults. Their ids count from 1 in each cluster; those of the plan come first.
+
+    /// These three answer once a change that is due at once has reached the clients' sockets.
+    Task add_fault(const Json& fault);
+    Task end_fault(std::int64_t id);
+    Task heal();
+    SteeringAnswer fault(std::int64_t id) const;
+    SteeringAnswer faults() const;
+
+    // --- Other requests.
+
+    /// Takes {"until", "timeout"}. Answers 408 after the timeout, and 409 if it can never be met.
+    Task wait(const Json& request);
+    /// Answers when the next cluster is ready, with the verdict of this one.
+    Task reset();
+    SteeringAnswer clock() const;
+    SteeringAnswer set_clock(const Json& request);
+    /// Returns the session so far as a plan that needs no real clients. With 200 it is TOML.
+    SteeringAnswer scenario() const;
+
+    // --- The current cluster.
+
+    const World& world() const;
+    const RealClients& clients() const { return *clients_; }
+    /// Returns the number of clusters before this one.
+    std::int64_t resets() const { return resets_; }
+    /// Adds a function that is called for each cluster when it is ready, before its first job.
+    void on_cluster(std::function<void(World&)> hook) { hooks_.push_back(std::move(hook)); }
+
+    // --- For the owner of the runs.
+
+    /// Called when a cluster is ready. Requires: `clients` outlive their run.
+    void begin(RealClients& clients);
+    /// Called after a run that a reset has ended, with its verdict.json and its folder.
+    void end(std::string verdict, std::string folder, int exit_code);
+
+    void on_event(const sim::Event& event) override;
+
+private:
+    Task after_turn(std::function<SteeringAnswer()> answer) const;
+    SteeringAnswer no_such_fault(std::int64_t id) const;
+
+    LiveSource& source_;
+    RealClients* clients_ = nullptr;
+    std::int64_t resets_ = 0;
+    std::string last_reset_;  // Its answer.
+    std::vector<std::function<void(World&)>> hooks_;
+    std::vector<std::weak_ptr<Wait>> waits_;  // Of this cluster.
+};
+
+}  // namespace assize::scenarios::serve

@@ -1,7 +1,10 @@
 """Starts `assize serve` for tests. The first argument of a test script is the program."""
 
+import functools
+import http.client
 import json
 import os
+import re
 import subprocess
 import sys
 import tempfile
@@ -74,6 +77,37 @@ class Server:
             if text in line:
                 return line
         raise AssertionError(f"no {text!r} in: {self.said}")
+
+    @functools.cached_property
+    def page(self) -> str:
+        """The address of the live page, with the token."""
+        if "/#token=" not in self.said:
+            self.wait_for("/#token=")
+        return re.search(r"http://\S+/#token=\w+", self.said)[0]
+
+    @property
+    def url(self) -> str:
+        return self.page.split("/#token=")[0]
+
+    @property
+    def token(self) -> str:
+        return self.page.split("/#token=")[1]
+
+    def request(self, method: str, path: str, body=None, headers=None) -> http.client.HTTPResponse:
+        """Sends a body as JSON, unless it is bytes. A header that is None is left out."""
+        headers = {"Authorization": f"Bearer {self.token}", "Connection": "close"} | (headers or {})
+        connection = http.client.HTTPConnection(self.url.removeprefix("http://"))
+        connection.request(method, path,
+                           body if body is None or isinstance(body, bytes) else json.dumps(body),
+                           {name: value for name, value in headers.items() if value is not None})
+        return connection.getresponse()
+
+    def api(self, method: str, path: str, body=None, status: int = 200, headers=None):
+        """Returns the JSON of the reply, or its text if it has another type."""
+        with self.request(method, path, body, headers) as reply:
+            assert reply.status == status, (method, path, body, reply.status, reply.read(500))
+            text = reply.read().decode()
+        return json.loads(text) if reply.getheader("Content-Type") == "application/json" else text
 
     def verdict(self, exit_code: int = 0) -> dict:
         """Waits for the end of the session."""

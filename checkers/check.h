@@ -13,6 +13,7 @@
 #include "checkers/core/router.h"
 #include "checkers/core/run_clock.h"
 #include "checkers/core/run_config.h"
+#include "checkers/core/send_value.h"
 #include "checkers/explain/causes/causes.h"
 #include "checkers/explain/impact/impact_collector.h"
 #include "checkers/invariants/log/retention_settings.h"
@@ -44,6 +45,7 @@ public:
     CheckerSet& operator=(const CheckerSet&) = delete;
 
     void on_event(const sim::Event& event) override;
+    bool takes_run(const sim::Event& run) override { return is_run_of_sends(run); }
 
     /// The answer, with a property each. Requires: it is called once, after the last fact.
     /// An expectation of a property that there is not is never met.

@@ -37,6 +37,10 @@ public:
     /// Adds a fact to the trace. Returns nothing if this incarnation has ended.
     template <Fact F>
     std::optional<EventId> emit(const F& fact, const About& about) const;
+    /// Adds a run of facts (Trace::emit_run()), unless this incarnation has ended.
+    template <Fact F>
+    void emit_run(const F& first, const About& about, std::int64_t count,
+                  EventRun::Texts texts = {}) const;
 
     bool operator==(const Incarnation&) const = default;
 
@@ -110,6 +114,14 @@ template <Fact F>
 std::optional<EventId> Incarnation::emit(const F& fact, const About& about) const {
     if (!alive()) return std::nullopt;
     return process_->trace().emit(process_->now(), Emitter{process_->id(), id_}, fact, about);
+}
+
+template <Fact F>
+void Incarnation::emit_run(const F& first, const About& about, std::int64_t count,
+                           EventRun::Texts texts) const {
+    if (!alive()) return;
+    process_->trace().emit_run(process_->now(), Emitter{process_->id(), id_}, first, about, count,
+                               texts);
 }
 
 }  // namespace assize::sim

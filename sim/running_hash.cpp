@@ -32,4 +32,8 @@ void RunningHash::flush() {
     used_ = 0;
 }
 
+std::uint64_t hash_with_seed(std::string_view bytes, std::uint64_t seed) {
+    return XXH3_64bits_withSeed(bytes.data(), bytes.size(), seed);
+}
+
 }  // namespace assize::sim

@@ -33,4 +33,7 @@ private:
     std::uint64_t of_blocks_before_ = 0;
 };
 
+/// Returns the XXH3 of bytes. For a few short texts it is much cheaper than a RunningHash.
+std::uint64_t hash_with_seed(std::string_view bytes, std::uint64_t seed);
+
 }  // namespace assize::sim

@@ -4,7 +4,19 @@
 
 #include <xxhash.h>
 
+#include "sim/invariant.h"
+
 namespace assize::sim {
+
+void count_up(std::string& text) {
+    std::size_t end = text.size();
+    while (end > 0 && text[end - 1] == '9') text[--end] = '0';
+    if (end > 0 && text[end - 1] >= '0' && text[end - 1] < '9') {
+        ++text[end - 1];
+    } else {
+        text.insert(end, 1, '1');
+    }
+}
 
 NameId Trace::intern(std::string_view name) {
     const std::uint64_t key = XXH3_64bits(name.data(), name.size());
@@ -49,6 +61,23 @@ void Trace::add_stamp(Instant at, const std::optional<Emitter>& emitter, const A
 
 void Trace::publish(const sim::Event& event) {
     for (TraceSubscriber* subscriber : subscribers_) subscriber->on_event(event);
+}
+
+void Trace::add_run(const sim::Event& run) {
+    const EventRun::Texts texts = run.run->texts;
+    INVARIANT(run.count > 1 && run.count <= EventRun::kEventsMost, "a run has a valid length");
+    INVARIANT(texts.empty() || (std::ssize(texts) == run.count && !run.run->listed.empty()),
+              "a listed field has a text for each event");
+    last_ = run.last_id().value();
+    hash_.add(last_);
+    for (const auto& text : texts) fact_detail::add(hash_, text);
+    for (TraceSubscriber* subscriber : subscribers_) {
+        if (subscriber->takes_run(run)) {
+            subscriber->on_event(run);
+        } else {
+            run.run->expand(run, [&](const sim::Event& event) { subscriber->on_event(event); });
+        }
+    }
 }
 
 }  // namespace assize::sim

@@ -1,14 +1,17 @@
 #pragma once
 
+#include <array>
 #include <concepts>
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <initializer_list>
 #include <map>
 #include <optional>
 #include <span>
 #include <string>
 #include <string_view>
+#include <tuple>
 #include <vector>
 
 #include "sim/fact.h"
@@ -62,6 +65,26 @@ struct Emitter {
     IncarnationId incarnation;
 };
 
+struct Event;
+using EventVisitor = std::function<void(const Event&)>;
+
+/// The differences between the events of a run: facts of one kind, emitter and time, with
+/// consecutive ids. Each event is like the one before it, except that its subjects and its counting
+/// fields are one higher, and that it may have its own text in one listed field.
+struct EventRun {
+    static constexpr std::int64_t kEventsMost = 8192;
+    using Texts = std::span<const std::optional<std::string>>;
+
+    std::span<const std::string_view> counting;  // Names of fields. One without a value stays so.
+    std::string_view listed;                     // The name of a field, if there are `texts`.
+    Texts texts;                                 // None, or one for each event.
+    /// Calls `visit` for each single event of the run.
+    void (*expand)(const Event& run, const EventVisitor& visit);
+};
+
+/// Adds one to the decimal number at the end of a text, which is 0 if there is none.
+void count_up(std::string& text);
+
 /// A fact as subscribers see it. Valid only during the call.
 struct Event {
     EventId id;
@@ -70,6 +93,11 @@ struct Event {
     const About& about;
     const FactKind& kind;
     const void* fact;
+    /// Above 1, and with `run`, only for a subscriber that takes it: this is the first of a run.
+    std::int64_t count = 1;
+    const EventRun* run = nullptr;
+
+    EventId last_id() const { return EventId(id.value() + static_cast<std::uint64_t>(count) - 1); }
 
     /// Returns the fact if it is an `F`, otherwise null.
     template <Fact F>
@@ -83,6 +111,8 @@ class TraceSubscriber {
 public:
     virtual ~TraceSubscriber() = default;
     virtual void on_event(const Event& event) = 0;
+    /// Returns true if on_event() can handle this run in one call. Otherwise it gets each event.
+    virtual bool takes_run(const Event&) { return false; }
 };
 
 /// The run as a list of typed facts. Each fact is emitted once, by the function that changes the
@@ -109,6 +139,28 @@ public:
         return id;
     }
 
+    /// Adds a run of `count` facts, of which `first` is the first. It is hashed once. `F` declares
+    /// its counting fields, and may declare a listed one, which then has `texts` if there are any:
+    ///
+    ///     static constexpr auto kCounting = std::tuple(std::pair("send", &F::send), ...);
+    ///     static constexpr auto kListed = std::pair("key", &F::key);
+    ///
+    /// Requires: `count` is 1 to EventRun::kEventsMost; the first of `texts` is in `first`.
+    template <Fact F>
+    void emit_run(Instant at, std::optional<Emitter> emitter, const F& first, const About& about,
+                  std::int64_t count, EventRun::Texts texts = {}) {
+        if (count == 1) return void(emit(at, emitter, first, about));
+        const auto counting =
+            std::apply([](auto... field) { return std::array{std::string_view(field.first)...}; },
+                       F::kCounting);
+        EventRun run{counting, "", texts, expand<F>};
+        if constexpr (requires { F::kListed; }) run.listed = F::kListed.first;
+        hash_.add(kFactKind<F>.name_hash);
+        add_stamp(at, emitter, about);
+        add_fields(first, hash_);
+        add_run({EventId(last_ + 1), at, emitter, about, kFactKind<F>, &first, count, &run});
+    }
+
     /// Returns the number of facts, which is also the id of the last one.
     std::uint64_t size() const { return last_; }
     /// Equal for equal traces, independent of machine, compiler and build.
@@ -128,6 +180,9 @@ public:
 private:
     void add_stamp(Instant at, const std::optional<Emitter>& emitter, const About& about);
     void publish(const sim::Event& event);
+    void add_run(const sim::Event& run);
+    template <Fact F>
+    static void expand(const sim::Event& run, const EventVisitor& visit);
 
     std::uint64_t last_ = 0;
     RunningHash hash_;
@@ -137,5 +192,33 @@ private:
     std::vector<std::string> processes_;  // By ProcessId.
     std::vector<TraceSubscriber*> subscribers_;
 };
+
+template <Fact F>
+void Trace::expand(const sim::Event& run, const EventVisitor& visit) {
+    F fact = *run.as<F>();
+    std::vector<Subject> subjects(run.about.subjects.begin(), run.about.subjects.end());
+    const About about{run.about.changed, subjects, run.about.causes, run.about.message};
+    std::array<std::string, std::tuple_size_v<decltype(F::kCounting)>> texts;  // Of `fact`.
+    const auto step = []<class T>(T& field, std::string& text) {
+        if constexpr (std::same_as<T, std::string_view>) {
+            if (text.empty()) text = field;
+            count_up(text);
+            field = text;
+        } else if constexpr (std::integral<T>) {
+            field += 1;
+        } else if (field) {
+            *field += 1;
+        }
+    };
+    for (std::size_t i = 0; i < static_cast<std::size_t>(run.count); ++i) {
+        if constexpr (requires { F::kListed; }) {
+            if (!run.run->texts.empty()) fact.*F::kListed.second = run.run->texts[i];
+        }
+        visit({EventId(run.id.value() + i), run.at, run.emitter, about, run.kind, &fact});
+        for (Subject& each : subjects) each = {each.kind, each.name, each.begin + 1, each.end + 1};
+        auto text = texts.begin();
+        std::apply([&](auto... field) { (step(fact.*field.second, *text++), ...); }, F::kCounting);
+    }
+}
 
 }  // namespace assize::sim

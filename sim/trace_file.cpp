@@ -14,6 +14,7 @@ namespace assize::sim {
 namespace {
 
 constexpr std::size_t kTextBytesInFrame = 1024 * 1024;
+constexpr std::uint64_t kEventsInFrame = 16 * 1024;  // A reader expands the runs of a frame.
 /// On traces it is faster and compresses better than both the default and the negative levels.
 constexpr int kTraceCompressionLevel = 1;
 
@@ -58,7 +59,8 @@ void TraceFile::on_event(const Event& event) {
         index_.first_ns = event.at.since_origin().nanoseconds();
     }
     append_trace_line(lines_, event, *trace_);
-    if (lines_.size() >= kTextBytesInFrame) write_frame();
+    const std::uint64_t events = event.last_id().value() + 1 - index_.first_id;
+    if (lines_.size() >= kTextBytesInFrame || events >= kEventsInFrame) write_frame();
 }
 
 Result<void, FileError> TraceFile::finish() {

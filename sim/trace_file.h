@@ -21,12 +21,12 @@ struct FileError {
     std::string what;
 };
 
-/// Writes each fact of a trace as a line of JSON (trace_line.h) into a zstd-compressed file.
+/// Writes each fact or run as a line of JSON (trace_line.h) into a zstd-compressed file.
 ///
 /// The file is a sequence of independent frames. Each ends with the first line that reaches 1 MiB
-/// of text. Before each is a skippable frame of 32 bytes, by which a reader finds an event without
-/// decompressing the others. Little-endian: u32 0x184D2A50, u32 24, u64 id of the first event,
-/// i64 its time in nanoseconds, u64 bytes of the frame that follows.
+/// of text or 16 384 events. Before each is a skippable frame of 32 bytes, by which a reader finds
+/// an event without decompressing the others. Little-endian: u32 0x184D2A50, u32 24, u64 id of the
+/// first event, i64 its time in nanoseconds, u64 bytes of the frame that follows.
 ///
 /// While it is written, the file is called `<name>.part`; finish() renames it. The destructor
 /// removes an unfinished file.
@@ -41,6 +41,7 @@ public:
     TraceFile& operator=(const TraceFile&) = delete;
 
     void on_event(const Event& event) override;
+    bool takes_run(const Event&) override { return true; }
 
     /// Writes the remaining data and renames the file. Later facts are not recorded.
     /// Fails: the disk is full, or any earlier write failed.

@@ -94,6 +94,18 @@ private:
     fmt::memory_buffer& out_;
 };
 
+void put_run(TraceLineWriter& out, const Event& event) {
+    using Quoted = TraceLineWriter::Quoted;
+    out.put("\"run\":{\"count\":", event.count, ",\"counting\":[");
+    for (const std::string_view field : event.run->counting) out.put_item(Quoted{field});
+    if (!event.run->texts.empty())
+        out.put("],\"listed\":", Quoted{event.run->listed}, ",\"texts\":[");
+    for (const auto& text : event.run->texts) {
+        text ? out.put_item(Quoted{*text}) : out.put_item("null");
+    }
+    out.put("]},");
+}
+
 }  // namespace
 
 std::string json_quoted(std::string_view text) {
@@ -104,7 +116,9 @@ std::string json_quoted(std::string_view text) {
 void append_trace_line(fmt::memory_buffer& buffer, const Event& event, const Trace& trace) {
     using Quoted = TraceLineWriter::Quoted;
     TraceLineWriter out(buffer);
-    out.put("{\"id\":", event.id.value(), ",\"t\":", event.at.since_origin().nanoseconds());
+    out.put("{");
+    if (event.run) put_run(out, event);
+    out.put("\"id\":", event.id.value(), ",\"t\":", event.at.since_origin().nanoseconds());
     if (event.emitter) {
         out.put(",\"process\":", Quoted{trace.name(event.emitter->process)},
                 ",\"incarnation\":", event.emitter->incarnation.value());

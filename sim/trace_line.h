@@ -18,6 +18,10 @@ namespace assize::sim {
 ///
 /// `t` is virtual time in nanoseconds. Process and incarnation are omitted for facts that belong to
 /// no process; causes, message and subjects are omitted if there are none.
+///
+/// A run (EventRun) is the line of its first event, with this as the first member:
+///
+///     "run":{"count":3,"counting":["send","value"],"listed":"key","texts":["a",null,"c"]}
 void append_trace_line(fmt::memory_buffer& out, const Event& event, const Trace& trace);
 
 /// Returns a text as a JSON string with its quotes. Invalid UTF-8 is replaced.

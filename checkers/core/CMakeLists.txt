@@ -13,6 +13,7 @@ assize_sources(
   run_impact.h
   run_clock.h
   run_config.h
+  send_value.h
   violation.h
   witness.h
   SOURCES
@@ -23,4 +24,5 @@ assize_sources(
   router.cpp
   run_impact.cpp
   run_config.cpp
+  send_value.cpp
   witness.cpp)

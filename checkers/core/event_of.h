@@ -1,6 +1,7 @@
 #pragma once
 
 #include <concepts>
+#include <cstdint>
 #include <optional>
 #include <string_view>
 #include <tuple>
@@ -25,7 +26,12 @@ public:
     static constexpr bool kLists = (std::same_as<Fact, Facts> || ...);
 
     EventOf(const sim::Event& event)
-        : id(event.id), at(event.at), emitter(event.emitter), about(event.about), event_(event) {}
+        : id(event.id),
+          count(event.count),
+          at(event.at),
+          emitter(event.emitter),
+          about(event.about),
+          event_(event) {}
     /// Hands an event on. Requires: the other lists all facts that this does.
     template <class... Others>
     requires(EventOf<Others...>::template kLists<Facts>&&...)
@@ -48,6 +54,7 @@ public:
     operator const sim::Event&() const { return event_; }
 
     const sim::EventId id;
+    const std::int64_t count;  // 1, unless the checker takes runs: see Router::add().
     const sim::Instant at;
     const std::optional<sim::Emitter> emitter;
     const sim::About& about;

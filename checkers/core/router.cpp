@@ -23,4 +23,14 @@ const std::vector<Router::Route>& Router::find_routes(const sim::FactKind& kind)
     return found.routes;
 }
 
+void Router::on_run(const sim::Event& run) {
+    for (const Route& route : routes_for(run.kind)) {
+        if (route.takes_run && route.takes_run(route.to, run)) {
+            route.give(route.to, run);
+        } else {
+            run.run->expand(run, [&](const sim::Event& event) { route.give(route.to, event); });
+        }
+    }
+}
+
 }  // namespace assize::checkers

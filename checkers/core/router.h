@@ -16,11 +16,18 @@ public:
     /// Adds a checker: a `void on_event(const EventOf<...>&)` gets the facts that the EventOf
     /// lists, a `void on_event(const sim::Event&)` gets all. Requires: the checker outlives this.
     /// No event has been given yet.
+    /// It gets a run in one call if it has a `bool takes_run(const sim::Event&)` that returns true,
+    /// and otherwise each of its events. Checkers before it have then seen the whole run.
     template <class Checker>
     void add(Checker& checker) {
         add<&Checker::on_event>(checker);
+        if constexpr (requires { &Checker::takes_run; }) {
+            routes_.back().takes_run = [](void* to, const sim::Event& run) {
+                return static_cast<Checker*>(to)->takes_run(run);
+            };
+        }
     }
-    /// Adds another member function of an object, on the same terms.
+    /// Adds another member function of an object, on the same terms. It takes no runs.
     template <auto kHandler, class Object>
     void add(Object& object) {
         const auto give = [](void* to, const sim::Event& event) {
@@ -30,8 +37,11 @@ public:
     }
 
     void on_event(const sim::Event& event) {
+        if (event.run) return on_run(event);
         for (const Route& route : routes_for(event.kind)) route.give(route.to, event);
     }
+    /// Returns true if any checker gets facts of this kind.
+    bool has_routes(const sim::FactKind& kind) { return !routes_for(kind).empty(); }
 
 private:
     using Wants = bool (*)(const sim::FactKind&);
@@ -39,6 +49,7 @@ private:
         void* to;
         void (*give)(void* to, const sim::Event& event);
         Wants wants;
+        bool (*takes_run)(void* to, const sim::Event& run) = nullptr;
     };
     struct RoutesOfKind {
         const sim::FactKind* kind;
@@ -70,6 +81,7 @@ private:
         return find_routes(kind);
     }
     const std::vector<Route>& find_routes(const sim::FactKind& kind);
+    void on_run(const sim::Event& run);
 
     std::vector<Route> routes_;
     /// Filled when the first event of a kind comes; by the hash of its name. Lists, since a checker

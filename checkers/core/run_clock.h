@@ -9,8 +9,9 @@ class RunClock {
 public:
     void on_event(const sim::Event& event) {
         now_ = event.at;
-        last_ = event.id;
+        last_ = event.last_id();
     }
+    static bool takes_run(const sim::Event&) { return true; }
     sim::Instant now() const { return now_; }
     sim::EventId last_event() const { return last_; }
 

@@ -91,8 +91,8 @@ void WhiteBox::add_checkers() {
 
 void WhiteBox::on_event(const sim::Event& event) {
     if (is_superseded(event)) return;
-    violations_.set_event(event.id);
-    damage_.begin(event.id);
+    violations_.set_event(event.last_id());
+    damage_.begin(event.last_id());
     router_.on_event(event);
 }
 

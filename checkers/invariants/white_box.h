@@ -49,6 +49,7 @@ public:
     WhiteBox& operator=(const WhiteBox&) = delete;
 
     void on_event(const sim::Event& event) override;
+    bool takes_run(const sim::Event& run) override { return !router_.has_routes(run.kind); }
 
     /// Returns all violations, ordered by time.
     const std::vector<InvariantViolation>& violations() const { return violations_.all(); }

@@ -14,6 +14,7 @@
 #include "checkers/core/router.h"
 #include "checkers/core/run_clock.h"
 #include "checkers/core/run_config.h"
+#include "checkers/core/send_value.h"
 #include "checkers/invariants/white_box.h"
 #include "checkers/properties/security/access_refusals.h"
 #include "checkers/properties/security/security_log.h"
@@ -62,6 +63,7 @@ public:
         router.add(access_refusals_);
     }
     void on_event(const Events& event);
+    static bool takes_run(const sim::Event& run) { return is_run_of_sends(run); }
 
     const RunConfig& setup() const { return setup_; }
     const sim::Trace& trace() const { return trace_; }

@@ -77,6 +77,7 @@ public:
     ViolationSubjects(const sim::Trace& trace, const WhiteBox& box) : trace_(trace), box_(box) {}
 
     void on_event(const sim::Event& event);
+    static bool takes_run(const sim::Event&) { return true; }
 
     std::vector<SubjectRange> at(sim::EventId event) const;
 

@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "checkers/core/event_of.h"
+#include "checkers/core/send_value.h"
 #include "checkers/state/clients/commits.h"
 #include "checkers/state/clients/entries.h"
 #include "checkers/state/clients/names.h"
@@ -92,6 +93,7 @@ public:
 
     /// It must see the run from its first fact on.
     void on_event(const Events& event);
+    static bool takes_run(const sim::Event& run) { return is_run_of_sends(run); }
 
     const Sends& sends() const { return sends_; }
     const Logs& logs() const { return logs_; }

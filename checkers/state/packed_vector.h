@@ -1,5 +1,6 @@
 #pragma once
 
+#include <algorithm>
 #include <array>
 #include <bit>
 #include <cstddef>
@@ -16,7 +17,7 @@ namespace assize::checkers::ledger {
 /// The sizes of a PackedVector. They decide on memory and time only, never on a value.
 struct Packing {
     unsigned block_bits = 8;        // A block has 2^block_bits entries.
-    std::size_t plain_blocks = 32;  // At least 1. A vector with no more blocks packs nothing.
+    std::size_t plain_blocks = 32;  // At least 1. The most blocks that are unpacked.
 };
 /// The sizes of the vectors that are made from now on. Only tests change them.
 inline Packing packing_of_new_vectors;
@@ -71,13 +72,30 @@ public:
         edit(entry);
         set(index, entry);
     }
+    /// Calls edit(T&) on each entry of [begin, end) in order, in place, which is much faster.
+    /// Requires: `end` <= size(); `edit` does not use this vector.
+    template <class Edit>
+    void update_each(std::size_t begin, std::size_t end, Edit edit) {
+        while (begin < end) {
+            T* entry = change(begin).data() + index_in_block(begin);
+            const std::size_t count = std::min(end - begin, block_size() - index_in_block(begin));
+            for (T* const last = entry + count; entry != last; ++entry) edit(*entry);
+            begin += count;
+        }
+    }
     void push_back(const T& entry) {
         if (index_in_block(size_) == 0) blocks_.emplace_back();
         change(size_++).push_back(entry);
     }
     /// Adds copies of `entry` until there are at least `size` entries.
     void grow_to(std::size_t size, const T& entry) {
-        while (size_ < size) push_back(entry);
+        while (size_ < size) {
+            if (size - size_ >= 2 * block_size() && index_in_block(size_) == 0) [[unlikely]] {
+                add_blocks((size - size_) / block_size(), entry);
+            } else {
+                push_back(entry);
+            }
+        }
     }
 
 private:
@@ -107,8 +125,11 @@ private:
         std::vector<T> entries = {};
     };
 
-    std::size_t index_in_block(std::size_t index) const {
-        return index & ((std::size_t{1} << packing_.block_bits) - 1);
+    std::size_t block_size() const { return std::size_t{1} << packing_.block_bits; }
+    std::size_t index_in_block(std::size_t index) const { return index & (block_size() - 1); }
+    [[gnu::noinline]] void add_blocks(std::size_t count, const T& entry) {
+        blocks_.insert(blocks_.end(), count, Block{pack(std::vector<T>(block_size(), entry))});
+        size_ += count * block_size();
     }
     Plain& open(std::size_t index) const {
         const std::size_t number = index >> packing_.block_bits;

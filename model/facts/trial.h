@@ -5,6 +5,7 @@
 #include <string>
 #include <string_view>
 #include <tuple>
+#include <utility>
 #include <vector>
 
 #include "sim/fact.h"
@@ -41,6 +42,9 @@ struct SendInvoked {
     std::optional<std::int64_t> transaction = std::nullopt;
     /// True if a real client sent a null value, which `value` only names. Not in the trace.
     bool is_tombstone = false;
+    static constexpr auto kCounting =
+        std::tuple(std::pair("send", &SendInvoked::send), std::pair("value", &SendInvoked::value));
+    static constexpr auto kListed = std::pair("key", &SendInvoked::key);
     template <class Visitor>
     static constexpr void fields(Visitor&& field) {
         field("send", &SendInvoked::send, "number of the producer's send, from 0");
@@ -66,6 +70,9 @@ struct SendEnded {
     std::string_view partition;
     std::optional<std::int64_t> offset;
     std::string_view error;
+    static constexpr auto kCounting =
+        std::tuple(std::pair("send", &SendEnded::send), std::pair("value", &SendEnded::value),
+                   std::pair("offset", &SendEnded::offset));
     template <class Visitor>
     static constexpr void fields(Visitor&& field) {
         field("send", &SendEnded::send, "number of the producer's send");

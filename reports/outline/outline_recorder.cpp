@@ -33,7 +33,7 @@ OutlineRecorder::~OutlineRecorder() {
 }
 
 void OutlineRecorder::on_event(const sim::Event& event) {
-    outline_.events = event.id.value();
+    outline_.events = event.last_id().value();
     outline_.last_ns = event.at.since_origin().nanoseconds();
     plots_.on_event(event);
     if (const auto& message = event.about.message) {
@@ -45,6 +45,10 @@ void OutlineRecorder::on_event(const sim::Event& event) {
     const auto [kind, is_new] = kinds_.try_emplace(event.kind.name_hash);
     if (is_new) kind->second.most = key_events_most(event.kind.name);
     if (kind->second.most > 0) keep(event, kind->second);
+}
+
+bool OutlineRecorder::takes_run(const sim::Event& run) {
+    return run.as<model::SendInvoked>() || run.as<model::SendEnded>();  // Never key events.
 }
 
 void OutlineRecorder::keep(const sim::Event& event, KeyKind& kind) {

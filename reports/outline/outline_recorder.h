@@ -28,6 +28,7 @@ public:
     OutlineRecorder& operator=(const OutlineRecorder&) = delete;
 
     void on_event(const sim::Event& event) override;
+    bool takes_run(const sim::Event& run) override;
 
 private:
     struct KeyKind {

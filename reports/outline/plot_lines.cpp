@@ -29,9 +29,9 @@ void PlotLines::on_event(const sim::Event& event) {
     if (clients_.size() <= process) clients_.resize(process + 1);
     Client& client = clients_[process];
     if (const auto* invoked = event.as<model::SendInvoked>()) {
-        on_invoked(client, *invoked);
+        on_invoked(client, *invoked, event.count);
     } else if (const auto* ended = event.as<model::SendEnded>()) {
-        on_ended(client, *ended);
+        on_ended(client, *ended, event.count);
     } else if (const auto* delivered = event.as<model::RecordDelivered>()) {
         // The readers of the final check are no part of the workload.
         const std::string_view name = trace_.name(event.emitter->process);
@@ -48,18 +48,18 @@ void PlotLines::on_event(const sim::Event& event) {
     }
 }
 
-void PlotLines::on_invoked(Client& client, const model::SendInvoked& fact) {
+void PlotLines::on_invoked(Client& client, const model::SendInvoked& fact, std::int64_t count) {
     if (!sent_) sent_ = line("sends", "sent");
-    (*sent_)[step_] += 1;
-    invoked_ += 1;
+    (*sent_)[step_] += count;
+    invoked_ += count;
     if (!client.sends.empty() && client.sends.rbegin()->second.at_ns == now_ns_) {
-        client.sends.rbegin()->second.open += 1;
+        client.sends.rbegin()->second.open += count;
     } else {
-        client.sends.emplace_hint(client.sends.end(), fact.send, OpenSends{now_ns_, 1});
+        client.sends.emplace_hint(client.sends.end(), fact.send, OpenSends{now_ns_, count});
     }
 }
 
-void PlotLines::on_ended(Client& client, const model::SendEnded& fact) {
+void PlotLines::on_ended(Client& client, const model::SendEnded& fact, std::int64_t count) {
     static constexpr const char* kOutcomes[] = {"acknowledged", "failed", "unknown"};
     const auto outcome = static_cast<std::size_t>(fact.outcome);
     const bool is_acknowledged = fact.outcome == model::SendOutcome::kOk;
@@ -67,19 +67,28 @@ void PlotLines::on_ended(Client& client, const model::SendEnded& fact) {
         ended_[outcome] = line("sends", is_acknowledged ? "acknowledged" : "failed or unknown");
         latency_[outcome] = line("latency", kOutcomes[outcome]);
     }
-    (*ended_[outcome])[step_] += 1;
-    if (is_acknowledged) acknowledged_ += 1;
-    auto sends = client.sends.upper_bound(fact.send);
-    if (sends == client.sends.begin()) return;
-    --sends;
-    const std::int64_t invoked_ns = sends->second.at_ns;
-    if (--sends->second.open == 0) client.sends.erase(sends);
-    keep_larger(latency_[outcome], now_ns_ - invoked_ns);
-    if (!fact.offset) return;
-    Partition& partition = partitions_[place_of(fact.partition)];
-    partition.acknowledged_end = std::max(partition.acknowledged_end, *fact.offset + 1);
+    (*ended_[outcome])[step_] += count;
+    if (is_acknowledged) acknowledged_ += count;
+    for (std::int64_t done = 0, part = 0; done < count; done += part) {
+        auto sends = client.sends.upper_bound(fact.send + done);
+        part = count - done;
+        if (sends != client.sends.end()) part = std::min(part, sends->first - fact.send - done);
+        if (sends == client.sends.begin()) continue;
+        const OpenSends invoked = (--sends)->second;
+        part = std::min(part, invoked.open);
+        if ((sends->second.open -= part) == 0) client.sends.erase(sends);
+        keep_larger(latency_[outcome], now_ns_ - invoked.at_ns);
+        if (!fact.offset) continue;
+        on_offsets(fact.partition, *fact.offset + done, *fact.offset + done + part, invoked.at_ns);
+    }
+}
+
+void PlotLines::on_offsets(std::string_view name, std::int64_t begin, std::int64_t end,
+                           std::int64_t invoked_ns) {
+    Partition& partition = partitions_[place_of(name)];
+    partition.acknowledged_end = std::max(partition.acknowledged_end, end);
     if (now_ns_ < partition.next_sample_ns || samples_in_step_ == kSampledSendsInStep) return;
-    partition.sampled[*fact.offset] = invoked_ns;
+    partition.sampled[begin] = invoked_ns;
     partition.next_sample_ns = now_ns_ + step_ns_ / kSampledSendsInStep;
     samples_in_step_ += 1;
 }

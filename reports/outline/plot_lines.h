@@ -26,6 +26,7 @@ public:
     /// Requires: the trace outlives this.
     explicit PlotLines(const sim::Trace& trace) : trace_(trace) {}
 
+    /// Also takes runs of send_invoked and send_ended.
     void on_event(const sim::Event& event);
     /// Returns the numbers of invoked and of acknowledged sends so far.
     std::pair<std::int64_t, std::int64_t> sends() const { return {invoked_, acknowledged_}; }
@@ -63,8 +64,10 @@ private:
         Reader* group = nullptr;
     };
 
-    void on_invoked(Client& client, const model::SendInvoked& fact);
-    void on_ended(Client& client, const model::SendEnded& fact);
+    void on_invoked(Client& client, const model::SendInvoked& fact, std::int64_t count);
+    void on_ended(Client& client, const model::SendEnded& fact, std::int64_t count);
+    void on_offsets(std::string_view name, std::int64_t begin, std::int64_t end,
+                    std::int64_t invoked_ns);
     void on_read(Reader& reader, std::string_view name, std::string_view partition,
                  std::int64_t offset);
     void on_position(const sim::Event& event, Client& client);

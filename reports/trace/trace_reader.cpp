@@ -4,6 +4,7 @@
 #include <simdjson.h>
 #include <zstd.h>
 
+#include <algorithm>
 #include <cerrno>
 #include <cstdio>
 #include <cstring>
@@ -33,7 +34,7 @@ public:
     /// Requires: SIMDJSON_PADDING bytes behind the line may be read.
     Read read(std::string_view line, std::size_t capacity) {
         line_ += 1;
-        if (wanted_ && !wanted_(static_cast<std::uint64_t>(line_))) return {};
+        if (!is_wanted() && !line.starts_with(R"({"run")")) return {};
         try {
             json::document document = parser_.iterate(line.data(), line.size(), capacity);
             return read_event(document.get_object());
@@ -49,6 +50,16 @@ public:
     }
 
 private:
+    using Type = EventLog::Value::Type;
+    static constexpr EventLog::Value kNoValue{Type::kNothing, 0};
+
+    /// A sim::EventRun.
+    struct Run {
+        std::int64_t count = 0;
+        std::vector<EventLog::Name> counting;
+        std::optional<EventLog::Name> listed;
+        std::vector<EventLog::Value> texts;
+    };
     struct Head {
         std::optional<std::uint64_t> id;
         std::optional<std::int64_t> at;
@@ -57,7 +68,10 @@ private:
         std::optional<EventLog::Name> kind;
         std::optional<bool> changed;
         std::optional<std::uint64_t> message;
+        std::optional<Run> run;
     };
+
+    bool is_wanted() const { return !wanted_ || wanted_(static_cast<std::uint64_t>(line_)); }
 
     Read read_event(json::object object) {
         Head head;
@@ -76,7 +90,75 @@ private:
             }
         }
         if (!complete) return fail(Cause::kVersion, another_version("no fact"));
+        return head.run ? add_rest_of(*head.run) : Read();
+    }
+
+    Run read_run(json::object object) {
+        Run run;
+        for (auto field : object) {
+            const std::string_view key = field.unescaped_key();
+            json::value value = field.value();
+            if (key == "count") {
+                run.count = value.get_int64();
+            } else if (key == "listed") {
+                run.listed = log_.intern(value.get_string());
+            } else if (key == "counting") {
+                for (auto name : value.get_array())
+                    run.counting.push_back(log_.intern(name.get_string()));
+            } else if (key == "texts") {
+                for (json::value text : value.get_array())
+                    run.texts.push_back(text.is_null() ? kNoValue : text_value(text.get_string()));
+            } else {
+                throw simdjson::simdjson_error(simdjson::INCORRECT_TYPE);
+            }
+        }
+        return run;
+    }
+
+    /// Adds the wanted events of a run. Requires: its first is the last of the log.
+    Read add_rest_of(const Run& run) {
+        if (run.count < 2 || run.count > sim::EventRun::kEventsMost ||
+            (run.listed && std::ssize(run.texts) != run.count)) {
+            return fail(
+                Cause::kDamaged,
+                fmt::format("expected a run of 2 to {} events, with a text for each or none",
+                            sim::EventRun::kEventsMost));
+        }
+        EventLog::Event event = log_[log_.size() - 1];
+        const auto of_first = log_.fields_of(log_.size() - 1);
+        std::vector<std::pair<EventLog::Field, std::string>> fields;  // With the text that counts.
+        for (const EventLog::Field& each : of_first)
+            fields.emplace_back(each, log_.to_text(each.value));
+        for (std::size_t i = 1; i < static_cast<std::size_t>(run.count); ++i) {
+            line_ += 1;
+            event.id = sim::EventId(++last_id_);
+            const bool is_added = is_wanted();
+            if (is_added) log_.add(event);
+            for (auto& [field, text] : fields) {
+                const bool counts = std::ranges::count(run.counting, field.name) > 0;
+                if (counts && field.value.type == Type::kNumber) add_one(field.value.number);
+                if (counts && field.value.type == Type::kText) {
+                    sim::count_up(text);
+                    if (is_added) field.value = text_value(text);
+                }
+                if (field.name == run.listed) field.value = run.texts[i];
+                if (is_added) log_.add_field(field.name, field.value);
+            }
+            for (EventLog::Subject& subject : subjects_) {
+                add_one(subject.begin);
+                add_one(subject.end);
+            }
+            if (is_added) add_causes_and_subjects();
+        }
         return {};
+    }
+
+    /// Wraps around, since a damaged file can have any number.
+    static void add_one(std::int64_t& number) {
+        number = static_cast<std::int64_t>(static_cast<std::uint64_t>(number) + 1);
+    }
+    EventLog::Value text_value(std::string_view text) {
+        return {Type::kText, log_.intern(text).value()};
     }
 
     bool read_head(Head& head, std::string_view key, json::value value) {
@@ -98,6 +180,8 @@ private:
             for (auto cause : value.get_array()) causes_.push_back(cause.get_uint64());
         } else if (key == "subjects") {
             for (auto subject : value.get_array()) read_subject(subject.get_object());
+        } else if (key == "run") {
+            head.run = read_run(value.get_object());
         } else {
             return false;
         }
@@ -129,13 +213,16 @@ private:
                   .incarnation = static_cast<std::uint32_t>(head.incarnation),
                   .changed = *head.changed,
                   .message = head.message});
-        for (const std::uint64_t cause : causes_) log_.add_cause(cause);
-        for (const EventLog::Subject& subject : subjects_) log_.add_subject(subject);
+        add_causes_and_subjects();
         return {};
     }
 
+    void add_causes_and_subjects() {
+        for (const std::uint64_t cause : causes_) log_.add_cause(cause);
+        for (const EventLog::Subject& subject : subjects_) log_.add_subject(subject);
+    }
+
     void read_fields(json::object fields) {
-        using Type = EventLog::Value::Type;
         for (auto field : fields) {
             const EventLog::Name name = log_.intern(field.unescaped_key());
             json::value value = field.value();
@@ -144,12 +231,12 @@ private:
                     log_.add_field(name, {Type::kNumber, value.get_int64()});
                     break;
                 case json::json_type::string:
-                    log_.add_field(name, {Type::kText, log_.intern(value.get_string()).value()});
+                    log_.add_field(name, text_value(value.get_string()));
                     break;
                 case json::json_type::boolean:
                     log_.add_field(name, {Type::kFlag, value.get_bool() ? 1 : 0});
                     break;
-                case json::json_type::null: log_.add_field(name, {Type::kNothing, 0}); break;
+                case json::json_type::null: log_.add_field(name, kNoValue); break;
                 case json::json_type::array:
                     numbers_.clear();
                     for (auto number : value.get_array()) numbers_.push_back(number.get_int64());

@@ -13,7 +13,7 @@
 
 namespace assize::reports {
 
-/// The error of a trace that cannot be read.
+/// The error of a trace that cannot be read. A run counts as one line for each of its events.
 struct TraceReadError {
     enum class Cause : std::uint8_t {
         kCannotOpen,  // Missing, or not readable.
@@ -46,7 +46,8 @@ public:
     const std::vector<Frame>& frames() const { return frames_; }
     /// Returns the compressed bytes of a frame. Frames with equal bytes have equal events.
     std::string bytes_of(std::size_t frame);
-    /// Parses the events of a frame whose ids are wanted; all if `wanted` is empty.
+    /// Parses the events of a frame whose ids are wanted, and the first of each run; all if
+    /// `wanted` is empty.
     /// Fails: the frame is damaged.
     tl::expected<EventLog, TraceReadError> read(std::size_t frame,
                                                 const std::function<bool(std::uint64_t)>& wanted);

@@ -47,6 +47,7 @@ public:
     HistoryKeeper& operator=(const HistoryKeeper&) = delete;
 
     void on_event(const sim::Event&) override {}
+    bool takes_run(const sim::Event&) override { return true; }
 
 private:
     HistoryRecorder recorder_;

@@ -38,6 +38,7 @@ public:
     void on_refused(const std::string& line);
     bool has_refused() const { return !refusals_.empty(); }
     void on_event(const sim::Event& event) override;
+    bool takes_run(const sim::Event&) override { return true; }
 
     /// Returns a message if the recording could not be written.
     const std::optional<std::string>& file_error() const { return file_error_; }

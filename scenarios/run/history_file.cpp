@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <cstring>
 #include <iterator>
+#include <utility>
 
 #include "scenarios/run/final_read.h"
 #include "sim/trace_line.h"
@@ -44,26 +45,48 @@ void HistoryRecorder::on_event(const sim::Event& event) {
     }
 }
 
+/// Takes new sends with a known partition, and the end of exactly such a run.
+bool HistoryRecorder::takes_run(const sim::Event& run) {
+    if (!is_whole()) return true;
+    const auto& open = client_of(run).sends;
+    if (const auto* invoked = run.as<model::SendInvoked>()) {
+        const auto last = open.rbegin();
+        return invoked->partition &&
+               (open.empty() ||
+                std::cmp_less_equal(last->second.count, invoked->send - last->first));
+    }
+    const auto* ended = run.as<model::SendEnded>();
+    const auto sends = ended ? open.find(ended->send) : open.end();
+    return sends != open.end() && std::cmp_equal(sends->second.count, run.count);
+}
+
 // --- Recording.
 
 void HistoryRecorder::on(const sim::Event& event, const model::SendInvoked& fact) {
     Client& client = client_of(event);
-    const Send send{keys_of_sends_.size(), std::string(fact.value), take_process(client),
-                    fact.transaction};
+    split_run(client, fact.send);
+    const Send send{keys_of_sends_.size(), std::string(fact.value),
+                    static_cast<std::size_t>(event.count), fact.transaction};
+    for (std::size_t i = 0; i < send.count; ++i) {
+        processes_of_sends_.push_back(static_cast<std::uint32_t>(take_process(client)));
+    }
     const std::string partition = fact.partition ? std::to_string(*fact.partition) : "?";
-    keys_of_sends_.push_back(index_of_key(std::string(fact.topic).append("-").append(partition)));
+    keys_of_sends_.resize(send.index + send.count,
+                          index_of_key(std::string(fact.topic).append("-").append(partition)));
     if (!fact.partition) sends_without_key_.emplace(send.value, send.index);
-    add({event.at, send.process, Type::kInvoke, Kind::kSend, send.index}, send.value);
+    add({event.at, 0, Type::kInvoke, Kind::kSend, send.index, std::nullopt, send.count},
+        send.value);
     client.sends.insert_or_assign(client.sends.end(), fact.send, send);
 }
 
 void HistoryRecorder::on(const sim::Event& event, const model::SendEnded& fact) {
     Client& client = client_of(event);
+    if (event.count == 1) split_run(client, fact.send);
     const auto open = client.sends.extract(fact.send);
     if (!open) return;
     Send& send = open.mapped();
     if (!fact.partition.empty()) {
-        keys_of_sends_[send.index] = index_of_key(fact.partition);
+        std::fill_n(&keys_of_sends_[send.index], send.count, index_of_key(fact.partition));
         const auto waiting = sends_without_key_.find(send.value);
         if (waiting != sends_without_key_.end() && waiting->second == send.index) {
             sends_without_key_.erase(waiting);
@@ -96,12 +119,26 @@ void HistoryRecorder::on(const sim::Event& event, const model::TransactionEnded&
     }
 }
 
+void HistoryRecorder::split_run(Client& client, std::int64_t send) {
+    const auto next = client.sends.upper_bound(send);
+    if (next == client.sends.begin() || std::prev(next)->second.count == 1) return;
+    auto [number, single] = std::pair<std::int64_t, Send>(*std::prev(next));
+    const std::int64_t end = number + static_cast<std::int64_t>(std::exchange(single.count, 1));
+    if (send >= end) return;
+    for (; number < end; ++number, ++single.index) {
+        client.sends.insert_or_assign(next, number, single);
+        sim::count_up(single.value);
+    }
+}
+
 void HistoryRecorder::end_send(const sim::Event& event, Client& client, const Send& send,
                                Type type) {
     const auto offset = type == Type::kOk ? send.offset : std::nullopt;
-    add({event.at, send.process, type, Kind::kSend, send.index, offset}, send.value);
+    add({event.at, 0, type, Kind::kSend, send.index, offset, send.count}, send.value);
     // A Jepsen process with an unknown outcome is never used again.
-    if (type != Type::kInfo) client.free_processes.push_back(send.process);
+    if (type == Type::kInfo) return;
+    const std::uint32_t* processes = &processes_of_sends_[send.index];
+    client.free_processes.insert(client.free_processes.end(), processes, processes + send.count);
 }
 
 void HistoryRecorder::on(const sim::Event& event, const model::ReaderAssigned& fact) {
@@ -272,14 +309,20 @@ void HistoryRecorder::write_lines(const std::function<void(std::string_view)>& w
     for (std::uint64_t at = 0; at < spool_.size(); at += sizeof operation + operation.text_bytes) {
         std::memcpy(&operation, spool_.read(at, sizeof operation).data(), sizeof operation);
         const bool is_nemesis = operation.kind == Kind::kNemesis;
-        if (!is_nemesis && operation.process == hidden) continue;
+        const bool is_send = operation.kind == Kind::kSend;
+        if (!is_nemesis && !is_send && operation.process == hidden) continue;
         if (operation.kind == Kind::kPoll && !polls_ended_[operation.what]) continue;
-        write(fmt::format(
-            FMT_COMPILE("{{\"index\":{},\"time\":{},\"process\":{},\"type\":\"{}\",{}}}\n"),
-            index++, operation.at.since_origin().nanoseconds(),
-            is_nemesis ? "\"nemesis\"" : std::to_string(operation.process),
-            kTypes[static_cast<std::size_t>(operation.type)],
-            fields_of(operation, spool_.read(at + sizeof operation, operation.text_bytes))));
+        std::string text(spool_.read(at + sizeof operation, operation.text_bytes));
+        for (; operation.count > 0; --operation.count, ++operation.what) {
+            if (is_send) operation.process = processes_of_sends_[operation.what];
+            write(fmt::format(
+                FMT_COMPILE("{{\"index\":{},\"time\":{},\"process\":{},\"type\":\"{}\",{}}}\n"),
+                index++, operation.at.since_origin().nanoseconds(),
+                is_nemesis ? "\"nemesis\"" : std::to_string(operation.process),
+                kTypes[static_cast<std::size_t>(operation.type)], fields_of(operation, text)));
+            if (is_send) sim::count_up(text);
+            if (operation.offset) *operation.offset += 1;
+        }
     }
 }
 

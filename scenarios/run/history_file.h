@@ -27,7 +27,7 @@ namespace assize::scenarios {
 /// succeeds if the transaction is committed, and fails if it is aborted.
 ///
 /// Later facts change earlier lines, so operations wait in a ScratchFile until the run has ended.
-/// Memory: the open operations, the assignments and faults, and four bytes for each send.
+/// Memory: the open operations, the assignments and faults, and eight bytes for each send.
 class HistoryRecorder final : public sim::TraceSubscriber {
 public:
     /// Subscribes to the trace, and gives up after `sends_max` sends.
@@ -38,6 +38,7 @@ public:
     HistoryRecorder& operator=(const HistoryRecorder&) = delete;
 
     void on_event(const sim::Event& event) override;
+    bool takes_run(const sim::Event& run) override;
 
     /// Returns false if it has given up. A part of a history would show anomalies that are none.
     bool is_whole() const { return keys_of_sends_.size() <= sends_max_; }
@@ -57,12 +58,14 @@ private:
         Kind kind;
         std::size_t what = 0;  // Index in keys_of_sends_, polls_ended_, assigns_ or nemeses_.
         std::optional<std::int64_t> offset = std::nullopt;  // Of a send that succeeded.
+        std::size_t count = 1;  // Of a run of sends, whose processes are in processes_of_sends_.
         std::size_t text_bytes = 0;
     };
+    /// A send, or a run of them, whose indexes, values and offsets count up.
     struct Send {
         std::size_t index;  // In keys_of_sends_.
         std::string value;
-        std::int64_t process;
+        std::size_t count;
         std::optional<std::int64_t> transaction;
         std::optional<std::int64_t> offset = std::nullopt;
     };
@@ -81,7 +84,7 @@ private:
     };
     /// The open operations of a client, in all its incarnations.
     struct Client {
-        std::map<std::int64_t, Send> sends;  // By number.
+        std::map<std::int64_t, Send> sends;  // By the number of the first.
         /// Acknowledged sends of transactions that have not ended, by transaction.
         std::map<std::int64_t, std::vector<Send>> undecided;
         std::map<std::pair<std::int64_t, std::string>, Commit> commits;  // By number, partition.
@@ -114,6 +117,8 @@ private:
     void on(const sim::Event& event, const model::OffsetCommitEnded& fact);
     void assign_owned(const sim::Event& event, Reader& reader, Membership membership);
     void on_fault(const sim::Event& event, std::string f, std::string value);
+    /// Replaces the open run that has this send, if any, by its single sends.
+    static void split_run(Client& client, std::int64_t send);
     void end_send(const sim::Event& event, Client& client, const Send& send, Type type);
     std::uint32_t index_of_key(std::string_view key);
     std::string_view name_of(const sim::Event& event) const;
@@ -141,7 +146,8 @@ private:
     std::vector<Nemesis> nemeses_;
     std::vector<std::string> keys_;  // As JSON: "orders-0", or "orders-?" for no known partition.
     std::map<std::string, std::uint32_t, std::less<>> indexes_of_keys_;
-    std::vector<std::uint32_t> keys_of_sends_;                           // Indexes in keys_.
+    std::vector<std::uint32_t> keys_of_sends_;  // Indexes in keys_.
+    std::vector<std::uint32_t> processes_of_sends_;
     std::map<std::string, std::size_t, std::less<>> sends_without_key_;  // By value.
     std::map<std::string, Client, std::less<>> clients_;
     std::map<Incarnation, Reader> readers_;

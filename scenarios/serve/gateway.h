@@ -63,6 +63,7 @@ public:
     std::int64_t dropped() const { return dropped_; }
 
     void on_event(const sim::Event& event) override;
+    bool takes_run(const sim::Event&) override { return true; }
 
 private:
     struct Request {

@@ -109,8 +109,8 @@ Recorder::Status Recorder::on_produce(Exchange& exchange,
     }
     if (count > kRecordsInRequestMax) return sim::Failure(DropReason::kTooManyRecords);
     for (const auto& [partition, batch] : batches) {
-        const auto records = batch.records_sharing(copy);
-        if (!records || records->empty()) continue;
+        const auto records = sent_records_of(batch);
+        if (!records) continue;
         ObservedProducer* producer = producer_of(exchange, request, batch);
         if (!producer) return sim::Failure(DropReason::kTooManyClients);
         const auto at = static_cast<std::size_t>(batch.bytes().data() - copy.data());

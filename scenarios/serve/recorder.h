@@ -58,6 +58,7 @@ public:
     void finish();
 
     void on_event(const sim::Event& event) override;
+    bool takes_run(const sim::Event&) override { return true; }
 
     const RecordNames& names() const { return names_; }
     const std::deque<ObservedProducer>& producers() const { return producers_; }

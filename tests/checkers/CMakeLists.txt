@@ -46,6 +46,7 @@ assize_test(
   properties/white_box_property_test.cpp
   invariants/log/retention_settings_test.cpp
   core/router_test.cpp
+  core/send_value_test.cpp
   properties/unchecked_records_test.cpp
   verdict_test.cpp
   DEPENDS

@@ -1,10 +1,9 @@
 #include "checkers/explain/impact/flow.h"
 
 #include <algorithm>
-#include <charconv>
 #include <cstddef>
-#include <utility>
 
+#include "checkers/core/send_value.h"
 #include "checkers/core/witness.h"
 
 namespace assize::checkers {
@@ -12,15 +11,6 @@ namespace assize::checkers {
 namespace {
 
 constexpr std::size_t kSampledSendsMost = 65'536;
-
-/// Splits a value, "<producer>/<number>". The producer is empty for any other text.
-std::pair<std::string_view, std::uint64_t> producer_and_number(std::string_view value) {
-    const std::size_t slash = value.rfind('/');
-    if (slash == std::string_view::npos) return {};
-    std::uint64_t number = 0;
-    std::from_chars(value.data() + slash + 1, value.data() + value.size(), number);
-    return {value.substr(0, slash), number};
-}
 
 /// Makes a string of the name only if it is new.
 template <class Map>
@@ -31,14 +21,15 @@ typename Map::mapped_type& flow_entry(Map& map, std::string_view name) {
 
 }  // namespace
 
-void Flow::Sample::add(std::uint64_t number, sim::Instant at) {
-    for (; number / step >= kSampledSendsMost; step *= 2) {
+void Flow::Sample::add(std::uint64_t first, std::uint64_t last, sim::Instant at) {
+    for (; last / step >= kSampledSendsMost; step *= 2) {
         for (std::size_t i = 0; 2 * i < times.size(); ++i) times[i] = times[2 * i];
         times.resize((times.size() + 1) / 2, sim::Instant::never());
     }
-    if ((number & (step - 1)) != 0) return;
-    if (number / step >= times.size()) times.resize(number / step + 1, sim::Instant::never());
-    times[number / step] = at;
+    for (std::uint64_t i = (first + step - 1) / step; i * step <= last; ++i) {
+        if (i >= times.size()) times.resize(i + 1, sim::Instant::never());
+        times[i] = at;
+    }
 }
 
 void Flow::on_event(const Events& event) {
@@ -48,14 +39,16 @@ void Flow::on_event(const Events& event) {
     if (!event.emitter) return;
     if (const auto* invoked = event.as<model::SendInvoked>()) {
         first_send_ = std::min(first_send_, event.at);
-        const auto [producer, number] = producer_and_number(invoked->value);
-        if (!producer.empty()) flow_entry(samples_, producer).add(number, event.at);
+        const auto send = parse_send_value(invoked->value);
+        if (!send) return;
+        const auto last = static_cast<std::uint64_t>(send->number + event.count - 1);
+        flow_entry(samples_, send->producer).add(send->number, last, event.at);
     } else if (const auto* ended = event.as<model::SendEnded>()) {
         if (ended->outcome != model::SendOutcome::kOk) return;
-        acknowledged_ = {acknowledged_.records + 1, event.at};
+        acknowledged_ = {acknowledged_.records + event.count, event.at};
         if (!ended->offset) return;
         std::int64_t& end = flow_entry(ends_, ended->partition);
-        end = std::max(end, *ended->offset + 1);
+        end = std::max(end, *ended->offset + event.count);
     } else if (const auto* delivered = event.as<model::RecordDelivered>()) {
         const Client& client = client_of(event.emitter->process);
         if (!client.is_member) on_read(client.reader, *delivered, event.at);
@@ -88,9 +81,10 @@ void Flow::on_read(Reader* reader, const Fact& fact, sim::Instant at) {
     next = fact.offset + 1;
     reader->progress = {reader->progress.records + 1, at};
 
-    const auto [producer, number] = producer_and_number(fact.value);
-    const auto found = samples_.find(producer);
+    const auto send = parse_send_value(fact.value);
+    const auto found = send ? samples_.find(send->producer) : samples_.end();
     if (found == samples_.end()) return;
+    const std::uint64_t number = send->number;
     const Sample& sample = found->second;
     if ((number & (sample.step - 1)) != 0 || number / sample.step >= sample.times.size()) return;
     const sim::Instant sent = sample.times[number / sample.step];

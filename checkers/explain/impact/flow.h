@@ -43,7 +43,8 @@ private:
         std::uint64_t step = 1;           // A power of two.
         std::vector<sim::Instant> times;  // never() for a number that was not used.
 
-        void add(std::uint64_t number, sim::Instant at);
+        /// Notes the sends [first, last].
+        void add(std::uint64_t first, std::uint64_t last, sim::Instant at);
     };
     /// A number of records, and the time of the last.
     struct Progress {

@@ -4,6 +4,7 @@
 
 #include "checkers/core/event_of.h"
 #include "checkers/core/run_impact.h"
+#include "checkers/core/send_value.h"
 #include "checkers/explain/impact/client_errors.h"
 #include "checkers/explain/impact/fault_times.h"
 #include "checkers/explain/impact/flow.h"
@@ -37,6 +38,7 @@ public:
 
     /// It must see the run from its first fact on.
     void on_event(const Events& event);
+    static bool takes_run(const sim::Event& run) { return is_run_of_sends(run); }
 
     /// Returns the impact of the run, with its totals. Requires: the verdict has all properties,
     /// groups, pipelines and errors, and no fact comes afterwards.

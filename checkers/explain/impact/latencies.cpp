@@ -88,25 +88,30 @@ std::vector<LatencySummary> PeriodLatencies::summarize() const {
     return summaries;
 }
 
-sim::Instant& Latencies::OpenSends::of(std::int64_t send) {
+std::deque<sim::Instant>::iterator Latencies::OpenSends::of(std::int64_t send, std::int64_t count) {
     for (; !times.empty() && times.front() == sim::Instant::never(); ++first) times.pop_front();
     if (times.empty()) first = send;
     for (; send < first; --first) times.push_front(sim::Instant::never());
-    const auto index = static_cast<std::size_t>(send - first);
-    while (index >= times.size()) times.push_back(sim::Instant::never());
-    return times[index];
+    const auto size = static_cast<std::size_t>(send + count - first);
+    if (times.size() < size) times.resize(size, sim::Instant::never());
+    return times.begin() + (send - first);
 }
 
 void Latencies::on_event(const Events& event) {
     if (event.as<model::FaultBegan>() || event.as<model::FaultEnded>()) acknowledged_.on_fault();
     if (!event.emitter) return;
     if (const auto* invoked = event.as<model::SendInvoked>()) {
-        open_[event.emitter->process].of(invoked->send) = event.at;
+        const auto times = open_[event.emitter->process].of(invoked->send, event.count);
+        std::fill(times, times + event.count, event.at);
     } else if (const auto* ended = event.as<model::SendEnded>()) {
-        const sim::Instant sent =
-            std::exchange(open_[event.emitter->process].of(ended->send), sim::Instant::never());
-        if (sent <= event.at && ended->outcome == model::SendOutcome::kOk)
-            acknowledged_.add(sent, event.at, 1);
+        auto next = open_[event.emitter->process].of(ended->send, event.count);
+        for (const auto end = next + event.count; next != end;) {
+            const sim::Instant sent = *next;
+            std::int64_t sends = 0;
+            for (; next != end && *next == sent; ++sends) *next++ = sim::Instant::never();
+            if (sent <= event.at && ended->outcome == model::SendOutcome::kOk)
+                acknowledged_.add(sent, event.at, sends);
+        }
     }
 }
 

@@ -75,7 +75,8 @@ private:
         std::int64_t first = 0;
         std::deque<sim::Instant> times;
 
-        sim::Instant& of(std::int64_t send);
+        /// Returns the first of the times of `count` sends.
+        std::deque<sim::Instant>::iterator of(std::int64_t send, std::int64_t count);
     };
 
     std::map<sim::ProcessId, OpenSends> open_;

@@ -10,7 +10,7 @@ namespace assize::checkers {
 
 void RunTimes::on_event(const Events& event) {
     times_.grow_to(event.id.value(), times_.empty() ? sim::Instant::never() : times_.back());
-    times_.grow_to(event.id.value() + 1, event.at);
+    times_.grow_to(event.any().last_id().value() + 1, event.at);
     if (!event.emitter || !event.name().starts_with("process_")) return;
     const std::string name(run_.trace().name(event.emitter->process));
     Process& process = processes_.try_emplace(name, Process{event.at}).first->second;

@@ -4,7 +4,6 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <charconv>
 
 #include "checkers/core/witness.h"
 #include "checkers/properties/ledger_property.h"
@@ -64,34 +63,41 @@ void AckedSurvives::on(const model::SendEnded& fact, const sim::Event& event) {
     const sim::ProcessId producer = event.emitter->process;
     if (fact.outcome != model::SendOutcome::kOk) return;
     if (!fact.offset) {
-        without_offset_ += 1;
+        without_offset_ += event.count;
         return;
     }
     const std::uint32_t partition = number_of(fact.partition);
     const auto& answers = partitions_[partition].answers;
     const auto answer = answers.find(producer);
-    std::optional<std::int32_t> broker;
-    if (answer != answers.end() && answer->second.begin <= *fact.offset &&
-        *fact.offset < answer->second.end) {
-        broker = answer->second.broker;
-    }
+    const Answer told = answer == answers.end() ? Answer{0, 0, -1} : answer->second;
     const PartitionEvents::OfPartition& of_partition = partition_events_.find(fact.partition);
-    const auto* append = of_partition.append_of(*fact.offset, broker);
-    // The topic was deleted before the producer got the response.
-    if (!append && of_partition.was_deleted) return;
-    const ledger::SendRef ref = ledger_.sends().find(fact.value);
-    const ledger::Send send = ref.known() ? ledger_.sends().at(ref) : ledger::Send{.acks = -1};
-    acked_.push_back({.offset = *fact.offset,
-                      .send = fact.send,
-                      .event = event.id,
-                      .at = event.at,
-                      .append = append ? *append : kUnknownAppend,
-                      .value = value_of(fact.value),
-                      .ref = ref,
-                      .producer = producer,
-                      .partition = partition,
-                      .key = send.key,
-                      .acks = send.acks});
+    const Value first = value_of(fact.value);
+    const ledger::Sends& sends = ledger_.sends();
+    const std::uint32_t sender = first.number == ledger::kNoNumber
+                                     ? ledger::kNoNumber
+                                     : sends.find_producer(texts_[first.text]);
+    for (std::uint32_t i = 0; i < event.count; ++i) {
+        const std::int64_t offset = *fact.offset + i;
+        const bool is_told = told.begin <= offset && offset < told.end;
+        const auto* append =
+            of_partition.append_of(offset, is_told ? std::optional(told.broker) : std::nullopt);
+        // The topic was deleted before the producer got the response.
+        if (!append && of_partition.was_deleted) continue;
+        const ledger::SendRef ref{sender, first.number + i};
+        const bool has_entry = ref.known() && ref.number < sends.of(sender).size();
+        const ledger::Send send = has_entry ? sends.at(ref) : ledger::Send();
+        acked_.push_back({.offset = offset,
+                          .send = fact.send + i,
+                          .event = sim::EventId(event.id.value() + i),
+                          .at = event.at,
+                          .append = append ? *append : kUnknownAppend,
+                          .value = {first.text, ref.number},
+                          .ref = send.invoked_at_all() ? ref : ledger::SendRef(),
+                          .producer = producer,
+                          .partition = partition,
+                          .key = send.key,
+                          .acks = send.invoked_at_all() ? send.acks : -1});
+    }
 }
 
 void AckedSurvives::on_read(const Events& event) {
@@ -127,13 +133,8 @@ std::uint32_t AckedSurvives::number_of(std::string_view partition) {
 }
 
 AckedSurvives::Value AckedSurvives::value_of(std::string_view text) {
-    const std::size_t slash = text.rfind('/');
-    const std::string_view digits = slash == text.npos ? "" : text.substr(slash + 1);
-    std::uint32_t number = ledger::kNoNumber;
-    const char* const end = digits.data() + digits.size();
-    const bool is_number = std::from_chars(digits.data(), end, number).ptr == end &&
-                           number != ledger::kNoNumber && (digits[0] != '0' || digits.size() == 1);
-    return is_number ? Value{texts_.of(text.substr(0, slash)), number} : Value{texts_.of(text)};
+    const auto send = parse_send_value(text);
+    return send ? Value{texts_.of(send->producer), send->number} : Value{texts_.of(text)};
 }
 
 std::string AckedSurvives::text_of(Value value) const {

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "checkers/core/event_of.h"
+#include "checkers/core/send_value.h"
 #include "checkers/properties/partition_events.h"
 #include "checkers/properties/property.h"
 #include "checkers/state/ledger.h"
@@ -35,6 +36,7 @@ public:
         : trace_(trace), ledger_(ledger), partition_events_(trace) {}
 
     void on_event(const Events& event);
+    static bool takes_run(const sim::Event& run) { return is_run_of_sends(run); }
     Findings finish(const RunState& run) override;
 
 private:

@@ -22,6 +22,12 @@ std::int64_t whole_ms(sim::Duration duration) {
 
 }  // namespace
 
+bool SendsEnd::is_of_real_producer(const sim::Event& event) const {
+    if (!event.emitter) return false;
+    const ProducerSetup* known = setup_.producer(trace_.name(event.emitter->process));
+    return known && known->is_real;
+}
+
 sim::Duration SendsEnd::bound_of(const std::string& producer) const {
     const ProducerSetup* setup = setup_.producer(producer);
     const ProducerSetup by_default{.name = producer};
@@ -47,8 +53,7 @@ void SendsEnd::on_event(const Events& event) {
     if (!event.emitter || (ended && open_.empty())) return;
     const std::string producer(trace_.name(event.emitter->process));
     if (invoked) {
-        const ProducerSetup* known = setup_.producer(producer);
-        if (known && known->is_real) return;  // Its timeouts are unknown.
+        if (is_of_real_producer(event)) return;
         open_.insert_or_assign(Key(producer, invoked->send),
                                Send{.invoked_at = event.id,
                                     .invoked = event.at,

@@ -28,6 +28,7 @@ public:
         : trace_(trace), setup_(setup), clock_(clock) {}
 
     void on_event(const Events& event);
+    bool takes_run(const sim::Event& run) const { return is_of_real_producer(run); }
     Findings finish(const RunState& run) override;
 
 private:
@@ -46,6 +47,8 @@ private:
     };
     using Key = std::pair<std::string, std::int64_t>;  // Producer and send.
 
+    /// Returns true if the emitter is a real producer, whose timeouts are unknown.
+    bool is_of_real_producer(const sim::Event& event) const;
     sim::Duration bound_of(const std::string& producer) const;
     sim::Duration paused(const std::string& producer) const;
     sim::Duration took(const std::string& producer, const Send& send) const;

@@ -13,9 +13,9 @@ typename Map::mapped_type& entry_named(Map& map, std::string_view name) {
 
 }  // namespace
 
-void Paces::Pace::add(sim::Instant at) {
+void Paces::Pace::add(sim::Instant at, std::int64_t count) {
     if (records == 0) first = at;
-    records += 1;
+    records += count;
     last = at;
 }
 
@@ -27,7 +27,7 @@ std::optional<sim::Duration> Paces::Pace::interval() const {
 
 void Paces::on_event(const Events& event) {
     if (const auto* invoked = event.as<model::SendInvoked>()) {
-        entry_named(topics_, invoked->topic).add(event.at);
+        entry_named(topics_, invoked->topic).add(event.at, event.count);
     } else if (const auto* processed = event.as<model::RecordProcessed>()) {
         on_processed(*processed, event);
     } else if (const auto* transformed = event.as<model::RecordTransformed>()) {
@@ -43,7 +43,7 @@ void Paces::on_processed(const Fact& fact, const sim::Event& event) {
     std::int64_t& next = entry_named(entry_named(next_, fact.group), fact.partition);
     if (!event.emitter || fact.offset < next) return;
     next = fact.offset + 1;
-    entry_named(members_, trace_.name(event.emitter->process)).add(event.at);
+    entry_named(members_, trace_.name(event.emitter->process)).add(event.at, 1);
 }
 
 Paces::Pace Paces::pace_in(const ByName<Pace>& paces, std::string_view name) {

@@ -26,7 +26,7 @@ public:
         sim::Instant first = sim::Instant::origin();
         sim::Instant last = sim::Instant::origin();
 
-        void add(sim::Instant at);
+        void add(sim::Instant at, std::int64_t count);
         /// Returns the mean time between two records. None if there are too few.
         std::optional<sim::Duration> interval() const;
     };

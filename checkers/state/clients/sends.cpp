@@ -1,25 +1,11 @@
 #include "checkers/state/clients/sends.h"
 
-#include <charconv>
 #include <string>
+
+#include "checkers/core/send_value.h"
 
 namespace assize::checkers::ledger {
 namespace {
-
-/// A value is "<producer>/<number>".
-struct ParsedValue {
-    std::string_view producer;
-    std::uint32_t number;
-};
-std::optional<ParsedValue> parse(std::string_view text) {
-    const std::size_t slash = text.rfind('/');
-    if (slash == std::string_view::npos) return std::nullopt;
-    const char* const end = text.data() + text.size();
-    ParsedValue value{text.substr(0, slash), 0};
-    const auto read = std::from_chars(text.data() + slash + 1, end, value.number);
-    if (read.ec != std::errc() || read.ptr != end) return std::nullopt;
-    return value;
-}
 
 /// Sends are numbered from 0 without large gaps; a number far beyond is none of ours.
 constexpr std::uint32_t kLargestGap = 1u << 20;
@@ -30,40 +16,56 @@ std::string label_of(std::string_view topic, std::int32_t partition) {
 
 }  // namespace
 
+template <class Edit>
+void Sends::update_run(SendRef first, std::int64_t count, Edit edit) {
+    auto& sends = producers_[first.producer].sends;
+    const std::size_t end = first.number + static_cast<std::size_t>(count);
+    sends.grow_to(end, Send());
+    std::uint32_t place = 0;
+    sends.update_each(first.number, end, [&](Send& send) { edit(send, place++); });
+}
+
 void Sends::on(const model::SendInvoked& fact, const sim::Event& event) {
-    const SendRef ref = slot(fact.value);
-    if (!ref.known()) return;
-    Send send = at(ref);
-    send.invoked = event.id;
-    send.topic = words_.of(fact.topic);
-    if (fact.partition) {
-        send.partition = partitions_.of(label_of(fact.topic, *fact.partition));
-        send.partition_asked = true;
-    }
-    if (fact.key) send.key = words_.of(*fact.key);
-    send.acks = fact.acks;
-    if (fact.is_tombstone) tombstones_.emplace(ref, event.at);
-    if (fact.repeats) send.repeats = static_cast<std::uint32_t>(*fact.repeats);
-    if (fact.transaction) send.transaction = transactions_.find(event, *fact.transaction);
-    if (event.emitter) send.incarnation = event.emitter->incarnation.value();
-    producers_[ref.producer].sends.set(ref.number, send);
+    const SendRef first = slot(fact.value);
+    if (!first.known()) return;
+    const std::uint32_t topic = words_.of(fact.topic);
+    const std::uint32_t partition =
+        fact.partition ? partitions_.of(label_of(fact.topic, *fact.partition)) : kNoNumber;
+    const std::uint32_t transaction =
+        fact.transaction ? transactions_.find(event, *fact.transaction) : kNoNumber;
+    const auto keys = event.run ? event.run->texts : sim::EventRun::Texts();
+    update_run(first, event.count, [&](Send& send, std::uint32_t i) {
+        send.invoked = sim::EventId(event.id.value() + i);
+        send.topic = topic;
+        if (fact.partition) {
+            send.partition = partition;
+            send.partition_asked = true;
+        }
+        if (const auto& key = keys.empty() ? fact.key : keys[i]) send.key = words_.of(*key);
+        send.acks = fact.acks;
+        if (fact.is_tombstone)
+            tombstones_.emplace(SendRef{first.producer, first.number + i}, event.at);
+        if (fact.repeats) send.repeats = static_cast<std::uint32_t>(*fact.repeats);
+        if (fact.transaction) send.transaction = transaction;
+        if (event.emitter) send.incarnation = event.emitter->incarnation.value();
+    });
 }
 
 void Sends::on(const model::SendEnded& fact, const sim::Event& event) {
-    const SendRef ref = slot(fact.value);
-    if (!ref.known()) return;
-    Send send = at(ref);
-    send.ended = event.id;
-    send.has_ended = true;
-    send.told = fact.outcome;
-    // If several partitions had that name, the batch shows which one it was.
-    const bool is_placed = partitions_.has_renewed() && send.batch != kNoNumber;
-    if (!fact.partition.empty() && !send.partition_asked && !is_placed) {
-        send.partition = partitions_.of(fact.partition);
-    }
-    if (fact.offset) send.offset = *fact.offset;
-    if (!fact.error.empty()) send.error = words_.of(fact.error);
-    producers_[ref.producer].sends.set(ref.number, send);
+    const SendRef first = slot(fact.value);
+    if (!first.known()) return;
+    update_run(first, event.count, [&](Send& send, std::uint32_t i) {
+        send.ended = sim::EventId(event.id.value() + i);
+        send.has_ended = true;
+        send.told = fact.outcome;
+        // If several partitions had that name, the batch shows which one it was.
+        const bool is_placed = partitions_.has_renewed() && send.batch != kNoNumber;
+        if (!fact.partition.empty() && !send.partition_asked && !is_placed) {
+            send.partition = partitions_.of(fact.partition);
+        }
+        if (fact.offset) send.offset = *fact.offset + i;
+        if (!fact.error.empty()) send.error = words_.of(fact.error);
+    });
 }
 
 void Sends::on(const model::ProducerBatchSent& fact, const sim::Event& event) {
@@ -119,13 +121,11 @@ SentBatch& Sends::new_batch(const model::ProducerBatchSent& fact, const sim::Eve
                           static_cast<std::uint32_t>(subject.end)};
         runs_.push_back(run);
         batch.run_count += 1;
-        for (std::uint32_t i = run.begin; i < run.end; ++i) {
-            sends.update(i, [&](Send& send) {
-                send.batch = number;
-                send.index_in_batch = index++;
-                if (!send.partition_asked) send.partition = partition;
-            });
-        }
+        sends.update_each(run.begin, run.end, [&](Send& send) {
+            send.batch = number;
+            send.index_in_batch = index++;
+            if (!send.partition_asked) send.partition = partition;
+        });
     }
     by_crc_.add(batches_);
     return batch;
@@ -187,7 +187,7 @@ std::uint32_t Sends::note_append(std::uint32_t partition, std::uint32_t crc,
 }
 
 SendRef Sends::find(std::string_view value) const {
-    const auto parsed = parse(value);
+    const auto parsed = parse_send_value(value);
     if (!parsed) return {};
     const std::uint32_t producer = names_.find(parsed->producer);
     if (producer == kNoNumber) return {};
@@ -209,13 +209,10 @@ std::uint32_t Sends::producer(std::string_view name) {
 }
 
 SendRef Sends::slot(std::string_view value) {
-    const auto parsed = parse(value);
+    const auto parsed = parse_send_value(value);
     if (!parsed) return {};
     const SendRef ref{producer(parsed->producer), parsed->number};
-    auto& sends = producers_[ref.producer].sends;
-    if (ref.number > sends.size() + kLargestGap) return {};
-    sends.grow_to(std::size_t{ref.number} + 1, Send());
-    return ref;
+    return ref.number > of(ref.producer).size() + kLargestGap ? SendRef() : ref;
 }
 
 Sends::Incarnation* Sends::incarnation_of(const sim::Event& event, std::uint32_t& producer_of) {

@@ -23,6 +23,8 @@ public:
           const Transactions& transactions)
         : trace_(trace), partitions_(partitions), words_(words), transactions_(transactions) {}
 
+    // The first two also take a run for which is_run_of_sends() is true.
+
     void on(const model::SendInvoked& fact, const sim::Event& event);
     void on(const model::SendEnded& fact, const sim::Event& event);
     void on(const model::ProducerBatchSent& fact, const sim::Event& event);
@@ -83,7 +85,11 @@ private:
     };
 
     std::uint32_t producer(std::string_view name);
-    /// Returns the send of a value, which is added if it is new. Unknown if the value is malformed.
+    /// Calls edit(Send&, its place in the run) for `count` sends, which are added if they are new.
+    template <class Edit>
+    void update_run(SendRef first, std::int64_t count, Edit edit);
+    /// Returns the send of a value, whose producer is added if it is new. Unknown if the value is
+    /// malformed.
     SendRef slot(std::string_view value);
     Incarnation* incarnation_of(const sim::Event& event, std::uint32_t& producer);
     SentBatch* batch_of(const sim::Event& event, std::uint64_t number);

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <utility>
 
 #include "model/facts/client.h"
@@ -28,26 +29,36 @@ void ObservedProducer::emit(const Fact& fact, const ObservedBatch& batch) const 
     incarnation_.emit(fact, {.changed = sim::Changed::kYes, .subjects = runs});
 }
 
+template <class Wanted, class Visit>
+void ObservedProducer::for_each_run(const ObservedBatch& batch, Wanted is_wanted, Visit visit) {
+    for (const SendRuns::Run& all : batch.sends.runs()) {
+        for (std::int64_t begin = all.begin, end = 0; begin < all.end; begin = end) {
+            end = begin + 1;
+            if (!is_wanted(begin)) continue;
+            const std::int64_t limit = std::min(all.end, begin + sim::EventRun::kEventsMost);
+            while (end < limit && is_wanted(end)) ++end;
+            const std::size_t index = all.index + static_cast<std::size_t>(begin - all.begin);
+            visit(SendRuns::Run{index, begin, end});
+        }
+    }
+}
+
 const ObservedBatch& ObservedProducer::on_sent(const model::TopicPartition& partition,
                                                model::BrokerId broker, std::span<std::byte> bytes,
-                                               const std::vector<model::wire::Record>& records) {
+                                               const SentRecords& records) {
     const auto view = model::wire::unchecked_batch(bytes);
-    std::vector<Fingerprint> fingerprints;
-    for (const auto& record : records) fingerprints.push_back(fingerprint_of(record));
-    ObservedBatch seen{setup_.name, partition, names_.fingerprints().add(fingerprints)};
+    ObservedBatch seen{setup_.name, partition, names_.fingerprints().add(records.fingerprints)};
     if (const auto stamp = view.producer(); stamp && stamp->base_sequence)
         seen.epoch = stamp->epoch;
-    seen.sends = numbers_.of(seen, records.size(), view.producer());
+    seen.sends = numbers_.of(seen, records.fingerprints.size(), view.producer());
     ObservedBatch& batch = store(std::move(seen), bytes);
-    for (std::size_t i = 0; i < records.size(); ++i) {
-        const auto number = static_cast<std::size_t>(batch.sends[i]);
-        if (is_invoked_.size() <= number) {
-            is_invoked_.resize(number + records.size());
-            is_acknowledged_.resize(is_invoked_.size());
-        }
-        if (!is_invoked_[number]) invoke(batch.sends[i], batch, view, records[i]);
-        is_invoked_[number] = true;
+    for (const SendRuns::Run& run : batch.sends.runs()) {
+        is_invoked_.resize(std::max(is_invoked_.size(), static_cast<std::size_t>(run.end)));
     }
+    is_acknowledged_.resize(is_invoked_.size());
+    for_each_run(
+        batch, [&](std::int64_t number) { return !is_invoked_[static_cast<std::size_t>(number)]; },
+        [&](SendRuns::Run run) { invoke(run, batch, view, records); });
     const std::string name = to_string(partition);
     model::ProducerBatchSent fact{.partition = name,
                                   .batch = batch.number,
@@ -80,24 +91,43 @@ ObservedBatch& ObservedProducer::store(ObservedBatch batch, std::span<std::byte>
     return stored;
 }
 
-void ObservedProducer::invoke(std::int64_t number, const ObservedBatch& batch,
+void ObservedProducer::invoke(SendRuns::Run run, const ObservedBatch& batch,
                               const model::wire::RecordBatchView& view,
-                              const model::wire::Record& record) {
-    model::SendInvoked fact{.send = number,
-                            .topic = batch.partition.topic,
-                            .partition = batch.partition.partition,
-                            .key = printable_key(record),
-                            .value = value_of(number),
-                            .acks = acks(),
-                            .is_tombstone = !record.value};
-    if (list_ == SendList::kKept) {
-        sends_.push_back({&batch, incarnation_.process().simulation().now(), fact.key,
-                          record.value ? static_cast<std::int32_t>(record.value->size()) : 0});
-    }
+                              const SentRecords& records) {
+    std::fill(is_invoked_.begin() + run.begin, is_invoked_.begin() + run.end, true);
+    std::optional<std::int64_t> transaction;
     if (const auto stamp = view.producer(); stamp && view.is_transactional()) {
-        fact.transaction = transactions_.join(*stamp);
+        transaction = transactions_.join(*stamp);
     }
-    incarnation_.emit(fact, {.changed = sim::Changed::kYes, .subjects = {subject_of(number)}});
+    const auto is_null = [&](std::size_t i) {
+        return records.value_bytes[i] == SentRecords::kNullValue;
+    };
+    const auto key_of = [&](std::size_t i) {
+        return records.keys.empty() ? std::nullopt : records.keys[i];
+    };
+    const std::size_t end = run.index + static_cast<std::size_t>(run.end - run.begin);
+    for (std::size_t i = run.index; list_ == SendList::kKept && i < end; ++i) {
+        sends_.push_back({&batch, incarnation_.process().simulation().now(), key_of(i),
+                          std::max(records.value_bytes[i], 0)});
+    }
+    // A run of facts has only tombstones, or none.
+    for (std::size_t first = run.index, count = 0; first < end; first += count) {
+        count = 1;
+        while (first + count < end && is_null(first + count) == is_null(first)) ++count;
+        const std::int64_t number = batch.sends[first];
+        const model::SendInvoked fact{.send = number,
+                                      .topic = batch.partition.topic,
+                                      .partition = batch.partition.partition,
+                                      .key = key_of(first),
+                                      .value = value_of(number),
+                                      .acks = acks(),
+                                      .transaction = transaction,
+                                      .is_tombstone = is_null(first)};
+        const sim::EventRun::Texts keys = records.keys;
+        incarnation_.emit_run(fact, {sim::Changed::kYes, {subject_of(number)}},
+                              static_cast<std::int64_t>(count),
+                              keys.empty() ? keys : keys.subspan(first, count));
+    }
 }
 
 void ObservedProducer::on_acknowledged(const ObservedBatch& batch,
@@ -109,25 +139,25 @@ void ObservedProducer::on_acknowledged(const ObservedBatch& batch,
                                           .base_offset = base,
                                           .acks = acks()},
          batch);
-    sim::Trace& trace = incarnation_.process().simulation().trace();
-    const auto place = base ? std::optional(trace.intern(partition)) : std::nullopt;
-    for (std::size_t i = 0; i < batch.sends.size(); ++i) {
-        const std::int64_t number = batch.sends[i];
-        if (!is_open(number)) continue;
-        is_acknowledged_[static_cast<std::size_t>(number)] = true;
-        acknowledged_ += 1;
-        if (!errors_.empty()) errors_.erase(number);
-        model::SendEnded fact{number,    value_of(number), model::SendOutcome::kOk,
-                              partition, std::nullopt,     ""};
-        if (!base) {
-            incarnation_.emit(fact, {sim::Changed::kYes, {subject_of(number)}});
-            continue;
-        }
-        const std::int64_t offset = base->value() + static_cast<std::int64_t>(i);
-        fact.offset = offset;
-        incarnation_.emit(fact, {sim::Changed::kYes,
-                                 {subject_of(number), {"records", *place, offset, offset + 1}}});
+    for_each_run(
+        batch, [&](std::int64_t number) { return is_open(number); },
+        [&](SendRuns::Run run) { acknowledge(run, partition, base); });
+}
+
+void ObservedProducer::acknowledge(SendRuns::Run run, const std::string& partition,
+                                   std::optional<model::Offset> base) {
+    std::fill(is_acknowledged_.begin() + run.begin, is_acknowledged_.begin() + run.end, true);
+    acknowledged_ += run.end - run.begin;
+    errors_.erase(errors_.lower_bound(run.begin), errors_.lower_bound(run.end));
+    model::SendEnded fact{run.begin, value_of(run.begin), model::SendOutcome::kOk,
+                          partition, std::nullopt,        ""};
+    std::vector<sim::Subject> subjects = {subject_of(run.begin)};
+    if (base) {
+        fact.offset = base->value() + static_cast<std::int64_t>(run.index);
+        const sim::NameId place = incarnation_.process().simulation().trace().intern(partition);
+        subjects.push_back({"records", place, *fact.offset, *fact.offset + 1});
     }
+    incarnation_.emit_run(fact, {sim::Changed::kYes, subjects}, run.end - run.begin);
 }
 
 void ObservedProducer::on_failed(const ObservedBatch& batch, std::string_view error) {

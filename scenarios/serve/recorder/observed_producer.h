@@ -21,6 +21,7 @@ enum class SendList : bool { kNone, kKept };
 
 /// A real producer as its requests show it. Emits the facts that a simulated one and its
 /// application would. A send begins with its first attempt, and ends with its acknowledgement.
+/// The facts about consecutive sends of a batch are runs (sim::EventRun).
 class ObservedProducer {
 public:
     struct Send {
@@ -38,8 +39,7 @@ public:
     /// Checkers tell batches apart by their checksums. So a batch without a producer id that
     /// equals one of other sends gets a number in its base sequence, which Kafka ignores.
     const ObservedBatch& on_sent(const model::TopicPartition& partition, model::BrokerId broker,
-                                 std::span<std::byte> bytes,
-                                 const std::vector<model::wire::Record>& records);
+                                 std::span<std::byte> bytes, const SentRecords& records);
     void on_acknowledged(const ObservedBatch& batch, std::optional<model::Offset> base);
     /// Leaves the sends open: the producer may try again. Requires: `error` is a literal.
     void on_failed(const ObservedBatch& batch, std::string_view error);
@@ -58,8 +58,14 @@ public:
 
 private:
     ObservedBatch& store(ObservedBatch batch, std::span<std::byte> bytes);
-    void invoke(std::int64_t number, const ObservedBatch& batch,
-                const model::wire::RecordBatchView& view, const model::wire::Record& record);
+    /// Calls visit(SendRuns::Run) for the sends of a batch that `is_wanted(number)`, in runs that
+    /// are short enough for the trace.
+    template <class Wanted, class Visit>
+    static void for_each_run(const ObservedBatch& batch, Wanted is_wanted, Visit visit);
+    void invoke(SendRuns::Run run, const ObservedBatch& batch,
+                const model::wire::RecordBatchView& view, const SentRecords& records);
+    void acknowledge(SendRuns::Run run, const std::string& partition,
+                     std::optional<model::Offset> base);
     bool is_open(std::int64_t number) const;
     sim::Subject subject_of(std::int64_t number) const {
         return {"send", name_, number, number + 1};

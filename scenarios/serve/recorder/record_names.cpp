@@ -9,23 +9,66 @@
 #include <tuple>
 #include <utility>
 
+#include "model/wire/record_reader.h"
 #include "sim/running_hash.h"
 
 namespace assize::scenarios::serve {
 
-Fingerprint fingerprint_of(const model::wire::Record& record) {
-    sim::RunningHash hash;
-    const auto add = [&](const std::optional<model::wire::Bytes>& bytes) {
-        hash.add(std::uint64_t{bytes.has_value()});
-        hash.add(bytes && !bytes->empty() ? bytes->text() : std::string_view(""));
+namespace {
+
+template <class Bytes>
+std::string_view text_of_bytes(const Bytes& bytes) {
+    return {reinterpret_cast<const char*>(bytes.data()), bytes.size()};
+}
+
+/// Takes a Record or a RecordView.
+template <class Record>
+Fingerprint fingerprint_of_any(const Record& record) {
+    std::uint64_t hash = 0;
+    const auto add = [&](const auto& bytes) {
+        hash = bytes ? sim::hash_with_seed(text_of_bytes(*bytes), hash) : hash + 1;
     };
     add(record.key);
     add(record.value);
-    for (const model::wire::RecordHeader& header : record.headers) {
-        hash.add(std::string_view(header.key));
+    for (const auto& header : record.headers) {
+        hash = sim::hash_with_seed(header.key, hash);
         add(header.value);
     }
-    return {hash.value(), record.timestamp_ms};
+    return {hash, record.timestamp_ms};
+}
+
+std::string printable_text(std::string_view key) {
+    constexpr std::size_t kKeyBytesMax = 64;
+    const auto is_printable = [](char c) { return c >= ' ' && c <= '~'; };
+    if (key.size() <= kKeyBytesMax && std::ranges::all_of(key, is_printable)) {
+        return std::string(key);
+    }
+    sim::RunningHash hash;
+    hash.add(key);
+    return fmt::format(FMT_COMPILE("#{:016x}"), hash.value());
+}
+
+}  // namespace
+
+Fingerprint fingerprint_of(const model::wire::Record& record) {
+    return fingerprint_of_any(record);
+}
+
+std::optional<SentRecords> sent_records_of(const model::wire::RecordBatchView& batch) {
+    auto reader = model::wire::RecordReader::open(batch);
+    if (!reader || batch.record_count() == 0) return std::nullopt;
+    const auto count = static_cast<std::size_t>(batch.record_count());
+    SentRecords sent{std::vector<Fingerprint>(count), std::vector<std::int32_t>(count), {}};
+    for (std::size_t i = 0; const auto record = reader->next(); ++i) {
+        sent.fingerprints[i] = fingerprint_of_any(*record);
+        sent.value_bytes[i] = record->value ? static_cast<std::int32_t>(record->value->size())
+                                            : SentRecords::kNullValue;
+        if (!record->key) continue;
+        sent.keys.resize(count);
+        sent.keys[i] = printable_text(text_of_bytes(*record->key));
+    }
+    if (reader->error()) return std::nullopt;
+    return sent;
 }
 
 std::uint64_t Fingerprints::add(std::span<const Fingerprint> records) {
@@ -51,16 +94,8 @@ std::int64_t SendRuns::operator[](std::size_t index) const {
 }
 
 std::optional<std::string> printable_key(const model::wire::Record& record) {
-    constexpr std::size_t kKeyBytesMax = 64;
     if (!record.key) return std::nullopt;
-    const std::string_view key = record.key->text();
-    const auto is_printable = [](char c) { return c >= ' ' && c <= '~'; };
-    if (key.size() <= kKeyBytesMax && std::ranges::all_of(key, is_printable)) {
-        return std::string(key);
-    }
-    sim::RunningHash hash;
-    hash.add(key);
-    return fmt::format("#{:016x}", hash.value());
+    return printable_text(record.key->text());
 }
 
 ObservedBatch* RecordNames::find(const std::string& partition, std::uint32_t crc) {

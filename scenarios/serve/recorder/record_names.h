@@ -12,6 +12,7 @@
 #include "model/facts/log.h"
 #include "model/types.h"
 #include "model/wire/record.h"
+#include "model/wire/record_batch_view.h"
 #include "scenarios/os/scratch_file.h"
 
 namespace assize::scenarios::serve {
@@ -23,6 +24,17 @@ struct Fingerprint {
     auto operator<=>(const Fingerprint&) const = default;
 };
 Fingerprint fingerprint_of(const model::wire::Record& record);
+
+/// The parts of the records of a batch that the recorder needs.
+struct SentRecords {
+    static constexpr std::int32_t kNullValue = -1;
+
+    std::vector<Fingerprint> fingerprints;
+    std::vector<std::int32_t> value_bytes;
+    std::vector<std::optional<std::string>> keys;  // As printable_key(). Empty if none has a key.
+};
+/// Returns none if the batch has no records, or an invalid one.
+std::optional<SentRecords> sent_records_of(const model::wire::RecordBatchView& batch);
 
 /// The fingerprints of all records that real producers have sent, in that order. They are on disk,
 /// and never dropped: a stale replica or a late response can show a record long after its deletion.

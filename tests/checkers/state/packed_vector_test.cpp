@@ -44,6 +44,13 @@ RC_GTEST_PROP(PackedVector, it_has_the_entries_of_a_vector_after_any_changes,
         if (random.below(4) > 0) continue;
         packed.update(index, [](PackedEntry& each) { each.narrow ^= INT32_MIN; });
         plain[index].narrow ^= INT32_MIN;
+        plain.resize(plain.size() + random.below(60), entry);
+        packed.grow_to(plain.size(), entry);
+        const std::size_t end = index + random.below(plain.size() - index + 1);
+        std::uint32_t next = 0;
+        packed.update_each(index, end, [&](PackedEntry& each) { each.other += next++; });
+        for (std::uint32_t place = 0; index + place < end; ++place)
+            plain[index + place].other += place;
     }
     RC_ASSERT(std::ranges::equal(packed, plain));
 }

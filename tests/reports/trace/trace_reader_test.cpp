@@ -158,6 +158,36 @@ RC_GTEST_FIXTURE_PROP(TraceReader, WhatIsReadIsWhatWasRecorded, ()) {
     RC_ASSERT(!HasFailure());
 }
 
+TEST_F(TraceReader, AFrameOfRunsHasFewEventsAndGivesTheWantedOnes) {
+    sim::Trace trace;
+    auto file = sim::TraceFile::create(path_, trace);
+    for (std::int64_t send = 0; send < 40'000; send += 8000) {
+        const std::string value = fmt::format("p/{}", send);
+        trace.emit_run(Instant::origin(), std::nullopt,
+                       model::SendEnded{send, value, model::SendOutcome::kOk, "t-0", send + 5, ""},
+                       {.changed = sim::Changed::kYes}, 8000);
+    }
+    ASSERT_TRUE((*file)->finish());
+
+    auto frames = TraceFrames::open(path_);
+    ASSERT_EQ(frames->frames().size(), 2u);
+    EXPECT_EQ(frames->frames()[1].first_id, 24'001u);
+    const auto log = frames->read(1, [](std::uint64_t id) { return id == 33'000; });
+    ASSERT_EQ(log->size(), 3u);  // With the first event of each run.
+    EXPECT_EQ((*log)[2].id, sim::EventId(33'000));
+    EXPECT_EQ(log->text(2, "value"), "p/32999");
+    EXPECT_EQ(log->number(2, "offset"), 33'004);
+}
+
+TEST_F(TraceReader, ARunWithAWrongCountIsRefused) {
+    for (const char* run :
+         {R"("count":1)", R"("count":8193)", R"("count":3,"listed":"key","texts":["a",null])"}) {
+        write(fmt::format(R"({{"run":{{{}}},{})", run, kLine.substr(1)));
+        expect_error(TraceReadError::Cause::kDamaged,
+                     "line 1: expected a run of 2 to 8192 events, with a text for each or none");
+    }
+}
+
 TEST_F(TraceReader, FactsOfTheModelComeBack) {
     sim::Trace trace;
     EventLog recorded;

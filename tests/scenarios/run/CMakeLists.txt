@@ -3,6 +3,7 @@ assize_test(
   LABEL scenarios
   SOURCES
   config_notes_test.cpp
+  event_runs_test.cpp
   fault_test.cpp
   folded_keys_test.cpp
   healing_test.cpp

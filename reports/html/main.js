@@ -54,7 +54,7 @@ async function main() {
   showHead(run);
   showStory(run, (step) => { timeline?.selectStep(step); byId("timeline").scrollIntoView(); });
   showAccount(run, (id) => timeline?.selectId(id));
-  showProperties(run, (id) => timeline?.selectId(id));
+  byId("properties").append(propertiesTable(run, (id) => timeline?.selectId(id)));
   showAccounts(run, (id) => timeline?.selectId(id));
   showConfiguration(run);
   showReproduction(run);

@@ -34,7 +34,18 @@ set(page_parts
     details.js
     main.js)
 list(TRANSFORM page_parts PREPEND "${html}/")
-set(live_parts live.html)
+set(live_parts
+    live.html
+    live.css
+    patch.js
+    api.js
+    picture.js
+    tables.js
+    action_form.js
+    menus.js
+    verdict.js
+    history.js
+    live.js)
 list(TRANSFORM live_parts PREPEND "${html}/../live/")
 list(APPEND page_parts ${live_parts})
 set(page_source "${CMAKE_CURRENT_BINARY_DIR}/html_page.cpp")

@@ -32,6 +32,8 @@ function lasting(time) {
   return `${value >= 10 ? Math.round(value) : value.toFixed(1).replace(/\.0$/, "")} ${unit}`;
 }
 
+const withArrows = (text) => text.replaceAll("->", "→");
+
 // The colours of style.css, for canvases.
 function color(name) {
   return getComputedStyle(document.documentElement).getPropertyValue(`--${name}`).trim();

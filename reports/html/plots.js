@@ -48,15 +48,20 @@ function drawPlot([title, rows, names, options], events, faults, end) {
   const canvas = element("div", {class: "canvas"});
   byId("plots").append(element("div", {class: "plot"}, element("h3", {}, title), canvas));
   return new Dygraph(canvas, rows, {
-    labels: ["seconds", ...names], legend: "follow", dateWindow: [0, end], axisLabelFontSize: 12,
-    gridLineColor: color("line"), axisLineColor: color("faint"), strokeWidth: 1.3,
-    highlightCircleSize: 3, xRangePad: 4, includeZero: !options.logscale,
+    labels: ["seconds", ...names], legend: "follow", dateWindow: [0, end], ...plotStyle(options),
+    underlayCallback: (context, area, graph) => drawFaults(context, area, graph, events, faults)});
+}
+
+// Returns the options of a plot over seconds, with the given ones in place of the defaults.
+function plotStyle(options) {
+  return {
+    axisLabelFontSize: 12, gridLineColor: color("line"), axisLineColor: color("faint"),
+    strokeWidth: 1.3, highlightCircleSize: 3, xRangePad: 4, includeZero: !options.logscale,
     axes: {x: {valueFormatter: (value) => `${value.toFixed(3)} s`,
                axisLabelFormatter: (value) => `${+value.toFixed(3)} s`},
            y: {axisLabelWidth: 46, axisLabelFormatter: (value) => axisNumber(value, options),
                valueFormatter: (value) => grouped3(value)}},
-    underlayCallback: (context, area, graph) => drawFaults(context, area, graph, events, faults),
-    ...options});
+    ...options};
 }
 
 // Counts have no fractions.

@@ -1,7 +1,7 @@
 "use strict";
 // The table of all guarantees, the plan, and the commands that repeat the run.
 
-function showProperties(run, goTo) {
+function propertiesTable(run, goTo) {
   const rank = {violated: 0, undecided: 1, held: 2, vacuous: 3};
   const sorted = [...run.properties].sort((a, b) =>
     b.promised - a.promised || rank[a.status] - rank[b.status] || (a.name < b.name ? -1 : 1));
@@ -14,11 +14,11 @@ function showProperties(run, goTo) {
     element("td", {}, ...whatCameOut(each, goTo)),
     element("td", {}, each.exposure.map(([name, count]) =>
       element("div", {}, `${grouped(count)} ${name.replaceAll("_", " ")}`)))));
-  byId("properties").append(element("div", {class: "scroll"}, element("table", {},
+  return element("div", {class: "scroll"}, element("table", {},
     element("thead", {}, element("tr", {},
       ["Guarantee", "Status", "Promise", "Result", "Tested with"].map((text) =>
         element("th", {}, text)))),
-    element("tbody", {}, rows))));
+    element("tbody", {}, rows)));
 }
 
 function statusText(run, property) {

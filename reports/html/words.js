@@ -118,8 +118,6 @@ class Describer {
   }
 }
 
-const withArrows = (text) => text.replaceAll("->", "→");
-
 // Replaces braces and brackets in values, which are no places.
 const guarded = (text) =>
   text.replace(/[{}[\]]/g, (sign) => String.fromCharCode(1 + "{}[]".indexOf(sign)));

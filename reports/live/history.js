@@ -1,0 +1,125 @@
+"use strict";
+// The growing timeline: a lane for each process, the plots, and the latest events.
+
+const KEPT_EVENTS_MOST = 200;
+const LANE_ROWS_MOST = 3;  // For spans that overlap.
+const PLOT_LINES_MOST = 5;
+const LINE_COLORS = ["leader", "good", "bad", "group-text", "unsure"];
+const LINE_DASHES = [[], [7, 3], [2, 3], [9, 3, 2, 3], [4, 6]];
+// The title and the options of each plot of /api/timeline. `order` fixes the colours of its lines.
+const LIVE_PLOTS = {
+  sends: ["Sends a second", {order: ["sent", "acknowledged", "failed or unknown"]}],
+  reads: ["Records read a second", {}],
+  latency: ["Worst latency of sends, in milliseconds",
+            {order: ["unknown", "acknowledged", "failed"], logscale: true, drawPoints: true}],
+  replicas: ["Unhealthy partitions", {stepPlot: true}],
+  lag: ["Records that a consumer has not read yet", {stepPlot: true}],
+  groups: ["Records that a group has not committed or processed yet", {stepPlot: true}],
+  stable: ["Records between last stable offset and high watermark", {stepPlot: true}],
+};
+
+let keptEvents = [];
+const graphs = new Map();  // By plot: {graph, legend, box}.
+
+// Returns the shown time as [from, to] in nanoseconds. It is ten seconds at least.
+function shownTime() {
+  const to = Math.max(live.timeline.now_ns, 10e9);
+  return [Math.max(to - Number(byId("window").value) * 1e9, 0), to];
+}
+
+function showEvents(events) {
+  keptEvents = [...keptEvents, ...events].slice(-KEPT_EVENTS_MOST);
+  patch(byId("event-list"), table(["#Time", "Process", "Event"],
+    [...keptEvents].reverse().map(({id, at, who, line}) => element("tr", {"data-key": id},
+      element("td", {class: "number mono"}, inSeconds(at, 3)), cell(who),
+      element("td", {class: "bytes"}, withArrows(line))))));
+}
+
+function showLanes() {
+  const [from, to] = shownTime();
+  const place = (time) => 100 * (Math.max(time, from) - from) / (to - from);
+  const lanes = new Map([["", []]]);
+  for (const span of live.timeline.spans) if ((span.to ?? to) >= from) addTo(lanes, span.lane, span);
+  const names = [...lanes.keys()].sort((a, b) => a.localeCompare(b, "en", {numeric: true}));
+  const [shown, pager] = paged("lanes", names, 12);
+  const bar = ({kind, text, from: begin, to: end}) => {
+    const words = text || kind;
+    const width = place(end ?? live.timeline.now_ns) - place(begin);
+    return element("span", {class: `span ${kind}`, style: `left:${place(begin)}%;width:${width}%`,
+      title: `${words}: from ${inSeconds(begin)}${end === null ? "" : ` to ${inSeconds(end)}`}`},
+      words);
+  };
+  const ticks = [0, 1, 2, 3, 4].map((i) =>
+    element("span", {style: `left:${25 * i}%`}, inSeconds(from + i * (to - from) / 4, 0)));
+  patch(byId("lanes"), pager, shown.map((name) => element("div", {class: "lane", "data-key": name},
+    element("span", {}, clientLabel(name) || "faults"),
+    element("div", {}, rowsOf(lanes.get(name)).map((row) =>
+      element("div", {class: "time-bar"}, row.map(bar)))))),
+    element("div", {class: "lane quiet"}, element("span"), element("div", {class: "time-axis"}, ticks)));
+}
+
+// Puts spans that overlap into different rows. Leaderships come last, and only if there is room.
+function rowsOf(spans) {
+  const rows = [[]];
+  const overlap = (a, b) => a.from < (b.to ?? Infinity) && b.from < (a.to ?? Infinity);
+  const leads = (span) => span.kind === "leads";
+  for (const span of [...spans].sort((a, b) => leads(a) - leads(b) || a.from - b.from)) {
+    const free = rows.find((row) => !row.some((other) => overlap(span, other)));
+    if (free) free.push(span);
+    else if (rows.length < LANE_ROWS_MOST || !leads(span)) rows.push([span]);
+  }
+  return rows;
+}
+
+function showLivePlots() {
+  for (const [plot, [title, {order, ...options}]] of Object.entries(LIVE_PLOTS)) {
+    const lines = live.timeline.plots[plot] ?? {};
+    const peak = (name) => Math.max(...lines[name]);
+    const highest = Object.keys(lines).map((name) => [name, peak(name)])
+      .sort((a, b) => b[1] - a[1]).slice(0, PLOT_LINES_MOST).map(([name]) => name).sort();
+    const {names, rows} = outlineRows(live.timeline, plot, order ?? highest);
+    // The last step is not over, so its counts would look like a drop.
+    if (rows.length < 3) continue;
+    drawLivePlot(plot, title, names, rows.slice(0, -1), options, Object.keys(lines).length);
+  }
+}
+
+function drawLivePlot(plot, title, names, rows, options, lineCount) {
+  // Dygraphs inserts labels as markup, so it gets numbers, and the legend is our own.
+  const labels = names.map((_, i) => `line ${i}`);
+  const data = {labels: ["seconds", ...labels], dateWindow: shownTime().map(seconds),
+                series: Object.fromEntries(labels.map((label, i) =>
+                  [label, {color: color(LINE_COLORS[i]), strokePattern: LINE_DASHES[i]}]))};
+  if (graphs.has(plot)) {
+    graphs.get(plot).graph.updateOptions({...data, file: rows});
+  } else {
+    const legend = element("ul", {class: "legend"});
+    const canvas = element("div", {class: "canvas", role: "img", "aria-label": title});
+    byId("plots").append(element("div",
+      {class: "plot", style: `order:${Object.keys(LIVE_PLOTS).indexOf(plot)}`},
+      element("h3", {}, title), canvas, legend));
+    graphs.set(plot, {legend, graph: new Dygraph(canvas, rows, {
+      ...plotStyle(options), ...data, legend: "never", interactionModel: {}, strokeWidth: 1.6,
+      underlayCallback: drawFaultBands})});
+  }
+  patch(graphs.get(plot).legend, names.map((name, i) => element("li", {},
+    shape("svg", {width: 26, height: 8, "aria-hidden": true}, shape("path", {d: "M0 4H26",
+      stroke: color(LINE_COLORS[i]), "stroke-width": 2, "stroke-dasharray": LINE_DASHES[i].join(" ")})),
+    ` ${name} `, element("b", {}, rows.at(-1)[i + 1] === null ? "" : grouped3(rows.at(-1)[i + 1])))),
+    lineCount > names.length ? element("li", {}, `the highest of ${lineCount} lines`) : "");
+}
+
+function drawFaultBands(context, area, graph) {
+  context.fillStyle = color("band");
+  for (const {kind, from, to} of live.timeline.spans) {
+    if (kind !== "fault") continue;
+    const [left, right] = [from, to ?? live.timeline.now_ns].map((at) => graph.toDomXCoord(seconds(at)));
+    context.fillRect(left, area.y, Math.max(right - left, 1.5), area.h);
+  }
+}
+
+function removePlots() {
+  for (const {graph} of graphs.values()) graph.destroy();
+  graphs.clear();
+  byId("plots").replaceChildren();
+}

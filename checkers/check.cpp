@@ -4,12 +4,13 @@
 #include <utility>
 
 #include "checkers/caveats/catalogue.h"
-#include "checkers/decision.h"
 #include "checkers/explain/advice/advice_for_outages.h"
 #include "checkers/explain/advice/advise.h"
+#include "checkers/explain/impact/impact_totals.h"
 #include "checkers/explain/impact/topic_impacts.h"
 #include "checkers/explain/impact/transaction_errors.h"
 #include "checkers/properties/delivery/acked_survives.h"
+#include "checkers/properties/delivery/at_most_once.h"
 #include "checkers/properties/group/commit_monotonic.h"
 #include "checkers/properties/group/single_owner.h"
 #include "checkers/properties/ledger_property.h"
@@ -48,6 +49,13 @@ void name_refusals(Findings& findings, const RunState& run) {
             break;
         }
     }
+}
+
+CaveatPolicy with_expected(CaveatPolicy policy, const std::vector<Expectation>& expectations) {
+    for (const Expectation& each : expectations) {
+        if (!each.caveat.empty()) policy.allowed.insert(each.caveat);
+    }
+    return policy;
 }
 
 }  // namespace
@@ -167,9 +175,9 @@ bool CheckerSet::is_pending() const {
 }
 
 /// Most runs violate no promise, and need no caveat to look at them.
-void CheckerSet::observe_causes() {
+void CheckerSet::observe_causes(const std::vector<Findings>& all) {
     Anomalies wanted;
-    for (const Findings& findings : findings_) {
+    for (const Findings& findings : all) {
         findings.for_each_violation([&](const Violation& each) {
             if (!wanted.contains(each.anomaly) &&
                 contract_.of(findings.property, each).is_promised())
@@ -179,28 +187,35 @@ void CheckerSet::observe_causes() {
     attribution_.observe(wanted);
 }
 
-Verdict CheckerSet::finish(const std::vector<Expectation>& expectations, CaveatPolicy policy) {
-    for (const auto& checker : checkers_) findings_.push_back(checker->finish(run_));
-    findings_.push_back(offsets_survive_.finish(run_));
-    for (Findings& each : findings_) name_refusals(each, run_);
-    observe_causes();
-    for (const Expectation& each : expectations) {
-        if (!each.caveat.empty()) policy.allowed.insert(each.caveat);
-    }
-    const Decision decision(contract_, attribution_, policy);
+std::vector<PropertyVerdict> CheckerSet::decide(const std::vector<Findings>& all,
+                                                const Decision& decision) const {
     std::vector<PropertyVerdict> properties;
-    for (const Findings& each : findings_) properties.push_back(decision.verdict_on(each));
+    for (const Findings& each : all) properties.push_back(decision.verdict_on(each));
     causes_.explain(properties);
-    Verdict verdict = sum_up(std::move(properties), expectations);
-    verdict.has_unscoped_caveat =
-        std::ranges::count(attribution_.occurrences(), Scope(), &Occurrence::scope) > 0;
-    const auto promise_of = [&](const Incident& incident) {
+    return properties;
+}
+
+PromiseOfIncident CheckerSet::promise_of_incident(const Decision& decision) const {
+    return [this, &decision](const Incident& incident) {
         const Property property =
             setup_.pipeline(ledger_.group_name(incident.group)) ? Property::kExactlyOnce
             : incident.anomaly == GroupAnomaly::kRepeated       ? Property::kAtMostOnce
                                                                 : Property::kAtLeastOnce;
         return decision.promise_broken_by(property, violation_of(incident, run_));
     };
+}
+
+Verdict CheckerSet::finish(const std::vector<Expectation>& expectations, CaveatPolicy policy) {
+    for (const auto& checker : checkers_) findings_.push_back(checker->finish(run_));
+    findings_.push_back(offsets_survive_.finish(run_));
+    for (Findings& each : findings_) name_refusals(each, run_);
+    observe_causes(findings_);
+    policy = with_expected(std::move(policy), expectations);
+    const Decision decision(contract_, attribution_, policy);
+    Verdict verdict = sum_up(decide(findings_, decision), expectations);
+    verdict.has_unscoped_caveat =
+        std::ranges::count(attribution_.occurrences(), Scope(), &Occurrence::scope) > 0;
+    const PromiseOfIncident promise_of = promise_of_incident(decision);
     verdict.groups = groups_.summaries(run_, promise_of);
     verdict.pipelines = summaries_of_pipelines(groups_, run_, promise_of);
     verdict.errors = errors_of(ledger_);
@@ -211,6 +226,65 @@ Verdict CheckerSet::finish(const std::vector<Expectation>& expectations, CaveatP
     }
     add_advice_for_outages(verdict.advice, verdict.run_impact, setup_);
     return verdict;
+}
+
+VerdictSoFar CheckerSet::so_far(std::vector<Expectation> expectations, CaveatPolicy policy,
+                                const Verdict* earlier) {
+    const std::size_t occurrences = attribution_.occurrences().size();
+    ledger_.begin_provisional();
+    std::vector<Findings> findings{offsets_survive_.finish(run_)};
+    for (const auto& checker : checkers_) {
+        if (checker->answers() <= (earlier ? Answers::kAtOnce : Answers::kAfterSearch))
+            findings.push_back(checker->finish(run_));
+    }
+    observe_causes(findings);
+    policy = with_expected(std::move(policy), expectations);
+    const Decision decision(contract_, attribution_, policy);
+
+    Verdict known{.properties = decide(findings, decision)};
+    VerdictSoFar answer;
+    for (const PropertyRow& row : all_properties()) {
+        if (known.find(row.name)) continue;
+        if (const PropertyVerdict* kept = earlier ? earlier->find(row.name) : nullptr) {
+            known.properties.push_back(*kept);
+            continue;
+        }
+        answer.awaiting_end.push_back(decision.verdict_on({.property = row.property}));
+        answer.awaiting_end.back().status = Status::kUndecided;
+        answer.awaiting_end.back().summary = "it is decided at the end of the run";
+    }
+    // Only a violation can meet or fail an expectation before the end.
+    std::erase_if(expectations, [&](const Expectation& each) {
+        const PropertyVerdict* property = known.find(each.property);
+        return !property || property->status != Status::kViolated;
+    });
+    answer.verdict = sum_up(std::move(known.properties), std::move(expectations));
+    count_so_far(answer.verdict, decision, earlier);
+
+    attribution_.keep_first(occurrences);
+    groups_.forget();
+    ledger_.end_provisional();
+    return answer;
+}
+
+void CheckerSet::count_so_far(Verdict& verdict, const Decision& decision,
+                              const Verdict* earlier) const {
+    RunImpact& impact = verdict.run_impact;
+    for (std::uint32_t producer = 0; producer < ledger_.sends().producers(); ++producer)
+        impact.sent += std::ssize(ledger_.sends().of(producer));
+    const auto& exposure = verdict.find(Property::kAckedSurvives)->exposure;
+    impact.acknowledged = exposure.at("acknowledged") + exposure.at("without_offset");
+    if (earlier) {
+        verdict.groups = earlier->groups;
+        impact.repeated = earlier->run_impact.repeated;
+    } else {
+        verdict.groups = groups_.summaries(run_, promise_of_incident(decision));
+        for (const Duplicate& each : find_duplicates(ledger_))
+            impact.repeated += each.is_first && !each.read_span ? 1 : 0;
+    }
+    count_by_verdict(impact, verdict);
+    impact.impacts = impacts_of(impact, verdict);
+    sort_worst_first(impact.impacts);
 }
 
 Verdict sum_up(std::vector<PropertyVerdict> properties, std::vector<Expectation> expectations) {

@@ -14,6 +14,7 @@
 #include "checkers/core/run_clock.h"
 #include "checkers/core/run_config.h"
 #include "checkers/core/send_value.h"
+#include "checkers/decision.h"
 #include "checkers/explain/causes/causes.h"
 #include "checkers/explain/impact/impact_collector.h"
 #include "checkers/invariants/log/retention_settings.h"
@@ -51,6 +52,12 @@ public:
     /// An expectation of a property that there is not is never met.
     Verdict finish(const std::vector<Expectation>& expectations, CaveatPolicy policy = {});
 
+    /// Returns the answer so far, and changes nothing. With `earlier`, the properties that need a
+    /// search of all records keep its answers, and the time hardly grows with the records.
+    /// Requires: it is called between two facts, before finish(); RunConfig::sees_nodes.
+    VerdictSoFar so_far(std::vector<Expectation> expectations, CaveatPolicy policy,
+                        const Verdict* earlier);
+
     /// Returns true if a liveness property is not met yet. A run that ends now violates it.
     bool is_pending() const;
 
@@ -69,7 +76,11 @@ private:
     void add(std::unique_ptr<Checker> checker);
     void on_violation(Property property, const Violation& violation);
     void on_healing_ended(const EventOf<model::HealingEnded>& event);
-    void observe_causes();
+    void observe_causes(const std::vector<Findings>& all);
+    std::vector<PropertyVerdict> decide(const std::vector<Findings>& all,
+                                        const Decision& decision) const;
+    PromiseOfIncident promise_of_incident(const Decision& decision) const;
+    void count_so_far(Verdict& verdict, const Decision& decision, const Verdict* earlier) const;
 
     RunConfig setup_;
     sim::Trace& trace_;

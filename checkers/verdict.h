@@ -187,6 +187,14 @@ struct Verdict {
     const PropertyVerdict* leading() const;
 };
 
+/// The answer about a run that goes on. Nothing that is in flight counts as a violation.
+struct VerdictSoFar {
+    /// The properties that can be decided now; kHeld means so far. Its impact has only the counts
+    /// and totals of records, its groups only their repetitions, and it has no advice.
+    Verdict verdict;
+    std::vector<PropertyVerdict> awaiting_end = {};  // All others, as undecided.
+};
+
 /// The finding of a run that its reader has to see first: the worst that befell the users,
 /// promised or not.
 struct Lead {

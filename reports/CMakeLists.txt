@@ -26,4 +26,4 @@ add_subdirectory(html)
 add_subdirectory(live)
 
 assize_unit(assize_reports events -O2)
-assize_unit(assize_reports output -Og MATCHING "/reports/(terminal|json)/|/cause_graph")
+assize_unit(assize_reports output -Og MATCHING "/reports/(terminal|json|live)/|/cause_graph")

@@ -60,7 +60,22 @@ void TraceFile::on_event(const Event& event) {
     }
     append_trace_line(lines_, event, *trace_);
     const std::uint64_t events = event.last_id().value() + 1 - index_.first_id;
-    if (lines_.size() >= kTextBytesInFrame || events >= kEventsInFrame) write_frame();
+    if (lines_.size() < kTextBytesInFrame && events < kEventsInFrame) return;
+    write_frame();
+    lines_.clear();
+}
+
+void TraceFile::lend(const std::function<void(const std::filesystem::path&)>& read) {
+    const long end = std::ftell(file_.get());
+    if (lines_.size() > 0) write_frame();
+    if (!error_ && (end < 0 || std::fflush(file_.get()) != 0)) error_ = error_of(path_, errno);
+    if (error_) return;
+    read(part_);
+    // The last frame is written again when it is full.
+    std::error_code error;
+    std::filesystem::resize_file(part_, static_cast<std::uintmax_t>(end), error);
+    if (error || std::fseek(file_.get(), end, SEEK_SET) != 0)
+        error_ = error_of(path_, error ? error.value() : errno);
 }
 
 Result<void, FileError> TraceFile::finish() {
@@ -82,7 +97,6 @@ void TraceFile::write_frame() {
     static_assert(sizeof index_ == 32);
     write(&index_, sizeof index_);
     write(compressed_.data(), index_.frame_bytes);
-    lines_.clear();
 }
 
 void TraceFile::write(const void* bytes, std::size_t count) {

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <cstdio>
 #include <filesystem>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -43,6 +44,10 @@ public:
     void on_event(const Event& event) override;
     bool takes_run(const Event&) override { return true; }
 
+    /// Calls read(path) while the unfinished file has all facts so far. The finished file is the
+    /// same as without this call. Requires: finish() was not called.
+    void lend(const std::function<void(const std::filesystem::path&)>& read);
+
     /// Writes the remaining data and renames the file. Later facts are not recorded.
     /// Fails: the disk is full, or any earlier write failed.
     Result<void, FileError> finish();
@@ -64,6 +69,7 @@ private:
 
     TraceFile(std::filesystem::path path, std::filesystem::path part, std::FILE* file,
               Trace& trace);
+    /// Writes `lines_` as a frame, and keeps them.
     void write_frame();
     void write(const void* bytes, std::size_t count);
     void stop_listening();

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <cstddef>
 #include <span>
 #include <vector>
 
@@ -26,6 +27,10 @@ public:
     /// Kafka.
     const Occurrence* cause_of(const Violation& violation) const;
     const std::vector<Occurrence>& occurrences() const { return occurrences_; }
+    /// Forgets all occurrences but the first `count`.
+    void keep_first(std::size_t count) {
+        while (occurrences_.size() > count) occurrences_.pop_back();
+    }
 
 private:
     std::span<const Caveat* const> catalogue_;

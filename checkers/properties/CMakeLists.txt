@@ -6,6 +6,7 @@ assize_sources(
   delivery/at_least_once.h
   delivery/at_most_once.h
   delivery/exactly_once.h
+  delivery/missing_batches.h
   delivery/no_phantom.h
   group/commit_monotonic.h
   group/delivery.h
@@ -53,6 +54,7 @@ assize_sources(
   delivery/at_least_once.cpp
   delivery/at_most_once.cpp
   delivery/exactly_once.cpp
+  delivery/missing_batches.cpp
   delivery/no_phantom.cpp
   group/commit_monotonic.cpp
   group/delivery.cpp

@@ -13,11 +13,12 @@
 
 namespace assize::checkers {
 
-/// A property that is decided by the ledger at the end of the run.
+/// A property that is decided by the ledger.
 class LedgerProperty : public PropertyChecker {
 public:
     /// Requires: `ledger` outlives this object, and handles each event.
     explicit LedgerProperty(const ledger::Ledger& ledger) : ledger_(ledger) {}
+    Answers answers() const override { return Answers::kAfterSearch; }
 
 protected:
     const ledger::Ledger& ledger_;

@@ -59,6 +59,13 @@ struct Findings {
 /// Called at once when a property is violated, while the run goes on.
 using Alarm = std::function<void(Property property, const Violation& violation)>;
 
+/// The earliest time at which a checker can answer without a false accusation.
+enum class Answers : std::uint8_t {
+    kAtOnce,        // Between any two events, in a time that does not grow with the records.
+    kAfterSearch,   // Between any two events, after a search of all records.
+    kOnlyAtTheEnd,  // It needs the healed cluster or the final read.
+};
+
 /// Checks one property, and answers at the end of the run. A checker that checks facts while the
 /// run goes on has a function `on_event` (router.h). When it is called, the RunState has seen the
 /// event already. Memory and time are linear in the facts.
@@ -69,8 +76,10 @@ public:
     PropertyChecker(const PropertyChecker&) = delete;
     PropertyChecker& operator=(const PropertyChecker&) = delete;
 
-    /// Called once, after the last event.
+    /// Called once after the last event, and before it as often as answers() permits. Those calls
+    /// change nothing, and the ledger is provisional.
     virtual Findings finish(const RunState& run) = 0;
+    virtual Answers answers() const { return Answers::kOnlyAtTheEnd; }
 
     /// Returns true if the property needs something that may still happen: the run should go on.
     virtual bool is_pending(const RunState&) const { return false; }

@@ -97,6 +97,7 @@ public:
         : property_(property), box_(box), exposure_(exposure), subjects_(subjects) {}
 
     Findings finish(const RunState& run) override;
+    Answers answers() const override { return Answers::kAtOnce; }
 
 private:
     Property property_;

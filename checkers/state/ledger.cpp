@@ -53,6 +53,11 @@ const RecordIndex& Ledger::record_index() const {
     return *record_index_;
 }
 
+void Ledger::end_provisional() {
+    is_provisional_ = false;
+    if (std::exchange(record_index_, nullptr)) logs_.reopen();
+}
+
 std::int64_t Ledger::log_start_seen(std::uint32_t partition) const {
     std::int64_t start = 0;
     for (const ReadSpan& read_span : read_spans_.all()) {

@@ -100,8 +100,14 @@ public:
     const ReadSpans& read_spans() const { return read_spans_; }
     const Commits& commits() const { return commits_; }
     const Transactions& transactions() const { return transactions_; }
-    /// Added up when it is first asked for: no fact may come afterwards.
+    /// Added up when it is first asked for: no fact may come afterwards, unless it is provisional.
     const RecordIndex& record_index() const;
+
+    /// Between these calls the ledger is read although the run will go on, and sees no fact. The
+    /// second forgets what was added up. Requires: sees_nodes().
+    void begin_provisional() { is_provisional_ = true; }
+    void end_provisional();
+    bool is_provisional() const { return is_provisional_; }
 
     /// Returns the outcome of the transaction that a record was in. Requires: as record_index().
     TransactionFate fate_of(const OffsetRow& row) const { return record_index().fate_of(row); }
@@ -142,6 +148,7 @@ private:
     TombstoneRule has_expired_;
     EarliestRule resets_to_earliest_;
     bool have_readers_caught_up_ = false;
+    bool is_provisional_ = false;
     mutable std::unique_ptr<RecordIndex> record_index_;
 };
 

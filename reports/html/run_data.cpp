@@ -57,39 +57,6 @@ Json witness_json(const checkers::PropertyVerdict& about, const EventLog& log,
     return steps;
 }
 
-Json properties_of(const checkers::Verdict& verdict) {
-    Json all = Json::array();
-    for (const checkers::PropertyVerdict& each : verdict.properties) {
-        Json witness = Json::array();
-        for (const checkers::WitnessStep& step : each.witness) {
-            witness.push_back(step.event.value());
-        }
-        Json exposure = Json::array();
-        for (const auto& [name, count] : each.exposure) exposure.push_back({name, count});
-        Json caveats = Json::array();
-        for (const checkers::CaveatInfo* one : each.caveats) caveats.push_back(caveat_label(*one));
-        Json cause = Json::array();
-        for (const CaveatLine& line : caveat_lines(each))
-            cause.push_back(Json::array({line.name, line.text}));
-        const checkers::PropertyRow* row = checkers::find_property(each.name);
-        all.push_back({{"name", each.name},
-                       {"meaning", row ? row->meaning : ""},
-                       {"promised", each.promise == checkers::Promise::kPromised},
-                       {"reason", each.reason},
-                       {"caveat", each.caveat ? caveat_label(*each.caveat) : ""},
-                       {"caveats", caveats},
-                       {"cause", cause},
-                       {"status", checkers::to_string(each.status)},
-                       {"summary", each.summary},
-                       {"expected", each.expected},
-                       {"observed", each.observed},
-                       {"cases", each.cases},
-                       {"witness", witness},
-                       {"exposure", exposure}});
-    }
-    return all;
-}
-
 Json expectations_of(const checkers::Verdict& verdict) {
     Json all = Json::array();
     for (const checkers::Expectation& each : verdict.expectations) {
@@ -139,11 +106,42 @@ Json headline_json(const RunSummary& run, const Headline& headline) {
 
 }  // namespace
 
-std::string run_data(const RunSummary& run, const EventLog& log, const Describer& describer,
-                     std::string_view plan) {
-    const nlohmann::ordered_json verdict = verdict_document(run);
+Json properties_data(const checkers::Verdict& verdict) {
+    Json all = Json::array();
+    for (const checkers::PropertyVerdict& each : verdict.properties) {
+        Json witness = Json::array();
+        for (const checkers::WitnessStep& step : each.witness) {
+            witness.push_back(step.event.value());
+        }
+        Json exposure = Json::array();
+        for (const auto& [name, count] : each.exposure) exposure.push_back({name, count});
+        Json caveats = Json::array();
+        for (const checkers::CaveatInfo* one : each.caveats) caveats.push_back(caveat_label(*one));
+        Json cause = Json::array();
+        for (const CaveatLine& line : caveat_lines(each))
+            cause.push_back(Json::array({line.name, line.text}));
+        const checkers::PropertyRow* row = checkers::find_property(each.name);
+        all.push_back({{"name", each.name},
+                       {"meaning", row ? row->meaning : ""},
+                       {"promised", each.promise == checkers::Promise::kPromised},
+                       {"reason", each.reason},
+                       {"caveat", each.caveat ? caveat_label(*each.caveat) : ""},
+                       {"caveats", caveats},
+                       {"cause", cause},
+                       {"status", checkers::to_string(each.status)},
+                       {"summary", each.summary},
+                       {"expected", each.expected},
+                       {"observed", each.observed},
+                       {"cases", each.cases},
+                       {"witness", witness},
+                       {"exposure", exposure}});
+    }
+    return all;
+}
+
+Json summary_data(const RunSummary& run, const EventLog& log, const Describer& describer) {
     const Headline headline = headline_of(run.verdict);
-    Json data{
+    return {
         {"scenario", run.scenario},
         {"path", run.path},
         {"title", run.title},
@@ -168,9 +166,17 @@ std::string run_data(const RunSummary& run, const EventLog& log, const Describer
         {"headline", headline_json(run, headline)},
         {"partition", headline.about ? partition_of(*headline.about) : ""},
         {"story", headline.about ? witness_json(*headline.about, log, describer) : Json::array()},
-        {"slice", slice_of(log, run.verdict)},
-        {"properties", properties_of(run.verdict)},
+        {"properties", properties_data(run.verdict)},
         {"expectations", expectations_of(run.verdict)},
+    };
+}
+
+std::string run_data(const RunSummary& run, const EventLog& log, const Describer& describer,
+                     std::string_view plan) {
+    const nlohmann::ordered_json verdict = verdict_document(run);
+    Json data = summary_data(run, log, describer);
+    data.update(Json{
+        {"slice", slice_of(log, run.verdict)},
         {"groups", verdict.at("groups")},
         {"pipelines", verdict.at("pipelines")},
         {"errors", verdict.at("errors")},
@@ -185,7 +191,7 @@ std::string run_data(const RunSummary& run, const EventLog& log, const Describer
         {"words", words_of(log)},
         {"event_groups", event_groups()},
         {"plan", plan},
-    };
+    });
     if (const RunOutline* outline = log.outline()) {
         data["outline"] = {{"cut_kinds", outline->cut_kinds},
                            {"lost_messages", outline->lost_messages},

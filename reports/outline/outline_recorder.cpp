@@ -51,7 +51,14 @@ bool OutlineRecorder::takes_run(const sim::Event& run) {
     return run.as<model::SendInvoked>() || run.as<model::SendEnded>();  // Never key events.
 }
 
+RunOutline OutlineRecorder::plots_so_far() const {
+    RunOutline outline{.events = outline_.events, .last_ns = outline_.last_ns};
+    plots_.copy_ended_steps(outline);
+    return outline;
+}
+
 void OutlineRecorder::keep(const sim::Event& event, KeyKind& kind) {
+    if (listener_) listener_(event);
     const std::uint64_t id = event.id.value();
     outline_.key_events.insert(outline_.key_events.end(), id);
     if (event.as<model::FaultBegan>() || event.as<model::PhaseBegan>()) {

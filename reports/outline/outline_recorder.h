@@ -3,7 +3,9 @@
 #include <cstddef>
 #include <cstdint>
 #include <deque>
+#include <functional>
 #include <map>
+#include <utility>
 
 #include "reports/outline/plot_lines.h"
 #include "reports/trace/run_outline.h"
@@ -30,6 +32,13 @@ public:
     void on_event(const sim::Event& event) override;
     bool takes_run(const sim::Event& run) override;
 
+    /// Sets a function that gets each key event, also those that the outline does not keep.
+    void set_listener(std::function<void(const sim::Event&)> listener) {
+        listener_ = std::move(listener);
+    }
+    /// Returns an outline with the number and time of events, and the plots so far.
+    RunOutline plots_so_far() const;
+
 private:
     struct KeyKind {
         std::size_t most = 0;   // 0: its events are routine.
@@ -41,6 +50,7 @@ private:
     sim::Trace& trace_;
     RunOutline& outline_;
     PlotLines plots_;
+    std::function<void(const sim::Event&)> listener_;
     std::map<std::uint64_t, KeyKind> kinds_;  // By the hash of the name.
 };
 

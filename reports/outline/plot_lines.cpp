@@ -200,6 +200,14 @@ void PlotLines::finish(RunOutline& outline) {
     outline.plots = std::move(plots_);
 }
 
+void PlotLines::copy_ended_steps(RunOutline& outline) const {
+    outline.step_ns = step_ns_;
+    outline.plots = plots_;
+    for (auto& [plot, lines] : outline.plots) {
+        for (auto& [name, values] : lines) values.resize(step_);
+    }
+}
+
 // Returns null if the plot has no room for another line.
 PlotLines::Line* PlotLines::line(const char* plot, std::string_view name) {
     auto& lines = plots_[plot];

@@ -32,6 +32,8 @@ public:
     std::pair<std::int64_t, std::int64_t> sends() const { return {invoked_, acknowledged_}; }
     /// Moves the plots into the outline. Requires: no event follows.
     void finish(RunOutline& outline);
+    /// Copies the plots into the outline, without the step that has not ended.
+    void copy_ended_steps(RunOutline& outline) const;
 
 private:
     using Line = RunOutline::Line;

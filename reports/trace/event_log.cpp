@@ -201,25 +201,29 @@ EventRecorder::~EventRecorder() {
 }
 
 void EventRecorder::on_event(const sim::Event& event) {
+    add_event(log_, event, trace_);
+}
+
+void add_event(EventLog& log, const sim::Event& event, const sim::Trace& trace) {
     std::optional<EventLog::Name> process;
-    if (event.emitter) process = log_.intern(trace_.name(event.emitter->process));
+    if (event.emitter) process = log.intern(trace.name(event.emitter->process));
     std::optional<std::uint64_t> message;
     if (event.about.message) message = event.about.message->value();
-    log_.add({.id = event.id,
-              .at = event.at,
-              .kind = log_.intern(event.kind.name),
-              .process = process,
-              .incarnation = event.emitter ? event.emitter->incarnation.value() : 0,
-              .changed = event.about.changed == sim::Changed::kYes,
-              .message = message});
-    for (const sim::EventId cause : event.about.causes) log_.add_cause(cause.value());
+    log.add({.id = event.id,
+             .at = event.at,
+             .kind = log.intern(event.kind.name),
+             .process = process,
+             .incarnation = event.emitter ? event.emitter->incarnation.value() : 0,
+             .changed = event.about.changed == sim::Changed::kYes,
+             .message = message});
+    for (const sim::EventId cause : event.about.causes) log.add_cause(cause.value());
     for (const sim::Subject& subject : event.about.subjects) {
-        log_.add_subject({.kind = log_.intern(subject.kind),
-                          .name = log_.intern(trace_.name(subject.name)),
-                          .begin = subject.begin,
-                          .end = subject.end});
+        log.add_subject({.kind = log.intern(subject.kind),
+                         .name = log.intern(trace.name(subject.name)),
+                         .begin = subject.begin,
+                         .end = subject.end});
     }
-    FieldTaker fields(log_);
+    FieldTaker fields(log);
     event.kind.read_fields(event.fact, fields);
 }
 

@@ -138,6 +138,9 @@ private:
     std::vector<std::uint32_t> recent_ = std::vector<std::uint32_t>(kRecent, 0);  // By slot.
 };
 
+/// Adds an event of a running simulation to a log.
+void add_event(EventLog& log, const sim::Event& event, const sim::Trace& trace);
+
 /// Records the events of a run into a log.
 class EventRecorder final : public sim::TraceSubscriber {
 public:

@@ -18,6 +18,7 @@
 #include "scenarios/os/private_folder.h"
 #include "scenarios/run/history_file.h"
 #include "scenarios/run/run_folder.h"
+#include "scenarios/serve/live_report.h"
 
 namespace assize::scenarios {
 
@@ -109,8 +110,11 @@ LiveRun run_live(const Plan& plan, const LiveOptions& options, const CommonOptio
                            .caveats = options.caveats};
     const auto outline = std::make_shared<reports::RunOutline>();
     run_options.observers.push_back([&](sim::Trace& trace) {
-        return std::make_unique<reports::OutlineRecorder>(trace, *outline);
+        auto recorder = std::make_unique<reports::OutlineRecorder>(trace, *outline);
+        if (options.report) options.report->attach(trace, *recorder);
+        return recorder;
     });
+    if (options.report) run_options.on_begin = [&](RunSoFar& run) { options.report->attach(run); };
     RunResult of_history;
     if (!options.history_file.empty()) {
         run_options.observers.push_back([&](sim::Trace& trace) {

@@ -10,6 +10,10 @@
 
 namespace assize::scenarios {
 
+namespace serve {
+class LiveReport;
+}
+
 /// A run with all data for its reports.
 struct LiveRun {
     RunResult result;
@@ -26,6 +30,7 @@ struct LiveOptions {
         false;  // `external_clients` reacts to Ctrl-C and limits, and reports progress.
     Limits limits = {};
     checkers::CaveatPolicy caveats = {};
+    serve::LiveReport* report = nullptr;  // It is attached to the run.
 };
 
 /// Runs a plan for a user: Ctrl-C stops it, progress is shown, and after a crash of the code under

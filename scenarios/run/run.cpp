@@ -100,7 +100,7 @@ sim::Duration date_shift_of(const RunOptions& options) {
 }
 
 /// A run, from phase to phase. Each phase returns false if the run cannot continue.
-class Run {
+class Run final : public RunSoFar {
 public:
     Run(const Plan& plan, const RunOptions& options)
         : plan_(plan),
@@ -120,6 +120,18 @@ public:
 
     RunResult go();
 
+    RunResult figures() override {
+        RunResult result;
+        add_figures(result);
+        return result;
+    }
+    checkers::VerdictSoFar decide(const checkers::Verdict* earlier) override {
+        return checkers_.so_far(expectations(plan_), options_.caveats, earlier);
+    }
+    void lend_trace_file(const std::function<void(const std::filesystem::path&)>& read) override {
+        if (trace_file_) trace_file_->lend(read);
+    }
+
 private:
     void reseed_in_time();
     const Plan& branch() const { return options_.branch ? options_.branch() : plan_; }
@@ -132,6 +144,7 @@ private:
     void drain_pipelines();
     bool final_check();
     void finish();
+    void add_figures(RunResult& result);
 
     void begin(model::Phase phase);
     bool is_serving() const {
@@ -176,6 +189,7 @@ RunResult Run::go() {
     for (const auto& make : options_.observers) {
         observers_.push_back(make(simulation_.trace()));
     }
+    if (options_.on_begin) options_.on_begin(*this);
     try {
         static_cast<void>(open_files() && boot() && warm_up() && do_faults() && heal() &&
                           final_check());
@@ -342,24 +356,7 @@ void Run::finish() {
             result_.file_errors.push_back(written.error().what);
         }
     }
-    result_.trace_hash = simulation_.trace().hash();
-    result_.stats.events = simulation_.trace().size();
-    result_.stats.virtual_time = simulation_.now().since_origin();
-    if (faults_) {
-        result_.stats.faults = faults_->begun();
-        std::ranges::copy(faults_->notes(), std::back_inserter(result_.notes));
-    }
-    std::ranges::move(config_notes(plan_), std::back_inserter(result_.notes));
-    if (faults_ && final_read_) {
-        result_.stats.faults_idle = faults_->begun_idle();
-        std::ranges::move(faults_->idle(), std::back_inserter(result_.notes));
-        std::ranges::move(faults_->errors(), std::back_inserter(result_.errors));
-    }
-    if (workload_) {
-        result_.stats.records_acked = workload_->acknowledged();
-        result_.stats.records_delivered = workload_->delivered();
-    }
-    if (options_.external_clients) options_.external_clients->report(result_);
+    add_figures(result_);
     result_.verdict = checkers_.finish(expectations(plan_), options_.caveats);
     // A start that fails has no page, which would list the refusals.
     const auto& refusals = result_.verdict.run_impact.refusals;
@@ -369,6 +366,27 @@ void Run::finish() {
     }
     if (options_.on_verdict) options_.on_verdict(result_.verdict);
     observers_.clear();
+}
+
+void Run::add_figures(RunResult& result) {
+    result.trace_hash = simulation_.trace().hash();
+    result.stats.events = simulation_.trace().size();
+    result.stats.virtual_time = simulation_.now().since_origin();
+    if (faults_) {
+        result.stats.faults = faults_->begun();
+        std::ranges::copy(faults_->notes(), std::back_inserter(result.notes));
+    }
+    std::ranges::move(config_notes(plan_), std::back_inserter(result.notes));
+    if (faults_ && final_read_) {
+        result.stats.faults_idle = faults_->begun_idle();
+        std::ranges::move(faults_->idle(), std::back_inserter(result.notes));
+        std::ranges::move(faults_->errors(), std::back_inserter(result.errors));
+    }
+    if (workload_) {
+        result.stats.records_acked = workload_->acknowledged();
+        result.stats.records_delivered = workload_->delivered();
+    }
+    if (options_.external_clients) options_.external_clients->report(result);
 }
 
 // --- Simulated time.

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <filesystem>
 #include <functional>
 #include <memory>
 #include <optional>
@@ -16,6 +17,22 @@
 namespace assize::scenarios {
 
 class ExternalClients;
+struct RunResult;
+
+/// A run that goes on. No function changes its events or its final verdict.
+/// Requires: they are called between two events, before the last one.
+class RunSoFar {
+public:
+    /// Returns the result so far, without a verdict.
+    virtual RunResult figures() = 0;
+    /// See CheckerSet::so_far().
+    virtual checkers::VerdictSoFar decide(const checkers::Verdict* earlier) = 0;
+    /// Calls read(path) with a trace file that has all facts so far, if the run writes one.
+    virtual void lend_trace_file(const std::function<void(const std::filesystem::path&)>& read) = 0;
+
+protected:
+    ~RunSoFar() = default;
+};
 
 /// Options of a run. Except for `external_clients` they do not change its events, only when it is
 /// stopped.
@@ -40,6 +57,8 @@ struct RunOptions {
     /// Called after the last event, before the run is checked.
     std::function<void()> on_last_event = {};
     checkers::CaveatPolicy caveats = {};
+    /// Called before the first event, after the observers were made.
+    std::function<void(RunSoFar&)> on_begin = {};
 };
 
 struct RunStats {

@@ -11,6 +11,7 @@ assize_sources(
   live/session_security.h
   live/sockets.h
   live/tls.h
+  live_report.h
   real_clients.h
   recorder.h
   recorder/client_processes.h
@@ -34,6 +35,7 @@ assize_sources(
   live/session_security.cpp
   live/sockets.cpp
   live/tls.cpp
+  live_report.cpp
   real_clients.cpp
   recorder.cpp
   recorder/client_processes.cpp

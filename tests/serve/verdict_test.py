@@ -36,6 +36,14 @@ when = { event = "batch_appended", partition = "orders-0" }
 reset = { from = ["clients"], to = ["brokers"] }
 """
 
+FOLLOWERS = ["broker-2", "broker-3"]
+
+
+def timeline_until(server: Server, holds, after: int = 0) -> dict:
+    while not holds(now := server.api("GET", f"/api/timeline?after={after}")):
+        time.sleep(0.02)
+    return now
+
 
 class Verdict(ServeTest):
     def lose_three(self, acks: int, *options) -> Server:
@@ -144,6 +152,72 @@ class Verdict(ServeTest):
         verdict = json.loads(assize("replay", RECORDED, "--json").stdout)
         self.assertEqual(verdict["trace_hash"], (RECORDED / "trace_hash").read_text().strip())
         self.assertIn(SURVIVES, violated(verdict))
+
+
+class VerdictSoFar(ServeTest):
+    def test_a_loss_is_told_when_a_replica_without_the_records_leads(self):
+        server = self.serve(self.scenario(), "--speed", 5)
+        write_to_leader(server.ports, batch(b"kept"))
+        server.api("POST", "/api/faults", {"cut": {"from": ["broker-1"], "to": FOLLOWERS}})
+        write_to_leader(server.ports, batch(b"a", b"b", b"c"), acks=1)
+        before = server.api("GET", "/api/verdict")
+        self.assertEqual((before["provisional"], before["result"]), (True, "held"))
+        self.assertEqual(before["report"]["headline"]["label"], "HELD SO FAR")
+        self.assertIn("liveness.cluster-recovers", before["awaits_end"])
+
+        server.api("POST", "/api/faults", {"crash": "broker-1"})
+        while not violated(now := server.api("GET", "/api/verdict?recent=1")):
+            time.sleep(0.02)
+        self.assertEqual(violated(now), {SURVIVES})
+        headline = now["report"]["headline"]
+        self.assertEqual((headline["tone"], headline["label"], headline["sentence"]),
+                         ("bad", "LOST", "3 of 4 acknowledged records"))
+        story = [f"{step['who']} {step['line']}" for step in now["report"]["story"]]
+        self.assertIn("own/1", story[-3])
+        self.assertEqual(story[-2], "broker-1 crashed")
+        self.assertRegex(story[-1], "broker-[23] is the leader of orders-0 in epoch 1")
+
+        final = server.stop()
+        self.assertEqual(property_of(final, SURVIVES)["cases"], 3)
+        self.assertEqual([each["name"] for each in now["properties"]],
+                         [each["name"] for each in final["properties"]])
+        self.assert_replays(server, final)
+        self.assertIn("own/1", assize("log", server.run).stdout)
+
+    def test_records_of_an_offline_partition_are_not_lost(self):
+        server = self.serve(self.scenario(), "--speed", 5)
+        write_to_leader(server.ports, batch(b"kept"))
+        server.api("POST", "/api/faults", {"crash": FOLLOWERS})
+        write_to_leader(server.ports, batch(b"only on broker-1"), acks=1)
+        timeline_until(server, lambda now: " -> {1} of orders-0" in str(now["events"]))
+        server.api("POST", "/api/faults", {"crash": "broker-1"})
+        timeline_until(server, lambda now: 1 in now["plots"]["replicas"]["offline"])
+        self.assertEqual(property_of(server.api("GET", "/api/verdict"), SURVIVES)["status"], "held")
+        self.assertEqual(violated(server.stop()), set())
+
+    def test_a_duplicate_counts_when_a_consumer_has_seen_it(self):
+        server = self.serve(self.scenario(NO_RESPONSE))
+        write_to_leader(server.ports, batch(b"x"))
+        self.assertEqual(violated(server.api("GET", "/api/verdict")), set())
+        with Client(server.ports[0]) as client:
+            client.ask(fetch(0))
+        now = server.api("GET", "/api/verdict")
+        self.assertEqual(violated(now), {"delivery.at-most-once"})
+        self.assertEqual(now["report"]["headline"]["label"], "DUPLICATED")
+
+    def test_the_timeline_grows_with_a_crash(self):
+        server = self.serve(self.scenario(), "--speed", 5)
+        write_to_leader(server.ports, batch(b"a", b"b"))
+        after = server.api("GET", "/api/timeline")["next"]
+        server.api("POST", "/api/faults", {"crash": "broker-1"})
+        now = timeline_until(server, lambda t: 1 in t["plots"]["replicas"]["under-replicated"], after)
+        self.assertEqual([each["line"] for each in now["events"][:2]], ["crash broker-1", "crashed"])
+        self.assertIn("leader of orders-0 broker-1 -> broker-2", now["events"][-1]["line"])
+        spans = {(each["lane"], each["text"], each["to"] is None) for each in now["spans"]}
+        self.assertLessEqual({("", "crash broker-1", True), ("broker-1", "down", True),
+                              ("broker-1", "leads orders-0", False),
+                              ("broker-2", "leads orders-0", True)}, spans)
+        self.assertEqual(sum(now["plots"]["sends"]["acknowledged"]), 2)
 
 
 if __name__ == "__main__":

@@ -98,6 +98,20 @@ TEST_F(TraceFileTest, EachFrameCanBeFoundByItsIndexAndReadAlone) {
     EXPECT_EQ(next_id, 30'001u);
 }
 
+TEST_F(TraceFileTest, ALentFileHasAllFactsSoFarAndEndsAsAnyOther) {
+    auto lent = TraceFile::create(path_, trace_);
+    auto other = TraceFile::create(folder_ / "other", trace_);
+    for (std::size_t facts = 1; facts <= 3; ++facts) {
+        trace_.emit(Instant::origin(), std::nullopt, ProcessPaused{}, {.changed = Changed::kYes});
+        std::size_t lines = 0;
+        (*lent)->lend([&](const fs::path& part) { lines = read_lines(part).size(); });
+        EXPECT_EQ(lines, facts);
+    }
+    ASSERT_TRUE((*lent)->finish() && (*other)->finish());
+    EXPECT_EQ(read_lines(path_), read_lines(folder_ / "other"));
+    EXPECT_EQ(fs::file_size(path_), fs::file_size(folder_ / "other"));
+}
+
 TEST_F(TraceFileTest, TheFileAppearsOnlyWhenItIsComplete) {
     auto file = TraceFile::create(path_, trace_);
     ASSERT_TRUE(file);

@@ -4,6 +4,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <bit>
 
 #include "checkers/core/witness.h"
 #include "checkers/properties/ledger_property.h"
@@ -237,6 +238,7 @@ std::optional<AckedSurvives::Lost> AckedSurvives::lost_earlier(const Acked& acke
 }
 
 Findings AckedSurvives::finish(const RunState& run) {
+    if (ledger_.is_provisional()) return so_far(run);
     note_deletions(run);
     Findings findings{.property = Property::kAckedSurvives};
     const Tally found = findings.add_search([this, &run](const ViolationSink& sink) {
@@ -284,6 +286,28 @@ Violation AckedSurvives::violation_of(const Lost& lost, const RunState& run) con
         .acks = static_cast<std::int8_t>(acked.acks)};
 }
 
+Findings AckedSurvives::so_far(const RunState& run) const {
+    Findings findings{.property = Property::kAckedSurvives, .was_tested = !acked_.empty()};
+    std::int64_t lost = 0;
+    for (const MissingBatch& each : find_missing_batches(run)) {
+        Scope scope = scope_of(ledger_, each.first, each.location);
+        const sim::EventId removed = removal_of(ledger_, each.location);
+        lost += each.kept_by ? 0 : each.records;
+        (each.kept_by ? findings.doubts : findings.violations)
+            .push_back({.anomaly = Anomaly::kLostWrite,
+                        .scope = scope,
+                        .at = removed != ledger::kNoEvent ? removed : run.last_event(),
+                        .describe = [this, each, &run](
+                                        PropertyVerdict& verdict) { explain(each, run, verdict); },
+                        .cases = each.records,
+                        .producer = scope.client,
+                        .acks = ledger_.sends().at(each.first).acks});
+    }
+    findings.exposure = {
+        {"acknowledged", std::ssize(acked_)}, {"lost", lost}, {"without_offset", without_offset_}};
+    return findings;
+}
+
 // --- Text ------------------------------------------------------------------------------------
 
 void AckedSurvives::explain(const Lost& lost, const RunState& run, PropertyVerdict& verdict) const {
@@ -324,6 +348,31 @@ void AckedSurvives::explain(const Lost& lost, const RunState& run, PropertyVerdi
                                        .acked_at = acked.event,
                                        .missed_at = lost.read->event},
                                       partition_events_, run);
+}
+
+void AckedSurvives::explain(const MissingBatch& missing, const RunState& run,
+                            PropertyVerdict& verdict) const {
+    const sim::EventId ended = ledger_.sends().at(missing.first).ended;
+    std::size_t low = 0;  // The first of `acked_` that is not before the acknowledgement.
+    for (std::size_t step = std::bit_floor(acked_.size()); step > 0; step /= 2) {
+        if (low + step < acked_.size() && acked_[low + step - 1].event < ended) low += step;
+    }
+    while (low + 1 < acked_.size() && acked_[low].ref != missing.first) ++low;
+    const Acked acked = acked_[low];
+    // No reader has missed it yet, so the witness loses that last step.
+    const FinalRead to_come{0, 0, sim::EventId(run.last_event().value() + 1), ""};
+    explain(Lost{acked, &to_come, std::nullopt}, run, verdict);
+    verdict.witness.pop_back();
+    const std::string leader =
+        run.setup().node_name(ledger_.logs().partitions()[missing.location.partition].leader);
+    verdict.observed = fmt::format("it is not in the log of the leader, {}", leader);
+    if (!missing.kept_by) {
+        verdict.observed += ", nor of a replica that can be elected";
+        return;
+    }
+    verdict.summary = fmt::format(
+        "record {} of {} was acknowledged, and is lost unless a replica such as {} is elected",
+        text_of(acked.value), names_[acked.partition], run.setup().node_name(*missing.kept_by));
 }
 
 }  // namespace assize::checkers

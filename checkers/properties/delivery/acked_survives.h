@@ -11,6 +11,7 @@
 
 #include "checkers/core/event_of.h"
 #include "checkers/core/send_value.h"
+#include "checkers/properties/delivery/missing_batches.h"
 #include "checkers/properties/partition_events.h"
 #include "checkers/properties/property.h"
 #include "checkers/state/ledger.h"
@@ -22,7 +23,8 @@ namespace assize::checkers {
 /// its value. Exceptions are records that were deleted (by retention, DeleteRecords, or with their
 /// topic), or compacted: then a later record has the key, or it is an expired tombstone.
 ///
-/// Undecided if a partition with acknowledged records was not read to its end.
+/// Undecided if a partition with acknowledged records was not read to its end. While the run
+/// goes on, the logs of the brokers take the place of the final read (missing_batches.h).
 class AckedSurvives final : public PropertyChecker {
 public:
     using Events =
@@ -38,6 +40,7 @@ public:
     void on_event(const Events& event);
     static bool takes_run(const sim::Event& run) { return is_run_of_sends(run); }
     Findings finish(const RunState& run) override;
+    Answers answers() const override { return Answers::kAtOnce; }
 
 private:
     /// The value "producer-1/41" as a text in `texts_` and a number; any other as a text alone.
@@ -127,6 +130,8 @@ private:
     std::optional<Lost> lost_earlier(const Acked& acked, const RunState& run) const;
     Violation violation_of(const Lost& lost, const RunState& run) const;
     void explain(const Lost& lost, const RunState& run, PropertyVerdict& verdict) const;
+    Findings so_far(const RunState& run) const;
+    void explain(const MissingBatch& missing, const RunState& run, PropertyVerdict& verdict) const;
 
     const sim::Trace& trace_;
     const ledger::Ledger& ledger_;

@@ -17,6 +17,7 @@ public:
     AtLeastOnce(const ledger::Ledger& ledger, const GroupDelivery& groups)
         : LedgerProperty(ledger), groups_(groups) {}
     Findings finish(const RunState& run) override;
+    Answers answers() const override { return Answers::kOnlyAtTheEnd; }
 
 private:
     const GroupDelivery& groups_;

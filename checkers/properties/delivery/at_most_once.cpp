@@ -48,8 +48,11 @@ private:
         });
         if (ledger_.record_index().is_duplicated(send)) {
             std::vector<RecordLocation> locations = ledger_.record_index().locations_of(send);
-            std::erase_if(locations,
-                          [](const RecordLocation& at) { return !at.survives && !at.deleted; });
+            // While the run goes on, a copy that nobody has read may still be truncated.
+            std::erase_if(locations, [&](const RecordLocation& at) {
+                return (!at.survives && !at.deleted) ||
+                       (ledger_.is_provisional() && at.delivered == kNoEvent);
+            });
             for (std::size_t i = 1; i < locations.size(); ++i) {
                 found_.push_back({.send = send,
                                   .one = locations[i - 1],

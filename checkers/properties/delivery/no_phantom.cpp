@@ -27,7 +27,9 @@ struct FalseFailure {
 /// Returns true if the record was read or committed. Truncated records that nobody read have no
 /// impact, and neither do the records of aborted transactions.
 bool is_there(const Ledger& ledger, const RecordLocation& location) {
-    if (ledger.fate_of(location) == ledger::TransactionFate::kAborted) return false;
+    const ledger::TransactionFate fate = ledger.fate_of(location);
+    if (fate == ledger::TransactionFate::kAborted) return false;
+    if (fate == ledger::TransactionFate::kOpen && ledger.is_provisional()) return false;
     if (location.delivered != kNoEvent || location.final_read != kNoEvent) return true;
     if (location.written == kNoNumber) return false;
     return ledger.logs().written()[location.written].committed != kNoEvent;

@@ -36,6 +36,7 @@ public:
         : ledger_(ledger), box_(box) {}
 
     Findings finish(const RunState& run) override;
+    Answers answers() const override { return Answers::kAfterSearch; }
 
 private:
     const ledger::Ledger& ledger_;

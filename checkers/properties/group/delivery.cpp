@@ -196,7 +196,8 @@ GroupDelivery::Part GroupDelivery::analyse(PartitionHistory& history, const RunS
         part.owner = ledger_.read_spans().reader_name(owner->reader);
         part.owned_since = owner->assigned;
     }
-    part.skips = find_skips(ledger_, history, part.repeats.offsets);
+    // A record that is not processed yet is told from a skipped one by the final read.
+    if (!ledger_.is_provisional()) part.skips = find_skips(ledger_, history, part.repeats.offsets);
     // An owner that never got a position has not begun behind any record.
     const ConsumerSetup* member = run.setup().consumer(part.owner);
     if (history.stretches.empty() && member && member->from_earliest)

@@ -53,8 +53,12 @@ public:
         bool is_stalled() const { return skips.behind > 0 && !slow_interval; }
     };
     /// Returns a result for each partition that a group had to read, even if it never read it.
-    /// Requires: no fact comes after the first call.
+    /// Requires: no fact comes between the first call and forget().
     const std::vector<Part>& parts(const RunState& run) const;
+    void forget() {
+        is_analysed_ = false;
+        parts_.clear();
+    }
     /// Returns the sums of each group, but for those of pipelines.
     std::vector<GroupSummary> summaries(const RunState& run,
                                         const PromiseOfIncident& promise_of) const;

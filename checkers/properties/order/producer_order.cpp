@@ -138,7 +138,15 @@ void tell(PropertyVerdict& verdict, const Ledger& ledger, Reordering found) {
 }  // namespace
 
 std::vector<Reordering> find_reorderings(const Ledger& ledger, OrderOf order) {
-    return ReorderingSearch(ledger, order).search();
+    std::vector<Reordering> found = ReorderingSearch(ledger, order).search();
+    if (!ledger.is_provisional()) return found;
+    const auto may_be_undone = [&](const RecordLocation& at) {
+        return at.delivered == kNoEvent || ledger.fate_of(at) == ledger::TransactionFate::kOpen;
+    };
+    std::erase_if(found, [&](const Reordering& each) {
+        return may_be_undone(each.earlier_at) || may_be_undone(each.later_at);
+    });
+    return found;
 }
 
 Violation violation_of(const Reordering& found, const Ledger& ledger) {

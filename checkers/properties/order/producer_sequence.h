@@ -36,6 +36,7 @@ public:
 
     void on_event(const Events& event);
     Findings finish(const RunState& run) override;
+    Answers answers() const override { return Answers::kAtOnce; }
 
 private:
     struct Batch {

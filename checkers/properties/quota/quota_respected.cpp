@@ -179,9 +179,10 @@ void QuotaRespected::report(const Events& event, std::string summary, std::strin
 }
 
 Findings QuotaRespected::finish(const RunState&) {
-    if (!findings_.was_tested && findings_.violations.empty())
-        findings_.lacks = "a client that has a quota";
-    return std::move(findings_);
+    Findings findings = findings_;
+    if (!findings.was_tested && findings.violations.empty())
+        findings.lacks = "a client that has a quota";
+    return findings;
 }
 
 }  // namespace assize::checkers

@@ -35,6 +35,7 @@ public:
 
     void on_event(const Events& event);
     Findings finish(const RunState& run) override;
+    Answers answers() const override { return Answers::kAtOnce; }
     /// Returns true while a client is throttled: its time to catch up begins afterwards.
     bool is_pending(const RunState& run) const override { return run.now() < throttled_until_; }
 

@@ -21,6 +21,7 @@ public:
 
     void on_event(const Events& event);
     Findings finish(const RunState& run) override;
+    Answers answers() const override { return Answers::kOnlyAtTheEnd; }
 
 private:
     struct Acknowledged {

@@ -73,13 +73,14 @@ void SecurityProperty::report_stale(const sim::Event& event, const std::string& 
 }
 
 Findings SecurityProperty::finish(const RunState&) {
-    findings_.was_tested = std::ranges::any_of(
-        findings_.exposure, [](const auto& counted) { return counted.second > 0; });
+    Findings findings = findings_;
+    findings.was_tested = std::ranges::any_of(
+        findings.exposure, [](const auto& counted) { return counted.second > 0; });
     if (stale_) {
-        findings_.violations.push_back(*stale_);
-        findings_.exposure["longest_stale_ms"] = stale_for_ / sim::Duration::milliseconds(1);
+        findings.violations.push_back(*stale_);
+        findings.exposure["longest_stale_ms"] = stale_for_ / sim::Duration::milliseconds(1);
     }
-    return findings_;
+    return findings;
 }
 
 }  // namespace assize::checkers

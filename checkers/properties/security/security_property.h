@@ -22,6 +22,7 @@ public:
         : run_(run), log_(run.security()), findings_{.property = property, .lacks = lacks} {}
 
     Findings finish(const RunState& run) override;
+    Answers answers() const override { return Answers::kAtOnce; }
 
 protected:
     /// A connection at a node: process, incarnation, and the address of the client.

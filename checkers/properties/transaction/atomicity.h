@@ -11,6 +11,7 @@ class Atomicity final : public LedgerProperty {
 public:
     using LedgerProperty::LedgerProperty;
     Findings finish(const RunState& run) override;
+    Answers answers() const override { return Answers::kOnlyAtTheEnd; }
 };
 
 }  // namespace assize::checkers

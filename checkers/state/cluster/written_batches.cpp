@@ -218,6 +218,17 @@ void Logs::close() {
     }
 }
 
+void Logs::reopen() {
+    for (WrittenBatch& batch : written_) {
+        batch.survives = false;
+        batch.closed_by = kNoNumber;
+    }
+    for (Partition& partition : all_) {
+        partition.transactions.clear();
+        partition.stable_end = kEverything;
+    }
+}
+
 void Logs::assume(std::uint32_t number, std::int64_t log_start, std::int64_t stable_end) {
     Partition& log = partition(number);
     if (log_start > 0) log.deletions.push_back({log_start, kNoEvent, DeletedBy::kRetentionMs});

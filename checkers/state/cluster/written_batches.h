@@ -121,6 +121,8 @@ public:
     /// After the last event: marks what is in the log of each partition's last leader, and which
     /// marker ends the transaction of each batch.
     void close();
+    /// Undoes close(), so that more events can come.
+    void reopen();
     /// Stands in for the facts of a partition that no broker gave: all deletions were due and came
     /// before any read, and so did compaction.
     void assume(std::uint32_t number, std::int64_t log_start, std::int64_t stable_end);

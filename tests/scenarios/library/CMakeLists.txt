@@ -10,6 +10,7 @@ assize_test(
   library_test.cpp
   security_test.cpp
   sites_test.cpp
+  so_far_test.cpp
   with_zookeeper_test.cpp
   DEPENDS
   assize::scenarios)

@@ -1,0 +1,101 @@
+#include "checkers/properties/delivery/missing_batches.h"
+
+#include <algorithm>
+#include <set>
+#include <string>
+#include <utility>
+
+namespace assize::checkers {
+
+namespace {
+
+class MissingBatchSearch {
+public:
+    explicit MissingBatchSearch(const RunState& run) : run_(run), logs_(run.ledger().logs()) {}
+
+    std::vector<MissingBatch> search() {
+        for (const Log& log : logs_.partitions()) {
+            if (!log.replicas.contains(log.leader)) continue;
+            // A log has a prefix of each epoch.
+            for (const auto& [epoch, batches] : log.by_epoch) {
+                auto first = batches.end();
+                while (first != batches.begin() && is_missing(log, logs_.written()[first[-1]]))
+                    --first;
+                for (; first != batches.end(); ++first) add(log, *first);
+            }
+        }
+        return std::move(found_);
+    }
+
+private:
+    using Log = ledger::Logs::Partition;
+
+    /// A retry may have written the same batch at the same offset in a later epoch.
+    bool holds(const ledger::Logs::Replica& replica, const ledger::WrittenBatch& batch) const {
+        const auto end_of = [&](std::uint32_t held) { return logs_.written()[held].end(); };
+        const auto found = std::ranges::upper_bound(replica.held, batch.base, {}, end_of);
+        if (found == replica.held.end()) return false;
+        const ledger::WrittenBatch& there = logs_.written()[*found];
+        const bool is_retry = there.sent == batch.sent && there.sent != ledger::kNoNumber;
+        return there.base == batch.base && (there.leader_epoch == batch.leader_epoch || is_retry);
+    }
+
+    bool is_missing(const Log& log, const ledger::WrittenBatch& batch) const {
+        if (holds(log.replicas.at(log.leader), batch)) return false;
+        const auto* election = log.election_without(batch.base, batch.leader_epoch);
+        if (const auto* deletion = log.deletion_of(batch.base))
+            return election && election->event < deletion->event;
+        return election || batch.base >= log.cleaned_end;
+    }
+
+    std::optional<std::int32_t> keeper_of(const Log& log, const ledger::WrittenBatch& batch) const {
+        const std::string& name = run_.ledger().partition_name(batch.partition);
+        const LossOracle::PartitionState* state = run_.losses().in_force(name);
+        if (log.deletion_of(batch.base)) return std::nullopt;
+        const bool any_may_lead = !state || !state->leader ||
+                                  !log.replicas.at(log.leader).has_led ||
+                                  run_.may_elect_uncleanly(name);
+        for (const auto& [broker, replica] : log.replicas) {
+            if (holds(replica, batch) && (any_may_lead || state->eligible().contains(broker)))
+                return broker;
+        }
+        return std::nullopt;
+    }
+
+    void add(const Log& log, std::uint32_t written) {
+        const ledger::WrittenBatch& batch = logs_.written()[written];
+        if (batch.sent == ledger::kNoNumber || !met_.emplace(batch.sent, batch.base).second) return;
+        const ledger::Sends& sends = run_.ledger().sends();
+        const ledger::SentBatch& sent = sends.batches()[batch.sent];
+        if (!sends.is_itemised(sent)) return;
+        const auto* deletion = log.deletion_of(batch.base);
+        std::optional<MissingBatch> missing;
+        sends.for_each_send_in(sent, [&](std::uint32_t index, std::uint32_t number) {
+            const ledger::Send send = sends.at({sent.producer, number});
+            if (!send.ok() || send.batch != batch.sent || send.offset != batch.base + index) return;
+            if (deletion && deletion->event < send.ended) return;
+            if (!missing) {
+                missing = {
+                    {sent.producer, number},
+                    {.partition = batch.partition, .offset = send.offset, .written = written},
+                    0,
+                    keeper_of(log, batch)};
+            }
+            missing->records += 1;
+        });
+        if (missing) found_.push_back(*missing);
+    }
+
+    const RunState& run_;
+    const ledger::Logs& logs_;
+    std::set<std::pair<std::uint32_t, std::int64_t>> met_;  // Sent batches and their offsets.
+    std::vector<MissingBatch> found_;
+};
+
+}  // namespace
+
+std::vector<MissingBatch> find_missing_batches(const RunState& run) {
+    return MissingBatchSearch(run).search();
+}
+
+}  // namespace assize::checkers

@@ -1,0 +1,130 @@
+#include "reports/live/live_timeline.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+
+namespace assize::reports {
+
+namespace {
+
+constexpr std::string_view kLiveKinds[] = {
+    "fault_began",          "fault_ended",          "operator_answered",   "process_started",
+    "process_died",         "process_paused",       "process_resumed",     "node_failed",
+    "log_directory_failed", "controller_activated", "controller_resigned", "broker_fencing_changed",
+    "topic_created",        "topic_deleted",        "config_changed",      "partition_changed",
+    "log_truncated",        "group_state_changed"};
+
+bool is_about_internal_topic(const sim::Event& event, const sim::Trace& trace) {
+    if (const auto* changed = event.as<model::PartitionChanged>())
+        return changed->topic.starts_with("__");
+    if (const auto* changed = event.as<model::ConfigChanged>())
+        return changed->resource.starts_with("__");
+    return event.as<model::LogTruncated>() &&
+           std::ranges::any_of(event.about.subjects, [&](const sim::Subject& subject) {
+               return trace.name(subject.name).starts_with("__");
+           });
+}
+
+}  // namespace
+
+void LiveTimeline::on_event(const sim::Event& event) {
+    if (std::ranges::count(kLiveKinds, event.kind.name) == 0) return;
+    now_ = event.at.since_origin().nanoseconds();
+    if (const auto* began = event.as<model::FaultBegan>()) {
+        const SpanKey key{"fault", std::to_string(began->fault)};
+        open(key, began->what);
+        if (began->lasting == model::Lasting::kAtOnce) close(key);
+    } else if (const auto* ended = event.as<model::FaultEnded>()) {
+        close({"fault", std::to_string(ended->fault)});
+    } else if (const auto* changed = event.as<model::PartitionChanged>()) {
+        on_partition(*changed);
+    } else if (const auto* deleted = event.as<model::TopicDeleted>()) {
+        for (const auto& [number, state] : topics_[deleted->topic])
+            count(fmt::format("{}-{}", deleted->topic, number), state, -1);
+        topics_.erase(deleted->topic);
+    } else if (event.emitter) {
+        on_process(event);
+    }
+    if (is_about_internal_topic(event, trace_)) return;
+    add_event(log_, event, trace_);
+    if (log_.size() >= log_size_most_) forget_old_events();
+}
+
+void LiveTimeline::on_process(const sim::Event& event) {
+    const std::string process(trace_.name(event.emitter->process));
+    const std::string_view kind = event.kind.name;
+    const bool died = kind == "process_died";
+    if (died || kind == "process_resumed") close({"paused", process});
+    if (died || kind == "controller_resigned") close({"controller", process});
+    if (died) open({"down", process}, "down");
+    if (kind == "process_started") close({"down", process});
+    if (kind == "process_paused") open({"paused", process}, "paused");
+    if (kind == "controller_activated") open({"controller", process}, "active controller");
+}
+
+void LiveTimeline::on_partition(const model::PartitionChanged& fact) {
+    // Kafka does not count the replicas that a reassignment adds.
+    const PartitionState state{
+        fact.leader, fact.leader && fact.isr.size() + fact.adding.size() < fact.replicas.size()};
+    const std::string name = fmt::format("{}-{}", fact.topic, fact.partition);
+    const auto [known, is_new] = topics_[fact.topic].try_emplace(fact.partition, state);
+    if (!is_new) count(name, std::exchange(known->second, state), -1);
+    count(name, state, 1);
+}
+
+void LiveTimeline::count(const std::string& name, const PartitionState& state, int sign) {
+    constexpr std::size_t kNamedMost = 3;
+    if (healths_.back().from != now_) healths_.push_back(healths_.back());
+    if (healths_.size() > kHealthsKept) healths_.pop_front();
+    Health& health = healths_.back();
+    health.from = now_;
+    health.under_replicated += state.is_under_replicated ? sign : 0;
+    health.offline += state.leader ? 0 : sign;
+    if (!state.leader || name.starts_with("__")) return;
+
+    std::set<std::string>& led = led_[*state.leader];
+    if (sign > 0) led.insert(name);
+    if (sign < 0) led.erase(name);
+    const SpanKey key{"leads", fmt::format("broker-{}", *state.leader)};
+    if (led.empty()) return close(key);
+    open(key, led.size() > kNamedMost ? fmt::format("leads {} partitions", led.size())
+                                      : fmt::format("leads {}", fmt::join(led, ", ")));
+}
+
+/// Continues a span with the same text that has just ended.
+void LiveTimeline::open(const SpanKey& key, std::string text) {
+    close(key);
+    Span span{key.first == "fault" ? "" : key.second, key.first, std::move(text), now_};
+    for (auto each = ended_.end(); each != ended_.begin() && (--each)->to == now_;) {
+        if (span.kind != "leads" || each->lane != span.lane || each->text != span.text) continue;
+        span.from = each->from;
+        ended_.erase(each);
+        break;
+    }
+    open_.emplace(key, std::move(span));
+}
+
+void LiveTimeline::close(const SpanKey& key) {
+    auto entry = open_.extract(key);
+    if (!entry || (key.first == "leads" && entry.mapped().from == now_)) return;
+    entry.mapped().to = now_;
+    ended_.push_back(std::move(entry.mapped()));
+    if (ended_.size() > kEndedSpansKept) ended_.pop_front();
+}
+
+/// Words need the starts of processes for the names of nodes and hosts.
+void LiveTimeline::forget_old_events() {
+    EventLog kept;
+    std::set<std::optional<std::int64_t>> hosts;
+    for (std::size_t i = 0; i < log_.size(); ++i) {
+        const bool names_host =
+            log_.kind_of(i) == "process_started" && hosts.insert(log_.number(i, "host")).second;
+        if (names_host || i + kEventsKept >= log_.size()) kept.add_copy(log_, i);
+    }
+    log_ = std::move(kept);
+    log_size_most_ = log_.size() + kEventsKept;
+}
+
+}  // namespace assize::reports

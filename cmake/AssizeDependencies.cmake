@@ -30,6 +30,10 @@ assize_record_dependency("toml++" 3.3 "${tomlplusplus_VERSION}")
 find_package(pugixml 1.11 CONFIG REQUIRED)
 assize_record_dependency("pugixml" 1.11 "${pugixml_VERSION}")
 
+# Only its core, for the text format of metrics.
+find_package(prometheus-cpp MODULE REQUIRED)
+assize_record_dependency("prometheus-cpp" "" "")
+
 find_package(yaml-cpp 0.7 CONFIG REQUIRED)
 assize_record_dependency("yaml-cpp" 0.7 "${yaml-cpp_VERSION}")
 

@@ -11,6 +11,7 @@ assize_library(
   PRIVATE
   nlohmann_json::nlohmann_json
   OpenSSL::SSL
+  prometheus-cpp::core
   pugixml::pugixml
   rdkafka::rdkafka
   tomlplusplus::tomlplusplus
@@ -28,12 +29,14 @@ add_subdirectory(run)
 add_subdirectory(hunt)
 add_subdirectory(audit)
 add_subdirectory(sweep)
+add_subdirectory(monitor)
 add_subdirectory(serve)
 add_subdirectory(testing)
 add_subdirectory(cli)
 
 assize_unit(assize_scenarios plans -Og)
 assize_unit(assize_scenarios audit -Og MATCHING "/scenarios/(audit|sweep)/")
+assize_unit(assize_scenarios monitor -Og MATCHING "/scenarios/monitor/")
 set(per_event "/scenarios/(target|workloads|run|serve|hunt/probes)[/.]")
 assize_unit(assize_scenarios events -O2 MATCHING
-            "${per_event}|/send_stream|/event_trigger|/scratch_file")
+            "${per_event}|/send_stream|/event_trigger|/scratch_file|/node_counters")

@@ -60,6 +60,9 @@ public:
 
     replication::ReplicaManager& replicas() { return replicas_; }
     group::GroupCoordinator& groups() { return groups_; }
+    const replication::ReplicaManager& replicas() const { return replicas_; }
+    const group::GroupCoordinator& groups() const { return groups_; }
+    const transaction::TransactionCoordinator& transactions() const { return transactions_; }
     /// Returns the group of fibers that end before any part of the broker is destroyed.
     sim::TaskGroup& tasks() { return tasks_; }
     /// Returns the address of a broker's inter-broker listener, if it has one.

@@ -27,6 +27,7 @@ public:
     void run(sim::Fiber& fiber) override;
     void begin_controlled_shutdown() override;
     void shut_down() override { lifecycle_.shut_down(); }
+    const Broker& broker() const override { return broker_; }
     BrokerState state() const override { return lifecycle_.state(); }
     std::optional<BrokerEpoch> epoch() const override { return lifecycle_.epoch(); }
 

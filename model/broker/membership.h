@@ -8,6 +8,8 @@
 
 namespace assize::model::broker {
 
+class Broker;
+
 /// The way in which one incarnation of a broker joins the cluster, learns its metadata and leaves.
 /// It owns the Broker and determines the order of its start, which differs between KRaft and
 /// ZooKeeper.
@@ -22,6 +24,7 @@ public:
     /// Starts a shutdown without that. Does not wait.
     virtual void shut_down() = 0;
 
+    virtual const Broker& broker() const = 0;
     virtual BrokerState state() const = 0;
     /// Returns the epoch of the last registration, or none before the first. With ZooKeeper it
     /// changes with each session.

@@ -97,6 +97,11 @@ public:
         return look(state_, log_.committed());
     }
 
+    /// Returns the state for code outside of the simulation, or null if read() would fail.
+    const State* loaded_state() const { return phase_ == Phase::kActive ? &state_ : nullptr; }
+    /// Returns the `committed` of read().
+    Offset committed() const { return log_.committed(); }
+
     /// Calls `news(state)` to pass on information that is not in the log, in any phase.
     template <class News>
     void tell(News news) {

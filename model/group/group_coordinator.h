@@ -91,6 +91,12 @@ public:
     wire::ListGroupsResponse list(const wire::ListGroupsRequest& request) const;
     wire::ErrorCode delete_group(sim::Fiber& fiber, const std::string& group);
 
+    /// Returns the shard of a partition of __consumer_offsets, or null if it has none.
+    const coordinator::Shard<GroupShard>* shard_at(std::int32_t partition) const {
+        const auto found = shards_.find(partition);
+        return found == shards_.end() ? nullptr : found->second.shard.get();
+    }
+
 private:
     using Shard = coordinator::Shard<GroupShard>;
     struct Coordinated {

@@ -88,6 +88,8 @@ public:
     wire::OffsetFetchResponse::Group fetch(const wire::OffsetFetchRequest::Group& request,
                                            Offset committed,
                                            RequireStable require_stable = RequireStable::kNo) const;
+    /// Returns the offsets without the facts that fetch() emits.
+    const CommittedOffsets& committed_offsets() const { return offsets_; }
     /// Commits offsets that stay pending until the transaction ends: group_shard_transactions.cpp.
     /// `version`: of the TxnOffsetCommit request.
     Outcome<wire::OffsetCommitResponse> commit_in_transaction(

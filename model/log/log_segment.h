@@ -141,6 +141,10 @@ public:
                                  std::span<std::byte> into) {
         return files_.log.pread(fiber, position, into);
     }
+    /// Calls sim::File::peek().
+    std::size_t peek(std::int64_t position, std::span<std::byte> into) const {
+        return files_.log.peek(position, into);
+    }
     static constexpr std::size_t kScanChunk = 1 << 16;
     BatchScanner scan(BatchScanner::Range range, std::size_t chunk = kScanChunk) {
         return BatchScanner(files_.log, range, chunk);

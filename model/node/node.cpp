@@ -75,6 +75,7 @@ public:
         return quorum_ ? quorum_->leader_and_epoch()
                        : kraft::LeaderAndEpoch{.epoch = LeaderEpoch(0)};
     }
+    const Broker* running_broker() const override { return broker_ ? &broker_->broker() : nullptr; }
     BrokerState broker_state() const override {
         return broker_ ? broker_->state() : BrokerState::kNotRunning;
     }

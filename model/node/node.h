@@ -16,6 +16,8 @@
 
 namespace assize::model::broker {
 
+class Broker;
+
 /// A read-only view of a running node, for tests and for code that runs the
 /// simulation.
 class NodeView {
@@ -29,6 +31,8 @@ public:
     virtual kraft::LeaderAndEpoch quorum_leader() const = 0;
     /// Returns true if its controller is active, as far as it knows.
     virtual bool is_active_controller() const = 0;
+    /// Returns null if no broker runs in it, or not yet.
+    virtual const Broker* running_broker() const = 0;
     /// Returns kNotRunning for a controller without a broker.
     virtual BrokerState broker_state() const = 0;
     /// Returns the epoch of its broker's last registration, if any.

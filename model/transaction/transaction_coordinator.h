@@ -80,6 +80,12 @@ public:
     wire::ListTransactionsResponse list(sim::Fiber& fiber,
                                         const wire::ListTransactionsRequest& request) const;
 
+    /// Returns the shard of a partition of __transaction_state, or null if it has none.
+    const coordinator::Shard<TransactionShard>* shard_at(std::int32_t partition) const {
+        const auto found = shards_.find(partition);
+        return found == shards_.end() ? nullptr : found->second.shard.get();
+    }
+
 private:
     using Shard = coordinator::Shard<TransactionShard>;
     template <class T>

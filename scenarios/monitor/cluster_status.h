@@ -9,14 +9,8 @@
 #include "model/config/parse.h"
 #include "model/metadata/registration.h"
 #include "model/types.h"
+#include "scenarios/monitor/cluster_view.h"
 #include "sim/time.h"
-
-namespace assize::model::broker {
-class Broker;
-}
-namespace assize::scenarios {
-class World;
-}
 
 namespace assize::scenarios::monitor {
 
@@ -63,7 +57,7 @@ struct PartitionStatus {
 struct TopicStatus {
     std::string name;
     model::config::Settings settings;  // Only those set for this topic.
-    std::int32_t min_insync_replicas;  // Also if inherited.
+    std::optional<std::int32_t> min_insync_replicas = {};  // Also if inherited, from a replica.
     std::vector<PartitionStatus> partitions = {};
 };
 
@@ -117,21 +111,11 @@ struct ClusterStatus {
     std::vector<TransactionStatus> transactions = {};
 };
 
-enum class Viewpoint : std::uint8_t {
-    /// The metadata of the active controller, or else the newest of any node. Paused nodes count.
-    kInside,
-    /// Only the answers that a client outside of the simulated network could get: the metadata of
-    /// the first broker that serves requests, and nothing from a paused one.
-    kClient,
-};
+// These have no effect on the simulation: no event, no random number, no time.
+// Requires: called outside of all fibers, after the cluster was started.
 
-/// Reads the state without any effect on the simulation: no event, no random number, no time.
-/// Requires: called outside of all fibers, after the cluster was started.
 ClusterStatus read_status(const World& world, Viewpoint viewpoint = Viewpoint::kInside);
-
-/// Returns null if the node is no broker, or its broker does not run, or does not answer from that
-/// viewpoint.
-const model::broker::Broker* running_broker(const World& world, std::string_view node,
-                                            Viewpoint viewpoint = Viewpoint::kInside);
+/// Returns only ClusterStatus::groups.
+std::vector<GroupStatus> read_groups(const World& world);
 
 }  // namespace assize::scenarios::monitor

@@ -12,20 +12,22 @@
 #include "sim/trace.h"
 
 namespace assize::sim {
+class Fiber;
 class Simulation;
 }
 
 namespace assize::scenarios::monitor {
 
 /// The upper bounds of the buckets of request durations. A last bucket has all longer ones.
-inline constexpr std::array<std::int64_t, 10> kDurationBoundsUs{
-    250, 1'000, 2'500, 10'000, 25'000, 100'000, 250'000, 1'000'000, 5'000'000, 30'000'000};
+inline constexpr std::array kDurationBounds{
+    sim::Duration::microseconds(250), sim::Duration::milliseconds(1), sim::Duration::milliseconds(5), sim::Duration::milliseconds(25), sim::Duration::milliseconds(100), sim::Duration::milliseconds(250),
+    sim::Duration::seconds(1), sim::Duration::seconds(5), sim::Duration::seconds(30)};
 
 /// The requests of one API on one node.
 struct ApiCounts {
     std::int64_t received = 0;
     std::map<std::string_view, std::int64_t> responses = {};  // By their first error, or "NONE".
-    std::array<std::uint64_t, kDurationBoundsUs.size() + 1> durations = {};
+    std::array<std::uint64_t, kDurationBounds.size() + 1> durations = {};
     sim::Duration duration_sum = sim::Duration::zero();
 };
 
@@ -62,13 +64,17 @@ public:
     NodeCounts of(sim::ProcessId process) const;
 
 private:
+    using Arrival = std::pair<const sim::Fiber*, sim::Instant>;
     struct Counted {
         NodeCounts counts = {};
-        /// The arrival of each request without a response yet, by the fiber of its connection.
-        std::map<std::uint64_t, sim::Instant> arrivals = {};
+        /// The requests without a response yet. One fiber serves all requests of a connection in
+        /// order, so it links a response to its request, which no field of the facts does.
+        std::vector<Arrival> arrivals = {};
         std::map<sim::NameId, bool> is_expanding = {};  // The last ISR proposal, by partition.
     };
     Counted& emitter_of(const sim::Event& event);
+    std::vector<Arrival>::iterator arrival_in(Counted& node) const;
+    void count_request(const sim::Event& event, std::string_view api);
     void count_response(const sim::Event& event, std::string_view api, std::string_view error);
 
     sim::Simulation& simulation_;

@@ -13,7 +13,7 @@
 namespace assize::scenarios::monitor {
 
 /// One replica, as its broker knows it. As in Kafka, only a leader knows an ISR: on a follower
-/// the first four values are zero.
+/// the values about it are zero.
 struct ReplicaReport {
     model::TopicPartition partition;
     std::int64_t isr_size = 0;
@@ -52,5 +52,7 @@ struct Scrape {
 
 /// Has no effect on the simulation. Requires: like read_status().
 Scrape read_scrape(const World& world, const NodeCounters& counters);
+/// Returns true if the node is neither down nor paused.
+bool answers_scrapes(const NodeStatus& node);
 
 }  // namespace assize::scenarios::monitor

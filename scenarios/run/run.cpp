@@ -413,6 +413,7 @@ bool Run::go_on(sim::Duration duration) {
         } else {
             simulation_.run_until(next);
         }
+        if (options_.after_step) options_.after_step(*world_);
     }
     return !has_to_stop();
 }

@@ -17,6 +17,7 @@
 namespace assize::scenarios {
 
 class ExternalClients;
+class World;
 struct RunResult;
 
 /// A run that goes on. No function changes its events or its final verdict.
@@ -54,6 +55,8 @@ struct RunOptions {
     ExternalClients* external_clients = nullptr;    // Null: the clients of the plan run.
     /// Called periodically with the number of events. Returns true at a limit of the caller.
     std::function<bool(std::uint64_t)> over_limit = {};
+    /// Called outside of all fibers, at least each 10 ms of virtual time. It may only read.
+    std::function<void(const World&)> after_step = {};
     /// Called after the last event, before the run is checked.
     std::function<void()> on_last_event = {};
     checkers::CaveatPolicy caveats = {};

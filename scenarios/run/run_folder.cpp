@@ -15,7 +15,7 @@ namespace {
 
 constexpr std::string_view kAllFiles[] = {
     kPlanFile,         kVerdictFile, kHistoryFile, kTraceFile,   kTimelineSvgFile,
-    kTimelineTextFile, kReportFile,  kSessionFile, kOutlineFile,
+    kTimelineTextFile, kReportFile,  kSessionFile, kOutlineFile, kMetricsFile,
 };
 
 sim::Result<void, std::string> outcome(const fs::path& path, std::string_view what,

@@ -1,5 +1,7 @@
 #pragma once
 
+#include <optional>
+#include <string>
 #include <string_view>
 
 #include "checkers/core/run_config.h"
@@ -36,6 +38,8 @@ public:
     /// Returns a record of a log as checkers know it: its value is the name of its send.
     virtual model::wire::Record labelled(const model::TopicPartition& partition,
                                          const model::wire::Record& record) const = 0;
+    /// Returns the "host:port" at which real clients reach a node, if they can. Requires: opened.
+    virtual std::optional<std::string> address_of(const std::string& node) const = 0;
     /// Adds the figures and notes of the clients to the result.
     virtual void report(RunResult& result) const = 0;
 };

@@ -55,6 +55,11 @@ public:
     const std::vector<std::string>& clients() const { return clients_; }
     /// Returns the nodes in a rack, followed by the clients in it that were added.
     std::vector<std::string> in_rack(std::string_view rack) const;
+    /// Returns none if the node or client is in no rack.
+    std::optional<std::string> rack_of(const std::string& name) const {
+        const auto found = racks_.find(name);
+        return found == racks_.end() ? std::nullopt : std::optional(found->second);
+    }
     bool is_node(std::string_view name) const;
     bool is_broker(std::string_view name) const;
     bool is_client(std::string_view name) const;

@@ -46,6 +46,11 @@ public:
     /// Fails: kBadOffset if negative.
     Result<std::size_t, DiskError> pread(Fiber& fiber, std::int64_t offset,
                                          std::span<std::byte> into);
+    /// Like pread(), for code outside of the simulation: takes no time, leaves no trace, and
+    /// ignores faults. Returns 0 if the file is closed.
+    std::size_t peek(std::int64_t offset, std::span<std::byte> into) const {
+        return file_ ? file_->read(offset, into) : 0;
+    }
     /// Shortens the file, or extends it by a hole. Fails: kBadOffset if negative, kTooLarge.
     Result<void, DiskError> truncate(Fiber& fiber, std::int64_t size);
 

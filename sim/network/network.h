@@ -56,6 +56,9 @@ public:
     /// Returns the number of connections that a process holds or a host knows.
     std::size_t connections() const;
 
+    /// Returns whether the installed faults let packets pass from one host to another.
+    Reachability passage(HostId from, HostId to) const { return rules_.passage(from, to); }
+
     /// Installs a fault. The returned guard removes it when destroyed.
     RuleGuard install(std::unique_ptr<Rule> rule);
     /// Removes a fault. Returns true if it was installed.

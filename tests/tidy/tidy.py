@@ -63,7 +63,7 @@ LAYERS = {
     "reports": ["trace", "words", "outline", "timeline", "drawing", "terminal", "json", "html",
                 "live"],
     "scenarios": ["os", "plan", "generate", "format", "target", "workloads", "faults", "run",
-                  "hunt", "audit", "sweep", "serve", "testing", "cli"],
+                  "hunt", "audit", "sweep", "monitor", "serve", "testing", "cli"],
 }
 
 # Exceptions: the rule, the path or folder, and the reason.

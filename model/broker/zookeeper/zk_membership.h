@@ -33,6 +33,7 @@ public:
     /// Does nothing unless the state is kRunning.
     void begin_controlled_shutdown() override;
     void shut_down() override { enter(BrokerState::kShuttingDown); }
+    const Broker& broker() const override { return broker_; }
     BrokerState state() const override { return state_; }
     std::optional<BrokerEpoch> epoch() const override { return epoch_; }
 

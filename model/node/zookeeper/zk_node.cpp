@@ -34,6 +34,7 @@ public:
     bool is_active_controller() const override {
         return broker_ && broker_->controller().is_ready();
     }
+    const Broker* running_broker() const override { return broker_ ? &broker_->broker() : nullptr; }
     BrokerState broker_state() const override {
         return broker_ ? broker_->state() : BrokerState::kStarting;
     }

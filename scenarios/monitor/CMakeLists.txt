@@ -1,0 +1,21 @@
+# The state of a running cluster, and its metrics: see docs/monitoring.md.
+assize_sources(
+  scenarios
+  HEADERS
+  cluster_status.h
+  cluster_view.h
+  last_records.h
+  metrics.h
+  metrics_history.h
+  node_counters.h
+  scrape.h
+  status_json.h
+  SOURCES
+  cluster_status.cpp
+  cluster_view.cpp
+  last_records.cpp
+  metrics.cpp
+  metrics_history.cpp
+  node_counters.cpp
+  scrape.cpp
+  status_json.cpp)

@@ -1,0 +1,219 @@
+#include "scenarios/monitor/cluster_status.h"
+
+#include <algorithm>
+#include <iterator>
+#include <utility>
+
+#include "model/broker/broker.h"
+#include "model/group/assignors/consumer_protocol.h"
+#include "model/log/partition_log.h"
+#include "model/metadata/topic_name.h"
+#include "scenarios/target/external_clients.h"
+#include "scenarios/target/world.h"
+#include "sim/network/network.h"
+
+namespace assize::scenarios::monitor {
+
+namespace {
+
+// --- Processes and links.
+
+std::string_view state_of_process(const World& world, const std::string& name) {
+    const sim::Process& process = world.process(name);
+    if (!process.host().has_power()) return "without_power";
+    if (!process.alive()) return "down";
+    if (process.paused()) return "paused";
+    if (!world.is_broker(name)) return "up";
+    const model::broker::NodeView* node = world.cluster().view(name);
+    if (!node || node->broker_state() < model::BrokerState::kRunning) return "starting";
+    return node->broker_state() == model::BrokerState::kRunning ? "up" : "stopping";
+}
+
+NodeStatus status_of_node(const World& world, const ClusterView& view, const std::string& name) {
+    const model::Cluster& cluster = world.cluster();
+    NodeStatus node{{name, state_of_process(world, name)}};
+    node.rack = world.rack_of(name);
+    if (world.external_clients()) node.address = world.external_clients()->address_of(name);
+    if (cluster.is_zookeeper(name)) {
+        node.roles = {"zookeeper"};
+        node.is_zookeeper_leader = cluster.zookeeper_leader() == name;
+        return node;
+    }
+    node.id = cluster.config_of(name).node_id;
+    node.is_active_controller = cluster.active_controller() == node.id;
+    if (world.is_broker(name)) {
+        node.roles.push_back("broker");
+        const auto* registration = view.image().broker(*node.id);
+        if (view.source()) node.fenced = !registration || registration->fenced;
+    }
+    if (std::ranges::count(world.controllers(), name) > 0) node.roles.push_back("controller");
+    return node;
+}
+
+std::vector<BlockedLink> blocked_links_in(const World& world) {
+    std::vector<const sim::Host*> hosts;
+    for (const std::string& name : world.nodes()) hosts.push_back(&world.host(name));
+    for (const std::string& name : world.clients()) hosts.push_back(&world.host(name));
+    std::vector<BlockedLink> links;
+    for (const sim::Host* from : hosts) {
+        for (const sim::Host* to : hosts) {
+            const auto passage = world.simulation().network().passage(from->id(), to->id());
+            if (from == to || passage == sim::Reachability::kOpen) continue;
+            links.push_back(
+                {from->name(), to->name(), passage == sim::Reachability::kCut ? "cut" : "stalled"});
+        }
+    }
+    return links;
+}
+
+// --- Topics.
+
+TopicStatus status_of_topic(const ClusterView& view, const model::metadata::TopicImage& image) {
+    TopicStatus topic{
+        .name = image.name,
+        .settings =
+            view.image().configs_of({model::metadata::ConfigResourceType::kTopic, image.name})};
+    topic.partitions.reserve(image.partitions.size());
+    for (std::int32_t index = 0; index < std::ssize(image.partitions); ++index) {
+        const model::metadata::PartitionRegistration& state = *image.partition(index);
+        PartitionStatus partition{index,          state.leader, state.leader_epoch,
+                                  state.replicas, state.isr,    state.elr};
+        for (const model::BrokerId broker : state.replicas) {
+            const auto* replica = view.replica(broker, topic.name, index);
+            partition.log_ends.emplace_back();
+            if (!replica) continue;
+            partition.log_ends.back() = replica->log()->log_end_offset();
+            topic.min_insync_replicas = replica->min_insync_replicas();
+        }
+        if (const auto* leader = view.leader(topic.name, index)) {
+            partition.log_start = leader->log()->log_start_offset();
+            partition.high_watermark = leader->log()->high_watermark();
+            partition.last_stable_offset = leader->log()->last_stable_offset();
+        }
+        topic.partitions.push_back(std::move(partition));
+    }
+    return topic;
+}
+
+// --- Groups and transactions.
+
+/// Calls `visit(broker, id, partition)` for the leader of each partition of an internal topic, so
+/// that a replaced coordinator, which may still run, is not asked.
+template <class Visit>
+void for_each_coordinator(const ClusterView& view, std::string_view topic, Visit visit) {
+    const model::metadata::TopicImage* image = view.image().topics.find(topic);
+    for (std::int32_t index = 0; image && index < std::ssize(image->partitions); ++index) {
+        const std::optional<model::BrokerId> leader = image->partition(index)->leader;
+        if (const auto* broker = view.broker(leader)) visit(*broker, *leader, index);
+    }
+}
+
+std::vector<MemberStatus> members_in(const model::group::GroupShard& shard,
+                                     const model::wire::ListGroupsResponse::Group& group) {
+    std::vector<MemberStatus> members;
+    for (const auto& member : shard.describe(group.group_id).members) {
+        members.push_back({member.member_id, member.client_id});
+        if (group.protocol_type != "consumer") continue;  // Connect has its own assignments.
+        const auto assignment = model::group::decode_assignment(member.member_assignment);
+        if (assignment) members.back().assignment = model::group::partitions_of(*assignment);
+    }
+    for (const auto& member : shard.describe_modern(group.group_id).members) {
+        members.push_back({member.member_id, member.client_id});
+        for (const auto& topic : member.assignment.topic_partitions) {
+            for (const std::int32_t index : topic.partitions) {
+                members.back().assignment.push_back({topic.topic_name, index});
+            }
+        }
+    }
+    return members;
+}
+
+std::vector<GroupOffset> offsets_in(const ClusterView& view,
+                                    const model::group::CommittedOffsets::Offsets& stored,
+                                    model::Offset replicated) {
+    std::vector<GroupOffset> offsets;
+    for (const auto& [partition, versions] : stored) {
+        const auto* value = versions.as_of(replicated);
+        if (!value) continue;
+        offsets.push_back({partition, model::Offset(value->offset)});
+        if (const auto* leader = view.leader(partition.topic, partition.partition)) {
+            offsets.back().lag = leader->log()->high_watermark().value() - value->offset;
+        }
+    }
+    return offsets;
+}
+
+std::vector<GroupStatus> groups_in(const ClusterView& view) {
+    std::vector<GroupStatus> groups;
+    const auto add = [&](const model::broker::Broker& broker, model::BrokerId id,
+                         std::int32_t index) {
+        const auto* shard = broker.groups().shard_at(index);
+        const auto* state = shard ? shard->loaded_state() : nullptr;
+        if (!state) return;
+        for (const auto& each : state->list({})) {
+            const auto& stored = state->committed_offsets().of(each.group_id);
+            groups.push_back({each.group_id, each.group_type, each.group_state, id,
+                              members_in(*state, each),
+                              offsets_in(view, stored, shard->committed())});
+        }
+    };
+    for_each_coordinator(view, model::metadata::kOffsetsTopic, add);
+    std::ranges::sort(groups, {}, &GroupStatus::name);
+    return groups;
+}
+
+std::vector<TransactionStatus> transactions_in(const World& world, const ClusterView& view) {
+    model::wire::ListTransactionsRequest unfinished;
+    unfinished.state_filters = {"Ongoing", "PrepareCommit", "PrepareAbort", "PrepareEpochFence"};
+    std::vector<TransactionStatus> open;
+    const auto add = [&](const model::broker::Broker& broker, model::BrokerId id,
+                         std::int32_t index) {
+        const auto* shard = broker.transactions().shard_at(index);
+        const auto* state = shard ? shard->loaded_state() : nullptr;
+        if (!state) return;
+        const auto wall = world.host(world.name_of(id)).clock().wall(world.simulation().now());
+        const std::int64_t now_ms = wall.since_origin() / sim::Duration::milliseconds(1);
+        for (const auto& listed : state->list(unfinished, now_ms)) {
+            const auto each = state->describe(listed.transactional_id);
+            const std::int64_t began_ms = each.transaction_start_time_ms;  // -1 if it is empty.
+            open.push_back({each.transactional_id, each.transaction_state, id, each.producer_id,
+                            each.producer_epoch, began_ms < 0 ? 0 : now_ms - began_ms,
+                            each.transaction_timeout_ms});
+            for (const auto& topic : each.topics) {
+                for (const std::int32_t partition : topic.partitions) {
+                    open.back().partitions.push_back({topic.topic, partition});
+                }
+            }
+        }
+    };
+    for_each_coordinator(view, model::metadata::kTransactionsTopic, add);
+    std::ranges::sort(open, {}, &TransactionStatus::transactional_id);
+    return open;
+}
+
+}  // namespace
+
+ClusterStatus read_status(const World& world, Viewpoint viewpoint) {
+    const ClusterView view(world, viewpoint);
+    ClusterStatus status{.now = world.simulation().now(),
+                         .metadata_from = view.source(),
+                         .blocked_links = blocked_links_in(world),
+                         .groups = groups_in(view),
+                         .transactions = transactions_in(world, view)};
+    for (const std::string& name : world.nodes()) {
+        status.nodes.push_back(status_of_node(world, view, name));
+    }
+    for (const std::string& name : world.clients()) {
+        status.clients.push_back({name, state_of_process(world, name)});
+    }
+    for (const auto& [name, id] : view.image().topics.ids_by_name()) {
+        status.topics.push_back(status_of_topic(view, *view.image().topics.find(id)));
+    }
+    return status;
+}
+
+std::vector<GroupStatus> read_groups(const World& world) {
+    return groups_in(ClusterView(world, Viewpoint::kInside));
+}
+
+}  // namespace assize::scenarios::monitor

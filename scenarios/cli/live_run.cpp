@@ -14,6 +14,7 @@
 #include "scenarios/cli/output/print_error.h"
 #include "scenarios/cli/output/progress.h"
 #include "scenarios/cli/saved_run.h"
+#include "scenarios/monitor/metrics_history.h"
 #include "scenarios/os/output_file.h"
 #include "scenarios/os/private_folder.h"
 #include "scenarios/run/history_file.h"
@@ -55,6 +56,46 @@ private:
     const LiveOptions& options_;
     RunResult& outcome_;
 };
+
+/// Collects metrics during the run, and writes them after it. Adds a note or an error to `outcome`.
+class MetricsKeeper final : public sim::TraceSubscriber {
+public:
+    MetricsKeeper(RunOptions& run, const std::string& path, RunResult& outcome)
+        : path_(path), outcome_(outcome) {
+        run.after_step = [this](const World& world) { history_.after_step(world); };
+    }
+    ~MetricsKeeper() override {
+        if (InterruptGuard::is_interrupt_requested()) return;
+        const auto written = OutputFile::create(path_).and_then(
+            [&](OutputFile&& file) { return history_.write(file); });
+        if (!written) outcome_.file_errors.push_back(written.error());
+        outcome_.notes.push_back(fmt::format("metrics of each {} s of virtual time are in {}",
+                                             history_.interval_seconds(), path_));
+    }
+    MetricsKeeper(const MetricsKeeper&) = delete;
+    MetricsKeeper& operator=(const MetricsKeeper&) = delete;
+
+    void on_event(const sim::Event&) override {}
+
+private:
+    monitor::MetricsHistory history_;
+    const std::string& path_;
+    RunResult& outcome_;
+};
+
+/// Adds the observers that write the optional files of a run.
+void add_file_keepers(RunOptions& run, const LiveOptions& options, RunResult& outcome) {
+    if (!options.history_file.empty()) {
+        run.observers.push_back([&](sim::Trace& trace) {
+            return std::make_unique<HistoryKeeper>(trace, options, outcome);
+        });
+    }
+    if (!options.metrics_file.empty()) {
+        run.observers.push_back([&](sim::Trace&) {
+            return std::make_unique<MetricsKeeper>(run, options.metrics_file, outcome);
+        });
+    }
+}
 
 void note_limit(RunResult& result, const std::string& limit) {
     const std::string note =
@@ -115,12 +156,8 @@ LiveRun run_live(const Plan& plan, const LiveOptions& options, const CommonOptio
         return recorder;
     });
     if (options.report) run_options.on_begin = [&](RunSoFar& run) { options.report->attach(run); };
-    RunResult of_history;
-    if (!options.history_file.empty()) {
-        run_options.observers.push_back([&](sim::Trace& trace) {
-            return std::make_unique<HistoryKeeper>(trace, options, of_history);
-        });
-    }
+    RunResult of_files;
+    add_file_keepers(run_options, options, of_files);
     run_options.interrupted = [&] {
         if (options.ends_itself) return false;
         progress.show([&] {
@@ -143,8 +180,8 @@ LiveRun run_live(const Plan& plan, const LiveOptions& options, const CommonOptio
     };
     run_options.on_last_event = [&] { limit_guard.stop_timer(); };
     live_run.result = run(plan, run_options);
-    for (const std::string& note : of_history.notes) live_run.result.notes.push_back(note);
-    for (const std::string& error : of_history.file_errors)
+    for (const std::string& note : of_files.notes) live_run.result.notes.push_back(note);
+    for (const std::string& error : of_files.file_errors)
         live_run.result.file_errors.push_back(error);
 
     const auto limit = live_run.result.livelock ? live_run.result.livelock : limit_guard.reached();

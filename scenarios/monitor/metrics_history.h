@@ -21,14 +21,13 @@ namespace assize::scenarios::monitor {
 ///
 /// It scrapes once in each interval, at first of a second. With more than `samples_max` samples it
 /// doubles the interval and drops each second scrape, as long as it has more than one.
+/// Requires: destroyed before the simulation.
 class MetricsHistory {
 public:
     explicit MetricsHistory(std::size_t samples_max = 1'000'000) : samples_max_(samples_max) {}
 
     /// Scrapes if that is due. The first call begins the counting. See RunOptions::after_step.
     void after_step(const World& world);
-    /// Requires: called after the last after_step(), and before the simulation is destroyed.
-    void stop() { counters_.reset(); }
 
     std::int64_t interval_seconds() const { return interval_; }
     /// The timestamps are sim::kWallEpoch plus the virtual time.

@@ -18,7 +18,7 @@ namespace assize::scenarios::serve {
 void RealClients::open(World& world, checkers::RunConfig& setup) {
     world_ = &world;
     setup_ = &setup;
-    setup.date_shift = date_shift_;
+    setup.date_shift = header_.date_shift;
     setup.has_real_clients = true;
     setup.producers.clear();
     setup.consumers.clear();
@@ -82,6 +82,18 @@ void RealClients::note_topics() {
             known->partitions = std::max(known->partitions, topic.partitions);
         }
     }
+}
+
+std::optional<std::string> RealClients::address_of(const std::string& node) const {
+    if (!world_) return std::nullopt;
+    auto port = header_.ports.begin();
+    for (const auto* servers : {&world_->brokers(), &world_->zookeepers()}) {
+        for (const std::string& name : *servers) {
+            if (name == node) return host_and_port(header_.host, *port);
+            ++port;
+        }
+    }
+    return std::nullopt;
 }
 
 void RealClients::report(RunResult& result) const {

@@ -16,9 +16,9 @@ namespace assize::scenarios::serve {
 class RealClients final : public ExternalClients {
 public:
     RealClients(const SessionHeader& header, InputSource& source, SendList list = SendList::kNone)
-        : date_shift_(header.date_shift), source_(source), list_(list) {}
+        : header_(header), source_(source), list_(list) {}
 
-    sim::Duration date_shift() const override { return date_shift_; }
+    sim::Duration date_shift() const override { return header_.date_shift; }
     void open(World& world, checkers::RunConfig& setup) override;
     bool is_open() const override { return gateway_ && !gateway_->has_ended(); }
     void run_until(sim::Instant limit) override;
@@ -26,6 +26,7 @@ public:
                                  const model::wire::Record& record) const override {
         return recorder_->names().labelled(partition, record);
     }
+    std::optional<std::string> address_of(const std::string& node) const override;
     void report(RunResult& result) const override;
 
     // --- For use after the run. Requires: it had a verdict.
@@ -40,7 +41,7 @@ public:
 private:
     void note_topics();
 
-    sim::Duration date_shift_;
+    SessionHeader header_;
     InputSource& source_;
     SendList list_;
     World* world_ = nullptr;

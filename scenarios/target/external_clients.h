@@ -38,7 +38,7 @@ public:
     /// Returns a record of a log as checkers know it: its value is the name of its send.
     virtual model::wire::Record labelled(const model::TopicPartition& partition,
                                          const model::wire::Record& record) const = 0;
-    /// Returns the "host:port" at which real clients reach a node, if they can. Requires: opened.
+    /// Returns the "host:port" at which real clients reach a node, if they can.
     virtual std::optional<std::string> address_of(const std::string& node) const = 0;
     /// Adds the figures and notes of the clients to the result.
     virtual void report(RunResult& result) const = 0;

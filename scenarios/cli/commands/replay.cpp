@@ -15,6 +15,7 @@
 #include "scenarios/cli/live_run.h"
 #include "scenarios/cli/options/limit_options.h"
 #include "scenarios/cli/options/load_plan.h"
+#include "scenarios/cli/options/metrics_option.h"
 #include "scenarios/cli/output/first_difference.h"
 #include "scenarios/cli/output/print_error.h"
 #include "scenarios/cli/output/run_output.h"
@@ -39,6 +40,7 @@ struct ReplayOptions {
     bool strict = false;
     Limits limits = {};
     checkers::CaveatPolicy caveats = {};
+    MetricsOption metrics = {};
 };
 
 /// A plan with the results of its last run, if they exist.
@@ -117,7 +119,8 @@ ExitCode run_replay(const ReplayOptions& options, const CommonOptions& common) {
                            .history_file = options.history,
                            .history_sends_max = SIZE_MAX,
                            .limits = options.limits,
-                           .caveats = options.caveats};
+                           .caveats = options.caveats,
+.metrics_file = options.metrics.file_in(saved->folder)};
     const auto replayed =
         is_served ? replay_session(*plan, saved->plan_path, options.as_plan, live, common)
                   : run_live(*plan, live, common);
@@ -154,6 +157,7 @@ Command add_replay(CLI::App& line, const CommonOptions& common) {
         ->type_name("FILE");
     parser->add_option("--history", options->history, "Write history.jsonl, however long it is")
         ->type_name("FILE");
+    add_metrics(*parser, options->metrics);
     add_strict(*parser, options->strict);
     add_caveat_policy(*parser, options->caveats);
     add_limits(*parser, options->limits);

@@ -11,6 +11,7 @@
 #include "scenarios/cli/live_run.h"
 #include "scenarios/cli/options/limit_options.h"
 #include "scenarios/cli/options/load_plan.h"
+#include "scenarios/cli/options/metrics_option.h"
 #include "scenarios/cli/options/plan_options.h"
 #include "scenarios/cli/output/print_error.h"
 #include "scenarios/cli/output/run_output.h"
@@ -26,6 +27,7 @@ namespace {
 struct RunCommandOptions : PlanOptions {
     bool check_determinism = false;
     Limits limits = {};
+    MetricsOption metrics = {};
 };
 
 ExitCode run_plan(const Plan& plan, const PlanChoice& choice, const RunCommandOptions& options,
@@ -45,7 +47,8 @@ ExitCode run_plan(const Plan& plan, const PlanChoice& choice, const RunCommandOp
                                        .trace_file = folder->path_of(kTraceFile).string(),
                                        .history_file = folder->path_of(kHistoryFile).string(),
                                        .limits = options.limits,
-                                       .caveats = options.caveats},
+                                       .caveats = options.caveats,
+.metrics_file = options.metrics.file_in(folder->path())},
                                       common);
     phases.done("the run");
     if (!live_run.result.file_errors.empty()) {
@@ -101,6 +104,7 @@ Command add_run(CLI::App& line, const CommonOptions& common) {
         ->required();
     add_plan_options(*parser, *options);
     add_limits(*parser, options->limits);
+    add_metrics(*parser, options->metrics);
     parser->add_flag("--check-determinism", options->check_determinism,
                      "Run twice, and show the first event that differs, if any");
     return Command{.parser = parser,

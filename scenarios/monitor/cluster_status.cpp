@@ -69,10 +69,9 @@ std::vector<BlockedLink> blocked_links_in(const World& world) {
 // --- Topics.
 
 TopicStatus status_of_topic(const ClusterView& view, const model::metadata::TopicImage& image) {
-    TopicStatus topic{
-        .name = image.name,
-        .settings =
-            view.image().configs_of({model::metadata::ConfigResourceType::kTopic, image.name})};
+    TopicStatus topic{.name = image.name,
+                      .settings = view.image().configs_of(
+                          {model::metadata::ConfigResourceType::kTopic, image.name})};
     topic.partitions.reserve(image.partitions.size());
     for (std::int32_t index = 0; index < std::ssize(image.partitions); ++index) {
         const model::metadata::PartitionRegistration& state = *image.partition(index);

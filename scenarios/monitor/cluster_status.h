@@ -56,7 +56,7 @@ struct PartitionStatus {
 
 struct TopicStatus {
     std::string name;
-    model::config::Settings settings;  // Only those set for this topic.
+    model::config::Settings settings;                      // Only those set for this topic.
     std::optional<std::int32_t> min_insync_replicas = {};  // Also if inherited, from a replica.
     std::vector<PartitionStatus> partitions = {};
 };

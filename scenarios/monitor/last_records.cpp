@@ -65,7 +65,9 @@ public:
     }
 
 private:
-    bool wants_more() const { return last_.records.size() < count_ && !last_.stopped && !at_start_; }
+    bool wants_more() const {
+        return last_.records.size() < count_ && !last_.stopped && !at_start_;
+    }
 
     void read_part(const model::log::LogSegment& segment, std::int64_t begin, std::int64_t end) {
         const auto size = static_cast<std::size_t>(end - begin);
@@ -88,8 +90,8 @@ private:
             bytes_left_ -= std::min(bytes_left_, reader->unpacked().size());
         }
         at_start_ = batch.base_offset() <= log_.log_start_offset();
-        std::int64_t too_old = batch.record_count() - static_cast<std::int64_t>(count_) +
-                               std::ssize(last_.records);
+        std::int64_t too_old =
+            batch.record_count() - static_cast<std::int64_t>(count_) + std::ssize(last_.records);
         auto place = last_.records.begin();
         while (const auto record = reader->next()) {
             if (too_old-- > 0 || record->offset < log_.log_start_offset()) continue;

@@ -31,7 +31,7 @@ void MetricsHistory::after_step(const World& world) {
     const std::int64_t now = world.simulation().now().since_origin() / sim::Duration::seconds(1);
     if (now < next_) return;
     add(now - now % interval_, read_scrape(world, *counters_));
-    while (samples_ > samples_max_ && 2 * interval_ <= now) double_interval();
+    while (samples_ > kSamplesMax && 2 * interval_ <= now) double_interval();
     next_ = now - now % interval_ + interval_;
 }
 
@@ -44,7 +44,8 @@ void MetricsHistory::add(std::int64_t second, const Scrape& scrape) {
             // Names of groups can be equal once their invalid UTF-8 is replaced.
             if (!points.empty() && points.back().second == second) continue;
             auto& histogram = sample.histogram;
-            const double value = histogram.bucket.empty() ? sample.gauge.value : histogram.sample_sum;
+            const double value =
+                histogram.bucket.empty() ? sample.gauge.value : histogram.sample_sum;
             points.push_back({second, value, std::move(histogram.bucket)});
             samples_ += points.back().samples();
         }

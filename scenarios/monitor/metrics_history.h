@@ -19,12 +19,12 @@ namespace assize::scenarios::monitor {
 /// The metrics of a run over virtual time, for a file in the OpenMetrics format. That format keeps
 /// the samples of a series together, so all are in memory until the end.
 ///
-/// It scrapes once in each interval, at first of a second. With more than `samples_max` samples it
+/// It scrapes once in each interval, at first of a second. With more than kSamplesMax samples it
 /// doubles the interval and drops each second scrape, as long as it has more than one.
 /// Requires: destroyed before the simulation.
 class MetricsHistory {
 public:
-    explicit MetricsHistory(std::size_t samples_max = 1'000'000) : samples_max_(samples_max) {}
+    static constexpr std::size_t kSamplesMax = 1'000'000;
 
     /// Scrapes if that is due. The first call begins the counting. See RunOptions::after_step.
     void after_step(const World& world);
@@ -46,7 +46,6 @@ private:
     void add(std::int64_t second, const Scrape& scrape);
     void double_interval();
 
-    const std::size_t samples_max_;
     std::optional<NodeCounters> counters_;
     std::vector<prometheus::MetricFamily> families_;  // Without their samples.
     std::vector<Series> series_;                      // For each of `families_`.

@@ -38,7 +38,8 @@ void NodeCounters::on_event(const sim::Event& event) {
         appends.records += batch->end - batch->base;
         appends.bytes += batch->bytes;
     } else if (const auto* proposal = event.as<model::IsrChangeProposed>()) {
-        emitter_of(event).is_expanding[event.about.subjects[0].name] = proposal->joining.has_value();
+        emitter_of(event).is_expanding[event.about.subjects[0].name] =
+            proposal->joining.has_value();
     } else if (const auto* isr = event.as<model::IsrCommitted>()) {
         if (isr->source != model::IsrSource::kAlterPartition) return;
         Counted& node = emitter_of(event);

@@ -14,14 +14,17 @@
 namespace assize::sim {
 class Fiber;
 class Simulation;
-}
+}  // namespace assize::sim
 
 namespace assize::scenarios::monitor {
 
 /// The upper bounds of the buckets of request durations. A last bucket has all longer ones.
 inline constexpr std::array kDurationBounds{
-    sim::Duration::microseconds(250), sim::Duration::milliseconds(1), sim::Duration::milliseconds(5), sim::Duration::milliseconds(25), sim::Duration::milliseconds(100), sim::Duration::milliseconds(250),
-    sim::Duration::seconds(1), sim::Duration::seconds(5), sim::Duration::seconds(30)};
+    sim::Duration::microseconds(250), sim::Duration::milliseconds(1),
+    sim::Duration::milliseconds(5),   sim::Duration::milliseconds(25),
+    sim::Duration::milliseconds(100), sim::Duration::milliseconds(250),
+    sim::Duration::seconds(1),        sim::Duration::seconds(5),
+    sim::Duration::seconds(30)};
 
 /// The requests of one API on one node.
 struct ApiCounts {
@@ -61,6 +64,8 @@ public:
     NodeCounters& operator=(const NodeCounters&) = delete;
 
     void on_event(const sim::Event& event) override;
+    /// Only sends come in runs, and they are not counted.
+    bool takes_run(const sim::Event&) override { return true; }
     NodeCounts of(sim::ProcessId process) const;
 
 private:

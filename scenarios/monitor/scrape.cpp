@@ -59,7 +59,8 @@ NodeReport report_of_node(const World& world, const NodeStatus& status, NodeCoun
     if (const model::broker::Broker* broker = node.running_broker()) {
         report.replicas.emplace();
         for (const auto& each : broker->replicas().partitions()) {
-            if (each->log()) report.replicas->push_back(report_of_replica(broker->replicas(), *each));
+            if (each->log())
+                report.replicas->push_back(report_of_replica(broker->replicas(), *each));
         }
     }
     if (node.is_active_controller() || std::ranges::count(status.roles, "controller") > 0) {

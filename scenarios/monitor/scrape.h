@@ -46,7 +46,7 @@ struct NodeReport {
 /// All that monitoring can learn at one instant: from kafka_exporter, which is a client, and from
 /// the JMX exporter in each node. Another thread may use it.
 struct Scrape {
-    ClusterStatus cluster;           // From Viewpoint::kClient.
+    ClusterStatus cluster;            // From Viewpoint::kClient.
     std::vector<NodeReport> reports;  // Of the nodes that are neither down nor paused.
 };
 

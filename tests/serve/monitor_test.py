@@ -198,6 +198,18 @@ class History(ServeTest):
                 lines = [line for line in file.read_text().splitlines() if line[0] != "#"]
                 self.assertIn(str(len(lines)), blocks.split())  # The number of samples.
 
+    def test_a_run_with_too_many_samples_keeps_each_second_scrape(self):
+        file = self.folder / "metrics.txt"
+        run = assize("run", "acks_one_loses", "--seed", 1, "--out", self.folder, "--metrics", file,
+                     "--set", "phases.faults=40m", "--set", "producer.0.rate=1")
+        lines = file.read_text().splitlines()
+        self.assertLess(len(lines), 1_000_100)
+        times = [int(line.split()[2]) - 1_767_225_600 for line in lines
+                 if line.startswith('up{instance="broker-1"}')]
+        self.assertEqual(times, list(range(times[0], times[-1] + 1, times[0])))
+        self.assertGreater(times[0], 1)
+        self.assertIn(f"metrics of each {times[0]} s", run.stdout)
+
 
 if __name__ == "__main__":
     unittest.main()

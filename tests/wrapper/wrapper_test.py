@@ -30,6 +30,7 @@ TOOLS = {
     "apt-get": 'echo "apt-get $*" >>$TREE/calls; [ $1 = update ] || rm -f $TREE/absent',
     "sudo": '[ -e $TREE/sudoer ] || exit 1; shift; echo "sudo $*" >>$TREE/calls; exec "$@"',
     "ninja": '[ -e $TREE/changed ] || echo "ninja: no work to do."',
+    "systemctl": 'echo "systemctl $*" >>$TREE/calls',
     "ctest": 'echo "ctest $*"',
     "cmake": """
         if [ "$1" = -S ]; then [ -e "$2/CMakePresets.json" ] || exit 1; shift 2; fi
@@ -287,6 +288,15 @@ class Packages(Tree):
         self.assert_ran(answer, said="assize: installing libfmt-dev\n" + SAYS_CONFIGURING)
         self.assertEqual(self.calls()[:2], [
             "apt-get update", "apt-get install --yes --no-install-recommends libfmt-dev"])
+
+    def test_the_service_of_prometheus_is_disabled_only_if_its_package_was_missing(self):
+        (self.tree / "sudoer").touch()
+        (self.tree / "packages.txt").write_text("libfmt-dev\nprometheus\n")
+        for absent, times in ("libfmt-dev", 0), ("prometheus", 1):
+            (self.tree / "absent").write_text(absent + "\n")
+            shutil.rmtree(self.tree / "build", ignore_errors=True)
+            self.run_it("doctor")
+            self.assertEqual(self.calls().count("systemctl disable --now prometheus"), times)
 
     def test_a_user_with_sudo_installs_what_is_missing(self):
         (self.tree / "sudoer").touch()

@@ -120,7 +120,7 @@ ExitCode run_replay(const ReplayOptions& options, const CommonOptions& common) {
                            .history_sends_max = SIZE_MAX,
                            .limits = options.limits,
                            .caveats = options.caveats,
-.metrics_file = options.metrics.file_in(saved->folder)};
+                           .metrics_file = options.metrics.file_in(saved->folder)};
     const auto replayed =
         is_served ? replay_session(*plan, saved->plan_path, options.as_plan, live, common)
                   : run_live(*plan, live, common);

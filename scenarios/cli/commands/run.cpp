@@ -48,7 +48,7 @@ ExitCode run_plan(const Plan& plan, const PlanChoice& choice, const RunCommandOp
                                        .history_file = folder->path_of(kHistoryFile).string(),
                                        .limits = options.limits,
                                        .caveats = options.caveats,
-.metrics_file = options.metrics.file_in(folder->path())},
+                                       .metrics_file = options.metrics.file_in(folder->path())},
                                       common);
     phases.done("the run");
     if (!live_run.result.file_errors.empty()) {

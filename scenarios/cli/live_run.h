@@ -31,7 +31,7 @@ struct LiveOptions {
     Limits limits = {};
     checkers::CaveatPolicy caveats = {};
     serve::LiveReport* report = nullptr;  // It is attached to the run.
-    std::string metrics_file = {};  // File for metrics over time. Empty: none are collected.
+    std::string metrics_file = {};        // File for metrics over time. Empty: none are collected.
 };
 
 /// Runs a plan for a user: Ctrl-C stops it, progress is shown, and after a crash of the code under

@@ -44,7 +44,7 @@ function showPicture(partitions) {
   for (const each of partitions) for (const id of each.replicas) addTo(hosted, id, each);
   const listsReplicas = brokers.length <= LINKED_BROKERS_MOST &&
     [...hosted.values()].every((all) => all.length <= SHOWN_REPLICAS_MOST);
-  const racks = new Map();
+  const racks = new Map(brokers.map((broker) => broker.rack).sort().map((rack) => [rack, []]));
   for (const broker of brokers) {
     addTo(racks, broker.rack,
           tile(broker, blocked, replicasIn(broker, hosted.get(broker.id) ?? [], listsReplicas)));
@@ -107,7 +107,7 @@ function replicaOf(partition, id, name) {
     : partition.isr.includes(id) ? ["in-sync", "✓", "in sync"] : ["out-of-sync", "✕", "out of sync"];
   const end = partition.log_ends[partition.replicas.indexOf(id)];
   return {role, text: [
-    element("span", {title: words}, element("span", {role: "img", "aria-label": words}, sign),
+    element("span", {title: `${name}: ${words}`}, element("span", {role: "img", "aria-label": words}, sign),
             ` ${name}`), " ",
     element("span", {class: "end", title: "log end offset"}, end === null ? "" : `@${grouped(end)}`)]};
 }
@@ -120,6 +120,7 @@ function showLinks(blocked, quorumSide) {
   picture.style.setProperty("--below", `${(distant + 2) * LINK_PITCH}px`);
   const isLinked = tiles.length <= LINKED_BROKERS_MOST &&
     picture.clientWidth >= tiles.length * (picture.querySelector(".rack") ? 125 : 105);
+  picture.style.setProperty("--gap", tiles.length > 3 ? "28px" : "clamp(26px, 3.5vw, 56px)");
   picture.classList.toggle("linked", isLinked);
   const links = isLinked ? linkRoutes(picture, tiles, quorumSide) : [];
   for (const link of links) link.state = linkState(blocked, link.sides);

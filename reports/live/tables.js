@@ -12,8 +12,8 @@ function showFaultList() {
   patch(byId("fault-list"), current.length ? "" : quiet("No fault is active."),
     element("ul", {}, [...shown, ...past].map((fault) =>
       element("li", {class: fault.state, "data-key": fault.id},
-        element("div", {}, element("b", {}, fault.what), " ",
-          element("span", {class: "quiet"}, faultProgress(fault)),
+        element("div", {}, element("b", {}, fault.what),
+          element("span", {class: "quiet"}, ` · ${faultProgress(fault)}`),
           fault.error ? element("div", {class: "also"}, `Failed: ${fault.error}`) : ""),
         isOver(fault) ? "" : actButton(["end", fault.id], {"aria-label": `End ${fault.what}`},
                                        "End")))), pager);

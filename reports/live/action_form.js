@@ -14,7 +14,8 @@ const TIMING_KEYS = {
 const SUGGESTIONS_MOST = 200;
 
 const choicesOf = (schema) => schema.anyOf?.flatMap(choicesOf) ?? [schema];
-const choiceOf = (schema, type) => choicesOf(schema).find((each) => [each.type].flat().includes(type));
+const choiceOf = (schema, type) =>
+  choicesOf(schema).find((each) => [each.type].flat().includes(type));
 const itemsOf = (schema) => choiceOf(schema, "array")?.items;
 
 // Returns the JSON value of a field's text. Commas separate the items of a list, and semicolons
@@ -75,9 +76,11 @@ function pairsControl(attributes, schema, key) {
   };
   addRow();
   return {parts: [box, suggestionList(list, Object.keys(known))], read: () => {
-    const pairs = rows.map((row) => row.map((input) => input.value.trim())).filter(([name]) => name);
+    const pairs = rows.map((row) => row.map((input) => input.value.trim()))
+      .filter(([name]) => name);
     if (!pairs.length) return undefined;
-    return Object.fromEntries(pairs.map(([name, text]) => [name, valueOf(text, known[name] ?? {})]));
+    return Object.fromEntries(pairs.map(([name, text]) =>
+      [name, valueOf(text, known[name] ?? {})]));
   }};
 }
 

@@ -19,7 +19,7 @@ const LIVE_PLOTS = {
 };
 
 let keptEvents = [];
-const graphs = new Map();  // By plot: {graph, legend, box}.
+const graphs = new Map();  // By plot: {graph, legend}.
 
 // Returns the shown time as [from, to] in nanoseconds. It is ten seconds at least.
 function shownTime() {
@@ -39,7 +39,9 @@ function showLanes() {
   const [from, to] = shownTime();
   const place = (time) => 100 * (Math.max(time, from) - from) / (to - from);
   const lanes = new Map([["", []]]);
-  for (const span of live.timeline.spans) if ((span.to ?? to) >= from) addTo(lanes, span.lane, span);
+  for (const span of live.timeline.spans) {
+    if ((span.to ?? to) >= from) addTo(lanes, span.lane, span);
+  }
   const names = [...lanes.keys()].sort((a, b) => a.localeCompare(b, "en", {numeric: true}));
   const [shown, pager] = paged("lanes", names, 12);
   const bar = ({kind, text, from: begin, to: end}) => {
@@ -55,7 +57,8 @@ function showLanes() {
     element("span", {}, clientLabel(name) || "faults"),
     element("div", {}, rowsOf(lanes.get(name)).map((row) =>
       element("div", {class: "time-bar"}, row.map(bar)))))),
-    element("div", {class: "lane quiet"}, element("span"), element("div", {class: "time-axis"}, ticks)));
+    element("div", {class: "lane quiet"}, element("span"),
+      element("div", {class: "time-axis"}, ticks)));
 }
 
 // Puts spans that overlap into different rows. Leaderships come last, and only if there is room.
@@ -102,18 +105,23 @@ function drawLivePlot(plot, title, names, rows, options, lineCount) {
       ...plotStyle(options), ...data, legend: "never", interactionModel: {}, strokeWidth: 1.6,
       underlayCallback: drawFaultBands})});
   }
-  patch(graphs.get(plot).legend, names.map((name, i) => element("li", {},
-    shape("svg", {width: 26, height: 8, "aria-hidden": true}, shape("path", {d: "M0 4H26",
-      stroke: color(LINE_COLORS[i]), "stroke-width": 2, "stroke-dasharray": LINE_DASHES[i].join(" ")})),
-    ` ${name} `, element("b", {}, rows.at(-1)[i + 1] === null ? "" : grouped3(rows.at(-1)[i + 1])))),
+  patch(graphs.get(plot).legend, names.map((name, i) => legendItem(name, i, rows.at(-1)[i + 1])),
     lineCount > names.length ? element("li", {}, `the highest of ${lineCount} lines`) : "");
+}
+
+function legendItem(name, line, latest) {
+  const sample = shape("path", {d: "M0 4H26", stroke: color(LINE_COLORS[line]), "stroke-width": 2,
+                                "stroke-dasharray": LINE_DASHES[line].join(" ")});
+  return element("li", {}, shape("svg", {width: 26, height: 8, "aria-hidden": true}, sample),
+    ` ${name} `, element("b", {}, latest === null ? "" : grouped3(latest)));
 }
 
 function drawFaultBands(context, area, graph) {
   context.fillStyle = color("band");
   for (const {kind, from, to} of live.timeline.spans) {
     if (kind !== "fault") continue;
-    const [left, right] = [from, to ?? live.timeline.now_ns].map((at) => graph.toDomXCoord(seconds(at)));
+    const [left, right] =
+      [from, to ?? live.timeline.now_ns].map((at) => graph.toDomXCoord(seconds(at)));
     context.fillRect(left, area.y, Math.max(right - left, 1.5), area.h);
   }
 }

@@ -159,7 +159,8 @@ function onLogin(event) {
   refreshNow();
 }
 
-const setClock = (values) => command(async () => { live.clock = await ask("POST", "clock", values); });
+const setClock = (values) =>
+  command(async () => { live.clock = await ask("POST", "clock", values); });
 
 for (const [id, type, listener] of [
   ["pause", "click", () => setClock({paused: !live.clock.paused})],
@@ -180,7 +181,8 @@ for (const [id, type, listener] of [
 ]) byId(id).addEventListener(type, listener);
 byId("properties").parentElement.addEventListener("toggle", () => live.verdict && showVerdict());
 document.addEventListener("click", onClick);
-document.addEventListener("visibilitychange", () => document.hidden ? eventStream?.abort() : refreshNow());
+document.addEventListener("visibilitychange", () =>
+  document.hidden ? eventStream?.abort() : refreshNow());
 addEventListener("resize", showCluster);
 addEventListener("hashchange", () => { takeToken(); refreshNow(); });
 chooseTheme(() => { removePlots(); showHistory(); });

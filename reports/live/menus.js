@@ -19,7 +19,8 @@ function healItems(test) {
   return [[`Heal all ${faults.length} faults here`, () => endFaults(faults)], ...each];
 }
 
-const healItemsOf = (names) => healItems((sides) => sides.flat().some((name) => names.includes(name)));
+const healItemsOf = (names) =>
+  healItems((sides) => sides.flat().some((name) => names.includes(name)));
 
 const stopItems = (target, object = "") => [
   faultItem(`Crash${object}`, {crash: target}), faultItem(`Pause${object}`, {pause: target}),
@@ -49,7 +50,8 @@ function linkMenu(name, side) {
   const peers = processesOf(side);
   const separates = (sides) => sides.some((one) => one.includes(name) &&
     sides.some((other) => other !== one && other.some((peer) => peers.includes(peer))));
-  const oneWay = (from, to) => faultItem(`Cut only ${from} → ${to}`, {cut: {from, to, one_way: true}});
+  const oneWay = (from, to) =>
+    faultItem(`Cut only ${from} → ${to}`, {cut: {from, to, one_way: true}});
   const between = {from: name, to: side};
   return [`${name} ↔ ${side}`, healItems(separates),
     [faultItem("Cut", {cut: between}), oneWay(name, side), oneWay(side, name)],
@@ -82,7 +84,8 @@ function topicMenu(topic) {
 }
 
 function groupMenu(group) {
-  const coordinator = brokerName(live.cluster.groups.find((each) => each.name === group).coordinator);
+  const found = live.cluster.groups.find((each) => each.name === group);
+  const coordinator = brokerName(found.coordinator);
   return [group, healItemsOf([coordinator]), stopItems(coordinator, " the coordinator"),
     [formItem("Answer commits with an error", "message",
               {api: "OffsetCommit", group, fate: "error", error: "REBALANCE_IN_PROGRESS"})]];

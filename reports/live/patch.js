@@ -71,7 +71,8 @@ const menuButton = (call, attributes, ...children) => element("button",
 
 const quiet = (text) => element("p", {class: "quiet"}, text);
 const cell = (...children) => element("td", {}, ...children);
-const numberCell = (value) => element("td", {class: "number"}, value === null ? "–" : grouped(value));
+const numberCell = (value) =>
+  element("td", {class: "number"}, value === null ? "–" : grouped(value));
 const counted = (count, noun) => `${grouped(count)} ${noun}${count === 1 ? "" : "s"}`;
 const inSeconds = (time, digits = 1) => `${seconds(time).toFixed(digits)} s`;
 

@@ -12,7 +12,8 @@ const STATE_WORDS = {up: "● up", starting: "◐ starting", stopping: "◐ stop
 const isBroker = (node) => node.roles.includes("broker");
 const namesOf = (processes) => processes.map((each) => each.name);
 const clientLabel = (name) => name === "outside" ? "real clients" : name;
-const brokerName = (id) => live.cluster.nodes.find((node) => node.id === id)?.name ?? `broker ${id}`;
+const brokerName = (id) =>
+  live.cluster.nodes.find((node) => node.id === id)?.name ?? `broker ${id}`;
 
 // Returns the names of the processes in a side of a link: a name, or a target for a whole tier.
 function processesOf(side) {
@@ -104,12 +105,14 @@ function replicasIn(broker, partitions, listsThem) {
 // Returns the class and the contents of the label of one replica.
 function replicaOf(partition, id, name) {
   const [role, sign, words] = partition.leader === id ? ["leader", "★", "leader"]
-    : partition.isr.includes(id) ? ["in-sync", "✓", "in sync"] : ["out-of-sync", "✕", "out of sync"];
+    : partition.isr.includes(id) ? ["in-sync", "✓", "in sync"]
+    : ["out-of-sync", "✕", "out of sync"];
   const end = partition.log_ends[partition.replicas.indexOf(id)];
   return {role, text: [
-    element("span", {title: `${name}: ${words}`}, element("span", {role: "img", "aria-label": words}, sign),
-            ` ${name}`), " ",
-    element("span", {class: "end", title: "log end offset"}, end === null ? "" : `@${grouped(end)}`)]};
+    element("span", {title: `${name}: ${words}`},
+      element("span", {role: "img", "aria-label": words}, sign), ` ${name}`), " ",
+    element("span", {class: "end", title: "log end offset"},
+      end === null ? "" : `@${grouped(end)}`)]};
 }
 
 // Draws the links if the brokers are few and in one row. Otherwise the menu of a node offers them.

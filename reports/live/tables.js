@@ -22,7 +22,8 @@ function showFaultList() {
 function faultProgress({state, reason, hits, began_ns: began, ended_ns: ended}) {
   if (state === "waiting") return reason ? `waiting: ${reason}` : "waiting";
   if (began === null) return "never began";
-  const time = state === "active" ? `since ${inSeconds(began)}` : `over at ${inSeconds(ended ?? began)}`;
+  const time = state === "active" ? `since ${inSeconds(began)}`
+                                  : `over at ${inSeconds(ended ?? began)}`;
   return `${time} · ${counted(hits, "hit")}`;
 }
 
@@ -59,9 +60,11 @@ function showTopics(partitions) {
 }
 
 function topicRow(topic) {
-  const settings = Object.entries({"min.insync.replicas": topic.min_insync_replicas, ...topic.config});
+  const settings =
+    Object.entries({"min.insync.replicas": topic.min_insync_replicas, ...topic.config});
   return element("tr", {class: "topic", "data-key": `topic ${topic.name}`},
-    element("td", {colspan: 10}, menuButton(["topic", topic.name], {class: "more"}, topic.name), " ",
+    element("td", {colspan: 10},
+      menuButton(["topic", topic.name], {class: "more"}, topic.name), " ",
       element("span", {class: "quiet"}, [counted(topic.partitions.length, "partition"),
         ...settings.map(([key, value]) => `${key}=${value}`)].join(" · "))));
 }
@@ -107,7 +110,8 @@ function recordTable({broker, high_watermark: highWatermark, records, stopped}) 
     bytesCell(record.control ? "" : shown(record.value)),
     bytesCell(record.headers.map(({key, value}) => `${shown(key)}=${shown(value)}`).join("\n")),
     cell([record.control ? `${record.control} marker` : record.transactional && "transactional",
-          record.offset >= highWatermark && "above the high watermark"].filter(Boolean).join(", "))));
+          record.offset >= highWatermark && "above the high watermark"]
+      .filter(Boolean).join(", "))));
   return [quiet(`The log of ${brokerName(broker)}, the latest record first. ` +
                 `The high watermark is ${grouped(highWatermark)}.`),
           rows.length ? table(["#Offset", "Key", "Value", "Headers", "Notes"], rows)
@@ -130,8 +134,8 @@ function groupRows(group) {
     element("tr", {class: "topic", "data-key": JSON.stringify([group.name])},
       wide(menuButton(["group", group.name], {class: "more"}, group.name), " ",
         element("span", {class: "quiet"}, [group.state, counted(group.members.length, "member"),
-          `${group.protocol} protocol`, `coordinator ${brokerName(group.coordinator)}`].join(" · ")),
-        pager),
+          `${group.protocol} protocol`, `coordinator ${brokerName(group.coordinator)}`]
+          .join(" · ")), pager),
       numberCell(group.lag)),
     ...members.map(({id, client_id: clientId, assignment}) => {
       const names = assignment.map(partitionName);
@@ -147,7 +151,8 @@ function showTransactions() {
   const [shown, pager] = paged("transactions", live.cluster.transactions, 10);
   const rows = shown.map((each) => element("tr", {"data-key": each.transactional_id},
     element("td", {class: "bytes"}, each.transactional_id), cell(each.state),
-    cell(brokerName(each.coordinator)), numberCell(each.producer_id), numberCell(each.producer_epoch),
+    cell(brokerName(each.coordinator)), numberCell(each.producer_id),
+    numberCell(each.producer_epoch),
     cell(`${inSeconds(each.open_ms * 1e6)} of ${inSeconds(each.timeout_ms * 1e6, 0)}`),
     element("td", {class: "bytes"}, firstOf(each.partitions.map(partitionName), 8))));
   patch(byId("transaction-list"), pager, rows.length

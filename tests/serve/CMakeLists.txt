@@ -4,5 +4,6 @@ foreach(name IN ITEMS command hostile monitor programs random_sessions secure_pr
   assize_script_test(serve_${name} SCRIPT ${name}_test.py LABEL serve ARGUMENTS
                      $<TARGET_FILE:assize>)
 endforeach()
+assize_script_test(serve_page SCRIPT page_test.py LABEL serve ARGUMENTS $<TARGET_FILE:assize>)
 set_tests_properties(serve_hostile serve_programs serve_random_sessions serve_secure_programs
                      PROPERTIES TIMEOUT 900)

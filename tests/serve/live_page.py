@@ -64,7 +64,8 @@ class LivePage:
             "width": width, "height": height, "deviceScaleFactor": 1, "mobile": False})
 
     def log_ends(self) -> list[int]:
-        return [int("0" + "".join(filter(str.isdigit, text))) for text in self.texts("#picture .end")]
+        texts = self.texts("#picture .end")
+        return [int("0" + "".join(filter(str.isdigit, text))) for text in texts]
 
     def lose_records(self):
         """Cuts the leader of orders-0 from its followers, and crashes it once it is ahead."""

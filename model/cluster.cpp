@@ -378,7 +378,8 @@ sim::Result<std::unique_ptr<Cluster>, ClusterError> Cluster::make(sim::Simulatio
                                                      .voters = {},
                                                      .cpu = node.cpu,
                                                      .features = features,
-                                                     .start_up = node.start_up},
+                                                     .start_up = node.start_up,
+                                                     .interceptors = cluster->interceptors_},
                                            .controls = std::make_shared<broker::NodeControls>(),
                                            .host = &host,
                                            .credentials = credentials});

@@ -168,6 +168,8 @@ public:
     /// Returns the certificate, trusted issuers and password of a node, to change them. That takes
     /// effect at the next login, and outlasts restarts. Requires: it is not a ZooKeeper server.
     security::Credentials& credentials(std::string_view name) { return *node(name).credentials; }
+    /// Returns the faults that see the requests to all brokers, to add or remove one.
+    rpc::Interceptors& interceptors() { return *interceptors_; }
 
     // --- Nodes and addresses.
 
@@ -234,6 +236,7 @@ private:
     std::map<std::string, Node, std::less<>> nodes_;
     std::map<BrokerId, std::string> names_;
     std::vector<sim::Address> zookeeper_addresses_;
+    std::shared_ptr<rpc::Interceptors> interceptors_ = std::make_shared<rpc::Interceptors>();
 };
 
 }  // namespace assize::model

@@ -13,6 +13,7 @@ assize_sources(
   trackers/blocked_registrations.h
   trackers/client_failures.h
   trackers/damaged_messages.h
+  trackers/invented_errors.h
   trackers/late_heartbeats.h
   trackers/metadata_answers.h
   trackers/node_failures.h
@@ -37,6 +38,7 @@ assize_sources(
   trackers/blocked_registrations.cpp
   trackers/client_failures.cpp
   trackers/damaged_messages.cpp
+  trackers/invented_errors.cpp
   trackers/node_failures.cpp
   trackers/stale_assignments.cpp
   trackers/stale_end_offsets.cpp

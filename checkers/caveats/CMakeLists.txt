@@ -35,6 +35,7 @@ assize_sources(
   high_watermark_waits_for_follower.cpp
   ignored_sync.cpp
   internal_topic_needs_more_brokers.cpp
+  invented_answer.cpp
   late_attempt_after_lost_write.cpp
   late_broker_registration.cpp
   late_end_txn.cpp

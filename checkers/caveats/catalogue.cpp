@@ -19,6 +19,7 @@ constexpr auto kCatalogue = std::to_array<const Caveat*>({
     &kEpochBumpAfterFailedSend, &kFailedBatchSequenceReused, &kFailedLogDirectory,
     &kFailedSendWrittenLate, &kFirstBatchOvertaken, &kHeartbeatIntervalAboveSessionTimeout,
     &kHighWatermarkWaitsForFollower, &kIgnoredSync, &kInternalTopicNeedsMoreBrokers,
+    &kInventedAnswer,
     &kLateAttemptAfterLostWrite, &kLateBrokerRegistration, &kLateEndTxn, &kLateJoinHeartbeat,
     &kLateOffsetCommit, &kLateWriteJoinsNextTransaction, &kLeadershipReturnsInFlight,
     &kLogInTwoDirectories, &kLogStartInsideBatch, &kLogStartMovesBack, &kMarkerCompactedBeforeCopy,

@@ -15,7 +15,7 @@ extern const Caveat kAccessRefused, kAcksZeroReconnects, kAllReplicasLoseData, k
     kDowngradeStoresTargetAssignment, kEligibleReplicasStayDown, kEndlessReassignment,
     kEpochBumpAfterFailedSend, kFailedBatchSequenceReused, kFailedLogDirectory,
     kFailedSendWrittenLate, kFirstBatchOvertaken, kHeartbeatIntervalAboveSessionTimeout,
-    kHighWatermarkWaitsForFollower, kIgnoredSync, kInternalTopicNeedsMoreBrokers,
+    kHighWatermarkWaitsForFollower, kIgnoredSync, kInternalTopicNeedsMoreBrokers, kInventedAnswer,
     kLateAttemptAfterLostWrite, kLateBrokerRegistration, kLateEndTxn, kLateJoinHeartbeat,
     kLateOffsetCommit, kLateWriteJoinsNextTransaction, kLeadershipReturnsInFlight,
     kLogInTwoDirectories, kLogStartInsideBatch, kLogStartMovesBack, kMarkerCompactedBeforeCopy,

@@ -140,7 +140,8 @@ void Broker::serve(sim::Fiber& fiber, const BrokerListener& listener) {
          .request_bytes_max = static_cast<std::size_t>(config.socket_request_max_bytes),
          .idle_max = config.connections_max_idle,
          .listener = listener.advertised.name,
-         .security = dispatch.security_of(context_.setup, listener.security, image)},
+         .security = dispatch.security_of(context_.setup, listener.security, image),
+         .interceptors = context_.setup.interceptors},
         dispatch);
     [[maybe_unused]] const auto ended = server.serve(fiber);
     context_.membership.shut_down();

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <memory>
 #include <string>
 #include <vector>
 
@@ -10,6 +11,7 @@
 #include "model/config/broker_config.h"
 #include "model/metadata/features.h"
 #include "model/metadata/image.h"
+#include "model/rpc/server.h"
 #include "model/types.h"
 #include "sim/network/address.h"
 #include "sim/time.h"
@@ -31,6 +33,7 @@ struct NodeSetup {
     std::vector<sim::Address> zookeepers = {};            // Empty in KRaft.
     security::ListenerSecurity controller_listener = {};  // Of a controller.
     metadata::MetadataImage bootstrap = {};  // ACLs, credentials and quotas of a new cluster.
+    std::shared_ptr<const rpc::Interceptors> interceptors = nullptr;  // For a broker's listeners.
 
     /// Returns true if the node has a secure listener or an authorizer.
     bool has_security() const {

@@ -124,7 +124,38 @@ struct MessageReceived {
     }
 };
 
-using RpcFacts =
-    std::tuple<RequestRefused, ResponseRefused, RequestTimedOut, MessageSent, MessageReceived>;
+/// A response that carries an invented error for several partitions or groups has a fact for each.
+struct AnswerInvented {
+    static constexpr std::string_view kName = "answer_invented";
+    static constexpr std::string_view kMeaning = "a fault made a broker answer with an error";
+    std::string_view api;
+    std::string_view error;
+    bool is_retriable;
+    sim::HostId peer;
+    std::optional<std::int32_t> correlation_id;
+    std::optional<std::string_view> replaced = std::nullopt;
+    std::optional<std::string> partition = std::nullopt;
+    std::optional<std::string> group = std::nullopt;
+    std::optional<std::string> transactional_id = std::nullopt;
+    template <class Visitor>
+    static constexpr void fields(Visitor&& field) {
+        field("api", &AnswerInvented::api, "Kafka's name of the API");
+        field("error", &AnswerInvented::error, "Kafka's name of the invented error");
+        field("retriable", &AnswerInvented::is_retriable, "true if Kafka's clients may retry");
+        field("peer", &AnswerInvented::peer, "host that sent the request");
+        field("correlation_id", &AnswerInvented::correlation_id,
+              "correlation id; none with acks=0, where the error closes the connection");
+        field("replaced", &AnswerInvented::replaced,
+              "the true result: NONE or an error; none if the request was not executed");
+        field("partition", &AnswerInvented::partition,
+              "topic-partition or topic that has the error; none if it is about no single one");
+        field("group", &AnswerInvented::group, "group id in the request, if any");
+        field("transactional_id", &AnswerInvented::transactional_id,
+              "transactional id in the request, if any");
+    }
+};
+
+using RpcFacts = std::tuple<RequestRefused, ResponseRefused, RequestTimedOut, MessageSent,
+                            MessageReceived, AnswerInvented>;
 
 }  // namespace assize::model

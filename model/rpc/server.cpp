@@ -149,7 +149,21 @@ HandlerResult Server::answer_to(sim::Fiber& fiber, RequestContext& context, wire
             RequestAdmitted{context.peer.host, context.peer.port, to_string(key), principal},
             {.changed = sim::Changed::kNo, .message = context.message});
     }
+    if (options_.interceptors && !options_.interceptors->empty()) [[unlikely]] {
+        return intercepted_handler()(fiber, context, reader);
+    }
     return handler_(fiber, context, reader);
+}
+
+Handler Server::intercepted_handler() const {
+    Handler chain = [this](auto&... arguments) { return handler_(arguments...); };
+    for (const auto& interceptor : *options_.interceptors) {
+        chain = [interceptor, next = chain](sim::Fiber& fiber, const RequestContext& context,
+                                            wire::Reader& body) {
+            return (*interceptor)(fiber, context, body, next);
+        };
+    }
+    return chain;
 }
 
 // Returns the supported versions, so that the client can repeat the request with one of them.

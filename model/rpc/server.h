@@ -90,6 +90,12 @@ private:
 using Handler =
     std::function<HandlerResult(sim::Fiber&, const RequestContext&, wire::Reader& body)>;
 
+/// A fault between a server and its handler. It may answer a request itself, and may call `next`.
+using Interceptor = std::function<HandlerResult(sim::Fiber&, const RequestContext&,
+                                                wire::Reader& body, const Handler& next)>;
+/// A request passes those that exist at its arrival, the last one first.
+using Interceptors = std::vector<std::shared_ptr<const Interceptor>>;
+
 /// The security of a listener, and the parts of its node that logins use.
 struct ServerSecurity {
     security::ListenerSecurity listener;
@@ -111,6 +117,7 @@ struct ServerOptions {
     std::string listener = {};                                 // Its name, for the handler.
     /// None if the node has neither a secure listener nor an authorizer.
     std::optional<ServerSecurity> security = std::nullopt;
+    std::shared_ptr<const Interceptors> interceptors = nullptr;
 };
 
 /// Listens on a port. A fiber for each connection reads a request, calls the handler, and sends the
@@ -136,6 +143,7 @@ private:
               HandlerResult& answer) const;
     HandlerResult answer_to(sim::Fiber& fiber, RequestContext& context, wire::Reader& reader,
                             ServerChannel* channel) const;
+    Handler intercepted_handler() const;
     HandlerResult unsupported_version_response(const RequestContext& context) const;
     void refuse(sim::Fiber& fiber, const RequestContext& context, RefusalReason reason,
                 std::string first_bytes) const;

@@ -32,6 +32,10 @@ inline constexpr EventWords kNetworkWords[] = {
     {"frame_dropped", "", "a frame is lost, and connection {connection} with it", "",
      Mark::kNetworkFault},
     {"frame_corrupted", "", "{bits} bits of a frame flipped", "", Mark::kNetworkFault},
+    {"answer_invented", "",
+     "answers {api}[ for {partition}] of {peer:host} with an invented {error}[ in place of "
+     "{replaced}]",
+     "invented {error}", Mark::kNetworkFault, kMiddle, kAlways},
 };
 
 }  // namespace assize::reports::words

@@ -5,9 +5,11 @@ assize_sources(
   down_counts.h
   effect.h
   event_trigger.h
+  invented_answers.h
+  message_choice.h
   node_restarts.h
+  request_items.h
   response_watch.h
-  transactional_id.h
   SOURCES
   clock_faults.cpp
   disk_faults.cpp
@@ -15,11 +17,13 @@ assize_sources(
   effect.cpp
   event_trigger.cpp
   group_faults.cpp
+  invented_answers.cpp
+  message_choice.cpp
   message_faults.cpp
   network_faults.cpp
   node_restarts.cpp
   operator_faults.cpp
   process_faults.cpp
+  request_items.cpp
   response_watch.cpp
-  security_faults.cpp
-  transactional_id.cpp)
+  security_faults.cpp)

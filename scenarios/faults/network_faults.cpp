@@ -129,7 +129,7 @@ EffectResult make_effect(const fault::Ring& ring, const FaultTools& tools) {
     const auto names = resolve_all(tools.world, ring.nodes);
     if (!names) return sim::Failure(names.error());
     std::vector<sim::HostId> circle;
-    for (const std::string& name : *names) circle.push_back(tools.world.host(name).id());
+    for (const std::string& name : *names) circle.push_back(tools.world.host_id(name));
     return of_rules(tools.world, *names, fmt::format("ring {}", in_words(*names)),
                     one_rule<sim::Ring>(circle));
 }

@@ -4,7 +4,6 @@
 #include "model/zookeeper/jute.h"
 #include "model/zookeeper/zab/options.h"
 #include "model/zookeeper/zab/packet.h"
-#include "scenarios/faults/transactional_id.h"
 #include "scenarios/plan/faults/message_faults.h"
 
 namespace assize::scenarios {
@@ -58,21 +57,21 @@ std::optional<Asked> asked_by(const sim::FrameInTransit& frame) {
     if (frame.to.port == model::zookeeper::kClientPort) return asked_of_zookeeper(frame);
     const auto request = model::wire::peek_request(frame.bytes);
     if (!request) return std::nullopt;
-    return Asked{.api = model::wire::find_api(request->api_key)->name,
-                 .transactional_id = transactional_id_in(frame.bytes)};
+    return Asked{model::wire::find_api(request->api_key)->name};
 }
 
 sim::Verdict ResponseWatch::on_frame(const sim::FrameInTransit& frame, sim::Random&) {
     if (is_request(frame)) {
         if (const auto id = id_of_request(frame)) {
-            under_way_.insert_or_assign({frame.connection, *id}, *asked_by(frame));
+            Asked& asked = under_way_[{frame.connection, *id}] = *asked_by(frame);
+            asked.request.assign(frame.bytes.begin(), frame.bytes.end());
         }
         return sim::Verdict::pass();
     }
     answer_.reset();
     if (const auto id = model::wire::peek_correlation_id(frame.bytes)) {
-        if (const auto call = under_way_.extract({frame.connection, *id})) {
-            answer_.emplace(frame.message, call.mapped());
+        if (auto call = under_way_.extract({frame.connection, *id})) {
+            answer_.emplace(frame.message, std::move(call.mapped()));
         }
     }
     return sim::Verdict::pass();

@@ -1,10 +1,12 @@
 #pragma once
 
+#include <cstddef>
 #include <map>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 #include "sim/network/rule.h"
 
@@ -12,9 +14,9 @@ namespace assize::scenarios {
 
 /// The properties of a request that rules about messages can match.
 struct Asked {
-    std::string_view api;             // "Produce", "ZooKeeper": see fault::Message.
-    std::string_view operation = {};  // With ZooKeeper: "setData", "PROPOSAL".
-    std::optional<std::string> transactional_id = std::nullopt;
+    std::string_view api;                 // "Produce", "ZooKeeper": see fault::Message.
+    std::string_view operation = {};      // With ZooKeeper: "setData", "PROPOSAL".
+    std::vector<std::byte> request = {};  // The frame; only ResponseWatch keeps it.
 
     /// Returns true if a value of fault::Message::api selects it.
     bool is(std::string_view name) const;

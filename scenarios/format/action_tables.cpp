@@ -67,6 +67,8 @@ struct KeyCodecs {
     static UsedTransactionalIdCodec of(fault::as::TransactionalId) { return {}; }
     static FlagCodec of(fault::as::Flag) { return {}; }
     static ApiCodec of(fault::as::Api) { return {}; }
+    static TextCodec of(fault::as::Text) { return {}; }
+    static ChanceCodec of(fault::as::Chance) { return {}; }
     static UserCodec of(fault::as::User) { return {}; }
     static ScramUserCodec of(fault::as::ScramUser) { return {}; }
     static PartitionCount of(fault::as::PartitionCount) { return {}; }

@@ -7,6 +7,7 @@ assize_sources(
   consumer_defaults.h
   event_kinds.h
   fault.h
+  faults/api_errors.h
   faults/clock_faults.h
   faults/disk_faults.h
   faults/group_faults.h
@@ -35,6 +36,7 @@ assize_sources(
   cluster_mode.cpp
   event_kinds.cpp
   fault.cpp
+  faults/api_errors.cpp
   faults/message_faults.cpp
   membership.cpp
   plan.cpp

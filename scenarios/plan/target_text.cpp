@@ -48,6 +48,7 @@ constexpr std::array kRoles = {
     std::pair{std::string_view("coordinator"), Kind::kCoordinator},
     std::pair{std::string_view("member"), Kind::kMember},
     std::pair{std::string_view("rack"), Kind::kRack},
+    std::pair{std::string_view("client"), Kind::kClientId},
 };
 
 std::string_view trimmed(std::string_view text) {
@@ -88,7 +89,8 @@ std::optional<TargetText> parse_role(std::string_view text) {
         if (!number) return std::nullopt;
         target.nth = *number;
     }
-    if (is_of_a_group(target.kind) || target.kind == Kind::kRack) {
+    if (is_of_a_group(target.kind) || target.kind == Kind::kRack ||
+        target.kind == Kind::kClientId) {
         target.name = trimmed(inside);
         return target;
     }
@@ -161,7 +163,7 @@ std::string no_such_target(std::string_view text, const Scenario& scenario) {
     return fmt::format(
         "there is no target '{}'; targets are names ({}), brokers, controllers, nodes, clients, "
         "controller, zookeepers, zookeeper leader, leader(PARTITION), followers(PARTITION), "
-        "follower(PARTITION, N), rack(NAME), "
+        "follower(PARTITION, N), rack(NAME), client(CLIENT.ID), "
         "isr(PARTITION), coordinator(GROUP or TRANSACTIONAL-ID), member(GROUP, N), and in "
         "scenarios 'random broker' and the like",
         text, fmt::join(names_of_all(scenario), ", "));

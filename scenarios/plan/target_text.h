@@ -31,6 +31,7 @@ struct TargetText {
         kCoordinator,  // Of a group or a transactional id.
         kMember,       // The nth member of a group, from 0.
         kRack,         // The nodes and clients in it.
+        kClientId,     // The clients with that client.id.
         // Only in scenarios: drawn by the seed.
         kRandomBroker,
         kRandomController,
@@ -45,7 +46,7 @@ struct TargetText {
         kRandomMember,    // Of a group.
     };
     Kind kind;
-    std::string name = {};  // Of a node, a client, a rack, a group or a transactional id.
+    std::string name = {};  // Of a node, a client, a rack or a group, or another id.
     std::optional<model::TopicPartition> partition = std::nullopt;
     std::int32_t nth = 0;
 

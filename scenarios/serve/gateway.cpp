@@ -45,8 +45,9 @@ std::optional<model::LoginFailure> login_failure_of(DropReason reason) {
 
 }  // namespace
 
-Gateway::Gateway(sim::Process& process, std::vector<ServedListener> listeners, Recorder& recorder)
-    : process_(process), listeners_(std::move(listeners)), recorder_(recorder) {
+Gateway::Gateway(const World& world, sim::Process& process, std::vector<ServedListener> listeners,
+                 Recorder& recorder)
+    : world_(world), process_(process), listeners_(std::move(listeners)), recorder_(recorder) {
     simulation().trace().subscribe(*this);
 }
 
@@ -187,12 +188,16 @@ sim::NetworkError Gateway::carry(sim::Fiber& fiber, Link& link) {
 }
 
 void Gateway::send_all(sim::Fiber& fiber, Link& link, sim::Connection& connection) {
-    for (;;) {
+    for (bool has_id = false;;) {
         link.changed.wait_until(fiber, sim::Deadline::never(),
                                 [&] { return link.is_closed || !link.unsent.empty(); });
         if (link.unsent.empty()) return connection.shutdown_send();
         const std::shared_ptr<Request> request = std::move(link.unsent.front());
         link.unsent.pop_front();
+        // The first request names the client, which faults of the network can single out.
+        if (const auto& header = request->exchange.header; header && !std::exchange(has_id, true)) {
+            connection.assign_to(world_.host_of_real_client(header->client_id.value_or("")));
+        }
         const auto sent = connection.send(fiber, std::move(request->frame));
         if (!sent) return;
         const Exchange& exchange = request->exchange;

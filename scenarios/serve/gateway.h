@@ -12,6 +12,7 @@
 
 #include "scenarios/serve/recorder.h"
 #include "scenarios/serve/session.h"
+#include "scenarios/target/world.h"
 #include "sim/network/connection.h"
 
 namespace assize::scenarios::serve {
@@ -44,8 +45,9 @@ struct Backlog {
 /// real time: equal inputs at equal instants give equal traces.
 class Gateway final : public sim::TraceSubscriber {
 public:
-    /// Requires: this object and `recorder` outlive the simulation.
-    Gateway(sim::Process& process, std::vector<ServedListener> listeners, Recorder& recorder);
+    /// Requires: this object and `recorder` outlive the simulation; `world` outlives its last run.
+    Gateway(const World& world, sim::Process& process, std::vector<ServedListener> listeners,
+            Recorder& recorder);
 
     /// Applies an input now, outside of all fibers. Ignores one for a connection that has ended.
     void apply(const Input& input);
@@ -95,6 +97,7 @@ private:
     void send_all(sim::Fiber& fiber, Link& link, sim::Connection& connection);
     void pass_on(Link& link, model::wire::Bytes frame, std::optional<sim::MessageId> message);
 
+    const World& world_;
     sim::Process& process_;
     std::vector<ServedListener> listeners_;
     Recorder& recorder_;

@@ -47,7 +47,7 @@ void RealClients::open(World& world, checkers::RunConfig& setup) {
     }
     sim::Process& process = world.add_external_clients(*this);
     recorder_ = std::make_unique<Recorder>(process.host(), setup, std::move(names), list_);
-    gateway_ = std::make_unique<Gateway>(process, std::move(listeners), *recorder_);
+    gateway_ = std::make_unique<Gateway>(world, process, std::move(listeners), *recorder_);
     source_.on_ready(*gateway_);
 }
 

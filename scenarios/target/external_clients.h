@@ -17,6 +17,11 @@ struct RunResult;
 /// The name of the host of all real clients, and of the process that has their connections.
 inline constexpr std::string_view kExternalClients = "outside";
 
+/// Returns true for that name, and for "client(ID)": the real clients with one client.id.
+constexpr bool is_external_client(std::string_view name) {
+    return name == kExternalClients || name.starts_with("client(");
+}
+
 /// Returns false for the topics whose records checkers ignore: all with an internal name.
 constexpr bool is_checked_topic(std::string_view name) {
     return !name.starts_with("__");

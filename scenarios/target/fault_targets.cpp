@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <iterator>
 
+#include "model/config/client_config.h"
 #include "model/metadata/topic_name.h"
 #include "scenarios/plan/target_text.h"
 
@@ -68,6 +69,30 @@ NamesResult member_of(const World& world, std::string_view group, std::size_t nu
     return Names{name};
 }
 
+/// Real clients are selected by their id, whether or not one has connected yet.
+Names clients_with_id(const World& world, const std::string& id) {
+    Names names;
+    const auto add = [&](const std::string& name, const model::config::Settings& settings,
+                         const std::string& usual) {
+        const auto own = settings.find("client.id");
+        const bool has_id = (own == settings.end() ? usual : own->second) == id;
+        if (has_id && world.is_client(name) && std::ranges::count(names, name) == 0)
+            names.push_back(name);
+    };
+    const std::string producer = model::config::ProducerConfig().client_id;
+    const std::string consumer = model::config::ConsumerConfig().client_id;
+    for (const ProducerPlan& each : world.plan().producers) add(each.name, each.config, producer);
+    for (const ConsumerPlan& each : world.plan().consumers) add(each.name, each.config, consumer);
+    for (const PipelinePlan& pipeline : world.plan().pipelines) {
+        for (const WorkerPlan& each : workers_of(pipeline)) {
+            add(each.name, each.producer, producer);
+            add(each.name, each.consumer, consumer);
+        }
+    }
+    if (world.external_clients()) names.push_back(fmt::format("client({})", id));
+    return names;
+}
+
 NamesResult selected_by(const World& world, const file::TargetText& target, const Target& text) {
     using enum file::TargetText::Kind;
     switch (target.kind) {
@@ -77,6 +102,7 @@ NamesResult selected_by(const World& world, const file::TargetText& target, cons
         case kNodes: return world.nodes();
         case kClients: return world.clients();
         case kRack: return world.in_rack(target.name);
+        case kClientId: return clients_with_id(world, target.name);
         case kController: {
             const auto active = world.cluster().active_controller();
             if (!active) return nobody("there is no active controller");

@@ -8,6 +8,7 @@
 #include "model/coordinator/java_text.h"
 #include "model/metadata/topic_name.h"
 #include "scenarios/plan/secured_cluster.h"
+#include "scenarios/plan/target_text.h"
 #include "scenarios/plan/topology.h"
 #include "scenarios/target/external_clients.h"
 #include "sim/invariant.h"
@@ -131,18 +132,32 @@ sim::Process& World::add_external_clients(const ExternalClients& external_client
     return add_helper(name, [](sim::Fiber& fiber) { fiber.wait(nullptr, sim::Deadline::never()); });
 }
 
+sim::HostId World::host_of_real_client(std::string_view client_id) const {
+    const auto next = static_cast<std::uint32_t>(host_parts_.size() + 1);
+    if (next < sim::kHostPartsMax) host_parts_.emplace(client_id, next);
+    const auto known = host_parts_.find(client_id);
+    return sim::part_of_host(host(kExternalClients).id(),
+                             known == host_parts_.end() ? next : known->second);
+}
+
 sim::Process& World::process(std::string_view name) const {
-    const auto other = others_.find(name);
+    const auto other = others_.find(is_external_client(name) ? kExternalClients : name);
     return other == others_.end() ? cluster_->process(name) : *other->second;
 }
 
 sim::Host& World::host(std::string_view name) const {
-    return others_.contains(name) ? process(name).host() : cluster_->host(name);
+    return others_.contains(name) || is_external_client(name) ? process(name).host()
+                                                              : cluster_->host(name);
+}
+
+sim::HostId World::host_id(std::string_view name) const {
+    if (!is_external_client(name) || name == kExternalClients) return host(name).id();
+    return host_of_real_client(file::parse_target(name)->name);
 }
 
 sim::HostSet World::hosts(const std::vector<std::string>& names) const {
     std::vector<sim::HostId> ids;
-    for (const std::string& name : names) ids.push_back(host(name).id());
+    for (const std::string& name : names) ids.push_back(host_id(name));
     return sim::HostSet(std::move(ids));
 }
 

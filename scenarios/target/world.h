@@ -76,10 +76,15 @@ public:
     sim::Process& add_external_clients(const ExternalClients& external_clients);
     /// Returns null if the run has no real clients.
     const ExternalClients* external_clients() const { return external_clients_; }
+    /// Returns the part of their host that has the connections of a client.id, for rules of the
+    /// network. If there are too many ids, further ones share a part. Requires: external_clients().
+    sim::HostId host_of_real_client(std::string_view client_id) const;
 
     /// Requires, for all functions below: a process has that name.
     sim::Process& process(std::string_view name) const;
     sim::Host& host(std::string_view name) const;
+    /// Returns the id for rules of the network: for "client(ID)", that of a part of a host.
+    sim::HostId host_id(std::string_view name) const;
     sim::HostSet hosts(const std::vector<std::string>& names) const;
     /// Returns the clock of a node or client in the plan.
     sim::ClockOptions clock_of(std::string_view name) const;
@@ -132,7 +137,8 @@ private:
     std::set<std::string> changed_topics_;                      // By an operator.
     std::map<std::string, sim::Process*, std::less<>> others_;  // Clients and helpers.
     std::map<std::string, Workload*, std::less<>> users_;       // Of the clients.
-    std::map<std::string, sim::ClockOptions, std::less<>> clocks_;  // Of the clients.
+    std::map<std::string, sim::ClockOptions, std::less<>> clocks_;          // Of the clients.
+    mutable std::map<std::string, std::uint32_t, std::less<>> host_parts_;  // By client.id.
 };
 
 }  // namespace assize::scenarios

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "sim/invariant.h"
+#include "sim/network/host_set.h"
 #include "sim/network/tcp/endpoints.h"
 
 namespace assize::sim {
@@ -132,6 +133,11 @@ Result<tcp::End*, NetworkError> Connection::wait_for(Fiber& fiber, std::size_t b
 std::optional<MessageId> Connection::last_received() const {
     const tcp::End* held = end();
     return held ? held->last_received : std::nullopt;
+}
+
+void Connection::assign_to(HostId part) {
+    INVARIANT(whole_host(part) == local_.host, "a connection stays on its host");
+    if (tcp::End* held = end()) held->part = part;
 }
 
 void Connection::shutdown_send() {

@@ -60,6 +60,10 @@ public:
     /// Returns the frame of the last received byte. None if closed.
     std::optional<MessageId> last_received() const;
 
+    /// Makes this end belong to a part of its host, which rules can single out: see host_set.h.
+    /// Requires: `part` is a part of the local host.
+    void assign_to(HostId part);
+
     /// Ends sending: the other side reads the bytes in flight, then kEnd.
     void shutdown_send();
     /// Closes the connection; by a reset if bytes have arrived that were not received.

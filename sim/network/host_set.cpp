@@ -13,13 +13,15 @@ HostSet::HostSet(std::vector<HostId> hosts) : hosts_(std::move(hosts)) {
 }
 
 bool HostSet::contains(HostId host) const {
-    return std::binary_search(hosts_.begin(), hosts_.end(), host);
+    return std::binary_search(hosts_.begin(), hosts_.end(), host) ||
+           (host != whole_host(host) && contains(whole_host(host)));
 }
 
 std::string to_string(const HostSet& hosts) {
     std::string text = "{";
     for (const HostId host : hosts.hosts_) {
-        text += fmt::format("{}{}", text.size() == 1 ? "" : ", ", host.value());
+        text += fmt::format("{}{}", text.size() == 1 ? "" : ", ", whole_host(host).value());
+        if (host != whole_host(host)) text += fmt::format(".{}", host.value() >> kHostIdBits);
     }
     return text + "}";
 }

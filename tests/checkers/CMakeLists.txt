@@ -140,6 +140,7 @@ assize_test(
   attribution/trackers_test.cpp
   caveats/corrupt_record_test.cpp
   caveats/damaged_messages_test.cpp
+  caveats/invented_answer_test.cpp
   caveats/groups_test.cpp
   caveats/producers_test.cpp
   caveats/reused_sequences_test.cpp

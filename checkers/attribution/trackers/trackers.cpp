@@ -6,6 +6,7 @@ namespace assize::checkers {
 
 void Trackers::add_to(Router& router) {
     router.add(damaged_messages);
+    router.add(invented_errors);
     router.add(node_failures);
     router.add(client_failures);
     router.add(metadata_answers);

@@ -3,6 +3,7 @@
 #include "checkers/attribution/trackers/blocked_registrations.h"
 #include "checkers/attribution/trackers/client_failures.h"
 #include "checkers/attribution/trackers/damaged_messages.h"
+#include "checkers/attribution/trackers/invented_errors.h"
 #include "checkers/attribution/trackers/late_heartbeats.h"
 #include "checkers/attribution/trackers/metadata_answers.h"
 #include "checkers/attribution/trackers/node_failures.h"
@@ -28,6 +29,7 @@ struct Trackers {
 
     const RunState& run;
     DamagedMessages damaged_messages{run.trace()};
+    InventedErrors invented_errors{run.trace()};
     NodeFailures node_failures{run.trace()};
     ClientFailures client_failures{run};
     MetadataAnswers metadata_answers = {};

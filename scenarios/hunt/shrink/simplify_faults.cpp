@@ -54,6 +54,8 @@ std::optional<FaultAction> only_nth(const FaultAction& action, std::uint64_t nth
     if (const auto* message = std::get_if<fault::Message>(&action); message && !message->nth) {
         fault::Message one = *message;
         one.nth = nth;
+        one.count.reset();
+        one.chance.reset();
         return one;
     }
     if (const auto* disk = std::get_if<fault::Disk>(&action); disk && !disk->fault.when.only()) {

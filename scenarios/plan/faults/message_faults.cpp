@@ -4,12 +4,43 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <utility>
 
 #include "model/wire/api_key.h"
 #include "model/zookeeper/protocol.h"
 #include "model/zookeeper/zab/packet.h"
+#include "scenarios/plan/faults/api_errors.h"
 
 namespace assize::scenarios::fault {
+
+namespace {
+
+/// An empty key stands for any API of the table.
+std::string apis_with_selector(std::string_view key) {
+    std::vector<std::string_view> names;
+    for (const ApiErrors& each : all_api_errors()) {
+        if (key.empty() || each.has_selector(key)) names.push_back(to_string(each.api));
+    }
+    return fmt::format("{}", fmt::join(names, ", "));
+}
+
+void check_error(const Message& message, KeyErrors& found) {
+    const ApiErrors* api = find_api_errors(message.api);
+    if (!api) {
+        return found.push_back(
+            {"api", fmt::format("{} cannot be answered with an error; these requests can: {}",
+                                message.api, apis_with_selector(""))});
+    }
+    if (message.error && api->find(*message.error)) return;
+    const std::string known = fmt::format("{}", fmt::join(api->names(), ", "));
+    if (!message.error) {
+        return found.push_back({"", fmt::format("the key 'error' is missing: one of {}", known)});
+    }
+    found.push_back({"error", fmt::format("Kafka never answers {} with '{}', but with {}",
+                                          message.api, *message.error, known)});
+}
+
+}  // namespace
 
 const std::vector<std::string>& api_names() {
     static const std::vector<std::string> kNames = [] {
@@ -39,9 +70,6 @@ const std::vector<std::string>& api_names() {
 }
 
 KeyErrors Message::errors() const {
-    constexpr std::array<std::string_view, 6> kTransactionalApis = {
-        "Produce",         "InitProducerId",  "AddPartitionsToTxn",
-        "AddOffsetsToTxn", "TxnOffsetCommit", "EndTxn"};
     KeyErrors found;
     if (fate == Fate::kDelay && by == sim::Duration::zero()) {
         found.push_back({"", "the key 'by' is missing: the duration of the delay"});
@@ -49,11 +77,22 @@ KeyErrors Message::errors() const {
     if (fate != Fate::kDelay && by != sim::Duration::zero()) {
         found.push_back({"by", "'by' is only allowed with fate = \"delay\""});
     }
-    if (transactional_id && std::ranges::count(kTransactionalApis, api) == 0) {
-        found.push_back({"transactional_id",
-                         fmt::format("{} has no transactional id; the requests with one are {}",
-                                     api, fmt::join(kTransactionalApis, ", "))});
+    if (fate != Fate::kError && error) {
+        found.push_back({"error", "'error' is only allowed with fate = \"error\""});
     }
+    if (topic && partition) found.push_back({"topic", "'partition' already names the topic"});
+    if (std::ranges::count(api_names(), api) == 0) return found;  // The key reports that.
+    const bool is_of_kafka = !api.starts_with(kZooKeeperApi) && !api.starts_with(kZabApi);
+    if (client_id && !is_of_kafka) found.push_back({"client_id", api + " has no client.id"});
+    const ApiErrors* own = find_api_errors(api);
+    for (const auto& [key, value] :
+         {std::pair("topic", &topic), std::pair("partition", &partition),
+          std::pair("group", &group), std::pair("transactional_id", &transactional_id)}) {
+        if (!*value || (own && own->has_selector(key))) continue;
+        found.push_back({key, fmt::format("{} cannot be selected by '{}'; these requests can: {}",
+                                          api, key, apis_with_selector(key))});
+    }
+    if (fate == Fate::kError) check_error(*this, found);
     return found;
 }
 

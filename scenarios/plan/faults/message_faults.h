@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "scenarios/plan/faults/keys.h"
+#include "sim/random.h"
 #include "sim/time.h"
 
 namespace assize::scenarios::fault {
@@ -31,22 +32,33 @@ const std::vector<std::string>& api_names();
 struct Message {
     static constexpr FaultKind kKind{
         .name = "message",
-        .meaning = "messages of one kind are dropped, delayed, held or corrupted",
+        .meaning =
+            "messages of one kind are dropped, delayed, held, corrupted or answered with an error",
         .example = R"(message = { api = "Produce", side = "response", nth = 1, fate = "drop" })",
         .area = FaultArea::kNetwork,
         .lasting = Lasting::kUntilEnd};
     enum class Side : std::uint8_t { kRequest, kResponse };
-    enum class Fate : std::uint8_t { kDrop, kDelay, kHold, kCorrupt };
+    enum class Fate : std::uint8_t { kDrop, kDelay, kHold, kCorrupt, kError };
     static constexpr std::array<std::string_view, 2> kSides = {"request", "response"};
-    static constexpr std::array<std::string_view, 4> kFates = {"drop", "delay", "hold", "corrupt"};
+    static constexpr std::array<std::string_view, 5> kFates = {"drop", "delay", "hold", "corrupt",
+                                                               "error"};
     std::string api;  // "Produce"
     Side side = Side::kRequest;
     std::vector<Target> from = {};  // Empty: any sender.
     std::vector<Target> to = {};
-    std::optional<std::string> transactional_id = std::nullopt;  // In the request.
-    std::optional<std::uint64_t> nth = std::nullopt;             // From 1; none: all of them.
+    // The request must name these. None: any.
+    std::optional<std::string> client_id = std::nullopt;
+    std::optional<std::string> topic = std::nullopt;
+    std::optional<std::string> partition = std::nullopt;  // "orders-0"
+    std::optional<std::string> group = std::nullopt;
+    std::optional<std::string> transactional_id = std::nullopt;
+    // From the nth selected message on, each is affected by `chance`, until `count` were.
+    std::optional<std::uint64_t> nth = std::nullopt;    // From 1.
+    std::optional<std::uint64_t> count = std::nullopt;  // None: 1 with `nth`, else no limit.
+    std::optional<sim::Chance> chance = std::nullopt;
     Fate fate = Fate::kDrop;
-    sim::Duration by = sim::Duration::zero();  // The delay of Fate::kDelay.
+    sim::Duration by = sim::Duration::zero();         // The delay of Fate::kDelay.
+    std::optional<std::string> error = std::nullopt;  // Kafka's name, with Fate::kError.
     static void keys(auto add) {
         add(Key<&Message::api, as::Api>{
             "api", "Kafka's name for the request: Produce, Fetch ...; or a message of ZooKeeper",
@@ -55,13 +67,24 @@ struct Message {
             "side", "the type of the message; default: \"request\""});
         add(Key<&Message::from, as::Targets>{"from", "the sender; default: any"});
         add(Key<&Message::to, as::Targets>{"to", "the receiver; default: any"});
+        add(Key<&Message::client_id, as::Text>{"client_id", "only messages of this client.id"});
+        add(Key<&Message::topic, as::Topic>{"topic", "only requests that name this topic"});
+        add(Key<&Message::partition, as::Partition>{
+            "partition", "only requests that name this partition, such as orders-0"});
+        add(Key<&Message::group, as::Group>{"group", "only requests that name this group"});
         add(Key<&Message::transactional_id, as::TransactionalId>{
-            "transactional_id", "only messages with this transactional id; default: all messages"});
+            "transactional_id", "only requests that name this transactional id"});
         add(Key<&Message::nth, as::Number<std::uint64_t, 1, 1'000'000'000>>{
             "nth", "only the nth message since the fault began, from 1; default: all"});
+        add(Key<&Message::count, as::Number<std::uint64_t, 1, 1'000'000'000>>{
+            "count", "only so many messages, from the first or the nth"});
+        add(Key<&Message::chance, as::Chance>{
+            "chance", "the chance that a message is affected; default: 100%"});
         add(Key<&Message::fate, as::Word<Fate, kFates>>{
             "fate", "the effect; \"hold\" keeps the message until the fault ends", kRequired});
         add(Key<&Message::by, as::Duration<0>>{"by", "the duration of a delay"});
+        add(Key<&Message::error, as::Text>{
+            "error", "with fate = \"error\": Kafka's name of the error, such as NOT_COORDINATOR"});
     }
     KeyErrors errors() const;
     bool operator==(const Message&) const = default;

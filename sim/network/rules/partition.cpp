@@ -27,8 +27,12 @@ std::string Partition::describe() const {
 }
 
 Reachability Ring::passage(HostId from, HostId to) const {
-    const auto a = std::find(circle_.begin(), circle_.end(), from);
-    const auto b = std::find(circle_.begin(), circle_.end(), to);
+    const auto place_of = [this](HostId host) {
+        return std::ranges::find_if(
+            circle_, [host](HostId each) { return each == host || each == whole_host(host); });
+    };
+    const auto a = place_of(from);
+    const auto b = place_of(to);
     if (a == circle_.end() || b == circle_.end()) return Reachability::kOpen;
     const auto distance = static_cast<std::size_t>(a < b ? b - a : a - b);
     const bool neighbours = distance <= 1 || distance == circle_.size() - 1;

@@ -20,7 +20,7 @@ Endpoints::Endpoints(Simulation& simulation, RuleSet& rules, LinkProfile usual)
     : simulation_(simulation),
       rules_(rules),
       links_(std::move(usual), simulation.random("network")),
-      transport_(simulation, rules, tcp_states_, *this) {}
+      transport_(simulation, rules, links_, tcp_states_, *this) {}
 
 // --- Calls of processes -------------------------------------------------------------------
 
@@ -210,8 +210,8 @@ void Endpoints::on_power_loss(HostId host) {
 std::size_t Endpoints::reset_between(const HostSet& some, const HostSet& others) {
     std::size_t count = 0;
     tcp_states_.for_each([&](TcpState& tcp_state) {
-        const HostId client = tcp_state.end(Side::kClient).address.host;
-        const HostId server = tcp_state.end(Side::kServer).address.host;
+        const HostId client = tcp_state.end(Side::kClient).part;
+        const HostId server = tcp_state.end(Side::kServer).part;
         const bool between = (some.contains(client) && others.contains(server)) ||
                              (some.contains(server) && others.contains(client));
         if (!between) return;

@@ -1,6 +1,7 @@
 #include "sim/network/tcp/packet_transport.h"
 
 #include <algorithm>
+#include <tuple>
 #include <utility>
 
 #include "sim/invariant.h"
@@ -40,15 +41,15 @@ void flip_bits(std::vector<std::byte>& bytes, const std::vector<std::uint64_t>& 
 
 void PacketTransport::send(TcpState& tcp_state, Side sender, Packet packet) {
     Direction& direction = tcp_state.from(sender);
-    Link& link = *direction.link;
+    Link* link = direction.link;
     const std::size_t bytes = packet.bytes.size();  // Dropped bytes use bandwidth, too.
     Slowdown slowdown;
     Duration delay = Duration::zero();
     if (!rules_.empty()) [[unlikely]] {
-        if (!link.is_loopback()) slowdown = rules_.slowdown(link.from, link.to);
+        if (!link->is_loopback()) std::tie(link, slowdown) = slowed_link(tcp_state, sender);
         if (packet.segment == Segment::kData) delay = judge(tcp_state, sender, packet);
     }
-    const Link::PacketTimes flight = link.send(simulation_.now(), bytes, slowdown);
+    const Link::PacketTimes flight = link->send(simulation_.now(), bytes, slowdown);
     packet.departs = flight.departs;
     packet.due = flight.arrives + delay;
     const bool first = direction.stream.nothing_in_flight();
@@ -57,10 +58,24 @@ void PacketTransport::send(TcpState& tcp_state, Side sender, Packet packet) {
     if (first) arm(tcp_state, sender, due);
 }
 
+// A part with less bandwidth than its host has a link of its own, where no other part waits for it.
+std::pair<Link*, Slowdown> PacketTransport::slowed_link(TcpState& tcp_state, Side sender) {
+    Link* link = tcp_state.from(sender).link;
+    const HostId from = tcp_state.end(sender).part;
+    const HostId to = tcp_state.end(opposite(sender)).part;
+    const Slowdown slowdown = rules_.slowdown(from, to);
+    const bool is_apart =
+        slowdown.bandwidth_divisor > 1 &&
+        slowdown.bandwidth_divisor != rules_.slowdown(link->from, link->to).bandwidth_divisor;
+    return {is_apart ? &links_.between(from, to) : link, slowdown};
+}
+
 // Returns the delay that the rules add.
 Duration PacketTransport::judge(TcpState& tcp_state, Side sender, Packet& packet) {
-    const FrameInTransit frame{.from = tcp_state.end(sender).address,
-                               .to = tcp_state.end(opposite(sender)).address,
+    const End& from = tcp_state.end(sender);
+    const End& to = tcp_state.end(opposite(sender));
+    const FrameInTransit frame{.from = {from.part, from.address.port},
+                               .to = {to.part, to.address.port},
                                .bytes = packet.bytes,
                                .message = *packet.message,
                                .connection = tcp_state.number};
@@ -92,7 +107,7 @@ bool PacketTransport::look_at_first(TcpState& tcp_state, Side sender) {
         arm(tcp_state, sender, packet.due);
         return false;
     }
-    switch (passage(*direction.link, packet)) {
+    switch (passage(tcp_state, sender, packet)) {
         case Reachability::kOpen:
             if (direction.link->receiver && !packet.passed) [[unlikely]] {
                 packet.passed = true;
@@ -107,10 +122,14 @@ bool PacketTransport::look_at_first(TcpState& tcp_state, Side sender) {
     return true;
 }
 
-Reachability PacketTransport::passage(const Link& link, const Packet& packet) const {
+Reachability PacketTransport::passage(TcpState& tcp_state, Side sender,
+                                      const Packet& packet) const {
+    const Link& link = *tcp_state.from(sender).link;
     if (!rules_.empty()) [[unlikely]] {
         const Reachability passage =
-            link.is_loopback() ? Reachability::kOpen : rules_.passage(link.from, link.to);
+            link.is_loopback()
+                ? Reachability::kOpen
+                : rules_.passage(tcp_state.end(sender).part, tcp_state.end(opposite(sender)).part);
         if (passage != Reachability::kOpen) return passage;
         if (packet.held && rules_.holds(*packet.message)) return Reachability::kStalled;
     }

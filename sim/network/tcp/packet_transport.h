@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <utility>
 
 #include "sim/id.h"
 #include "sim/network/rule_set.h"
@@ -36,10 +37,11 @@ public:
 /// measured latency.
 class PacketTransport {
 public:
-    PacketTransport(Simulation& simulation, RuleSet& rules, Slab<TcpState>& tcp_states,
-                    PacketHandler& arrivals)
+    PacketTransport(Simulation& simulation, RuleSet& rules, Links& links,
+                    Slab<TcpState>& tcp_states, PacketHandler& arrivals)
         : simulation_(simulation),
           rules_(rules),
+          links_(links),
           tcp_states_(tcp_states),
           packet_handler_(arrivals) {}
 
@@ -61,7 +63,8 @@ public:
 private:
     static void on_alarm(void* transport, std::uint64_t packed) noexcept;
     bool look_at_first(TcpState& tcp_state, Side sender);
-    Reachability passage(const Link& link, const Packet& packet) const;
+    Reachability passage(TcpState& tcp_state, Side sender, const Packet& packet) const;
+    std::pair<Link*, Slowdown> slowed_link(TcpState& tcp_state, Side sender);
     /// Requires: the host knows the sender.
     void lose_for_now(TcpState& tcp_state, Side sender);
 
@@ -72,6 +75,7 @@ private:
 
     Simulation& simulation_;
     RuleSet& rules_;
+    Links& links_;
     Slab<TcpState>& tcp_states_;
     PacketHandler& packet_handler_;
 };

@@ -29,10 +29,11 @@ enum class Phase : std::uint8_t {
 
 /// One end of a connection, as its host sees it.
 struct End {
-    End(TcpState& of, Address at) : tcp_state(of), address(at) {}
+    End(TcpState& of, Address at) : tcp_state(of), address(at), part(at.host) {}
 
     TcpState& tcp_state;
     const Address address;
+    HostId part;  // The host as rules see it: all of it, or a part.
     Phase phase = Phase::kUnknown;
     bool end_sent = false;      // Ended sending.
     bool end_arrived = false;   // Its end of stream has arrived at the other side.

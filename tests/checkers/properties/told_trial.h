@@ -146,6 +146,10 @@ public:
             {.changed = sim::Changed::kYes,
              .subjects = {{"records", name, begin, end}, {"leader_epoch", name, 0, 1}}});
     }
+    template <class F>
+    sim::EventId tell_about(std::string_view process, const F& fact, const sim::About& about) {
+        return trace_.emit(now_, emitter(process), fact, about);
+    }
     sim::HostId host(std::string_view process);
     CheckerSet& judge() { return judge_; }
     sim::Trace& trace() { return trace_; }

@@ -137,6 +137,13 @@ FaultAction message() {
     if (flag()) message.nth = static_cast<std::uint64_t>(number(1, 100));
     if (message.api == "Produce" && flag()) message.transactional_id = "accounting-2";
     message.fate = pick<Fate>({Fate::kDrop, Fate::kDelay, Fate::kHold, Fate::kCorrupt});
+    if (flag()) message.client_id = "east";
+    if (flag()) message.count = static_cast<std::uint64_t>(number(1, 100));
+    if (flag()) message.chance = sim::Chance::per_million(12'500);
+    if (message.api != "AlterPartition" && flag()) {
+        message.fate = Fate::kError;
+        message.error = "NOT_LEADER_OR_FOLLOWER";
+    }
     if (message.fate == Fate::kDelay) message.by = duration(Duration::seconds(9));
     return message;
 }

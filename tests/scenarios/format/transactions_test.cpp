@@ -173,7 +173,8 @@ TEST(Messages, CanBePickedByTransaction) {
               "s.toml:33:48: there is no transactional id 'accounting'; there are accounting-1, "
               "accounting-2\n");
     EXPECT_EQ(message("api = \"Fetch\", transactional_id = \"accounting-1\""),
-              "s.toml:33:47: Fetch has no transactional id; the requests with one are Produce, "
+              "s.toml:33:47: Fetch cannot be selected by 'transactional_id'; these requests can: "
+              "Produce, FindCoordinator, "
               "InitProducerId, AddPartitionsToTxn, AddOffsetsToTxn, TxnOffsetCommit, EndTxn\n");
 }
 

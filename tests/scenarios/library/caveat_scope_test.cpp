@@ -253,6 +253,7 @@ const std::vector<Pairing> kPairings{
     {"ignored-sync", kDuring, {kDirtyRead, kStuckGroup, kTwoOwners}},
     {"ignored-sync", kAfter, {kDuplicate, kLoss, kSkip}},
     {"internal-topic-needs-more-brokers", kAfter, {kSkip}},
+    {"invented-answer", kAfter, {kDirtyRead, kDuplicate, kLoss, kRepeat, kSkip}},
     {"late-attempt-after-lost-write", kAfter, {kSkip}},
     {"late-broker-registration", kAfter, {kSkip}},
     {"late-end-txn", kAfter, {kDirtyRead, kRepeat}},

@@ -13,12 +13,13 @@ assize_test(
   plans.cpp
   producer_workload_test.cpp
   recorded.cpp
+  request_items_test.cpp
   run_test.cpp
   transactional_workload_test.cpp
-  transactional_id_test.cpp
   pipeline_workload_test.cpp
   zookeeper_fault_test.cpp
   DEPENDS
+  assize_all_messages
   assize::scenarios)
 
 assize_test(

@@ -138,6 +138,7 @@ void PartitionLog::set_log_start(Offset start, LogStartReason reason) {
                       .reason = reason},
         {.changed = sim::Changed::kYes, .subjects = {records(log_start_offset_, start)}});
     log_start_offset_ = start;
+    if (log_start_listener_) log_start_listener_();
     emit_last_stable_offset();
 }
 

@@ -2,10 +2,12 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <span>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "model/log/disk_files.h"
@@ -147,6 +149,10 @@ public:
     /// rose. Fails: kOffsetOutOfRange if `start` is above the high watermark.
     Result<bool> maybe_increment_log_start_offset(sim::Fiber& fiber, Offset start,
                                                   LogStartReason reason);
+    /// Sets the function that is called after the log start was raised. It must not wait.
+    void set_log_start_listener(std::function<void()> listener) {
+        log_start_listener_ = std::move(listener);
+    }
 
     // --- Reading.
 
@@ -313,6 +319,7 @@ private:
     PendingVerifications verifications_;
     std::optional<Offset> stated_stable_;  // The last stable offset, if stated as not the highest.
 
+    std::function<void()> log_start_listener_;
     Offset log_start_offset_{0};
     Offset log_end_offset_{0};
     Offset high_watermark_{0};

@@ -5,6 +5,7 @@ assize_sources(
   add_partitions_to_txn_manager.h
   alter_partition_manager.h
   fetch_session.h
+  fetch_set.h
   fetch_types.h
   follower_session.h
   follower_truncation.h
@@ -28,6 +29,7 @@ assize_sources(
   add_partitions_to_txn_manager.cpp
   alter_partition_manager.cpp
   fetch_session.cpp
+  fetch_set.cpp
   follower_session.cpp
   follower_truncation.cpp
   isr_state.cpp

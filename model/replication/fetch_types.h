@@ -18,6 +18,8 @@ namespace assize::model::replication {
 struct FollowerIdentity {
     BrokerId broker;
     std::optional<BrokerEpoch> epoch;
+
+    bool operator==(const FollowerIdentity&) const = default;
 };
 
 /// Identification of topics in a fetch: by id since version 13.
@@ -35,6 +37,7 @@ struct FetchParams {
     std::optional<std::string> client_rack = std::nullopt;
 
     bool is_follower() const { return follower.has_value(); }
+    bool operator==(const FetchParams&) const = default;
 };
 
 /// The parameters of a fetch for one partition.
@@ -63,6 +66,13 @@ struct FetchedPartition {
     std::int64_t size_read = 0;  // Counts against the limits of the fetch: see FetchData.
     /// False if the broker's metadata had no such partition when the fetch arrived.
     bool is_known = true;
+
+    /// Returns the end of the visible records at the time of the read. Requires: no error.
+    Offset visible_end(log::FetchIsolation isolation) const {
+        if (isolation == log::FetchIsolation::kLogEnd) return *log_end;
+        return isolation == log::FetchIsolation::kHighWatermark ? *high_watermark
+                                                                : *last_stable_offset;
+    }
 };
 
 }  // namespace assize::model::replication

@@ -5,28 +5,27 @@
 
 namespace assize::model::replication {
 
-void FollowerSession::ask(const Wanted& wanted, wire::FetchRequest& request) {
+void FollowerSession::ask(const Changes& changes, wire::FetchRequest& request) {
     request.session_id = id_;
     request.session_epoch = epoch_;
-    if (epoch_ == 0) known_.clear();
-    auto known = known_.begin();
-    const auto forget_next = [&] {
-        wire::topic_in(request.forgotten_topics_data, known->first.first,
-                       &wire::FetchRequest::ForgottenTopicsData::topic_id)
-            .partitions.push_back(known->first.second);
-        ++known;
+    const auto list = [&](const Key& key, const Asked& asked) {
+        wire::topic_in(request.topics, key.first, &wire::FetchRequest::Topic::topic_id)
+            .partitions.push_back(asked);
     };
-    for (const auto& [key, asked] : wanted) {
-        while (known != known_.end() && known->first < key) forget_next();
-        const bool is_known = known != known_.end() && known->first == key;
-        if (!is_known || known->second != asked) {
-            wire::topic_in(request.topics, key.first, &wire::FetchRequest::Topic::topic_id)
-                .partitions.push_back(asked);
+    const bool is_full = epoch_ == 0;
+    for (const auto& [key, asked] : changes) {
+        if (asked) {
+            const auto [known, is_new] = known_.try_emplace(key, *asked);
+            if (!is_full && (is_new || known->second != *asked)) list(key, *asked);
+            known->second = *asked;
+        } else if (known_.erase(key) > 0 && !is_full) {
+            wire::topic_in(request.forgotten_topics_data, key.first,
+                           &wire::FetchRequest::ForgottenTopicsData::topic_id)
+                .partitions.push_back(key.second);
         }
-        if (is_known) ++known;
     }
-    while (known != known_.end()) forget_next();
-    known_ = wanted;
+    if (!is_full) return;
+    for (const auto& [key, asked] : known_) list(key, asked);
 }
 
 bool FollowerSession::on_response(const wire::FetchResponse& response) {

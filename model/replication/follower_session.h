@@ -1,6 +1,8 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
+#include <optional>
 #include <utility>
 #include <vector>
 
@@ -17,10 +19,11 @@ class FollowerSession {
 public:
     using Key = std::pair<Uuid, std::int32_t>;  // Topic and partition.
     using Asked = wire::FetchRequest::Topic::Partition;
-    using Wanted = std::vector<std::pair<Key, Asked>>;  // Sorted by key.
+    /// Sorted by key. Unset for a partition that is no longer wanted.
+    using Changes = std::vector<std::pair<Key, std::optional<Asked>>>;
 
-    /// Adds the wanted partitions to the request, or only those that changed.
-    void ask(const Wanted& wanted, wire::FetchRequest& request);
+    /// Applies the changes. Lists in the request those that have an effect, or all partitions.
+    void ask(const Changes& changes, wire::FetchRequest& request);
     /// Updates the session. Returns true if the partitions of the response can be used.
     bool on_response(const wire::FetchResponse& response);
     /// Called if there was no response: the next request begins a new session.
@@ -32,9 +35,9 @@ public:
     std::int32_t epoch() const { return epoch_; }
 
 private:
-    std::int32_t id_ = 0;     // 0: none yet.
-    std::int32_t epoch_ = 0;  // Of the next request. 0: begins a session and closes `id_`.
-    Wanted known_;            // The partitions in the session once the last request arrives.
+    std::int32_t id_ = 0;         // 0: none yet.
+    std::int32_t epoch_ = 0;      // Of the next request. 0: begins a session and closes `id_`.
+    std::map<Key, Asked> known_;  // The partitions in the session once the last request arrives.
 };
 
 }  // namespace assize::model::replication

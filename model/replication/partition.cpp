@@ -1,5 +1,6 @@
 #include "model/replication/partition.h"
 
+#include <iterator>
 #include <utility>
 
 #include "model/facts/replication.h"
@@ -26,7 +27,9 @@ Partition::Partition(TopicPartition partition, Uuid topic_id, const PartitionCon
       topic_id_text_(to_string(topic_id)),
       name_(context.incarnation.process().simulation().trace().intern(to_string(partition_))) {}
 
-Partition::~Partition() = default;
+Partition::~Partition() {
+    end_idle();
+}
 
 Role Partition::role() const {
     if (std::holds_alternative<LeaderState>(role_)) return Role::kLeader;
@@ -45,7 +48,7 @@ Partition::Result<Partition::RoleChange> Partition::become_leader(
     const auto turn = turn_.lock(fiber);
     if (stopped_) return sim::Failure(*stopped_);
     if (!is_newer(registration)) return RoleChange{};
-    log_ = std::move(log);
+    begin_role_change(std::move(log));
     if (is_leader() && registration.leader_epoch == leader_epoch_) {
         continue_leading(registration, fiber.wall_time());
         return RoleChange{};
@@ -112,7 +115,7 @@ Partition::Result<Partition::RoleChange> Partition::become_follower(
     const auto turn = turn_.lock(fiber);
     if (stopped_) return sim::Failure(*stopped_);
     if (!is_newer(registration)) return RoleChange{};
-    log_ = std::move(log);
+    begin_role_change(std::move(log));
     const bool goes_on = role() == Role::kFollower && registration.leader_epoch == leader_epoch_;
     learn(registration);
     if (goes_on) return RoleChange{};
@@ -130,6 +133,7 @@ Partition::Result<Partition::RoleChange> Partition::become_follower(
 
 void Partition::stop(wire::ErrorCode answer_from_now_on) {
     if (stopped_) return;
+    end_idle();
     const Offset end = log_ ? log_->log_end_offset() : Offset(0);
     emit(ReplicaStopped{.broker = context_.broker,
                         .topic_id = topic_id_text_,
@@ -146,6 +150,16 @@ bool Partition::is_newer(const metadata::PartitionRegistration& registration) co
         return registration.partition_epoch > partition_epoch_;
     }
     return registration.leader_epoch > leader_epoch_;
+}
+
+void Partition::begin_role_change(std::shared_ptr<log::PartitionLog> log) {
+    end_idle();
+    if (log_ == log) return;
+    log_ = std::move(log);
+    // Retention moves the log start without a call of the partition.
+    log_->set_log_start_listener([weak = weak_from_this()] {
+        if (const auto self = weak.lock()) self->end_idle();
+    });
 }
 
 void Partition::learn(const metadata::PartitionRegistration& registration) {
@@ -169,12 +183,28 @@ Offset Partition::visible_end(log::FetchIsolation isolation) const {
     return Offset(0);
 }
 
-void Partition::add_watch(PartitionWatch& watch, log::FetchIsolation isolation, Offset seen) {
-    watch.set_beyond(seen);
-    switch (isolation) {
-        case log::FetchIsolation::kLogEnd: return log_end_.push_back(watch);
-        case log::FetchIsolation::kHighWatermark: return high_watermark_.push_back(watch);
-        case log::FetchIsolation::kTxnCommitted: return last_stable_.push_back(watch);
+void Partition::add_watch(PartitionWatch& watch, log::FetchIsolation isolation, Offset seen,
+                          std::optional<std::uint64_t> turn) {
+    watch.set(seen, turn ? *turn : ++context_.last_turn);
+    PartitionWatchList& watches = isolation == log::FetchIsolation::kLogEnd ? log_end_
+                                  : isolation == log::FetchIsolation::kHighWatermark
+                                      ? high_watermark_
+                                      : last_stable_;
+    auto place = watches.end();
+    while (place != watches.begin() && std::prev(place)->turn() > watch.turn()) --place;
+    watches.insert(place, watch);
+}
+
+void Partition::add_idle_watch(IdleWatch& watch, const std::optional<FollowerIdentity>& follower) {
+    watch.follower_ = follower ? std::optional(follower->broker) : std::nullopt;
+    idle_.push_back(watch);
+}
+
+void Partition::end_idle() {
+    while (!idle_.empty()) {
+        IdleWatch& watch = idle_.front();
+        watch.unlink();
+        watch.on_change();
     }
 }
 

@@ -49,6 +49,7 @@ struct PartitionContext {
     log::LogManager& logs;
     const IsrEligibility& eligibility;
     IsrProposals& isr_proposals;
+    std::uint64_t& last_turn;  // Of all watches: see Partition::add_watch().
 };
 
 /// The replicas that may answer an OffsetQuery.
@@ -157,8 +158,24 @@ public:
     }
     /// Returns the end of the records that are visible with that isolation.
     Offset visible_end(log::FetchIsolation isolation) const;
-    /// Wakes the watch when records beyond `seen` are visible, or the role changes.
-    void add_watch(PartitionWatch& watch, log::FetchIsolation isolation, Offset seen);
+    /// Wakes the watch when records beyond `seen` are visible, or the role changes. Watches are
+    /// woken in the order of their turns; without one, this watch gets the next.
+    void add_watch(PartitionWatch& watch, log::FetchIsolation isolation, Offset seen,
+                   std::optional<std::uint64_t> turn = std::nullopt);
+
+    // --- Idle fetches, which sessions skip.
+
+    /// Returns true if, until end_idle(), each such fetch finds `found` again and changes nothing
+    /// but the time at which the follower was caught up. That time matters only after end_idle().
+    bool is_idle(const FetchParams& params, const PartitionFetch& fetch,
+                 const FetchedPartition& found) const;
+    /// Notifies the watch at the next end_idle(), or before the next fetch() of `follower`.
+    void add_idle_watch(IdleWatch& watch, const std::optional<FollowerIdentity>& follower);
+    /// Called for the last fetch that a session has skipped.
+    void on_idle_fetch(BrokerId follower, sim::WallInstant at);
+    /// Notifies the idle watches. Called before a change of the role or the ISR and before an
+    /// append as leader; after a change of the log start, of settings, or of the brokers.
+    void end_idle();
 
     // --- Offsets.
 
@@ -207,6 +224,7 @@ private:
 
     // Roles.
     bool is_newer(const metadata::PartitionRegistration& registration) const;
+    void begin_role_change(std::shared_ptr<log::PartitionLog> log);
     void learn(const metadata::PartitionRegistration& registration);
     Result<void> begin_to_lead(sim::Fiber& fiber,
                                const metadata::PartitionRegistration& registration);
@@ -267,6 +285,7 @@ private:
     PartitionWatchList high_watermark_;  // Waiting for the high watermark to advance.
     PartitionWatchList last_stable_;     // Waiting for transactions to end.
     sim::Condition log_start_moved_;     // On any replica, as known by the leader.
+    IdleWatchList idle_;
 };
 
 }  // namespace assize::model::replication

@@ -147,10 +147,37 @@ Partition::Result<std::optional<log::EpochEnd>> Partition::divergence(
     return std::nullopt;
 }
 
+bool Partition::is_idle(const FetchParams& params, const PartitionFetch& fetch,
+                        const FetchedPartition& found) const {
+    const LeaderState* leader = leader_state();
+    if (!leader || turn_.locked()) return false;
+    const Offset end = log_->log_end_offset();
+    // The stable offset and the high watermark are then at the end too, and cannot move.
+    if (fetch.fetch_offset != end || found.last_stable_offset != end) return false;
+    if (found.log_start != log_->log_start_offset() || refuses(params, fetch)) return false;
+    if (const auto diverging = divergence(fetch); !diverging || *diverging) return false;
+    if (!params.follower) return true;
+    const RemoteReplica& remote = *leader->find(params.follower->broker);
+    return metadata::contains(leader->isr().committed(), remote.id()) &&
+           remote.end_offset() == end && remote.broker_epoch() == params.follower->epoch &&
+           remote.log_start() == fetch.log_start.value_or(Offset(0));
+}
+
+void Partition::on_idle_fetch(BrokerId follower, sim::WallInstant at) {
+    std::get<LeaderState>(role_).find(follower)->on_idle_fetch(at);
+}
+
 void Partition::on_follower_fetch(BrokerId follower, const FollowerFetch& fetch) {
     auto* leader = std::get_if<LeaderState>(&role_);
     RemoteReplica* remote = leader ? leader->find(follower) : nullptr;
     if (!remote) return;
+    // An older session of the follower may still skip the partition.
+    for (auto at = idle_.begin(); at != idle_.end();) {
+        IdleWatch& watch = *at++;
+        if (watch.follower_ != follower) continue;
+        watch.unlink();
+        watch.on_change();
+    }
     const bool moved = remote->end_offset() != fetch.fetch_offset;
     const bool log_start_moved = remote->log_start() != fetch.log_start;
     if (moved || remote->broker_epoch() != fetch.broker_epoch) {

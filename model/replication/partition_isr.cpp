@@ -155,6 +155,7 @@ Resend Partition::on_isr_response(const IsrResponse& answer, sim::WallInstant no
                       .isr = answer.isr,
                       .source = IsrSource::kAlterPartition},
          sim::Changed::kYes, log_->high_watermark(), log_->log_end_offset());
+    end_idle();
     isr.commit(answer.isr, answer.partition_epoch);
     partition_epoch_ = answer.partition_epoch;
     maybe_advance_high_watermark(now);

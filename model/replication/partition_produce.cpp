@@ -21,6 +21,7 @@ sim::Result<Partition::Appended, log::AppendError> Partition::append(
     const log::TransactionContext& terms, const log::OnWritten& on_written) {
     const auto turn = turn_.lock(fiber);
     if (const auto error = refusal_to_append(acks)) return sim::Failure(log::AppendError(*error));
+    end_idle();
     const LeaderEpoch epoch = std::get<LeaderState>(role_).epoch();
     const auto info = log_->append_as_leader(fiber, records, epoch, origin, terms, on_written);
     if (!info) return sim::Failure(info.error());

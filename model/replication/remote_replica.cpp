@@ -22,6 +22,10 @@ void RemoteReplica::on_fetch(const FollowerFetch& fetch) {
     broker_epoch_ = fetch.broker_epoch;
 }
 
+void RemoteReplica::on_idle_fetch(sim::WallInstant at) {
+    last_caught_up_ = std::max(last_caught_up_.value_or(at), at);
+}
+
 bool RemoteReplica::is_caught_up(Offset leader_end, sim::WallInstant now,
                                  sim::Duration max_lag) const {
     if (end_offset_ == leader_end) return true;

@@ -36,6 +36,8 @@ public:
     bool has_fetched() const { return last_fetch_.has_value(); }
 
     void on_fetch(const FollowerFetch& fetch);
+    /// Has the effect of a fetch that repeats the last one. Requires: that was from the log end.
+    void on_idle_fetch(sim::WallInstant at);
 
     /// Returns true if it has all records, or had them at most `max_lag` ago. As in Kafka this uses
     /// the wall clock: if the clock is set back, the follower counts as caught up for that much

@@ -3,7 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <vector>
+#include <iterator>
 
 #include "model/facts/replication.h"
 #include "model/log/partition_log.h"
@@ -54,10 +54,9 @@ void ReplicaFetcher::add(std::shared_ptr<Partition> partition, LeaderEpoch epoch
         {.changed = sim::Changed::kYes,
          .subjects = {records_from(*partition, end), epoch_of(*partition, epoch)}});
     const Key key = key_of(*partition);
-    const bool is_new =
-        following_.try_emplace(key, Following{.partition = std::move(partition), .epoch = epoch})
-            .second;
+    const bool is_new = following_.try_emplace(key, changed_, std::move(partition), epoch).second;
     INVARIANT(is_new, "a partition is added to a fetcher twice");
+    changed_.insert(key);
     given_.notify_one();
 }
 
@@ -74,6 +73,7 @@ void ReplicaFetcher::remove(const Partition& partition, std::string_view reason)
                        .reason = reason},
         {.changed = sim::Changed::kYes,
          .subjects = {records_from(partition, end), epoch_of(partition, epoch)}});
+    changed_.insert(found->first);
     following_.erase(found);
 }
 
@@ -98,33 +98,13 @@ void ReplicaFetcher::wait_for_work(sim::Fiber& fiber) {
 }
 
 void ReplicaFetcher::fetch_once(sim::Fiber& fiber) {
-    FollowerSession::Wanted wanted;
-    std::vector<Asked> asked;  // In the same order.
-    wanted.reserve(following_.size());
-    asked.reserve(following_.size());
-    for (const auto& [key, each] : following_) {
-        if (each.not_before > fiber.now()) continue;
-        const bool is_throttled =
-            !each.is_caught_up &&
-            options_.throttle.holds_back(each.partition->partition(), fiber.now());
-        if (is_throttled) continue;
-        const log::PartitionLog& log = *each.partition->log();
-        const auto last_epoch = log.latest_epoch();
-        wanted.emplace_back(
-            key,
-            FollowerSession::Asked{.partition = key.second,
-                                   .current_leader_epoch = each.epoch.value(),
-                                   .fetch_offset = log.log_end_offset().value(),
-                                   .last_fetched_epoch = last_epoch ? last_epoch->value() : -1,
-                                   .log_start_offset = log.log_start_offset().value(),
-                                   .partition_max_bytes = options_.config.replica_fetch_max_bytes});
-        asked.push_back({each.partition, each.epoch, log.log_end_offset()});
-    }
+    const FollowerSession::Changes changes = take_changes(fiber.now());
+    const auto is_wanted = [](const auto& change) { return change.second.has_value(); };
     // All partitions are throttled, and the fetch session has none left.
-    if (wanted.empty() && session_.is_empty()) {
+    if (session_.is_empty() && std::ranges::none_of(changes, is_wanted)) {
         return fiber.sleep(options_.config.replica_fetch_backoff);
     }
-    auto response = client_.call(fiber, request_for(wanted), kFetchVersion);
+    auto response = client_.call(fiber, request_for(changes), kFetchVersion);
     if (!response) {
         session_.on_failure();
         fiber.sleep(options_.config.replica_fetch_backoff);
@@ -133,16 +113,49 @@ void ReplicaFetcher::fetch_once(sim::Fiber& fiber) {
     if (!session_.on_response(*response)) return;
     for (auto& topic : response->responses) {
         for (ResponsePartition& answer : topic.partitions) {
-            const Key key(topic.topic_id, answer.partition_index);
-            const auto found = std::ranges::lower_bound(
-                wanted, key, {}, &FollowerSession::Wanted::value_type::first);
-            if (found == wanted.end() || found->first != key) continue;
-            take(fiber, asked[static_cast<std::size_t>(found - wanted.begin())], answer);
+            const auto found = following_.find({topic.topic_id, answer.partition_index});
+            if (found == following_.end() || !found->second.fetch_offset) continue;
+            const Following& each = found->second;
+            changed_.insert(found->first);
+            take(fiber, {each.partition, each.epoch, *each.fetch_offset}, answer);
         }
     }
 }
 
-wire::FetchRequest ReplicaFetcher::request_for(const FollowerSession::Wanted& wanted) {
+FollowerSession::Changes ReplicaFetcher::take_changes(sim::MonotonicInstant now) {
+    FollowerSession::Changes changes;
+    for (auto key = changed_.begin(); key != changed_.end();) {
+        const auto found = following_.find(*key);
+        Following* each = found == following_.end() ? nullptr : &found->second;
+        changes.emplace_back(*key, each ? ask_for(*each, now) : std::nullopt);
+        // A delay ends, and a throttle begins or ends, without a change of the partition.
+        const bool depends_on_time = each && (!each->fetch_offset || !each->is_caught_up);
+        key = depends_on_time ? std::next(key) : changed_.erase(key);
+    }
+    return changes;
+}
+
+std::optional<FollowerSession::Asked> ReplicaFetcher::ask_for(Following& following,
+                                                              sim::MonotonicInstant now) {
+    following.fetch_offset.reset();
+    if (following.not_before > now) return std::nullopt;
+    Partition& partition = *following.partition;
+    if (!following.is_caught_up && options_.throttle.holds_back(partition.partition(), now)) {
+        return std::nullopt;
+    }
+    if (!following.is_linked()) partition.add_idle_watch(following, std::nullopt);
+    const log::PartitionLog& log = *partition.log();
+    following.fetch_offset = log.log_end_offset();
+    return FollowerSession::Asked{
+        .partition = partition.partition().partition,
+        .current_leader_epoch = following.epoch.value(),
+        .fetch_offset = log.log_end_offset().value(),
+        .last_fetched_epoch = log.latest_epoch().value_or(LeaderEpoch(-1)).value(),
+        .log_start_offset = log.log_start_offset().value(),
+        .partition_max_bytes = options_.config.replica_fetch_max_bytes};
+}
+
+wire::FetchRequest ReplicaFetcher::request_for(const FollowerSession::Changes& changes) {
     wire::FetchRequest request;
     request.replica_state = {.replica_id = options_.broker.value(),
                              .replica_epoch = broker_epoch_.value()};
@@ -150,7 +163,7 @@ wire::FetchRequest ReplicaFetcher::request_for(const FollowerSession::Wanted& wa
                                                     sim::Duration::milliseconds(1));
     request.min_bytes = options_.config.replica_fetch_min_bytes;
     request.max_bytes = options_.config.replica_fetch_response_max_bytes;
-    session_.ask(wanted, request);
+    session_.ask(changes, request);
     return request;
 }
 
@@ -163,8 +176,7 @@ bool ReplicaFetcher::still_follows(const Asked& asked) const {
 }
 
 void ReplicaFetcher::take(sim::Fiber& fiber, const Asked& asked, ResponsePartition& answer) {
-    // The role or the log may have changed since the request was sent.
-    if (!still_follows(asked)) return;
+    // The log may have changed since the request was sent.
     if (asked.partition->log()->log_end_offset() != asked.fetch_offset) return;
     switch (answer.error_code) {
         case ErrorCode::kNone:

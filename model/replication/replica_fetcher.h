@@ -4,6 +4,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string_view>
 #include <utility>
 
@@ -59,23 +60,32 @@ private:
     using Key = FollowerSession::Key;
     using ResponsePartition = wire::FetchResponse::Response::Partition;
 
-    struct Following {
-        std::shared_ptr<Partition> partition;
-        LeaderEpoch epoch;
-        sim::MonotonicInstant not_before = sim::MonotonicInstant::origin();
-        bool is_caught_up = false;  // It had all committed records after the last response.
-    };
     // A partition and its state when the request was sent.
     struct Asked {
         std::shared_ptr<Partition> partition;
         LeaderEpoch epoch;
         Offset fetch_offset;
     };
+    struct Following final : IdleWatch {
+        Following(std::set<Key>& all_changed, std::shared_ptr<Partition> replica, LeaderEpoch in)
+            : changed(all_changed), partition(std::move(replica)), epoch(in) {}
+        ~Following() override { unlink(); }  // Before the partition may be destroyed.
+        void on_change() override { changed.insert(key_of(*partition)); }
+
+        std::set<Key>& changed;
+        const std::shared_ptr<Partition> partition;
+        const LeaderEpoch epoch;
+        sim::MonotonicInstant not_before = sim::MonotonicInstant::origin();
+        bool is_caught_up = false;  // It had all committed records after the last response.
+        std::optional<Offset> fetch_offset;  // Unset if the last request did not include it.
+    };
 
     static Key key_of(const Partition& partition);
     void wait_for_work(sim::Fiber& fiber);
     void fetch_once(sim::Fiber& fiber);
-    wire::FetchRequest request_for(const FollowerSession::Wanted& wanted);
+    FollowerSession::Changes take_changes(sim::MonotonicInstant now);
+    std::optional<FollowerSession::Asked> ask_for(Following& following, sim::MonotonicInstant now);
+    wire::FetchRequest request_for(const FollowerSession::Changes& changes);
 
     void take(sim::Fiber& fiber, const Asked& asked, ResponsePartition& answer);
     void take_records(sim::Fiber& fiber, const Asked& asked, ResponsePartition& answer);
@@ -93,6 +103,7 @@ private:
     BrokerEpoch broker_epoch_;
     rpc::Client client_;
     FollowerSession session_;
+    std::set<Key> changed_;  // The next request is the same as the last for all other partitions.
     std::map<Key, Following> following_;
     sim::Condition given_;
 };

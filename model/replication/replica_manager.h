@@ -16,6 +16,7 @@
 #include "model/metadata/delta.h"
 #include "model/metadata/image.h"
 #include "model/replication/alter_partition_manager.h"
+#include "model/replication/fetch_set.h"
 #include "model/replication/fetch_types.h"
 #include "model/replication/leadership_listener.h"
 #include "model/replication/partition.h"
@@ -56,17 +57,6 @@ struct AppendedPartition {
     std::optional<std::int64_t> log_append_time_ms = std::nullopt;
     std::optional<Offset> log_start = std::nullopt;
     std::vector<log::InvalidRecord> invalid_records = {};  // The reason for the error, if any.
-};
-
-/// One partition of a fetch, with its name.
-struct PartitionToFetch {
-    /// Owned by the caller. Empty if the fetch has only an id, and the name is unknown.
-    std::string_view topic;
-    Uuid topic_id = {};  // Zero if the fetch has only the name.
-    std::int32_t partition = 0;
-    PartitionFetch fetch = {};
-    /// An error with which the partition is answered without a read, like an unknown one.
-    wire::ErrorCode refusal = wire::ErrorCode::kNone;
 };
 
 struct ReplicaManagerOptions {
@@ -163,9 +153,8 @@ public:
 
     /// Reads from each partition, in order, up to max_bytes in total. Waits for min_bytes for at
     /// most max_wait, but not if a partition has an error, diverges, or has a preferred read
-    /// replica.
-    std::vector<FetchedPartition> fetch(sim::Fiber& fiber, const FetchParams& params,
-                                        const std::vector<PartitionToFetch>& partitions);
+    /// replica. The results are in the active entries.
+    void fetch(sim::Fiber& fiber, const FetchParams& params, FetchSet& partitions);
 
     Result<std::optional<log::TimestampedOffset>> list_offset(sim::Fiber& fiber,
                                                               const TopicPartition& partition,
@@ -207,6 +196,7 @@ private:
     bool has_zookeeper() const { return options_.config.release == config::Release::k3_9; }
 
     // Applying metadata.
+    void end_idle();
     void apply_configs(sim::Fiber& fiber, const metadata::MetadataDelta& delta);
     void apply_throttles(const std::string& topic, const config::TopicConfig& config);
     Partition& partition_for(const metadata::LocalPartition& local);
@@ -223,22 +213,20 @@ private:
     // Fetching.
     bool fetch_all(sim::Fiber& fiber, PendingFetch& fetch);
     void wait_for_more(sim::Fiber& fiber, PendingFetch& fetch);
-    FetchedPartition read_again(sim::Fiber& fiber, const PendingFetch& fetch, std::size_t index);
+    FetchedPartition read_again(sim::Fiber& fiber, const PendingFetch& fetch,
+                                const FetchSet::Entry& entry);
     bool fetch_again(sim::Fiber& fiber, PendingFetch& fetch, const std::vector<std::size_t>& woken);
     void fetch_final_read(sim::Fiber& fiber, PendingFetch& fetch);
-    std::vector<std::size_t> wait_for_progress(sim::Fiber& fiber, PendingFetch& fetch,
-                                               WaitingFiber& waiting,
-                                               const std::vector<std::size_t>& to_watch,
-                                               sim::Deadline deadline);
     /// Returns true if the leader's throttle keeps records of a partition from a follower.
     bool holds_back(sim::Fiber& fiber, const Partition& partition, const FetchParams& params);
     void record_traffic(sim::Fiber& fiber, const PendingFetch& fetch);
+    bool selects_replica(const FetchParams& params) const;
     std::optional<BrokerId> preferred_read_replica(const Partition& partition,
                                                    const FetchParams& params,
                                                    const PartitionFetch& fetch) const;
     /// Finds the partition of a fetch. Fails: kInconsistentTopicId if the topic was deleted and
     /// created again.
-    Result<std::shared_ptr<Partition>> find(const PartitionToFetch& asked, TopicsNamed named) const;
+    Result<std::shared_ptr<Partition>> find(const FetchSet::Entry& asked, TopicsNamed named) const;
     wire::ErrorCode missing_partition_error(const metadata::PartitionRegistration* registration,
                                             wire::ErrorCode unknown) const;
 
@@ -249,6 +237,7 @@ private:
     sim::TaskGroup* tasks_ = nullptr;  // Null until started.
     BrokerEpoch broker_epoch_{0};
     metadata::MetadataImage image_;
+    std::uint64_t last_turn_ = 0;  // See PartitionContext.
     std::map<Uuid, Topic> topics_;
     std::map<std::string, Uuid, std::less<>> ids_by_name_;
     std::map<FetcherKey, std::unique_ptr<ReplicaFetcher>> fetchers_;

@@ -13,6 +13,7 @@ void ReplicaManager::apply(sim::Fiber& fiber, const metadata::MetadataDelta& del
                            const metadata::MetadataImage& image) {
     INVARIANT(tasks_, "metadata is applied before the replica manager is started");
     image_ = image;
+    if (!delta.changed_brokers().empty()) end_idle();
     const metadata::LocalChanges changes = metadata::local_changes(delta, options_.broker);
     for (const auto& removed : changes.removed) remove(fiber, removed);
     for (const auto& local : changes.leads) lead(fiber, local);
@@ -22,7 +23,15 @@ void ReplicaManager::apply(sim::Fiber& fiber, const metadata::MetadataDelta& del
 
 void ReplicaManager::update_cache(sim::Fiber& fiber, const metadata::MetadataDelta& delta) {
     image_ = delta.image();
+    end_idle();
     if (!delta.changed_configs().empty()) apply_configs(fiber, delta);
+}
+
+/// Called for metadata that can make any fetch fail: epochs of brokers, and ids in the cache.
+void ReplicaManager::end_idle() {
+    for (const auto& [id, topic] : topics_) {
+        for (const auto& [number, partition] : topic.partitions) partition->end_idle();
+    }
 }
 
 ErrorCode ReplicaManager::remove(sim::Fiber& fiber,
@@ -111,7 +120,8 @@ Partition& ReplicaManager::partition_for(const metadata::LocalPartition& local) 
                                                          .config = options_.config,
                                                          .logs = options_.logs,
                                                          .eligibility = *this,
-                                                         .isr_proposals = isr_proposals_});
+                                                         .isr_proposals = isr_proposals_,
+                                                         .last_turn = last_turn_});
         const config::TopicConfig config =
             metadata::topic_config(image_, local.partition.topic, options_.config);
         partition->set_min_insync_replicas(config.min_insync_replicas);
@@ -189,6 +199,7 @@ void ReplicaManager::apply_configs(sim::Fiber& fiber, const metadata::MetadataDe
         if (partition->log()) partition->log()->set_config(log_config_of(config, options_.config));
         partition->set_min_insync_replicas(config.min_insync_replicas);
         apply_throttles(topic, config);
+        partition->end_idle();
         partition->maybe_advance_high_watermark(fiber.wall_time());
     }
 }

@@ -1,4 +1,5 @@
 #include <algorithm>
+#include <limits>
 #include <utility>
 
 #include "model/log/partition_log.h"
@@ -86,68 +87,62 @@ std::vector<AppendedPartition> ReplicaManager::append(sim::Fiber& fiber,
 
 struct ReplicaManager::PendingFetch {
     const FetchParams& params;
-    const std::vector<PartitionToFetch>& asked;
-    std::vector<std::shared_ptr<Partition>> partitions;  // Null: no replica on this broker.
-    std::vector<FetchedPartition> found;
+    FetchSet& set;
     std::int64_t bytes = 0;
+    WaitingFiber waiting;
+
+    PendingFetch(const FetchParams& fetch_params, FetchSet& partitions)
+        : params(fetch_params), set(partitions) {
+        set.begin_fetch(params);
+    }
+    ~PendingFetch() { set.end_fetch(); }
 
     struct Limit {
         std::int32_t bytes = 0;
         log::MinOneMessage min_one_message = log::MinOneMessage::kNo;
     };
     /// Returns the limits of the next read, given the results so far.
-    Limit limit(std::size_t index) const { return {bytes_left(index), min_one_message()}; }
-
-    std::int32_t bytes_left(std::size_t index) const {
+    Limit limit(const FetchSet::Entry& entry) const {
         // As in Kafka, a negative max_bytes is an error of the first partition alone.
-        const bool is_refused = index == 0 && params.max_bytes < 0;
+        const bool is_refused = params.max_bytes < 0 && set.active().begin()->second == &entry;
         const std::int64_t left =
             is_refused ? -1 : std::max<std::int64_t>(params.max_bytes - bytes, 0);
-        return static_cast<std::int32_t>(
-            std::min<std::int64_t>(left, asked[index].fetch.max_bytes));
-    }
-    log::MinOneMessage min_one_message() const {
-        return bytes == 0 ? log::MinOneMessage::kYes : log::MinOneMessage::kNo;
-    }
-    /// Returns the end of the visible records at the time of the read.
-    Offset seen(std::size_t index) const {
-        const FetchedPartition& each = found[index];
-        switch (params.isolation) {
-            case log::FetchIsolation::kLogEnd: return *each.log_end;
-            case log::FetchIsolation::kHighWatermark: return *each.high_watermark;
-            case log::FetchIsolation::kTxnCommitted: return *each.last_stable_offset;
-        }
-        return Offset(0);
+        return {static_cast<std::int32_t>(std::min<std::int64_t>(left, entry.fetch.max_bytes)),
+                bytes == 0 ? log::MinOneMessage::kYes : log::MinOneMessage::kNo};
     }
     /// Stores a result. Returns true if the response must be sent at once.
-    bool take(std::size_t index, FetchedPartition result) {
-        bytes += result.size_read - found[index].size_read;
-        found[index] = std::move(result);
-        const FetchedPartition& now = found[index];
+    bool take(FetchSet::Entry& entry, FetchedPartition result) {
+        bytes += result.size_read - entry.found.size_read;
+        entry.found = std::move(result);
+        const FetchedPartition& now = entry.found;
         return now.error != ErrorCode::kNone || now.diverging_epoch || now.preferred_read_replica;
+    }
+    void watch(FetchSet::Entry& entry) {
+        if (!entry.replica) return;
+        set.watch(entry);
+        // New records or a role change may have come while other partitions were read.
+        const bool moved = entry.replica->visible_end(params.isolation) > entry.watch->beyond();
+        if (moved || entry.replica->refuses(params, entry.fetch)) entry.watch->wake();
     }
 };
 
-std::vector<FetchedPartition> ReplicaManager::fetch(
-    sim::Fiber& fiber, const FetchParams& params, const std::vector<PartitionToFetch>& partitions) {
-    PendingFetch fetch{.params = params, .asked = partitions, .partitions = {}, .found = {}};
+void ReplicaManager::fetch(sim::Fiber& fiber, const FetchParams& params, FetchSet& partitions) {
+    // These results depend on more than the partition.
+    const bool is_throttled = params.follower && throttles_.leader.has_replicas();
+    if (is_throttled || selects_replica(params) || params.max_bytes < 0) partitions.activate_all();
+    PendingFetch fetch(params, partitions);
     if (!fetch_all(fiber, fetch)) wait_for_more(fiber, fetch);
     if (params.follower) record_traffic(fiber, fetch);
-    return std::move(fetch.found);
 }
 
 void ReplicaManager::wait_for_more(sim::Fiber& fiber, PendingFetch& fetch) {
     const sim::Deadline deadline = fiber.after(fetch.params.max_wait);
-    std::vector<std::size_t> to_watch;
-    to_watch.reserve(fetch.asked.size());
-    for (std::size_t index = 0; index < fetch.asked.size(); ++index) {
-        if (fetch.partitions[index]) to_watch.push_back(index);
-    }
-    WaitingFiber waiting;
-    waiting.make_watches(fetch.asked.size());
+    fetch.set.begin_wait(fetch.waiting, ++last_turn_);
+    for (const auto& [rank, entry] : fetch.set.active()) fetch.watch(*entry);
     for (;;) {
-        to_watch = wait_for_progress(fiber, fetch, waiting, to_watch, deadline);
-        if (to_watch.empty() || fetch_again(fiber, fetch, to_watch)) break;
+        const std::vector<std::size_t> woken = fetch.waiting.wait(fiber, deadline);
+        if (woken.empty() || fetch_again(fiber, fetch, woken)) break;
+        for (const std::size_t rank : woken) fetch.watch(*fetch.set.active().at(rank));
     }
     fetch_final_read(fiber, fetch);
 }
@@ -155,18 +150,17 @@ void ReplicaManager::wait_for_more(sim::Fiber& fiber, PendingFetch& fetch) {
 bool ReplicaManager::fetch_all(sim::Fiber& fiber, PendingFetch& fetch) {
     const FetchParams& params = fetch.params;
     bool answer_at_once = params.max_wait <= sim::Duration::zero();
-    bool knows_any = false;
-    fetch.partitions.reserve(fetch.asked.size());
-    fetch.found.reserve(fetch.asked.size());
-    for (std::size_t index = 0; index < fetch.asked.size(); ++index) {
-        const PartitionToFetch& asked = fetch.asked[index];
-        const auto partition = find(asked, params.topics_named);
-        fetch.found.push_back({.error = ErrorCode::kNone});
-        fetch.partitions.push_back(partition ? *partition : nullptr);
-        if (!partition) {
-            FetchedPartition& found = fetch.found.back();
-            found.error = partition.error();
-            found.is_known = asked.refusal == ErrorCode::kNone &&
+    bool knows_any = fetch.set.has_idle();
+    for (const auto& [rank, active] : fetch.set.active()) {
+        FetchSet::Entry& entry = *active;
+        fetch.set.pass(rank, fiber.wall_time());
+        auto partition = find(entry, params.topics_named);
+        entry.found = {.error = partition ? ErrorCode::kNone : partition.error()};
+        entry.replica = partition ? *std::move(partition) : nullptr;
+        entry.read_from = entry.replica;
+        if (!entry.replica) {
+            FetchedPartition& found = entry.found;
+            found.is_known = entry.refusal == ErrorCode::kNone &&
                              found.error != ErrorCode::kUnknownTopicOrPartition &&
                              found.error != ErrorCode::kUnknownTopicId;
             // An unknown partition does not end the wait for the others.
@@ -175,73 +169,58 @@ bool ReplicaManager::fetch_all(sim::Fiber& fiber, PendingFetch& fetch) {
             continue;
         }
         knows_any = true;
-        const auto preferred = preferred_read_replica(**partition, params, asked.fetch);
+        Partition& replica = *entry.replica;
+        const auto preferred = preferred_read_replica(replica, params, entry.fetch);
         PendingFetch::Limit limit;
-        if (!preferred && !holds_back(fiber, **partition, params)) limit = fetch.limit(index);
-        auto found =
-            (*partition)->fetch(fiber, params, asked.fetch, limit.bytes, limit.min_one_message);
+        if (!preferred && !holds_back(fiber, replica, params)) limit = fetch.limit(entry);
+        auto found = replica.fetch(fiber, params, entry.fetch, limit.bytes, limit.min_one_message);
         if (found.error == ErrorCode::kNone) found.preferred_read_replica = preferred;
-        answer_at_once |= fetch.take(index, std::move(found));
+        answer_at_once |= fetch.take(entry, std::move(found));
     }
+    fetch.set.pass(std::numeric_limits<std::size_t>::max(), fiber.wall_time());
     return answer_at_once || !knows_any || fetch.bytes >= params.min_bytes;
 }
 
 ReplicaManager::Result<std::shared_ptr<Partition>> ReplicaManager::find(
-    const PartitionToFetch& asked, TopicsNamed named) const {
+    const FetchSet::Entry& asked, TopicsNamed named) const {
     if (asked.refusal != ErrorCode::kNone) return sim::Failure(asked.refusal);
-    if (named == TopicsNamed::kByName) return find(asked.topic, asked.partition);
-    auto found = find(asked.topic_id, asked.partition);
-    if (found || found.error() != ErrorCode::kUnknownTopicId || asked.topic.empty()) return found;
-    const metadata::TopicImage* namesake = image_.topics.find(asked.topic);
-    return sim::Failure(namesake && namesake->partition(asked.partition)
+    if (named == TopicsNamed::kByName) return find(asked.name, asked.key.partition);
+    auto found = find(asked.key.topic_id, asked.key.partition);
+    if (found || found.error() != ErrorCode::kUnknownTopicId || asked.name.empty()) return found;
+    const metadata::TopicImage* namesake = image_.topics.find(asked.name);
+    return sim::Failure(namesake && namesake->partition(asked.key.partition)
                             ? ErrorCode::kInconsistentTopicId
                             : ErrorCode::kUnknownTopicOrPartition);
-}
-
-std::vector<std::size_t> ReplicaManager::wait_for_progress(sim::Fiber& fiber, PendingFetch& fetch,
-                                                           WaitingFiber& waiting,
-                                                           const std::vector<std::size_t>& to_watch,
-                                                           sim::Deadline deadline) {
-    const auto isolation = fetch.params.isolation;
-    for (const std::size_t index : to_watch) {
-        Partition& partition = *fetch.partitions[index];
-        PartitionWatch& watch = waiting.watch(index);
-        partition.add_watch(watch, isolation, fetch.seen(index));
-        // New records or a role change may have come while other partitions were read.
-        const bool moved = partition.visible_end(isolation) > fetch.seen(index);
-        if (moved || partition.refuses(fetch.params, fetch.asked[index].fetch)) watch.wake();
-    }
-    return waiting.wait(fiber, deadline);
 }
 
 bool ReplicaManager::fetch_again(sim::Fiber& fiber, PendingFetch& fetch,
                                  const std::vector<std::size_t>& woken) {
     bool answer_at_once = false;
-    for (const std::size_t index : woken) {
-        fetch.bytes -= std::exchange(fetch.found[index].size_read, 0);
-        fetch.found[index].records = {};
-        answer_at_once |= fetch.take(index, read_again(fiber, fetch, index));
+    for (const std::size_t rank : woken) {
+        FetchSet::Entry& entry = *fetch.set.active().at(rank);
+        fetch.bytes -= std::exchange(entry.found.size_read, 0);
+        entry.found.records = {};
+        answer_at_once |= fetch.take(entry, read_again(fiber, fetch, entry));
     }
     return answer_at_once || fetch.bytes >= fetch.params.min_bytes;
 }
 
 void ReplicaManager::fetch_final_read(sim::Fiber& fiber, PendingFetch& fetch) {
-    for (std::size_t index = 0; index < fetch.asked.size(); ++index) {
-        FetchedPartition& found = fetch.found[index];
+    for (const auto& [rank, entry] : fetch.set.active()) {
+        const FetchedPartition& found = entry->found;
         if (found.error != ErrorCode::kNone || !found.records.empty() || found.diverging_epoch) {
             continue;
         }
-        fetch.take(index, read_again(fiber, fetch, index));
+        fetch.take(*entry, read_again(fiber, fetch, *entry));
     }
 }
 
 FetchedPartition ReplicaManager::read_again(sim::Fiber& fiber, const PendingFetch& fetch,
-                                            std::size_t index) {
-    Partition& partition = *fetch.partitions[index];
+                                            const FetchSet::Entry& entry) {
+    Partition& partition = *entry.replica;
     PendingFetch::Limit limit;
-    if (!holds_back(fiber, partition, fetch.params)) limit = fetch.limit(index);
-    return partition.read(fiber, fetch.params, fetch.asked[index].fetch, limit.bytes,
-                          limit.min_one_message);
+    if (!holds_back(fiber, partition, fetch.params)) limit = fetch.limit(entry);
+    return partition.read(fiber, fetch.params, entry.fetch, limit.bytes, limit.min_one_message);
 }
 
 bool ReplicaManager::holds_back(sim::Fiber& fiber, const Partition& partition,
@@ -254,20 +233,21 @@ bool ReplicaManager::holds_back(sim::Fiber& fiber, const Partition& partition,
 }
 
 void ReplicaManager::record_traffic(sim::Fiber& fiber, const PendingFetch& fetch) {
-    for (std::size_t index = 0; index < fetch.found.size(); ++index) {
-        const auto bytes = static_cast<std::int64_t>(fetch.found[index].records.size());
-        if (bytes == 0) continue;
-        throttles_.leader.record(fetch.partitions[index]->partition(), fiber.now(), bytes);
+    for (const auto& [rank, entry] : fetch.set.active()) {
+        const auto bytes = static_cast<std::int64_t>(entry->found.records.size());
+        if (bytes > 0) throttles_.leader.record(entry->replica->partition(), fiber.now(), bytes);
     }
+}
+
+bool ReplicaManager::selects_replica(const FetchParams& params) const {
+    return !params.follower && params.client_rack && !params.client_rack->empty() &&
+           options_.config.replica_selector_class == config::ReplicaSelector::kRackAware;
 }
 
 std::optional<BrokerId> ReplicaManager::preferred_read_replica(const Partition& partition,
                                                                const FetchParams& params,
                                                                const PartitionFetch& fetch) const {
-    if (params.follower || !params.client_rack || params.client_rack->empty()) return std::nullopt;
-    if (options_.config.replica_selector_class != config::ReplicaSelector::kRackAware) {
-        return std::nullopt;
-    }
+    if (!selects_replica(params)) return std::nullopt;
     const LeaderState* leader = partition.leader_state();
     if (!leader) return std::nullopt;
     const auto rack_of = [this](BrokerId broker) {

@@ -28,6 +28,7 @@ public:
     void set_replicas(const std::string& topic, const std::vector<std::string>& replicas,
                       BrokerId self);
 
+    bool has_replicas() const { return !topics_.empty(); }
     /// Returns true if a replica that is not in sync must wait.
     bool holds_back(const TopicPartition& partition, sim::MonotonicInstant now) {
         return applies_to(partition) && quota_.is_exceeded(now);

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <map>
-#include <memory>
 #include <string>
 #include <utility>
 
@@ -42,64 +41,46 @@ FetchParams params_of(const wire::FetchRequest& request, std::int16_t version,
 
 /// Stores the names of topics that a session identifies by id. Once the id is gone, the name shows
 /// whether the topic was created again.
-void learn_names(const metadata::TopicsImage& topics, std::vector<SessionPartition>& partitions) {
-    for (SessionPartition& each : partitions) {
-        if (each.known_name || each.topic_id.is_zero()) continue;
-        const metadata::TopicImage* topic = topics.find(each.topic_id);
-        if (topic) each.known_name = std::make_shared<const std::string>(topic->name);
+void learn_names(const metadata::TopicsImage& topics, FetchSet& partitions) {
+    for (const auto& [rank, each] : partitions.active()) {
+        if (!each->name.empty() || each->key.topic_id.is_zero()) continue;
+        if (const auto* topic = topics.find(each->key.topic_id)) each->name = topic->name;
     }
-}
-
-std::vector<PartitionToFetch> to_fetch(const std::vector<SessionPartition>& partitions) {
-    std::vector<PartitionToFetch> all;
-    all.reserve(partitions.size());
-    for (const SessionPartition& each : partitions) {
-        all.push_back({.topic = each.known_name ? *each.known_name : each.topic,
-                       .topic_id = each.topic_id,
-                       .partition = each.partition,
-                       .fetch = each.fetch});
-    }
-    return all;
 }
 
 /// Sets the refusal of the partitions that the principal may not read. An id without a name is
 /// refused too: its topic might appear while an earlier partition is read.
 void authorize(const Rights& rights, const FetchParams& params, const metadata::TopicsImage& topics,
-               std::vector<PartitionToFetch>& partitions) {
-    if (params.follower) {
-        if (rights.allows_on_cluster(AclOperation::kClusterAction)) return;
-        for (auto& each : partitions) each.refusal = ErrorCode::kTopicAuthorizationFailed;
-        return;
-    }
+               FetchSet& partitions) {
+    if (params.follower && rights.allows_on_cluster(AclOperation::kClusterAction)) return;
+    partitions.activate_all();
     std::map<std::string_view, ErrorCode> denials;  // By topic.
-    for (PartitionToFetch& each : partitions) {
+    for (const auto& [rank, each] : partitions.active()) {
+        if (params.follower) {
+            each->refusal = ErrorCode::kTopicAuthorizationFailed;
+            continue;
+        }
         const bool by_id = params.topics_named == TopicsNamed::kById;
-        const metadata::TopicImage* topic = by_id ? topics.find(each.topic_id) : nullptr;
-        const std::string_view name = topic ? topic->name : each.topic;
+        const metadata::TopicImage* topic = by_id ? topics.find(each->key.topic_id) : nullptr;
+        const std::string_view name = topic ? topic->name : each->name;
         if (by_id && name.empty()) {
-            each.refusal = ErrorCode::kUnknownTopicId;
+            each->refusal = ErrorCode::kUnknownTopicId;
             continue;
         }
         const auto [denial, is_new] = denials.try_emplace(name);
         if (is_new)
             denial->second = denial_of(rights, AclOperation::kRead, ResourceType::kTopic, name);
-        each.refusal = denial->second;
+        each->refusal = denial->second;
     }
 }
 
 /// Returns true if an incremental response must list the partition: its state differs from the last
 /// response.
-bool has_changed(const SessionPartition& known, const FetchedPartition& found) {
+bool has_changed(const FetchSet::Entry& known) {
+    const FetchedPartition& found = known.found;
     return !found.records.empty() || found.error != ErrorCode::kNone || found.diverging_epoch ||
            found.preferred_read_replica || found.high_watermark != known.high_watermark ||
            found.log_start != known.log_start;
-}
-
-void update(SessionPartition& known, const FetchedPartition& found) {
-    // Without a high watermark, the next response lists the partition again.
-    const bool has_error = found.error != ErrorCode::kNone || found.diverging_epoch;
-    known.high_watermark = has_error ? std::nullopt : found.high_watermark;
-    known.log_start = found.log_start;
 }
 
 /// Lists the aborted transactions for read_committed consumers. The list is empty for an unknown
@@ -119,7 +100,8 @@ void put_aborted(const FetchedPartition& found, log::FetchIsolation isolation,
     }
 }
 
-ResponsePartition to_wire(std::int32_t partition, FetchedPartition found,
+/// Takes the records out of `found`.
+ResponsePartition to_wire(std::int32_t partition, FetchedPartition& found,
                           log::FetchIsolation isolation) {
     ResponsePartition answer{.partition_index = partition,
                              .error_code = found.error,
@@ -134,11 +116,11 @@ ResponsePartition to_wire(std::int32_t partition, FetchedPartition found,
         answer.preferred_read_replica = found.preferred_read_replica->value();
     }
     put_aborted(found, isolation, answer);
-    answer.records = std::move(found.records);
+    answer.records = std::exchange(found.records, {});
     return answer;
 }
 
-void put(wire::FetchResponse& response, const SessionPartition& asked, ResponsePartition answer) {
+void put(wire::FetchResponse& response, const FetchSet::Key& asked, ResponsePartition answer) {
     auto& topics = response.responses;
     const bool same = !topics.empty() && topics.back().topic_id == asked.topic_id &&
                       topics.back().topic == asked.topic;
@@ -185,34 +167,25 @@ wire::FetchResponse handle_fetch(sim::Fiber& fiber, ReplicaManager& replicas,
         return response;
     }
     const bool has_level = request.isolation_level == 0 || request.isolation_level == 1;
-    if (!has_level && !context->partitions.empty()) {
+    if (!has_level && !context->partitions->empty()) {
         return refuse(request, version, ErrorCode::kUnknownServerError);
     }
-    std::vector<SessionPartition> asked = std::move(context->partitions);
+    FetchSet& asked = *context->partitions;
     if (context->session) learn_names(replicas.image().topics, asked);
     FetchParams params = params_of(request, version, replicas.config());
     if (params.follower) quota = nullptr;
     if (quota) params.max_bytes = std::min(params.max_bytes, quota->bytes_max);
     params.min_bytes = std::min(params.min_bytes, params.max_bytes);
-    std::vector<PartitionToFetch> partitions = to_fetch(asked);
-    if (rights) authorize(*rights, params, replicas.image().topics, partitions);
-    auto found = replicas.fetch(fiber, params, partitions);
+    if (rights) authorize(*rights, params, replicas.image().topics, asked);
+    replicas.fetch(fiber, params, asked);
 
-    std::vector<bool> goes_last(asked.size());  // Listed last in the next response.
-    const auto answer = [&](std::size_t index) {
-        SessionPartition& each = asked[index];
-        FetchedPartition& result = found[index];
-        goes_last[index] = context->is_full ? !result.is_known : !result.records.empty();
-        const bool is_listed = context->is_full || has_changed(each, result);
-        update(each, result);
-        if (is_listed) {
-            put(response, each, to_wire(each.partition, std::move(result), params.isolation));
-        }
-    };
     // Unknown partitions come last.
     for (const bool is_known : {true, false}) {
-        for (std::size_t index = 0; index < asked.size(); ++index) {
-            if (found[index].is_known == is_known) answer(index);
+        for (const auto& [rank, each] : asked.active()) {
+            if (each->found.is_known != is_known) continue;
+            each->goes_last = context->is_full ? !is_known : !each->found.records.empty();
+            if (!context->is_full && !has_changed(*each)) continue;
+            put(response, each->key, to_wire(each->key.partition, each->found, params.isolation));
         }
     }
     if (quota) response.throttle_time_ms = throttle_time_ms(quota->charge(response));
@@ -228,7 +201,7 @@ wire::FetchResponse handle_fetch(sim::Fiber& fiber, ReplicaManager& replicas,
         response.responses.clear();
         response.error_code = ErrorCode::kInvalidFetchSessionEpoch;
     } else {
-        context->session->remember(std::move(asked), goes_last);
+        asked.remember();
     }
     response.session_id = context->session->id;
     return response;

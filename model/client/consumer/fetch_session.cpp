@@ -6,19 +6,47 @@
 
 namespace assize::model::client {
 
-void FetchSession::begin(wire::FetchRequest& request, const WantedByPartition& wanted) {
+namespace {
+
+bool is_same_fetch(const FetchSession::Wanted& a, const FetchSession::Wanted& b) {
+    return a.topic_id == b.topic_id && a.fetch_offset == b.fetch_offset &&
+           a.leader_epoch == b.leader_epoch && a.bytes_max == b.bytes_max;
+}
+
+}  // namespace
+
+void FetchSession::want(const TopicPartition& partition, const std::optional<Wanted>& wanted) {
+    const auto before = wanted_.find(partition);
+    if (before == wanted_.end()) {
+        if (!wanted) return;
+        sent_.try_emplace(partition);
+        wanted_.emplace(partition, *wanted);
+        return;
+    }
+    sent_.try_emplace(partition, before->second);
+    if (wanted) {
+        before->second = *wanted;
+    } else {
+        wanted_.erase(before);
+    }
+}
+
+void FetchSession::begin(wire::FetchRequest& request) {
     request.session_id = id_;
     request.session_epoch = epoch_;
-    for (const auto& [partition, want] : wanted) {
-        const auto known = known_.find(partition);
-        if (known == known_.end() || known->second != want) add(request, partition, want);
+    if (epoch_ == 0) {
+        sent_.clear();
+        for (const auto& [partition, wanted] : wanted_) add(request, partition, wanted);
     }
-    for (const auto& [partition, known] : known_) {
-        const auto want = wanted.find(partition);
-        const bool gone = want == wanted.end() || want->second.topic_id != known.topic_id;
-        if (gone) forget(request, partition, known.topic_id);
+    for (const auto& [partition, sent] : sent_) {
+        const auto found = wanted_.find(partition);
+        const Wanted* now = found == wanted_.end() ? nullptr : &found->second;
+        if (now && (!sent || !is_same_fetch(*sent, *now))) add(request, partition, *now);
+        if (sent && (!now || now->topic_id != sent->topic_id)) {
+            forget(request, partition, sent->topic_id);
+        }
     }
-    known_ = wanted;
+    sent_.clear();
 }
 
 bool FetchSession::on_response(const wire::FetchResponse& response) {
@@ -38,7 +66,6 @@ bool FetchSession::on_response(const wire::FetchResponse& response) {
 void FetchSession::begin_anew() {
     id_ = 0;
     epoch_ = 0;
-    known_.clear();
 }
 
 void FetchSession::add(wire::FetchRequest& request, const TopicPartition& partition,

@@ -1,7 +1,9 @@
 #include "model/client/consumer/node_fetcher.h"
 
 #include <algorithm>
+#include <iterator>
 #include <utility>
+#include <vector>
 
 #include "model/client/leader_errors.h"
 #include "model/client/versions.h"
@@ -25,20 +27,18 @@ std::vector<AbortedTransaction> aborted_in(const wire::FetchResponse::Response::
 
 void NodeFetcher::run(sim::Fiber& fiber) {
     for (;;) {
-        std::vector<Asked> asked;
-        await_wanted(fiber, asked);
+        while (!update_session(fiber.now())) assignment_.work.wait(fiber, next_retry(fiber));
         if (!connection_->make_ready(fiber)) {
-            on_no_response(asked);
+            on_no_response();
             continue;
         }
         // The leaders may have changed while it connected.
-        const auto wanted = this->wanted(fiber, asked);
-        if (wanted.empty()) continue;
-        const auto response = connection_->call(fiber, request(wanted), versions::kFetch);
+        if (!update_session(fiber.now())) continue;
+        const auto response = connection_->call(fiber, request(), versions::kFetch);
         if (!response) {
-            on_no_response(asked);
+            on_no_response();
         } else if (session_.on_response(*response)) {
-            on_response(fiber, *response, asked);
+            on_response(fiber, *response);
         } else if (response->error_code == wire::ErrorCode::kFetchSessionTopicIdError) {
             metadata_.request_update();
         }
@@ -46,42 +46,55 @@ void NodeFetcher::run(sim::Fiber& fiber) {
     }
 }
 
-void NodeFetcher::await_wanted(sim::Fiber& fiber, std::vector<Asked>& asked) {
-    while (wanted(fiber, asked).empty()) assignment_.work.wait(fiber, next_retry(fiber));
-}
-
-FetchSession::WantedByPartition NodeFetcher::wanted(sim::Fiber& fiber,
-                                                    std::vector<Asked>& asked) const {
-    FetchSession::WantedByPartition wanted;
-    const sim::MonotonicInstant now = fiber.now();
-    asked.clear();
-    if (has_records_to_poll(now)) return wanted;
-    for (const auto& [partition, state] : assignment_.partitions) {
-        if (!state->fetchable() || now < state->retry_at()) continue;
-        if (state->read_from(now) != broker_) continue;
-        const auto topic_id = metadata_.topic_id(partition.topic);
-        if (!topic_id) continue;
-        wanted.emplace(partition,
-                       FetchSession::Wanted{.topic_id = *topic_id,
-                                            .fetch_offset = *state->position(),
-                                            .leader_epoch = state->leader().epoch,
-                                            .bytes_max = config_.max_partition_fetch_bytes});
-        asked.push_back(Asked{partition, *topic_id, state->version()});
+bool NodeFetcher::update_session(sim::MonotonicInstant now) {
+    const auto has_records_to_poll = [&](const TopicPartition& partition) {
+        const PartitionState* state = assignment_.find(partition);
+        return state && state->has_fetched() && !state->paused() &&
+               state->state() == FetchState::kFetching && state->read_from(now) == broker_;
+    };
+    if (std::ranges::any_of(changed_, has_records_to_poll)) return false;
+    note_new_topic_ids();
+    for (auto partition = changed_.begin(); partition != changed_.end();) {
+        const PartitionState* state = assignment_.find(*partition);
+        session_.want(*partition, state ? wanted(*state, now) : std::nullopt);
+        const bool stays = state && !state->notes_changes(now);
+        partition = stays ? std::next(partition) : changed_.erase(partition);
     }
-    return wanted;
+    return !session_.wanted().empty();
 }
 
-bool NodeFetcher::has_records_to_poll(sim::MonotonicInstant now) const {
-    return std::ranges::any_of(assignment_.partitions, [&](const auto& entry) {
-        const PartitionState& state = *entry.second;
-        return state.has_fetched() && !state.paused() && state.state() == FetchState::kFetching &&
-               state.read_from(now) == broker_;
-    });
+void NodeFetcher::note_new_topic_ids() {
+    if (std::exchange(metadata_version_, metadata_.version()) == metadata_.version()) return;
+    for (auto& [topic, id] : topic_ids_) {
+        if (id == metadata_.topic_id(topic)) continue;
+        id = metadata_.topic_id(topic);
+        const auto& all = assignment_.partitions;
+        for (auto at = all.lower_bound({topic}); at != all.end() && at->first.topic == topic;
+             ++at) {
+            changed_.insert(at->first);
+        }
+    }
+}
+
+std::optional<FetchSession::Wanted> NodeFetcher::wanted(const PartitionState& state,
+                                                        sim::MonotonicInstant now) {
+    if (!state.fetchable() || now < state.retry_at() || state.read_from(now) != broker_) {
+        return std::nullopt;
+    }
+    const auto [topic, is_new] = topic_ids_.try_emplace(state.partition().topic);
+    if (is_new) topic->second = metadata_.topic_id(topic->first);
+    if (!topic->second) return std::nullopt;
+    return FetchSession::Wanted{.topic_id = *topic->second,
+                                .fetch_offset = *state.position(),
+                                .leader_epoch = state.leader().epoch,
+                                .bytes_max = config_.max_partition_fetch_bytes,
+                                .version = state.version()};
 }
 
 sim::Deadline NodeFetcher::next_retry(sim::Fiber& fiber) const {
     sim::Deadline earliest = sim::Deadline::never();
     const sim::MonotonicInstant now = fiber.now();
+    if (assignment_.changes.last_retry_at <= now) return earliest;
     for (const auto& [partition, state] : assignment_.partitions) {
         if (!state->fetchable() || state->retry_at() <= now) continue;
         earliest = std::min(earliest, sim::Deadline::at(state->retry_at()));
@@ -89,39 +102,39 @@ sim::Deadline NodeFetcher::next_retry(sim::Fiber& fiber) const {
     return earliest;
 }
 
-wire::FetchRequest NodeFetcher::request(const FetchSession::WantedByPartition& wanted) {
+wire::FetchRequest NodeFetcher::request() {
     wire::FetchRequest request{.max_wait_ms = static_cast<std::int32_t>(
                                    config_.fetch_max_wait / sim::Duration::milliseconds(1)),
                                .min_bytes = config_.fetch_min_bytes,
                                .max_bytes = config_.fetch_max_bytes,
                                .isolation_level = static_cast<std::int8_t>(config_.isolation_level),
                                .rack_id = config_.client_rack};
-    session_.begin(request, wanted);
+    session_.begin(request);
     return request;
 }
 
-void NodeFetcher::on_response(sim::Fiber& fiber, const wire::FetchResponse& response,
-                              const std::vector<Asked>& asked) {
+void NodeFetcher::on_response(sim::Fiber& fiber, const wire::FetchResponse& response) {
     for (const auto& topic : response.responses) {
+        const auto named = std::ranges::find_if(
+            topic_ids_, [&](const auto& known) { return known.second == topic.topic_id; });
+        if (named == topic_ids_.end()) continue;
         for (const PartitionAnswer& answer : topic.partitions) {
-            const auto question = std::ranges::find_if(asked, [&](const Asked& each) {
-                return each.topic_id == topic.topic_id &&
-                       each.partition.partition == answer.partition_index;
-            });
-            if (question == asked.end()) continue;
-            metadata_.learn_leader(fiber, question->partition, answer, response);
-            PartitionState* state = assignment_.find(question->partition);
-            if (!state || state->version() != question->version || !state->fetchable()) continue;
+            const auto asked = session_.wanted().find({named->first, answer.partition_index});
+            if (asked == session_.wanted().end()) continue;
+            metadata_.learn_leader(fiber, asked->first, answer, response);
+            PartitionState* state = assignment_.find(asked->first);
+            if (!state || state->version() != asked->second.version || !state->fetchable())
+                continue;
             on_partition(fiber, *state, answer);
         }
     }
 }
 
-void NodeFetcher::on_no_response(const std::vector<Asked>& asked) {
+void NodeFetcher::on_no_response() {
     session_.begin_anew();
     metadata_.request_update();
-    for (const Asked& question : asked) {
-        PartitionState* state = assignment_.find(question.partition);
+    for (const auto& [partition, asked] : session_.wanted()) {
+        PartitionState* state = assignment_.find(partition);
         if (!state) continue;
         state->forget_preferred_replica();
     }

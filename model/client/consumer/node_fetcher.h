@@ -1,7 +1,11 @@
 #pragma once
 
+#include <cstdint>
+#include <map>
 #include <memory>
-#include <vector>
+#include <optional>
+#include <set>
+#include <string>
 
 #include "model/client/consumer/fetch_session.h"
 #include "model/client/consumer/partition_state.h"
@@ -28,27 +32,23 @@ public:
           config_(config),
           connection_(std::move(connection)),
           assignment_(assignment),
-          metadata_(metadata) {}
+          metadata_(metadata),
+          changed_(assignment.changes.by_broker[broker]) {}
 
     void run(sim::Fiber& fiber);
 
 private:
     using PartitionAnswer = wire::FetchResponse::Response::Partition;
-    /// A partition of the current request. Its result is ignored if `version` has changed.
-    struct Asked {
-        TopicPartition partition;
-        Uuid topic_id;
-        std::uint64_t version;
-    };
 
-    void await_wanted(sim::Fiber& fiber, std::vector<Asked>& asked);
-    FetchSession::WantedByPartition wanted(sim::Fiber& fiber, std::vector<Asked>& asked) const;
-    bool has_records_to_poll(sim::MonotonicInstant now) const;
+    /// Applies the changes of partitions to the session. Returns true if a fetch can be sent.
+    bool update_session(sim::MonotonicInstant now);
+    void note_new_topic_ids();
+    std::optional<FetchSession::Wanted> wanted(const PartitionState& state,
+                                               sim::MonotonicInstant now);
     sim::Deadline next_retry(sim::Fiber& fiber) const;
-    wire::FetchRequest request(const FetchSession::WantedByPartition& wanted);
-    void on_response(sim::Fiber& fiber, const wire::FetchResponse& response,
-                     const std::vector<Asked>& asked);
-    void on_no_response(const std::vector<Asked>& asked);
+    wire::FetchRequest request();
+    void on_response(sim::Fiber& fiber, const wire::FetchResponse& response);
+    void on_no_response();
     void on_partition(sim::Fiber& fiber, PartitionState& state, const PartitionAnswer& answer);
     void on_records(PartitionState& state, const PartitionAnswer& answer);
     void on_error(sim::Fiber& fiber, PartitionState& state, const PartitionAnswer& answer);
@@ -60,6 +60,10 @@ private:
     Assignment& assignment_;
     Metadata& metadata_;
     FetchSession session_;
+    std::set<TopicPartition>& changed_;
+    /// The ids that the session has for topics, as of `metadata_version_`.
+    std::map<std::string, std::optional<Uuid>> topic_ids_;
+    std::uint64_t metadata_version_ = 0;
 };
 
 }  // namespace assize::model::client

@@ -25,6 +25,7 @@ void PartitionState::set_position(const sim::Incarnation& incarnation, Offset po
     position_ = position;
     position_epoch_ = epoch;
     state_ = FetchState::kFetching;
+    note_change();
     version_ += 1;
     fetched_.reset();
     preferred_.reset();
@@ -50,7 +51,9 @@ void PartitionState::request_reset(const config::AutoOffsetReset& to) {
 
 void PartitionState::on_leader(const PartitionLeader& leader) {
     if (leader == leader_) return;
+    note_change();
     leader_ = leader;
+    note_change();
     preferred_.reset();
     // Without a leader the position stays valid, and an automatic commit includes it.
     if (state_ == FetchState::kFetching && position_epoch_ && leader.epoch && leader.broker) {
@@ -63,12 +66,39 @@ void PartitionState::on_leader(const PartitionLeader& leader) {
 
 void PartitionState::begin_doubt(FetchState state) {
     state_ = state;
-    may_be_in_doubt_ = true;
+    changes_.may_be_in_doubt = true;
+    note_change();
+}
+
+void PartitionState::note_change() {
+    if (leader_.broker) changes_.by_broker[*leader_.broker].insert(partition_);
+}
+
+void PartitionState::set_paused(bool paused) {
+    paused_ = paused;
+    note_change();
+}
+
+void PartitionState::give_up() {
+    given_up_ = true;
+    note_change();
+}
+
+void PartitionState::back_off(sim::MonotonicInstant until) {
+    retry_at_ = until;
+    changes_.last_retry_at = std::max(changes_.last_retry_at, until);
+    note_change();
+}
+
+void PartitionState::add_fetched(CompletedFetch fetched) {
+    fetched_ = std::move(fetched);
+    note_change();
 }
 
 void PartitionState::on_validated() {
     INVARIANT(state_ == FetchState::kAwaitValidation, "a position is validated when in doubt");
     state_ = FetchState::kFetching;
+    note_change();
     version_ += 1;
 }
 
@@ -79,6 +109,8 @@ std::optional<BrokerId> PartitionState::read_from(sim::MonotonicInstant now) con
 
 void PartitionState::prefer_replica(BrokerId replica, sim::MonotonicInstant until) {
     preferred_ = Preferred{replica, until};
+    changes_.by_broker[replica].insert(partition_);
+    note_change();
 }
 
 bool PartitionState::fetchable() const {
@@ -119,8 +151,8 @@ bool Assignment::is_in_doubt() {
         const FetchState state = entry.second->state();
         return state == FetchState::kAwaitReset || state == FetchState::kAwaitValidation;
     };
-    may_be_in_doubt = may_be_in_doubt && std::ranges::any_of(partitions, awaits);
-    return may_be_in_doubt;
+    changes.may_be_in_doubt = changes.may_be_in_doubt && std::ranges::any_of(partitions, awaits);
+    return changes.may_be_in_doubt;
 }
 
 PartitionState* Assignment::find(const TopicPartition& partition) const {
@@ -132,8 +164,8 @@ PartitionState& Assignment::add(const TopicPartition& partition, Metadata& metad
     constexpr std::uint64_t kVersionsOfOneAssignment = std::uint64_t{1} << 32;
     auto& state = partitions[partition];
     additions += 1;
-    state = std::make_unique<PartitionState>(partition, additions * kVersionsOfOneAssignment,
-                                             may_be_in_doubt);
+    state =
+        std::make_unique<PartitionState>(partition, additions * kVersionsOfOneAssignment, changes);
     metadata.add_topic(partition.topic);
     const PartitionLeader* leader = metadata.leader(partition);
     if (leader) state->on_leader(*leader);

@@ -6,6 +6,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -33,6 +34,14 @@ enum class FetchState : std::uint8_t {
 /// Returns `auto.offset.reset`, or none if that is "none": then the application decides.
 std::optional<config::AutoOffsetReset> reset_policy(const config::ConsumerConfig& config);
 
+/// The changes of a consumer's partitions. They spare its fibers a look at all partitions.
+struct PartitionChanges {
+    /// The partitions whose fetch from a broker may have changed. Its NodeFetcher removes them.
+    std::map<BrokerId, std::set<TopicPartition>> by_broker = {};
+    sim::MonotonicInstant last_retry_at = sim::MonotonicInstant::origin();  // Of all partitions.
+    bool may_be_in_doubt = false;  // Set whenever a state becomes kAwaitReset or kAwaitValidation.
+};
+
 /// A partition assigned to a consumer, with its position.
 /// Invariant: there is a position in kFetching and kAwaitValidation. Fetched records belong to the
 /// position and are dropped when it is set again.
@@ -40,12 +49,12 @@ std::optional<config::AutoOffsetReset> reset_policy(const config::ConsumerConfig
 class PartitionState {
 public:
     /// `first_version`: greater than all versions of an earlier assignment of the partition.
-    /// `may_be_in_doubt`: set whenever the state becomes kAwaitReset or kAwaitValidation.
-    PartitionState(TopicPartition partition, std::uint64_t first_version, bool& may_be_in_doubt)
+    PartitionState(TopicPartition partition, std::uint64_t first_version, PartitionChanges& changes)
         : partition_(std::move(partition)),
           name_(to_string(partition_)),
           version_(first_version),
-          may_be_in_doubt_(may_be_in_doubt) {}
+          changes_(changes) {}
+    ~PartitionState() { note_change(); }
 
     const TopicPartition& partition() const { return partition_; }
     const std::string& name() const { return name_; }
@@ -76,10 +85,10 @@ public:
     /// Called when the log was not truncated below the position. Requires: kAwaitValidation.
     void on_validated();
 
-    void set_paused(bool paused) { paused_ = paused; }
+    void set_paused(bool paused);
     /// Called when the group revokes the partition: nothing more is fetched or returned while its
     /// position is committed.
-    void give_up() { given_up_ = true; }
+    void give_up();
     bool paused() const { return paused_ || given_up_; }
 
     /// The broker to fetch from: the leader, or the preferred read replica it returned (KIP-392).
@@ -89,8 +98,13 @@ public:
 
     /// Returns true if the partition can be fetched, and all fetched records have been polled.
     bool fetchable() const;
+    /// Returns true if PartitionChanges will have the next change of its fetch. It has none that
+    /// time, a poll or the loss of a preferred replica causes.
+    bool notes_changes(sim::MonotonicInstant now) const {
+        return !preferred_ && !fetched_ && retry_at_ <= now;
+    }
     /// Pauses requests for the partition after an error.
-    void back_off(sim::MonotonicInstant until) { retry_at_ = until; }
+    void back_off(sim::MonotonicInstant until);
     sim::MonotonicInstant retry_at() const { return retry_at_; }
 
     /// Returns the position after the records that poll() has returned, for a commit. None without
@@ -100,7 +114,7 @@ public:
     Offset fetched_end() const { return fetched_ ? fetched_->end() : *position_; }
 
     bool has_fetched() const { return fetched_.has_value(); }
-    void add_fetched(CompletedFetch fetched) { fetched_ = std::move(fetched); }
+    void add_fetched(CompletedFetch fetched);
     /// Returns at most `at_most` records, and advances the position.
     /// Requires: has_fetched(). Fails: CORRUPT_MESSAGE.
     sim::Result<std::vector<wire::Record>, wire::ErrorCode> take(
@@ -113,6 +127,7 @@ private:
     };
 
     void begin_doubt(FetchState state);
+    void note_change();
 
     TopicPartition partition_;
     std::string name_;
@@ -123,7 +138,7 @@ private:
     config::AutoOffsetReset reset_to_ = config::AutoOffsetReset::kLatest;
     PartitionLeader leader_;
     std::uint64_t version_;
-    bool& may_be_in_doubt_;
+    PartitionChanges& changes_;
     bool paused_ = false;
     bool given_up_ = false;
     std::optional<Preferred> preferred_;
@@ -133,12 +148,12 @@ private:
 
 /// Assigned partitions and undelivered errors, shared by the consumer's fibers.
 struct Assignment {
+    PartitionChanges changes = {};
     std::map<TopicPartition, std::unique_ptr<PartitionState>> partitions = {};
     std::deque<ConsumerError> errors = {};
-    sim::Condition arrived = {};   // New records, errors, or positions.
-    sim::Condition work = {};      // New work for the fetching fibers.
-    std::uint64_t additions = 0;   // Partitions added so far.
-    bool may_be_in_doubt = false;  // While false, is_in_doubt() need not look at the partitions.
+    sim::Condition arrived = {};  // New records, errors, or positions.
+    sim::Condition work = {};     // New work for the fetching fibers.
+    std::uint64_t additions = 0;  // Partitions added so far.
 
     /// Returns true if the position of any partition awaits a reset or a validation.
     bool is_in_doubt();

@@ -3,6 +3,7 @@ assize_test(
   LABEL model
   SOURCES
   fetch_session_test.cpp
+  fetch_set_test.cpp
   follower_truncation_test.cpp
   isr_state_test.cpp
   leader_state_test.cpp

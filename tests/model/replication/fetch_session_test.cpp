@@ -48,7 +48,9 @@ wire::FetchRequest nothing_new(std::int32_t id, std::int32_t epoch) {
 
 std::vector<std::int64_t> offsets(const FetchSessionCache::Context& context) {
     std::vector<std::int64_t> all;
-    for (const auto& each : context.partitions) all.push_back(each.fetch.fetch_offset.value());
+    for (const auto& [rank, each] : context.partitions->active()) {
+        all.push_back(each->fetch.fetch_offset.value());
+    }
     return all;
 }
 using Offsets = std::vector<std::int64_t>;
@@ -127,7 +129,8 @@ TEST(FetchSessionTest, a_partition_that_got_records_moves_to_the_end) {
     auto both = request(0, 0, kFirstTopic, 5);
     both.topics.push_back(request(0, 0, kSecondTopic, 7).topics.front());
     const auto context = cache.begin(both, kVersion, booted(0_s));
-    context->session->remember(context->partitions, {true, false});
+    context->partitions->active().begin()->second->goes_last = true;
+    context->partitions->remember();
     EXPECT_EQ(offsets(*cache.begin(nothing_new(context->session->id, 1), kVersion, booted(1_s))),
               (Offsets{7, 5}));
 }
@@ -138,18 +141,21 @@ RC_GTEST_PROP(FetchSessionTest, both_ends_agree_on_what_is_wanted_whatever_is_lo
     FetchSessionCache cache = cache_of(4);
     FollowerSession follower;
     std::map<FollowerSession::Key, FollowerSession::Asked> wanted;
+    std::map<FollowerSession::Key, std::optional<FollowerSession::Asked>> changes;
     const auto steps = *rc::gen::container<std::vector<std::tuple<int, int, int>>>(
         rc::gen::tuple(rc::gen::inRange(0, 4), rc::gen::inRange(0, 5), rc::gen::inRange(0, 6)));
     for (const auto& [partition, offset, fate] : steps) {
         const FollowerSession::Key key{partition < 2 ? kFirstTopic : kSecondTopic, partition};
         if (offset == 0) {
             wanted.erase(key);
+            changes[key] = std::nullopt;
         } else {
-            wanted[key] = {.partition = partition, .fetch_offset = offset};
+            changes[key] = wanted[key] = {.partition = partition, .fetch_offset = offset};
         }
         if (wanted.empty()) continue;
         wire::FetchRequest asked;
-        follower.ask(FollowerSession::Wanted(wanted.begin(), wanted.end()), asked);
+        follower.ask(FollowerSession::Changes(changes.begin(), changes.end()), asked);
+        changes.clear();
         if (fate == 0) {  // The request is lost.
             follower.on_failure();
             continue;
@@ -161,10 +167,10 @@ RC_GTEST_PROP(FetchSessionTest, both_ends_agree_on_what_is_wanted_whatever_is_lo
         }
         wire::FetchResponse answer;
         if (context) {
-            RC_ASSERT(context->partitions.size() == wanted.size());
-            for (const auto& each : context->partitions) {
-                RC_ASSERT(wanted.at({each.topic_id, each.partition}).fetch_offset ==
-                          each.fetch.fetch_offset.value());
+            RC_ASSERT(context->partitions->active().size() == wanted.size());
+            for (const auto& [rank, each] : context->partitions->active()) {
+                RC_ASSERT(wanted.at({each->key.topic_id, each->key.partition}).fetch_offset ==
+                          each->fetch.fetch_offset.value());
             }
             answer.session_id = context->session ? context->session->id : 0;
         } else {

@@ -63,8 +63,7 @@ protected:
         if (follower) params.isolation = log::FetchIsolation::kLogEnd;
         std::string answer;
         world_.on(broker, [&](sim::Fiber& fiber, ReplicaManager& replicas) {
-            answer = text_of(replicas.fetch(
-                fiber, params, {{.topic = "orders", .partition = 0, .fetch = fetch}})[0]);
+            answer = text_of(fetch_orders(fiber, replicas, params, fetch));
         });
         return answer;
     }
@@ -203,11 +202,9 @@ TEST(PartitionTest, below_the_log_start_a_follower_learns_that_and_not_where_it_
         const auto deleted =
             replicas.delete_records(fiber, {{kOrders, Offset(4)}}, fiber.after(10_s))[0];
         ASSERT_EQ(deleted.error, ErrorCode::kNone);
-        fetched = replicas.fetch(fiber, {.max_bytes = 1000},
-                                 {{.topic = "orders",
-                                   .fetch = {.fetch_offset = Offset(2),
-                                             .max_bytes = 1000,
-                                             .last_fetched_epoch = LeaderEpoch(1)}}})[0];
+        fetched = fetch_orders(
+            fiber, replicas, {.max_bytes = 1000},
+            {.fetch_offset = Offset(2), .max_bytes = 1000, .last_fetched_epoch = LeaderEpoch(1)});
     });
     EXPECT_EQ(fetched.error, ErrorCode::kOffsetOutOfRange);
     EXPECT_FALSE(fetched.diverging_epoch);

@@ -407,15 +407,21 @@ AppendedPartition ReplicationWorld::produce(std::int32_t broker,
     return *result;
 }
 
+FetchedPartition fetch_orders(sim::Fiber& fiber, ReplicaManager& replicas,
+                              const FetchParams& params, const PartitionFetch& fetch) {
+    FetchSet asked;
+    FetchSet::Entry& entry = asked.put({.topic = kOrders.topic});
+    entry.fetch = fetch;
+    replicas.fetch(fiber, params, asked);
+    return entry.found;
+}
+
 FetchedPartition ReplicationWorld::consume(std::int32_t broker, std::int64_t offset,
                                            FetchParams params) {
     std::optional<FetchedPartition> result;
     on(broker, [&](sim::Fiber& fiber, ReplicaManager& replicas) {
-        result =
-            replicas.fetch(fiber, params,
-                           {{.topic = kOrders.topic,
-                             .partition = 0,
-                             .fetch = {.fetch_offset = Offset(offset), .max_bytes = 1 << 20}}})[0];
+        result = fetch_orders(fiber, replicas, params,
+                              {.fetch_offset = Offset(offset), .max_bytes = 1 << 20});
     });
     return *result;
 }

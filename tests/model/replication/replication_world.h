@@ -23,6 +23,10 @@ using namespace sim::literals;
 inline const Uuid kOrdersId(7, 9);
 inline const TopicPartition kOrders{"orders", 0};
 
+/// Fetches kOrders without a session.
+FetchedPartition fetch_orders(sim::Fiber& fiber, ReplicaManager& replicas,
+                              const FetchParams& params, const PartitionFetch& fetch);
+
 /// Facts by name, and what the tests look at in them.
 class FactLog final : public sim::TraceSubscriber {
 public:

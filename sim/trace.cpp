@@ -19,14 +19,25 @@ void count_up(std::string& text) {
 }
 
 NameId Trace::intern(std::string_view name) {
-    const std::uint64_t key = XXH3_64bits(name.data(), name.size());
-    auto known = ids_of_names_.lower_bound(key);
-    for (; known != ids_of_names_.end() && known->first == key; ++known) {
-        if (this->name(known->second) == name) return known->second;
-    }
+    const auto hash = static_cast<std::uint32_t>(XXH3_64bits(name.data(), name.size())) | 1u << 31;
+    const auto slot_for = [this](std::uint32_t of, auto is_wanted) -> NameSlot& {
+        for (std::size_t place = of;; ++place) {
+            NameSlot& slot = ids_of_names_[place & (ids_of_names_.size() - 1)];
+            if (slot.hash == 0 || (slot.hash == of && is_wanted(slot.id))) return slot;
+        }
+    };
+    NameSlot& found = slot_for(hash, [&](NameId known) { return this->name(known) == name; });
+    if (found.hash != 0) return found.id;
     const NameId id(static_cast<std::uint32_t>(names_.size()));
+    found = {hash, id};
     names_.emplace_back(name);
-    ids_of_names_.emplace_hint(known, key, id);
+    if (2 * names_.size() > ids_of_names_.size()) {
+        std::vector<NameSlot> old(2 * ids_of_names_.size());
+        old.swap(ids_of_names_);
+        for (const NameSlot& each : old) {
+            if (each.hash != 0) slot_for(each.hash, [](NameId) { return false; }) = each;
+        }
+    }
     hash_.add(name);
     return id;
 }

@@ -187,8 +187,12 @@ private:
     std::uint64_t last_ = 0;
     RunningHash hash_;
     std::vector<std::string> names_;  // By NameId.
-    /// By the hash of the name: paths have long common prefixes, which are slow to compare.
-    std::multimap<std::uint64_t, NameId> ids_of_names_;
+    struct NameSlot {
+        std::uint32_t hash = 0;  // Zero: the slot is free.
+        NameId id{0};
+    };
+    /// A hash table with linear probing. Its size is a power of two, and at least half is free.
+    std::vector<NameSlot> ids_of_names_ = std::vector<NameSlot>(256);
     std::vector<std::string> processes_;  // By ProcessId.
     std::vector<TraceSubscriber*> subscribers_;
 };

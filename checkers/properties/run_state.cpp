@@ -15,7 +15,8 @@ bool is_on_anywhere(const RunConfig& setup, std::string_view topic, bool TopicSe
     const auto is_on = [&](const TopicSetup* found) { return found && found->*setting; };
     return is_on(setup.topic(topic)) ||
            std::ranges::any_of(setup.nodes, [&](const NodeSetup& node) {
-               return is_on(setup.topic_at(node.id, topic));
+               const auto own = std::ranges::find(node.topics, topic, &TopicSetup::name);
+               return own != node.topics.end() && is_on(&*own);
            });
 }
 

@@ -120,6 +120,15 @@ TEST(Trace, NamesAreInternedOnce) {
     EXPECT_EQ(trace.name(orders), "orders-0");
 }
 
+TEST(Trace, NamesKeepTheirIdsWhileManyAreAdded) {
+    Trace trace;
+    for (int round = 0; round < 2; ++round) {
+        for (std::uint32_t i = 0; i < 5000; ++i) {
+            ASSERT_EQ(trace.intern(std::to_string(i)), NameId(i));
+        }
+    }
+}
+
 TEST(Trace, SubjectsTouchWhenTheyNameTheSameAndOverlap) {
     const Subject records{"records", NameId(0), 40, 42};
     EXPECT_TRUE(records.touches({"records", NameId(0), 41, 50}));

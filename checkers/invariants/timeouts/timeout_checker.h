@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -92,6 +93,7 @@ private:
     /// The state of a node that ends with its process.
     struct Duties {
         std::map<std::size_t, Leadership> leaderships;  // By the partition's number.
+        std::set<std::size_t> may_lag;  // No other leadership has a follower that is behind.
         bool is_controller = false;
         std::map<std::int32_t, Start> unfenced;  // With their last heartbeats.
         sim::Instant fenced_at = sim::Instant::origin();

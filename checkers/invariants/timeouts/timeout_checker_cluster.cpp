@@ -39,6 +39,7 @@ void TimeoutChecker::on_leader(const ClusterFacts& event, Duties& duties) {
         }
         set_isr(leadership, fact);
         duties.leaderships.insert_or_assign(partition.number, std::move(leadership));
+        duties.may_lag.insert(partition.number);
     });
     with_partition<BatchAppended, FollowerStateUpdated, IsrChangeProposed, IsrCommitted,
                    IsrChangeReverted, BecameFollower, ReplicaStopped>(
@@ -46,6 +47,7 @@ void TimeoutChecker::on_leader(const ClusterFacts& event, Duties& duties) {
             const auto found = duties.leaderships.find(partition.number);
             if (found == duties.leaderships.end()) return;
             Leadership& leadership = found->second;
+            duties.may_lag.insert(partition.number);
             if constexpr (std::is_same_v<F, BatchAppended>) {
                 leadership.log_end = fact.end;
                 for (auto& [id, follower] : leadership.followers) {
@@ -68,7 +70,15 @@ void TimeoutChecker::on_leader(const ClusterFacts& event, Duties& duties) {
 
 void TimeoutChecker::check_followers(Process& node) {
     const sim::Duration timeout = node.timeouts->replica_lag_time_max;
-    for (auto& [number, leadership] : node.duties.leaderships) {
+    auto& leaderships = node.duties.leaderships;
+    std::erase_if(node.duties.may_lag, [&](std::size_t number) {
+        const auto found = leaderships.find(number);
+        const auto is_behind = [](const auto& each) { return each.second.behind.has_value(); };
+        return found == leaderships.end() ||
+               std::ranges::none_of(found->second.followers, is_behind);
+    });
+    for (const std::size_t number : node.duties.may_lag) {
+        Leadership& leadership = leaderships.at(number);
         if (!leadership.isr_since) continue;
         for (auto& [id, follower] : leadership.followers) {
             if (!follower.is_in_isr || !follower.behind) continue;

@@ -58,6 +58,10 @@ function(assize_unit target name optimisation)
   endif()
   set_target_properties(${target} PROPERTIES UNITY_BUILD_MODE GROUP)
   set_source_files_properties(${sources} PROPERTIES UNITY_GROUP ${name})
+  if(optimisation MATCHES "^-O[23]$")
+    set_property(GLOBAL APPEND PROPERTY ASSIZE_OPTIMISED_OBJECTS
+                                        "$<FILTER:$<TARGET_OBJECTS:${target}>,INCLUDE,/unity_${name}_cxx>")
+  endif()
   if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
     if(optimisation STREQUAL "-O2")
       # These passes took a sixth of the time to compile the largest unit of reports/.
@@ -71,6 +75,18 @@ function(assize_unit target name optimisation)
   set_source_files_properties(
     "${CMAKE_CURRENT_BINARY_DIR}/CMakeFiles/${target}.dir/Unity/unity_${name}_cxx.cxx"
     PROPERTIES COMPILE_OPTIONS "$<$<CONFIG:Release>:${optimisation}>")
+endfunction()
+
+# assize_link_optimised_units_first(PROGRAM)
+#
+# The linker keeps the first copy of a template or inline function, also for the calls of other
+# units. Without this, the code of each event calls copies that were compiled with -Og.
+# Requires: all calls of assize_unit() came before.
+function(assize_link_optimised_units_first program)
+  get_property(objects GLOBAL PROPERTY ASSIZE_OPTIMISED_OBJECTS)
+  if(objects)
+    target_link_options(${program} PRIVATE $<TARGET_OBJECTS:assize_sim> ${objects})
+  endif()
 endfunction()
 
 # Adds warnings and determinism flags to a target of this project. BUILD_INTERFACE keeps both out of

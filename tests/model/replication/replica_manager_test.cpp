@@ -45,9 +45,9 @@ TEST(ReplicaManagerTest, a_consumer_that_waits_gets_records_when_they_are_commit
     world.create_orders({1, 2});
     std::optional<FetchedPartition> consumed;
     world.node(1).process->spawn([&](sim::Fiber& fiber) {
-        consumed = world.replicas(1).fetch(
-            fiber, {.max_wait = 60_s, .min_bytes = 1, .max_bytes = 1 << 20},
-            {{.topic = "orders", .fetch = {.fetch_offset = Offset(0), .max_bytes = 1000}}})[0];
+        consumed = fetch_orders(fiber, world.replicas(1),
+                                {.max_wait = 60_s, .min_bytes = 1, .max_bytes = 1 << 20},
+                                {.fetch_offset = Offset(0), .max_bytes = 1000});
     });
     world.sim.run_for(3_s);
     EXPECT_FALSE(consumed);
@@ -78,9 +78,9 @@ TEST(ReplicaManagerTest, a_consumer_that_wants_more_bytes_waits_for_more_batches
     std::optional<FetchedPartition> consumed;
     world.node(1).process->spawn([&](sim::Fiber& fiber) {
         const auto wanted = static_cast<std::int32_t>(3 * one);
-        consumed = world.replicas(1).fetch(
-            fiber, {.max_wait = 60_s, .min_bytes = wanted, .max_bytes = 1 << 20},
-            {{.topic = "orders", .fetch = {.fetch_offset = Offset(0), .max_bytes = 100'000}}})[0];
+        consumed = fetch_orders(fiber, world.replicas(1),
+                                {.max_wait = 60_s, .min_bytes = wanted, .max_bytes = 1 << 20},
+                                {.fetch_offset = Offset(0), .max_bytes = 100'000});
     });
     world.produce(1, {"b"});
     world.sim.run_for(1_s);
@@ -166,9 +166,9 @@ TEST(ReplicaManagerTest,
     world.produce(1, {"a"});
     std::optional<FetchedPartition> consumed;
     world.node(1).process->spawn([&](sim::Fiber& fiber) {
-        consumed = world.replicas(1).fetch(
-            fiber, {.max_wait = 60_s, .min_bytes = 1, .max_bytes = 1 << 20},
-            {{.topic = "orders", .fetch = {.fetch_offset = Offset(1), .max_bytes = 1000}}})[0];
+        consumed = fetch_orders(fiber, world.replicas(1),
+                                {.max_wait = 60_s, .min_bytes = 1, .max_bytes = 1 << 20},
+                                {.fetch_offset = Offset(1), .max_bytes = 1000});
     });
     world.sim.run_for(1_s);
     world.delete_orders();

@@ -143,6 +143,11 @@ sim::Result<std::vector<PartitionRecords>, ConsumerError> Consumer::poll(sim::Fi
             if (group_->identity().generation) last_membership_ = group_->identity();
         }
         auto collected = collect(fiber);
+        if (collected && config_.interceptor) {
+            for (PartitionRecords& some : *collected) {
+                config_.interceptor->on_consume(some.partition, some.records);
+            }
+        }
         if (!collected || !collected->empty() || deadline.instant() <= fiber.now()) {
             return collected;
         }

@@ -10,9 +10,19 @@
 #include "model/config/client_security.h"
 #include "model/config/values.h"
 #include "model/planted_bug.h"
+#include "model/types.h"
+#include "model/wire/record.h"
 #include "sim/time.h"
 
 namespace assize::model::config {
+
+/// Changes the records that a poll returns. Source: Kafka, ConsumerInterceptor.onConsume.
+class ConsumerInterceptor {
+public:
+    virtual ~ConsumerInterceptor() = default;
+    virtual void on_consume(const TopicPartition& partition,
+                            std::vector<wire::Record>& records) const = 0;
+};
 
 /// Kafka's producer configuration and its defaults.
 /// Departs: no `bootstrap.servers`, which the cluster provides.
@@ -100,6 +110,8 @@ struct ConsumerConfig {
     bool allow_auto_create_topics = true;
 
     Release release = Release::k4_4;  // See ProducerConfig.
+    /// Departs: an object, which outlives the consumer, in place of `interceptor.classes`.
+    const ConsumerInterceptor* interceptor = nullptr;
 
     bool operator==(const ConsumerConfig&) const = default;
 };

@@ -22,6 +22,8 @@ public:
 
     /// Called repeatedly while the cluster recovers. `living`: the nodes that must run.
     void tend(const std::set<std::string>& living);
+    /// Lets the next start of each node happen without a pause.
+    void reset() { next_starts_.clear(); }
 
 private:
     struct NextStart {

@@ -14,6 +14,7 @@
 #include "model/zookeeper/client.h"
 #include "scenarios/faults/effect.h"
 #include "scenarios/plan/topology.h"
+#include "scenarios/target/external_clients.h"
 
 namespace assize::scenarios {
 
@@ -34,12 +35,17 @@ sim::Result<model::TopicPartition, std::string> partition_named(const std::strin
 using Wishes = std::map<std::string, std::optional<std::string>>;
 
 /// Returns the values that the keys had when the topic was created.
-Wishes as_made(const Plan& plan, const fault::AlterTopic& alter) {
-    const auto topic = std::ranges::find(plan.topics, alter.topic, &TopicPlan::name);
+Wishes as_made(const World& world, const fault::AlterTopic& alter) {
+    const std::vector<TopicPlan>& planned = world.plan().topics;
+    const auto found = std::ranges::find(planned, alter.topic, &TopicPlan::name);
+    const TopicPlan* topic = found == planned.end() ? nullptr : &*found;
+    if (!topic && world.external_clients()) {
+        topic = world.external_clients()->topic_as_created(alter.topic);
+    }
     Wishes wishes;
     for (const auto& [key, value] : alter.config) {
         std::optional<std::string>& wish = wishes[key];
-        if (topic == plan.topics.end()) continue;
+        if (!topic) continue;
         const auto made = topic->config.find(key);
         if (made != topic->config.end()) wish = made->second;
     }
@@ -153,7 +159,7 @@ EffectResult make_effect(const fault::AlterTopic& alter, const FaultTools& tools
                   .what = std::move(what),
                   .ask = altering(ConfigResource::kTopic, alter.topic, std::move(set)),
                   .ask_back = altering(ConfigResource::kTopic, alter.topic,
-                                       as_made(tools.world.plan(), alter))};
+                                       as_made(tools.world, alter))};
 }
 
 EffectResult make_effect(const fault::AlterBrokers& alter, const FaultTools&) {

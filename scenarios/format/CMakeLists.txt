@@ -28,6 +28,7 @@ assize_sources(
   action_tables.cpp
   cluster_tables.cpp
   consumer_tables.cpp
+  fault_json.cpp
   fault_tables.cpp
   features_codec.cpp
   fields.cpp

@@ -23,7 +23,7 @@ struct FieldError {
 /// Reads a [[fault]]. Without `at` and `when` it is at 0s. Passwords become stand-ins.
 sim::Result<FaultPlan, FieldError> read_fault(const nlohmann::ordered_json& fault,
                                               const Scenario& scenario, Secrets& secrets);
-/// Reads the value of `when`.
+/// Reads the value of `when`; `by` must not be random.
 sim::Result<EventPattern, FieldError> read_event_pattern(const nlohmann::ordered_json& pattern,
                                                          const Scenario& scenario);
 /// Returns the table that read_fault() reads.

@@ -314,7 +314,9 @@ void StructValidator<FaultTable>::validate(ParseContext& context, const Value& v
 }
 
 std::optional<FaultPlan> FaultCodec::read(ParseContext& context, const Value& value) {
+    context.is_in_fault = true;
     auto table = StructCodec<FaultTable>::read(context, value);
+    context.is_in_fault = false;
     if (!table || !table->action) return std::nullopt;
     require_mode(context, value, *table->action);
     FaultPlan fault{.action = std::move(*table->action),

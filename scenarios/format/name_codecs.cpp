@@ -21,7 +21,11 @@ std::string validate_random_partition(const std::string& text, const Scenario& s
     constexpr std::string_view kOf = " of ";
     const std::string_view rest = std::string_view(text).substr(kRandomPartition.size());
     if (rest.empty()) return scenario.topics.empty() ? "a [[topic]] is missing" : "";
-    if (rest.starts_with(kOf)) return validate_topic(rest.substr(kOf.size()), scenario);
+    if (rest.starts_with(kOf)) {
+        Scenario closed = scenario;  // A draw needs the number of partitions.
+        closed.real_clients.reset();
+        return validate_topic(rest.substr(kOf.size()), closed);
+    }
     return fmt::format("expected '{0}' or '{0} of TOPIC', found '{1}'", kRandomPartition, text);
 }
 

@@ -25,7 +25,7 @@ void ParseContext::expect(const Value& value, std::string_view what, std::string
 }
 
 void ParseContext::validate_later(SourceLocation location, Validator validate) {
-    pending_.push_back({.location = location, .validate = std::move(validate)});
+    pending_.push_back({location, std::move(validate), is_in_fault});
 }
 
 void ParseContext::validate_once(const std::string& key, SourceLocation location,
@@ -35,8 +35,11 @@ void ParseContext::validate_once(const std::string& key, SourceLocation location
 
 void ParseContext::validate(const Scenario& scenario) {
     if (!names_are_certain_) return;
+    std::optional<Scenario> closed;
+    if (scenario.real_clients) closed.emplace(scenario).real_clients.reset();
     for (const Pending& each : pending_) {
-        if (std::string wrong = each.validate(scenario); !wrong.empty()) {
+        const Scenario& known = closed && !each.is_of_fault ? *closed : scenario;
+        if (std::string wrong = each.validate(known); !wrong.empty()) {
             refuse(each.location, std::move(wrong));
         }
     }

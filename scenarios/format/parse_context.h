@@ -68,6 +68,8 @@ public:
     };
     std::vector<NodeKey> node_keys = {};
     std::string node = {};  // Node whose keys are being read.
+    /// True while a fault is read. Only its checks see Scenario::real_clients.
+    bool is_in_fault = false;
     /// Kafka's keys of a scenario's cluster, once they were read. Empty for a plan.
     model::config::Settings cluster_config = {};
 
@@ -80,6 +82,7 @@ private:
     struct Pending {
         SourceLocation location;
         Validator validate;
+        bool is_of_fault;
     };
 
     Language language_;

@@ -60,49 +60,6 @@ ClusterScenario cluster_of(const Plan& plan) {
     return cluster;
 }
 
-// Returns the scenario without random parts that is equal to the plan.
-Scenario scenario_of(const Plan& plan) {
-    const bool all = plan.phases.healing.what == HealingPlan::What::kEverything;
-    Scenario scenario{
-        .name = plan.scenario,
-        .title = plan.title,
-        .seed = plan.seed,
-        .reseed = plan.reseed,
-        .bug = plan.cluster.bug,
-        .cluster = cluster_of(plan),
-        .topics = plan.topics,
-        .pipelines = plan.pipelines,
-        .phases = {.warm_up = plan.phases.warm_up,
-                   .faults = plan.phases.faults,
-                   .heal = {.what = all ? HealingScenario::What::kEverything
-                                        : HealingScenario::What::kCore,
-                            .core = plan.phases.healing.core},
-                   .within = plan.phases.healing.within},
-        .faults = plan.faults,
-        .expect = plan.expect,
-        .expected_caveats = plan.expected_caveats,
-        .security = plan.security,
-    };
-    if (plan.schedule != SchedulePlan{}) scenario.schedule = plan.schedule;
-    for (const ProducerPlan& each : plan.producers) {
-        scenario.producers.push_back(file::producer_table(each));
-    }
-    for (const ConsumerPlan& each : plan.consumers) {
-        scenario.consumers.push_back(file::consumer_table(each));
-    }
-    for (ConsumerScenario& each : scenario.consumers) {
-        for (const auto& own : file::kDefaultsOfConsumers) {
-            each.config.emplace(own.key, own.in_kafka);
-        }
-    }
-    for (PipelinePlan& each : scenario.pipelines) {
-        for (const auto& own : file::kDefaultsOfPipelines) {
-            each.consumer_config.emplace(own.key, own.in_kafka);
-        }
-    }
-    return scenario;
-}
-
 // Removes the entries that are equal in both tables.
 void omit_defaults(file::Table& table, const file::Table& defaults) {
     std::erase_if(table.entries, [&](const file::Entry& entry) {
@@ -136,8 +93,51 @@ file::Table without_defaults(const Scenario& scenario) {
 
 }  // namespace
 
+Scenario as_scenario(const Plan& plan) {
+    const bool all = plan.phases.healing.what == HealingPlan::What::kEverything;
+    Scenario scenario{
+        .name = plan.scenario,
+        .title = plan.title,
+        .seed = plan.seed,
+        .reseed = plan.reseed,
+        .bug = plan.cluster.bug,
+        .cluster = cluster_of(plan),
+        .topics = plan.topics,
+        .pipelines = plan.pipelines,
+        .phases = {.warm_up = plan.phases.warm_up,
+                   .faults = plan.phases.faults,
+                   .heal = {.what = all ? HealingScenario::What::kEverything
+                                        : HealingScenario::What::kCore,
+                            .core = plan.phases.healing.core},
+                   .within = plan.phases.healing.within},
+        .faults = plan.faults,
+        .expect = plan.expect,
+        .expected_caveats = plan.expected_caveats,
+        .security = plan.security,
+        .real_clients = plan.real_clients,
+    };
+    if (plan.schedule != SchedulePlan{}) scenario.schedule = plan.schedule;
+    for (const ProducerPlan& each : plan.producers) {
+        scenario.producers.push_back(file::producer_table(each));
+    }
+    for (const ConsumerPlan& each : plan.consumers) {
+        scenario.consumers.push_back(file::consumer_table(each));
+    }
+    for (ConsumerScenario& each : scenario.consumers) {
+        for (const auto& own : file::kDefaultsOfConsumers) {
+            each.config.emplace(own.key, own.in_kafka);
+        }
+    }
+    for (PipelinePlan& each : scenario.pipelines) {
+        for (const auto& own : file::kDefaultsOfPipelines) {
+            each.consumer_config.emplace(own.key, own.in_kafka);
+        }
+    }
+    return scenario;
+}
+
 std::string to_toml(const Plan& plan, Defaults defaults) {
-    const Scenario scenario = scenario_of(plan);
+    const Scenario scenario = as_scenario(plan);
     return file::write_toml(defaults == Defaults::kOmitted ? without_defaults(scenario)
                                                            : file::write_fields(scenario));
 }

@@ -9,6 +9,7 @@
 #include "scenarios/format/file_error.h"
 #include "scenarios/format/java_properties.h"
 #include "scenarios/plan/plan.h"
+#include "scenarios/plan/scenario.h"
 #include "scenarios/plan/secrets.h"
 #include "sim/result.h"
 
@@ -20,6 +21,9 @@ inline constexpr int kPlanVersion = 1;
 /// The treatment of keys that have their default values. Reading the file returns an equal plan
 /// either way; without them it is shorter, but means something else when a default changes.
 enum class Defaults : std::uint8_t { kWritten, kOmitted };
+
+/// Returns the scenario without random parts that is equal to the plan.
+Scenario as_scenario(const Plan& plan);
 
 /// Writes a plan. Reading the file returns an equal plan, except for the line numbers of faults.
 std::string to_toml(const Plan& plan, Defaults defaults = Defaults::kWritten);

@@ -31,6 +31,14 @@ struct BugWords {
     }
 };
 
+struct RealClientsWords {
+    using type = RealClientsRole;
+    static auto all() {
+        return std::array{std::pair{std::string_view("instead"), type::kInstead},
+                          std::pair{std::string_view("beside"), type::kBeside}};
+    }
+};
+
 constexpr const char* kCaveats = "caveats";  // The only key of [expect] that is no property.
 
 struct PropertyRule {
@@ -226,6 +234,10 @@ const std::vector<Field<Scenario>>& fields() {
             "variant",
             "the bug that is planted in the cluster, unless --bug says another: assize list "
             "variants"),
+        field<&S::real_clients, WordCodec<RealClientsWords>>(
+            "real_clients",
+            "set by assize serve: real clients run instead of those of the file, or beside them; "
+            "faults may name the topics, groups and transactional ids that they make"),
         defining(field_onto<&S::cluster>("cluster", "the cluster"), read_cluster),
         field<&S::security, StructCodec<SecurityPlan>>("security",
                                                        "encryption, logins, ACLs and quotas"),

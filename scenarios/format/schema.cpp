@@ -10,8 +10,6 @@ namespace {
 
 using Json = nlohmann::ordered_json;
 
-Json json_of(const file::Value& value);
-
 struct JsonOf {
     Json operator()(bool flag) const { return flag; }
     Json operator()(std::int64_t number) const { return number; }
@@ -30,11 +28,11 @@ struct JsonOf {
     }
 };
 
+}  // namespace
+
 Json json_of(const file::Value& value) {
     return std::visit(JsonOf{}, value.is);
 }
-
-}  // namespace
 
 std::string json_schema(file::Language language) {
     Json schema{

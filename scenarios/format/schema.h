@@ -1,10 +1,14 @@
 #pragma once
 
+#include <nlohmann/json_fwd.hpp>
 #include <string>
 
 #include "scenarios/format/language.h"
+#include "scenarios/format/value.h"
 
 namespace assize::scenarios {
+
+nlohmann::ordered_json json_of(const file::Value& value);
 
 /// Returns the JSON Schema (draft 2020-12) of scenario files, or of plans, for editors and other
 /// tools. Generated from the tables that the reader uses.

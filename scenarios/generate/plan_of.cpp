@@ -22,8 +22,11 @@ model::config::Settings client_config(const Scenario& scenario, Scope scope,
     return file::with_defaults(scope, scenario.cluster.defaults, own);
 }
 
-std::optional<SendRule> rule_of_sends(const ProducerScenario& producer, const PhaseScenario& phases,
+std::optional<SendRule> rule_of_sends(const ProducerScenario& producer, const Scenario& scenario,
                                       std::uint64_t seed) {
+    constexpr sim::Duration kLongestSession = sim::Duration::seconds(1'000 * 86'400);
+    const PhaseScenario& phases = scenario.phases;
+    const bool is_traffic = scenario.real_clients == RealClientsRole::kBeside;
     if (!producer.sends.empty() || (!producer.rate && !producer.every)) return producer.rule;
     return SendRule{
         .topic = producer.topic,
@@ -31,7 +34,7 @@ std::optional<SendRule> rule_of_sends(const ProducerScenario& producer, const Ph
         .rate = producer.rate,
         .every = producer.every,
         .from = producer.starts ? phases.warm_up + *producer.starts : sim::Duration::zero(),
-        .until = phases.warm_up + phases.faults,
+        .until = is_traffic ? kLongestSession : phases.warm_up + phases.faults,
         .records = producer.records,
         .keys = producer.keys,
         .value_bytes = producer.value_bytes,
@@ -52,7 +55,7 @@ std::vector<ProducerPlan> producers_of(const Scenario& scenario, std::uint64_t s
                 .transactions = file::transactions_of(each, static_cast<std::size_t>(i)),
                 .timestamps = each.timestamps,
                 .sends = each.sends,
-                .rule = rule_of_sends(each, scenario.phases, seed),
+                .rule = rule_of_sends(each, scenario, seed),
                 .resend = each.resend,
                 .user = each.user};
             producers.push_back(std::move(producer));
@@ -149,6 +152,7 @@ Plan plan_of(const Scenario& scenario, std::uint64_t seed) {
         .expect = scenario.expect,
         .expected_caveats = scenario.expected_caveats,
         .security = scenario.security,
+        .real_clients = scenario.real_clients,
     };
     plan.cluster.bug = scenario.bug;
     return plan;

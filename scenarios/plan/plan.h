@@ -274,6 +274,9 @@ struct ReseedPlan {
     bool operator==(const ReseedPlan&) const = default;
 };
 
+/// The place of the real clients of `assize serve`: instead of those of the plan, or beside them.
+enum class RealClientsRole : std::uint8_t { kInstead, kBeside };
+
 /// A scenario without random parts, except those of the simulation (latencies, torn pages), which
 /// follow from the seed. A value type: stored in files, and later reduced by the shrinker.
 struct Plan {
@@ -294,11 +297,17 @@ struct Plan {
     std::map<std::string, checkers::Status> expect = {};  // By property.
     std::vector<std::string> expected_caveats = {};       // Each must cause a violation.
     SecurityPlan security = {};
+    /// If set, faults may name topics, groups and transactional ids that only real clients make.
+    std::optional<RealClientsRole> real_clients = std::nullopt;
     bool operator==(const Plan&) const = default;
 };
 
 /// Returns the members of a group by name: consumers, then workers, in the order of the plan.
 std::vector<std::string> names_of_members(const Plan& plan, std::string_view group);
+/// Returns true if the clients of the plan also run when it is served.
+inline bool has_traffic(const Plan& plan) {
+    return plan.real_clients == RealClientsRole::kBeside;
+}
 /// Returns true if any application writes in transactions.
 bool has_transactions(const Plan& plan);
 

@@ -193,6 +193,7 @@ struct Scenario {
     std::map<std::string, checkers::Status> expect = {};
     std::vector<std::string> expected_caveats = {};
     SecurityPlan security = {};
+    std::optional<RealClientsRole> real_clients = std::nullopt;  // See Plan.
 
     bool operator==(const Scenario&) const = default;
 };

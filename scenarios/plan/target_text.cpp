@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "model/metadata/topic_name.h"
 #include "scenarios/plan/cluster_mode.h"
 #include "scenarios/plan/suggest.h"
 #include "scenarios/plan/topology.h"
@@ -206,6 +207,11 @@ std::string validate_membership(const TargetText& target, const Scenario& scenar
                        target.name, members);
 }
 
+bool is_known_only_in_a_session(const TargetText& target) {
+    if (target.kind == Kind::kName) return target.name == "outside";  // All real clients.
+    return target.partition || is_of_a_group(target.kind);
+}
+
 }  // namespace
 
 std::optional<TargetText> parse_target(std::string_view text) {
@@ -229,6 +235,12 @@ std::string validate_target(std::string_view text, const Scenario& scenario) {
         if (!scenario.cluster.has_zookeeper()) return wrong;
         return wrong + "; 'controller' is the broker that was elected";
     }
+    if (scenario.real_clients && target->is_random()) {
+        Scenario closed = scenario;
+        closed.real_clients.reset();
+        return validate_target(text, closed);
+    }
+    if (scenario.real_clients && is_known_only_in_a_session(*target)) return "";
     if (target->kind == Kind::kName) {
         const std::vector<std::string> names = names_of_all(scenario);
         const bool there = std::ranges::find(names, target->name) != names.end();
@@ -266,6 +278,7 @@ std::string validate_target(std::string_view text, const Scenario& scenario) {
 }
 
 std::string validate_topic(std::string_view name, const Scenario& scenario) {
+    if (scenario.real_clients && model::metadata::is_valid_topic_name(name)) return "";
     const std::vector<std::string> known = names_of_topics(scenario);
     if (std::ranges::find(known, name) != known.end()) return "";
     const std::string meant = did_you_mean(name, known);
@@ -283,6 +296,7 @@ std::string validate_rack(std::string_view name, const Scenario& scenario) {
 }
 
 std::string validate_group(std::string_view name, const Scenario& scenario) {
+    if (scenario.real_clients) return "";
     const std::vector<std::string> known = names_of_groups(scenario);
     if (std::ranges::find(known, name) != known.end()) return "";
     if (known.empty()) {
@@ -294,6 +308,7 @@ std::string validate_group(std::string_view name, const Scenario& scenario) {
 }
 
 std::string validate_transactional_id(std::string_view id, const Scenario& scenario) {
+    if (scenario.real_clients) return "";
     const std::vector<std::string> known = names_of_transactional_ids(scenario);
     if (std::ranges::find(known, id) != known.end()) return "";
     if (known.empty()) {
@@ -309,7 +324,7 @@ std::string validate_partition(std::string_view text, const Scenario& scenario) 
         return fmt::format("expected a partition such as orders-0, found '{}'", text);
     }
     const auto topic = find_topic(scenario, partition->topic);
-    if (!topic) return validate_topic(partition->topic, scenario);
+    if (!topic || scenario.real_clients) return validate_topic(partition->topic, scenario);
     const std::int32_t count = topic->partitions;
     if (partition->partition < count) return "";
     return fmt::format("there is no partition {}: {} has {}, counted from 0", text,

@@ -58,6 +58,9 @@ struct TargetText {
 /// exists.
 std::optional<TargetText> parse_target(std::string_view text);
 
+// With Scenario::real_clients, these accept any topic, group and transactional id, except in random
+// targets.
+
 /// Returns an error message if a target is misspelt or does not exist, else an empty text.
 std::string validate_target(std::string_view text, const Scenario& scenario);
 

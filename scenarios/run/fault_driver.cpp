@@ -64,13 +64,22 @@ void FaultDriver::watch_answers() {
 // --- Start of faults.
 
 void FaultDriver::begin() {
-    for (FaultProgress& course : courses_) arm(course);
-    listening_ = std::ranges::any_of(
-        courses_, [](const FaultProgress& each) { return each.when.has_value(); });
-    if (listening_) world_.simulation().trace().subscribe(*this);
+    for (std::size_t i = 0; i < planned(); ++i) arm(courses_[i]);
+    listen();
+}
+
+/// Subscribes to the trace if a fault waits for an event, and unsubscribes if none does.
+void FaultDriver::listen() {
+    const bool has_to = std::ranges::any_of(courses_, [](const FaultProgress& each) {
+        return each.when && each.state == FaultProgress::State::kToCome && !each.withdrawn_at;
+    });
+    if (std::exchange(listening_, has_to) == has_to) return;
+    sim::Trace& trace = world_.simulation().trace();
+    return has_to ? trace.subscribe(*this) : trace.unsubscribe(*this);
 }
 
 void FaultDriver::arm(FaultProgress& course) {
+    course.armed_at = world_.simulation().now();
     if (const auto* event = std::get_if<AtEvent>(&course.plan->begins)) {
         course.when.emplace(event->when, world_);
         if (event->before) course.before.emplace(*event->before, world_);
@@ -87,7 +96,7 @@ void FaultDriver::on_event(const sim::Event& event) {
     const sim::Instant now = world_.simulation().now();
     for (FaultProgress& course : courses_) {
         if (!course.when || course.state != FaultProgress::State::kToCome) continue;
-        if (now >= course.since) look_at(course, event);
+        if (now >= course.since && !course.withdrawn_at) look_at(course, event);
     }
 }
 
@@ -105,7 +114,7 @@ void FaultDriver::look_at(FaultProgress& course, const sim::Event& event) {
 }
 
 void FaultDriver::try_to_begin(FaultProgress& course, std::optional<sim::EventId> cause) {
-    if (healed_) return;
+    if (healed_ || course.withdrawn_at) return;
     auto effect = effect_of(course.plan->action, tools_);
     if (effect && kind_of(course.plan->action).area != model::FaultArea::kNetwork &&
         std::ranges::count(effect->targets, kExternalClients) > 0) {
@@ -132,15 +141,15 @@ void FaultDriver::begin(FaultProgress& course, std::optional<sim::EventId> cause
               "only faults with a duration can be undone");
     std::vector<sim::EventId> causes;
     if (cause) causes.push_back(*cause);
-    std::vector<Names> sides = course.effect->sides;
-    if (sides.empty()) sides.push_back(course.effect->targets);
+    if (course.effect->sides.empty()) course.effect->sides.push_back(course.effect->targets);
+    if (kind.area == model::FaultArea::kDisk) restarts_nodes_ = false;
     simulation.emit(model::FaultBegan{.fault = course.number,
                                       .action = std::string(kind.name),
                                       .targets = in_words(course.effect->targets),
                                       .what = course.effect->what,
                                       .area = kind.area,
                                       .lasting = kind.lasting,
-                                      .sides = std::move(sides)},
+                                      .sides = course.effect->sides},
                     {.changed = sim::Changed::kYes, .causes = causes});
     begun_ += 1;
     course.began_at = simulation.now();
@@ -156,12 +165,12 @@ void FaultDriver::ask(FaultProgress& course) {
     operator_.begin([this, &course](sim::Fiber& fiber, model::client::Admin& admin) {
         state_answer(fiber, course, course.effect->what, course.effect->ask(fiber, admin));
         course.state = FaultProgress::State::kBegun;
-        if (healed_ || !course.effect->ask_back) return end(course);
+        if (healed_ || course.withdrawn_at || !course.effect->ask_back) return end(course);
         last(course);
     });
 }
 
-void FaultDriver::state_answer(sim::Fiber& fiber, const FaultProgress& course,
+void FaultDriver::state_answer(sim::Fiber& fiber, FaultProgress& course,
                                const std::string& what, const Effect::Answer& answer) {
     fiber.incarnation().emit(
         model::OperatorAnswered{.fault = course.number,
@@ -170,8 +179,8 @@ void FaultDriver::state_answer(sim::Fiber& fiber, const FaultProgress& course,
                                 .message = answer.message},
         {.changed = sim::Changed::kYes});
     if (answer.error.empty()) return;
-    notes_.push_back(fmt::format("operator request failed ({}): {}{}{}", what, answer.error,
-                                 answer.message.empty() ? "" : ": ", answer.message));
+    course.error = answer.error + (answer.message.empty() ? "" : ": ") + answer.message;
+    notes_.push_back(fmt::format("operator request failed ({}): {}", what, course.error));
 }
 
 /// Schedules the end of the fault, unless it lasts until the healing.
@@ -204,7 +213,8 @@ void FaultDriver::ask_back(FaultProgress& course) {
     });
 }
 
-void FaultDriver::state_end(const FaultProgress& course) {
+void FaultDriver::state_end(FaultProgress& course) {
+    course.ended_at = world_.simulation().now();
     const FaultKind& kind = kind_of(course.plan->action);
     world_.simulation().emit(model::FaultEnded{.fault = course.number,
                                                .action = std::string(kind.name),
@@ -213,10 +223,98 @@ void FaultDriver::state_end(const FaultProgress& course) {
                              {.changed = sim::Changed::kYes});
 }
 
+// --- Sessions.
+
+void FaultDriver::add(FaultPlan fault) {
+    const FaultPlan& plan = added_.emplace_back(std::move(fault));
+    if (needs_answers(plan) && !answer_rule_) watch_answers();
+    courses_.push_back({.plan = &plan, .number = std::ssize(courses_)});
+    arm(courses_.back());
+    listen();
+}
+
+void FaultDriver::withdraw(std::size_t number) {
+    end_early(courses_[number]);
+    resume_restarts();
+}
+
+void FaultDriver::end_all() {
+    for (FaultProgress& course : courses_) end_early(course);
+    world_.logins().restore();
+    resume_restarts();
+}
+
+void FaultDriver::end_planned() {
+    for (std::size_t i = 0; i < planned(); ++i) {
+        note_if_cut_short(courses_[i]);
+        end_early(courses_[i]);
+    }
+    const auto rotates = [](const FaultPlan& each) {
+        return std::holds_alternative<fault::RotateCertificate>(each.action) ||
+               std::holds_alternative<fault::RotatePassword>(each.action);
+    };
+    if (std::ranges::none_of(added_, rotates)) world_.logins().restore();
+    resume_restarts();
+}
+
+void FaultDriver::end_early(FaultProgress& course) {
+    if (course.withdrawn_at || course.state == FaultProgress::State::kOver) return;
+    course.withdrawn_at = world_.simulation().now();
+    end(course);
+}
+
+void FaultDriver::resume_restarts() {
+    listen();
+    node_restarts_.reset();
+    restarts_nodes_ = std::ranges::none_of(courses_, [](const FaultProgress& each) {
+        return each.state == FaultProgress::State::kBegun &&
+               kind_of(each.plan->action).area == model::FaultArea::kDisk;
+    });
+    tend_session();
+}
+
+void FaultDriver::tend_session() {
+    if (restarts_nodes_) tend({world_.nodes().begin(), world_.nodes().end()});
+}
+
+FaultStatus FaultDriver::status(std::size_t number) const {
+    using enum FaultStatus::State;
+    const FaultProgress& course = courses_[number];
+    const bool never_begins = course.withdrawn_at || course.state == FaultProgress::State::kForbidden;
+    FaultStatus made{.plan = *course.plan,
+                     .is_added = number >= planned(),
+                     .state = never_begins ? kOver : kWaiting,
+                     .reason = began(course) ? "" : why_waiting(course),
+                     .error = course.error,
+                     .awaits_answer = course.state == FaultProgress::State::kAsked,
+                     .hits = 0,
+                     .armed_at = course.armed_at,
+                     .ended_at = course.ended_at,
+                     .withdrawn_at = course.withdrawn_at};
+    if (!began(course)) return made;
+    const Effect& effect = *course.effect;
+    made.state = course.ended_at ? kOver : kActive;
+    if (!made.awaits_answer && made.error.empty()) made.hits = effect.hits ? effect.hits() : 1;
+    made.what = effect.what;
+    made.targets = effect.targets;
+    made.sides = effect.sides;
+    made.began_at = course.began_at;
+    return made;
+}
+
+std::string FaultDriver::why_waiting(const FaultProgress& course) {
+    if (course.state == FaultProgress::State::kForbidden) return *why_idle(course);
+    if (course.withdrawn_at) return "it was ended before it began";
+    if (!course.why_not.empty()) return course.why_not;
+    if (!course.when || course.state == FaultProgress::State::kTrying) return "its time is to come";
+    return "it waits for " + to_words(std::get<AtEvent>(course.plan->begins).when);
+}
+
 // --- Healing.
 
 void FaultDriver::heal(const std::set<std::string>& living) {
     healed_ = true;
+    node_restarts_.reset();
     down_counts_.crash_all_but(living);
     for (FaultProgress& course : courses_) {
         note_if_cut_short(course);
@@ -230,7 +328,7 @@ void FaultDriver::heal(const std::set<std::string>& living) {
 /// could not fit into the phase at any time.
 void FaultDriver::note_if_cut_short(const FaultProgress& course) {
     const FaultPlan& plan = *course.plan;
-    if (!plan.lasts || !began(course)) return;
+    if (!plan.lasts || !began(course) || course.withdrawn_at) return;
     const sim::Duration lasted = world_.simulation().now() - course.began_at;
     if (*plan.lasts <= (plan.drawn ? world_.plan().phases.faults : lasted)) return;
     notes_.push_back(fmt::format(

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <deque>
 #include <memory>
 #include <optional>
 #include <set>
@@ -18,6 +19,25 @@
 #include "sim/trace.h"
 
 namespace assize::scenarios {
+
+/// A fault and its progress at one time.
+struct FaultStatus {
+    enum class State : std::uint8_t { kWaiting, kActive, kOver };
+    FaultPlan plan;
+    bool is_added;  // By a session.
+    State state;
+    std::string reason;     // Why it has not begun; empty once it has.
+    std::string error;      // Of an operator's request.
+    bool awaits_answer;     // To that request.
+    std::uint64_t hits;     // Times that it had an effect; 1 if it has one whenever it begins.
+    std::string what = {};  // Empty, like the next two, until it begins.
+    Names targets = {};
+    std::vector<Names> sides = {};
+    std::optional<sim::Instant> armed_at;  // The origin of its times.
+    std::optional<sim::Instant> began_at = std::nullopt;
+    std::optional<sim::Instant> ended_at;
+    std::optional<sim::Instant> withdrawn_at;  // By a session, before its time.
+};
 
 /// Runs the faults of a plan: starts each at its time or event, and ends it after its duration.
 /// Emits a fact for both.
@@ -44,6 +64,21 @@ public:
     void heal(const std::set<std::string>& living);
     /// Restarts nodes in `living` that ended by themselves. Called repeatedly after heal().
     void tend(const std::set<std::string>& living);
+
+    // --- For a session, at any time between load() and heal(), outside of all fibers.
+
+    /// Adds a fault whose times count from now. Its number, from 0, is size() before the call.
+    void add(FaultPlan fault);
+    /// Ends a fault, or keeps it from beginning. Requires: number < size().
+    void withdraw(std::size_t number);
+    /// Does that for all faults, or for those of the plan, and restores certificates and passwords.
+    void end_all();
+    void end_planned();
+    /// Restarts nodes that ended by themselves, from the end of faults by one of these three until
+    /// the next fault of a disk. Called repeatedly.
+    void tend_session();
+    std::size_t size() const { return courses_.size(); }
+    FaultStatus status(std::size_t number) const;
 
     void on_event(const sim::Event& event) override;
 
@@ -79,10 +114,18 @@ private:
         std::optional<Effect> effect = std::nullopt;
         sim::Instant began_at = sim::Instant::origin();
         std::string why_not = {};  // The reason of the last failed attempt to begin.
+        std::string error = {};    // Of the operator's last request.
+        std::optional<sim::Instant> armed_at = std::nullopt;
+        std::optional<sim::Instant> ended_at = std::nullopt;
+        std::optional<sim::Instant> withdrawn_at = std::nullopt;
     };
 
     void watch_answers();
     void arm(FaultProgress& course);
+    void listen();
+    void end_early(FaultProgress& course);
+    void resume_restarts();
+    std::size_t planned() const { return courses_.size() - added_.size(); }
     void look_at(FaultProgress& course, const sim::Event& event);
     void try_to_begin(FaultProgress& course, std::optional<sim::EventId> cause);
     void begin(FaultProgress& course, std::optional<sim::EventId> cause);
@@ -90,11 +133,12 @@ private:
     void last(FaultProgress& course);
     void end(FaultProgress& course);
     void ask_back(FaultProgress& course);
-    void state_answer(sim::Fiber& fiber, const FaultProgress& course, const std::string& what,
+    void state_answer(sim::Fiber& fiber, FaultProgress& course, const std::string& what,
                       const Effect::Answer& answer);
-    void state_end(const FaultProgress& course);
+    void state_end(FaultProgress& course);
     void note_if_cut_short(const FaultProgress& course);
     static std::optional<std::string> why_idle(const FaultProgress& course);
+    static std::string why_waiting(const FaultProgress& course);
     static bool began(const FaultProgress& course);
 
     World& world_;
@@ -103,10 +147,12 @@ private:
     NodeRestarts node_restarts_;
     std::optional<sim::RuleGuard> answer_rule_;
     FaultTools tools_;
-    std::vector<FaultProgress> courses_;
+    std::deque<FaultProgress> courses_;  // Those of the plan, then those of added_.
+    std::deque<FaultPlan> added_;
     std::vector<std::string> notes_;
     std::int64_t begun_ = 0;
     bool listening_ = false;
+    bool restarts_nodes_ = false;  // In a session.
     bool healed_ = false;
 };
 

@@ -28,6 +28,9 @@ model::config::ConsumerConfig reader_config(const World& world,
     config.security = world.logins().security_of(kOperatorUser);
     config.auto_offset_reset = model::config::AutoOffsetReset::kEarliest;
     config.isolation_level = isolation;
+    // FinalRead labels records by itself.
+    const bool is_committed = isolation == model::config::IsolationLevel::kReadCommitted;
+    if (is_committed) config.interceptor = world.external_clients();
     config.fetch_max_bytes = 256 * 1024;
     config.max_partition_fetch_bytes = 256 * 1024;
     return config;

@@ -259,14 +259,23 @@ bool Run::warm_up() {
     }
     workload_ = std::move(*workload);
     faults_ = std::make_unique<FaultDriver>(*world_, *operator_);
+    if (options_.external_clients) {
+        faults_->load(plan_.faults);
+        options_.external_clients->begin(*faults_);
+    }
     return spend_phase(plan_.phases.warm_up);
 }
 
 bool Run::do_faults() {
-    faults_->load(plan_.reseed ? plan_.faults : branch().faults);
+    if (!options_.external_clients) faults_->load(plan_.reseed ? plan_.faults : branch().faults);
     begin(model::Phase::kFaults);
     faults_->begin();
-    return spend_phase(plan_.phases.faults);
+    if (!spend_phase(plan_.phases.faults)) return false;
+    if (!is_serving()) return true;
+    // A session can add faults until it ends, so healing must not begin before that.
+    faults_->end_planned();
+    while (is_serving() && go_on(kStep)) continue;
+    return !has_to_stop();
 }
 
 /// Determines the nodes that run after healing: all, or a core of them.
@@ -292,7 +301,6 @@ bool Run::heal() {
     faults_->heal(living_);
     world_->logins().heal();
     operator_->remove_quotas();
-    while (is_serving() && go_on(kStep)) faults_->tend(living_);
     const RecoveryCheck recovery_check(*world_, living_);
     const bool whole = await(plan_.phases.healing.within, [&] {
         faults_->tend(living_);
@@ -311,7 +319,7 @@ bool Run::heal() {
         await(workload_->longest_send(), [&] { return workload_->sends_have_ended(); });
     if (has_to_stop()) return false;
     state(model::SendsAwaited{.ended = ended});
-    if (!plan_.pipelines.empty() && !options_.external_clients) drain_pipelines();
+    if (!plan_.pipelines.empty() && world_->runs_own_clients()) drain_pipelines();
     if (!go_on(kSettling)) return false;
     // A late effect of a fault, such as an election, must not make the final read miss partitions.
     if (whole) await(plan_.phases.healing.within, [&] { return recovery_check.is_whole(); });
@@ -332,7 +340,7 @@ bool Run::final_check() {
     final_read_ = std::make_unique<FinalRead>(*world_);
     await(plan_.phases.healing.within, [&] { return final_read_->is_done(); });
     const bool has_late_input = !workload_->pipelines_have_read(final_read_->ends());
-    if (has_transactions(plan_) && !options_.external_clients) {
+    if (has_transactions(plan_) && world_->runs_own_clients()) {
         committed_read_ = std::make_unique<CommittedRead>(*world_);
     }
     await(plan_.phases.healing.within + longest_join(checkers_.setup()),

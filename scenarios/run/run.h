@@ -7,6 +7,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "checkers/verdict.h"
@@ -101,6 +102,7 @@ struct RunResult {
     bool stopped_early = false;  // At a violation, or at a limit.
     bool served = false;         // It had real clients in place of those of the plan.
     std::optional<std::string> livelock = std::nullopt;  // Its description, if one stopped the run.
+    std::vector<std::string_view> steered = {};  // The actions of faults that a session has added.
 
     /// Returns true if an error of the plan left nothing to check.
     bool lacks_verdict() const {

@@ -5,12 +5,15 @@
 #include <string_view>
 
 #include "checkers/core/run_config.h"
+#include "model/config/client_config.h"
 #include "model/types.h"
 #include "model/wire/record.h"
+#include "scenarios/plan/topic_plan.h"
 #include "sim/time.h"
 
 namespace assize::scenarios {
 
+class FaultDriver;
 class World;
 struct RunResult;
 
@@ -27,15 +30,16 @@ constexpr bool is_checked_topic(std::string_view name) {
     return !name.starts_with("__");
 }
 
-/// Real clients that take the place of a plan's own clients: see scenarios/serve/.
-class ExternalClients {
+/// Real clients that take the place of a plan's own clients, or run beside them: see
+/// scenarios/serve/. Simulated consumers get the records of real producers as labelled() has them.
+class ExternalClients : public model::config::ConsumerInterceptor {
 public:
-    virtual ~ExternalClients() = default;
-
     /// Returns the time from sim::kWallEpoch to the date at which the run starts.
     virtual sim::Duration date_shift() const = 0;
     /// Called when the cluster is ready. Clients and topics are added to `setup` as they appear.
     virtual void open(World& world, checkers::RunConfig& setup) = 0;
+    /// Called after open(). The session may add faults and end them while it is open.
+    virtual void begin(FaultDriver& faults) = 0;
     /// Returns true from open() until the clients have finished.
     virtual bool is_open() const = 0;
     /// Runs the simulation up to `limit`, with the requests of the clients. Requires: is_open().
@@ -45,6 +49,11 @@ public:
                                          const model::wire::Record& record) const = 0;
     /// Returns the "host:port" at which real clients reach a node, if they can.
     virtual std::optional<std::string> address_of(const std::string& node) const = 0;
+    /// Returns the internal topic with the state of the group or transactional id of that name, or
+    /// an empty text if no client has used it.
+    virtual std::string_view state_topic_of(std::string_view name) const = 0;
+    /// Returns a topic with the settings that it had at first, or null if it never existed.
+    virtual const TopicPlan* topic_as_created(const std::string& name) const = 0;
     /// Adds the figures and notes of the clients to the result.
     virtual void report(RunResult& result) const = 0;
 };

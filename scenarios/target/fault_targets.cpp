@@ -9,6 +9,7 @@
 #include "model/config/client_config.h"
 #include "model/metadata/topic_name.h"
 #include "scenarios/plan/target_text.h"
+#include "scenarios/target/external_clients.h"
 
 namespace assize::scenarios {
 
@@ -49,8 +50,12 @@ NamesResult holders_of(const World& world, const file::TargetText& role) {
 
 NamesResult coordinator_of(const World& world, std::string_view name) {
     const bool is_group = !names_of_members(world.plan(), name).empty();
-    const std::string_view topic =
+    std::string_view topic =
         is_group ? model::metadata::kOffsetsTopic : model::metadata::kTransactionsTopic;
+    if (world.external_clients() && !is_group) {
+        topic = world.external_clients()->state_topic_of(name);
+        if (topic.empty()) return nobody(fmt::format("no client has used '{}' yet", name));
+    }
     const auto partition = world.partition_with_state(topic, name);
     if (!partition) return nobody(fmt::format("{} does not exist yet", topic));
     const auto* state = world.registration(*partition);
@@ -60,10 +65,12 @@ NamesResult coordinator_of(const World& world, std::string_view name) {
 
 NamesResult member_of(const World& world, std::string_view group, std::size_t number) {
     const std::vector<std::string> members = names_of_members(world.plan(), group);
+    if (!world.runs_own_clients() || (world.external_clients() && members.empty())) {
+        return Names{std::string(kExternalClients)};
+    }
     if (number >= members.size()) {
         return nobody(fmt::format("{} has {} members", group, members.size()));
     }
-    if (world.external_clients()) return world.clients();
     const std::string& name = members[number];
     if (!world.is_client(name)) return nobody(fmt::format("{} has not joined {}", name, group));
     return Names{name};
@@ -123,7 +130,7 @@ NamesResult selected_by(const World& world, const file::TargetText& target, cons
         case kMember: return member_of(world, target.name, static_cast<std::size_t>(target.nth));
         default: break;
     }
-    if (world.external_clients()) return world.clients();  // They replace each client of the plan.
+    if (!world.runs_own_clients()) return world.clients();  // Real ones replace each of the plan.
     return nobody(fmt::format("there is no '{}'", text));
 }
 

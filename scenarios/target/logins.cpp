@@ -53,6 +53,10 @@ void Logins::learn(const std::string& user) {
 
 void Logins::heal() {
     is_healed_ = true;
+    restore();
+}
+
+void Logins::restore() {
     for (const std::string& holder : reissued_) issue({.of = holder}, sim::Duration::zero());
     for (const auto& [name, user] : users_) learn(name);
 }

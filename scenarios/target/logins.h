@@ -54,7 +54,9 @@ public:
     void note_password(const std::string& user, std::string password);
     void learn(const std::string& user);
 
-    /// Makes all certificates valid, and lets all clients learn their passwords, now and later.
+    /// Makes all certificates valid, and lets all clients learn their passwords.
+    void restore();
+    /// Does the same, and lets clients learn later passwords at once.
     void heal();
 
 private:

@@ -71,14 +71,16 @@ public:
     sim::Process& add_helper(const std::string& name, sim::FiberBody body,
                              const ClientHost& host = {});
 
-    /// Adds the host of real clients as the only client. Requires: `external_clients` outlives this
-    /// object.
+    /// Adds the host of real clients as a client. Requires: `external_clients` outlives this object.
     sim::Process& add_external_clients(const ExternalClients& external_clients);
     /// Returns null if the run has no real clients.
     const ExternalClients* external_clients() const { return external_clients_; }
     /// Returns the part of their host that has the connections of a client.id, for rules of the
     /// network. If there are too many ids, further ones share a part. Requires: external_clients().
     sim::HostId host_of_real_client(std::string_view client_id) const;
+
+    /// Returns false if real clients take the place of those of the plan.
+    bool runs_own_clients() const { return !external_clients_ || has_traffic(plan_); }
 
     /// Requires, for all functions below: a process has that name.
     sim::Process& process(std::string_view name) const;

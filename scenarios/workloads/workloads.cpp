@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "model/config/parse.h"
+#include "scenarios/target/external_clients.h"
 #include "scenarios/workloads/producer/producer_workload.h"
 #include "scenarios/workloads/producer/transactional_workload.h"
 
@@ -21,6 +22,7 @@ sim::Result<Config, std::string> config_of(const World& world, const std::string
     auto config = world.logins().config_of<Config>(user, settings);
     if (!config) return sim::Failure(fmt::format("{}: {}", client, config.error().message));
     config->release = world.cluster().release();
+    if constexpr (requires { config->interceptor; }) config->interceptor = world.external_clients();
     return *config;
 }
 
@@ -57,7 +59,7 @@ model::client::AdminResult<void> create_in_steps(sim::Fiber& fiber, model::clien
 
 sim::Result<std::unique_ptr<Workloads>, std::string> Workloads::start(World& world) {
     std::unique_ptr<Workloads> workload(new Workloads(world));
-    if (world.external_clients()) return workload;
+    if (!world.runs_own_clients()) return workload;
     for (const ConsumerPlan& plan : world.plan().consumers) {
         if (auto added = workload->add_consumer(plan); !added) return sim::Failure(added.error());
     }

@@ -48,8 +48,8 @@ std::string cluster_words(const Plan& plan) {
     return fmt::format("{}", fmt::join(words, ", "));
 }
 
-std::string fault_words(const Plan& plan) {
-    std::set<std::string_view> kinds;
+std::string fault_words(const Plan& plan, const RunResult& result) {
+    std::set<std::string_view> kinds(result.steered.begin(), result.steered.end());
     for (const FaultPlan& fault : plan.faults) kinds.insert(name_of(fault.action));
     return fmt::format("{}", fmt::join(kinds, ", "));
 }
@@ -80,7 +80,7 @@ reports::RunSummary summary_of(const Plan& plan, const std::string& path, const 
             .version = std::string(build_info().version),
             .git = std::string(build_info().git_revision),
             .cluster = cluster_words(plan),
-            .faults = fault_words(plan),
+            .faults = fault_words(plan, result),
             .bug = plan.cluster.bug ? std::string(to_string(*plan.cluster.bug)) : "",
             .stats = {.events = static_cast<std::int64_t>(result.stats.events),
                       .virtual_ns = result.stats.virtual_time.nanoseconds(),

@@ -1,0 +1,120 @@
+#include "scenarios/format/fault_json.h"
+
+#include <nlohmann/json.hpp>
+#include <utility>
+#include <vector>
+
+#include "scenarios/format/fault_tables.h"
+#include "scenarios/format/overrides.h"
+#include "scenarios/format/schema.h"
+
+namespace assize::scenarios {
+
+namespace {
+
+/// Reads one JSON value with a codec. The line of a value is the number of its field, from 1. Inner
+/// values have lower numbers, so that the first error is the most precise one.
+class JsonTableReader {
+public:
+    JsonTableReader(const nlohmann::ordered_json& json, file::Language language)
+        : context_(language, "", {}), value_(value_of(json, "", 0)) {}
+
+    file::Value& value() { return value_; }
+
+    template <class Codec>
+    sim::Result<typename Codec::type, FieldError> read(const Scenario& scenario) {
+        context_.is_in_fault = true;
+        context_.cluster_config = scenario.cluster.config;
+        auto made = context_.has_failed() ? std::nullopt : Codec::read(context_, value_);
+        if (!context_.has_failed()) context_.validate(scenario);
+        if (!context_.has_failed()) return std::move(*made);
+        const FileError first = context_.errors().front();
+        FieldError error{first.message};
+        const auto index = static_cast<std::size_t>(first.line - 1);
+        if (index < fields_.size() && !fields_[index].empty()) error.field = fields_[index];
+        return sim::Failure(std::move(error));
+    }
+
+private:
+    file::Value value_of(const nlohmann::ordered_json& json, const std::string& field, int depth) {
+        constexpr int kDepthMost = 8;
+        const std::string prefix = field.empty() ? "" : field + ".";
+        file::Value made = file::Value::of(json.is_boolean() && json.get<bool>());
+        if (json.is_object() && depth < kDepthMost) {
+            file::Table& table = made.is.emplace<file::Table>();
+            for (auto each = json.begin(); each != json.end(); ++each) {
+                file::Value inner = value_of(each.value(), prefix + each.key(), depth + 1);
+                table.entries.push_back({each.key(), inner.location, std::move(inner)});
+            }
+        } else if (json.is_array() && depth < kDepthMost) {
+            file::Array& array = made.is.emplace<file::Array>();
+            for (const auto& each : json) {
+                array.push_back(value_of(each, prefix + std::to_string(array.size()), depth + 1));
+            }
+        } else if (json.is_string()) {
+            made.is = json.get<std::string>();
+        } else if (json.is_number_integer() &&
+                   !(json.is_number_unsigned() && json.get<std::int64_t>() < 0)) {
+            made.is = json.get<std::int64_t>();
+        } else if (json.is_number()) {
+            made.is = file::Fraction{json.dump()};
+        }
+        fields_.push_back(field);
+        made.location.line = static_cast<int>(fields_.size());
+        if (json.is_null()) context_.refuse(made.location, "expected a value, found null");
+        if (json.is_structured() && depth == kDepthMost) {
+            context_.refuse(made.location, "expected a text, a number, true or false");
+        }
+        return made;
+    }
+
+    file::ParseContext context_;
+    std::vector<std::string> fields_;
+    file::Value value_;
+};
+
+}  // namespace
+
+sim::Result<FaultPlan, FieldError> read_fault(const nlohmann::ordered_json& fault,
+                                              const Scenario& scenario, Secrets& secrets) {
+    JsonTableReader reader(fault, file::Language::kScenario);
+    file::Table* table = reader.value().table();
+    if (table && !table->find("at") && !table->find("when")) {
+        table->add("at", file::Value::of("0s"));
+    }
+    file::hide_passwords(reader.value(), secrets);
+    auto read = reader.read<file::FaultCodec>(scenario);
+    if (read) read->line = 0;
+    return read;
+}
+
+sim::Result<EventPattern, FieldError> read_event_pattern(const nlohmann::ordered_json& pattern,
+                                                         const Scenario& scenario) {
+    return JsonTableReader(pattern, file::Language::kPlan)
+        .read<file::StructCodec<EventPattern>>(scenario);
+}
+
+nlohmann::ordered_json fault_json(const FaultPlan& fault) {
+    return json_of(file::FaultCodec::write(fault));
+}
+
+nlohmann::ordered_json actions_json() {
+    const nlohmann::ordered_json keys = fault_schema()["properties"];
+    auto all = nlohmann::ordered_json::array();
+    for (const FaultKind& kind : fault_kinds()) {
+        all.push_back({{"name", kind.name},
+                       {"meaning", kind.meaning},
+                       {"example", kind.example},
+                       {"area", to_string(kind.area)},
+                       {"at_once", kind.lasting == model::Lasting::kAtOnce},
+                       {"schema", keys[std::string(kind.name)]}});
+    }
+    return all;
+}
+
+nlohmann::ordered_json fault_schema() {
+    return json_of(
+        file::Value::of(file::schema_of_fields<file::FaultTable>(file::Language::kScenario)));
+}
+
+}  // namespace assize::scenarios

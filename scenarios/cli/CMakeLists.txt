@@ -81,7 +81,8 @@ add_library(
   passing_run.cpp
   saved_run.cpp
   saved_session.cpp
-  second_run.cpp)
+  second_run.cpp
+  served_session.cpp)
 assize_hold_to_house_rules(assize_cli)
 target_include_directories(assize_cli PRIVATE "${CMAKE_CURRENT_BINARY_DIR}")
 target_link_libraries(assize_cli PUBLIC assize::checkers assize::sim assize::scenarios CLI11::CLI11

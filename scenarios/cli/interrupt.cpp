@@ -16,6 +16,7 @@ constexpr std::int64_t kSameRequestNs = 100'000'000;
 
 volatile std::sig_atomic_t asked = 0;
 Stopwatch since_asked;
+int interrupt_guards = 0;
 
 extern "C" void on_interrupt(int signal) {
     if (asked != signal) {
@@ -48,12 +49,14 @@ void set(int signal, void (*handler)(int), int flags) {
 }  // namespace
 
 InterruptGuard::InterruptGuard() {
+    if (interrupt_guards++ > 0) return;
     asked = 0;
     for (const int signal : {SIGINT, SIGTERM}) set(signal, &on_interrupt, SA_RESTART);
     if (!ignores_hangup()) set(SIGHUP, &on_interrupt, SA_RESTART);
 }
 
 InterruptGuard::~InterruptGuard() {
+    if (--interrupt_guards > 0) return;
     for (const int signal : {SIGINT, SIGTERM}) set(signal, SIG_DFL, 0);
     if (!ignores_hangup()) set(SIGHUP, SIG_DFL, 0);
 }

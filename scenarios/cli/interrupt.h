@@ -3,7 +3,8 @@
 namespace assize::scenarios {
 
 /// Handles Ctrl-C (SIGINT, SIGTERM, SIGHUP) while this object exists: the first one requests the
-/// program to stop, the second one ends it and its ChildProcess.
+/// program to stop, the second one ends it and its ChildProcess. Only the outermost guard has an
+/// effect.
 class InterruptGuard {
 public:
     InterruptGuard();

@@ -190,7 +190,8 @@ LiveRun run_live(const Plan& plan, const LiveOptions& options, const CommonOptio
     }
     outline->events = live_run.result.stats.events;  // The file ends before the teardown.
     if (is_long(*outline, options.limits)) origin->outline = outline;
-    read_log(*origin, live_run);
+    live_run.is_brief = !origin->outline && options.is_brief && options.is_brief(live_run.result);
+    if (!live_run.is_brief) read_log(*origin, live_run);
     return live_run;
 }
 

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <functional>
 #include <string>
 
 #include "reports/trace/event_log.h"
@@ -18,6 +19,7 @@ class LiveReport;
 struct LiveRun {
     RunResult result;
     reports::EventLog log;  // Read from the trace file; of a long run only an excerpt.
+    bool is_brief = false;  // The log was not read, so the run gets no pictures and no page.
 };
 
 struct LiveOptions {
@@ -32,6 +34,8 @@ struct LiveOptions {
     checkers::CaveatPolicy caveats = {};
     serve::LiveReport* report = nullptr;  // It is attached to the run.
     std::string metrics_file = {};        // File for metrics over time. Empty: none are collected.
+    /// Called after the run. Returns true if it needs no log, unless it is long.
+    std::function<bool(const RunResult&)> is_brief = {};
 };
 
 /// Runs a plan for a user: Ctrl-C stops it, progress is shown, and after a crash of the code under

@@ -27,21 +27,16 @@ constexpr int kCannotStartStatus = 127;  // As in a shell.
 
 }  // namespace
 
-LiveSession::LiveSession(LiveSessionOptions options, const serve::SessionHeader& header,
-                         const CommonOptions& common)
-    : options_(std::move(options)), common_(common), file_(options_.file, std::ios::binary) {
+void LiveSession::open(const std::filesystem::path& file, const serve::SessionHeader& header) {
+    path_ = file;
+    file_ = std::ofstream(file, std::ios::binary);
     write(to_bytes(header));
-}
-
-serve::LiveSourceOptions LiveSession::source_options(double speed) {
-    return {.speed = speed,
-            .on_ready = [this](sim::Trace& trace) { on_ready(trace); },
-            .is_over = [this](sim::Duration elapsed) { return is_over(elapsed); },
-            .record = [this](const serve::Input& input) { write(to_bytes(input)); }};
 }
 
 void LiveSession::on_ready(sim::Trace& trace) {
     trace.subscribe(*this);
+    if (clock_) return;
+    clock_.emplace();
     survive_closed_output();
     const auto publish = [this](const char* variable, const std::string& addresses) {
         if (addresses.empty()) return;
@@ -92,7 +87,8 @@ void LiveSession::on_refused(const std::string& line) {
     if (refusals_.size() < kLinesMax && refusals_.insert(shown).second) say(shown);
 }
 
-bool LiveSession::is_over(sim::Duration elapsed) {
+bool LiveSession::is_over() {
+    const auto elapsed = sim::Duration::nanoseconds(clock_->elapsed_ns());
     if (options_.command.empty()) return is_asked_to_end(elapsed);
     const std::string& program = options_.command.front();
     const std::optional<int> status = child_.exit_status();
@@ -124,7 +120,7 @@ bool LiveSession::is_asked_to_end(sim::Duration elapsed) const {
 void LiveSession::write(const std::vector<std::byte>& bytes) {
     if (file_error_) return;
     if (file_.write(reinterpret_cast<const char*>(bytes.data()), std::ssize(bytes)).flush()) return;
-    file_error_ = fmt::format("cannot write {}: {}", options_.file.string(), std::strerror(errno));
+    file_error_ = fmt::format("cannot write {}: {}", path_.string(), std::strerror(errno));
 }
 
 void LiveSession::say(std::string_view line) const {

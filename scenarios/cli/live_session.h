@@ -7,11 +7,14 @@
 #include <set>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "scenarios/cli/command.h"
+#include "scenarios/os/stopwatch.h"
 #include "scenarios/os/subprocess.h"
-#include "scenarios/serve/live/live_source.h"
+#include "scenarios/serve/session.h"
+#include "sim/trace.h"
 
 namespace assize::scenarios {
 
@@ -19,7 +22,6 @@ struct LiveSessionOptions {
     std::string bootstrap_servers;
     std::string zookeeper_connect;        // Empty in KRaft.
     std::string client_config;            // A folder; empty without security.
-    std::filesystem::path file;           // For the recording.
     std::vector<std::string> command;     // Empty: the user starts the clients.
     std::optional<sim::Duration> length;  // Real time.
 };
@@ -28,12 +30,19 @@ struct LiveSessionOptions {
 /// command, writes the recording, and decides when the session is over.
 class LiveSession final : public sim::TraceSubscriber {
 public:
-    /// Requires: this object outlives the run.
-    LiveSession(LiveSessionOptions options, const serve::SessionHeader& header,
-                const CommonOptions& common);
+    /// Requires: this object outlives all runs of the session.
+    LiveSession(LiveSessionOptions options, const CommonOptions& common)
+        : options_(std::move(options)), common_(common) {}
 
-    /// Returns the options of a source that this object controls.
-    serve::LiveSourceOptions source_options(double speed);
+    /// Begins the recording of the next cluster.
+    void open(const std::filesystem::path& file, const serve::SessionHeader& header);
+    // For LiveSourceOptions. The command starts with the first cluster.
+    void on_ready(sim::Trace& trace);
+    void record(const serve::Input& input) { write(to_bytes(input)); }
+    bool is_over();
+
+    /// Prints a line for the user, unless the output is quiet.
+    void say(std::string_view line) const;
     /// Prints why a client was refused, once for each text, and at most 100 texts.
     void on_refused(const std::string& line);
     bool has_refused() const { return !refusals_.empty(); }
@@ -51,14 +60,13 @@ public:
     const std::optional<CommandFailure>& command_failure() const { return command_failure_; }
 
 private:
-    void on_ready(sim::Trace& trace);
-    bool is_over(sim::Duration elapsed);
     bool is_asked_to_end(sim::Duration elapsed) const;
     void write(const std::vector<std::byte>& bytes);
-    void say(std::string_view line) const;
 
     const LiveSessionOptions options_;
     const CommonOptions& common_;
+    std::optional<Stopwatch> clock_;  // Since the first cluster was ready.
+    std::filesystem::path path_;
     std::ofstream file_;
     std::optional<std::string> file_error_;
     std::set<std::string> refusals_;

@@ -155,11 +155,11 @@ EffectResult make_effect(const fault::AlterTopic& alter, const FaultTools& tools
     std::string what = fmt::format("alter {}:", alter.topic);
     for (const auto& [key, value] : alter.config) what += fmt::format(" {}={}", key, value);
     Wishes set(alter.config.begin(), alter.config.end());
-    return Effect{.targets = {},
-                  .what = std::move(what),
-                  .ask = altering(ConfigResource::kTopic, alter.topic, std::move(set)),
-                  .ask_back = altering(ConfigResource::kTopic, alter.topic,
-                                       as_made(tools.world, alter))};
+    return Effect{
+        .targets = {},
+        .what = std::move(what),
+        .ask = altering(ConfigResource::kTopic, alter.topic, std::move(set)),
+        .ask_back = altering(ConfigResource::kTopic, alter.topic, as_made(tools.world, alter))};
 }
 
 EffectResult make_effect(const fault::AlterBrokers& alter, const FaultTools&) {

@@ -88,6 +88,12 @@ sim::Result<FaultPlan, FieldError> read_fault(const nlohmann::ordered_json& faul
     return read;
 }
 
+std::optional<FaultPlan> read_fault_text(std::string_view json, const Scenario& scenario) {
+    Secrets none;
+    auto read = read_fault(nlohmann::ordered_json::parse(json, nullptr, false), scenario, none);
+    return read ? std::optional(std::move(*read)) : std::nullopt;
+}
+
 sim::Result<EventPattern, FieldError> read_event_pattern(const nlohmann::ordered_json& pattern,
                                                          const Scenario& scenario) {
     return JsonTableReader(pattern, file::Language::kPlan)

@@ -3,6 +3,7 @@
 #include <nlohmann/json_fwd.hpp>
 #include <optional>
 #include <string>
+#include <string_view>
 
 #include "scenarios/plan/plan.h"
 #include "scenarios/plan/scenario.h"
@@ -23,6 +24,8 @@ struct FieldError {
 /// Reads a [[fault]]. Without `at` and `when` it is at 0s. Passwords become stand-ins.
 sim::Result<FaultPlan, FieldError> read_fault(const nlohmann::ordered_json& fault,
                                               const Scenario& scenario, Secrets& secrets);
+/// Does the same with a text that has only stand-ins. Returns none if it is invalid.
+std::optional<FaultPlan> read_fault_text(std::string_view json, const Scenario& scenario);
 /// Reads the value of `when`; `by` must not be random.
 sim::Result<EventPattern, FieldError> read_event_pattern(const nlohmann::ordered_json& pattern,
                                                          const Scenario& scenario);

@@ -170,8 +170,8 @@ void FaultDriver::ask(FaultProgress& course) {
     });
 }
 
-void FaultDriver::state_answer(sim::Fiber& fiber, FaultProgress& course,
-                               const std::string& what, const Effect::Answer& answer) {
+void FaultDriver::state_answer(sim::Fiber& fiber, FaultProgress& course, const std::string& what,
+                               const Effect::Answer& answer) {
     fiber.incarnation().emit(
         model::OperatorAnswered{.fault = course.number,
                                 .action = std::string(name_of(course.plan->action)),
@@ -280,13 +280,13 @@ void FaultDriver::tend_session() {
 FaultStatus FaultDriver::status(std::size_t number) const {
     using enum FaultStatus::State;
     const FaultProgress& course = courses_[number];
-    const bool never_begins = course.withdrawn_at || course.state == FaultProgress::State::kForbidden;
+    const bool never_begins =
+        course.withdrawn_at || course.state == FaultProgress::State::kForbidden;
     FaultStatus made{.plan = *course.plan,
                      .is_added = number >= planned(),
                      .state = never_begins ? kOver : kWaiting,
                      .reason = began(course) ? "" : why_waiting(course),
                      .error = course.error,
-                     .awaits_answer = course.state == FaultProgress::State::kAsked,
                      .hits = 0,
                      .armed_at = course.armed_at,
                      .ended_at = course.ended_at,
@@ -294,7 +294,8 @@ FaultStatus FaultDriver::status(std::size_t number) const {
     if (!began(course)) return made;
     const Effect& effect = *course.effect;
     made.state = course.ended_at ? kOver : kActive;
-    if (!made.awaits_answer && made.error.empty()) made.hits = effect.hits ? effect.hits() : 1;
+    const bool took_effect = course.state != FaultProgress::State::kAsked && course.error.empty();
+    if (took_effect) made.hits = effect.hits ? effect.hits() : 1;
     made.what = effect.what;
     made.targets = effect.targets;
     made.sides = effect.sides;

@@ -6,6 +6,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "scenarios/faults/effect.h"
@@ -28,7 +29,6 @@ struct FaultStatus {
     State state;
     std::string reason;     // Why it has not begun; empty once it has.
     std::string error;      // Of an operator's request.
-    bool awaits_answer;     // To that request.
     std::uint64_t hits;     // Times that it had an effect; 1 if it has one whenever it begins.
     std::string what = {};  // Empty, like the next two, until it begins.
     Names targets = {};
@@ -38,6 +38,11 @@ struct FaultStatus {
     std::optional<sim::Instant> ended_at;
     std::optional<sim::Instant> withdrawn_at;  // By a session, before its time.
 };
+
+constexpr std::string_view to_string(FaultStatus::State state) {
+    using enum FaultStatus::State;
+    return state == kWaiting ? "waiting" : state == kActive ? "active" : "over";
+}
 
 /// Runs the faults of a plan: starts each at its time or event, and ends it after its duration.
 /// Emits a fact for both.

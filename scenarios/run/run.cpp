@@ -199,6 +199,7 @@ RunResult Run::go() {
         result_.livelock = livelock.what();
         result_.stopped_early = true;
     }
+    if (options_.external_clients) options_.external_clients->close();
     if (options_.on_last_event) options_.on_last_event();
     finish();
     result_.stats.wall_ns = stopwatch.elapsed_ns();

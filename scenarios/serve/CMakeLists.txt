@@ -24,7 +24,9 @@ assize_sources(
   served_plan.h
   session.h
   standalone_plan.h
+  steering/answer.h
   steering/steering.h
+  steering/wait.h
   SOURCES
   gateway.cpp
   input_source.cpp
@@ -46,4 +48,7 @@ assize_sources(
   recorder/send_numbers.cpp
   served_plan.cpp
   session.cpp
-  standalone_plan.cpp)
+  standalone_plan.cpp
+  steering/answer.cpp
+  steering/steering.cpp
+  steering/wait.cpp)

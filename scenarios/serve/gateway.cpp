@@ -87,6 +87,9 @@ void Gateway::apply(const Input& input) {
         case Input::Kind::kClose:
             if (is_open) close(found->second, Output::Kind::kClose);
             return;
+        case Input::Kind::kAddFault:
+        case Input::Kind::kEndFault:
+        case Input::Kind::kHeal: return obey_(input);
         case Input::Kind::kEnd:
             for (auto& [socket, link] : links_) close(link, Output::Kind::kClose);
             recorder_.finish();

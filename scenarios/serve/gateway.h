@@ -3,6 +3,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <deque>
+#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
@@ -51,6 +52,8 @@ public:
 
     /// Applies an input now, outside of all fibers. Ignores one for a connection that has ended.
     void apply(const Input& input);
+    /// Sets the function that applies the inputs about faults.
+    void on_command(std::function<void(const Input&)> obey) { obey_ = std::move(obey); }
     /// Returns the outputs since the last call.
     std::vector<Output> take_outputs() { return std::exchange(outputs_, {}); }
 
@@ -102,6 +105,7 @@ private:
     std::vector<ServedListener> listeners_;
     Recorder& recorder_;
     std::map<SocketId, Link> links_;  // Each is removed by its own fiber.
+    std::function<void(const Input&)> obey_ = [](const Input&) {};
     std::vector<Output> outputs_;
     std::int64_t requests_ = 0;
     std::int64_t dropped_ = 0;

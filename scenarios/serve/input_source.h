@@ -16,7 +16,10 @@ public:
     virtual ~InputSource() = default;
     /// Called once, when the cluster is ready for clients.
     virtual void on_ready(Gateway&) {}
-    /// Runs the simulation up to `limit`, and applies inputs on the way.
+    /// Called once after the last event of the run, while the simulation still exists.
+    virtual void on_end() {}
+    /// Runs the simulation up to `limit`, and applies inputs on the way. May return earlier, but
+    /// not at the instant of its last input.
     virtual void run_until(Gateway& gateway, sim::Instant limit) = 0;
 };
 

@@ -7,7 +7,11 @@
 #include <utility>
 #include <vector>
 
+#include "model/facts.h"
+#include "model/metadata/topic_name.h"
 #include "model/zookeeper/jute.h"
+#include "scenarios/format/fault_json.h"
+#include "scenarios/format/plan_file.h"
 #include "scenarios/run/run.h"
 #include "scenarios/run/run_config.h"
 #include "scenarios/serve/served_plan.h"
@@ -20,9 +24,11 @@ void RealClients::open(World& world, checkers::RunConfig& setup) {
     setup_ = &setup;
     setup.date_shift = header_.date_shift;
     setup.has_real_clients = true;
-    setup.producers.clear();
-    setup.consumers.clear();
-    setup.pipelines.clear();
+    if (!has_traffic(world.plan())) {
+        setup.producers.clear();
+        setup.consumers.clear();
+        setup.pipelines.clear();
+    }
     began_ = world.simulation().now();
 
     std::vector<ServedListener> listeners;
@@ -48,6 +54,13 @@ void RealClients::open(World& world, checkers::RunConfig& setup) {
     sim::Process& process = world.add_external_clients(*this);
     recorder_ = std::make_unique<Recorder>(process.host(), setup, std::move(names), list_);
     gateway_ = std::make_unique<Gateway>(world, process, std::move(listeners), *recorder_);
+    world.simulation().trace().subscribe(*this);
+}
+
+void RealClients::begin(FaultDriver& faults) {
+    faults_ = &faults;
+    gateway_->on_command([this](const Input& command) { obey(command); });
+    note_topics();
     source_.on_ready(*gateway_);
 }
 
@@ -55,8 +68,76 @@ void RealClients::run_until(sim::Instant limit) {
     // Inputs come after the events that the runner has caused at this instant.
     world_->simulation().run_for(sim::Duration::zero());
     source_.run_until(*gateway_, limit);
+    // A replay does not return earlier.
+    if (world_->simulation().now() < limit) return;
     ended_ = limit;
     note_topics();
+    if (is_open()) return faults_->tend_session();
+    last_faults_ = faults();
+    faults_ = nullptr;
+}
+
+// --- Faults.
+
+/// Ignores an invalid command, which no live session records.
+void RealClients::obey(const Input& command) {
+    if (command.kind == Input::Kind::kHeal) return faults_->end_all();
+    if (command.kind == Input::Kind::kEndFault) {
+        if (command.socket < faults_->size()) faults_->withdraw(command.socket);
+        return;
+    }
+    auto fault = read_fault_text(command.frame.text(), scenario_for_faults());
+    if (fault) faults_->add(std::move(*fault));
+}
+
+Scenario RealClients::scenario_for_faults() const {
+    Scenario scenario = as_scenario(world_->plan());
+    scenario.real_clients = RealClientsRole::kInstead;
+    scenario.phases.faults = sim::Duration::max();
+    scenario.topics.clear();
+    for (const auto& [name, topic] : topics_) {
+        if (!is_checked_topic(name)) continue;
+        scenario.topics.push_back({.name = name,
+                                   .partitions = topic.partitions,
+                                   .replication_factor = topic.replication_factor});
+    }
+    return scenario;
+}
+
+std::vector<FaultStatus> RealClients::faults() const {
+    if (!faults_) return last_faults_;
+    std::vector<FaultStatus> all;
+    for (std::size_t i = 0; i < faults_->size(); ++i) all.push_back(faults_->status(i));
+    return all;
+}
+
+// --- Records, topics and names of real clients.
+
+void RealClients::on_consume(const model::TopicPartition& partition,
+                             std::vector<model::wire::Record>& records) const {
+    for (model::wire::Record& record : records) {
+        model::wire::Record label = labelled(partition, record);
+        record.key = std::move(label.key);
+        record.value = std::move(label.value);
+    }
+}
+
+void RealClients::on_event(const sim::Event& event) {
+    if (const auto* group = event.as<model::GroupStateChanged>()) {
+        state_topics_.emplace(group->group, model::metadata::kOffsetsTopic);
+    } else if (const auto* transaction = event.as<model::TransactionStateChanged>()) {
+        state_topics_.emplace(transaction->transactional_id, model::metadata::kTransactionsTopic);
+    }
+}
+
+std::string_view RealClients::state_topic_of(std::string_view name) const {
+    const auto found = state_topics_.find(name);
+    return found == state_topics_.end() ? std::string_view() : found->second;
+}
+
+const TopicPlan* RealClients::topic_as_created(const std::string& name) const {
+    const auto found = topics_.find(name);
+    return found == topics_.end() ? nullptr : &found->second;
 }
 
 /// Adds the topics and partitions that clients have created to the setup of the checkers.
@@ -71,6 +152,9 @@ void RealClients::note_topics() {
         TopicPlan& topic = entry->second;
         if (!is_new && topic.partitions >= std::ssize(partitions)) continue;
         topic.partitions = static_cast<std::int32_t>(partitions.size());
+        for (std::size_t i = topic.assignment.size(); i < partitions.size(); ++i) {
+            topic.assignment.push_back(model::metadata::to_wire(partitions[i]->replicas));
+        }
         if (is_new) {
             topic.replication_factor = static_cast<std::int16_t>(partitions[0]->replicas.size());
             topic.config = image->configs_of({model::metadata::ConfigResourceType::kTopic, name});
@@ -99,6 +183,9 @@ std::optional<std::string> RealClients::address_of(const std::string& node) cons
 void RealClients::report(RunResult& result) const {
     result.served = true;
     if (!gateway_) return;
+    for (const FaultStatus& fault : faults()) {
+        if (fault.is_added) result.steered.push_back(name_of(fault.plan.action));
+    }
     for (const ObservedProducer& producer : recorder_->producers()) {
         result.stats.records_acked += producer.acknowledged();
     }

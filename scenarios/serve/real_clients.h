@@ -4,41 +4,64 @@
 #include <map>
 #include <memory>
 #include <string>
+#include <string_view>
+#include <vector>
 
+#include "scenarios/plan/scenario.h"
 #include "scenarios/plan/topic_plan.h"
+#include "scenarios/run/fault_driver.h"
 #include "scenarios/serve/input_source.h"
 #include "scenarios/target/external_clients.h"
 
 namespace assize::scenarios::serve {
 
-/// The real clients of one run, live or recorded: see RunOptions::external_clients.
+/// The real clients of one run and the commands of its user, live or recorded: see
+/// RunOptions::external_clients.
 /// Requires: the plan of the run comes from with_listeners(); this object outlives the run.
-class RealClients final : public ExternalClients {
+class RealClients final : public ExternalClients, private sim::TraceSubscriber {
 public:
     RealClients(const SessionHeader& header, InputSource& source, SendList list = SendList::kNone)
         : header_(header), source_(source), list_(list) {}
 
     sim::Duration date_shift() const override { return header_.date_shift; }
     void open(World& world, checkers::RunConfig& setup) override;
+    void begin(FaultDriver& faults) override;
     bool is_open() const override { return gateway_ && !gateway_->has_ended(); }
     void run_until(sim::Instant limit) override;
+    void close() override { source_.on_end(); }
     model::wire::Record labelled(const model::TopicPartition& partition,
                                  const model::wire::Record& record) const override {
         return recorder_->names().labelled(partition, record);
     }
     std::optional<std::string> address_of(const std::string& node) const override;
+    void on_consume(const model::TopicPartition& partition,
+                    std::vector<model::wire::Record>& records) const override;
+    std::string_view state_topic_of(std::string_view name) const override;
+    const TopicPlan* topic_as_created(const std::string& name) const override;
     void report(RunResult& result) const override;
 
-    // --- For use after the run. Requires: it had a verdict.
+    // --- For use while is_open().
+
+    World& world() const { return *world_; }
+    const FaultDriver& fault_driver() const { return *faults_; }
+    /// Returns the scenario whose parts a fault may name now.
+    Scenario scenario_for_faults() const;
+
+    // --- For use then, or after a run that had a verdict.
 
     const Recorder& recorder() const { return *recorder_; }
     std::int64_t requests() const { return gateway_->requests(); }
-    /// Returns the topics that existed during the session, with their first settings.
+    /// Returns the topics that existed during the session, with their first settings and replicas.
     const std::map<std::string, TopicPlan>& topics() const { return topics_; }
     sim::Instant began() const { return began_; }
-    sim::Instant ended() const { return ended_; }
+    /// Returns the end of the session, or the current time before that.
+    sim::Instant ended() const { return is_open() ? gateway_->simulation().now() : ended_; }
+    /// Returns all faults as they were at ended().
+    std::vector<FaultStatus> faults() const;
 
 private:
+    void on_event(const sim::Event& event) override;
+    void obey(const Input& command);
     void note_topics();
 
     SessionHeader header_;
@@ -46,6 +69,9 @@ private:
     SendList list_;
     World* world_ = nullptr;
     checkers::RunConfig* setup_ = nullptr;
+    FaultDriver* faults_ = nullptr;  // Null after the session.
+    std::vector<FaultStatus> last_faults_;
+    std::map<std::string, std::string_view, std::less<>> state_topics_;
     std::unique_ptr<Recorder> recorder_;
     std::unique_ptr<Gateway> gateway_;
     std::map<std::string, TopicPlan> topics_;

@@ -43,6 +43,9 @@ Recorder::Recorder(sim::Host& host, checkers::RunConfig& setup, TopicNames topic
       topics_(std::move(topics)),
       list_(list) {
     trace_.subscribe(*this);
+    for (const checkers::ProducerSetup& each : setup.producers) processes_.reserve(each.name);
+    for (const checkers::ConsumerSetup& each : setup.consumers) processes_.reserve(each.name);
+    if (!setup.producers.empty()) names_.keep_other_records();
 }
 
 void Recorder::on_event(const sim::Event& event) {
@@ -108,6 +111,11 @@ Recorder::Status Recorder::on_produce(Exchange& exchange,
         }
     }
     if (count > kRecordsInRequestMax) return sim::Failure(DropReason::kTooManyRecords);
+    records_ += count;
+    if (list_ == SendList::kWhileShort && records_ > kListedSendsOfLiveSession) {
+        list_ = SendList::kNone;
+        for (ObservedProducer& producer : producers_) producer.drop_send_list();
+    }
     for (const auto& [partition, batch] : batches) {
         const auto records = sent_records_of(batch);
         if (!records) continue;

@@ -60,6 +60,7 @@ public:
     void on_event(const sim::Event& event) override;
     bool takes_run(const sim::Event&) override { return true; }
 
+    bool has_send_lists() const { return list_ != SendList::kNone; }
     const RecordNames& names() const { return names_; }
     const std::deque<ObservedProducer>& producers() const { return producers_; }
     const std::deque<ObservedConsumer>& consumers() const { return consumers_; }
@@ -80,6 +81,7 @@ private:
     ClientProcesses processes_;
     TopicNames topics_;
     SendList list_;
+    std::int64_t records_ = 0;  // In all Produce requests.
     RecordNames names_;
     std::deque<ObservedProducer> producers_;
     std::deque<ObservedConsumer> consumers_;

@@ -15,6 +15,7 @@ Plan without_workload(Plan plan) {
         plan.expect.clear();
         plan.expected_caveats.clear();
     }
+    if (has_traffic(plan)) return plan;
     for (ProducerPlan& producer : plan.producers) {
         producer.sends.clear();
         producer.rule.reset();

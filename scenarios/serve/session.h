@@ -17,14 +17,18 @@ namespace assize::scenarios::serve {
 /// The number of a real connection, from 1.
 using SocketId = std::uint32_t;
 
-/// An action of a real client. Nothing else enters the simulation from outside.
+/// An action of a real client, or a command of the user. Nothing else enters the simulation from
+/// outside.
 struct Input {
     enum class Kind : std::uint8_t {
-        kOpen,   // `detail` is the index of the port; `frame` is empty, or a client certificate.
-        kFrame,  // A whole request.
-        kClose,  // By the client.
-        kDrop,   // `detail` is a DropReason.
-        kEnd,    // Of the session.
+        kOpen,      // `detail` is the index of the port; `frame` is empty, or a client certificate.
+        kFrame,     // A whole request.
+        kClose,     // By the client.
+        kDrop,      // `detail` is a DropReason.
+        kEnd,       // Of the session.
+        kAddFault,  // `frame` is a [[fault]] as JSON, without passwords and random targets.
+        kEndFault,  // `socket` is the number of the fault, from 0.
+        kHeal,
     };
     Kind kind;
     SocketId socket = 0;

@@ -5,17 +5,22 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <nlohmann/json.hpp>
 #include <optional>
 #include <utility>
 #include <variant>
 
+#include "scenarios/format/fault_json.h"
 #include "scenarios/format/plan_file.h"
-#include "scenarios/serve/served_plan.h"
 #include "scenarios/target/external_clients.h"
 
 namespace assize::scenarios::serve {
 
 namespace {
+
+constexpr sim::Duration kShortestFault = sim::Duration::microseconds(1);
+/// A plan can have no fault at the very end of its phase.
+constexpr sim::Duration kLastMoment = sim::Duration::milliseconds(1);
 
 ProducerPlan simulated_producer(const ObservedProducer& real, const RealClients& clients) {
     const checkers::ProducerSetup& setup = real.setup();
@@ -59,10 +64,26 @@ void add_simulated_clients(Plan& plan, const RealClients& clients) {
     }
 }
 
+/// Gives a topic the replicas that it had in the session, since faults may name their brokers.
+void place_as_in_session(TopicPlan& topic, const RealClients& clients) {
+    constexpr std::int32_t kPartitionsInOneRequest = 5'000;
+    const TopicPlan* real = clients.topic_as_created(topic.name);
+    if (!real || !topic.assignment.empty() || topic.partitions > real->partitions) return;
+    const auto first = real->assignment.begin();
+    const auto last = first + topic.partitions;
+    const auto fits = [&](const auto& each) {
+        return std::ssize(each) == topic.replication_factor;
+    };
+    if (topic.partitions > kPartitionsInOneRequest || !std::all_of(first, last, fits)) return;
+    topic.assignment.assign(first, last);
+}
+
 void add_created_topics(Plan& plan, const RealClients& clients) {
     const std::vector<TopicPlan> planned = topics_ever(plan.topics, plan.faults);
-    for (const auto& [name, topic] : clients.topics()) {
+    for (const auto& [name, real] : clients.topics()) {
         if (!is_checked_topic(name)) continue;
+        TopicPlan topic = real;
+        topic.assignment.clear();
         const auto ever = std::ranges::find(planned, name, &TopicPlan::name);
         const auto first = std::ranges::find(plan.topics, name, &TopicPlan::name);
         if (ever == planned.end()) {
@@ -70,6 +91,11 @@ void add_created_topics(Plan& plan, const RealClients& clients) {
         } else if (first != plan.topics.end() && topic.partitions > ever->partitions) {
             *first = topic;
         }
+    }
+    for (TopicPlan& topic : plan.topics) place_as_in_session(topic, clients);
+    for (FaultPlan& fault : plan.faults) {
+        auto* create = std::get_if<fault::CreateTopic>(&fault.action);
+        if (create) place_as_in_session(create->topic, clients);
     }
 }
 
@@ -79,10 +105,9 @@ bool is_client_target(const Target& target) {
            !target.starts_with("controller") && !target.starts_with("zookeeper");
 }
 
-/// Makes a fault of one client a fault of all, as it was in the session. Returns false if the
-/// session could not have that fault.
+/// Makes a fault of one client a fault of all, as it was in the session.
 template <class Action>
-bool aim_at_all_clients(Action& action) {
+void aim_at_all_clients(Action& action) {
     [[maybe_unused]] const auto widen = [](std::vector<Target>& targets) {
         std::ranges::replace_if(targets, is_client_target, Target("clients"));
     };
@@ -91,25 +116,65 @@ bool aim_at_all_clients(Action& action) {
         widen(action.to);
     }
     if constexpr (requires { action.groups; }) std::ranges::for_each(action.groups, widen);
-    if constexpr (requires { action.target; }) {
-        return std::ranges::none_of(parts_of(action.target), is_client_target);
-    }
-    return true;
 }
 
-/// Returns none if the session had no such fault. `length`: of the session after the warm-up.
-std::optional<FaultPlan> as_in_session(FaultPlan fault, const Plan& served, sim::Duration length) {
-    if (!std::visit([](auto& action) { return aim_at_all_clients(action); }, fault.action)) {
-        return std::nullopt;
+/// Returns a fault that began in the session, for a phase of faults that begins at `origin`.
+FaultPlan as_in_session(const FaultStatus& status, sim::Instant origin) {
+    FaultPlan fault = status.plan;
+    if (auto* event = std::get_if<AtEvent>(&fault.begins)) {
+        event->since += *status.armed_at - origin;
+    } else {
+        fault.begins = AtTime{*status.began_at - origin};
     }
-    const auto* time = std::get_if<AtTime>(&fault.begins);
-    if (time && time->at >= length) return std::nullopt;
-    const bool lasts = kind_of(fault.action).lasting == model::Lasting::kUntilEnd;
-    if (time && lasts && length > served.phases.faults) {
-        const sim::Duration until_healed = served.phases.faults - time->at;
-        fault.lasts = std::min(fault.lasts.value_or(until_healed), until_healed);
+    if (status.withdrawn_at && kind_of(fault.action).lasting == model::Lasting::kUntilEnd) {
+        fault.lasts = std::max(*status.withdrawn_at - *status.began_at, kShortestFault);
     }
+    fault.optional = fault.optional || status.is_added;
     return fault;
+}
+
+/// Shortens the warm-up to `warm_up`, and ends the sends with the session. The clients of the plan
+/// keep their times.
+void fit_phases(Plan& plan, sim::Duration warm_up, sim::Duration length) {
+    const sim::Duration shift = std::exchange(plan.phases.warm_up, warm_up) - warm_up;
+    plan.phases.faults = std::max(length - warm_up, sim::Duration::zero()) + kLastMoment;
+    const auto move = [&](sim::Duration& time) {
+        time += shift;
+        plan.phases.faults = std::max(plan.phases.faults, time + kLastMoment);
+    };
+    for (ProducerPlan& each : plan.producers) {
+        if (each.starts) move(*each.starts);
+        if (each.rule) each.rule->until = std::min(each.rule->until, length);
+    }
+    for (ConsumerPlan& each : plan.consumers) {
+        if (each.membership && each.membership->joins) move(*each.membership->joins);
+        if (each.membership && each.membership->leaves) move(*each.membership->leaves);
+    }
+    for (PipelinePlan& each : plan.pipelines) {
+        std::ranges::for_each(each.joins, move);
+        std::ranges::for_each(each.leaves, move);
+    }
+}
+
+bool is_valid_in(const Scenario& scenario, FaultPlan fault) {
+    fault.drawn = false;
+    Secrets none;
+    return read_fault(fault_json(fault), scenario, none).has_value();
+}
+
+/// Replaces the names that only the session knows. Returns false if that is not possible.
+bool adapt_to(const Scenario& scenario, FaultPlan& fault, const FaultStatus& status,
+              sim::Instant origin) {
+    if (is_valid_in(scenario, fault)) return true;
+    fault.begins = AtTime{*status.began_at - origin};
+    const FaultReferences references = references_of(fault.action);
+    for (Target* target : references.targets) *target = list_of(status.targets);
+    const std::vector<std::vector<Target>*> sides = references.sides();
+    for (std::size_t i = 0; i < sides.size(); ++i) {
+        if (sides.size() == status.sides.size()) *sides[i] = status.sides[i];
+        std::ranges::replace(*sides[i], Target(kExternalClients), Target("clients"));
+    }
+    return is_valid_in(scenario, fault);
 }
 
 }  // namespace
@@ -117,28 +182,42 @@ std::optional<FaultPlan> as_in_session(FaultPlan fault, const Plan& served, sim:
 StandalonePlan standalone_plan(const Plan& served, const RealClients& clients) {
     StandalonePlan made{served};
     Plan& plan = made.plan;
-    add_created_topics(plan, clients);
-    plan.producers.clear();
-    plan.consumers.clear();
-    plan.pipelines.clear();
+    plan.real_clients.reset();
     plan.faults.clear();
-    add_simulated_clients(plan, clients);
-    const sim::Duration length = clients.ended() - clients.began() - served.phases.warm_up;
-    plan.phases.faults = std::max(length, sim::Duration::milliseconds(1));
-
-    Plan probe = without_workload(plan);  // To check faults: it is quick to write and read.
-    probe.consumers.clear();
-    for (std::size_t i = 0; i < served.faults.size(); ++i) {
-        const auto fault = as_in_session(served.faults[i], served, length);
-        if (!fault) continue;
-        probe.faults.push_back(*fault);
-        if (read_plan(to_toml(probe), "")) continue;
-        probe.faults.pop_back();
-        made.notes.push_back(
-            fmt::format("fault {} ({}) is left out: it needs the scenario's clients", i + 1,
-                        name_of(fault->action)));
+    if (!has_traffic(served)) {
+        plan.producers.clear();
+        plan.consumers.clear();
+        plan.pipelines.clear();
     }
-    plan.faults = std::move(probe.faults);
+    const std::vector<FaultStatus> faults = clients.faults();
+    sim::Instant origin = clients.began() + served.phases.warm_up;
+    for (const FaultStatus& each : faults) {
+        if (each.began_at) origin = std::min(origin, *each.armed_at);
+    }
+    fit_phases(plan, origin - clients.began(), clients.ended() - clients.began());
+    std::vector<std::size_t> numbers;
+    for (std::size_t i = 0; i < faults.size(); ++i) {
+        if (!faults[i].began_at || !faults[i].error.empty()) continue;
+        numbers.push_back(i);
+        plan.faults.push_back(as_in_session(faults[i], origin));
+        if (has_traffic(served)) continue;
+        std::visit([](auto& action) { aim_at_all_clients(action); }, plan.faults.back().action);
+    }
+    add_created_topics(plan, clients);
+    add_simulated_clients(plan, clients);
+
+    const Scenario scenario = as_scenario(plan);
+    auto number = numbers.begin();
+    for (FaultPlan& fault : std::exchange(plan.faults, {})) {
+        const std::size_t i = *number++;
+        if (adapt_to(scenario, fault, faults[i], origin)) {
+            plan.faults.push_back(std::move(fault));
+            continue;
+        }
+        made.notes.push_back(
+            fmt::format("fault {} ({}) is left out: it needs the session's clients", i + 1,
+                        name_of(fault.action)));
+    }
     return made;
 }
 

@@ -14,8 +14,9 @@ struct StandalonePlan {
 };
 
 /// Returns a plan in which simulated clients send records at the times of the real ones, with the
-/// same partitions, keys and sizes, and read the same topics. It has another trace.
-/// Requires: `clients` have had a run of `served`, with SendList::kKept.
+/// same partitions, keys and sizes, and read the same topics. It has the faults that began in the
+/// session, also those that were added, and another trace.
+/// Requires: `clients` have a run of `served` or had one, and Recorder::has_send_lists().
 StandalonePlan standalone_plan(const Plan& served, const RealClients& clients);
 
 }  // namespace assize::scenarios::serve

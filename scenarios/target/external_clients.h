@@ -42,8 +42,11 @@ public:
     virtual void begin(FaultDriver& faults) = 0;
     /// Returns true from open() until the clients have finished.
     virtual bool is_open() const = 0;
-    /// Runs the simulation up to `limit`, with the requests of the clients. Requires: is_open().
+    /// Runs the simulation up to `limit` or less, with the requests of the clients.
+    /// Requires: is_open().
     virtual void run_until(sim::Instant limit) = 0;
+    /// Called after the last event of the run, also of one that has failed.
+    virtual void close() = 0;
     /// Returns a record of a log as checkers know it: its value is the name of its send.
     virtual model::wire::Record labelled(const model::TopicPartition& partition,
                                          const model::wire::Record& record) const = 0;

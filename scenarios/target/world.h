@@ -71,7 +71,8 @@ public:
     sim::Process& add_helper(const std::string& name, sim::FiberBody body,
                              const ClientHost& host = {});
 
-    /// Adds the host of real clients as a client. Requires: `external_clients` outlives this object.
+    /// Adds the host of real clients as a client. Requires: `external_clients` outlives this
+    /// object.
     sim::Process& add_external_clients(const ExternalClients& external_clients);
     /// Returns null if the run has no real clients.
     const ExternalClients* external_clients() const { return external_clients_; }

@@ -14,21 +14,16 @@
 
 #include "model/config/key_text.h"
 #include "model/config/parse.h"
-#include "model/config/unsupported.h"
 #include "scenarios/cli/command.h"
-#include "scenarios/cli/exit_status.h"
-#include "scenarios/cli/live_session.h"
 #include "scenarios/cli/options/limit_options.h"
 #include "scenarios/cli/options/plan_options.h"
 #include "scenarios/cli/output/print_error.h"
-#include "scenarios/cli/output/run_output.h"
+#include "scenarios/cli/served_session.h"
 #include "scenarios/format/java_properties.h"
-#include "scenarios/format/plan_file.h"
 #include "scenarios/format/units.h"
-#include "scenarios/plan/caveat_names.h"
 #include "scenarios/plan/secured_cluster.h"
+#include "scenarios/serve/live/live_source.h"
 #include "scenarios/serve/live/session_security.h"
-#include "scenarios/serve/real_clients.h"
 #include "scenarios/serve/served_plan.h"
 
 namespace assize::scenarios {
@@ -48,16 +43,19 @@ controllers = 1
 latency = "20us"
 )";
 
-struct ServeOptions : PlanOptions {
-    int port = 9092;
-    double speed = 1;
-    std::optional<std::string> length = std::nullopt;
-    std::string listen = "127.0.0.1";
-    std::optional<std::string> advertise = std::nullopt;
-    std::optional<std::string> security = std::nullopt;
-    std::vector<std::string> command = {};
-    Limits limits = {};
-};
+/// The clients of --traffic without a scenario.
+constexpr std::string_view kQuietTraffic = R"([[topic]]
+name = "orders"
+partitions = 3
+[[producer]]
+topic = "orders"
+rate = 20
+keys = 10
+[[consumer]]
+topics = ["orders"]
+group = "billing"
+count = 2
+)";
 
 std::optional<std::string> check_serve_options(const ServeOptions& options) {
     constexpr std::size_t kHostBytesMax = 253;
@@ -65,7 +63,8 @@ std::optional<std::string> check_serve_options(const ServeOptions& options) {
         return fmt::format("--port is {}; it is at most {}, or 0 for free ports", options.port,
                            kPortMax);
     }
-    if (!(options.speed >= 0.01 && options.speed <= 1000)) {
+    if (!(options.speed >= serve::ClockPace::kSpeedMin &&
+          options.speed <= serve::ClockPace::kSpeedMax)) {
         return fmt::format("--speed is {}; it is a number from 0.01 to 1000", options.speed);
     }
     if (options.length && !(file::read_duration(*options.length) > sim::Duration::zero())) {
@@ -89,9 +88,12 @@ std::optional<std::string> check_serve_options(const ServeOptions& options) {
                        host);
 }
 
-sim::Result<Plan, LoadError> load_quiet_cluster(PlanChoice choice, Secrets& secrets) {
+sim::Result<Plan, LoadError> load_quiet_cluster(PlanChoice choice, const ServeOptions& options,
+                                                Secrets& secrets) {
     choice.path = "serve";
-    auto plan = load_plan(choice, kQuietCluster, &secrets);
+    const std::string text =
+        fmt::format("{}{}", kQuietCluster, options.traffic ? kQuietTraffic : "");
+    auto plan = load_plan(choice, text, &secrets);
     if (!plan) return plan;
     const auto brokers = std::ranges::count_if(plan->cluster.nodes, &model::NodeConfig::is_broker);
     const auto set_at_most = [&](const char* key, std::ptrdiff_t value) {
@@ -141,14 +143,6 @@ std::string advertised_host(const ServeOptions& options) {
     return name.data();
 }
 
-/// The open ports of all brokers and ZooKeeper servers.
-struct ServedPorts {
-    serve::SessionHeader header;
-    std::vector<serve::ListeningPort> ports = {};
-    std::string bootstrap_servers = {};
-    std::string zookeeper_connect = {};
-};
-
 sim::Result<ServedPorts, LoadError> open_ports(const Plan& plan, const ServeOptions& options) {
     ServedPorts all{{.date_shift = serve::date_shift_of_now(), .host = advertised_host(options)}};
     const auto brokers = std::ranges::count_if(plan.cluster.nodes, &model::NodeConfig::is_broker);
@@ -173,21 +167,6 @@ sim::Result<ServedPorts, LoadError> open_ports(const Plan& plan, const ServeOpti
         all.ports.push_back(std::move(*port));
     }
     return all;
-}
-
-/// Returns the exit code of a session whose verdict has the exit code `judged`.
-ExitCode with_command(ExitCode judged, const LiveSession& session, const ServeOptions& options,
-                      const serve::RealClients& clients) {
-    if (const auto& failure = session.command_failure(); failure && failure->exit_status != 0) {
-        const auto status = static_cast<ExitCode>(failure->exit_status);
-        return print_error(judged == ExitCode::kViolated ? judged : status, failure->what);
-    }
-    if (judged != ExitCode::kHeld || options.command.empty() || clients.requests() > 0)
-        return judged;
-    return print_error(ExitCode::kNothingRan,
-                       fmt::format("nothing ran: {} sent no request; {}", options.command.front(),
-                                   session.has_refused() ? "its connections were refused"
-                                                         : "does it use KAFKA_BOOTSTRAP_SERVERS?"));
 }
 
 /// Prepares the security of the session before a port is open, and warns if it has none.
@@ -226,81 +205,22 @@ std::string place_of(const std::string& error, const Plan& plan, const PlanChoic
     return "";
 }
 
-ExitCode serve_plan(const Plan& plan, const serve::SessionSecurity& security, ServedPorts open,
-                    const ServeOptions& options, const CommonOptions& common) {
-    StepTimer phases(common.verbose);
-    const std::string path = options.path.empty() ? "serve" : options.path;
-    const auto served = serve::with_listeners(plan, open.header);
-    if (!served) return print_error(ExitCode::kBadInput, served.error());
-    auto config = security.write_client_config(open.bootstrap_servers);
-    if (!config) return print_error(ExitCode::kCannotWrite, config.error());
-    // The port keeps the folders of simultaneous sessions apart.
-    auto folder = RunFolder::create(
-        options.out,
-        fmt::format("{}-port{}", run_name(plan.scenario, plan.seed), open.header.ports.front()));
-    if (!folder) return print_error(ExitCode::kCannotWrite, folder.error());
-    const std::string plan_text = to_toml(plan);
-    auto written = folder->write(kPlanFile, plan_text);
-    if (!written) return print_error(ExitCode::kCannotWrite, written.error());
-
-    const std::string reproduce = "assize replay " + for_shell(folder->path().string()) +
-                                  policy_options(options.caveats, options.strict);
-    LiveSession session({.bootstrap_servers = open.bootstrap_servers,
-                         .zookeeper_connect = open.zookeeper_connect,
-                         .client_config = *config ? (*config)->string() : "",
-                         .file = folder->path_of(kSessionFile),
-                         .command = options.command,
-                         .length = file::read_duration(options.length.value_or(""))},
-                        open.header, common);
-    serve::SocketSecurity sockets = security.of_sockets();
-    sockets.on_refused = [&](const std::string& line) { session.on_refused(line); };
-    serve::LiveSource source(std::move(open.ports), std::move(sockets),
-                             session.source_options(options.speed));
-    serve::RealClients clients(open.header, source);
-    LiveRun live_run = run_live(*served,
-                                {.reproduce = reproduce,
-                                 .trace_file = folder->path_of(kTraceFile).string(),
-                                 .history_file = folder->path_of(kHistoryFile).string(),
-                                 .external_clients = &clients,
-                                 .ends_itself = true,
-                                 .limits = options.limits,
-                                 .caveats = options.caveats},
-                                common);
-    config->reset();
-    phases.done("the session");
-
-    RunResult& result = live_run.result;
-    if (completed(plan.security, plan.cluster).clients().has_tls()) {
-        // Unlike a simulation alone, this session has used the stores.
-        const std::string_view unread =
-            *reason_without_effect(model::config::Scope::kBroker, "ssl.keystore.location");
-        std::erase_if(result.notes,
-                      [&](const std::string& each) { return each.ends_with(unread); });
-    }
-    if (session.file_error()) result.file_errors.push_back(*session.file_error());
-    if (session.command_failure()) result.notes.push_back(session.command_failure()->what);
-    written = folder->become_latest();
-    if (!written) result.file_errors.push_back(written.error());
-    if (!has_verdict(plan, result)) return print_run_error(plan, path, result, reproduce);
-    reports::RunSummary summary = summary_of(plan, path, result, reproduce);
-    written = write_reports(*folder, summary, live_run, plan_text, phases);
-    if (!written) return print_error(ExitCode::kCannotWrite, written.error());
-    print_report(summary, live_run, common);
-    const ExitCode judged = exit_code_of(plan, result, strictness_of(options.strict));
-    return with_command(judged, session, options, clients);
-}
-
 ExitCode run_serve(const ServeOptions& options, const CommonOptions& common) {
     if (const auto wrong = check_serve_options(options))
         return print_error(ExitCode::kUsage, *wrong);
     auto choice = choice_of(options);
     if (!choice) return print_error(ExitCode::kUsage, choice.error());
     if (options.security) choice->settings.push_back("security.protocol=" + *options.security);
+    if (options.path != kSwarmPath) {
+        choice->settings.emplace_back(options.traffic ? "real_clients=beside"
+                                                      : "real_clients=instead");
+    }
     Secrets secrets;
-    auto plan =
-        options.path.empty() ? load_quiet_cluster(*choice, secrets) : load_plan(*choice, &secrets);
+    auto plan = options.path.empty() ? load_quiet_cluster(*choice, options, secrets)
+                                     : load_plan(*choice, &secrets);
     if (plan && options.security) plan = with_security_defaults(std::move(*plan));
     if (!plan) return print_error_lines(plan.error().code, plan.error().why);
+    plan->real_clients = options.traffic ? RealClientsRole::kBeside : RealClientsRole::kInstead;
     const auto security = security_of(*plan, std::move(secrets), options);
     if (!security) {
         return print_error(ExitCode::kBadInput,
@@ -308,7 +228,8 @@ ExitCode run_serve(const ServeOptions& options, const CommonOptions& common) {
     }
     auto open = open_ports(*plan, options);
     if (!open) return print_error(open.error().code, open.error().why);
-    return serve_plan(serve::without_workload(*plan), *security, std::move(*open), options, common);
+    return serve_session(serve::without_workload(*plan), *security, std::move(*open), options,
+                         common);
 }
 
 }  // namespace
@@ -339,6 +260,8 @@ Command add_serve(CLI::App& line, const CommonOptions& common,
         ->add_option("--security", options->security,
                      "ssl, sasl_plaintext or sasl_ssl; makes up certificates and a user")
         ->type_name("PROTOCOL");
+    parser->add_flag("--traffic", options->traffic,
+                     "The scenario's own clients run too, until the session ends");
     add_plan_options(*parser, *options);
     add_limits(*parser, options->limits);
     return Command{.parser = parser,

@@ -14,8 +14,10 @@ sim::Result<void, std::string> write_reports(RunFolder& folder, reports::RunSumm
                                              const LiveRun& live_run, const std::string& plan_text,
                                              StepTimer& phases) {
     summary.folder = folder.path().string();
-    for (const std::string_view file : {kReportFile, kTimelineSvgFile, kTimelineTextFile, kPlanFile,
-                                        kVerdictFile, kHistoryFile, kTraceFile}) {
+    for (const std::string_view file : {kReportFile, kTimelineSvgFile, kTimelineTextFile}) {
+        if (!live_run.is_brief) summary.files.emplace_back(file);
+    }
+    for (const std::string_view file : {kPlanFile, kVerdictFile, kHistoryFile, kTraceFile}) {
         std::error_code ignored;
         if (file == kHistoryFile && !std::filesystem::exists(folder.path_of(file), ignored))
             continue;
@@ -27,6 +29,7 @@ sim::Result<void, std::string> write_reports(RunFolder& folder, reports::RunSumm
         if (!written) return written;
     }
     if (live_run.result.served) summary.files.emplace_back(kSessionFile);
+    if (live_run.is_brief) return folder.write(kVerdictFile, reports::to_verdict_json(summary));
     if (auto written = write_timelines(folder, summary, live_run.log); !written) return written;
     phases.done("drawing");
     const std::string report = reports::html_report(summary, live_run.log, plan_text);

@@ -15,6 +15,8 @@ using namespace sim::literals;
 namespace {
 
 constexpr sim::Duration kLagMax = 100_ms;  // Real time.
+/// The real time after which the runner looks at its limits, and the session at its end.
+constexpr sim::Duration kCallMax = 10_ms;
 /// The limit for reading the last requests of clients when the session is over.
 constexpr sim::Duration kLastRequests = 500_ms;
 
@@ -25,49 +27,79 @@ sim::Duration scaled_by(sim::Duration duration, double factor) {
 
 }  // namespace
 
+LiveSource::LiveSource(std::vector<ListeningPort> ports, SocketSecurity security, Mailbox& mailbox,
+                       LiveSourceOptions options)
+    : sockets_(std::move(ports), std::move(security)),
+      mailbox_(mailbox),
+      options_(std::move(options)),
+      pace_{.speed = options_.speed} {}
+
 void LiveSource::on_ready(Gateway& gateway) {
+    gateway_ = &gateway;
+    is_resetting_ = false;
+    over_since_.reset();
+    sockets_.deliver(gateway);  // After a reset, the ports listen again.
     options_.on_ready(gateway.simulation().trace());
     prctl(PR_SET_TIMERSLACK, 1UL);  // By default each sleep is 50 us longer.
-    clock_ = Stopwatch();
-    origin_ = gateway.simulation().now();
+    set_pace({.speed = pace_.speed});
 }
 
 void LiveSource::run_until(Gateway& gateway, sim::Instant limit) {
     sim::Simulation& simulation = gateway.simulation();
-    const sim::Duration excess = due() - simulation.now() - scaled_by(kLagMax, options_.speed);
+    const sim::Duration excess = due() - simulation.now() - scaled_by(kLagMax, pace_.speed);
     if (excess > 0_ns) origin_ = origin_ - excess;
 
     if (has_to_end(simulation.now())) {
-        enter(gateway, {Input::Kind::kEnd});
+        enter({Input::Kind::kEnd});
         sockets_.deliver(gateway);
+        sockets_.close_all();
         return simulation.run_until(limit);
     }
-    while (simulation.now() < limit) {
-        std::vector<Input> inputs = sockets_.take_inputs();
-        if (inputs.empty()) {
+    const Stopwatch call;
+    while (simulation.now() < limit && call.elapsed_ns() < kCallMax.nanoseconds()) {
+        has_entered_ = false;
+        for (Input& input : sockets_.take_inputs()) enter(std::move(input));
+        mailbox_.run_jobs();
+        if (!has_entered_) {
+            if (is_resetting_) return;
             const sim::Instant next = std::min(simulation.scheduler().next_time(), limit);
-            sockets_.wait(gateway, scaled_by(next - due(), 1 / options_.speed));
+            const sim::Duration idle =
+                pace_.is_paused ? kCallMax : scaled_by(next - due(), 1 / pace_.speed);
+            sockets_.wait(gateway, mailbox_.descriptor(), std::min(idle, kCallMax));
+            if (pace_.is_paused) continue;
         }
-        for (Input& input : inputs) enter(gateway, std::move(input));
         simulation.run_until(std::clamp(due(), simulation.now() + 1_ns, limit));
         sockets_.deliver(gateway);
+        turns_ += 1;
     }
+}
+
+void LiveSource::enter(Input input) {
+    input.at = gateway_->simulation().now();
+    options_.record(input);
+    gateway_->apply(input);
+    has_entered_ = true;
+}
+
+void LiveSource::set_pace(ClockPace pace) {
+    pace_ = pace;
+    clock_ = Stopwatch();
+    origin_ = gateway_->simulation().now();
 }
 
 sim::Instant LiveSource::due() const {
-    return origin_ + scaled_by(elapsed(), options_.speed);
+    if (pace_.is_paused) return origin_;
+    return origin_ + scaled_by(sim::Duration::nanoseconds(clock_.elapsed_ns()), pace_.speed);
 }
 
 bool LiveSource::has_to_end(sim::Instant now) {
-    if (over_since_) return sockets_.is_idle() || now - *over_since_ >= kLastRequests;
-    if (options_.is_over(elapsed())) over_since_ = now;
-    return false;
-}
-
-void LiveSource::enter(Gateway& gateway, Input input) {
-    input.at = gateway.simulation().now();
-    options_.record(input);
-    gateway.apply(input);
+    if (is_resetting_) return true;
+    if (!over_since_) {
+        if (options_.is_over()) over_since_ = now;
+        return false;
+    }
+    if (pace_.is_paused) set_pace({.speed = pace_.speed});
+    return sockets_.is_idle() || now - *over_since_ >= kLastRequests;
 }
 
 sim::Duration date_shift_of_now() {

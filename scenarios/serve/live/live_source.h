@@ -1,5 +1,6 @@
 #pragma once
 
+#include <cstdint>
 #include <functional>
 #include <optional>
 #include <utility>
@@ -7,42 +8,74 @@
 
 #include "scenarios/os/stopwatch.h"
 #include "scenarios/serve/input_source.h"
+#include "scenarios/serve/live/mailbox.h"
 #include "scenarios/serve/live/sockets.h"
 
 namespace assize::scenarios::serve {
 
-struct LiveSourceOptions {
+/// The relation of virtual time to real time. It changes no event, and so is not recorded.
+struct ClockPace {
+    static constexpr double kSpeedMin = 0.01;
+    static constexpr double kSpeedMax = 1000;
     double speed = 1;  // Virtual seconds in a real one.
-    /// Called once, when the cluster is ready for clients.
+    bool is_paused = false;
+};
+
+struct LiveSourceOptions {
+    double speed = 1;
+    /// Called for each cluster: when it is ready for clients, and after its last event.
     std::function<void(sim::Trace&)> on_ready;
-    /// Called periodically with the real time since then. Returns true to end the session.
-    std::function<bool(sim::Duration)> is_over;
+    std::function<void()> on_end;
+    /// Called periodically. Returns true to end the session.
+    std::function<bool()> is_over;
     /// Called for each input, before it is applied.
     std::function<void(const Input&)> record;
 };
 
-/// Inputs from real sockets. Lets virtual time follow the wall clock. On a busy machine it falls
-/// behind and does not catch up more than a moment, since clients could not keep that pace.
+/// Inputs from real sockets and from the jobs of a mailbox. Lets virtual time follow the wall
+/// clock. On a busy machine it falls behind and does not catch up more than a moment, since clients
+/// could not keep that pace. It can serve several runs, one after the other.
 class LiveSource final : public InputSource {
 public:
-    LiveSource(std::vector<ListeningPort> ports, SocketSecurity security, LiveSourceOptions options)
-        : sockets_(std::move(ports), std::move(security)), options_(std::move(options)) {}
+    /// Requires: `mailbox` outlives this object.
+    LiveSource(std::vector<ListeningPort> ports, SocketSecurity security, Mailbox& mailbox,
+               LiveSourceOptions options);
 
     void on_ready(Gateway& gateway) override;
+    void on_end() override { options_.on_end(); }
+    /// Returns after at most 10 ms of real time, also while the clock is paused.
     void run_until(Gateway& gateway, sim::Instant limit) override;
+    /// Returns true from reset() until the next cluster is ready.
+    bool is_resetting() const { return is_resetting_; }
+
+    // --- For jobs.
+
+    /// Records an input and applies it. Even a paused clock then advances by a nanosecond.
+    void enter(Input input);
+    /// Returns the number of times that the simulation has run and its outputs were delivered.
+    std::uint64_t turns() const { return turns_; }
+    const ClockPace& pace() const { return pace_; }
+    void set_pace(ClockPace pace);
+    /// Ends the inputs of this run at once, and closes all connections.
+    void reset() { is_resetting_ = true; }
+    Secrets& passwords() { return sockets_.passwords(); }
 
 private:
-    sim::Duration elapsed() const { return sim::Duration::nanoseconds(clock_.elapsed_ns()); }
     /// Returns the virtual time that corresponds to the wall clock.
     sim::Instant due() const;
     bool has_to_end(sim::Instant now);
-    void enter(Gateway& gateway, Input input);
 
     Sockets sockets_;
+    Mailbox& mailbox_;
     LiveSourceOptions options_;
+    Gateway* gateway_ = nullptr;  // Of the current run.
+    ClockPace pace_;
     Stopwatch clock_;
     sim::Instant origin_ = sim::Instant::origin();  // The virtual time at which clock_ read zero.
     std::optional<sim::Instant> over_since_;
+    std::uint64_t turns_ = 0;
+    bool has_entered_ = false;  // In this turn.
+    bool is_resetting_ = false;
 };
 
 /// Returns the time from sim::kWallEpoch to now, in whole milliseconds.

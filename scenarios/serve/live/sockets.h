@@ -40,12 +40,19 @@ public:
     /// Takes one port for each listener of the gateway.
     Sockets(std::vector<ListeningPort> ports, SocketSecurity security);
 
-    /// Waits until there is an input, but at most for `timeout` of real time.
-    void wait(const Gateway& gateway, sim::Duration timeout);
+    /// Waits until there is an input or the descriptor `other` is readable, but at most for
+    /// `timeout` of real time.
+    void wait(const Gateway& gateway, int other, sim::Duration timeout);
     /// Returns the inputs since the last call.
     std::vector<Input> take_inputs() { return std::exchange(inputs_, {}); }
     /// Passes the gateway's outputs to the clients. A port listens while its simulated one does.
     void deliver(Gateway& gateway);
+    /// Closes all connections, and forgets their inputs.
+    void close_all() {
+        clients_.clear();
+        inputs_.clear();
+    }
+    Secrets& passwords() { return secrets_.passwords(); }
     /// Returns true if no client is connected, and all inputs were taken.
     bool is_idle() const { return clients_.empty() && inputs_.empty(); }
 

@@ -47,6 +47,7 @@ void ClientProcesses::end() {
 
 ClientProcesses::Client& ClientProcesses::client(std::string_view client_id) {
     std::string name = process_name_of(client_id);
+    while (reserved_.contains(name)) name.insert(0, "client-");
     if (clients_.size() >= kClientNamesMax && !clients_.contains(name)) name = "client";
     return clients_.try_emplace(name, Client{name}).first->second;
 }

@@ -2,6 +2,7 @@
 
 #include <cstddef>
 #include <map>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -17,6 +18,9 @@ namespace assize::scenarios::serve {
 class ClientProcesses {
 public:
     explicit ClientProcesses(sim::Host& host) : host_(host) {}
+
+    /// Keeps real clients from getting the name of a simulated one.
+    void reserve(const std::string& name) { reserved_.insert(name); }
 
     /// Returns the first process of a client id.
     sim::Incarnation of(std::string_view client_id) { return nth(client(client_id), 0); }
@@ -41,6 +45,7 @@ private:
 
     sim::Host& host_;
     std::map<std::string, Client> clients_;  // By name.
+    std::set<std::string> reserved_;
     bool ended_ = false;
     sim::Condition ending_;
 };

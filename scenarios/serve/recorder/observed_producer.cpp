@@ -106,7 +106,7 @@ void ObservedProducer::invoke(SendRuns::Run run, const ObservedBatch& batch,
         return records.keys.empty() ? std::nullopt : records.keys[i];
     };
     const std::size_t end = run.index + static_cast<std::size_t>(run.end - run.begin);
-    for (std::size_t i = run.index; list_ == SendList::kKept && i < end; ++i) {
+    for (std::size_t i = run.index; list_ != SendList::kNone && i < end; ++i) {
         sends_.push_back({&batch, incarnation_.process().simulation().now(), key_of(i),
                           std::max(records.value_bytes[i], 0)});
     }

@@ -17,7 +17,12 @@
 namespace assize::scenarios::serve {
 
 /// Whether producers keep an entry for each send, which a standalone plan needs.
-enum class SendList : bool { kNone, kKept };
+enum class SendList : std::uint8_t {
+    kNone,
+    kKept,
+    kWhileShort,  // Kept until the session has more than kListedSendsOfLiveSession.
+};
+inline constexpr std::int64_t kListedSendsOfLiveSession = 200'000;
 
 /// A real producer as its requests show it. Emits the facts that a simulated one and its
 /// application would. A send begins with its first attempt, and ends with its acknowledgement.
@@ -47,10 +52,14 @@ public:
     void on_abort();
     /// Ends the open sends with an unknown outcome.
     void finish();
+    void drop_send_list() {
+        list_ = SendList::kNone;
+        sends_ = std::vector<Send>();
+    }
 
     const sim::Incarnation& incarnation() const { return incarnation_; }
     const checkers::ProducerSetup& setup() const { return setup_; }
-    /// Returns the sends in order of time. Requires: SendList::kKept.
+    /// Returns the sends in order of time. Empty with SendList::kNone.
     const std::vector<Send>& sends() const { return sends_; }
     std::int64_t acknowledged() const { return acknowledged_; }
     ObservedTransactions& transactions() { return transactions_; }

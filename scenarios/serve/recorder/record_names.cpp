@@ -124,6 +124,7 @@ void RecordNames::on_appended(const std::string& partition, const model::BatchAp
 model::wire::Record RecordNames::labelled(const model::TopicPartition& partition,
                                           const model::wire::Record& record) const {
     const Copy* copy = copy_of(to_string(partition), record);
+    if (!copy && keeps_other_records_) return record;
     std::string name = "unknown";
     if (copy) {
         const auto index = static_cast<std::size_t>(record.offset.value() - copy->base);

@@ -98,6 +98,9 @@ public:
     /// "unknown" if no leader wrote this content at this offset.
     model::wire::Record labelled(const model::TopicPartition& partition,
                                  const model::wire::Record& record) const;
+    /// Makes labelled() return such a record unchanged: those of simulated producers name their
+    /// send.
+    void keep_other_records() { keeps_other_records_ = true; }
 
 private:
     /// A batch in the log of a leader.
@@ -119,6 +122,7 @@ private:
 
     Fingerprints fingerprints_;
     std::size_t copies_ = 0;
+    bool keeps_other_records_ = false;
     std::deque<ObservedBatch> batches_;
     std::map<std::string, Partition> partitions_;
     std::map<std::string, std::size_t> topics_;  // By id: the order of their first appends.

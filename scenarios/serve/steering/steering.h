@@ -8,6 +8,8 @@
 #include <string>
 #include <vector>
 
+#include "scenarios/monitor/node_counters.h"
+#include "scenarios/serve/steering/answer.h"
 #include "sim/trace.h"
 
 namespace assize::scenarios {
@@ -19,12 +21,6 @@ namespace assize::scenarios::serve {
 class LiveSource;
 class RealClients;
 class Wait;
-
-/// The answer to a request of docs/control.md.
-struct SteeringAnswer {
-    int status;        // Of HTTP.
-    std::string body;  // JSON; {"error", "field"} unless the status is 200.
-};
 
 /// The requests that change or await the cluster of a session. It outlives the resets.
 /// Changes become recorded inputs. All else emits no event and schedules none.
@@ -62,6 +58,7 @@ public:
 
     const World& world() const;
     const RealClients& clients() const { return *clients_; }
+    const monitor::NodeCounters& counters() const { return *counters_; }
     /// Returns the number of clusters before this one.
     std::int64_t resets() const { return resets_; }
     /// Adds a function that is called for each cluster when it is ready, before its first job.
@@ -69,19 +66,24 @@ public:
 
     // --- For the owner of the runs.
 
-    /// Called when a cluster is ready. Requires: `clients` outlive their run.
-    void begin(RealClients& clients);
-    /// Called after a run that a reset has ended, with its verdict.json and its folder.
-    void end(std::string verdict, std::string folder, int exit_code);
+    /// Called when a cluster is ready. `plan` is without the listeners of the session.
+    /// Requires: both outlive the run.
+    void begin(const Plan& plan, RealClients& clients);
+    /// Called after its last event, while its simulation still exists.
+    void end();
+    /// Called after a run that a reset has ended, with its verdict.json.
+    void on_reset(const std::string& verdict, const std::string& folder, int exit_code);
 
     void on_event(const sim::Event& event) override;
 
 private:
     Task after_turn(std::function<SteeringAnswer()> answer) const;
-    SteeringAnswer no_such_fault(std::int64_t id) const;
+    bool has_fault(std::int64_t id) const;
 
     LiveSource& source_;
+    const Plan* plan_ = nullptr;
     RealClients* clients_ = nullptr;
+    std::optional<monitor::NodeCounters> counters_;
     std::int64_t resets_ = 0;
     std::string last_reset_;  // Its answer.
     std::vector<std::function<void(World&)>> hooks_;

@@ -1,0 +1,215 @@
+#include "scenarios/cli/served_session.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cstdint>
+#include <string_view>
+#include <utility>
+
+#include "model/config/unsupported.h"
+#include "reports/json/verdict_json.h"
+#include "scenarios/cli/exit_status.h"
+#include "scenarios/cli/interrupt.h"
+#include "scenarios/cli/live_session.h"
+#include "scenarios/cli/output/print_error.h"
+#include "scenarios/cli/output/run_output.h"
+#include "scenarios/format/plan_file.h"
+#include "scenarios/format/units.h"
+#include "scenarios/plan/caveat_names.h"
+#include "scenarios/plan/secured_cluster.h"
+#include "scenarios/serve/live/live_source.h"
+#include "scenarios/serve/real_clients.h"
+#include "scenarios/serve/served_plan.h"
+#include "scenarios/serve/steering/steering.h"
+
+namespace assize::scenarios {
+
+namespace {
+
+/// The parts of `assize serve` that outlive a reset.
+class ServedSession {
+public:
+    /// `plan` is that of the files, and `served` the same with its listeners.
+    ServedSession(const Plan& plan, const Plan& served, ServedPorts open,
+                  serve::SocketSecurity security, PrivateFolder config, const ServeOptions& options,
+                  const CommonOptions& common);
+
+    ExitCode serve_all();
+
+private:
+    /// Fails: with an exit code, after a message, if the cluster has no verdict.
+    sim::Result<ExitCode, ExitCode> serve_cluster();
+    sim::Result<ExitCode, ExitCode> report(RunFolder& folder, LiveRun& live_run,
+                                           const std::string& reproduce, StepTimer& phases);
+    serve::SocketSecurity with_messages(serve::SocketSecurity security);
+    serve::LiveSourceOptions source_options();
+    ExitCode with_command(ExitCode judged) const;
+
+    const Plan& plan_;
+    const Plan& served_;
+    const ServeOptions& options_;
+    const CommonOptions& common_;
+    const std::string plan_text_ = to_toml(plan_);
+    serve::SessionHeader header_;
+    PrivateFolder client_config_;
+    /// Keeps a signal that arrives between two clusters.
+    std::optional<InterruptGuard> interrupt_guard_;
+    LiveSession session_;
+    serve::Mailbox mailbox_;
+    serve::LiveSource source_;
+    serve::Steering steering_{source_};
+    std::optional<serve::RealClients> clients_;  // Of the current cluster.
+    std::int64_t requests_ = 0;                  // To all clusters.
+};
+
+ServedSession::ServedSession(const Plan& plan, const Plan& served, ServedPorts open,
+                             serve::SocketSecurity security, PrivateFolder config,
+                             const ServeOptions& options, const CommonOptions& common)
+    : plan_(plan),
+      served_(served),
+      options_(options),
+      common_(common),
+      header_(open.header),
+      client_config_(std::move(config)),
+      session_({.bootstrap_servers = open.bootstrap_servers,
+                .zookeeper_connect = open.zookeeper_connect,
+                .client_config = client_config_ ? client_config_->string() : "",
+                .command = options.command,
+                .length = file::read_duration(options.length.value_or(""))},
+               common),
+      source_(std::move(open.ports), with_messages(std::move(security)), mailbox_,
+              source_options()) {}
+
+serve::SocketSecurity ServedSession::with_messages(serve::SocketSecurity security) {
+    security.on_refused = [this](const std::string& line) { session_.on_refused(line); };
+    return security;
+}
+
+serve::LiveSourceOptions ServedSession::source_options() {
+    const auto on_ready = [this](sim::Trace& trace) {
+        steering_.begin(plan_, *clients_);
+        session_.on_ready(trace);
+    };
+    return {.speed = options_.speed,
+            .on_ready = on_ready,
+            .on_end = [this] { steering_.end(); },
+            .is_over = [this] { return session_.is_over(); },
+            .record = [this](const serve::Input& input) { session_.record(input); }};
+}
+
+ExitCode ServedSession::serve_all() {
+    interrupt_guard_.emplace();
+    ExitCode worst = ExitCode::kHeld;
+    do {
+        const auto judged = serve_cluster();
+        if (!judged) return judged.error();
+        if (worst == ExitCode::kHeld || *judged == ExitCode::kViolated) worst = *judged;
+    } while (source_.is_resetting());
+    return with_command(worst);
+}
+
+sim::Result<ExitCode, ExitCode> ServedSession::serve_cluster() {
+    StepTimer phases(common_.verbose);
+    // The port keeps the folders of simultaneous sessions apart.
+    std::string name =
+        fmt::format("{}-port{}", run_name(plan_.scenario, plan_.seed), header_.ports.front());
+    if (steering_.resets() > 0) name += fmt::format("-{}", steering_.resets() + 1);
+    auto folder = RunFolder::create(options_.out, name);
+    if (!folder) return sim::Failure(print_error(ExitCode::kCannotWrite, folder.error()));
+    const auto written = folder->write(kPlanFile, plan_text_);
+    if (!written) return sim::Failure(print_error(ExitCode::kCannotWrite, written.error()));
+
+    const std::string reproduce = "assize replay " + for_shell(folder->path().string()) +
+                                  policy_options(options_.caveats, options_.strict);
+    header_.date_shift = serve::date_shift_of_now();
+    session_.open(folder->path_of(kSessionFile), header_);
+    clients_.emplace(header_, source_, serve::SendList::kWhileShort);
+    const auto is_brief = [this](const RunResult& result) {
+        return source_.is_resetting() && result.verdict.result != checkers::Result::kViolated &&
+               std::ranges::none_of(result.verdict.properties,
+                                    &checkers::PropertyVerdict::has_violation);
+    };
+    LiveRun live_run = run_live(served_,
+                                {.reproduce = reproduce,
+                                 .trace_file = folder->path_of(kTraceFile).string(),
+                                 .history_file = folder->path_of(kHistoryFile).string(),
+                                 .external_clients = &*clients_,
+                                 .ends_itself = true,
+                                 .limits = options_.limits,
+                                 .caveats = options_.caveats,
+                                 .is_brief = is_brief},
+                                common_);
+    if (!source_.is_resetting()) {
+        mailbox_.close();
+        client_config_.reset();
+        interrupt_guard_.reset();
+    }
+    phases.done("the session");
+    return report(*folder, live_run, reproduce, phases);
+}
+
+sim::Result<ExitCode, ExitCode> ServedSession::report(RunFolder& folder, LiveRun& live_run,
+                                                      const std::string& reproduce,
+                                                      StepTimer& phases) {
+    const std::string path = options_.path.empty() ? "serve" : options_.path;
+    RunResult& result = live_run.result;
+    if (completed(plan_.security, plan_.cluster).clients().has_tls()) {
+        // Unlike a simulation alone, this session has used the stores.
+        const std::string_view unread =
+            *reason_without_effect(model::config::Scope::kBroker, "ssl.keystore.location");
+        std::erase_if(result.notes,
+                      [&](const std::string& each) { return each.ends_with(unread); });
+    }
+    if (session_.file_error()) result.file_errors.push_back(*session_.file_error());
+    if (session_.command_failure()) result.notes.push_back(session_.command_failure()->what);
+    auto written = folder.become_latest();
+    if (!written) result.file_errors.push_back(written.error());
+    if (!has_verdict(plan_, result)) {
+        return sim::Failure(print_run_error(plan_, path, result, reproduce));
+    }
+    requests_ += clients_->requests();
+    reports::RunSummary summary = summary_of(plan_, path, result, reproduce);
+    written = write_reports(folder, summary, live_run, plan_text_, phases);
+    if (!written) return sim::Failure(print_error(ExitCode::kCannotWrite, written.error()));
+    const ExitCode judged = exit_code_of(plan_, result, strictness_of(options_.strict));
+    if (!source_.is_resetting()) {
+        print_report(summary, live_run, common_);
+        return judged;
+    }
+    // Standard output has one JSON document: that of the last cluster.
+    if (!live_run.is_brief && !common_.json) print_report(summary, live_run, common_);
+    session_.say(fmt::format("reset: {}, {}", to_string(result.verdict.result), summary.folder));
+    steering_.on_reset(reports::to_verdict_json(summary), summary.folder, static_cast<int>(judged));
+    return judged;
+}
+
+/// Returns the exit code of a session whose verdicts have the exit code `judged`.
+ExitCode ServedSession::with_command(ExitCode judged) const {
+    if (const auto& failure = session_.command_failure(); failure && failure->exit_status != 0) {
+        const auto status = static_cast<ExitCode>(failure->exit_status);
+        return print_error(judged == ExitCode::kViolated ? judged : status, failure->what);
+    }
+    if (judged != ExitCode::kHeld || options_.command.empty() || options_.traffic || requests_ > 0)
+        return judged;
+    return print_error(
+        ExitCode::kNothingRan,
+        fmt::format("nothing ran: {} sent no request; {}", options_.command.front(),
+                    session_.has_refused() ? "its connections were refused"
+                                           : "does it use KAFKA_BOOTSTRAP_SERVERS?"));
+}
+
+}  // namespace
+
+ExitCode serve_session(const Plan& plan, const serve::SessionSecurity& security, ServedPorts open,
+                       const ServeOptions& options, const CommonOptions& common) {
+    const auto served = serve::with_listeners(plan, open.header);
+    if (!served) return print_error(ExitCode::kBadInput, served.error());
+    auto config = security.write_client_config(open.bootstrap_servers);
+    if (!config) return print_error(ExitCode::kCannotWrite, config.error());
+    return ServedSession(plan, *served, std::move(open), security.of_sockets(), std::move(*config),
+                         options, common)
+        .serve_all();
+}
+
+}  // namespace assize::scenarios

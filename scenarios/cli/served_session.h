@@ -1,0 +1,42 @@
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "scenarios/cli/command.h"
+#include "scenarios/cli/limits.h"
+#include "scenarios/cli/options/plan_options.h"
+#include "scenarios/os/listening_port.h"
+#include "scenarios/serve/live/session_security.h"
+#include "scenarios/serve/session.h"
+
+namespace assize::scenarios {
+
+/// The command line of `assize serve`.
+struct ServeOptions : PlanOptions {
+    int port = 9092;
+    double speed = 1;
+    std::optional<std::string> length = std::nullopt;
+    std::string listen = "127.0.0.1";
+    std::optional<std::string> advertise = std::nullopt;
+    std::optional<std::string> security = std::nullopt;
+    bool traffic = false;
+    std::vector<std::string> command = {};
+    Limits limits = {};  // Of each cluster.
+};
+
+/// The open ports of all brokers and ZooKeeper servers.
+struct ServedPorts {
+    serve::SessionHeader header;
+    std::vector<serve::ListeningPort> ports = {};
+    std::string bootstrap_servers = {};
+    std::string zookeeper_connect = {};
+};
+
+/// Serves a cluster of the plan, and after each reset a new one, until the session is over. Each is
+/// a run with its own folder and verdict. Returns the worst of their exit codes.
+ExitCode serve_session(const Plan& plan, const serve::SessionSecurity& security, ServedPorts open,
+                       const ServeOptions& options, const CommonOptions& common);
+
+}  // namespace assize::scenarios

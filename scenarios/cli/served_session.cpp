@@ -19,6 +19,7 @@
 #include "scenarios/plan/caveat_names.h"
 #include "scenarios/plan/secured_cluster.h"
 #include "scenarios/serve/live/live_source.h"
+#include "scenarios/serve/live_report.h"
 #include "scenarios/serve/real_clients.h"
 #include "scenarios/serve/served_plan.h"
 #include "scenarios/serve/steering/steering.h"
@@ -40,8 +41,7 @@ public:
 private:
     /// Fails: with an exit code, after a message, if the cluster has no verdict.
     sim::Result<ExitCode, ExitCode> serve_cluster();
-    sim::Result<ExitCode, ExitCode> report(RunFolder& folder, LiveRun& live_run,
-                                           const std::string& reproduce, StepTimer& phases);
+    sim::Result<ExitCode, ExitCode> report(RunFolder& folder, LiveRun& live_run, StepTimer& phases);
     serve::SocketSecurity with_messages(serve::SocketSecurity security);
     serve::LiveSourceOptions source_options();
     ExitCode with_command(ExitCode judged) const;
@@ -50,6 +50,7 @@ private:
     const Plan& served_;
     const ServeOptions& options_;
     const CommonOptions& common_;
+    const std::string path_ = options_.path.empty() ? "serve" : options_.path;
     const std::string plan_text_ = to_toml(plan_);
     serve::SessionHeader header_;
     PrivateFolder client_config_;
@@ -59,6 +60,9 @@ private:
     serve::Mailbox mailbox_;
     serve::LiveSource source_;
     serve::Steering steering_{source_};
+    serve::LiveReport live_report_{
+        [this](const RunResult& result) { return summary_of(plan_, path_, result, reproduce_); }};
+    std::string reproduce_;                      // Of the current cluster.
     std::optional<serve::RealClients> clients_;  // Of the current cluster.
     std::int64_t requests_ = 0;                  // To all clusters.
 };
@@ -120,8 +124,8 @@ sim::Result<ExitCode, ExitCode> ServedSession::serve_cluster() {
     const auto written = folder->write(kPlanFile, plan_text_);
     if (!written) return sim::Failure(print_error(ExitCode::kCannotWrite, written.error()));
 
-    const std::string reproduce = "assize replay " + for_shell(folder->path().string()) +
-                                  policy_options(options_.caveats, options_.strict);
+    reproduce_ = "assize replay " + for_shell(folder->path().string()) +
+                 policy_options(options_.caveats, options_.strict);
     header_.date_shift = serve::date_shift_of_now();
     session_.open(folder->path_of(kSessionFile), header_);
     clients_.emplace(header_, source_, serve::SendList::kWhileShort);
@@ -131,13 +135,14 @@ sim::Result<ExitCode, ExitCode> ServedSession::serve_cluster() {
                                     &checkers::PropertyVerdict::has_violation);
     };
     LiveRun live_run = run_live(served_,
-                                {.reproduce = reproduce,
+                                {.reproduce = reproduce_,
                                  .trace_file = folder->path_of(kTraceFile).string(),
                                  .history_file = folder->path_of(kHistoryFile).string(),
                                  .external_clients = &*clients_,
                                  .ends_itself = true,
                                  .limits = options_.limits,
                                  .caveats = options_.caveats,
+                                 .report = &live_report_,
                                  .is_brief = is_brief},
                                 common_);
     if (!source_.is_resetting()) {
@@ -146,13 +151,11 @@ sim::Result<ExitCode, ExitCode> ServedSession::serve_cluster() {
         interrupt_guard_.reset();
     }
     phases.done("the session");
-    return report(*folder, live_run, reproduce, phases);
+    return report(*folder, live_run, phases);
 }
 
 sim::Result<ExitCode, ExitCode> ServedSession::report(RunFolder& folder, LiveRun& live_run,
-                                                      const std::string& reproduce,
                                                       StepTimer& phases) {
-    const std::string path = options_.path.empty() ? "serve" : options_.path;
     RunResult& result = live_run.result;
     if (completed(plan_.security, plan_.cluster).clients().has_tls()) {
         // Unlike a simulation alone, this session has used the stores.
@@ -166,10 +169,10 @@ sim::Result<ExitCode, ExitCode> ServedSession::report(RunFolder& folder, LiveRun
     auto written = folder.become_latest();
     if (!written) result.file_errors.push_back(written.error());
     if (!has_verdict(plan_, result)) {
-        return sim::Failure(print_run_error(plan_, path, result, reproduce));
+        return sim::Failure(print_run_error(plan_, path_, result, reproduce_));
     }
     requests_ += clients_->requests();
-    reports::RunSummary summary = summary_of(plan_, path, result, reproduce);
+    reports::RunSummary summary = summary_of(plan_, path_, result, reproduce_);
     written = write_reports(folder, summary, live_run, plan_text_, phases);
     if (!written) return sim::Failure(print_error(ExitCode::kCannotWrite, written.error()));
     const ExitCode judged = exit_code_of(plan_, result, strictness_of(options_.strict));

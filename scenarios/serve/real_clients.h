@@ -61,6 +61,7 @@ public:
 
 private:
     void on_event(const sim::Event& event) override;
+    bool takes_run(const sim::Event&) override { return true; }
     void obey(const Input& command);
     void note_topics();
 

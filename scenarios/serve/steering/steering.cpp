@@ -123,6 +123,11 @@ void Steering::on_event(const sim::Event& event) {
     }
 }
 
+bool Steering::takes_run(const sim::Event&) {
+    return std::ranges::all_of(waits_,
+                               [](const std::weak_ptr<Wait>& each) { return each.expired(); });
+}
+
 // --- The clock and the scenario.
 
 SteeringAnswer Steering::clock() const {

@@ -75,6 +75,7 @@ public:
     void on_reset(const std::string& verdict, const std::string& folder, int exit_code);
 
     void on_event(const sim::Event& event) override;
+    bool takes_run(const sim::Event&) override;
 
 private:
     Task after_turn(std::function<SteeringAnswer()> answer) const;

@@ -117,7 +117,7 @@ void FaultDriver::try_to_begin(FaultProgress& course, std::optional<sim::EventId
     if (healed_ || course.withdrawn_at) return;
     auto effect = effect_of(course.plan->action, tools_);
     if (effect && kind_of(course.plan->action).area != model::FaultArea::kNetwork &&
-        std::ranges::count(effect->targets, kExternalClients) > 0) {
+        std::ranges::any_of(effect->targets, is_external_client)) {
         effect = sim::Failure(std::string("only faults of the network affect real clients"));
     }
     if (effect) {

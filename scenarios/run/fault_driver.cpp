@@ -100,6 +100,12 @@ void FaultDriver::on_event(const sim::Event& event) {
     }
 }
 
+bool FaultDriver::takes_run(const sim::Event&) {
+    return std::ranges::none_of(courses_, [](const FaultProgress& each) {
+        return each.when && each.state == FaultProgress::State::kToCome && !each.withdrawn_at;
+    });
+}
+
 void FaultDriver::look_at(FaultProgress& course, const sim::Event& event) {
     if (course.before && course.before->is_it(event)) {
         course.state = FaultProgress::State::kForbidden;

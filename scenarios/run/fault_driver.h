@@ -86,6 +86,7 @@ public:
     FaultStatus status(std::size_t number) const;
 
     void on_event(const sim::Event& event) override;
+    bool takes_run(const sim::Event&) override;
 
     /// Returns the number of faults that began.
     std::int64_t begun() const { return begun_; }

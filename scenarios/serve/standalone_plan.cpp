@@ -29,15 +29,17 @@ ProducerPlan simulated_producer(const ObservedProducer& real, const RealClients&
                       .config = {{"acks", setup.acks < 0 ? "all" : std::to_string(setup.acks)},
                                  {"enable.idempotence", is_idempotent ? "true" : "false"},
                                  {"linger.ms", "0"}}};
-    for (const ObservedProducer::Send& send : real.sends()) {
+    for (const ObservedProducer::Sends& send : real.sends()) {
         const model::TopicPartition& to = send.batch->partition;
         const auto topic = clients.topics().find(to.topic);
         if (topic == clients.topics().end() || to.partition >= topic->second.partitions) continue;
-        plan.sends.push_back({.at = send.at - clients.began(),
-                              .topic = to.topic,
-                              .partition = to.partition,
-                              .key = send.key,
-                              .value_bytes = send.value_bytes});
+        for (std::size_t i = 0; i < send.value_bytes.size(); ++i) {
+            plan.sends.push_back({.at = send.at - clients.began(),
+                                  .topic = to.topic,
+                                  .partition = to.partition,
+                                  .key = send.keys.empty() ? std::nullopt : send.keys[i],
+                                  .value_bytes = std::max(send.value_bytes[i], 0)});
+        }
     }
     if (const std::int64_t count = real.transactions().count(); count > 0 && is_idempotent) {
         const auto records = static_cast<std::int32_t>(std::ssize(plan.sends) / count);

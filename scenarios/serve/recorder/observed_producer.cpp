@@ -102,31 +102,34 @@ void ObservedProducer::invoke(SendRuns::Run run, const ObservedBatch& batch,
     const auto is_null = [&](std::size_t i) {
         return records.value_bytes[i] == SentRecords::kNullValue;
     };
-    const auto key_of = [&](std::size_t i) {
-        return records.keys.empty() ? std::nullopt : records.keys[i];
+    const auto part_of = [](const auto& all, std::size_t first, std::size_t count) {
+        return all.empty() ? std::span(all) : std::span(all).subspan(first, count);
     };
     const std::size_t end = run.index + static_cast<std::size_t>(run.end - run.begin);
-    for (std::size_t i = run.index; list_ != SendList::kNone && i < end; ++i) {
-        sends_.push_back({&batch, incarnation_.process().simulation().now(), key_of(i),
-                          std::max(records.value_bytes[i], 0)});
+    if (list_ != SendList::kNone) {
+        const auto sizes = part_of(records.value_bytes, run.index, end - run.index);
+        const auto keys = part_of(records.keys, run.index, end - run.index);
+        sends_.push_back({&batch,
+                          incarnation_.process().simulation().now(),
+                          {sizes.begin(), sizes.end()},
+                          {keys.begin(), keys.end()}});
     }
     // A run of facts has only tombstones, or none.
     for (std::size_t first = run.index, count = 0; first < end; first += count) {
         count = 1;
         while (first + count < end && is_null(first + count) == is_null(first)) ++count;
         const std::int64_t number = batch.sends[first];
+        const auto keys = part_of(records.keys, first, count);
         const model::SendInvoked fact{.send = number,
                                       .topic = batch.partition.topic,
                                       .partition = batch.partition.partition,
-                                      .key = key_of(first),
+                                      .key = keys.empty() ? std::nullopt : keys.front(),
                                       .value = value_of(number),
                                       .acks = acks(),
                                       .transaction = transaction,
                                       .is_tombstone = is_null(first)};
-        const sim::EventRun::Texts keys = records.keys;
         incarnation_.emit_run(fact, {sim::Changed::kYes, {subject_of(number)}},
-                              static_cast<std::int64_t>(count),
-                              keys.empty() ? keys : keys.subspan(first, count));
+                              static_cast<std::int64_t>(count), keys);
     }
 }
 

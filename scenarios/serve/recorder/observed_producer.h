@@ -29,11 +29,12 @@ inline constexpr std::int64_t kListedSendsOfLiveSession = 200'000;
 /// The facts about consecutive sends of a batch are runs (sim::EventRun).
 class ObservedProducer {
 public:
-    struct Send {
-        const ObservedBatch* batch;  // Of its first attempt.
+    /// Sends that began together.
+    struct Sends {
+        const ObservedBatch* batch;  // Of their first attempt.
         sim::Instant at;
-        std::optional<std::string> key;
-        std::int32_t value_bytes;
+        std::vector<std::int32_t> value_bytes;         // As in SentRecords.
+        std::vector<std::optional<std::string>> keys;  // As in SentRecords.
     };
 
     /// Requires: `names` outlives this object.
@@ -54,13 +55,13 @@ public:
     void finish();
     void drop_send_list() {
         list_ = SendList::kNone;
-        sends_ = std::vector<Send>();
+        sends_ = std::vector<Sends>();
     }
 
     const sim::Incarnation& incarnation() const { return incarnation_; }
     const checkers::ProducerSetup& setup() const { return setup_; }
     /// Returns the sends in order of time. Empty with SendList::kNone.
-    const std::vector<Send>& sends() const { return sends_; }
+    const std::vector<Sends>& sends() const { return sends_; }
     std::int64_t acknowledged() const { return acknowledged_; }
     ObservedTransactions& transactions() { return transactions_; }
     const ObservedTransactions& transactions() const { return transactions_; }
@@ -92,7 +93,7 @@ private:
     SendNumbers numbers_;
     ObservedTransactions transactions_;
     SendList list_;
-    std::vector<Send> sends_;
+    std::vector<Sends> sends_;
     std::vector<const ObservedBatch*> batches_;
     std::vector<bool> is_invoked_;  // By number. False: the number is reserved.
     std::vector<bool> is_acknowledged_;

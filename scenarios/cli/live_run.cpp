@@ -118,7 +118,7 @@ sim::Result<reports::EventLog::Origin, std::string> origin_of(const LiveOptions&
 }
 
 bool is_long(const reports::RunOutline& outline, const Limits& limits) {
-    constexpr std::int64_t kEventsMost = 250'000;
+    constexpr std::int64_t kEventsMost = 300'000;
     constexpr std::int64_t kBytesOfEvent = 500;  // In the log, and while its reports are made.
     return static_cast<std::int64_t>(outline.events) >
            std::min(kEventsMost, limits.memory_bytes / kBytesOfEvent);

@@ -41,6 +41,10 @@ assize_record_dependency("yaml-cpp" 0.7 "${yaml-cpp_VERSION}")
 find_package(rdkafka REQUIRED)
 assize_record_dependency("librdkafka" "" "")
 
+# The HTTP API of `assize serve`, and its client `assize ctl`.
+find_package(httplib 0.11 REQUIRED)
+assize_record_dependency("cpp-httplib" 0.11 "${httplib_VERSION}")
+
 # Only headers. Found by path: its CMake target has another name in version 4 than in version 3.
 find_path(utfcpp_INCLUDE_DIR utf8cpp/utf8.h REQUIRED)
 assize_record_dependency("utfcpp" "" "")

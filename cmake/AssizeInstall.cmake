@@ -27,6 +27,7 @@ install(
         "${PROJECT_SOURCE_DIR}/cmake/Findlz4.cmake"
         "${PROJECT_SOURCE_DIR}/cmake/Findrdkafka.cmake"
         "${PROJECT_SOURCE_DIR}/cmake/Findprometheus-cpp.cmake"
+        "${PROJECT_SOURCE_DIR}/cmake/Findhttplib.cmake"
         "${PROJECT_SOURCE_DIR}/cmake/Findre2.cmake"
         "${PROJECT_SOURCE_DIR}/cmake/Findxxhash.cmake"
   DESTINATION "${assize_package_dir}")

@@ -12,6 +12,7 @@ assize_library(
   nlohmann_json::nlohmann_json
   OpenSSL::SSL
   prometheus-cpp::core
+  PkgConfig::httplib
   pugixml::pugixml
   rdkafka::rdkafka
   tomlplusplus::tomlplusplus

@@ -28,6 +28,7 @@ add_library(
   commands/bench.cpp
   commands/check.cpp
   commands/corpus.cpp
+  commands/ctl.cpp
   commands/diff.cpp
   commands/doctor.cpp
   commands/hunt.cpp
@@ -63,6 +64,7 @@ add_library(
   options/seed.cpp
   output/aligned_runs.cpp
   output/color.cpp
+  output/control_text.cpp
   output/event_json.cpp
   output/fault_list.cpp
   output/first_difference.cpp

@@ -29,6 +29,7 @@ Command add_audit(CLI::App& line, const CommonOptions& common);
 Command add_bench(CLI::App& line, const CommonOptions& common);
 Command add_check(CLI::App& line, const CommonOptions& common);
 Command add_corpus(CLI::App& line, const CommonOptions& common);
+Command add_ctl(CLI::App& line, const CommonOptions& common);
 Command add_diff(CLI::App& line, const CommonOptions& common);
 Command add_doctor(CLI::App& line, const CommonOptions& common);
 Command add_hunt(CLI::App& line, const CommonOptions& common);

@@ -84,7 +84,7 @@ ExitCode run_command_line(int argc, const char* const* argv) {
     const std::vector<Command> commands{
         add_audit(line, common),  add_bench(line, common),
         add_check(line, common),  add_corpus(line, common),
-        add_diff(line, common),   add_doctor(line, common),
+        add_ctl(line, common), add_diff(line, common),   add_doctor(line, common),
         add_hunt(line, common),   add_list(line, common),
         add_log(line, common),    add_merge(line, common),
         add_replay(line, common), add_run(line, common),

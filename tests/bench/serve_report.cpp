@@ -16,8 +16,11 @@
 #include <stdexcept>
 #include <string>
 #include <string_view>
+#include <thread>
+#include <vector>
 
 #include "scenarios/os/stopwatch.h"
+#include "scenarios/serve/http/client.h"
 #include "tests/bench/reports.h"
 
 namespace assize::bench {
@@ -45,6 +48,8 @@ public:
         servers_ = text_after("KAFKA_BOOTSTRAP_SERVERS=");
         if (options.find("--security") != options.npos)
             logins_ = text_after("ASSIZE_CLIENT_CONFIG=");
+        url = text_after("ASSIZE_URL=");
+        token = text_after("ASSIZE_TOKEN=");
     }
     ~ServeProcess() {
         kill(id_, SIGKILL);
@@ -76,6 +81,9 @@ public:
         clock_gettime(clock, &used);
         return static_cast<double>(used.tv_sec) + static_cast<double>(used.tv_nsec) / 1e9;
     }
+
+    std::string url;
+    std::string token;
 
 private:
     std::string text_after(std::string_view prefix) {
@@ -165,12 +173,17 @@ private:
     std::int64_t timestamp_ms_ = 0;
 };
 
+template <std::size_t count, class Measure>
+double median_ms(Measure seconds_of_one) {
+    std::array<double, count> seconds{};
+    for (double& each : seconds) each = seconds_of_one();
+    std::ranges::sort(seconds);
+    return seconds[count / 2] * 1000;
+}
+
 double round_trip_ms(const ServeProcess& cluster, const std::string& acks) {
     Rdkafka producer(RD_KAFKA_PRODUCER, cluster, {{"acks", acks}, {"linger.ms", "0"}});
-    std::array<double, 1001> seconds{};
-    for (double& each : seconds) each = producer.write(1);
-    std::ranges::sort(seconds);
-    return seconds[seconds.size() / 2] * 1000;
+    return median_ms<1001>([&] { return producer.write(1); });
 }
 
 void add_records_per_second(const ServeProcess& cluster, Figures& figures) {
@@ -221,6 +234,77 @@ double speed_with_busy_producer() {
     return static_cast<double>(producer.timestamp_ms() - first_ms) / 1000 / seconds_on(stopwatch);
 }
 
+/// Returns the seconds until the reply, which must be a success with that text in it.
+double seconds_of_request(scenarios::http::Client& client, const std::string& method,
+                          const std::string& path, const std::string& body = "",
+                          std::string_view expected = "") {
+    const scenarios::Stopwatch stopwatch;
+    const auto reply = client.send(method, path, body);
+    if (!reply || reply->status != 200 || reply->body.find(expected) == std::string::npos)
+        throw std::runtime_error(fmt::format("{} {} failed", method, path));
+    return seconds_on(stopwatch);
+}
+
+void add_steering(Figures& figures) {
+    const ServeProcess cluster("");
+    scenarios::http::Client client(cluster.url, cluster.token);
+    figures["reset_ms"] =
+        median_ms<11>([&] { return seconds_of_request(client, "POST", "/api/reset"); });
+    // The reply says that the fault has begun, so its time is an upper bound.
+    figures["fault_delay_ms"] = median_ms<101>([&] {
+        seconds_of_request(client, "DELETE", "/api/faults");
+        return seconds_of_request(client, "POST", "/api/faults", R"({"pause":"broker-3"})",
+                                  R"("state":"active")");
+    });
+    figures["fault_delay_round_trips"] =
+        figures["fault_delay_ms"].get<double>() / figures["round_trip_acks_all_ms"].get<double>();
+}
+
+/// Makes the requests of the live page and of Prometheus each second, until the session ends.
+void watch_session(const std::string& url, const std::string& token) {
+    scenarios::http::Client client(url, token);
+    for (std::int64_t after = 0;; sleep(1)) {
+        for (const char* path :
+             {"/api/cluster", "/api/faults", "/api/verdict?recent=1", "/api/clock", "/metrics"}) {
+            if (!client.send("GET", path)) return;
+        }
+        const auto timeline = client.send("GET", fmt::format("/api/timeline?after={}", after));
+        if (!timeline) return;
+        after = Figures::parse(timeline->body).value("next", after);
+    }
+}
+
+enum class Watchers { kNone, kPageAndScrape };
+
+double seconds_of_writing(Watchers watchers) {
+    constexpr int kRounds = 10;  // Long enough for several scrapes.
+    std::vector<std::jthread> threads;  // They end after the cluster.
+    const ServeProcess cluster("");
+    Rdkafka producer(RD_KAFKA_PRODUCER, cluster, {{"queue.buffering.max.messages", "1000000"}});
+    producer.write(1);
+    if (watchers == Watchers::kPageAndScrape) {
+        threads.emplace_back(watch_session, cluster.url, cluster.token);
+        threads.emplace_back([url = cluster.url, token = cluster.token] {
+            static_cast<void>(scenarios::http::Client(url, token).send("GET", "/api/events"));
+        });
+    }
+    double seconds = 0;
+    for (int round = 0; round < kRounds; ++round) seconds += producer.write(kServedRecords);
+    return seconds;
+}
+
+/// Returns the records a second with watchers, divided by those without: the best of three each.
+double share_when_watched() {
+    std::signal(SIGPIPE, SIG_IGN);  // The session ends while a watcher writes.
+    std::array<double, 3> alone{};
+    std::array<double, 3> watched{};
+    for (std::size_t i = 0; i < alone.size(); ++i) {
+        alone[i] = seconds_of_writing(Watchers::kNone);
+        watched[i] = seconds_of_writing(Watchers::kPageAndScrape);
+    }
+    return std::ranges::min(alone) / std::ranges::min(watched);
+}
+
 }  // namespace
 
 std::optional<Figures> measure_serve() {
@@ -228,6 +312,8 @@ std::optional<Figures> measure_serve() {
         Figures figures = figures_in_real_time();
         figures["secure"] = figures_with_security();
         figures["speed_of_10"] = speed_with_busy_producer();
+        add_steering(figures);
+        figures["share_when_watched"] = share_when_watched();
         return figures;
     } catch (const std::runtime_error& error) {
         fmt::print(stderr, "assize-bench: {}\n", error.what());
@@ -247,6 +333,10 @@ void print_serve(const Figures& figures) {
     line("Records of 100 bytes, written", "records_in_per_s", 0, "/s");
     line("Records of 100 bytes, read", "records_out_per_s", 0, "/s");
     line("Speed with --speed 10 and a busy producer", "speed_of_10", 1, "x");
+    line("From the request of a fault to its reply, median", "fault_delay_ms", 2, "ms");
+    line("The same in round trips with acks=all", "fault_delay_round_trips", 1, "x");
+    line("Reset of the cluster, median", "reset_ms", 0, "ms");
+    line("Records written with the page and a scrape", "share_when_watched", 2, "x");
     print_cost_of_security(figures, {{"Records of 100 bytes, written", "records_in_per_s"},
                                      {"Records of 100 bytes, read", "records_out_per_s"}});
 }

@@ -33,6 +33,8 @@ function(assize_fuzz name)
 endfunction()
 
 assize_fuzz(audit SOURCES audit_fuzz.cpp DEPENDS assize::scenarios)
+assize_fuzz(control SOURCES control_fuzz.cpp DEPENDS assize::scenarios
+            nlohmann_json::nlohmann_json)
 assize_fuzz(gateway SOURCES gateway_fuzz.cpp DEPENDS assize::scenarios)
 assize_fuzz(jute SOURCES jute_fuzz.cpp DEPENDS assize::model)
 assize_fuzz(login SOURCES login_fuzz.cpp DEPENDS assize::model)

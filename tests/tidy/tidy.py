@@ -75,6 +75,8 @@ PLACES = [
     *((rule, place, "HTTP clients have threads and deadlines, outside the simulation")
       for rule in ("thread", "wall clock")
       for place in ("scenarios/serve/http/", "scenarios/serve/live/mailbox.cpp")),
+    ("thread", "tests/bench/serve_report.cpp", "a page polls while a producer writes"),
+    ("random", "scenarios/serve/http/access.cpp", "the token must not follow from the seed"),
     ("floating point", "model/wire/float64.h", "Kafka sends quotas so; they become integers"),
     ("wall clock", "sim/kernel/boost_algorithm.", "Boost asks for the type; it is not read"),
     ("name", "model/", "Kafka's own names for its parts: LogManager, ReplicaManager"),

@@ -1,0 +1,185 @@
+#include <fmt/format.h>
+#include <toml++/toml.h>
+
+#include <algorithm>
+#include <cstdlib>
+#include <memory>
+#include <optional>
+#include <sstream>
+#include <string>
+#include <vector>
+
+#include "scenarios/cli/command.h"
+#include "scenarios/cli/interrupt.h"
+#include "scenarios/cli/output/control_text.h"
+#include "scenarios/cli/output/print_error.h"
+#include "scenarios/plan/fault.h"
+#include "scenarios/plan/suggest.h"
+#include "scenarios/serve/http/client.h"
+
+namespace assize::scenarios {
+
+namespace {
+
+struct CtlOptions {
+    std::string verb;
+    std::optional<std::string> value;
+    std::optional<std::string> lasts;
+    std::optional<std::string> when;
+    std::optional<std::string> timeout;
+    std::string url;
+};
+
+/// A request, and the function that turns its reply into text.
+struct CtlRequest {
+    std::string method;
+    std::string path;
+    std::string (*text_of)(const http::Json&);
+    http::Json body = http::Json::object();
+};
+
+/// Reads a table, an array or a quoted text as in a scenario file. All else is a text.
+sim::Result<http::Json, std::string> ctl_value_of(const std::string& text) {
+    if (text.find_first_of("{[\"") != 0) return http::Json(text);
+    try {
+        std::ostringstream json;
+        json << toml::json_formatter(toml::parse("value = " + text));
+        return http::Json::parse(json.str()).at("value");
+    } catch (const toml::parse_error& error) {
+        return sim::Failure(fmt::format("{} is no value of TOML: {}", text, error.description()));
+    }
+}
+
+sim::Result<CtlRequest, std::string> ctl_action_of(const CtlOptions& options) {
+    const auto kind = std::ranges::find(fault_kinds(), options.verb, &FaultKind::name);
+    if (kind == fault_kinds().end()) {
+        std::vector<std::string> known{"status", "heal", "wait", "verdict"};
+        for (const FaultKind& each : fault_kinds()) known.emplace_back(each.name);
+        return sim::Failure(unknown_word("action", options.verb, known));
+    }
+    if (!options.value) {
+        return sim::Failure(fmt::format("{} needs a value, as in {}", kind->name, kind->example));
+    }
+    CtlRequest request{"POST", "/api/faults", fault_line};
+    if (options.lasts) request.body["for"] = *options.lasts;
+    for (const auto& [key, text] : {std::pair(options.verb, options.value), {"when", options.when}}) {
+        if (!text) continue;
+        const auto value = ctl_value_of(*text);
+        if (!value) return sim::Failure(value.error());
+        request.body[key] = *value;
+    }
+    return request;
+}
+
+sim::Result<CtlRequest, std::string> ctl_request_of(const CtlOptions& options) {
+    const std::string& verb = options.verb;
+    if (options.timeout && verb != "wait")
+        return sim::Failure(std::string("--timeout is an option of wait"));
+    // With a value, `reset` is the fault that resets connections.
+    const bool is_reset = verb == "reset" && !options.value;
+    if (!is_reset && verb != "status" && verb != "verdict" && verb != "heal" && verb != "wait")
+        return ctl_action_of(options);
+    if (options.lasts || options.when)
+        return sim::Failure(fmt::format("{} takes neither --for nor --when", verb));
+    if (is_reset) return CtlRequest{"POST", "/api/reset", reset_text};
+    if (verb == "heal" && !options.value) return CtlRequest{"DELETE", "/api/faults", fault_lines};
+    if (verb == "heal") return CtlRequest{"DELETE", "/api/faults/" + *options.value, fault_line};
+    if (verb == "wait") {
+        return ctl_value_of(options.value.value_or("healthy")).map([&](const http::Json& until) {
+            CtlRequest request{"POST", "/api/wait", nullptr, {{"until", until}}};
+            if (options.timeout) request.body["timeout"] = *options.timeout;
+            return request;
+        });
+    }
+    if (options.value)
+        return sim::Failure(fmt::format("{} takes no argument '{}'", verb, *options.value));
+    if (verb == "status") return CtlRequest{"GET", "/api/cluster", cluster_text};
+    return CtlRequest{"GET", "/api/verdict", verdict_so_far_text};
+}
+
+ExitCode print_refusal(int status, const http::Json& error) {
+    const http::Json& field = error.at("field");
+    const std::string why = (field.is_null() ? "" : field.get<std::string>() + ": ") +
+                            error.at("error").get<std::string>();
+    if (status == 401) return print_error(ExitCode::kUsage, "ASSIZE_TOKEN is not this session's");
+    if (status == 403) return print_error(ExitCode::kUsage, why);
+    if (status == 408 || status == 409) return print_error(ExitCode::kViolated, why);
+    return print_error(status < 500 ? ExitCode::kBadInput : ExitCode::kInternal, why);
+}
+
+/// Throws if the reply has another form than the route's.
+ExitCode print_reply(const CtlRequest& request, const http::Reply& reply, http::Client& client,
+                     const CommonOptions& common) {
+    const http::Json json = http::Json::parse(reply.body);
+    if (common.json) fmt::print("{}\n", json.dump(2));
+    if (reply.status != 200) return print_refusal(reply.status, json);
+    if (!common.json && !common.quiet && request.text_of) {
+        std::string text = request.text_of(json);
+        if (request.path == "/api/cluster") {
+            const auto faults = client.send("GET", "/api/faults");
+            if (faults && faults->status == 200) text += fault_lines(http::Json::parse(faults->body));
+        }
+        // Clients choose the names of groups and transactions.
+        std::ranges::replace_if(
+            text, [](unsigned char c) { return c < ' ' && c != '\n'; }, '?');
+        fmt::print("{}", text);
+    }
+    if (request.path != "/api/verdict" || json.at("result") == "held") return ExitCode::kHeld;
+    return json.at("result") == "violated" ? ExitCode::kViolated : ExitCode::kUndecided;
+}
+
+ExitCode run_ctl(const CtlOptions& options, const CommonOptions& common) {
+    constexpr std::string_view kScheme = "http://";
+    const auto request = ctl_request_of(options);
+    if (!request) return print_error(ExitCode::kUsage, request.error());
+    const char* const token = std::getenv("ASSIZE_TOKEN");
+    if (options.url.empty() || !token) {
+        return print_error(ExitCode::kUsage,
+                           "set ASSIZE_URL and ASSIZE_TOKEN to the values that assize serve prints");
+    }
+    const std::string url = options.url.substr(0, options.url.find('/', kScheme.size()));
+    const std::size_t colon = url.find_last_not_of("0123456789");
+    if (!url.starts_with(kScheme) || url[colon] != ':' || url.size() - colon > 6) {
+        return print_error(ExitCode::kUsage, fmt::format("the URL is '{}'; expected http://HOST:PORT", url));
+    }
+    survive_closed_output();
+    http::Client client(url, token);
+    const bool has_body = request->method == "POST";
+    const auto reply = client.send(request->method, request->path,
+                                   has_body ? http::json_text(request->body) : "");
+    if (!reply) {
+        return print_error(ExitCode::kInternal, fmt::format("no session at {}: {}", url, reply.error()));
+    }
+    try {
+        return print_reply(*request, *reply, client, common);
+    } catch (const http::Json::exception&) {
+        return print_error(ExitCode::kInternal, fmt::format("{} does not answer like assize serve", url));
+    }
+}
+
+}  // namespace
+
+Command add_ctl(CLI::App& line, const CommonOptions& common) {
+    CLI::App* parser = line.add_subcommand("ctl", "Steer the cluster of a running assize serve");
+    parser->footer(
+        "  status           nodes, partitions, groups and faults\n"
+        "  ACTION VALUE     a fault of assize list faults: crash 'leader(orders-0)'\n"
+        "  heal [ID]        ends all faults, or one\n"
+        "  wait [UNTIL]     healthy (the default), or '{ group = \"billing\", members = 3 }'\n"
+        "  verdict          the verdict so far, also as the exit code\n"
+        "  reset            a new cluster on the same ports\n"
+        "The token is read from ASSIZE_TOKEN.");
+    const auto options = std::make_shared<CtlOptions>();
+    parser->add_option("request", options->verb, "See below")->type_name("REQUEST")->required();
+    parser->add_option("value", options->value, "A target, or a value as in a scenario file")
+        ->type_name("VALUE");
+    parser->add_option("--for", options->lasts, "End the fault after this time, such as 5s")
+        ->type_name("TIME");
+    parser->add_option("--when", options->when, "Begin the fault at this event")->type_name("EVENT");
+    parser->add_option("--timeout", options->timeout, "Of wait; default: 30s")->type_name("TIME");
+    parser->add_option("--url", options->url, "Of the session")->envname("ASSIZE_URL")->type_name("URL");
+    return Command{.parser = parser,
+                   .run = [options, &common] { return run_ctl(*options, common); }};
+}
+
+}  // namespace assize::scenarios

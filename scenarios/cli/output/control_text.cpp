@@ -1,0 +1,77 @@
+#include "scenarios/cli/output/control_text.h"
+
+#include <fmt/format.h>
+
+namespace assize::scenarios {
+
+namespace {
+
+/// Returns a member without quotes, and "none" for null.
+std::string member_text(const nlohmann::ordered_json& object, const char* name) {
+    const auto& value = object.at(name);
+    return value.is_string() ? value.get<std::string>() : value.is_null() ? "none" : value.dump();
+}
+
+}  // namespace
+
+std::string cluster_text(const nlohmann::ordered_json& cluster) {
+    std::string text;
+    for (const auto& node : cluster.at("nodes")) {
+        text += fmt::format("{:<24} {}{}{}{}\n", member_text(node, "name"), member_text(node, "state"),
+                            node.at("fenced") == true ? ", fenced" : "",
+                            node.at("active_controller") == true ? ", active controller" : "",
+                            node.at("zookeeper_leader") == true ? ", leader" : "");
+    }
+    for (const auto& topic : cluster.at("topics")) {
+        if (topic.at("internal") == true) continue;
+        for (const auto& each : topic.at("partitions")) {
+            text += fmt::format("{:<24} leader {}, replicas {}, ISR {}, high watermark {}\n",
+                                member_text(topic, "name") + "-" + member_text(each, "partition"),
+                                member_text(each, "leader"), member_text(each, "replicas"),
+                                member_text(each, "isr"), member_text(each, "high_watermark"));
+        }
+    }
+    for (const auto& group : cluster.at("groups")) {
+        text += fmt::format("{:<24} {}, members {}, lag {}\n", "group " + member_text(group, "name"),
+                            member_text(group, "state"), group.at("members").size(),
+                            member_text(group, "lag"));
+    }
+    return text;
+}
+
+std::string fault_line(const nlohmann::ordered_json& fault) {
+    std::string text = fmt::format("{:<24} {}: {}", "fault " + member_text(fault, "id"),
+                                   member_text(fault, "state"), member_text(fault, "what"));
+    for (const char* name : {"reason", "error"}) {
+        if (!fault.at(name).is_null()) text += "; " + member_text(fault, name);
+    }
+    return text + "\n";
+}
+
+std::string fault_lines(const nlohmann::ordered_json& faults) {
+    std::string text;
+    for (const auto& fault : faults) {
+        if (fault.at("state") != "over") text += fault_line(fault);
+    }
+    return text;
+}
+
+std::string verdict_so_far_text(const nlohmann::ordered_json& verdict) {
+    const auto& headline = verdict.at("report").at("headline");
+    std::string text =
+        fmt::format("{}  {}\n", member_text(headline, "label"), member_text(headline, "sentence"));
+    for (const auto& each : verdict.at("properties")) {
+        if (each.at("status") != "violated") continue;
+        text += fmt::format("violated  {}{}: {}\n", member_text(each, "name"),
+                            each.at("promised") == true ? "" : " (not promised)",
+                            member_text(each, "observed"));
+    }
+    return text;
+}
+
+std::string reset_text(const nlohmann::ordered_json& reset) {
+    return fmt::format("The cluster is new. The run before it: {}, in {}\n",
+                       member_text(reset.at("verdict"), "result"), member_text(reset, "run"));
+}
+
+}  // namespace assize::scenarios

@@ -1,0 +1,24 @@
+# The HTTP API of a session: see README.md.
+assize_sources(
+  scenarios
+  HEADERS
+  access.h
+  api.h
+  client.h
+  connection.h
+  dispatch.h
+  event_stream.h
+  message.h
+  route.h
+  routes.h
+  server.h
+  SOURCES
+  access.cpp
+  client.cpp
+  connection.cpp
+  dispatch.cpp
+  event_stream.cpp
+  message.cpp
+  route.cpp
+  routes.cpp
+  server.cpp)

@@ -1,0 +1,81 @@
+#include "scenarios/serve/http/event_stream.h"
+
+#include <fmt/format.h>
+
+#include <utility>
+#include <vector>
+
+#include "scenarios/serve/http/message.h"
+#include "scenarios/serve/live/mailbox.h"
+#include "scenarios/serve/live_report.h"
+#include "scenarios/serve/steering/steering.h"
+#include "scenarios/target/world.h"
+
+namespace assize::scenarios::http {
+
+namespace {
+
+constexpr std::int64_t kVerdictIntervalNs = 500'000'000;
+constexpr std::int64_t kKeepAliveNs = 5'000'000'000;
+
+std::string event_text(std::string_view name, std::string_view data) {
+    return fmt::format("event: {}\ndata: {}\n\n", name, data);
+}
+
+/// Returns the parts of a verdict that do not change with each record.
+std::string outcome_of(const Json& verdict) {
+    Json violated = Json::array();
+    for (const Json& each : verdict.at("properties")) {
+        if (each.at("status") == "violated") violated.push_back(each.at("name"));
+    }
+    return json_text({{"result", verdict.at("result")}, {"violated", violated}});
+}
+
+}  // namespace
+
+EventStream::EventStream(const Api& api, std::function<bool()> is_abandoned)
+    : api_(api), is_abandoned_(std::move(is_abandoned)) {
+    const auto find_position = [this] {
+        resets_ = api_.steering.resets();
+        last_event_ = api_.steering.world().simulation().trace().size();
+        return true;
+    };
+    api_.mailbox.run(find_position, is_abandoned_);
+}
+
+std::optional<std::string> EventStream::next() {
+    for (const Stopwatch silence; silence.elapsed_ns() < kKeepAliveNs;) {
+        std::optional<std::string> text = collect();
+        if (!text || !text->empty()) return text;
+    }
+    return ": keep-alive\n\n";
+}
+
+std::optional<std::string> EventStream::collect() {
+    bool was_reset = false;
+    std::vector<serve::LiveReport::Event> events;
+    std::string verdict;
+    const auto look = [&] {
+        was_reset = std::exchange(resets_, api_.steering.resets()) != api_.steering.resets();
+        if (was_reset) last_event_ = 0;
+        events = api_.report.events_after(last_event_);
+        if (!since_verdict_ || since_verdict_->elapsed_ns() >= kVerdictIntervalNs) {
+            verdict = api_.report.verdict(serve::Freshness::kRecent);
+            since_verdict_.emplace();
+        }
+        return was_reset || !events.empty() || !verdict.empty();
+    };
+    if (!api_.mailbox.run(look, is_abandoned_)) return std::nullopt;
+
+    std::string text = was_reset ? event_text("reset", json_text({{"resets", resets_}})) : "";
+    for (const serve::LiveReport::Event& event : events) {
+        text += event_text(Json::parse(event.json).value("kind", ""), event.json);
+        last_event_ = event.id;
+    }
+    if (verdict.empty()) return text;
+    const std::string outcome = outcome_of(Json::parse(verdict));
+    if (std::exchange(verdict_, outcome) != outcome) text += event_text("verdict", outcome);
+    return text;
+}
+
+}  // namespace assize::scenarios::http

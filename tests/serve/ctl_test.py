@@ -1,0 +1,85 @@
+#!/usr/bin/env python3
+"""Tests `assize ctl` against a running session."""
+
+import json
+import os
+import tomllib
+import unittest
+from unittest import mock
+
+from own_client import batch, write_to_leader
+from serving import PROGRAM, ServeTest, assize
+
+
+class CtlTest(ServeTest):
+    def start(self, *arguments):
+        server = self.serve(self.scenario(), *arguments)
+        # As a user copies them.
+        lines = server.wait_for("ASSIZE_URL="), server.wait_for("ASSIZE_TOKEN=")
+        self.enterContext(mock.patch.dict(os.environ, [each.strip().split("=") for each in lines]))
+        return server
+
+    def ctl(self, *arguments, code: int = 0) -> str:
+        answer = assize("ctl", *arguments)
+        self.assertEqual(answer.returncode, code, answer.stdout + answer.stderr)
+        return answer.stdout + answer.stderr
+
+    def test_a_shell_crashes_a_leader_waits_heals_and_resets(self):
+        self.start("--speed", 10)
+        self.assertRegex(self.ctl("status"), r"orders-0 +leader 1, replicas \[1,2,3\], ISR \[1,2,3\]")
+        self.assertRegex(self.ctl("crash", "leader(orders-0)"), r"fault 1 +active: .*broker-1")
+        self.assertRegex(self.ctl("status"), r"(?s)broker-1 +down.*fault 1 +active")
+        self.ctl("wait", "healthy", "--timeout", "10ms", code=1)
+        self.assertRegex(self.ctl("heal", 1), r"fault 1 +over")
+        self.ctl("pause", "broker-3", "--for", "10ms", "--when", '{ event = "fault_ended" }')
+        self.ctl("heal")
+        self.ctl("wait")
+        self.assertIn("HELD", self.ctl("verdict"))
+        self.assertIn("held", self.ctl("reset"))
+        self.assertEqual(json.loads(self.ctl("crash", "broker-2", "--json"))["id"], 1)
+
+    def test_each_action_makes_the_fault_of_its_example_in_a_scenario_file(self):
+        server = self.start()
+        server.api("POST", "/api/clock", {"paused": True})
+        for action in server.api("GET", "/api/actions"):
+            with self.subTest(action["name"]):
+                answer = assize("ctl", "--json", *action["example"].split(" = ", 1))
+                with server.request("POST", "/api/faults", tomllib.loads(action["example"])) as reply:
+                    self.assertEqual(answer.returncode, {200: 0, 400: 65}[reply.status])
+                    self.assertEqual(json.loads(answer.stdout).get("fault"), json.load(reply).get("fault"))
+
+    def test_the_verdict_of_a_broken_promise_is_exit_code_1(self):
+        server = self.start("--speed", 10, "--bug", "acknowledge_before_isr")
+        self.ctl("cut", '{ from = ["broker-1"], to = ["broker-2", "broker-3"] }')
+        self.assertEqual(write_to_leader(server.ports, batch(b"lost")), 0)
+        self.ctl("crash", "broker-1")
+        self.assertEqual(write_to_leader(server.ports, batch(b"next")), 0)
+        self.assertIn("violated  durability.acked-survives", self.ctl("verdict", code=1))
+
+    def test_a_command_of_serve_needs_no_options(self):
+        answer = assize("serve", "--port", 0, "--out", self.folder, "--", PROGRAM, "ctl", "status")
+        self.assertRegex(answer.stdout, r"broker-3 +up")
+        self.assertNotIn("ASSIZE_TOKEN=", answer.stdout)
+
+    def test_a_mistake_is_named_with_its_exit_code(self):
+        server = self.start()
+        for arguments, code, text in [
+                (["crsh", "broker-1"], 64, "did you mean crash?"),
+                (["cut"], 64, "cut needs a value, as in cut = {"),
+                (["cut", "{ from = "], 64, "no value of TOML"),
+                (["status", "--for", "1s"], 64, "neither --for nor --when"),
+                (["status", "--url", "https://localhost:1"], 64, "expected http://HOST:PORT"),
+                (["crash", "broker-9"], 65, "broker-9"),
+                (["crash", "broker-1", "--for", "5"], 65, "for: "),
+                (["heal", "7"], 65, "7")]:
+            self.assertIn(text, self.ctl(*arguments, code=code))
+        with mock.patch.dict(os.environ, ASSIZE_TOKEN="wrong"):
+            self.assertIn("ASSIZE_TOKEN", self.ctl("status", code=64))
+        server.stop()
+        self.assertIn("nothing listens there", self.ctl("status", code=70))
+        del os.environ["ASSIZE_URL"]
+        self.assertIn("set ASSIZE_URL", self.ctl("status", code=64))
+
+
+if __name__ == "__main__":
+    unittest.main()

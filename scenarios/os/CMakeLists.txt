@@ -2,6 +2,7 @@
 assize_sources(
   scenarios
   HEADERS
+  browser.h
   cores.h
   input_file.h
   key_store.h
@@ -14,6 +15,7 @@ assize_sources(
   stopwatch.h
   subprocess.h
   SOURCES
+  browser.cpp
   cores.cpp
   input_file.cpp
   key_store.cpp

@@ -276,13 +276,13 @@ class StartTest(ServeTest):
 
     def test_the_browser_gets_a_private_file_in_place_of_the_token(self):
         browser = self.folder / "browser"
-        browser.write_text('#!/bin/sh\necho "opened $1" >&2\n')
+        os.mkfifo(opened := self.folder / "opened")
+        browser.write_text(f'#!/bin/sh\necho "$@" >{opened}\n')
         browser.chmod(0o700)
         with mock.patch.dict(os.environ, BROWSER=str(browser)):
             server = self.serve("--open")
-        page = server.page
-        file = Path(server.wait_for("opened ").split()[1])
-        self.assertIn(page, file.read_text())
+        file = Path(opened.read_text().strip())
+        self.assertIn(server.page, file.read_text())
         self.assertEqual(file.parent.stat().st_mode & 0o077, 0)
         server.stop()
         self.assertFalse(file.exists())

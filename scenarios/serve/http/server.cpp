@@ -18,14 +18,6 @@
 
 namespace assize::scenarios::http {
 
-namespace {
-
-/// The page is one file. It has no markup from the cluster, and this policy is the second defence.
-constexpr const char* kContentPolicy =
-    "default-src 'none'; script-src 'unsafe-inline'; style-src 'unsafe-inline'; "
-    "connect-src 'self'; img-src data:; base-uri 'none'; form-action 'none'; "
-    "frame-ancestors 'none'";
-
 /// A connection and its thread.
 struct Visitor {
     explicit Visitor(OwnedDescriptor socket) : connection(std::move(socket)) {}
@@ -41,6 +33,14 @@ struct Visitor {
     std::atomic<bool> has_left = false;
     bool is_at_end_of_request = false;  // False if a body or invalid bytes remain unread.
 };
+
+namespace {
+
+/// The page is one file. It has no markup from the cluster, and this policy is the second defence.
+constexpr const char* kContentPolicy =
+    "default-src 'none'; script-src 'unsafe-inline'; style-src 'unsafe-inline'; "
+    "connect-src 'self'; img-src data:; base-uri 'none'; form-action 'none'; "
+    "frame-ancestors 'none'";
 
 /// The library passes nothing of ours to its handlers.
 thread_local Visitor* current_visitor = nullptr;
@@ -79,6 +79,15 @@ Reply too_large_reply() {
     return error_reply(413, fmt::format("expected a body of at most {} bytes, and headers of less",
                                         kBodyBytesMax));
 }
+
+/// Leaves most descriptors to the clients of the brokers.
+std::size_t visitors_allowed() {
+    rlimit files{};
+    getrlimit(RLIMIT_NOFILE, &files);
+    return std::clamp<rlim_t>(files.rlim_cur / 8, 8, 256);
+}
+
+}  // namespace
 
 /// The parts of cpp-httplib that read a request and write a response.
 class HttpProtocol final : private httplib::Server {
@@ -140,15 +149,6 @@ private:
     const Access& access_;
     const Api& api_;
 };
-
-/// Leaves most descriptors to the clients of the brokers.
-std::size_t visitors_allowed() {
-    rlimit files{};
-    getrlimit(RLIMIT_NOFILE, &files);
-    return std::clamp<rlim_t>(files.rlim_cur / 8, 8, 256);
-}
-
-}  // namespace
 
 class Server::Threads {
 public:

@@ -168,7 +168,7 @@ class RouteTest(ServeTest):
             server.api("POST", "/api/faults", {"pause": "broker-2"})
             self.assertIn("broker-2", data_of("fault_began")["line"])
             server.stop()
-            stream.read()  # Raises an error unless the last chunk arrives.
+            self.assertTrue(stream.read().endswith(b"event: end\ndata: {}\n\n"))
 
 
 class HostileTest(ServeTest):
@@ -187,15 +187,13 @@ class HostileTest(ServeTest):
     def test_no_endless_request_is_read_to_its_end(self):
         server = self.serve()
         block = b"f" * (1 << 20)
-        for beginning, status in [
-                (head(server, "POST /api/faults", f"Content-Length: {1 << 30}"), 413),
-                (head(server, "POST /api/faults", "Transfer-Encoding: chunked") + b"40000000\r\n", 413),
-                (head(server, "POST /api/faults", "Transfer-Encoding: chunked"), 400),
-                (b"GET / HTTP/1.1\r\nHost: ", 413)]:
+        chunked = head(server, "POST /api/faults", "Transfer-Encoding: chunked")
+        for beginning in (head(server, "POST /api/faults", f"Content-Length: {1 << 30}"),
+                          chunked, chunked + b"40000000\r\n", b"GET / HTTP/1.1\r\nHost: "):
             with self.subTest(beginning), connect(server) as client:
                 client.sendall(beginning + block)
                 server.api("GET", "/api/cluster")
-                self.assertEqual(int(client.recv(100).split()[1]), status)
+                self.assertEqual(int(client.recv(100).split()[1]), 413)
                 with self.assertRaises(OSError):
                     for _ in range(1024):
                         client.sendall(block)

@@ -14,7 +14,6 @@ namespace assize::scenarios::http {
 
 namespace {
 
-constexpr std::size_t kHeadBytesMax = 16 << 10;
 constexpr sim::Duration kIdleTimeMax = sim::Duration::seconds(60);
 constexpr sim::Duration kTransferTimeMax = sim::Duration::seconds(10);  // A request, or a reply.
 constexpr sim::Duration kLingerTime = sim::Duration::seconds(1);

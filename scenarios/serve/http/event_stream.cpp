@@ -44,16 +44,16 @@ EventStream::EventStream(const Api& api, std::function<bool()> is_abandoned)
 }
 
 std::optional<std::string> EventStream::next() {
+    if (has_ended_) return std::nullopt;
     for (const Stopwatch silence; silence.elapsed_ns() < kKeepAliveNs;) {
-        std::optional<std::string> text = collect();
-        if (!text || !text->empty()) return text;
+        if (std::string text = collect(); !text.empty()) return text;
     }
     return ": keep-alive\n\n";
 }
 
-std::optional<std::string> EventStream::collect() {
+std::string EventStream::collect() {
     bool was_reset = false;
-    std::vector<serve::LiveReport::Event> events;
+    std::vector<reports::LiveEvent> events;
     std::string verdict;
     const auto look = [&] {
         was_reset = std::exchange(resets_, api_.steering.resets()) != api_.steering.resets();
@@ -65,11 +65,12 @@ std::optional<std::string> EventStream::collect() {
         }
         return was_reset || !events.empty() || !verdict.empty();
     };
-    if (!api_.mailbox.run(look, is_abandoned_)) return std::nullopt;
+    has_ended_ = !api_.mailbox.run(look, is_abandoned_);
+    if (has_ended_) return event_text("end", "{}");
 
     std::string text = was_reset ? event_text("reset", json_text({{"resets", resets_}})) : "";
-    for (const serve::LiveReport::Event& event : events) {
-        text += event_text(Json::parse(event.json).value("kind", ""), event.json);
+    for (const reports::LiveEvent& event : events) {
+        text += event_text(event.kind, event.json);
         last_event_ = event.id;
     }
     if (verdict.empty()) return text;

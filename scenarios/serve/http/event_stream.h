@@ -22,10 +22,11 @@ public:
 
 private:
     /// Returns the events of the next half second at most, which may be none.
-    std::optional<std::string> collect();
+    std::string collect();
 
     const Api& api_;
     std::function<bool()> is_abandoned_;
+    bool has_ended_ = false;
     std::int64_t resets_ = 0;
     std::uint64_t last_event_ = 0;
     std::string verdict_;                      // As it was last sent.

@@ -14,6 +14,7 @@ namespace assize::scenarios::http {
 
 using Json = nlohmann::ordered_json;
 
+inline constexpr std::size_t kHeadBytesMax = 16 << 10;
 inline constexpr std::size_t kBodyBytesMax = 64 << 10;
 inline constexpr const char* kJsonType = "application/json";
 

@@ -76,8 +76,7 @@ void fill_response(httplib::Response& response, Reply reply) {
 }
 
 Reply too_large_reply() {
-    return error_reply(413, fmt::format("expected a body of at most {} bytes, and headers of less",
-                                        kBodyBytesMax));
+    return error_reply(413, fmt::format("expected at most {} bytes of headers and {} of body", kHeadBytesMax, kBodyBytesMax));
 }
 
 /// Leaves most descriptors to the clients of the brokers.

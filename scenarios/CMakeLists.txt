@@ -42,4 +42,5 @@ set(per_event "/scenarios/(target|workloads|run|serve|hunt/probes)[/.]")
 assize_unit(assize_scenarios events -O2 MATCHING
             "${per_event}|/send_stream|/event_trigger|/scratch_file|/node_counters")
 assize_unit(assize_scenarios plans -Og MATCHING "/serve/(steering/|standalone_plan)")
+assize_unit(assize_scenarios http -Og MATCHING "/scenarios/serve/http/")
 assize_link_optimised_units_first(assize)

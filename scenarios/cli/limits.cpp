@@ -21,7 +21,8 @@ namespace assize::scenarios {
 
 namespace {
 
-/// In processor time, so that a run that waits for real clients does not seem to be stuck.
+/// In processor time of the run's thread, so that it does not seem stuck while it waits for
+/// clients.
 constexpr long kLimitTickNs = 20'000'000;
 constexpr int kTicksOfStuckRun = 25;
 /// A step of a very large cluster takes seconds, and is followed by a verdict.
@@ -64,7 +65,7 @@ LimitGuard::LimitGuard(const Limits& limits, const std::string& reproduce,
     action.sa_flags = SA_RESTART | SA_ONSTACK;
     sigaction(SIGALRM, &action, nullptr);
     timer_t timer{};
-    if (timer_create(CLOCK_PROCESS_CPUTIME_ID, nullptr, &timer) != 0) return;
+    if (timer_create(CLOCK_THREAD_CPUTIME_ID, nullptr, &timer) != 0) return;
     timer_ = timer;
     const timespec tick{.tv_sec = 0, .tv_nsec = kLimitTickNs};
     const itimerspec ticks{.it_interval = tick, .it_value = tick};

@@ -16,6 +16,7 @@
 #include "scenarios/cli/interrupt.h"
 #include "scenarios/cli/limits.h"
 #include "scenarios/cli/output/print_error.h"
+#include "scenarios/os/browser.h"
 
 namespace assize::scenarios {
 
@@ -46,12 +47,27 @@ void LiveSession::on_ready(sim::Trace& trace) {
     publish("KAFKA_BOOTSTRAP_SERVERS", options_.bootstrap_servers);
     publish("ZOOKEEPER_CONNECT", options_.zookeeper_connect);
     publish("ASSIZE_CLIENT_CONFIG", options_.client_config);
+    publish_control();
     if (options_.command.empty()) return say("Ctrl-C ends the session and prints the verdict.");
     const auto output = common_.json ? StandardOutput::kToStandardError : StandardOutput::kShared;
     const auto started = child_.start(options_.command, output);
     if (started) return;
     command_failure_ = {kCannotStartStatus, fmt::format("cannot start {}: {}",
                                                         options_.command.front(), started.error())};
+}
+
+void LiveSession::publish_control() {
+    const std::string page = fmt::format("{}/#token={}", options_.url, options_.token);
+    if (options_.command.empty())
+        say(fmt::format("ASSIZE_URL={}\nASSIZE_TOKEN={}", options_.url, options_.token));
+    say("The live page: " + page);
+    if (options_.opens_page) {
+        auto link = open_in_browser(page);
+        if (link) page_link_ = std::move(*link);
+        if (!link) fmt::print(stderr, "assize: warning: {}\n", link.error());
+    }
+    setenv("ASSIZE_URL", options_.url.c_str(), 1);
+    setenv("ASSIZE_TOKEN", options_.token.c_str(), 1);
 }
 
 void LiveSession::on_event(const sim::Event& event) {

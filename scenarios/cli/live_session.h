@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "scenarios/cli/command.h"
+#include "scenarios/os/private_folder.h"
 #include "scenarios/os/stopwatch.h"
 #include "scenarios/os/subprocess.h"
 #include "scenarios/serve/session.h"
@@ -20,8 +21,11 @@ namespace assize::scenarios {
 
 struct LiveSessionOptions {
     std::string bootstrap_servers;
-    std::string zookeeper_connect;        // Empty in KRaft.
-    std::string client_config;            // A folder; empty without security.
+    std::string zookeeper_connect;  // Empty in KRaft.
+    std::string client_config;      // A folder; empty without security.
+    std::string url;                // Of the HTTP API.
+    std::string token;
+    bool opens_page;
     std::vector<std::string> command;     // Empty: the user starts the clients.
     std::optional<sim::Duration> length;  // Real time.
 };
@@ -60,6 +64,7 @@ public:
     const std::optional<CommandFailure>& command_failure() const { return command_failure_; }
 
 private:
+    void publish_control();
     bool is_asked_to_end(sim::Duration elapsed) const;
     void write(const std::vector<std::byte>& bytes);
 
@@ -70,6 +75,7 @@ private:
     std::ofstream file_;
     std::optional<std::string> file_error_;
     std::set<std::string> refusals_;
+    PrivateFolder page_link_;  // For the browser.
     ChildProcess child_;
     std::optional<CommandFailure> command_failure_;
     std::optional<sim::Duration> stopping_since_;

@@ -18,6 +18,7 @@
 #include "scenarios/format/units.h"
 #include "scenarios/plan/caveat_names.h"
 #include "scenarios/plan/secured_cluster.h"
+#include "scenarios/serve/http/server.h"
 #include "scenarios/serve/live/live_source.h"
 #include "scenarios/serve/live_report.h"
 #include "scenarios/serve/real_clients.h"
@@ -65,6 +66,7 @@ private:
     std::string reproduce_;                      // Of the current cluster.
     std::optional<serve::RealClients> clients_;  // Of the current cluster.
     std::int64_t requests_ = 0;                  // To all clusters.
+    std::optional<http::Server> server_;
 };
 
 ServedSession::ServedSession(const Plan& plan, const Plan& served, ServedPorts open,
@@ -79,11 +81,19 @@ ServedSession::ServedSession(const Plan& plan, const Plan& served, ServedPorts o
       session_({.bootstrap_servers = open.bootstrap_servers,
                 .zookeeper_connect = open.zookeeper_connect,
                 .client_config = client_config_ ? client_config_->string() : "",
+                .url = open.url,
+                .token = open.token,
+                .opens_page = options.opens_page,
                 .command = options.command,
                 .length = file::read_duration(options.length.value_or(""))},
                common),
       source_(std::move(open.ports), with_messages(std::move(security)), mailbox_,
-              source_options()) {}
+              source_options()) {
+    const bool is_loopback =
+        serve::kind_of_address(options.listen) == serve::AddressKind::kLoopback;
+    server_.emplace(std::move(*open.http), http::Access{open.token, header_.host, is_loopback},
+                    http::Api{mailbox_, steering_, live_report_});
+}
 
 serve::SocketSecurity ServedSession::with_messages(serve::SocketSecurity security) {
     security.on_refused = [this](const std::string& line) { session_.on_refused(line); };
@@ -146,7 +156,7 @@ sim::Result<ExitCode, ExitCode> ServedSession::serve_cluster() {
                                  .is_brief = is_brief},
                                 common_);
     if (!source_.is_resetting()) {
-        mailbox_.close();
+        server_.reset();
         client_config_.reset();
         interrupt_guard_.reset();
     }

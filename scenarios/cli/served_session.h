@@ -16,6 +16,8 @@ namespace assize::scenarios {
 /// The command line of `assize serve`.
 struct ServeOptions : PlanOptions {
     int port = 9092;
+    int http_port = 0;
+    bool opens_page = false;
     double speed = 1;
     std::optional<std::string> length = std::nullopt;
     std::string listen = "127.0.0.1";
@@ -26,12 +28,15 @@ struct ServeOptions : PlanOptions {
     Limits limits = {};  // Of each cluster.
 };
 
-/// The open ports of all brokers and ZooKeeper servers.
+/// The open ports of all brokers and ZooKeeper servers, and that of the HTTP API.
 struct ServedPorts {
     serve::SessionHeader header;
     std::vector<serve::ListeningPort> ports = {};
     std::string bootstrap_servers = {};
     std::string zookeeper_connect = {};
+    std::optional<serve::ListeningPort> http = std::nullopt;
+    std::string url = {};
+    std::string token = {};
 };
 
 /// Serves a cluster of the plan, and after each reset a new one, until the session is over. Each is

@@ -52,3 +52,4 @@ assize_sources(
   steering/answer.cpp
   steering/steering.cpp
   steering/wait.cpp)
+add_subdirectory(http)

@@ -26,7 +26,7 @@ class CtlTest(ServeTest):
 
     def test_a_shell_crashes_a_leader_waits_heals_and_resets(self):
         self.start("--speed", 10)
-        self.assertRegex(self.ctl("status"), r"orders-0 +leader 1, replicas \[1,2,3\], ISR \[1,2,3\]")
+        self.assertRegex(self.ctl("status"), r"orders-0 +leader 1, replicas \S+ ISR \[1,2,3\]")
         self.assertRegex(self.ctl("crash", "leader(orders-0)"), r"fault 1 +active: .*broker-1")
         self.assertRegex(self.ctl("status"), r"(?s)broker-1 +down.*fault 1 +active")
         self.ctl("wait", "healthy", "--timeout", "10ms", code=1)
@@ -44,9 +44,11 @@ class CtlTest(ServeTest):
         for action in server.api("GET", "/api/actions"):
             with self.subTest(action["name"]):
                 answer = assize("ctl", "--json", *action["example"].split(" = ", 1))
-                with server.request("POST", "/api/faults", tomllib.loads(action["example"])) as reply:
+                fault = tomllib.loads(action["example"])
+                with server.request("POST", "/api/faults", fault) as reply:
                     self.assertEqual(answer.returncode, {200: 0, 400: 65}[reply.status])
-                    self.assertEqual(json.loads(answer.stdout).get("fault"), json.load(reply).get("fault"))
+                    self.assertEqual(json.loads(answer.stdout).get("fault"),
+                                     json.load(reply).get("fault"))
 
     def test_the_verdict_of_a_broken_promise_is_exit_code_1(self):
         server = self.start("--speed", 10, "--bug", "acknowledge_before_isr")

@@ -23,10 +23,11 @@ EXAMPLES = {"getRecords": ("?topic=orders&partition=0&last=3", None),
             "setClock": ("", {"speed": 2})}
 JSON_TYPES = {"object": dict, "array": list, "string": str, "integer": int, "boolean": bool,
               "number": (int, float), "null": type(None)}
-ODD_VALUES = [None, True, 0, -1, 1, 7, 2**31, 2**63, -2**63, 10**30, 0.5, 1e308, "", "*", "0s", "1ms",
-              "-5s", "9999999999d", "100%", "broker-1", "broker-99", "leader(orders-9)", "nodes",
-              "clients", "orders", "orders-0", "coordinator()", "<b>\"\\\n", "\0", "é😀", "x" * 40_000,
-              [], [[]], {}, [1, 1], ["brokers", None], {"": {}}, {"event": "fault_began"}]
+ODD_VALUES = [None, True, 0, -1, 1, 7, 2**31, 2**63, -2**63, 10**30, 0.5, 1e308, "", "*", "0s",
+              "1ms", "-5s", "9999999999d", "100%", "broker-1", "broker-99", "leader(orders-9)",
+              "nodes", "clients", "orders", "orders-0", "coordinator()", "<b>\"\\\n", "\0", "é😀",
+              "x" * 40_000, [], [[]], {}, [1, 1], ["brokers", None], {"": {}},
+              {"event": "fault_began"}]
 
 
 def routes_of(server) -> list[tuple[str, str, dict]]:
@@ -111,7 +112,7 @@ class RouteTest(ServeTest):
                 self.assertNotIn(server.token, str(text))
             for name, value in [("Origin", "http://example.org"), ("Origin", "null"),
                                 ("Origin", "http://127.0.0.1:1"), ("Host", "example.org"),
-                                ("Host", "localhost.example.org"), ("Host", "127.0.0.1.example.org"),
+                                ("Host", "localhost.example.org"), ("Host", "127.0.0.1.a.org"),
                                 ("Host", "10.0.0.1"), ("Host", "")]:
                 self.assertEqual(server.api(method, path, body, 403, {name: value})["field"], name)
         self.assertEqual(server.api("GET", "/api/faults", headers={"Origin": server.url}), [])
@@ -178,6 +179,7 @@ class HostileTest(ServeTest):
         server.process.terminate()
         text, _ = server.process.communicate()
         self.assertIn(server.process.returncode, (0, 1, 2))
+        server.run = self.folder / "latest"  # There may have been a reset.
         self.assert_replays(server, json.loads(text))
         files = [each for each in self.folder.rglob("*") if each.is_file()]
         self.assertIn("session.bin", [each.name for each in files])
@@ -214,7 +216,8 @@ class HostileTest(ServeTest):
                   head(server, "GET /api/events"), head(server, "GET /api/openapi.json") * 60]
         for stall in stalls * 5 + stalls[:2] * 150:
             self.enterContext(connect(server)).sendall(stall)
-        self.assertEqual(server.api("POST", "/api/faults", {"crash": "broker-3"})["state"], "active")
+        fault = server.api("POST", "/api/faults", {"crash": "broker-3"})
+        self.assertEqual(fault["state"], "active")
         self.assert_unharmed(server)
         self.assertIn(b"the session has ended", waiting.makefile("rb").read())
 
@@ -233,6 +236,15 @@ class HostileTest(ServeTest):
                 if reply.status != 200:
                     self.assertEqual(list(json.load(reply)), ["error", "field"])
 
+        for method, path, operation in routes_of(server) * 8:
+            odd = {each["name"]: str(rng.choice(ODD_VALUES))[:99]
+                   for each in operation.get("parameters", [])}
+            path = path.replace("{id}", urllib.parse.quote(odd.pop("id", "")))
+            body = rng.randbytes(9) if method == "POST" else None
+            send(method, f"{path}?{urllib.parse.urlencode(odd)}", body)
+            request = head(server, f"{method} {path}", "Content-Length: 3") + b"[1]"
+            self.assertNotIn(b"HTTP/1.1 500", exchange(server, damaged(request, rng)))
+            exchange(server, rng.randbytes(200) + b"\r\n\r\n")
         for fault in faults:
             for _ in range(12):
                 send("POST", "/api/faults", mutated(fault, rng))
@@ -242,24 +254,16 @@ class HostileTest(ServeTest):
             send("POST", "/api/wait", wait | {"timeout": "1ms"} if isinstance(wait, dict) else wait)
             send("POST", "/api/clock", mutated({"speed": 1, "paused": False}, rng))
             send("POST", "/api/clock", {"speed": 1, "paused": False})
-        for method, path, operation in routes_of(server) * 8:
-            odd = {each["name"]: str(rng.choice(ODD_VALUES))[:99] for each in operation.get("parameters", [])}
-            path = path.replace("{id}", urllib.parse.quote(odd.pop("id", "")))
-            # A reset would leave the faults above out of the run that is replayed.
-            body = rng.randbytes(9) if method == "POST" else None
-            send(method, f"{path}?{urllib.parse.urlencode(odd)}", body)
-            request = head(server, f"{method} {path}", "Content-Length: 3") + b"[1]"
-            self.assertNotIn(b"HTTP/1.1 500", exchange(server, damaged(request, rng)))
-            exchange(server, rng.randbytes(200) + b"\r\n\r\n")
         self.assertGreater(min(statuses.count(200), statuses.count(400)), 100)
         self.assert_unharmed(server)
 
 
 class StartTest(ServeTest):
     def test_a_command_inherits_no_socket_and_no_change_of_signals(self):
-        probe = "grep -E '^Sig(Blk|Ign)' /proc/self/status; ls -l /proc/self/fd/ | grep -cE 'socket|eventfd'"
-        alone = subprocess.run(["sh", "-c", probe], stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False)
-        served = assize("serve", "-q", "--port", 0, "--out", self.folder, "--", "sh", "-c", f"exec </dev/null; {probe}")
+        probe = ["sh", "-c", "grep -E '^Sig(Blk|Ign)' /proc/self/status; "
+                             "ls -l /proc/self/fd/ </dev/null | grep -cE 'socket|eventfd'"]
+        alone = subprocess.run(probe, capture_output=True, text=True, check=False)
+        served = assize("serve", "-q", "--port", 0, "--out", self.folder, "--", *probe)
         self.assertIn(alone.stdout, served.stdout)
 
     def test_the_port_can_be_chosen_and_one_in_use_is_named(self):

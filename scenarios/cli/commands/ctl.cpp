@@ -62,7 +62,8 @@ sim::Result<CtlRequest, std::string> ctl_action_of(const CtlOptions& options) {
     }
     CtlRequest request{"POST", "/api/faults", fault_line};
     if (options.lasts) request.body["for"] = *options.lasts;
-    for (const auto& [key, text] : {std::pair(options.verb, options.value), {"when", options.when}}) {
+    for (const auto& [key, text] :
+         {std::pair(options.verb, options.value), {"when", options.when}}) {
         if (!text) continue;
         const auto value = ctl_value_of(*text);
         if (!value) return sim::Failure(value.error());
@@ -117,7 +118,8 @@ ExitCode print_reply(const CtlRequest& request, const http::Reply& reply, http::
         std::string text = request.text_of(json);
         if (request.path == "/api/cluster") {
             const auto faults = client.send("GET", "/api/faults");
-            if (faults && faults->status == 200) text += fault_lines(http::Json::parse(faults->body));
+            if (faults && faults->status == 200)
+                text += fault_lines(http::Json::parse(faults->body));
         }
         // Clients choose the names of groups and transactions.
         std::ranges::replace_if(
@@ -134,26 +136,30 @@ ExitCode run_ctl(const CtlOptions& options, const CommonOptions& common) {
     if (!request) return print_error(ExitCode::kUsage, request.error());
     const char* const token = std::getenv("ASSIZE_TOKEN");
     if (options.url.empty() || !token) {
-        return print_error(ExitCode::kUsage,
-                           "set ASSIZE_URL and ASSIZE_TOKEN to the values that assize serve prints");
+        return print_error(
+            ExitCode::kUsage,
+            "set ASSIZE_URL and ASSIZE_TOKEN to the values that assize serve prints");
     }
     const std::string url = options.url.substr(0, options.url.find('/', kScheme.size()));
     const std::size_t colon = url.find_last_not_of("0123456789");
     if (!url.starts_with(kScheme) || url[colon] != ':' || url.size() - colon > 6) {
-        return print_error(ExitCode::kUsage, fmt::format("the URL is '{}'; expected http://HOST:PORT", url));
+        return print_error(ExitCode::kUsage,
+                           fmt::format("the URL is '{}'; expected http://HOST:PORT", url));
     }
     survive_closed_output();
     http::Client client(url, token);
     const bool has_body = request->method == "POST";
-    const auto reply = client.send(request->method, request->path,
-                                   has_body ? http::json_text(request->body) : "");
+    const auto reply =
+        client.send(request->method, request->path, has_body ? http::json_text(request->body) : "");
     if (!reply) {
-        return print_error(ExitCode::kInternal, fmt::format("no session at {}: {}", url, reply.error()));
+        return print_error(ExitCode::kInternal,
+                           fmt::format("no session at {}: {}", url, reply.error()));
     }
     try {
         return print_reply(*request, *reply, client, common);
     } catch (const http::Json::exception&) {
-        return print_error(ExitCode::kInternal, fmt::format("{} does not answer like assize serve", url));
+        return print_error(ExitCode::kInternal,
+                           fmt::format("{} does not answer like assize serve", url));
     }
 }
 
@@ -175,9 +181,12 @@ Command add_ctl(CLI::App& line, const CommonOptions& common) {
         ->type_name("VALUE");
     parser->add_option("--for", options->lasts, "End the fault after this time, such as 5s")
         ->type_name("TIME");
-    parser->add_option("--when", options->when, "Begin the fault at this event")->type_name("EVENT");
+    parser->add_option("--when", options->when, "Begin the fault at this event")
+        ->type_name("EVENT");
     parser->add_option("--timeout", options->timeout, "Of wait; default: 30s")->type_name("TIME");
-    parser->add_option("--url", options->url, "Of the session")->envname("ASSIZE_URL")->type_name("URL");
+    parser->add_option("--url", options->url, "Of the session")
+        ->envname("ASSIZE_URL")
+        ->type_name("URL");
     return Command{.parser = parser,
                    .run = [options, &common] { return run_ctl(*options, common); }};
 }

@@ -22,6 +22,7 @@
 #include "scenarios/format/java_properties.h"
 #include "scenarios/format/units.h"
 #include "scenarios/plan/secured_cluster.h"
+#include "scenarios/serve/http/access.h"
 #include "scenarios/serve/live/live_source.h"
 #include "scenarios/serve/live/session_security.h"
 #include "scenarios/serve/served_plan.h"
@@ -59,9 +60,10 @@ count = 2
 
 std::optional<std::string> check_serve_options(const ServeOptions& options) {
     constexpr std::size_t kHostBytesMax = 253;
-    if (options.port < 0 || options.port > kPortMax) {
-        return fmt::format("--port is {}; it is at most {}, or 0 for free ports", options.port,
-                           kPortMax);
+    for (const auto& [name, port] :
+         {std::pair("--port", options.port), {"--http", options.http_port}}) {
+        if (port >= 0 && port <= kPortMax) continue;
+        return fmt::format("{} is {}; it is at most {}, or 0 for free ports", name, port, kPortMax);
     }
     if (!(options.speed >= serve::ClockPace::kSpeedMin &&
           options.speed <= serve::ClockPace::kSpeedMax)) {
@@ -166,6 +168,14 @@ sim::Result<ServedPorts, LoadError> open_ports(const Plan& plan, const ServeOpti
         all.header.ports.push_back(port->port());
         all.ports.push_back(std::move(*port));
     }
+    auto port =
+        serve::ListeningPort::open(options.listen, static_cast<std::uint16_t>(options.http_port));
+    if (!port) return sim::Failure(LoadError{ExitCode::kCannotWrite, port.error() + " (--http)"});
+    const auto token = http::random_token();
+    if (!token) return sim::Failure(LoadError{ExitCode::kInternal, token.error()});
+    all.url = "http://" + serve::host_and_port(all.header.host, port->port());
+    all.token = *token;
+    all.http = std::move(*port);
     return all;
 }
 
@@ -241,13 +251,19 @@ Command add_serve(CLI::App& line, const CommonOptions& common,
     parser->footer(
         "After the options: -- COMMAND [ARG...] runs with KAFKA_BOOTSTRAP_SERVERS set.\n"
         "Its end is the end of the session. With security, ASSIZE_CLIENT_CONFIG is a folder with\n"
-        "java.properties, librdkafka.properties and ca.pem.");
+        "java.properties, librdkafka.properties and ca.pem. ASSIZE_URL and ASSIZE_TOKEN are for\n"
+        "assize ctl and the HTTP API.");
     const auto options = std::make_shared<ServeOptions>();
     options->command = std::move(client_command);
     parser->add_option("scenario", options->path, "Default: three brokers without faults")
         ->type_name("SCENARIO|PLAN");
     parser->add_option("--port", options->port, "Of the first broker; default: 9092; 0: free ports")
         ->type_name("N");
+    parser
+        ->add_option("--http", options->http_port,
+                     "Of the live page and the API; default: a free one")
+        ->type_name("PORT");
+    parser->add_flag("--open", options->opens_page, "Open the live page in a browser");
     parser->add_option("--speed", options->speed, "Virtual seconds in a real one; default: 1")
         ->type_name("N");
     parser->add_option("--for", options->length, "End after this real time, such as 60s")

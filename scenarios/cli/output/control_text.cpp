@@ -17,8 +17,8 @@ std::string member_text(const nlohmann::ordered_json& object, const char* name) 
 std::string cluster_text(const nlohmann::ordered_json& cluster) {
     std::string text;
     for (const auto& node : cluster.at("nodes")) {
-        text += fmt::format("{:<24} {}{}{}{}\n", member_text(node, "name"), member_text(node, "state"),
-                            node.at("fenced") == true ? ", fenced" : "",
+        text += fmt::format("{:<24} {}{}{}{}\n", member_text(node, "name"),
+                            member_text(node, "state"), node.at("fenced") == true ? ", fenced" : "",
                             node.at("active_controller") == true ? ", active controller" : "",
                             node.at("zookeeper_leader") == true ? ", leader" : "");
     }
@@ -32,9 +32,9 @@ std::string cluster_text(const nlohmann::ordered_json& cluster) {
         }
     }
     for (const auto& group : cluster.at("groups")) {
-        text += fmt::format("{:<24} {}, members {}, lag {}\n", "group " + member_text(group, "name"),
-                            member_text(group, "state"), group.at("members").size(),
-                            member_text(group, "lag"));
+        text += fmt::format("{:<24} {}, members {}, lag {}\n",
+                            "group " + member_text(group, "name"), member_text(group, "state"),
+                            group.at("members").size(), member_text(group, "lag"));
     }
     return text;
 }
@@ -71,7 +71,7 @@ std::string verdict_so_far_text(const nlohmann::ordered_json& verdict) {
 
 std::string reset_text(const nlohmann::ordered_json& reset) {
     return fmt::format("The cluster is new. The run before it: {}, in {}\n",
-                       member_text(reset.at("verdict"), "result"), member_text(reset, "run"));
+                       member_text(reset.at("verdict"), "result"), member_text(reset, "folder"));
 }
 
 }  // namespace assize::scenarios

@@ -25,7 +25,8 @@ sim::Result<Reply, std::string> Client::send(const std::string& method, const st
     request.body = body;
     request.set_header("Content-Type", kJsonType);
     const httplib::Result result = client_->send(request);
-    if (result) return Reply{result->body, result->status, result->get_header_value("Content-Type")};
+    if (result)
+        return Reply{result->body, result->status, result->get_header_value("Content-Type")};
     return sim::Failure(result.error() == httplib::Error::Connection ? "nothing listens there"
                                                                      : "it sent no reply");
 }

@@ -53,7 +53,8 @@ std::optional<Reply> refusal_of(const Request& request, const Access& access) {
     if (auto refusal = access.refusal_of_site(request)) return refusal;
     const Route* const route = route_of(request);
     if ((!route || route->needs_token) && !access.has_token(request))
-        return error_reply(401, "expected 'Bearer ' and the token of this session", "Authorization");
+        return error_reply(401, "expected 'Bearer ' and the token of this session",
+                           "Authorization");
     if (route) return std::nullopt;
     std::vector<std::string_view> methods;
     for (const Route& each : all_routes()) {

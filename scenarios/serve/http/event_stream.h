@@ -29,7 +29,7 @@ private:
     bool has_ended_ = false;
     std::int64_t resets_ = 0;
     std::uint64_t last_event_ = 0;
-    std::string verdict_;                      // As it was last sent.
+    std::string verdict_;                     // As it was last sent.
     std::optional<Stopwatch> since_verdict_;  // None before the first.
 };
 

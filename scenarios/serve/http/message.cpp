@@ -39,7 +39,8 @@ sim::Result<Json, Reply> parse_body(std::string_view body) {
         constexpr std::size_t kShownBytesMax = 300;
         const std::string_view what = error.what();  // "[json.exception.parse_error.101] ..."
         if (!is_too_deep)
-            return refusal(fmt::format("no JSON: {}", what.substr(what.find(' ') + 1, kShownBytesMax)));
+            return refusal(
+                fmt::format("no JSON: {}", what.substr(what.find(' ') + 1, kShownBytesMax)));
     }
     return refusal(fmt::format("expected at most {} levels of objects and arrays", kDepthMax));
 }

@@ -18,7 +18,8 @@ Json schema_of_shape(Shape shape) {
         Json& property = schema["properties"][member.name] = Json::object();
         if (!member.is_optional) schema["required"].push_back(member.name);
         if (member.type == "any") continue;
-        property["type"] = member.is_optional ? Json::array({member.type, "null"}) : Json(member.type);
+        property["type"] =
+            member.is_optional ? Json::array({member.type, "null"}) : Json(member.type);
     }
     return schema;
 }

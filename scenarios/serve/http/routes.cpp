@@ -79,8 +79,11 @@ Reply get_records(const Call& call) {
                                           static_cast<std::int32_t>(index)};
     const std::size_t count = call.parameters.value("last", std::size_t{20});
     return reading(
-        call, [&](Steering& it) { return monitor::read_last_records(it.world(), partition, count); },
-        [](const auto& last) { return last ? Reply{to_json(*last)} : error_reply(404, last.error()); });
+        call,
+        [&](Steering& it) { return monitor::read_last_records(it.world(), partition, count); },
+        [](const auto& last) {
+            return last ? Reply{to_json(*last)} : error_reply(404, last.error());
+        });
 }
 
 Reply get_verdict(const Call& call) {

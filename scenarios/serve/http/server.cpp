@@ -76,7 +76,8 @@ void fill_response(httplib::Response& response, Reply reply) {
 }
 
 Reply too_large_reply() {
-    return error_reply(413, fmt::format("expected at most {} bytes of headers and {} of body", kHeadBytesMax, kBodyBytesMax));
+    return error_reply(413, fmt::format("expected at most {} bytes of headers and {} of body",
+                                        kHeadBytesMax, kBodyBytesMax));
 }
 
 /// Leaves most descriptors to the clients of the brokers.
@@ -99,15 +100,17 @@ public:
                              {"Cross-Origin-Resource-Policy", "same-origin"},
                              {"Referrer-Policy", "no-referrer"},
                              {"Cache-Control", "no-store"}});
-        set_pre_routing_handler(
-            [this](const httplib::Request& in, httplib::Response& out) { return on_head(in, out); });
+        set_pre_routing_handler([this](const httplib::Request& in, httplib::Response& out) {
+            return on_head(in, out);
+        });
         Post(".*", [this](const httplib::Request& in, httplib::Response& out) {
             current_visitor->is_at_end_of_request = true;
             fill_response(out, answer(request_of(in), api_));
         });
         set_error_handler(Handler([](const httplib::Request&, httplib::Response& out) {
             if (!out.body.empty()) return;
-            const char* why = out.status == 500 ? "internal error" : "expected a request of HTTP/1.1";
+            const char* why =
+                out.status == 500 ? "internal error" : "expected a request of HTTP/1.1";
             fill_response(out, current_visitor->connection.is_too_large()
                                    ? too_large_reply()
                                    : error_reply(out.status, why));
@@ -135,7 +138,8 @@ private:
     /// Answers all requests but an admitted POST, whose body the library has yet to read.
     HandlerResponse on_head(const httplib::Request& in, httplib::Response& out) const {
         const Request request = request_of(in);
-        const auto length = std::strtoull(in.get_header_value("Content-Length").c_str(), nullptr, 10);
+        const auto length =
+            std::strtoull(in.get_header_value("Content-Length").c_str(), nullptr, 10);
         std::optional<Reply> refusal = refusal_of(request, access_);
         if (!refusal && length > kBodyBytesMax) refusal = too_large_reply();
         if (access_.has_token(request)) current_visitor->has_shown_token = true;

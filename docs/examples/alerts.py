@@ -29,13 +29,13 @@ def read_series(path: str) -> dict[str, dict[int, str]]:
 
 def firing_times(series: dict[str, dict[int, str]], rules: Path) -> dict[str, list[int]]:
     """Returns the first and the last second of each alert."""
-    step = min(series[next(iter(series))])  # The first series is in each scrape.
-    end = max(series[next(iter(series))])
+    scrapes = list(next(iter(series.values())))  # The first series, `up`, is in each scrape.
+    begin, step, end = scrapes[0], scrapes[1] - scrapes[0], scrapes[-1]
     # A series that is missing in a scrape ends at once, as on a live server.
     inputs = [{"series": name, "values": " ".join(
                   values.get(second, "stale") for second in range(0, end + 1, step))}
               for name, values in series.items()]
-    times = f'timestamp(ALERTS{{alertstate="firing"}})[{end - step + 1}s:{step}s]'
+    times = f'timestamp(ALERTS{{alertstate="firing"}})[{end - begin}s1ms:{step}s]'
     queries = [{"expr": f"{pick} by (alertname) ({pick}_over_time({times}))",
                 "eval_time": f"{end}s"} for pick in ("min", "max")]
     with tempfile.NamedTemporaryFile("w") as test:

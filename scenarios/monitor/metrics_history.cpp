@@ -27,12 +27,16 @@ std::string open_metrics_head(const prometheus::MetricFamily& family) {
 }  // namespace
 
 void MetricsHistory::after_step(const World& world) {
-    if (!counters_) counters_.emplace(world.simulation());
     const std::int64_t now = world.simulation().now().since_origin() / sim::Duration::seconds(1);
+    if (!counters_) {
+        if (world.cluster().is_up()) counters_.emplace(world.simulation());
+        next_ = now + 1;
+    }
     if (now < next_) return;
-    add(now - now % interval_, read_scrape(world, *counters_));
-    while (samples_ > kSamplesMax && 2 * interval_ <= now) double_interval();
-    next_ = now - now % interval_ + interval_;
+    add(next_, read_scrape(world, *counters_));
+    // The last scrape is never dropped, however large it is.
+    while (samples_ > kSamplesMax && next_ % (2 * interval_) == 0) double_interval();
+    next_ += interval_;
 }
 
 void MetricsHistory::add(std::int64_t second, const Scrape& scrape) {

@@ -20,13 +20,13 @@ namespace assize::scenarios::monitor {
 /// the samples of a series together, so all are in memory until the end.
 ///
 /// It scrapes once in each interval, at first of a second. With more than kSamplesMax samples it
-/// doubles the interval and drops each second scrape, as long as it has more than one.
+/// doubles the interval and drops each second scrape.
 /// Requires: destroyed before the simulation.
 class MetricsHistory {
 public:
     static constexpr std::size_t kSamplesMax = 1'000'000;
 
-    /// Scrapes if that is due. The first call begins the counting. See RunOptions::after_step.
+    /// Scrapes if that is due. It begins when the cluster is up. See RunOptions::after_step.
     void after_step(const World& world);
 
     std::int64_t interval_seconds() const { return interval_; }

@@ -203,12 +203,14 @@ class History(ServeTest):
         run = assize("run", "acks_one_loses", "--seed", 1, "--out", self.folder, "--metrics", file,
                      "--set", "phases.faults=40m", "--set", "producer.0.rate=1")
         lines = file.read_text().splitlines()
-        self.assertLess(len(lines), 1_000_100)
+        self.assertLess(len(lines), 1_010_000)
         times = [int(line.split()[2]) - 1_767_225_600 for line in lines
                  if line.startswith('up{instance="broker-1"}')]
-        self.assertEqual(times, list(range(times[0], times[-1] + 1, times[0])))
-        self.assertGreater(times[0], 1)
-        self.assertIn(f"metrics of each {times[0]} s", run.stdout)
+        step = times[1] - times[0]
+        self.assertEqual(times, list(range(times[0], times[-1] + 1, step)))
+        self.assertGreater(step, 1)
+        self.assertGreater(times[-1], 40 * 60)
+        self.assertIn(f"metrics of each {step} s", run.stdout)
 
 
 if __name__ == "__main__":

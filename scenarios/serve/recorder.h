@@ -62,6 +62,7 @@ public:
 
     bool has_send_lists() const { return list_ != SendList::kNone; }
     const RecordNames& names() const { return names_; }
+    const ClientProcesses& processes() const { return processes_; }
     const std::deque<ObservedProducer>& producers() const { return producers_; }
     const std::deque<ObservedConsumer>& consumers() const { return consumers_; }
 

@@ -49,10 +49,26 @@ ProducerPlan simulated_producer(const ObservedProducer& real, const RealClients&
     return plan;
 }
 
+/// Returns true if a fault selects the clients with that client.id.
+bool names_client_id(FaultPlan& fault, const std::string& id) {
+    const auto* message = std::get_if<fault::Message>(&fault.action);
+    if (message && message->client_id == id) return true;
+    return std::ranges::any_of(references_of(fault.action).sides(), [&](const auto* side) {
+        return std::ranges::count(*side, "client(" + id + ")") > 0;
+    });
+}
+
 void add_simulated_clients(Plan& plan, const RealClients& clients) {
+    const auto keep_id = [&](const std::string& process, model::config::Settings& config) {
+        const std::string& id = clients.recorder().processes().id_of(process);
+        for (FaultPlan& fault : plan.faults) {
+            if (names_client_id(fault, id)) config["client.id"] = id;
+        }
+    };
     for (const ObservedProducer& real : clients.recorder().producers()) {
         ProducerPlan producer = simulated_producer(real, clients);
         producer.name = fmt::format("producer-{}", plan.producers.size() + 1);
+        keep_id(real.setup().name, producer.config);
         if (!producer.sends.empty()) plan.producers.push_back(std::move(producer));
     }
     for (const ObservedConsumer& real : clients.recorder().consumers()) {
@@ -63,6 +79,7 @@ void add_simulated_clients(Plan& plan, const RealClients& clients) {
             {.name = fmt::format("consumer-{}", plan.consumers.size() + 1),
              .config = {{"auto.offset.reset", "earliest"}, {"isolation.level", isolation}},
              .topics = real.setup().topics});
+        keep_id(real.setup().name, plan.consumers.back().config);
     }
 }
 

@@ -10,7 +10,7 @@ import unittest
 
 from own_client import (API_VERSIONS, ORDERS_0, Client, batch, fetch, produce, request,
                         write_to_leader)
-from serving import DEBIAN_PYTHON, PROGRAMS, ServeTest, violated
+from serving import DEBIAN_PYTHON, PROGRAMS, ServeTest, assize, violated
 
 NOT_LEADER_OR_FOLLOWER, FETCH_SESSION_ID_NOT_FOUND = 6, 70
 
@@ -39,6 +39,8 @@ class Errors(ServeTest):
         self.assertEqual(violated(verdict), set())
         self.assertEqual(verdict["stats"]["records_acked"], 2)
         self.assert_replays(server, verdict)
+        assize("replay", server.run, "--as-plan", self.folder / "alone.toml")
+        self.assertRegex((self.folder / "alone.toml").read_text(), '"client.id" = "refused"')
 
     def test_an_error_keeps_its_place_among_the_responses_and_closes_with_acks_0(self):
         server = self.serve(self.scenario())

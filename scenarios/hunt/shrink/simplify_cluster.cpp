@@ -31,9 +31,12 @@ public:
     void rename(std::vector<std::string>& texts) const {
         for (std::string& text : texts) rename(text);
     }
+    void rename(std::optional<std::string>& text) const {
+        if (text) rename(*text);
+    }
     void rename(EventPattern& pattern) const {
-        if (pattern.by) rename(*pattern.by);
-        if (pattern.partition) rename(*pattern.partition);
+        rename(pattern.by);
+        rename(pattern.partition);
     }
 
     template <class Fault>

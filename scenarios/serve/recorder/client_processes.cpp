@@ -49,7 +49,9 @@ ClientProcesses::Client& ClientProcesses::client(std::string_view client_id) {
     std::string name = process_name_of(client_id);
     while (reserved_.contains(name)) name.insert(0, "client-");
     if (clients_.size() >= kClientNamesMax && !clients_.contains(name)) name = "client";
-    return clients_.try_emplace(name, Client{name}).first->second;
+    const auto [entry, is_new] = clients_.try_emplace(name, Client{name, {}});
+    if (is_new) entry->second.id = client_id;
+    return entry->second;
 }
 
 sim::Incarnation ClientProcesses::nth(Client& client, std::size_t index) {

@@ -27,6 +27,10 @@ public:
     /// Returns a process of a client id that has no producer yet, or no consumer.
     sim::Incarnation add_producer(std::string_view client_id);
     sim::Incarnation add_consumer(std::string_view client_id);
+    /// Returns the client id of one of these processes.
+    const std::string& id_of(const std::string& process) const {
+        return clients_.at(process.substr(0, process.find('.'))).id;
+    }
 
     /// Returns true if no more producers may be added.
     bool is_full() const;
@@ -36,6 +40,7 @@ public:
 private:
     struct Client {
         std::string name;
+        std::string id;  // The first one with that name.
         std::vector<sim::Incarnation> incarnations = {};
         std::size_t producers = 0;
         std::size_t consumers = 0;

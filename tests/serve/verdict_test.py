@@ -210,8 +210,10 @@ class VerdictSoFar(ServeTest):
         write_to_leader(server.ports, batch(b"a", b"b"))
         after = server.api("GET", "/api/timeline")["next"]
         server.api("POST", "/api/faults", {"crash": "broker-1"})
-        now = timeline_until(server, lambda t: 1 in t["plots"]["replicas"]["under-replicated"], after)
-        self.assertEqual([each["line"] for each in now["events"][:2]], ["crash broker-1", "crashed"])
+        now = timeline_until(
+            server, lambda now: 1 in now["plots"]["replicas"]["under-replicated"], after)
+        self.assertEqual([each["line"] for each in now["events"][:2]],
+                         ["crash broker-1", "crashed"])
         self.assertIn("leader of orders-0 broker-1 -> broker-2", now["events"][-1]["line"])
         spans = {(each["lane"], each["text"], each["to"] is None) for each in now["spans"]}
         self.assertLessEqual({("", "crash broker-1", True), ("broker-1", "down", True),

@@ -75,7 +75,8 @@ class Faults(ServeTest):
 
     def test_each_action_begins_and_ends_at_run_time_and_replays(self):
         secure = self.serve(self.scenario(TRAFFIC + SECURITY), "--traffic", "--speed", 30,
-                            "--set", "cluster.brokers=4", "--set", "producer.0.user=alice")
+                            "--set", "cluster.brokers=4", "--set", "producer.0.user=alice",
+                            "--set", "cluster.config.auto.create.topics.enable=false")
         with_zookeeper = self.serve("--set", "cluster.zookeepers=1", "--speed", 30)
         examples = {each["name"]: tomllib.loads(each["example"])
                     for each in secure.api("GET", "/api/actions")}
@@ -85,12 +86,15 @@ class Faults(ServeTest):
         examples["rotate_certificate"]["rotate_certificate"].pop("lifetime")
         for name, example in examples.items():
             with self.subTest(name):
-                server = with_zookeeper if name == "expire_session" else secure
+                # That cluster has no records, which a power loss of all brokers could destroy.
+                server = with_zookeeper if name in ("expire_session", "power_loss") else secure
                 wait(server, "healthy")
                 fault = begin(server, **example)
                 let_pass(server, "300ms")
                 fault = end(server, fault)
-                self.assertEqual((fault["reason"], fault["error"]), (None, None))
+                self.assertIsNone(fault["reason"])
+                # The partition has a leader, so Kafka refuses the unclean election.
+                self.assertEqual(fault["error"] is not None, name == "elect_leader", fault)
                 self.assertIn(name, fault["fault"])
         for server in secure, with_zookeeper:
             self.assert_replays(server, server.stop())
@@ -123,7 +127,7 @@ class Faults(ServeTest):
         server = self.serve(self.scenario())
         for path, body, field, words in [
                 ("faults", {}, None, "the fault has no action"),
-                ("faults", {"crsh": "broker-1"}, "crsh", "did you mean 'crash'"),
+                ("faults", {"crsh": "broker-1"}, "crsh", "did you mean crash"),
                 ("faults", {"crash": "broker-9"}, "crash", "there are broker-1"),
                 ("faults", {"crash": None}, "crash", "found null"),
                 ("faults", {"crash": "random follower of x-0"}, "crash", "no topic 'x'"),
@@ -160,7 +164,7 @@ class Faults(ServeTest):
         lose_three(server, 1)
         self.assertIn("broker-1 is down", wait(server, "healthy", 408, timeout="0s")["error"])
         verdict = server.stop()
-        self.assertEqual(violated(verdict), {SURVIVES})
+        self.assertEqual(property_of(verdict, SURVIVES)["cases"], 3)
         log = assize("log", server.run, "--kind", "fault_began", "--kind", "phase_began").stdout
         self.assertLess(log.rindex("crash broker-1"), log.index("healing"))
         self.assert_replays(server, verdict)
@@ -196,8 +200,8 @@ class Session(ServeTest):
         self.assert_replays(server, server.stop())
 
     def test_a_reset_gives_an_empty_cluster_and_keeps_the_run_before(self):
-        server = self.serve(self.scenario(), "--bug", "acknowledge_before_isr", "--speed", 10)
-        lose_three(server, -1)
+        server = self.serve(self.scenario(), "--strict", "--speed", 10)
+        lose_three(server, 1)
         with Client(server.ports[1]) as old:
             old.ask(fetch(0))
             first = server.api("POST", "/api/reset")

@@ -38,13 +38,14 @@ void NodeCounters::on_event(const sim::Event& event) {
         appends.records += batch->end - batch->base;
         appends.bytes += batch->bytes;
     } else if (const auto* proposal = event.as<model::IsrChangeProposed>()) {
-        emitter_of(event).is_expanding[event.about.subjects[0].name] =
-            proposal->joining.has_value();
-    } else if (const auto* isr = event.as<model::IsrCommitted>()) {
-        if (isr->source != model::IsrSource::kAlterPartition) return;
+        emitter_of(event).proposals[event.about.subjects[0].name] = {proposal->proposed,
+                                                                     proposal->joining.has_value()};
+    } else if (const auto* committed = event.as<model::IsrCommitted>()) {
+        // The leader learns the result from the response or from the metadata, whichever is first.
         Counted& node = emitter_of(event);
-        const bool has_grown = node.is_expanding[event.about.subjects[0].name];
-        (has_grown ? node.counts.isr_expands : node.counts.isr_shrinks) += 1;
+        const auto asked = node.proposals.extract(event.about.subjects[0].name);
+        if (!asked || !std::ranges::is_permutation(asked.mapped().isr, committed->isr)) return;
+        (asked.mapped().expands ? node.counts.isr_expands : node.counts.isr_shrinks) += 1;
     } else if (const auto* change = event.as<model::PartitionChanged>()) {
         if (!change->leader_elected || change->leader_epoch == 0) return;
         NodeCounts& counts = emitter_of(event).counts;

@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "model/types.h"
 #include "sim/id.h"
 #include "sim/time.h"
 #include "sim/trace.h"
@@ -44,7 +45,7 @@ struct AppendCounts {
 struct NodeCounts {
     std::map<std::string_view, ApiCounts> apis = {};
     std::map<sim::NameId, AppendCounts> appends = {};  // By partition.
-    /// As in Kafka, only the changes that this leader asked for and got a response to: not those
+    /// As in Kafka, only the changes that this leader asked for: not those
     /// that the controller makes when a broker is fenced.
     std::int64_t isr_shrinks = 0;
     std::int64_t isr_expands = 0;
@@ -70,12 +71,16 @@ public:
 
 private:
     using Arrival = std::pair<const sim::Fiber*, sim::Instant>;
+    struct Proposal {
+        std::vector<model::BrokerId> isr;
+        bool expands;
+    };
     struct Counted {
         NodeCounts counts = {};
         /// The requests without a response yet. One fiber serves all requests of a connection in
         /// order, so it links a response to its request, which no field of the facts does.
         std::vector<Arrival> arrivals = {};
-        std::map<sim::NameId, bool> is_expanding = {};  // The last ISR proposal, by partition.
+        std::map<sim::NameId, Proposal> proposals = {};  // Of a new ISR, by partition.
     };
     Counted& emitter_of(const sim::Event& event);
     std::vector<Arrival>::iterator arrival_in(Counted& node) const;

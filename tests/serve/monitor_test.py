@@ -14,7 +14,7 @@ import unittest
 import urllib.parse
 import urllib.request
 
-from serving import DEBIAN_PYTHON, PROGRAMS, ROOT, ServeTest, assize, violated
+from serving import DEBIAN_PYTHON, PROGRAMS, ROOT, ServeTest, assize, property_of, violated
 
 EXAMPLES = ROOT / "docs/examples"
 PAGE = (ROOT / "docs/monitoring.md").read_text()
@@ -114,7 +114,7 @@ class Status(ServeTest):
                 self.assertEqual([node["name"] for node in nodes if node["zookeeper_leader"]],
                                  [] if control else ["zookeeper-1"])
                 paused = "broker-2" if active == "broker-3" else "broker-3"
-                for fault in ({"cut": {"from": ["broker-1"], "to": ["broker-2"]}},
+                for fault in ({"cut": {"from": ["broker-1"], "to": ["broker-2"], "one_way": True}},
                               {"pause": paused}, {"power_loss": active}):
                     server.api("POST", "/api/faults", fault)
                 cluster = eventually(lambda: (now := server.api("GET", "/api/cluster")) and any(
@@ -180,6 +180,10 @@ class History(ServeTest):
         lossy, alerts = self.run_with_metrics("acks_one_loses", "--seed", 1)
         self.assertIn("durability.acked-survives", violated(lossy))
         self.assertIn(alerts, PAGE)
+        lost = property_of(lossy, "durability.acked-survives")["exposure"]["lost"]
+        self.assertIn(f"loses {lost} acknowledged", PAGE)
+        text = (self.folder / "latest/metrics.txt").read_text()
+        self.assertEqual(set(re.findall(r'error="(\w+)",request="Produce"', text)), {"NONE"})
         safe, safe_alerts = self.run_with_metrics(
             "acks_one_loses", "--seed", 1, "--set", "producer.0.config.acks=all")
         self.assertEqual(violated(safe), set())
@@ -200,17 +204,41 @@ class History(ServeTest):
 
     def test_a_run_with_too_many_samples_keeps_each_second_scrape(self):
         file = self.folder / "metrics.txt"
-        run = assize("run", "acks_one_loses", "--seed", 1, "--out", self.folder, "--metrics", file,
-                     "--set", "phases.faults=40m", "--set", "producer.0.rate=1")
+        scenario = self.scenario('[[topic]]\nname = "wide"\npartitions = 1000\n'
+                                 'replication_factor = 3\n[[producer]]\ntopic = "orders"\nrate = 1')
+        run = assize("run", scenario, "--seed", 1, "--out", self.folder, "--metrics", file,
+                     "--set", "phases.faults=60s")
         lines = file.read_text().splitlines()
-        self.assertLess(len(lines), 1_010_000)
+        self.assertLess(len(lines), 1_025_000)  # A scrape has 22 000 samples.
         times = [int(line.split()[2]) - 1_767_225_600 for line in lines
                  if line.startswith('up{instance="broker-1"}')]
         step = times[1] - times[0]
         self.assertEqual(times, list(range(times[0], times[-1] + 1, step)))
         self.assertGreater(step, 1)
-        self.assertGreater(times[-1], 40 * 60)
+        self.assertGreaterEqual(times[-1], 60)
         self.assertIn(f"metrics of each {step} s", run.stdout)
+
+    def test_a_shrunk_isr_and_an_unclean_election_fire_their_alerts(self):
+        scenario = self.scenario("""
+            [[producer]]
+            topic = "orders"
+            rate = 10
+            config = { acks = "1" }
+            [[fault]]
+            at = "2s"
+            cut = { from = ["broker-1"], to = ["broker-2", "broker-3"] }
+            for = "9s"
+            [[fault]]
+            at = "10s"
+            crash = "broker-1"
+            for = "5s"
+            """)
+        _, alerts = self.run_with_metrics(
+            scenario, "--seed", 1, "--set", "phases.faults=18s", "--set",
+            "topic.0.config.unclean.leader.election.enable=true")
+        self.assertEqual(re.findall(r"(\w+) +fires", alerts), [
+            "NodeDown", "UnderReplicatedPartitions", "UnderMinIsr", "IsrShrinks",
+            "UncleanLeaderElection"])
 
 
 if __name__ == "__main__":

@@ -233,12 +233,15 @@ class History(ServeTest):
             crash = "broker-1"
             for = "5s"
             """)
-        _, alerts = self.run_with_metrics(
-            scenario, "--seed", 1, "--set", "phases.faults=18s", "--set",
-            "topic.0.config.unclean.leader.election.enable=true")
-        self.assertEqual(re.findall(r"(\w+) +fires", alerts), [
-            "NodeDown", "UnderReplicatedPartitions", "UnderMinIsr", "IsrShrinks",
-            "UncleanLeaderElection"])
+        # With min.insync.replicas=2 a follower stays eligible, so that its election is clean.
+        for min_isr, more in ((2, {"UnderMinIsr"}),
+                              (1, {"UncleanLeaderElection", "HighWatermarkWentBack"})):
+            _, alerts = self.run_with_metrics(
+                scenario, "--seed", 1, "--set", "phases.faults=18s",
+                "--set", "topic.0.config.unclean.leader.election.enable=true",
+                "--set", f"topic.0.config.min.insync.replicas={min_isr}")
+            self.assertEqual(set(re.findall(r"(\w+) +fires", alerts)),
+                             {"NodeDown", "UnderReplicatedPartitions", "IsrShrinks"} | more)
 
 
 if __name__ == "__main__":

@@ -277,7 +277,7 @@ void watch_session(const std::string& url, const std::string& token) {
 enum class Watchers { kNone, kPageAndScrape };
 
 double seconds_of_writing(Watchers watchers) {
-    constexpr int kRounds = 10;         // Long enough for several scrapes.
+    constexpr int kWatchedRounds = 10;  // Long enough for several scrapes.
     std::vector<std::jthread> threads;  // They end after the cluster.
     const ServeProcess cluster("");
     Rdkafka producer(RD_KAFKA_PRODUCER, cluster, {{"queue.buffering.max.messages", "1000000"}});
@@ -289,7 +289,7 @@ double seconds_of_writing(Watchers watchers) {
         });
     }
     double seconds = 0;
-    for (int round = 0; round < kRounds; ++round) seconds += producer.write(kServedRecords);
+    for (int round = 0; round < kWatchedRounds; ++round) seconds += producer.write(kServedRecords);
     return seconds;
 }
 

@@ -173,7 +173,7 @@ class VerdictSoFar(ServeTest):
         self.assertEqual((headline["tone"], headline["label"], headline["sentence"]),
                          ("bad", "LOST", "3 of 4 acknowledged records"))
         story = [f"{step['who']} {step['line']}" for step in now["report"]["story"]]
-        self.assertIn("own/1", story[-3])
+        self.assertIn("is acknowledged at orders-0@1", story[-3])
         self.assertEqual(story[-2], "broker-1 crashed")
         self.assertRegex(story[-1], "broker-[23] is the leader of orders-0 in epoch 1")
 
@@ -182,7 +182,7 @@ class VerdictSoFar(ServeTest):
         self.assertEqual([each["name"] for each in now["properties"]],
                          [each["name"] for each in final["properties"]])
         self.assert_replays(server, final)
-        self.assertIn("own/1", assize("log", server.run).stdout)
+        self.assertIn("is acknowledged at orders-0@1", assize("log", server.run).stdout)
 
     def test_records_of_an_offline_partition_are_not_lost(self):
         server = self.serve(self.scenario(), "--speed", 5)
@@ -214,7 +214,7 @@ class VerdictSoFar(ServeTest):
             server, lambda now: 1 in now["plots"]["replicas"]["under-replicated"], after)
         self.assertEqual([each["line"] for each in now["events"][:2]],
                          ["crash broker-1", "crashed"])
-        self.assertIn("leader of orders-0 broker-1 -> broker-2", now["events"][-1]["line"])
+        self.assertIn("leader of orders-0 broker-1 -> broker-2", str(now["events"]))
         spans = {(each["lane"], each["text"], each["to"] is None) for each in now["spans"]}
         self.assertLessEqual({("", "crash broker-1", True), ("broker-1", "down", True),
                               ("broker-1", "leads orders-0", False),

@@ -136,6 +136,32 @@ void add_false_reset(Observation& seen, const InventedError& answer) {
     }
 }
 
+bool is_coordinator_of(const Observation& seen, const std::string& id, const std::string& node) {
+    const auto* state = seen.losses().in_force(seen.run().state_partition_of(id));
+    return state && state->leader && seen.setup().node_name(*state->leader) == node;
+}
+
+/// A coordinator sends a marker again only after an error of the leader or its replicas. One that
+/// replaces it starts anew.
+void add_abandoned_marker(Observation& seen, const InventedError& answer) {
+    const Cause cause = cause_in(answer, "so the coordinator gave up the transaction's markers");
+    for (const auto& [id, partitions] : seen.run().white_box().transactions().partitions_by_id()) {
+        if (partitions.contains(answer.partition) && is_coordinator_of(seen, id, answer.client))
+            add_stuck_transaction(seen, id, cause);
+    }
+}
+
+/// A follower that is told of a newer leader epoch waits for it, and drops out of the ISR.
+void add_fenced_follower(Observation& seen, const InventedError& answer) {
+    const LossOracle::PartitionState* state = seen.losses().in_force(answer.partition);
+    const auto is_it = [&](std::int32_t id) { return seen.setup().node_name(id) == answer.client; };
+    if (!state || std::ranges::none_of(state->replicas, is_it) ||
+        std::ranges::any_of(state->isr, is_it))
+        return;
+    add_impaired(seen, answer.partition,
+                 cause_in(answer, "so the follower waits for a new leader"));
+}
+
 void observe_invented_answer(Observation& seen) {
     for (const InventedError& answer : seen.trackers().invented_errors.all()) {
         if (answer.replaced == answer.error) continue;
@@ -144,6 +170,11 @@ void observe_invented_answer(Observation& seen) {
             if (answer.error == "DUPLICATE_SEQUENCE_NUMBER") add_pretended_write(seen, answer);
         } else if (answer.api == "Fetch" && answer.error == "OFFSET_OUT_OF_RANGE") {
             if (seen.wants(kOfFalseResets)) add_false_reset(seen, answer);
+        } else if (answer.error == "FENCED_LEADER_EPOCH") {
+            add_fenced_follower(seen, answer);
+        } else if (answer.api == "WriteTxnMarkers" &&
+                   (!answer.is_retriable || answer.error == "CORRUPT_MESSAGE")) {
+            add_abandoned_marker(seen, answer);
         } else if (answer.api == "EndTxn" && answer.replaced == "NONE" && !answer.is_retriable) {
             add_broken_transactions(seen, answer.transactional_id, answer.invented, answer.invented,
                                     cause_in(answer, "although it ended the transaction"));
@@ -164,7 +195,8 @@ const Caveat kInventedAnswer{
              .versions = "all",
              .workaround = "inject an error that Kafka could give at that moment",
              .scenario = "invented_answer"},
-    .explains = kOfDeniedWrites | kOfFalseResets | kOfBrokenTransactions,
+    .explains = kOfDeniedWrites | kOfFalseResets | kOfBrokenTransactions | kStuckClients |
+                Anomalies{Anomaly::kNoRecovery},
     .observe = observe_invented_answer};
 
 }  // namespace assize::checkers

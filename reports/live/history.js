@@ -2,7 +2,6 @@
 // The growing timeline: a lane for each process, the plots, and the latest events.
 
 const KEPT_EVENTS_MOST = 200;
-const LANE_ROWS_MOST = 3;  // For spans that overlap.
 const PLOT_LINES_MOST = 5;
 const LINE_COLORS = ["leader", "good", "bad", "group-text", "unsure"];
 const LINE_DASHES = [[], [7, 3], [2, 3], [9, 3, 2, 3], [4, 6]];
@@ -61,15 +60,13 @@ function showLanes() {
       element("div", {class: "time-axis"}, ticks)));
 }
 
-// Puts spans that overlap into different rows. Leaderships come last, and only if there is room.
+// Puts spans that overlap into different rows.
 function rowsOf(spans) {
   const rows = [[]];
-  const overlap = (a, b) => a.from < (b.to ?? Infinity) && b.from < (a.to ?? Infinity);
-  const leads = (span) => span.kind === "leads";
-  for (const span of [...spans].sort((a, b) => leads(a) - leads(b) || a.from - b.from)) {
-    const free = rows.find((row) => !row.some((other) => overlap(span, other)));
+  for (const span of [...spans].sort((a, b) => a.from - b.from)) {
+    const free = rows.find((row) => !row.length || (row.at(-1).to ?? Infinity) <= span.from);
     if (free) free.push(span);
-    else if (rows.length < LANE_ROWS_MOST || !leads(span)) rows.push([span]);
+    else rows.push([span]);
   }
   return rows;
 }

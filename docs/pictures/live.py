@@ -16,7 +16,7 @@ with tempfile.TemporaryDirectory() as out, open_browser() as browser:
     server = Server(Path(out), *ACKS_ONE)
     try:
         page = LivePage(browser, server.page)
-        page.resize(1280, 860)
+        page.resize(1280, 820)
         page.lose_records()
         page.wait_for("#topic-list .status", "under-replicated")
         browser.execute_script("document.activeElement.blur()")

@@ -38,6 +38,7 @@ function takeToken(token = /^#token=([!-~]+)$/.exec(location.hash)?.[1]) {
   if (token) {
     sessionStorage.setItem("token", token.replace(/[^!-~]/g, ""));
     history.replaceState(null, "", location.pathname);
+    delete live.clock;  // It may be another session, whose timeline begins anew.
     setConnection("new");
   } else if (!sessionStorage.getItem("token")) {
     setConnection("no_token");

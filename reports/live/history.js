@@ -72,10 +72,12 @@ function rowsOf(spans) {
 }
 
 function showLivePlots() {
+  const {top, bottom} = byId("plots").getBoundingClientRect();
+  const isInSight = top <= innerHeight && bottom >= 0;
   for (const [plot, [title, {order, ...options}]] of Object.entries(LIVE_PLOTS)) {
+    if (graphs.has(plot) && !isInSight) continue;
     const lines = live.timeline.plots[plot] ?? {};
-    const peak = (name) => Math.max(...lines[name]);
-    const highest = Object.keys(lines).map((name) => [name, peak(name)])
+    const highest = Object.keys(lines).map((name) => [name, Math.max(...lines[name])])
       .sort((a, b) => b[1] - a[1]).slice(0, PLOT_LINES_MOST).map(([name]) => name).sort();
     const {names, rows} = outlineRows(live.timeline, plot, order ?? highest);
     // The last step is not over, so its counts would look like a drop.
@@ -91,6 +93,7 @@ function drawLivePlot(plot, title, names, rows, options, lineCount) {
                 series: Object.fromEntries(labels.map((label, i) =>
                   [label, {color: color(LINE_COLORS[i]), strokePattern: LINE_DASHES[i]}]))};
   if (graphs.has(plot)) {
+    graphs.get(plot).graph.resize();
     graphs.get(plot).graph.updateOptions({...data, file: rows});
   } else {
     const legend = element("ul", {class: "legend"});
@@ -114,13 +117,15 @@ function legendItem(name, line, latest) {
 }
 
 function drawFaultBands(context, area, graph) {
-  context.fillStyle = color("band");
+  context.beginPath();  // One path, so that faults that overlap do not hide the lines.
   for (const {kind, from, to} of live.timeline.spans) {
     if (kind !== "fault") continue;
     const [left, right] =
       [from, to ?? live.timeline.now_ns].map((at) => graph.toDomXCoord(seconds(at)));
-    context.fillRect(left, area.y, Math.max(right - left, 1.5), area.h);
+    context.rect(left, area.y, Math.max(right - left, 1.5), area.h);
   }
+  context.fillStyle = color("band");
+  context.fill();
 }
 
 function removePlots() {

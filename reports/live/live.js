@@ -43,14 +43,14 @@ async function refresh() {
     keptEvents = [];
     removePlots();
   }
+  live.verdict = await get("verdict?recent=1");
+  showVerdict();
   live.actions ??= await get("actions");
   live.faults = await get("faults");
   live.cluster = await get("cluster");
   showClock();
   showFaultList();
   showCluster();
-  live.verdict = await get("verdict?recent=1");
-  showVerdict();
   live.timeline = await get(`timeline?after=${live.timeline?.next ?? 0}`);
   showEvents(live.timeline.events);
   showHistory();
@@ -184,6 +184,7 @@ document.addEventListener("click", onClick);
 document.addEventListener("visibilitychange", () =>
   document.hidden ? eventStream?.abort() : refreshNow());
 addEventListener("resize", showCluster);
+new IntersectionObserver(showHistory).observe(byId("plots"));
 addEventListener("hashchange", () => { takeToken(); refreshNow(); });
 chooseTheme(() => { removePlots(); showHistory(); });
 takeToken();

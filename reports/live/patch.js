@@ -74,7 +74,7 @@ const cell = (...children) => element("td", {}, ...children);
 const numberCell = (value) =>
   element("td", {class: "number"}, value === null ? "–" : grouped(value));
 const counted = (count, noun) => `${grouped(count)} ${noun}${count === 1 ? "" : "s"}`;
-const inSeconds = (time, digits = 1) => `${seconds(time).toFixed(digits)} s`;
+const inSeconds = (time, digits = 1) => `${seconds(time).toFixed(digits)}\u00a0s`;
 
 // Returns "a, b, c and 4 more".
 const firstOf = (texts, most) => texts.slice(0, most).join(", ") +

@@ -68,9 +68,9 @@ function tier(side, title, tiles, pager = "") {
 }
 
 function tile(process, blocked, replicas = "") {
-  const isRunning = process.state === "up";
-  const marks = [STATE_WORDS[process.state] ?? process.state,
-                 isRunning && process.fenced && "fenced",
+  // The state of real clients is not known.
+  const state = process.name === "outside" ? "outside" : process.state;
+  const marks = [STATE_WORDS[state] ?? state, state === "up" && process.fenced && "fenced",
                  process.active_controller && (isBroker(process) ? "★ controller" : "★ active"),
                  process.zookeeper_leader && "★ leader",
                  process.rack && !isBroker(process) && `rack ${process.rack}`].filter(Boolean);
@@ -78,7 +78,7 @@ function tile(process, blocked, replicas = "") {
   const verb = peers.some(([, states]) => states.includes("cut")) ? "cut from" : "stalled to";
   const names = peers.map(([peer]) => clientLabel(peer));
   const leads = process.active_controller || process.zookeeper_leader;
-  return element("div", {class: `tile ${process.state}${leads ? " leads" : ""}`,
+  return element("div", {class: `tile ${state}${leads ? " leads" : ""}`,
                          "data-key": process.name},
     menuButton(["process", process.name], {title: process.address ?? undefined},
       element("b", {}, clientLabel(process.name)), " ",

@@ -6,7 +6,7 @@ const partitionName = ({topic, partition}) => `${topic}-${partition}`;
 function showFaultList() {
   const isOver = (fault) => fault.state === "over";
   const current = ["active", "waiting"].flatMap((state) =>
-    live.faults.filter((fault) => fault.state === state));
+    live.faults.filter((fault) => fault.state === state).reverse());
   const [shown, pager] = paged("faults", current, 6);
   const past = live.faults.filter(isOver).sort((a, b) => b.ended_ns - a.ended_ns).slice(0, 3);
   patch(byId("fault-list"), current.length ? "" : quiet("No fault is active."),

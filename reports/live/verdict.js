@@ -18,8 +18,7 @@ function showVerdict() {
     headline.detail ? element("p", {class: "detail"}, headline.detail) : "",
     headline.also.map((text) => element("p", {class: "also"}, text)),
     about ? factList([["guarantee", element("code", {}, about.name)], ["caveat", about.caveat],
-                      [about.promised ? "promised" : "not promised", about.reason]])
-          : quiet(report.title),
+                      [about.promised ? "promised" : "not promised", about.reason]]) : "",
     story.length ? element("ol", {class: "steps"}, story.map(storyStep)) : "", numbers(report));
   patch(byId("checked"), `all were last checked at ${inSeconds(checked)}`);
   if (!byId("properties").parentElement.open) return;

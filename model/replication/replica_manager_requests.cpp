@@ -133,6 +133,11 @@ void ReplicaManager::fetch(sim::Fiber& fiber, const FetchParams& params, FetchSe
     PendingFetch fetch(params, partitions);
     if (!fetch_all(fiber, fetch)) wait_for_more(fiber, fetch);
     if (params.follower) record_traffic(fiber, fetch);
+    if (!has_zookeeper()) return;
+    // A replica whose id has left the cache during the wait must not become idle.
+    for (const auto& [rank, entry] : partitions.active()) {
+        if (!find(*entry, params.topics_named)) entry->read_from.reset();
+    }
 }
 
 void ReplicaManager::wait_for_more(sim::Fiber& fiber, PendingFetch& fetch) {

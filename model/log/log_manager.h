@@ -7,7 +7,6 @@
 #include <memory>
 #include <optional>
 #include <string>
-#include <utility>
 #include <vector>
 
 #include "model/log/checkpoint_files.h"
@@ -138,12 +137,11 @@ public:
     void checkpoint_high_watermarks(sim::Fiber& fiber);
 
 private:
-    using CheckpointedOffsets = std::vector<std::pair<sim::NameId, Offset>>;
     /// The state of each directory, by the same index.
     struct DirectoryState {
-        bool marked_clean = false;  // By the last process.
-        bool loaded = false;        // With all its logs, by this process.
-        std::map<std::string_view, CheckpointedOffsets> written = {};  // By the checkpoint.
+        bool marked_clean = false;                        // By the last process.
+        bool loaded = false;                              // With all its logs, by this process.
+        std::map<std::string, std::string> written = {};  // Checkpoints: name to last content.
     };
     struct Checkpoints;
 

@@ -91,29 +91,24 @@ void LogManager::checkpoint(sim::Fiber& fiber, std::size_t index, std::string_vi
     const auto turn = checkpointing_.lock(fiber);
     LogDirectory& directory = *directories_[index];
     if (!turn || !directory.online() || !ledgers_[index].loaded) return;
-    const auto offset_of = name == kRecoveryPointFile ? &PartitionLog::recovery_point
-                           : name == kLogStartFile    ? &PartitionLog::log_start_offset
-                                                      : &PartitionLog::high_watermark;
-    // Most checkpoints are the same as the last one, and their text is slow to make.
-    CheckpointedOffsets now;
-    for (const auto& [partition, log] : logs_) {
-        if (&log->directory() == &directory) now.emplace_back(log->name(), (*log.*offset_of)());
-    }
-    auto& checkpoints = ledgers_[index].written;
-    const auto last = checkpoints.find(name);
-    if (last != checkpoints.end() && last->second == now) return;
-    checkpoints.erase(name);
     OffsetsByPartition offsets;
-    for (const auto& log : logs_in(directory))
-        offsets.emplace(log->partition(), (*log.*offset_of)());
+    for (const auto& log : logs_in(directory)) {
+        Offset offset = log->high_watermark();
+        if (name == kRecoveryPointFile) offset = log->recovery_point();
+        if (name == kLogStartFile) offset = log->log_start_offset();
+        offsets.emplace(log->partition(), offset);
+    }
     const std::string text = write_offsets(offsets);
+    std::string& last = ledgers_[index].written[std::string(name)];
+    if (text == last) return;
     const std::string path = directory.path() + "/" + std::string(name);
+    last.clear();
     if (auto written = replace_file(fiber, directory.disk(), path, text, Durability::kSynced);
         !written) {
         directory.fail(written.error(), "checkpoint");
         return;
     }
-    checkpoints.emplace(name, std::move(now));
+    last = text;
     incarnation_.emit(OffsetsCheckpointed{.broker = options_.broker.value(),
                                           .path = path,
                                           .logs = static_cast<std::int64_t>(offsets.size())},

@@ -102,6 +102,7 @@ private:
             keys.push_back(key > 0 ? std::optional(fmt::format("k\"{}", key)) : std::nullopt);
             written_.push_back({value_of(first + i), keys.back()});
         }
+        has_gap_ = false;
         in_parts(count, [&](std::int64_t begin, std::int64_t end) {
             invoke(first + begin, std::span(keys).subspan(static_cast<std::size_t>(begin),
                                                           static_cast<std::size_t>(end - begin)));
@@ -152,7 +153,11 @@ private:
         for (std::int64_t begin = 0, end = 0; begin < count; begin = end) {
             end = below(2) == 0 ? count : begin + 1 + below(count - begin);
             now_ = now_ + sim::Duration::milliseconds(20 * below(3));
-            if (!is_odd()) emit(begin, end);
+            if (is_odd()) {
+                has_gap_ = true;
+            } else {
+                emit(begin, end);
+            }
             if (is_odd()) emit(below(begin + 1), end);
         }
     }
@@ -169,7 +174,7 @@ private:
 
     void end_sends(std::int64_t first, std::int64_t count, std::int64_t base) {
         model::SendEnded fact{0, "", model::SendOutcome::kOk, "orders-0", std::nullopt, ""};
-        if (is_odd()) {
+        if (is_odd() && !has_gap_) {  // Checkers rely on a failed send having been invoked.
             fact.outcome = below(2) == 0 ? model::SendOutcome::kFail : model::SendOutcome::kInfo;
             fact.error = "REQUEST_TIMED_OUT";
         }
@@ -236,6 +241,7 @@ private:
     sim::Instant now_ = sim::Instant::origin();
     std::uint32_t producer_ = 0;
     std::string prefix_;
+    bool has_gap_ = false;  // In the facts of the current batch.
     std::int64_t next_[2] = {0, 90};
     std::vector<Written> written_;
 };

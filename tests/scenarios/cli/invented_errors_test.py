@@ -41,9 +41,9 @@ class InventedErrors(unittest.TestCase):
         return subprocess.run([PROGRAM, "run", path, "--seed", "1", "--out", self.folder / "out",
                                *options], capture_output=True, text=True, check=False)
 
-    def verdict(self, keys: str, *options, at: str = "0s") -> dict:
+    def verdict(self, keys: str, *options, at: str = "0s", exit_code: int = 0) -> dict:
         result = self.run_with(keys, "--json", *options, at=at)
-        self.assertEqual(result.returncode, 0, result.stderr + result.stdout[:2000])
+        self.assertEqual(result.returncode, exit_code, result.stderr + result.stdout[:2000])
         return json.loads(result.stdout)
 
     def errors_of(self, api: str) -> list[str]:
@@ -77,7 +77,9 @@ class InventedErrors(unittest.TestCase):
                 ("WriteTxnMarkers", "INVALID_PRODUCER_EPOCH", 'from = "brokers"',
                  "liveness.transactions-close")):
             with self.subTest(api=api, error=name):
-                verdict = self.verdict(error(api, name, f"{keys}, count = 3"), at="600ms")
+                # The results of a pipeline that is stuck stay undecided.
+                verdict = self.verdict(error(api, name, f"{keys}, count = 3"), at="600ms",
+                                       exit_code=2 if harm.startswith("liveness") else 0)
                 found = next(each for each in verdict["properties"] if each["name"] == harm)
                 self.assertEqual((found["status"], found["caveats"]),
                                  ("violated", ["invented-answer"]))

@@ -41,3 +41,7 @@ assize_program(
 set(scale "${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/assize-bench-scale")
 configure_file(scale.py "${scale}" COPYONLY)
 install(PROGRAMS "${scale}" DESTINATION "${CMAKE_INSTALL_LIBEXECDIR}/assize")
+foreach(scenario hunt_exactly_once_pipeline.toml hunt_leader_crash.toml)
+  configure_file(${scenario} "${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/${scenario}" COPYONLY)
+  install(FILES ${scenario} DESTINATION "${CMAKE_INSTALL_LIBEXECDIR}/assize")
+endforeach()

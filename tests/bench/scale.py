@@ -44,7 +44,7 @@ rate = records / seconds_for(records, many)
 admin.delete_topics([topic])[topic].result(60)
 print(json.dumps({"round_trip_ms": trip * 1e3, "records_per_s": rate}))
 """
-LIBRARY = Path(__file__).resolve().parents[2] / "scenarios/library"
+HUNTED = sorted(Path(__file__).resolve().parent.glob("hunt_*.toml"))
 CRASH = 'fault = [{ at = "5s", crash = "broker-1", for = "10s" }]'
 
 
@@ -148,11 +148,8 @@ class Benchmark:
         return self.speed_to_before(lambda program: run(program, self.scaled(1800), 0, 6))
 
     def hunt(self):
-        """An older program does not find the scenarios of the library by their names."""
-        files = [next(LIBRARY.rglob(f"{name}.toml"))
-                 for name in ("leader_crash", "exactly_once_pipeline")]
         return self.speed_to_before(lambda program: measured(
-            program, "hunt", *files, "--seed=1", "-j1", "--quiet", "--runs", self.scaled(100)))
+            program, "hunt", *HUNTED, "--seed=1", "-j1", "--quiet", "--runs", self.scaled(100)))
 
     def check(self):
         if self.options.before:

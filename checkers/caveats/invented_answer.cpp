@@ -123,6 +123,8 @@ void add_false_reset(Observation& seen, const InventedError& answer) {
         const auto turn = std::ranges::upper_bound(span.turns, answer.received, {},
                                                    &ledger::ReadSpan::Turn::event);
         if (turn == span.turns.end() || turn->reason != model::PositionReason::kReset) continue;
+        // A consumer that read on has ignored the answer, and the reset has another cause.
+        if (turn->index > 0 && span.deliveries[turn->index - 1].event > answer.received) continue;
         const std::int64_t before =
             position_before(span, static_cast<std::size_t>(turn - span.turns.begin()));
         Scope scope{.partition = answer.partition,
@@ -151,12 +153,25 @@ void add_abandoned_marker(Observation& seen, const InventedError& answer) {
     }
 }
 
+/// Returns true if a replica has a batch that was written after the answer arrived.
+bool has_fetched_since(const ledger::Ledger& ledger, std::int32_t broker,
+                       const InventedError& answer) {
+    const std::uint32_t partition = ledger.find_partition(answer.partition);
+    if (partition >= ledger.logs().partitions().size()) return false;
+    const auto& replicas = ledger.logs().partitions()[partition].replicas;
+    const auto replica = replicas.find(broker);
+    return replica != replicas.end() && !replica->second.held.empty() &&
+           ledger.logs().written()[replica->second.held.back()].written > answer.received;
+}
+
 /// A follower that is told of a newer leader epoch waits for it, and drops out of the ISR.
 void add_fenced_follower(Observation& seen, const InventedError& answer) {
     const LossOracle::PartitionState* state = seen.losses().in_force(answer.partition);
     const auto is_it = [&](std::int32_t id) { return seen.setup().node_name(id) == answer.client; };
-    if (!state || std::ranges::none_of(state->replicas, is_it) ||
-        std::ranges::any_of(state->isr, is_it))
+    if (!state) return;
+    const auto follower = std::ranges::find_if(state->replicas, is_it);
+    if (follower == state->replicas.end() || state->isr.contains(*follower) ||
+        has_fetched_since(seen.ledger(), *follower, answer))
         return;
     add_impaired(seen, answer.partition,
                  cause_in(answer, "so the follower waits for a new leader"));

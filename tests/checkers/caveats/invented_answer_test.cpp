@@ -15,6 +15,25 @@ struct InventedCase {
     bool is_received = true;
 };
 
+/// Broker-1 sends an invented answer with the correlation id 7.
+void answer_with(ToldTrial& trial, const model::AnswerInvented& fact, const char* client,
+                 bool is_received = true) {
+    trial.tell("broker-1", fact);
+    const sim::About frame{.changed = sim::Changed::kYes, .message = sim::MessageId(1)};
+    const auto side = model::MessageSide::kResponse;
+    trial.tell_about("broker-1", model::MessageSent{fact.api, side, fact.peer, 7, 50, fact.error},
+                     frame);
+    if (!is_received) return;
+    trial.tell_about(client, model::MessageReceived{fact.api, side, trial.host("broker-1"), 7, 50},
+                     frame);
+}
+
+void refuse_fetch(ToldTrial& trial, const char* client, std::string_view error) {
+    model::AnswerInvented fact{"Fetch", error, false, trial.host(client), 7};
+    fact.partition = "orders-0";
+    answer_with(trial, fact, client);
+}
+
 /// Returns the caveats of an anomaly, after the answer.
 std::string caveats_after(const InventedCase& told, Anomaly anomaly, std::int64_t offset = 0,
                           const char* client = "producer-1") {
@@ -36,16 +55,7 @@ std::string caveats_after(const InventedCase& told, Anomaly anomaly, std::int64_
     model::AnswerInvented fact{"Produce", told.error, told.is_retriable, peer, 7};
     fact.partition = "orders-0";
     if (told.is_written) fact.replaced = "NONE";
-    trial.tell("broker-1", fact);
-    const sim::About frame{.changed = sim::Changed::kYes, .message = sim::MessageId(1)};
-    const auto side = model::MessageSide::kResponse;
-    trial.tell_about("broker-1", model::MessageSent{"Produce", side, peer, 7, 50, told.error},
-                     frame);
-    if (told.is_received) {
-        trial.tell_about("producer-1",
-                         model::MessageReceived{"Produce", side, trial.host("broker-1"), 7, 50},
-                         frame);
-    }
+    answer_with(trial, fact, "producer-1", told.is_received);
     trial.finish();
     return trial.caveats(anomaly,
                          {.partition = "orders-0", .offsets = Range::of(offset), .client = client});
@@ -78,6 +88,38 @@ TEST(InventedAnswer, of_a_duplicate_explains_a_loss_only_if_the_batch_was_not_wr
     EXPECT_EQ(caveats_after(unwritten, Anomaly::kLostWrite, -1), "invented-answer");
     EXPECT_EQ(caveats_after(unwritten, Anomaly::kLostWrite, 0), "");
     EXPECT_EQ(caveats_after({"DUPLICATE_SEQUENCE_NUMBER"}, Anomaly::kLostWrite, -1), "");
+}
+
+TEST(InventedAnswer, out_of_range_explains_no_reset_of_a_consumer_that_read_on) {
+    for (const bool reads_on : {false, true}) {
+        ToldTrial trial;
+        trial.begin();
+        for (std::int64_t n = 0; n < 3; ++n) trial.write(n);
+        trial.assign("consumer-1", 0);
+        refuse_fetch(trial, "consumer-1", "OFFSET_OUT_OF_RANGE");
+        if (reads_on) trial.deliver("consumer-1", 0, ToldTrial::value_of(0));
+        trial.tell("consumer-1",
+                   model::ConsumerPositionSet{"orders-0", std::nullopt, model::Offset(3),
+                                              model::PositionReason::kReset});
+        trial.finish();
+        const Scope skipped{
+            .partition = "orders-0", .offsets = Range::of(2), .client = "consumer-1"};
+        EXPECT_EQ(trial.caveats(Anomaly::kPollSkip, skipped), reads_on ? "" : "invented-answer");
+    }
+}
+
+TEST(InventedAnswer, that_fences_a_follower_explains_nothing_once_it_has_fetched_again) {
+    for (const bool fetches_again : {false, true}) {
+        ToldTrial trial;
+        trial.begin();
+        trial.write(0);
+        refuse_fetch(trial, "broker-3", "FENCED_LEADER_EPOCH");
+        trial.elect(2, 1, {1, 2});
+        trial.write(1, 2, 1, {1, 2});
+        if (fetches_again) trial.copy(3, 1, 1);
+        EXPECT_EQ(trial.caveats(Anomaly::kNoRecovery, {.partition = "orders-0"}),
+                  fetches_again ? "" : "invented-answer");
+    }
 }
 
 }  // namespace

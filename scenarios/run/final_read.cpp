@@ -15,10 +15,6 @@ using namespace sim::literals;
 
 namespace {
 
-/// Asking for the offsets of one partition takes four round trips, two of them for the metadata of
-/// its whole topic. With more partitions, only those that a request for all has missed are asked.
-constexpr std::size_t kPartitionsAskedSingly = 256;
-
 /// Returns the configuration of both readers. Their responses are small, so that they arrive within
 /// request.timeout.ms on slow links, too.
 model::config::ConsumerConfig reader_config(const World& world,
@@ -56,15 +52,14 @@ FinalRead::Spans FinalRead::ask_leaders(sim::Fiber& fiber) {
     model::client::Admin admin(fiber, world_.bootstrap(), config);
     const std::vector<model::TopicPartition> partitions = world_.partitions();
     std::set<std::string> topics;
-    if (partitions.size() > kPartitionsAskedSingly) {
-        for (const model::TopicPartition& partition : partitions) topics.insert(partition.topic);
-    }
+    for (const model::TopicPartition& partition : partitions) topics.insert(partition.topic);
     const auto begins = admin.list_offsets(fiber, topics, model::log::kEarliestTimestamp);
     const auto ends = admin.list_offsets(fiber, topics, model::log::kLatestTimestamp);
     Spans spans;
     for (const model::TopicPartition& partition : partitions) {
         const auto* state = world_.registration(partition);
         if (!state || !state->leader) continue;
+        // Unlike the request for all partitions, those for one are retried.
         const bool is_listed = begins.contains(partition) && ends.contains(partition);
         const auto begin = is_listed ? begins.at(partition) : admin.first_offset(fiber, partition);
         const auto end = is_listed ? ends.at(partition) : admin.end_offset(fiber, partition);

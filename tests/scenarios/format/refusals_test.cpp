@@ -261,6 +261,7 @@ TEST(Refusals, AreTargetsThatThereAreNot) {
               "producer-2, consumer-1), brokers, controllers, nodes, clients, controller, "
               "zookeepers, zookeeper leader, "
               "leader(PARTITION), followers(PARTITION), follower(PARTITION, N), rack(NAME), "
+              "client(CLIENT.ID), "
               "isr(PARTITION), "
               "coordinator(GROUP or TRANSACTIONAL-ID), member(GROUP, N), and in scenarios 'random "
               "broker' and the like\n");

@@ -155,11 +155,18 @@ EffectResult make_effect(const fault::AlterTopic& alter, const FaultTools& tools
     std::string what = fmt::format("alter {}:", alter.topic);
     for (const auto& [key, value] : alter.config) what += fmt::format(" {}={}", key, value);
     Wishes set(alter.config.begin(), alter.config.end());
-    return Effect{
-        .targets = {},
-        .what = std::move(what),
-        .ask = altering(ConfigResource::kTopic, alter.topic, std::move(set)),
-        .ask_back = altering(ConfigResource::kTopic, alter.topic, as_made(tools.world, alter))};
+    const auto undo = altering(ConfigResource::kTopic, alter.topic, as_made(tools.world, alter));
+    const auto ask_back = [undo, topic = alter.topic, &world = tools.world](sim::Fiber& fiber,
+                                                                            Admin& admin) {
+        // In a session the request would be repeated until it changed a later topic of that name.
+        const auto* image = world.cluster().image();
+        const bool is_gone = world.external_clients() && image && !image->topics.find(topic);
+        return is_gone ? Effect::Answer{} : undo(fiber, admin);
+    };
+    return Effect{.targets = {},
+                  .what = std::move(what),
+                  .ask = altering(ConfigResource::kTopic, alter.topic, std::move(set)),
+                  .ask_back = ask_back};
 }
 
 EffectResult make_effect(const fault::AlterBrokers& alter, const FaultTools&) {

@@ -38,6 +38,7 @@ public:
 private:
     file::Value value_of(const nlohmann::ordered_json& json, const std::string& field, int depth) {
         constexpr int kDepthMost = 8;
+        constexpr std::size_t kTextBytesMost = 16 << 10;  // Kafka's strings have less than 32 KiB.
         const std::string prefix = field.empty() ? "" : field + ".";
         file::Value made = file::Value::of(json.is_boolean() && json.get<bool>());
         if (json.is_object() && depth < kDepthMost) {
@@ -62,6 +63,9 @@ private:
         fields_.push_back(field);
         made.location.line = static_cast<int>(fields_.size());
         if (json.is_null()) context_.refuse(made.location, "expected a value, found null");
+        if (made.text() && made.text()->size() > kTextBytesMost) {
+            context_.refuse(made.location, "expected a text of at most 16 KiB");
+        }
         if (json.is_structured() && depth == kDepthMost) {
             context_.refuse(made.location, "expected a text, a number, true or false");
         }

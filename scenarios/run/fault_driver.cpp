@@ -70,9 +70,7 @@ void FaultDriver::begin() {
 
 /// Subscribes to the trace if a fault waits for an event, and unsubscribes if none does.
 void FaultDriver::listen() {
-    const bool has_to = std::ranges::any_of(courses_, [](const FaultProgress& each) {
-        return each.when && each.state == FaultProgress::State::kToCome && !each.withdrawn_at;
-    });
+    const bool has_to = std::ranges::any_of(courses_, &FaultProgress::awaits_event);
     if (std::exchange(listening_, has_to) == has_to) return;
     sim::Trace& trace = world_.simulation().trace();
     return has_to ? trace.subscribe(*this) : trace.unsubscribe(*this);
@@ -95,15 +93,12 @@ void FaultDriver::on_event(const sim::Event& event) {
     if (healed_) return;
     const sim::Instant now = world_.simulation().now();
     for (FaultProgress& course : courses_) {
-        if (!course.when || course.state != FaultProgress::State::kToCome) continue;
-        if (now >= course.since && !course.withdrawn_at) look_at(course, event);
+        if (course.awaits_event() && now >= course.since) look_at(course, event);
     }
 }
 
 bool FaultDriver::takes_run(const sim::Event&) {
-    return std::ranges::none_of(courses_, [](const FaultProgress& each) {
-        return each.when && each.state == FaultProgress::State::kToCome && !each.withdrawn_at;
-    });
+    return std::ranges::none_of(courses_, &FaultProgress::awaits_event);
 }
 
 void FaultDriver::look_at(FaultProgress& course, const sim::Event& event) {

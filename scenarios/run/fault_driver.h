@@ -124,6 +124,8 @@ private:
         std::optional<sim::Instant> armed_at = std::nullopt;
         std::optional<sim::Instant> ended_at = std::nullopt;
         std::optional<sim::Instant> withdrawn_at = std::nullopt;
+
+        bool awaits_event() const { return when && state == State::kToCome && !withdrawn_at; }
     };
 
     void watch_answers();

@@ -134,6 +134,8 @@ class Faults(ServeTest):
                 ("faults", {"cut": {"from": ["nodes", 5], "to": "nodes"}}, "cut.from.1", "target"),
                 ("faults", {"crash": "broker-1", "for": 5}, "for", "expected a duration"),
                 ("faults", {"crash": "broker-1", "when": {"event": "x"}}, "when.event", "no event"),
+                ("faults", {"read_offsets": {"group": "g" * 40_000, "every": "1s"}},
+                 "read_offsets.group", "at most 16 KiB"),
                 ("wait", {"until": "well"}, "until", '"healthy"'),
                 ("wait", {"until": {"fault": 1}}, "until.fault", "the id of a fault"),
                 ("wait", {"until": {"group": "g", "members": -1}}, "until.members", "from 0"),
@@ -146,6 +148,14 @@ class Faults(ServeTest):
                 self.assertIn(words, error["error"])
         server.api("DELETE", "/api/faults/1", status=404)
         self.assertEqual(server.api("GET", "/api/faults"), [])
+
+    def test_a_change_of_a_topic_that_was_deleted_ends(self):
+        server = self.serve(self.scenario(), "--speed", 10)
+        altered = begin(server, alter_topic={"topic": "orders", "config": {"retention.ms": 9000}})
+        wait(server, {"fault": altered["id"]})
+        wait(server, {"fault": begin(server, delete_topic="orders")["id"]})
+        self.assertIsNone(end(server, altered)["error"])
+        self.assert_replays(server, server.stop())
 
     def test_no_password_of_a_fault_reaches_a_file(self):
         server = self.serve(self.scenario())
@@ -219,6 +229,16 @@ class Session(ServeTest):
             server.run = Path(each["folder"])
             self.assertEqual((server.run / "report.html").exists(), has_page)
             self.assert_replays(server, each["verdict"])
+
+    def test_resets_do_not_prolong_a_session_that_was_asked_to_end(self):
+        server = self.serve(self.scenario())
+        server.api("GET", "/api/clock")
+        server.process.terminate()
+        # The first may arrive before the session has seen the signal.
+        with self.assertRaises((AssertionError, ConnectionError)):
+            for _ in range(2):
+                server.api("POST", "/api/reset")
+        self.assertEqual(server.verdict()["result"], "held")
 
     def test_simulated_and_real_clients_read_the_records_of_each_other(self):
         server = self.serve(self.scenario(TRAFFIC), "--traffic", "--strict", "--speed", 20,

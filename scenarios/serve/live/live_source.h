@@ -56,8 +56,9 @@ public:
     std::uint64_t turns() const { return turns_; }
     const ClockPace& pace() const { return pace_; }
     void set_pace(ClockPace pace);
-    /// Ends the inputs of this run at once, and closes all connections.
-    void reset() { is_resetting_ = true; }
+    /// Ends the inputs of this run at once, and closes all connections. Does nothing once the
+    /// session is over, which repeated resets would otherwise prolong.
+    void reset() { is_resetting_ = !over_since_; }
     Secrets& passwords() { return sockets_.passwords(); }
 
 private:

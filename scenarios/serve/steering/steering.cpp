@@ -195,7 +195,6 @@ void Steering::begin(const Plan& plan, RealClients& clients) {
     sim::Simulation& simulation = world().simulation();
     simulation.trace().subscribe(*this);
     counters_.emplace(simulation);
-    for (const auto& hook : hooks_) hook(clients.world());
 }
 
 void Steering::end() {

@@ -57,12 +57,9 @@ public:
     // --- The current cluster.
 
     const World& world() const;
-    const RealClients& clients() const { return *clients_; }
     const monitor::NodeCounters& counters() const { return *counters_; }
     /// Returns the number of clusters before this one.
     std::int64_t resets() const { return resets_; }
-    /// Adds a function that is called for each cluster when it is ready, before its first job.
-    void on_cluster(std::function<void(World&)> hook) { hooks_.push_back(std::move(hook)); }
 
     // --- For the owner of the runs.
 
@@ -86,8 +83,7 @@ private:
     RealClients* clients_ = nullptr;
     std::optional<monitor::NodeCounters> counters_;
     std::int64_t resets_ = 0;
-    std::string last_reset_;  // Its answer.
-    std::vector<std::function<void(World&)>> hooks_;
+    std::string last_reset_;                  // Its answer.
     std::vector<std::weak_ptr<Wait>> waits_;  // Of this cluster.
 };
 

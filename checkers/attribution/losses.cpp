@@ -54,13 +54,30 @@ Cause cause_of(const Loss& loss, const Observation& seen) {
     return cause;
 }
 
+/// Returns the last event before a later topic of the same name has a leader for that partition.
+/// If it never has one, that is the event before the last of the run.
+sim::EventId last_event_before_next_topic(const Loss& loss, const Observation& seen) {
+    sim::EventId next = seen.run().last_event();
+    const auto& logs = seen.ledger().logs().partitions();
+    for (std::uint32_t number = 0; number < logs.size(); ++number) {
+        if (seen.ledger().partition_name(number) != loss.partition ||
+            logs[number].elections.empty())
+            continue;
+        const sim::EventId first = logs[number].elections.front().event;
+        if (first > loss.elected_at) next = std::min(next, first);
+    }
+    return sim::EventId(next.value() - 1);
+}
+
 /// Adds the consequences of one loss.
 class LossConsequences {
 public:
-    LossConsequences(Observation& seen, const Loss& loss, const Cause& cause)
-        : seen_(seen), ledger_(seen.ledger()), loss_(loss), cause_(cause) {
+    /// `until` is the last event at which the name of the partition means the log with the loss.
+    LossConsequences(Observation& seen, const Loss& loss, const Cause& cause,
+                     sim::EventId until = kEndOfRun)
+        : seen_(seen), ledger_(seen.ledger()), loss_(loss), cause_(cause), until_(until) {
         const PartitionShadow* logs = seen.losses().logs_of(loss.partition);
-        if (!logs) return;
+        if (!logs || until != kEndOfRun) return;
         for (const auto& [epoch, written] : logs->epochs) {
             for (const BatchMark& batch : written.batches) {
                 if (!loss.takes(loss.partition, batch.end() - 1, epoch)) continue;
@@ -77,12 +94,18 @@ public:
         if (topic == "__transaction_state") return add_transactional_ids();
         add_records();
         add_producers();
+        // Transactions and workers go on in the next topic, where the loss must explain nothing.
+        if (until_ != kEndOfRun) return add_consumers();
         add_transactions();
         add_consumers();
         add_results();
     }
 
 private:
+    void add_found(const Violation& violation) {
+        if (violation.at <= until_) seen_.add(violation, cause_);
+    }
+
     bool takes(const ledger::RecordLocation& location) const {
         return loss_.takes(ledger_.partition_name(location.partition), location.offset,
                            epoch_of(ledger_, location.written).value_or(-1));
@@ -94,18 +117,18 @@ private:
                   {.partition = loss_.partition,
                    .offsets = offsets,
                    .leader_epochs = {-1, loss_.leader_epoch}},
-                  cause_);
+                  cause_, until_);
     }
 
     void add_producers() {
         for (const Duplicate& each : seen_.duplicates()) {
             if (takes(each.one) || takes(each.other) || has_bumped_epoch(each))
-                seen_.add(each, cause_);
+                add_found(violation_of(each, ledger_));
         }
         for (const Reordering& each : seen_.reorderings()) {
             const bool is_lost_later = is_lost(each.later_at) && takes(each.later_at);
             if (is_lost_later || (may_be_of_other_log(each) && takes(each.earlier_at)))
-                seen_.add(each, cause_);
+                add_found(violation_of(each, ledger_));
         }
     }
 
@@ -174,11 +197,11 @@ private:
                 return loss_.elected_at < reset.event;
             };
             if (is_among_lost || std::ranges::any_of(resets_before(*each, ledger_), is_after_loss))
-                seen_.add(*each, cause_);
+                add_found(violation_of(*each, seen_.run()));
         }
         // A fold has the lost inputs from the time on at which they were read.
         seen_.add({Anomaly::kWrongResult}, {.partition = loss_.partition},
-                  {std::min(first_write_, cause_.event), cause_.text});
+                  {std::min(first_write_, cause_.event), cause_.text}, until_);
         for (const ledger::ReadSpan& each : ledger_.read_spans().all()) {
             // It has passed the offsets when they had no records for it.
             const bool has_moved =
@@ -188,7 +211,7 @@ private:
                       {.partition = loss_.partition,
                        .offsets = {loss_.begin, loss_.end},
                        .client = ledger_.read_spans().reader_name(each.reader)},
-                      cause_);
+                      cause_, until_);
         }
     }
 
@@ -304,6 +327,7 @@ private:
     const ledger::Ledger& ledger_;
     const Loss& loss_;
     const Cause& cause_;
+    const sim::EventId until_;
     // A leader that does not know that it was replaced goes on writing after the election.
     sim::EventId first_write_ = kEndOfRun;
     sim::EventId last_event_ = loss_.elected_at;
@@ -332,7 +356,14 @@ void add_low_stable_offset(Observation& seen, UndetectedDivergence::Cause cause)
 }  // namespace
 
 void add_loss(Observation& seen, const Loss& loss, const Cause& cause) {
-    LossConsequences(seen, loss, cause).add_all();
+    if (!loss.partition.ends_with(" (deleted)"))
+        return LossConsequences(seen, loss, cause).add_all();
+    // LossOracle has renamed it, since its topic was deleted and created again. The ledger has no
+    // internal topics, so it cannot tell when theirs end.
+    if (loss.partition.starts_with("__")) return;
+    Loss named = loss;
+    named.partition.resize(named.partition.rfind(' '));
+    LossConsequences(seen, named, cause, last_event_before_next_topic(named, seen)).add_all();
 }
 
 void add_loss_without_leader(Observation& seen, const std::string& partition, std::int64_t from,

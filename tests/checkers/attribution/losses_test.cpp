@@ -83,5 +83,39 @@ TEST(Losses, an_allowed_loss_of_records_does_not_let_a_reader_step_back) {
     EXPECT_EQ(trial.status(Property::kOrderPartition), "violated*");
 }
 
+/// All replicas lose record 0. Then the topic is deleted and created again.
+class LossInDeletedTopic : public testing::Test {
+protected:
+    LossInDeletedTopic() {
+        trial.begin();
+        trial.write(0);
+        for (const std::int32_t broker : {1, 2, 3}) trial.lose_from(broker, 0);
+        lost_at = trial.elect(2, 1);
+        trial.tell("broker-3", model::TopicDeleted{3, 1, 2, "orders", ToldTrial::kTopicId});
+        trial.use_topic("second-id");
+        trial.begin();
+    }
+    std::string caveats_at(sim::EventId at) const {
+        return trial.caveats(Anomaly::kLostWrite, {"orders-0", Range::of(0), Range::of(0)}, at);
+    }
+
+    ToldTrial trial;
+    sim::EventId lost_at{0};
+};
+
+TEST_F(LossInDeletedTopic, it_still_explains_what_the_old_topic_lacked) {
+    EXPECT_EQ(caveats_at(lost_at), "all-replicas-lose-data");
+}
+
+TEST_F(LossInDeletedTopic, it_does_not_explain_the_same_offset_and_epoch_in_the_new_topic) {
+    trial.append(1, 0, 0);
+    for (const std::int32_t broker : {2, 3}) trial.copy(broker, 0, 0);
+    trial.high_watermark(1, 1);
+    trial.truncate(2, 0);
+    EXPECT_EQ(caveats_at(trial.elect(2, 1)), "");
+    EXPECT_EQ(caveats_at(kEndOfRun), "");
+    EXPECT_EQ(trial.status(Property::kLeaderCompleteness), "violated*");
+}
+
 }  // namespace
 }  // namespace assize::checkers

@@ -101,11 +101,19 @@ void ToldTrial::resume(std::string_view process) {
 
 // --- The cluster.
 
+void ToldTrial::use_topic(const char* topic_id) {
+    topic_id_ = topic_id;
+    log_ends_.clear();
+    high_watermarks_.clear();
+    partition_epoch_ = 0;
+    leader_.reset();
+}
+
 void ToldTrial::begin() {
     for (std::int32_t broker = 1; broker <= 3; ++broker) {
-        tell(
-            broker_name(broker),
-            LogCreated{.broker = broker, .topic_id = kTopicId, .log_start = 0, .path = partition_});
+        tell(broker_name(broker),
+             LogCreated{
+                 .broker = broker, .topic_id = topic_id_, .log_start = 0, .path = partition_});
     }
     elect(1, 0);
 }
@@ -119,7 +127,7 @@ sim::EventId ToldTrial::decide(State state, const char* partition) {
                               .epoch = 1,
                               .offset = metadata_end_,
                               .topic = label.substr(0, label.rfind('-')),
-                              .topic_id = kTopicId,
+                              .topic_id = topic_id_,
                               .partition = std::stoi(label.substr(label.rfind('-') + 1)),
                               .reason = "test",
                               .leader = state.leader,
@@ -154,7 +162,7 @@ sim::EventId ToldTrial::decide(State state, const char* partition) {
 
 void ToldTrial::propose(std::int32_t leader, std::int32_t epoch, const Brokers& isr) {
     tell(broker_name(leader), IsrChangeProposed{.broker = BrokerId(leader),
-                                                .topic_id = kTopicId,
+                                                .topic_id = topic_id_,
                                                 .leader_epoch = LeaderEpoch(epoch),
                                                 .partition_epoch = PartitionEpoch(partition_epoch_),
                                                 .isr = ids({1, 2, 3}),
@@ -169,7 +177,7 @@ void ToldTrial::propose(std::int32_t leader, std::int32_t epoch, const Brokers& 
 
 sim::EventId ToldTrial::lead(std::int32_t broker, std::int32_t epoch, Brokers isr) {
     return tell(broker_name(broker), BecameLeader{.broker = BrokerId(broker),
-                                                  .topic_id = kTopicId,
+                                                  .topic_id = topic_id_,
                                                   .leader_epoch = LeaderEpoch(epoch),
                                                   .partition_epoch = PartitionEpoch(0),
                                                   .start_offset = Offset(log_ends_[broker]),
@@ -188,7 +196,7 @@ sim::EventId ToldTrial::append(std::int32_t broker, std::int64_t offset, std::in
     log_ends_[broker] = offset + 1;
     return tell(broker_name(broker),
                 BatchAppended{.broker = broker,
-                              .topic_id = kTopicId,
+                              .topic_id = topic_id_,
                               .base = offset,
                               .end = offset + 1,
                               .leader_epoch = epoch,
@@ -208,7 +216,7 @@ void ToldTrial::copy(std::int32_t broker, std::int64_t offset, std::int32_t epoc
 
 void ToldTrial::high_watermark(std::int32_t leader, std::int64_t to) {
     tell(broker_name(leader), HighWatermarkMoved{.broker = leader,
-                                                 .topic_id = kTopicId,
+                                                 .topic_id = topic_id_,
                                                  .from = high_watermarks_[leader],
                                                  .to = to,
                                                  .reason = HighWatermarkReason::kLeader});
@@ -217,14 +225,14 @@ void ToldTrial::high_watermark(std::int32_t leader, std::int64_t to) {
 
 void ToldTrial::flush(std::int32_t broker, std::int64_t to) {
     tell(broker_name(broker),
-         RecoveryPointMoved{.broker = broker, .topic_id = kTopicId, .from = 0, .to = to});
+         RecoveryPointMoved{.broker = broker, .topic_id = topic_id_, .from = 0, .to = to});
 }
 
 sim::EventId ToldTrial::truncate(std::int32_t broker, std::int64_t to) {
     const std::int64_t from = std::exchange(log_ends_[broker], to);
     high_watermarks_[broker] = std::min(high_watermarks_[broker], to);
     return tell(broker_name(broker), LogTruncated{.broker = broker,
-                                                  .topic_id = kTopicId,
+                                                  .topic_id = topic_id_,
                                                   .from = from,
                                                   .to = to,
                                                   .log_start = 0,
@@ -236,7 +244,7 @@ sim::EventId ToldTrial::load(std::int32_t broker, std::int64_t end) {
     log_ends_[broker] = end;
     high_watermarks_[broker] = 0;
     return tell(broker_name(broker), LogLoaded{.broker = broker,
-                                               .topic_id = kTopicId,
+                                               .topic_id = topic_id_,
                                                .path = partition_,
                                                .log_start = 0,
                                                .log_end = end,
@@ -257,7 +265,7 @@ void ToldTrial::lose_from(std::int32_t broker, std::int64_t offset) {
 void ToldTrial::delete_below(std::int64_t offset, LogStartReason reason) {
     if (reason == LogStartReason::kRetention) {
         tell("broker-1", SegmentDeleted{.broker = 1,
-                                        .topic_id = kTopicId,
+                                        .topic_id = topic_id_,
                                         .base = 0,
                                         .end = offset,
                                         .bytes = 100,
@@ -267,12 +275,12 @@ void ToldTrial::delete_below(std::int64_t offset, LogStartReason reason) {
     }
     tell("broker-1",
          LogStartMoved{
-             .broker = 1, .topic_id = kTopicId, .from = 0, .to = offset, .reason = reason});
+             .broker = 1, .topic_id = topic_id_, .from = 0, .to = offset, .reason = reason});
 }
 
 void ToldTrial::compact(std::int32_t broker, std::int64_t end) {
     tell(broker_name(broker), LogCleaned{.broker = broker,
-                                         .topic_id = kTopicId,
+                                         .topic_id = topic_id_,
                                          .base = 0,
                                          .end = end,
                                          .records_before = end,

@@ -50,6 +50,8 @@ public:
 
     /// The next facts are about that partition. Requires: no record was written yet.
     void use_partition(const char* partition) { partition_ = partition; }
+    /// The next facts are about another topic of the same name. begin() creates its logs.
+    void use_topic(const char* topic_id);
     /// Three empty logs; broker 1 leads in epoch 0 with all in sync.
     void begin();
     struct State {
@@ -163,6 +165,7 @@ private:
     }
 
     const char* partition_ = kPartition;
+    const char* topic_id_ = kTopicId;
     std::map<std::string, std::uint32_t, std::less<>> processes_;
     std::map<std::int32_t, std::int64_t> log_ends_;
     std::map<std::int32_t, std::int64_t> high_watermarks_;

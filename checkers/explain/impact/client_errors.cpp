@@ -45,11 +45,13 @@ void ClientErrors::on_event(const Events& event) {
             below_min_isr_.emplace(client, topic_of(retried->partition));
     } else if (const auto* rebalance = event.as<model::ConsumerRebalanceBegan>()) {
         if (rebalance->reason == model::kPollTimeoutReason) polled_too_late_.insert(client);
+    } else if (const auto* invented = event.as<model::AnswerInvented>()) {
+        invented_.emplace(invented->peer.value(), invented->error);
     }
 }
 
-std::vector<ClientError> ClientErrors::summarize(const ledger::Ledger& ledger,
-                                                 const RunConfig& setup) const {
+std::vector<ClientError> ClientErrors::summarize(const RunState& run) const {
+    const ledger::Ledger& ledger = run.ledger();
     Errors errors = errors_;
     for (std::uint32_t producer = 0; producer < ledger.sends().producers(); ++producer) {
         const std::string& name = ledger.sends().producer_name(producer);
@@ -75,7 +77,11 @@ std::vector<ClientError> ClientErrors::summarize(const ledger::Ledger& ledger,
         // A member learns of its late poll() from the commit, before it begins to join again.
         if (each.error.call == "commit" && polled_too_late_.contains(each.error.client))
             each.circumstance = Circumstance::kPolledTooLate;
-        add_cause(each.error, each.circumstance, setup);
+        if (invented_.contains({run.processes().find(each.error.client).host, each.error.error})) {
+            each.error.cause = "a fault invented that error";
+        } else {
+            add_cause(each.error, each.circumstance, run.setup());
+        }
         all.push_back(std::move(each.error));
     }
     std::ranges::stable_sort(

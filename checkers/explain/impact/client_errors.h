@@ -1,5 +1,6 @@
 #pragma once
 
+#include <cstdint>
 #include <map>
 #include <set>
 #include <string>
@@ -12,7 +13,7 @@
 #include "checkers/core/run_config.h"
 #include "checkers/core/run_impact.h"
 #include "checkers/explain/impact/error_causes.h"
-#include "checkers/state/ledger.h"
+#include "checkers/properties/run_state.h"
 #include "model/facts.h"
 
 namespace assize::checkers {
@@ -21,9 +22,10 @@ namespace assize::checkers {
 /// not among them: Kafka's consumer only logs these.
 class ClientErrors {
 public:
-    using Events = EventOf<model::CallFailed, model::OffsetCommitBegan, model::OffsetCommitEnded,
-                           model::ProducerFailed, model::TransactionEnded,
-                           model::ProducerBatchRetried, model::ConsumerRebalanceBegan>;
+    using Events =
+        EventOf<model::CallFailed, model::OffsetCommitBegan, model::OffsetCommitEnded,
+                model::ProducerFailed, model::TransactionEnded, model::ProducerBatchRetried,
+                model::ConsumerRebalanceBegan, model::AnswerInvented>;
 
     /// Requires: `trace` outlives this.
     explicit ClientErrors(const sim::Trace& trace) : trace_(trace) {}
@@ -31,7 +33,7 @@ public:
     void on_event(const Events& event);
 
     /// Returns them with the errors of sends, as RunImpact::client_errors has them.
-    std::vector<ClientError> summarize(const ledger::Ledger& ledger, const RunConfig& setup) const;
+    std::vector<ClientError> summarize(const RunState& run) const;
 
 private:
     struct Counted {
@@ -49,6 +51,7 @@ private:
     std::set<std::pair<std::string, std::int64_t>> awaited_commits_;
     std::set<std::string> polled_too_late_;
     std::set<std::pair<std::string, std::string>> below_min_isr_;  // Producers and topics.
+    std::set<std::pair<std::int64_t, std::string>> invented_;      // Hosts of clients, and errors.
 };
 
 /// Returns "consumer-2 was told GROUP_MAX_SIZE_REACHED: its group is full: group.max.size=1".

@@ -87,7 +87,7 @@ RunImpact ImpactCollector::add_up(const Verdict& verdict, const RunState& run) c
     count_by_verdict(run_impact, verdict);
     run_impact.impacts = impacts_of(run_impact, verdict);
     std::ranges::move(find_expired(groups_.parts(run)), std::back_inserter(run_impact.impacts));
-    run_impact.client_errors = client_errors_.summarize(ledger_, run.setup());
+    run_impact.client_errors = client_errors_.summarize(run);
     std::ranges::move(find_refusals(ledger_, faults_, run.setup(), run_impact),
                       std::back_inserter(run_impact.impacts));
     if (auto refused = find_refused_producers(run)) {

@@ -90,6 +90,11 @@ class InventedErrors(unittest.TestCase):
         result = self.run_with(keys, "--json", "--bug", "epoch_bump_after_append", at="600ms")
         self.assertEqual((result.returncode, caveats(json.loads(result.stdout))), (1, set()))
 
+    def test_the_report_blames_no_setting_for_an_invented_error(self):
+        said = self.run_with(error("JoinGroup", "GROUP_MAX_SIZE_REACHED", "count = 1")).stdout
+        self.assertIn("a fault invented that error", " ".join(said.split()))
+        self.assertNotIn("group.max.size", said)
+
     def test_the_keys_select_the_requests_and_limit_the_hits(self):
         self.verdict(error("Fetch", "KAFKA_STORAGE_ERROR",
                            'partition = "orders-1", nth = 2, count = 3'))

@@ -113,14 +113,17 @@ bool got_from(const ReadSpan& read_span, std::int64_t offset, sim::EventId after
 
 bool was_set_back(const Ledger& ledger, const CommitRequest* higher, const CommitRequest& request,
                   std::uint32_t partition) {
+    const std::string& name = ledger.partition_name(partition);
     const ReadSpan::Turn* last = nullptr;
     const ReadSpan* span_of_last = nullptr;
     for (const ReadSpan& read_span : ledger.read_spans().all()) {
         const bool is_own =
             read_span.reader == request.reader && read_span.incarnation == request.incarnation;
-        if (!is_own || read_span.partition != partition) continue;
+        // A consumer keeps its position and its commits if the topic is created again.
+        if (!is_own || ledger.partition_name(read_span.partition) != name) continue;
         for (const ReadSpan::Turn& turn : read_span.turns) {
             if (turn.event >= request.began) break;
+            if (last && turn.event < last->event) continue;
             last = &turn;
             span_of_last = &read_span;
         }

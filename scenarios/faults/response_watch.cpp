@@ -1,10 +1,12 @@
 #include "scenarios/faults/response_watch.h"
 
 #include "model/wire/frame.h"
+#include "model/wire/messages/produce.h"
 #include "model/zookeeper/jute.h"
 #include "model/zookeeper/zab/options.h"
 #include "model/zookeeper/zab/packet.h"
 #include "scenarios/plan/faults/message_faults.h"
+#include "sim/network/facts.h"
 
 namespace assize::scenarios {
 
@@ -31,13 +33,26 @@ Asked asked_of_zookeeper(const sim::FrameInTransit& frame) {
     return {fault::kZooKeeperApi, op ? to_string(*op) : ""};
 }
 
+bool is_produce_without_acks(std::span<const std::byte> frame) {
+    namespace wire = model::wire;
+    wire::Reader reader(wire::Bytes::copy_of(frame.subspan(wire::kFramePrefixSize)));
+    const auto header = decode_request_header(reader);
+    if (!header || !wire::has_version<wire::ProduceRequest>(header->api_version)) return false;
+    const auto produce = wire::decode<wire::ProduceRequest>(reader, header->api_version);
+    return produce && produce->acks == 0;
+}
+
+/// Returns none for a request that gets no response.
 std::optional<std::int32_t> id_of_request(const sim::FrameInTransit& frame) {
     if (between_servers(frame)) return std::nullopt;
     if (frame.to.port == model::zookeeper::kClientPort) {
         return model::wire::peek_correlation_id(frame.bytes);
     }
     const auto request = model::wire::peek_request(frame.bytes);
-    return request ? std::optional(request->correlation_id) : std::nullopt;
+    if (!request) return std::nullopt;
+    const bool is_produce = request->api_key == model::wire::ProduceRequest::kApiKey;
+    if (is_produce && is_produce_without_acks(frame.bytes)) return std::nullopt;
+    return request->correlation_id;
 }
 
 }  // namespace
@@ -63,18 +78,35 @@ std::optional<Asked> asked_by(const sim::FrameInTransit& frame) {
 sim::Verdict ResponseWatch::on_frame(const sim::FrameInTransit& frame, sim::Random&) {
     if (is_request(frame)) {
         if (const auto id = id_of_request(frame)) {
-            Asked& asked = under_way_[{frame.connection, *id}] = *asked_by(frame);
+            const OpenCalls none{frame.to.host, frame.from.host == frame.to.host ? 2 : 1};
+            OpenCalls& calls = under_way_.try_emplace(frame.connection, none).first->second;
+            Asked& asked = calls.by_id[*id] = *asked_by(frame);
             asked.request.assign(frame.bytes.begin(), frame.bytes.end());
         }
         return sim::Verdict::pass();
     }
     answer_.reset();
-    if (const auto id = model::wire::peek_correlation_id(frame.bytes)) {
-        if (auto call = under_way_.extract({frame.connection, *id})) {
+    const auto calls = under_way_.find(frame.connection);
+    const auto id = model::wire::peek_correlation_id(frame.bytes);
+    if (id && calls != under_way_.end()) {
+        if (auto call = calls->second.by_id.extract(*id)) {
             answer_.emplace(frame.message, std::move(call.mapped()));
         }
     }
     return sim::Verdict::pass();
+}
+
+void ResponseWatch::on_event(const sim::Event& event) {
+    if (const auto* end = event.as<sim::ConnectionClosed>()) on_closed(end->connection, end->host);
+    if (const auto* end = event.as<sim::ConnectionReset>()) on_closed(end->connection, end->host);
+    if (const auto* end = event.as<sim::ConnectionTimedOut>())
+        on_closed(end->connection, end->host);
+}
+
+void ResponseWatch::on_closed(sim::ConnectionId connection, sim::HostId host) {
+    const auto calls = under_way_.find(connection);
+    if (calls == under_way_.end() || calls->second.server != host) return;
+    if (--calls->second.ends == 0) under_way_.erase(calls);
 }
 
 std::optional<Asked> ResponseWatch::answered_by(const sim::FrameInTransit& frame) const {

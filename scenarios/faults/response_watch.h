@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "sim/network/rule.h"
+#include "sim/trace.h"
 
 namespace assize::scenarios {
 
@@ -24,8 +25,15 @@ struct Asked {
 
 /// Records the API of each request and response after its installation. Must be installed before
 /// the rules that use it, so that it sees each frame first. Does not change any traffic.
-class ResponseWatch final : public sim::Rule {
+/// Keeps a request until its response, or until the server's end of its connection is closed.
+class ResponseWatch final : public sim::Rule, public sim::TraceSubscriber {
 public:
+    /// Requires: `trace` outlives this object.
+    explicit ResponseWatch(sim::Trace& trace) : trace_(trace) { trace_.subscribe(*this); }
+    ~ResponseWatch() override { trace_.unsubscribe(*this); }
+
+    void on_event(const sim::Event& event) override;
+    bool takes_run(const sim::Event&) override { return true; }
     sim::Verdict on_frame(const sim::FrameInTransit& frame, sim::Random& random) override;
     std::string describe() const override { return "match responses to their requests"; }
 
@@ -33,9 +41,17 @@ public:
     std::optional<Asked> answered_by(const sim::FrameInTransit& frame) const;
 
 private:
-    using Call = std::pair<sim::ConnectionId, std::int32_t>;  // With a correlation id or xid.
+    struct OpenCalls {
+        sim::HostId server;
+        /// The ends on that host. Facts name only the host, so with two the last one counts.
+        int ends;
+        std::map<std::int32_t, Asked> by_id = {};  // A correlation id or xid.
+    };
 
-    std::map<Call, Asked> under_way_;
+    void on_closed(sim::ConnectionId connection, sim::HostId host);
+
+    sim::Trace& trace_;
+    std::map<sim::ConnectionId, OpenCalls> under_way_;
     std::optional<std::pair<sim::MessageId, Asked>> answer_;  // The last response.
 };
 

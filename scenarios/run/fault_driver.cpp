@@ -27,7 +27,8 @@ bool may_be_idle(const FaultPlan& plan) {
 
 bool needs_answers(const FaultPlan& plan) {
     const auto* message = std::get_if<fault::Message>(&plan.action);
-    return message && message->side == fault::Message::Side::kResponse;
+    return message && message->side == fault::Message::Side::kResponse &&
+           message->fate != fault::Message::Fate::kError;
 }
 
 }  // namespace
@@ -56,7 +57,7 @@ FaultDriver::~FaultDriver() {
 }
 
 void FaultDriver::watch_answers() {
-    auto watch = std::make_unique<ResponseWatch>();
+    auto watch = std::make_unique<ResponseWatch>(world_.simulation().trace());
     tools_.answers = watch.get();
     answer_rule_.emplace(world_.simulation().network().install(std::move(watch)));
 }
@@ -275,6 +276,15 @@ void FaultDriver::resume_restarts() {
 }
 
 void FaultDriver::tend_session() {
+    const auto reads_answers = [](const FaultProgress& each) {
+        using enum FaultProgress::State;
+        const bool is_over = each.withdrawn_at || each.state == kOver || each.state == kForbidden;
+        return !is_over && needs_answers(*each.plan);
+    };
+    if (answer_rule_ && std::ranges::none_of(courses_, reads_answers)) {
+        answer_rule_.reset();
+        tools_.answers = nullptr;
+    }
     if (restarts_nodes_) tend({world_.nodes().begin(), world_.nodes().end()});
 }
 

@@ -80,7 +80,7 @@ public:
     void end_all();
     void end_planned();
     /// Restarts nodes that ended by themselves, from the end of faults by one of these three until
-    /// the next fault of a disk. Called repeatedly.
+    /// the next fault of a disk. Removes a ResponseWatch that no fault needs. Called repeatedly.
     void tend_session();
     std::size_t size() const { return courses_.size(); }
     FaultStatus status(std::size_t number) const;

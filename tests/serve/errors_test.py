@@ -57,6 +57,21 @@ class Errors(ServeTest):
         self.assertEqual(write_to_leader(server.ports, batch(b"last")), 3)
         self.assert_replays(server, server.stop())
 
+    def test_requests_are_watched_only_while_a_fault_needs_their_responses(self):
+        server = self.serve(self.scenario())
+        write_to_leader(server.ports, batch(b"first"))
+        message = {"api": "Produce", "side": "response"}
+        self.begin(server, message=message | {"fate": "error", "error": "INVALID_RECORD", "nth": 9})
+        for _ in range(2):
+            drop = self.begin(server, message=message | {"fate": "drop", "topic": "orders"})
+            with Client(server.ports[0]) as client:
+                client.sendall(produce(batch(b"a"), acks=0) + produce(batch(b"b")))
+                client.wait_for_end()
+            self.assertEqual(server.api("GET", drop)["hits"], 1)
+            server.api("DELETE", drop)
+        self.assert_replays(server, server.stop())
+        self.assertEqual(assize("log", server.run).stdout.count("match responses to their"), 2)
+
     def test_an_error_reaches_a_partition_that_only_the_fetch_session_names(self):
         server = self.serve(self.scenario())
         write_to_leader(server.ports, batch(b"first"))

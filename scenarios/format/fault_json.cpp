@@ -17,7 +17,9 @@ namespace {
 class JsonTableReader {
 public:
     JsonTableReader(const nlohmann::ordered_json& json, file::Language language)
-        : context_(language, "", {}), value_(value_of(json, "", 0)) {}
+        : context_(language, "", {}), value_(value_of(json, "", 0)) {
+        context_.limit_texts(value_);
+    }
 
     file::Value& value() { return value_; }
 
@@ -38,7 +40,6 @@ public:
 private:
     file::Value value_of(const nlohmann::ordered_json& json, const std::string& field, int depth) {
         constexpr int kDepthMost = 8;
-        constexpr std::size_t kTextBytesMost = 16 << 10;  // Kafka's strings have less than 32 KiB.
         const std::string prefix = field.empty() ? "" : field + ".";
         file::Value made = file::Value::of(json.is_boolean() && json.get<bool>());
         if (json.is_object() && depth < kDepthMost) {
@@ -63,9 +64,6 @@ private:
         fields_.push_back(field);
         made.location.line = static_cast<int>(fields_.size());
         if (json.is_null()) context_.refuse(made.location, "expected a value, found null");
-        if (made.text() && made.text()->size() > kTextBytesMost) {
-            context_.refuse(made.location, "expected a text of at most 16 KiB");
-        }
         if (json.is_structured() && depth == kDepthMost) {
             context_.refuse(made.location, "expected a text, a number, true or false");
         }

@@ -24,6 +24,24 @@ void ParseContext::expect(const Value& value, std::string_view what, std::string
     refuse(value.location, fmt::format("expected {}, found {}{}", what, describe(value), meant));
 }
 
+void ParseContext::limit_texts(const Value& value) {
+    if (const std::string* text = value.text()) limit_text(value.location, *text);
+    if (const Array* array = value.array()) {
+        for (const Value& each : *array) limit_texts(each);
+    }
+    if (const Table* table = value.table()) {
+        for (const Entry& each : table->entries) {
+            limit_text(each.location, each.key);
+            limit_texts(each.value);
+        }
+    }
+}
+
+void ParseContext::limit_text(SourceLocation location, std::string_view text) {
+    // Kafka's strings have less than 32 KiB, and some are made of a name and more.
+    if (text.size() > (16 << 10)) refuse(location, "expected a text of at most 16 KiB");
+}
+
 void ParseContext::validate_later(SourceLocation location, Validator validate) {
     pending_.push_back({location, std::move(validate), is_in_fault});
 }

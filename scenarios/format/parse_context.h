@@ -39,6 +39,9 @@ public:
     /// Adds an error for a value of the wrong type: "expected a duration ..., found 5", with a
     /// suggestion.
     void expect(const Value& value, std::string_view what, std::string_view meant = "");
+    /// Adds an error for each text or key in `value` that is too long for Kafka's protocol.
+    void limit_texts(const Value& value);
+    void limit_text(SourceLocation location, std::string_view text);
     void validate_later(SourceLocation location, Validator validate);
     /// Like validate_later(), unless there is a check for that key already.
     void validate_once(const std::string& key, SourceLocation location, Validator validate);

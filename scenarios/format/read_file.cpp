@@ -112,6 +112,7 @@ sim::Result<Scenario, std::vector<FileError>> read_file(Language language, std::
     hide_passwords(all, *secrets);
     apply_settings(context, settings, lines, all);
     if (!settings.empty()) hide_passwords(all, *secrets);
+    context.limit_texts(all);
     Scenario scenario{.name = name_of_file(path)};
     read_onto(context, all, scenario);
     context.validate(scenario);

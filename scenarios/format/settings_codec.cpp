@@ -34,6 +34,7 @@ void flatten(ParseContext& context, const Table& table, const std::string& prefi
             context.expect(each.value, "a text, a number, true or false, or an array of texts");
             continue;
         }
+        context.limit_text(each.value.location, *text);  // An array has become one text.
         const auto before = flat.locations.find(key);
         // An option overrides the file, even with another spelling of the key.
         if (before != flat.locations.end() && before->second.option > each.location.option)

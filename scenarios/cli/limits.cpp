@@ -95,13 +95,17 @@ bool LimitGuard::is_at_limit() {
     return guard && guard->reached_ != nullptr;
 }
 
+void LimitGuard::set_paused(bool is_paused) {
+    if (LimitGuard* const guard = active_limit_guard) guard->is_paused_ = is_paused;
+}
+
 void LimitGuard::on_tick(int) {
     LimitGuard* const guard = active_limit_guard;
     if (!guard) return;
     const int errno_before = errno;
     const std::int64_t memory = guard->check_memory();
     guard->check_wall();
-    const int ticks = ++guard->ticks_since_step_;
+    const int ticks = guard->is_paused_ ? 0 : ++guard->ticks_since_step_;
     if (ticks >= kTicksOfStuckRun) {
         const bool is_urgent = InterruptGuard::is_interrupt_requested() ||
                                memory / 3 * 2 >= guard->limits_.memory_bytes;

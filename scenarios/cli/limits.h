@@ -48,6 +48,9 @@ public:
 
     /// Returns true if a run is in progress, and has reached a limit.
     static bool is_at_limit();
+    /// While paused, the time without a step does not count: the thread is doing other work that
+    /// ends by itself, such as a verdict in the middle of a session.
+    static void set_paused(bool is_paused);
 
 private:
     static void on_tick(int);
@@ -68,6 +71,7 @@ private:
     std::optional<timer_t> timer_;
     std::atomic<const std::string*> reached_ = nullptr;
     std::atomic<int> ticks_since_step_ = 0;
+    std::atomic<bool> is_paused_ = false;
 };
 
 }  // namespace assize::scenarios

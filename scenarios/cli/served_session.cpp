@@ -11,6 +11,7 @@
 #include "reports/json/verdict_json.h"
 #include "scenarios/cli/exit_status.h"
 #include "scenarios/cli/interrupt.h"
+#include "scenarios/cli/limits.h"
 #include "scenarios/cli/live_session.h"
 #include "scenarios/cli/output/print_error.h"
 #include "scenarios/cli/output/run_output.h"
@@ -109,7 +110,8 @@ serve::LiveSourceOptions ServedSession::source_options() {
             .on_ready = on_ready,
             .on_end = [this] { steering_.end(); },
             .is_over = [this] { return session_.is_over(); },
-            .record = [this](const serve::Input& input) { session_.record(input); }};
+            .record = [this](const serve::Input& input) { session_.record(input); },
+            .on_jobs = &LimitGuard::set_paused};
 }
 
 ExitCode ServedSession::serve_all() {
@@ -117,7 +119,7 @@ ExitCode ServedSession::serve_all() {
     ExitCode worst = ExitCode::kHeld;
     do {
         const auto judged = serve_cluster();
-        if (!judged) return judged.error();
+        if (!judged) return worst == ExitCode::kViolated ? worst : judged.error();
         if (worst == ExitCode::kHeld || *judged == ExitCode::kViolated) worst = *judged;
     } while (source_.is_resetting());
     return with_command(worst);

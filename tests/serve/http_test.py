@@ -221,6 +221,16 @@ class HostileTest(ServeTest):
         self.assert_unharmed(server)
         self.assertIn(b"the session has ended", waiting.makefile("rb").read())
 
+    def test_a_reader_that_makes_room_for_others_is_not_told_that_the_session_ended(self):
+        server = self.serve(self.scenario())
+        with server.request("GET", "/api/events") as stream:
+            for _ in range(256):
+                other = self.enterContext(connect(server))
+                other.sendall(head(server, "GET /api/clock"))
+                self.assertIn(b" 200 ", other.recv(100))
+            self.assertNotIn(b"event: end", stream.read())
+        server.stop()
+
     def test_a_fuzzer_gets_no_internal_error_and_the_session_replays(self):
         rng = random.Random(int(os.environ.get("ASSIZE_FUZZ_SEED", 44)))
         server = self.serve(self.scenario())

@@ -149,6 +149,16 @@ class Faults(ServeTest):
         server.api("DELETE", "/api/faults/1", status=404)
         self.assertEqual(server.api("GET", "/api/faults"), [])
 
+    def test_a_file_has_the_same_limit_for_texts(self):
+        long = "g" * 40_000
+        for text in (f'[[fault]]\nat = "0s"\nset_quota = {{ client_id = "{long}" }}',
+                     TRAFFIC.replace("billing", long),
+                     '[[fault]]\nat = "0s"\nalter_topic = { topic = "orders", config = '
+                     f'{{ "cleanup.policy" = {["delete"] * 6000} }} }}'):
+            ran = assize("run", self.scenario(text), "--out", self.folder)
+            self.assertEqual(ran.returncode, 65)
+            self.assertRegex(ran.stderr, r"small.toml:\d+:\d+: .*a text of at most 16 KiB")
+
     def test_a_change_of_a_topic_that_was_deleted_ends(self):
         server = self.serve(self.scenario(), "--speed", 10)
         altered = begin(server, alter_topic={"topic": "orders", "config": {"retention.ms": 9000}})
@@ -229,6 +239,15 @@ class Session(ServeTest):
             server.run = Path(each["folder"])
             self.assertEqual((server.run / "report.html").exists(), has_page)
             self.assert_replays(server, each["verdict"])
+
+    def test_a_cluster_without_a_verdict_does_not_hide_an_earlier_violation(self):
+        server = self.serve(self.scenario(), "--strict", "--speed", 10)
+        lose_three(server, 1)
+        first = server.api("POST", "/api/reset")
+        Path(f"{first['folder']}-2", "verdict.json").mkdir()
+        server.process.terminate()
+        self.assertIn(b"cannot write", server.process.communicate()[1])
+        self.assertEqual(server.process.returncode, 1)
 
     def test_resets_do_not_prolong_a_session_that_was_asked_to_end(self):
         server = self.serve(self.scenario())

@@ -44,8 +44,8 @@ EventStream::EventStream(const Api& api, std::function<bool()> is_abandoned)
 }
 
 std::optional<std::string> EventStream::next() {
-    if (has_ended_) return std::nullopt;
     for (const Stopwatch silence; silence.elapsed_ns() < kKeepAliveNs;) {
+        if (has_ended_) return std::nullopt;
         if (std::string text = collect(); !text.empty()) return text;
     }
     return ": keep-alive\n\n";
@@ -66,7 +66,8 @@ std::string EventStream::collect() {
         return was_reset || !events.empty() || !verdict.empty();
     };
     has_ended_ = !api_.mailbox.run(look, is_abandoned_);
-    if (has_ended_) return event_text("end", "{}");
+    // A reader that only loses its connection may come back.
+    if (has_ended_) return api_.mailbox.is_closed() ? event_text("end", "{}") : "";
 
     std::string text = was_reset ? event_text("reset", json_text({{"resets", resets_}})) : "";
     for (const reports::LiveEvent& event : events) {

@@ -28,8 +28,10 @@ Reply reply_of(std::string body) {
     return {std::move(body)};
 }
 
-Reply ended_reply() {
-    return error_reply(503, "the session has ended");
+Reply dropped_reply(const Call& call) {
+    return error_reply(503, call.api.mailbox.is_closed()
+                                ? "the session has ended"
+                                : "the connection was closed by the client, or for a newer one");
 }
 
 /// Calls `read` on the thread of the simulation, and `present` with its result on this one.
@@ -40,7 +42,7 @@ Reply reading(const Call& call, Read read, Present present) {
         result = read(call.api.steering);
         return true;
     };
-    if (!call.api.mailbox.run(job, call.request.is_abandoned)) return ended_reply();
+    if (!call.api.mailbox.run(job, call.request.is_abandoned)) return dropped_reply(call);
     return {present(std::move(*result))};
 }
 
@@ -57,7 +59,8 @@ Reply steering(const Call& call, const std::function<Steering::Task(Steering&)>&
         answer = task();
         return answer.has_value();
     };
-    if (!call.api.mailbox.run(std::move(job), call.request.is_abandoned)) return ended_reply();
+    if (!call.api.mailbox.run(std::move(job), call.request.is_abandoned))
+        return dropped_reply(call);
     return reply_of(std::move(*answer));
 }
 
@@ -107,7 +110,7 @@ Reply get_metrics(const Call& call) {
     static std::timed_mutex scraping;
     std::unique_lock lock(scraping, std::defer_lock);
     while (!lock.try_lock_for(std::chrono::milliseconds(100))) {
-        if (call.request.is_abandoned()) return ended_reply();
+        if (call.request.is_abandoned()) return dropped_reply(call);
     }
     return reading(
         call, [](Steering& it) { return monitor::read_scrape(it.world(), it.counters()); },

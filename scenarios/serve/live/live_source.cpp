@@ -59,7 +59,9 @@ void LiveSource::run_until(Gateway& gateway, sim::Instant limit) {
     while (simulation.now() < limit && call.elapsed_ns() < kCallMax.nanoseconds()) {
         has_entered_ = false;
         for (Input& input : sockets_.take_inputs()) enter(std::move(input));
+        options_.on_jobs(true);
         mailbox_.run_jobs();
+        options_.on_jobs(false);
         if (!has_entered_) {
             if (is_resetting_) return;
             const sim::Instant next = std::min(simulation.scheduler().next_time(), limit);

@@ -30,6 +30,8 @@ struct LiveSourceOptions {
     std::function<bool()> is_over;
     /// Called for each input, before it is applied.
     std::function<void(const Input&)> record;
+    /// Called with true before the jobs of the mailbox, which can take long, and with false after.
+    std::function<void(bool)> on_jobs;
 };
 
 /// Inputs from real sockets and from the jobs of a mailbox. Lets virtual time follow the wall

@@ -53,6 +53,11 @@ bool Mailbox::run(Job job, const std::function<bool()>& is_abandoned) {
     return *posted.is_done;
 }
 
+bool Mailbox::is_closed() const {
+    const std::lock_guard lock(shared_->mutex);
+    return shared_->is_closed;
+}
+
 void Mailbox::run_jobs() {
     if (!shared_->has_jobs) return;
     const std::lock_guard lock(shared_->mutex);

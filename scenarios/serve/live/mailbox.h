@@ -23,6 +23,7 @@ public:
     /// if it was dropped: by close(), or since `is_abandoned`, which is called now and then,
     /// returned true.
     bool run(Job job, const std::function<bool()>& is_abandoned);
+    bool is_closed() const;
 
     // --- For the thread of the simulation.
 

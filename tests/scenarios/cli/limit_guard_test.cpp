@@ -1,6 +1,8 @@
 #include <gtest/gtest.h>
 
 #include <csignal>
+#include <cstdlib>
+#include <ctime>
 
 #include "scenarios/cli/interrupt.h"
 #include "scenarios/cli/limits.h"
@@ -23,6 +25,21 @@ TEST(LimitGuardDeathTest, EndsALoopThatNeverWaits) {
     EXPECT_EXIT(loop_without_waiting({.wall = sim::Duration::milliseconds(1)}, false),
                 ::testing::ExitedWithCode(2), "reached --max-wall 1ms");
     EXPECT_EXIT(loop_without_waiting({}, true), ::testing::ExitedWithCode(130), "interrupted");
+}
+
+/// Gets Ctrl-C, and works for a second of processor time with a paused guard.
+void work_while_paused() {
+    const InterruptGuard interrupt_guard;
+    const LimitGuard guard({}, "assize serve", {});
+    LimitGuard::set_paused(true);
+    std::raise(SIGINT);
+    for (const std::clock_t began = std::clock(); std::clock() - began < CLOCKS_PER_SEC;) {
+    }
+    std::_Exit(0);
+}
+
+TEST(LimitGuardDeathTest, LetsWorkEndWhileItIsPaused) {
+    EXPECT_EXIT(work_while_paused(), ::testing::ExitedWithCode(0), "");
 }
 
 }  // namespace

@@ -40,7 +40,7 @@ const Caveat kAllReplicasLoseData{
                           "stay alive); KIP-966",
              .versions = "all",
              .workaround = "use min.insync.replicas=2, eligible leader replicas, and racks with "
-                           "independent power",
+                           "independent power; no setting helps if all disks are lost",
              .scenario = "power_loss_all"},
     .explains = kOfLosses,
     .observe = observe_all_replicas_lose_data};

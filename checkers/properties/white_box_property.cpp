@@ -81,7 +81,8 @@ Violation violation_of(const FatalElection& lost, const RunConfig& setup) {
         }
         const std::string leader = setup.has_zookeeper() ? fmt::format("zookeeper-{}", lost.leader)
                                                          : setup.node_name(lost.leader);
-        verdict.observed = fmt::format("{} lacks some in epoch {}", leader, lost.epoch);
+        verdict.observed =
+            fmt::format("{} leads in epoch {} without some of them", leader, lost.epoch);
         verdict.witness = {{lost.seen_at, "violated here"}, {lost.won_at, "it is elected"}};
         keep_few(verdict.witness);
     };

@@ -163,7 +163,13 @@ std::vector<std::string> others(const Lead& lead, const Verdict& verdict) {
     std::vector<const checkers::CaveatInfo*> caveats = verdict.caveats();
     std::ranges::stable_sort(caveats, is_more_urgent);
     for (const checkers::CaveatInfo* each : caveats) {
-        if (!lead.property || each != lead.property->caveat) also.push_back(caveat_label(*each));
+        if (lead.property && each == lead.property->caveat) continue;
+        // Below HELD, nothing else says what happened.
+        const auto about = std::ranges::find(verdict.properties, each, &PropertyVerdict::caveat);
+        const bool is_alone =
+            lead.kind == Lead::Kind::kNothing && about != verdict.properties.end();
+        also.push_back(is_alone ? fmt::format("{} ({})", about->summary, caveat_label(*each))
+                                : caveat_label(*each));
     }
     const bool is_undecided = verdict.result == checkers::Result::kUndecided;
     if (!is_undecided || lead.kind == Lead::Kind::kUndecided) return also;
@@ -174,8 +180,7 @@ std::vector<std::string> others(const Lead& lead, const Verdict& verdict) {
         const bool is_beside_loss = lead.impact && lead.impact->impact == Impact::kLost &&
                                     !each.caveat && each.name == "durability.acked-survives";
         if (is_beside_loss) {
-            also.push_back(
-                fmt::format("UNDECIDED {}, which sees no logs but only the final read", each.name));
+            also.push_back(fmt::format("UNDECIDED {}, which needs the final read", each.name));
         }
         also.push_back((is_beside_loss ? "where " : "UNDECIDED ") + each.summary);
         break;

@@ -91,6 +91,42 @@ std::vector<const Loss*> losses_by_faults(const Situation& run) {
     return found;
 }
 
+/// Returns true if faults took the records from all replicas at once, and these were enough.
+bool was_lost_everywhere(const Situation& run, const std::string& partition) {
+    const LossOracle& losses = run.state.losses();
+    const LossOracle::PartitionState* state = losses.in_force(partition);
+    const PartitionShadow* logs = losses.logs_of(partition);
+    if (!state || !logs || std::ssize(state->replicas) < kReplicas) return false;
+    const auto was_struck = [&](std::int32_t broker) {
+        return run.state.white_box().damage().struck_at(*logs, broker) > 0;
+    };
+    const auto struck_all = [&](const Loss& loss) {
+        return loss.partition == partition && loss.struck.size() >= state->replicas.size();
+    };
+    return std::ranges::any_of(losses.losses(), struck_all) ||
+           (losses.may_be_gone_from(partition) && std::ranges::all_of(state->replicas, was_struck));
+}
+
+/// Returns the topics with a lost record that one more copy would have saved.
+std::set<std::string> lost_with_few_copies(const Situation& run) {
+    const ledger::Ledger& ledger = run.state.ledger();
+    std::set<std::uint32_t> partitions;
+    for (std::uint32_t producer = 0; producer < ledger.sends().producers(); ++producer) {
+        for (std::uint32_t number = 0; number < ledger.sends().of(producer).size(); ++number) {
+            if (!ledger.record_index().is_lost({producer, number})) continue;
+            for (const auto& location : ledger.record_index().locations_of({producer, number})) {
+                if (location.written != ledger::kNoNumber) partitions.insert(location.partition);
+            }
+        }
+    }
+    std::set<std::string> topics;
+    for (const std::uint32_t partition : partitions) {
+        const std::string& name = ledger.partition_name(partition);
+        if (!was_lost_everywhere(run, name)) topics.emplace(topic_of(name));
+    }
+    return topics;
+}
+
 }  // namespace
 
 std::vector<Change> replicas_in_other_racks(const Situation& run) {
@@ -173,7 +209,7 @@ std::vector<Change> replication_factor_for_stuck(const Situation& run) {
 }
 
 std::vector<Change> min_insync_replicas(const Situation& run) {
-    return for_each(run, run.affected.lost.topics, [](const TopicSetup& topic) -> Values {
+    return for_each(run, lost_with_few_copies(run), [](const TopicSetup& topic) -> Values {
         if (topic.min_insync_replicas >= kInSync) return std::nullopt;
         return std::pair(std::to_string(topic.min_insync_replicas), std::to_string(kInSync));
     });

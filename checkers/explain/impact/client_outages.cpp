@@ -102,6 +102,22 @@ private:
         }
     }
 
+    /// Returns true if the partition was deleted for good before half of the wait was over.
+    bool is_deleted(const ClientOutage& wait) const {
+        const std::string name = wait.partition + (wait.partition == wait.topic ? "-0" : "");
+        const Outages::Partition* partition = outages.find(name);
+        if (!partition || !partition->topic_id.empty()) return false;
+        const auto& logs = run.ledger().logs().partitions();
+        for (std::uint32_t number = 0; number < logs.size(); ++number) {
+            const auto& deletions = logs[number].deletions;
+            if (deletions.empty() || run.ledger().partition_name(number) != name) continue;
+            if (deletions.back().by == ledger::Logs::DeletedBy::kTopicDeletion &&
+                times.of(deletions.back().event) <= wait.span.from + wait.length() / 2)
+                return true;
+        }
+        return false;
+    }
+
     void explain(ClientOutage& wait, const WaitingClient& client) const {
         const bool follows_fault = faults.period_of(wait.span.to) != FaultPeriod::kBefore;
         const Outage* most = nullptr;
@@ -121,6 +137,8 @@ private:
             wait.cause = fmt::format("{}: {}", most->what, most->cause);
         } else if (was_absent) {
             wait.cause = times.absence_of(client.processes.front(), wait.span)->text;
+        } else if (is_deleted(wait)) {
+            wait.cause = wait.partition + " was deleted";
         } else if (follows_fault && wait.length() > client.busy_for) {
             wait.cause = "it was held up" + faults.during(wait.span);
         }

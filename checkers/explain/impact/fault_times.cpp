@@ -1,5 +1,7 @@
 #include "checkers/explain/impact/fault_times.h"
 
+#include <utility>
+
 #include "model/facts.h"
 
 namespace assize::checkers {
@@ -25,7 +27,11 @@ std::string FaultTimes::during(TimeSpan span) const {
     const Fault* most = nullptr;
     for (const auto& [number, fault] : faults_) {
         if (fault.span.from >= span.to) continue;
-        if (!most || overlap(fault.span, span) > overlap(most->span, span)) most = &fault;
+        // Among equals the latest is the likeliest: the others did no harm before it.
+        const auto rank = [&](const Fault& each) {
+            return std::pair(overlap(each.span, span), each.span.from);
+        };
+        if (!most || rank(fault) > rank(*most)) most = &fault;
     }
     if (!most) return {};
     return (most->span.to <= span.from ? " after \"" : " during \"") + most->what + "\"";

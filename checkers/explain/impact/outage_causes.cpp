@@ -161,8 +161,12 @@ private:
             found(Kind::kBelowMinIsr, span, "had too few in-sync replicas",
                   why_below_min_isr(partition.state_at(span.from), keys, span));
         }
+        const bool has_acks_all =
+            std::ranges::count(setup_.producers, -1, &ProducerSetup::acks) > 0;
         for (const TimeSpan span : partition.uncommitted.times(run.now())) {
-            found(Kind::kStalledIsr, span, "acknowledged nothing with acks=all",
+            found(Kind::kStalledIsr, span,
+                  has_acks_all ? "acknowledged nothing with acks=all"
+                               : "gave consumers no new record",
                   why_stalled(partition.state_at(span.from), span));
         }
     }

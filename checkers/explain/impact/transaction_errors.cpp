@@ -27,6 +27,8 @@ namespace {
 /// Whether a request took effect. None: the run does not show it.
 using Applied = std::optional<bool>;
 
+constexpr std::size_t kCommitsInBetweenMost = 50;  // Of other members.
+
 Applied was_written(const Ledger& ledger, SendRef ref) {
     bool is_known = false, is_there = false;
     ledger.record_index().for_each_location(ref, [&](const RecordLocation& location) {
@@ -54,13 +56,37 @@ Applied was_done(const Transaction& transaction, const TransactionTally& tally) 
     return std::nullopt;
 }
 
-Applied was_committed(const CommitRequest& request, const std::vector<CommittedOffset>& written) {
-    constexpr int kMostInBetween = 50;  // Of other members.
-    auto next = std::ranges::upper_bound(written, request.began, {}, &CommittedOffset::written);
-    for (int i = 0; i < kMostInBetween && next != written.end(); ++i, ++next) {
-        if (next->offset == request.offset) return true;
+/// Returns another request for the same offset that explains a write better. Null if there is none.
+const CommitRequest* other_writer(const std::vector<CommitRequest>& requests, std::size_t index,
+                                  sim::EventId written) {
+    const CommitRequest& own = requests[index];
+    const auto is_open = [&](const CommitRequest& each) {
+        return each.ended == kNoEvent || each.ended > written;
+    };
+    for (std::size_t i = index - std::min(index, kCommitsInBetweenMost);
+         i < requests.size() && requests[i].began < written; ++i) {
+        const CommitRequest& other = requests[i];
+        if (i != index && other.offset == own.offset && is_open(other) &&
+            (other.ok() || !is_open(own)))
+            return &other;
     }
-    return false;
+    return nullptr;
+}
+
+/// A write does not name its request, and consumers commit the same offset again and again.
+Applied was_committed(const ledger::Commits::OfPartition& commits, std::size_t index) {
+    const CommitRequest& request = commits.requests[index];
+    const std::vector<CommittedOffset>& written = commits.written;
+    Applied applied = false;
+    auto next = std::ranges::upper_bound(written, request.began, {}, &CommittedOffset::written);
+    for (std::size_t i = 0; i < kCommitsInBetweenMost && next != written.end(); ++i, ++next) {
+        if (next->offset != request.offset) continue;
+        const auto* other =
+            request.ok() ? nullptr : other_writer(commits.requests, index, next->written);
+        if (!other) return true;
+        if (!other->ok() && !request.refused()) applied = std::nullopt;
+    }
+    return applied;
 }
 
 std::string_view outcome_of(model::TransactionOutcome outcome) {
@@ -137,10 +163,11 @@ private:
     void add_offsets() {
         ledger_.commits().for_each(
             [&](std::uint32_t, std::uint32_t, const ledger::Commits::OfPartition& commits) {
-                for (const CommitRequest& request : commits.requests) {
+                for (std::size_t i = 0; i < commits.requests.size(); ++i) {
+                    const CommitRequest& request = commits.requests[i];
                     if (!request.outcome || request.transaction != kNoNumber) continue;
                     add("commit_offset", outcome_of(*request.outcome), request.error,
-                        was_committed(request, commits.written));
+                        was_committed(commits, i));
                 }
             });
     }

@@ -21,6 +21,17 @@ std::string acks_in_words(std::int32_t acks) {
     return acks < 0 ? "acks=all" : fmt::format("acks={}", acks);
 }
 
+bool has_no_leader(std::string_view partition, const RunState& run) {
+    const LossOracle::PartitionState* state = run.losses().in_force(partition);
+    return state && !state->leader;
+}
+
+/// Only the final read shows whether a later record of their key has replaced such records.
+bool may_be_compacted(const MissingBatch& missing, const ledger::Ledger& ledger) {
+    const ledger::RecordLocation& first = missing.location;
+    return first.offset < ledger.logs().partitions()[first.partition].cleaned_end;
+}
+
 }  // namespace
 
 // --- Acknowledgements ------------------------------------------------------------------------
@@ -241,7 +252,7 @@ Findings AckedSurvives::finish(const RunState& run) {
     if (ledger_.is_provisional()) return so_far(run);
     note_deletions(run);
     Findings findings{.property = Property::kAckedSurvives};
-    const Tally found = findings.add_search([this, &run](const ViolationSink& sink) {
+    Tally found = findings.add_search([this, &run](const ViolationSink& sink) {
         Tally tally;
         for (const Acked& acked : acked_) {
             const auto lost = judge(acked, run, tally);
@@ -251,15 +262,29 @@ Findings AckedSurvives::finish(const RunState& run) {
         }
         return tally;
     });
+    // Nobody can read a partition without a leader, but what no replica has is lost.
+    if (found.unknown > 0) {
+        for (Violation& each : so_far(run).violations) {
+            const std::string& name = each.scope.partition;
+            const Partition& partition = partitions_[number_of(name)];
+            const bool is_unchecked = !partition.final_read && !partition.is_compacted &&
+                                      each.scope.offsets.begin >= partition.deleted_below &&
+                                      !partition_events_.find(name).was_deleted;
+            if (!is_unchecked || !has_no_leader(name, run)) continue;
+            found.lost += each.cases;
+            found.unknown -= each.cases;
+            findings.violations.push_back(std::move(each));
+        }
+    }
     findings.was_tested = found.acknowledged > 0;
-    findings.reports_doubts_first = !found.unread.empty();
+    findings.reports_doubts_first = found.unknown > 0 && !found.unread.empty();
     findings.exposure = {{"acknowledged", found.acknowledged},
                          {"with_acks_all", found.with_all},
                          {"survived", found.survived},
                          {"deleted", found.deleted},
                          {"lost", found.lost},
                          {"without_offset", without_offset_}};
-    if (found.unknown == 0) return findings;
+    if (found.unknown <= 0) return findings;
     findings.doubts = {unchecked_records(
         found.unknown,
         found.unread.empty() ? "" : why_unread(std::string(*found.unread.begin()), run))};
@@ -292,8 +317,9 @@ Findings AckedSurvives::so_far(const RunState& run) const {
     for (const MissingBatch& each : find_missing_batches(run)) {
         Scope scope = scope_of(ledger_, each.first, each.location);
         const sim::EventId removed = removal_of(ledger_, each.location);
-        lost += each.kept_by ? 0 : each.records;
-        (each.kept_by ? findings.doubts : findings.violations)
+        const bool is_doubt = each.kept_by || may_be_compacted(each, ledger_);
+        lost += is_doubt ? 0 : each.records;
+        (is_doubt ? findings.doubts : findings.violations)
             .push_back({.anomaly = Anomaly::kLostWrite,
                         .scope = scope,
                         .at = removed != ledger::kNoEvent ? removed : run.last_event(),
@@ -365,9 +391,13 @@ void AckedSurvives::explain(const MissingBatch& missing, const RunState& run,
     verdict.witness.pop_back();
     const std::string leader =
         run.setup().node_name(ledger_.logs().partitions()[missing.location.partition].leader);
-    verdict.observed = fmt::format("it is not in the log of the leader, {}", leader);
+    verdict.observed =
+        fmt::format("it is not in the log of the {}leader, {}",
+                    has_no_leader(names_[acked.partition], run) ? "last " : "", leader);
     if (!missing.kept_by) {
         verdict.observed += ", nor of a replica that can be elected";
+        if (may_be_compacted(missing, ledger_))
+            verdict.summary += ", unless compaction has replaced it";
         return;
     }
     verdict.summary = fmt::format(

@@ -16,6 +16,20 @@ namespace {
 /// The time for a change of the znodes to reach all brokers, without faults.
 constexpr sim::Duration kTimeToAgree = sim::Duration::seconds(5);
 
+/// Returns true if ZooKeeper has lost the registration of the last controller, and so its later
+/// /controller. No transaction deletes such znodes, so KafkaZnodes still has them.
+bool is_controller_forgotten(const ZooKeeperChecker& zookeeper) {
+    const KafkaZnodes& znodes = zookeeper.znodes();
+    const auto& lost = zookeeper.zab().metadata_lost();
+    if (!lost || zookeeper.zab().setbacks() == 0 || !znodes.controller_epoch()) return false;
+    const auto election = znodes.elections().find(*znodes.controller_epoch());
+    if (election == znodes.elections().end() || election->second.won_at > lost->seen_at)
+        return false;
+    const auto registration = znodes.registrations().find(election->second.broker);
+    return registration != znodes.registrations().end() &&
+           registration->second > zookeeper.zab().restart();
+}
+
 }  // namespace
 
 void ClusterRecovers::on_event(const Events& event) {
@@ -69,7 +83,10 @@ Violation ClusterRecovers::violation_of(Scope scope, sim::EventId at) const {
 std::vector<ControlChecker::Disagreement> ClusterRecovers::disagreements() const {
     const ZooKeeperChecker* zookeeper = run_.white_box().zookeeper();
     if (!zookeeper || !run_.healing().ended || run_.healing().has_failed()) return {};
-    return zookeeper->control().disagreements();
+    if (!is_controller_forgotten(*zookeeper)) return zookeeper->control().disagreements();
+    return {{{.partition = std::string(kMetadataLabel)},
+             "ZooKeeper has lost /controller, and no broker was elected since",
+             zookeeper->znodes().members_changed_at()}};
 }
 
 Violation ClusterRecovers::violation_of(const ControlChecker::Disagreement& disagreement) const {

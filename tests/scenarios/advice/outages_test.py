@@ -174,6 +174,38 @@ class Outages(unittest.TestCase):
         wait = verdict["account"]["longest_write_outage"]
         self.assertGreater(seconds(wait["span_ms"]), 145)
 
+    def test_a_stalled_isr_holds_up_only_consumers_if_no_producer_waits_for_it(self):
+        page, _ = run(FOLLOWER_DIES, ["producer.0.config.acks=1"])
+        self.assertIn("t-0 gave consumers no new record for", page)
+
+    def test_a_wait_for_a_deleted_topic_is_not_blamed_on_another_fault(self):
+        page, _ = run(WRITER + faults(10, 'at = "4s", delete_topic = "t"', crash("broker-3", 2)),
+                      ["cluster.config.auto.create.topics.enable=false"])
+        self.assertRegex(page, r"could not write to t(-0)? for [\d.]+ s: t(-0)? was deleted")
+
+    def test_a_cluster_whose_controller_zookeeper_has_lost_is_stuck(self):
+        page, _ = run(WRITER + faults(5, 'at = "1s", wipe = "zookeepers", for = "1s"'), ZOOKEEPER)
+        self.assertRegex(page, "STUCK .* zookeeper-data-lost .* ZooKeeper has lost /controller")
+
+    def test_records_that_no_replica_has_are_lost_even_without_a_leader(self):
+        page, verdict = run(WRITER + faults(5, 'at = "1s", wipe = "brokers", for = "1s"'))
+        self.assertRegex(page, r"LOST (\d+) of \1 acknowledged records durability.acked-survives")
+        self.assertNotIn("could not be checked", page)
+        self.assertNotIn("min.insync.replicas", [each["key"] for each in verdict["advice"]])
+
+    def test_no_more_copies_are_advised_for_a_record_that_was_never_written(self):
+        error = 'api = "Produce", fate = "error", error = "DUPLICATE_SEQUENCE_NUMBER", count = 1'
+        _, verdict = run(WRITER + faults(5, 'at = "1s", message = { %s }' % error))
+        self.assertEqual((verdict["account"]["lost"], verdict["advice"]), (1, []))
+
+    def test_a_refused_commit_had_no_effect_although_the_next_one_wrote_its_offset(self):
+        error = 'api = "OffsetCommit", fate = "error", error = "REBALANCE_IN_PROGRESS", count = 1'
+        _, verdict = run(GROUP + faults(20, 'at = "8s", message = { %s }' % error),
+                         ["producer.0.records=3", "consumer.0.commit=auto"])
+        refused = [(each["applied"], each["not_applied"]) for each in verdict["errors"]
+                   if (each["request"], each["outcome"]) == ("commit_offset", "fail")]
+        self.assertEqual(refused, [(0, 1)])
+
     def test_a_pipeline_does_not_wait_for_the_output_from_which_it_restored_its_state(self):
         scenario = """topic = [{ name = "t" }, { name = "u" }]
 producer = [{ topic = "t", rate = 5 }]

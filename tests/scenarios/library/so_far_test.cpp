@@ -60,7 +60,8 @@ std::vector<std::string> scenarios_to_ask() {
                                     : "acks_one_loses acks_zero_loses at_most_once elr_saves "
                                       "compaction_keeps_markers exactly_once_under_fire "
                                       "last_replica_standing noisy_neighbour power_loss_all "
-                                      "stale_acls_behind_a_cut topic_recreated zk_leader_crash");
+                                      "stale_acls_behind_a_cut topic_recreated zk_leader_crash "
+                                      "truncation_into_compacted_gap");
     return {std::istream_iterator<std::string>(names), {}};
 }
 

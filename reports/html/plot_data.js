@@ -76,7 +76,7 @@ function isrRows(events) {
 
 // Returns the number of acknowledged records that each consumer has not read yet. Members of groups do
 // not always read the same partitions: group_lag.js has the lag of their groups.
-function lagRows(events) {
+function lagRows(events, describer) {
   const members = new Set(events.ofKind("partition_assigned").map((i) => events.process(i)));
   const delivered = events.ofKind("record_delivered").filter((index) =>
     !events.process(index).startsWith("reader") && !members.has(events.process(index)));
@@ -92,12 +92,21 @@ function lagRows(events) {
   };
   const raise = (map, key, to) => map.set(key, Math.max(map.get(key) ?? 0, to));
   const rows = [];
-  for (const index of [...delivered, ...events.ofKind("send_ended")].sort((a, b) => a - b)) {
+  const others = ["send_ended", "became_leader", "log_truncated"]
+    .flatMap((kind) => events.ofKind(kind));
+  for (const index of [...delivered, ...others].sort((a, b) => a - b)) {
+    // Nobody can read the acknowledged records that are lost.
+    const logEnd = {became_leader: "start_offset", log_truncated: "to"}[events.kind(index)];
+    if (logEnd) {
+      const name = describer.partition(index);
+      if (ends.has(name)) ends.set(name, Math.min(ends.get(name), events.field(index, logEnd)));
+      continue;
+    }
     const partition = events.field(index, "partition");
     const offset = events.field(index, "offset");
     if (offset === null) continue;
     if (events.kind(index) === "send_ended") raise(ends, partition, offset + 1);
-    else raise(positions, `${events.process(index)} ${partition}`, offset + 1);
+    else positions.set(`${events.process(index)} ${partition}`, offset + 1);
     rows.push([seconds(events.time[index]), ...names.map(lagOf)]);
   }
   return {names, rows: thinned(rows)};

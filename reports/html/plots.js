@@ -13,7 +13,7 @@ function showPlots(run, events, faults, describer) {
   const reads = of("reads", none);
   const endToEnd = of("end_to_end", none);
   const groups = of("groups", () => groupLagRows(events, describer));
-  const lag = of("lag", () => lagRows(events));
+  const lag = of("lag", () => lagRows(events, describer));
   const stable = of("stable", () => stableOffsetRows(events, describer));
   const isr = isrRows(events);
   const hues = ["leader", "good", "unsure", "in-sync", "quiet"].map(color);

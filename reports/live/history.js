@@ -50,8 +50,12 @@ function showLanes() {
       title: `${words}: from ${inSeconds(begin)}${end === null ? "" : ` to ${inSeconds(end)}`}`},
       words);
   };
-  const ticks = [0, 1, 2, 3, 4].map((i) =>
-    element("span", {style: `left:${25 * i}%`}, inSeconds(from + i * (to - from) / 4, 0)));
+  const unit = 10 ** Math.floor(Math.log10((to - from) / 5));
+  const step = unit * [1, 2, 5, 10].find((times) => unit * times * 5 >= to - from);
+  const ticks = [];
+  for (let at = Math.ceil(from / step) * step; place(at) < 93; at += step) {
+    ticks.push(element("span", {style: `left:${place(at)}%`}, inSeconds(at, 0)));
+  }
   patch(byId("lanes"), pager, shown.map((name) => element("div", {class: "lane", "data-key": name},
     element("span", {}, clientLabel(name) || "faults"),
     element("div", {}, rowsOf(lanes.get(name)).map((row) =>
@@ -82,8 +86,17 @@ function showLivePlots() {
     const {names, rows} = outlineRows(live.timeline, plot, order ?? highest);
     // The last step is not over, so its counts would look like a drop.
     if (rows.length < 3) continue;
-    drawLivePlot(plot, title, names, rows.slice(0, -1), options, Object.keys(lines).length);
+    const shown = (plot === "sends" || plot === "reads" ? overLastSecond(rows) : rows).slice(0, -1);
+    drawLivePlot(plot, title, names, shown, options, Object.keys(lines).length);
   }
+}
+
+// Returns rates over the last second: in one short step, a burst would flatten all the rest.
+function overLastSecond(rows) {
+  const steps = Math.max(Math.round(1e9 / live.timeline.step_ns), 1);
+  return rows.map((row, i) => row.map((value, column) => column === 0 || value === null ? value :
+    rows.slice(Math.max(i + 1 - steps, 0), i + 1)
+      .reduce((sum, each) => sum + each[column], 0) / steps));
 }
 
 function drawLivePlot(plot, title, names, rows, options, lineCount) {

@@ -64,6 +64,29 @@ RunOutline::Line line_of_health(const LiveTimeline& timeline, const RunOutline& 
     return line;
 }
 
+/// Adds the last faults that were in effect at a promise to the steps of its story.
+void add_faults_at_promise(std::vector<checkers::WitnessStep>& steps, const EventLog& log) {
+    constexpr std::size_t kFaultsMost = 2;
+    using Step = checkers::WitnessStep;
+    const auto promise = std::ranges::find(steps, "the promise", &Step::role);
+    if (promise == steps.end()) return;
+    std::vector<std::size_t> faults;
+    for (std::size_t i = 0; i < log.size() && log[i].id < promise->event; ++i) {
+        if (log.kind_of(i) == "fault_began" && log.text(i, "lasting") == "until_end")
+            faults.push_back(i);
+        if (log.kind_of(i) != "fault_ended") continue;
+        std::erase_if(faults, [&](std::size_t began) {
+            return log.number(began, "fault") == log.number(i, "fault");
+        });
+    }
+    for (std::size_t i = faults.size() - std::min(faults.size(), kFaultsMost); i < faults.size();
+         ++i) {
+        if (std::ranges::count(steps, log[faults[i]].id, &Step::event) == 0)
+            steps.push_back({log[faults[i]].id, "still in effect at the promise"});
+    }
+    std::ranges::stable_sort(steps, {}, &Step::event);
+}
+
 /// A loss is red even if nothing promised the record. A doubt about records is never green.
 void adapt_headline(ordered_json& headline, const checkers::Verdict& verdict) {
     if (headline["label"] == "HELD") headline["label"] = "HELD SO FAR";
@@ -112,7 +135,8 @@ std::string live_timeline_json(const LiveTimeline& timeline, std::uint64_t after
     using Health = LiveTimeline::Health;
     plots["replicas"] = {
         {"under-replicated", line_of_health(timeline, outline, &Health::under_replicated)},
-        {"offline", line_of_health(timeline, outline, &Health::offline)}};
+        {"offline", line_of_health(timeline, outline, &Health::offline)},
+        {"leader down", line_of_health(timeline, outline, &Health::leader_down)}};
     return live_text(json);
 }
 
@@ -149,7 +173,10 @@ EventLog read_story(const std::vector<std::uint64_t>& story, const std::filesyst
 std::string live_verdict_json(RunSummary run, const checkers::VerdictSoFar& so_far,
                               std::int64_t checked_ns, const EventLog& story) {
     run.verdict = so_far.verdict;
+    for (checkers::PropertyVerdict& each : run.verdict.properties)
+        add_faults_at_promise(each.witness, story);
     ordered_json report = summary_data(run, story, Describer(story));
+    run.verdict = so_far.verdict;
     adapt_headline(report["headline"], run.verdict);
     ordered_json awaiting = ordered_json::array();
     for (const checkers::PropertyVerdict& each : so_far.awaiting_end) awaiting.push_back(each.name);

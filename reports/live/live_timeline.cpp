@@ -58,6 +58,9 @@ void LiveTimeline::on_process(const sim::Event& event) {
     const bool died = kind == "process_died";
     if (died || kind == "process_resumed") close({"paused", process});
     if (died || kind == "controller_resigned") close({"controller", process});
+    const bool was_down = open_.contains({"down", process});
+    if (died && !was_down) count_led_by(process, 1);
+    if (kind == "process_started" && was_down) count_led_by(process, -1);
     if (died) open({"down", process}, "down");
     if (kind == "process_started") close({"down", process});
     if (kind == "process_paused") open({"paused", process}, "paused");
@@ -74,20 +77,37 @@ void LiveTimeline::on_partition(const model::PartitionChanged& fact) {
     count(name, state, 1);
 }
 
-void LiveTimeline::count(const std::string& name, const PartitionState& state, int sign) {
-    constexpr std::size_t kNamedMost = 3;
+LiveTimeline::Health& LiveTimeline::present_health() {
     if (healths_.back().from != now_) healths_.push_back(healths_.back());
     if (healths_.size() > kHealthsKept) healths_.pop_front();
-    Health& health = healths_.back();
-    health.from = now_;
+    healths_.back().from = now_;
+    return healths_.back();
+}
+
+void LiveTimeline::count_led_by(const std::string& process, int sign) {
+    if (!process.starts_with("broker-")) return;
+    for (const auto& [topic, partitions] : topics_) {
+        for (const auto& [number, state] : partitions) {
+            if (state.leader && process == fmt::format("broker-{}", *state.leader))
+                present_health().leader_down += sign;
+        }
+    }
+}
+
+void LiveTimeline::count(const std::string& name, const PartitionState& state, int sign) {
+    constexpr std::size_t kNamedMost = 3;
+    Health& health = present_health();
     health.under_replicated += state.is_under_replicated ? sign : 0;
     health.offline += state.leader ? 0 : sign;
-    if (!state.leader || name.starts_with("__")) return;
+    if (!state.leader) return;
+    const std::string leader = fmt::format("broker-{}", *state.leader);
+    health.leader_down += open_.contains({"down", leader}) ? sign : 0;
+    if (name.starts_with("__")) return;
 
     std::set<std::string>& led = led_[*state.leader];
     if (sign > 0) led.insert(name);
     if (sign < 0) led.erase(name);
-    const SpanKey key{"leads", fmt::format("broker-{}", *state.leader)};
+    const SpanKey key{"leads", leader};
     if (led.empty()) return close(key);
     open(key, led.size() > kNamedMost ? fmt::format("leads {} partitions", led.size())
                                       : fmt::format("leads {}", fmt::join(led, ", ")));

@@ -37,6 +37,7 @@ public:
         std::int64_t from = 0;
         std::int64_t under_replicated = 0;
         std::int64_t offline = 0;
+        std::int64_t leader_down = 0;  // The controller has not replaced it yet.
     };
     using SpanKey = std::pair<std::string_view, std::string>;  // Kind, and lane or fault.
 
@@ -60,6 +61,10 @@ private:
 
     void on_process(const sim::Event& event);
     void on_partition(const model::PartitionChanged& fact);
+    /// Returns the health from now on, to change it.
+    Health& present_health();
+    /// Adds the partitions that a process leads to Health::leader_down, or takes them out.
+    void count_led_by(const std::string& process, int sign);
     /// Adds a partition to the health and the leaders, or with `sign` -1 takes it out.
     void count(const std::string& name, const PartitionState& state, int sign);
     void open(const SpanKey& key, std::string text);

@@ -135,10 +135,16 @@ void PlotLines::on_position(const sim::Event& event, Client& client) {
 void PlotLines::on_replica(const sim::Event& event) {
     const auto* moved = event.as<model::HighWatermarkMoved>();
     const auto* stable = event.as<model::LastStableOffsetChanged>();
-    const bool leads = event.as<model::BecameLeader>() != nullptr;
-    if ((!moved && !stable && !leads) || event.about.subjects.empty()) return;
+    const auto* leads = event.as<model::BecameLeader>();
+    const auto* truncated = event.as<model::LogTruncated>();
+    if ((!moved && !stable && !leads && !truncated) || event.about.subjects.empty()) return;
     const std::string_view name = trace_.name(event.about.subjects.front().name);
     Partition& partition = partitions_[place_of(name)];
+    // Nobody can read the acknowledged records that are lost.
+    if (leads || truncated) {
+        const std::int64_t log_end = leads ? leads->start_offset.value() : truncated->to;
+        partition.acknowledged_end = std::min(partition.acknowledged_end, log_end);
+    }
     if (leads) partition.leader = event.emitter->process;
     if (partition.leader != event.emitter->process) return;
     if (moved) partition.high_watermark = moved->to;

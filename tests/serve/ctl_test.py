@@ -56,7 +56,8 @@ class CtlTest(ServeTest):
         self.assertEqual(write_to_leader(server.ports, batch(b"lost")), 0)
         self.ctl("crash", "broker-1")
         self.assertEqual(write_to_leader(server.ports, batch(b"next")), 0)
-        self.assertIn("violated  durability.acked-survives", self.ctl("verdict", code=1))
+        self.assertRegex(self.ctl("verdict", code=1),
+                         "violated  durability.acked-survives: record .* and then lost\n +expected")
 
     def test_a_command_of_serve_needs_no_options(self):
         answer = assize("serve", "--port", 0, "--out", self.folder, "--", PROGRAM, "ctl", "status")

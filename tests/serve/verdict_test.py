@@ -173,6 +173,7 @@ class VerdictSoFar(ServeTest):
         self.assertEqual((headline["tone"], headline["label"], headline["sentence"]),
                          ("bad", "LOST", "3 of 4 acknowledged records"))
         story = [f"{step['who']} {step['line']}" for step in now["report"]["story"]]
+        self.assertIn("cut broker-1", story[-5])
         self.assertIn("is acknowledged at orders-0@1", story[-3])
         self.assertEqual(story[-2], "broker-1 crashed")
         self.assertRegex(story[-1], "broker-[23] is the leader of orders-0 in epoch 1")
@@ -219,6 +220,8 @@ class VerdictSoFar(ServeTest):
         self.assertLessEqual({("", "crash broker-1", True), ("broker-1", "down", True),
                               ("broker-1", "leads orders-0", False),
                               ("broker-2", "leads orders-0", True)}, spans)
+        self.assertIn(1, now["plots"]["replicas"]["leader down"])
+        timeline_until(server, lambda now: now["plots"]["replicas"]["leader down"][-1] == 0)
         self.assertEqual(sum(now["plots"]["sends"]["acknowledged"]), 2)
 
 

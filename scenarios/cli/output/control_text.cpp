@@ -64,7 +64,9 @@ std::string verdict_so_far_text(const nlohmann::ordered_json& verdict) {
         if (each.at("status") != "violated") continue;
         text += fmt::format("violated  {}{}: {}\n", member_text(each, "name"),
                             each.at("promised") == true ? "" : " (not promised)",
-                            member_text(each, "observed"));
+                            member_text(each, "summary"));
+        for (const char* name : {"expected", "observed"})
+            text += fmt::format("{:10}{}  {}\n", "", name, member_text(each, name));
     }
     return text;
 }

@@ -112,6 +112,20 @@ TEST_F(ALongRun, HasAnOutlineThatIsReadAsItWasWritten) {
     EXPECT_TRUE(read_outline_json(R"({"events":"many"})").error().starts_with("events: "));
 }
 
+TEST_F(ALongRun, HasNoLagOfRecordsThatAreLost) {
+    record([&](sim::Trace& trace) {
+        Teller story(trace, kThreeProcesses);
+        story.tell(0, 1, model::SendInvoked{0, "t", 0, std::nullopt, "v", 1});
+        story.tell(1, 1, model::SendEnded{0, "v", model::SendOutcome::kOk, "t-0", 9, ""});
+        story.tell(2, 2, model::RecordDelivered{"t-0", 4, std::nullopt, "v"});
+        model::LogTruncated truncated{};
+        truncated.to = 5;
+        story.tell(500, 0, truncated, {story.subject("records", "t-0", 5, 10)});
+    });
+    EXPECT_EQ(line("lag", "consumer-1").front(), 5);
+    EXPECT_EQ(line("lag", "consumer-1").back(), 0);
+}
+
 TEST_F(ALongRun, HasPlotsWithEverySendAndWithItsOneSlowSend) {
     constexpr std::int64_t kSeconds = 3600;
     record([&](sim::Trace& trace) {

@@ -37,7 +37,7 @@ function drawFigure(key, colors) {
 
 byId("title").textContent = `Runs of ${sweep.scenario}, by ${sweep.keys[0]}`;
 byId("runs").append(...sweep.runs.map((run) => element("tr", {},
-  element("td", {class: "status"}, run.result),
+  element("td", {class: "status"}, run.verdict),
   element("td", {}, element("code", {}, run.reproduce), element("div", {}, run.reason)),
   element("td", {}, copyButton(run.reproduce)))));
 chooseTheme(() => {

@@ -116,10 +116,6 @@ async function checkAll() {
   showVerdict();
 }
 
-// A changed setting is an active fault too, but nobody expects healing to undo it.
-const healAll = () => endFaults(activeFaults().filter(({fault}) =>
-  !fault.alter_topic && !fault.alter_brokers));
-
 // The functions that `data-act` names.
 const ACTS = {
   end: (id) => endFaults([{id}]),
@@ -167,7 +163,7 @@ for (const [id, type, listener] of [
   ["speed", "change", () => setClock({speed: Number(byId("speed").value)})],
   ["save", "click", () => command(saveScenario)],
   ["check", "click", () => command(checkAll)],
-  ["heal-all", "click", healAll],
+  ["heal-all", "click", () => command(() => ask("DELETE", "faults"))],
   ["any-action", "click", () => openActionForm()],
   ["create-topic", "click", () => openActionForm("create_topic")],
   ["action-name", "change", () => fillActionForm()],

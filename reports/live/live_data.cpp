@@ -171,7 +171,7 @@ EventLog read_story(const std::vector<std::uint64_t>& story, const std::filesyst
 }
 
 std::string live_verdict_json(RunSummary run, const checkers::VerdictSoFar& so_far,
-                              std::int64_t checked_ns, const EventLog& story) {
+                              std::int64_t checked_ns, int exit_code, const EventLog& story) {
     run.verdict = so_far.verdict;
     for (checkers::PropertyVerdict& each : run.verdict.properties)
         add_faults_at_promise(each.witness, story);
@@ -186,6 +186,7 @@ std::string live_verdict_json(RunSummary run, const checkers::VerdictSoFar& so_f
 
     ordered_json json = verdict_document(std::move(run));
     json["provisional"] = true;
+    json["exit_code"] = exit_code;
     json["checked_ns"] = checked_ns;
     json["awaits_end"] = std::move(awaiting);
     json["report"] = std::move(report);

@@ -38,6 +38,6 @@ EventLog read_story(const std::vector<std::uint64_t>& story, const std::filesyst
 
 /// Returns verdict.json for `so_far`, which replaces the verdict of the summary.
 std::string live_verdict_json(RunSummary run, const checkers::VerdictSoFar& so_far,
-                              std::int64_t checked_ns, const EventLog& story);
+                              std::int64_t checked_ns, int exit_code, const EventLog& story);
 
 }  // namespace assize::reports

@@ -72,7 +72,7 @@ function tile(process, blocked, replicas = "") {
   const state = process.name === "outside" ? "outside" : process.state;
   const marks = [STATE_WORDS[state] ?? state, state === "up" && process.fenced && "fenced",
                  process.active_controller && (isBroker(process) ? "★ controller" : "★ active"),
-                 process.zookeeper_leader && "★ leader",
+                 process.zookeeper_leader && "★ leader", process.acks && `acks=${process.acks}`,
                  process.rack && !isBroker(process) && `rack ${process.rack}`].filter(Boolean);
   const peers = [...blocked.get(process.name) ?? []];
   const verb = peers.some(([, states]) => states.includes("cut")) ? "cut from" : "stalled to";

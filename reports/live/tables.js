@@ -24,7 +24,7 @@ function faultProgress({state, reason, hits, began_ns: began, ended_ns: ended}) 
   if (began === null) return "never began";
   const time = state === "active" ? `since ${inSeconds(began)}`
                                   : `over at ${inSeconds(ended ?? began)}`;
-  return `${time} · ${counted(hits, "hit")}`;
+  return `${time} · ${reason ?? counted(hits, "hit")}`;
 }
 
 // Returns the class and the words for the state of a partition.

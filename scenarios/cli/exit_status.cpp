@@ -62,15 +62,19 @@ bool has_verdict(const Plan& plan, const RunResult& result) {
            !result.interrupted && has_work(plan, result);
 }
 
+ExitCode exit_code_of(const checkers::Verdict& verdict, Strictness strictness) {
+    const bool is_affected = checkers::has_impact_beyond_refusals(verdict.run_impact);
+    if (strictness == Strictness::kStrict && is_affected) return ExitCode::kViolated;
+    return exit_code_of(verdict.result);
+}
+
 ExitCode exit_code_of(const Plan& plan, const RunResult& result, Strictness strictness) {
     if (result.crash) return ExitCode::kCrashed;
     if (!result.file_errors.empty()) return ExitCode::kCannotWrite;
     if (result.interrupted) return ExitCode::kInterrupted;
     if (result.lacks_verdict()) return ExitCode::kBadInput;
     if (!has_work(plan, result)) return ExitCode::kNothingRan;
-    const bool is_affected = checkers::has_impact_beyond_refusals(result.verdict.run_impact);
-    if (strictness == Strictness::kStrict && is_affected) return ExitCode::kViolated;
-    const ExitCode code = exit_code_of(result.verdict.result);
+    const ExitCode code = exit_code_of(result.verdict, strictness);
     return code == ExitCode::kHeld && !result.errors.empty() ? ExitCode::kBadInput : code;
 }
 

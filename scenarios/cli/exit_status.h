@@ -26,6 +26,7 @@ void add_caveat_policy(CLI::App& parser, checkers::CaveatPolicy& policy);
 /// Returns true if a run has a verdict.
 bool has_verdict(const Plan& plan, const RunResult& result);
 
+ExitCode exit_code_of(const checkers::Verdict& verdict, Strictness strictness);
 /// Returns the exit code of a run, which depends on its verdict, or on the reason why it has none.
 /// A fault without effect results in exit code 65 only if the verdict is "held".
 ExitCode exit_code_of(const Plan& plan, const RunResult& result, Strictness strictness);

@@ -1,6 +1,7 @@
 #include "scenarios/cli/live_session.h"
 
 #include <fmt/format.h>
+#include <unistd.h>
 
 #include <algorithm>
 #include <cerrno>
@@ -60,7 +61,9 @@ void LiveSession::publish_control() {
     const std::string page = fmt::format("{}/#token={}", options_.url, options_.token);
     if (options_.command.empty())
         say(fmt::format("ASSIZE_URL={}\nASSIZE_TOKEN={}", options_.url, options_.token));
-    say("The live page: " + page);
+    // The output of a session with a command is often kept, as in the log of a CI job.
+    const bool shows_token = options_.command.empty() || isatty(fileno(stream())) == 1;
+    say("The live page: " + (shows_token ? page : options_.url + "/ (COMMAND has its token)"));
     if (options_.opens_page) {
         auto link = open_in_browser(page);
         if (link) page_link_ = std::move(*link);
@@ -75,9 +78,13 @@ void LiveSession::on_event(const sim::Event& event) {
         const std::int64_t ms = event.at.since_origin() / sim::Duration::milliseconds(1);
         say(fmt::format("{:4}.{:03} s  {}", ms / 1000, ms % 1000, what));
     };
-    if (const auto* began = event.as<model::FaultBegan>()) say_now("fault: " + began->what);
+    if (const auto* began = event.as<model::FaultBegan>()) {
+        active_faults_[began->fault] = fmt::format("{} (id {})", began->what, began->fault + 1);
+        say_now("fault: " + active_faults_[began->fault]);
+    }
     if (const auto* ended = event.as<model::FaultEnded>()) {
-        say_now(fmt::format("ended: {} {}", ended->action, ended->targets));
+        if (const auto words = active_faults_.extract(ended->fault))
+            say_now("ended: " + words.mapped());
     }
     // A failure of real TLS has no port; the sockets have told it with more detail.
     const auto* failed = event.as<model::LoginFailed>();
@@ -141,9 +148,8 @@ void LiveSession::write(const std::vector<std::byte>& bytes) {
 
 void LiveSession::say(std::string_view line) const {
     if (common_.quiet) return;
-    std::FILE* const stream = common_.json ? stderr : stdout;
-    std::fputs(fmt::format("{}\n", line).c_str(), stream);
-    std::fflush(stream);
+    std::fputs(fmt::format("{}\n", line).c_str(), stream());
+    std::fflush(stream());
 }
 
 }  // namespace assize::scenarios

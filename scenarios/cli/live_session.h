@@ -1,8 +1,11 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
+#include <cstdio>
 #include <filesystem>
 #include <fstream>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -65,6 +68,7 @@ public:
 
 private:
     void publish_control();
+    std::FILE* stream() const { return common_.json ? stderr : stdout; }
     bool is_asked_to_end(sim::Duration elapsed) const;
     void write(const std::vector<std::byte>& bytes);
 
@@ -75,7 +79,8 @@ private:
     std::ofstream file_;
     std::optional<std::string> file_error_;
     std::set<std::string> refusals_;
-    PrivateFolder page_link_;  // For the browser.
+    std::map<std::int64_t, std::string> active_faults_;  // Their words, by number.
+    PrivateFolder page_link_;                            // For the browser.
     ChildProcess child_;
     std::optional<CommandFailure> command_failure_;
     std::optional<sim::Duration> stopping_since_;

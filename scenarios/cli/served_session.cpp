@@ -3,12 +3,14 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <atomic>
 #include <cstdint>
 #include <string_view>
 #include <utility>
 
 #include "model/config/unsupported.h"
 #include "reports/json/verdict_json.h"
+#include "reports/terminal/headline.h"
 #include "scenarios/cli/exit_status.h"
 #include "scenarios/cli/interrupt.h"
 #include "scenarios/cli/limits.h"
@@ -29,6 +31,15 @@
 namespace assize::scenarios {
 
 namespace {
+
+/// Example: "LOST 143 of 161 acknowledged records (not promised)".
+std::string result_in_one_line(const checkers::Verdict& verdict) {
+    const reports::Headline headline = reports::headline_of(verdict);
+    const bool is_unpromised = headline.has_impact && headline.about &&
+                               headline.about->promise == checkers::Promise::kNone;
+    return fmt::format("{}{} {}{}", headline.label, headline.has_impact ? "" : ":",
+                       headline.sentence, is_unpromised ? " (not promised)" : "");
+}
 
 /// The parts of `assize serve` that outlive a reset.
 class ServedSession {
@@ -63,10 +74,14 @@ private:
     serve::LiveSource source_;
     serve::Steering steering_{source_};
     serve::LiveReport live_report_{
-        [this](const RunResult& result) { return summary_of(plan_, path_, result, reproduce_); }};
+        [this](const RunResult& result) { return summary_of(plan_, path_, result, reproduce_); },
+        [this](const checkers::Verdict& verdict) {
+            return static_cast<int>(exit_code_of(verdict, strictness_of(options_.strict)));
+        }};
     std::string reproduce_;                      // Of the current cluster.
     std::optional<serve::RealClients> clients_;  // Of the current cluster.
     std::int64_t requests_ = 0;                  // To all clusters.
+    std::atomic<bool> has_used_api_ = false;
     std::optional<http::Server> server_;
 };
 
@@ -93,7 +108,7 @@ ServedSession::ServedSession(const Plan& plan, const Plan& served, ServedPorts o
     const bool is_loopback =
         serve::kind_of_address(options.listen) == serve::AddressKind::kLoopback;
     server_.emplace(std::move(*open.http), http::Access{open.token, header_.host, is_loopback},
-                    http::Api{mailbox_, steering_, live_report_});
+                    http::Api{mailbox_, steering_, live_report_, has_used_api_});
 }
 
 serve::SocketSecurity ServedSession::with_messages(serve::SocketSecurity security) {
@@ -107,6 +122,7 @@ serve::LiveSourceOptions ServedSession::source_options() {
         session_.on_ready(trace);
     };
     return {.speed = options_.speed,
+            .starts_paused = options_.starts_paused,
             .on_ready = on_ready,
             .on_end = [this] { steering_.end(); },
             .is_over = [this] { return session_.is_over(); },
@@ -194,8 +210,10 @@ sim::Result<ExitCode, ExitCode> ServedSession::report(RunFolder& folder, LiveRun
     }
     // Standard output has one JSON document: that of the last cluster.
     if (!live_run.is_brief && !common_.json) print_report(summary, live_run, common_);
-    session_.say(fmt::format("reset: {}, {}", to_string(result.verdict.result), summary.folder));
-    steering_.on_reset(reports::to_verdict_json(summary), summary.folder, static_cast<int>(judged));
+    const auto code = static_cast<int>(judged);
+    session_.say(fmt::format("reset: {} has the exit code {}", summary.folder, code));
+    steering_.on_reset(reports::to_verdict_json(summary), result_in_one_line(result.verdict),
+                       summary.folder, code);
     return judged;
 }
 
@@ -205,8 +223,9 @@ ExitCode ServedSession::with_command(ExitCode judged) const {
         const auto status = static_cast<ExitCode>(failure->exit_status);
         return print_error(judged == ExitCode::kViolated ? judged : status, failure->what);
     }
-    if (judged != ExitCode::kHeld || options_.command.empty() || options_.traffic || requests_ > 0)
-        return judged;
+    const bool has_run =
+        options_.traffic || requests_ > 0 || (has_used_api_ && !session_.has_refused());
+    if (judged != ExitCode::kHeld || options_.command.empty() || has_run) return judged;
     return print_error(
         ExitCode::kNothingRan,
         fmt::format("nothing ran: {} sent no request; {}", options_.command.front(),

@@ -19,6 +19,7 @@ struct ServeOptions : PlanOptions {
     int http_port = 0;
     bool opens_page = false;
     double speed = 1;
+    bool starts_paused = false;
     std::optional<std::string> length = std::nullopt;
     std::string listen = "127.0.0.1";
     std::optional<std::string> advertise = std::nullopt;

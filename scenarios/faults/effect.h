@@ -44,6 +44,9 @@ struct Effect {
     std::function<Answer(sim::Fiber&, model::client::Admin&)> ask_back = {};
     /// The targets on each side. Empty if the fault has no sides.
     std::vector<Names> sides = {};
+    /// Takes the function that ends the fault, and calls it outside of all fibers once the fault
+    /// can have no more effect. Empty if that never happens.
+    std::function<void(std::function<void()>)> when_used_up = {};
 };
 
 template <class T>

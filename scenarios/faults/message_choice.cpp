@@ -37,6 +37,7 @@ bool MessageChoice::takes() {
     if (is_over() || selected_ < message_.nth.value_or(1)) return false;
     if (message_.chance && !random_.happens(*message_.chance)) return false;
     hits_ += 1;
+    if (on_last_ && is_over()) on_last_();
     return true;
 }
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <span>
 #include <string>
@@ -38,6 +39,8 @@ public:
     bool takes();
     /// Returns true if takes() will never be true again.
     bool is_over() const;
+    /// Sets the function that takes() calls with the last message that it affects.
+    void on_last(std::function<void()> notify) { on_last_ = std::move(notify); }
     void end() { has_ended_ = true; }
     std::uint64_t hits() const { return hits_; }
 
@@ -53,6 +56,7 @@ private:
     const std::optional<sim::HostSet> from_;
     const std::optional<sim::HostSet> to_;
     sim::Random random_;
+    std::function<void()> on_last_;
     std::uint64_t selected_ = 0;
     std::uint64_t hits_ = 0;
     bool has_ended_ = false;

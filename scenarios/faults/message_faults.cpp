@@ -140,6 +140,15 @@ EffectResult make_effect(const fault::Message& message, const FaultTools& tools)
         world, message, senders, receivers,
         world.simulation().random("faults.message").split(effect.what, now));
     effect.hits = [choice] { return choice->hits(); };
+    // A held message waits for the end of the fault.
+    if (message.count && message.fate != Fate::kHold) {
+        const sim::Duration rest =
+            message.fate == Fate::kDelay ? message.by : sim::Duration::zero();
+        effect.when_used_up = [choice, rest, &simulation = world.simulation()](const auto& end) {
+            choice->on_last(
+                [&simulation, rest, end] { simulation.at(simulation.now() + rest, end); });
+        };
+    }
     return message.fate == Fate::kError ? of_answers(std::move(effect), choice, world)
                                         : of_frames(std::move(effect), choice, tools);
 }

@@ -49,6 +49,12 @@ void require_user(ParseContext& context, SourceLocation location, std::string na
         known.emplace_back(kDefaultUser);
         for (const UserPlan& user : scenario.security.users) known.push_back(user.name);
         if (std::ranges::count(known, name) > 0) return std::string();
+        if (name == kOperatorUser) {
+            return fmt::format(
+                "'{}' is Assize's own super user, and cannot be named here; expected one of {}. "
+                "Real clients log in as these with the files in $ASSIZE_CLIENT_CONFIG/users/NAME",
+                name, fmt::join(known, ", "));
+        }
         return fmt::format("there is no [[security.user]] '{}'{}; expected one of {}", name,
                            did_you_mean(name, known), fmt::join(known, ", "));
     });

@@ -50,17 +50,42 @@ NodeStatus status_of_node(const World& world, const ClusterView& view, const std
     return node;
 }
 
+ClientStatus status_of_client(const World& world, const std::string& name) {
+    ClientStatus client{{name, state_of_process(world, name)}};
+    const std::vector<ProducerPlan>& producers = world.plan().producers;
+    const auto producer = std::ranges::find(producers, name, &ProducerPlan::name);
+    if (producer == producers.end()) return client;
+    const auto acks = producer->config.find("acks");
+    client.acks = acks == producer->config.end() || acks->second == "-1" ? "all" : acks->second;
+    return client;
+}
+
 std::vector<BlockedLink> blocked_links_in(const World& world) {
+    const sim::Network& network = world.simulation().network();
     std::vector<const sim::Host*> hosts;
     for (const std::string& name : world.nodes()) hosts.push_back(&world.host(name));
     for (const std::string& name : world.clients()) hosts.push_back(&world.host(name));
     std::vector<BlockedLink> links;
+    const auto add = [&](const std::string& from, const std::string& to, sim::Reachability state) {
+        if (state == sim::Reachability::kOpen) return;
+        links.push_back({from, to, state == sim::Reachability::kCut ? "cut" : "stalled"});
+    };
     for (const sim::Host* from : hosts) {
         for (const sim::Host* to : hosts) {
-            const auto passage = world.simulation().network().passage(from->id(), to->id());
-            if (from == to || passage == sim::Reachability::kOpen) continue;
-            links.push_back(
-                {from->name(), to->name(), passage == sim::Reachability::kCut ? "cut" : "stalled"});
+            if (from != to) add(from->name(), to->name(), network.passage(from->id(), to->id()));
+        }
+    }
+    // One client.id is listed where it differs from all real clients.
+    for (const auto& [id, number] : world.real_client_ids()) {
+        const sim::HostId part = world.host_of_real_client(id);
+        const sim::HostId whole = sim::whole_host(part);
+        const std::string name = "client(" + id + ")";
+        for (const std::string& node : world.nodes()) {
+            const sim::HostId peer = world.host_id(node);
+            const auto there = network.passage(part, peer);
+            const auto back = network.passage(peer, part);
+            if (there != network.passage(whole, peer)) add(name, node, there);
+            if (back != network.passage(peer, whole)) add(node, name, back);
         }
     }
     return links;
@@ -203,7 +228,7 @@ ClusterStatus read_status(const World& world, Viewpoint viewpoint) {
         status.nodes.push_back(status_of_node(world, view, name));
     }
     for (const std::string& name : world.clients()) {
-        status.clients.push_back({name, state_of_process(world, name)});
+        status.clients.push_back(status_of_client(world, name));
     }
     for (const auto& [name, id] : view.image().topics.ids_by_name()) {
         status.topics.push_back(status_of_topic(view, *view.image().topics.find(id)));

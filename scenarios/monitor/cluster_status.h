@@ -21,6 +21,10 @@ struct ProcessStatus {
     std::string_view state;
 };
 
+struct ClientStatus : ProcessStatus {
+    std::optional<std::string> acks = {};  // Of a simulated producer: "0", "1" or "all".
+};
+
 struct NodeStatus : ProcessStatus {
     std::optional<model::BrokerId> id = {};    // None for a ZooKeeper server.
     std::vector<std::string_view> roles = {};  // "broker", "controller", "zookeeper".
@@ -104,7 +108,7 @@ struct ClusterStatus {
     /// The node whose metadata gives topics, leaders and ISRs. None if no node has any.
     std::optional<std::string> metadata_from = {};
     std::vector<NodeStatus> nodes = {};
-    std::vector<ProcessStatus> clients = {};
+    std::vector<ClientStatus> clients = {};
     std::vector<BlockedLink> blocked_links = {};  // Between nodes and clients.
     std::vector<TopicStatus> topics = {};
     std::vector<GroupStatus> groups = {};

@@ -119,6 +119,7 @@ sim::Result<LastRecords, std::string> read_last_records(const World& world,
                                                         const model::TopicPartition& partition,
                                                         std::size_t count) {
     const ClusterView view(world, Viewpoint::kInside);
+    if (!view.source()) return sim::Failure(std::string("no node with metadata is running"));
     const auto* state = view.image().topics.find(partition);
     if (!state) return sim::Failure(to_string(partition) + " does not exist");
     model::metadata::BrokerIds candidates = state->replicas;

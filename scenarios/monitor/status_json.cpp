@@ -51,8 +51,8 @@ Json value_json(const std::vector<T>& all) {
     return array_json(all, [](const T& each) { return value_json(each); });
 }
 
-Json client_json(const ProcessStatus& client) {
-    return {{"name", client.name}, {"state", client.state}};
+Json client_json(const ClientStatus& client) {
+    return {{"name", client.name}, {"state", client.state}, {"acks", value_json(client.acks)}};
 }
 
 Json node_json(const NodeStatus& node) {

@@ -157,6 +157,7 @@ void FaultDriver::begin(FaultProgress& course, std::optional<sim::EventId> cause
     course.began_at = simulation.now();
     course.state = FaultProgress::State::kBegun;
     if (course.effect->ask) return ask(course);
+    if (course.effect->when_used_up) course.effect->when_used_up([this, &course] { end(course); });
     course.effect->act();
     if (!lasts) return end(course);
     last(course);
@@ -296,7 +297,7 @@ FaultStatus FaultDriver::status(std::size_t number) const {
     FaultStatus made{.plan = *course.plan,
                      .is_added = number >= planned(),
                      .state = never_begins ? kOver : kWaiting,
-                     .reason = began(course) ? "" : why_waiting(course),
+                     .reason = began(course) ? absent_client(course) : why_waiting(course),
                      .error = course.error,
                      .hits = 0,
                      .armed_at = course.armed_at,
@@ -305,8 +306,9 @@ FaultStatus FaultDriver::status(std::size_t number) const {
     if (!began(course)) return made;
     const Effect& effect = *course.effect;
     made.state = course.ended_at ? kOver : kActive;
-    const bool took_effect = course.state != FaultProgress::State::kAsked && course.error.empty();
-    if (took_effect) made.hits = effect.hits ? effect.hits() : 1;
+    made.awaits_answer = course.state == FaultProgress::State::kAsked;
+    if (!made.awaits_answer && course.error.empty() && made.reason.empty())
+        made.hits = effect.hits ? effect.hits() : 1;
     made.what = effect.what;
     made.targets = effect.targets;
     made.sides = effect.sides;
@@ -314,7 +316,7 @@ FaultStatus FaultDriver::status(std::size_t number) const {
     return made;
 }
 
-std::string FaultDriver::why_waiting(const FaultProgress& course) {
+std::string FaultDriver::why_waiting(const FaultProgress& course) const {
     if (course.state == FaultProgress::State::kForbidden) return *why_idle(course);
     if (course.withdrawn_at) return "it was ended before it began";
     if (!course.why_not.empty()) return course.why_not;
@@ -340,7 +342,7 @@ void FaultDriver::heal(const std::set<std::string>& living) {
 /// could not fit into the phase at any time.
 void FaultDriver::note_if_cut_short(const FaultProgress& course) {
     const FaultPlan& plan = *course.plan;
-    if (!plan.lasts || !began(course) || course.withdrawn_at) return;
+    if (!plan.lasts || !began(course) || course.withdrawn_at || course.ended_at) return;
     const sim::Duration lasted = world_.simulation().now() - course.began_at;
     if (*plan.lasts <= (plan.drawn ? world_.plan().phases.faults : lasted)) return;
     notes_.push_back(fmt::format(
@@ -360,8 +362,20 @@ bool FaultDriver::began(const FaultProgress& course) {
     return course.state == kAsked || course.state == kBegun || course.state == kOver;
 }
 
+/// Returns a sentence if a side of a fault that began has only ids that no client has used.
+std::string FaultDriver::absent_client(const FaultProgress& course) const {
+    const auto is_absent = [&](const std::string& name) {
+        return world_.is_absent_client(name, course.ended_at.value_or(world_.simulation().now()));
+    };
+    for (const Names& side : course.effect->sides) {
+        if (!side.empty() && std::ranges::all_of(side, is_absent))
+            return fmt::format("no request has come from {}", in_words(side));
+    }
+    return "";
+}
+
 /// Returns the reason for which a fault had no effect, or nothing if it had one.
-std::optional<std::string> FaultDriver::why_idle(const FaultProgress& course) {
+std::optional<std::string> FaultDriver::why_idle(const FaultProgress& course) const {
     constexpr auto kTooLate = "the phase of faults ended before it could begin";
     const auto* event = std::get_if<AtEvent>(&course.plan->begins);
     switch (course.state) {
@@ -380,6 +394,7 @@ std::optional<std::string> FaultDriver::why_idle(const FaultProgress& course) {
         case FaultProgress::State::kBegun:
         case FaultProgress::State::kOver: break;
     }
+    if (std::string absent = absent_client(course); !absent.empty()) return absent;
     const bool is_idle = course.effect->hits && course.effect->hits() == 0;
     if (!is_idle) return std::nullopt;
     return "it was active, but nothing matched it";
@@ -412,7 +427,7 @@ std::vector<std::string> FaultDriver::idle() const {
 }
 
 std::int64_t FaultDriver::begun_idle() const {
-    return std::ranges::count_if(courses_, [](const FaultProgress& course) {
+    return std::ranges::count_if(courses_, [this](const FaultProgress& course) {
         return may_be_idle(*course.plan) && began(course) && why_idle(course);
     });
 }

@@ -27,10 +27,11 @@ struct FaultStatus {
     FaultPlan plan;
     bool is_added;  // By a session.
     State state;
-    std::string reason;     // Why it has not begun; empty once it has.
-    std::string error;      // Of an operator's request.
-    std::uint64_t hits;     // Times that it had an effect; 1 if it has one whenever it begins.
-    std::string what = {};  // Empty, like the next two, until it begins.
+    std::string reason;          // Why it has not begun, or has no client to affect.
+    std::string error;           // Of an operator's request.
+    std::uint64_t hits;          // Times that it had an effect; 1 if it has one whenever it begins.
+    bool awaits_answer = false;  // To an operator's first request.
+    std::string what = {};       // Empty, like the next two, until it begins.
     Names targets = {};
     std::vector<Names> sides = {};
     std::optional<sim::Instant> armed_at;  // The origin of its times.
@@ -145,8 +146,9 @@ private:
                       const Effect::Answer& answer);
     void state_end(FaultProgress& course);
     void note_if_cut_short(const FaultProgress& course);
-    static std::optional<std::string> why_idle(const FaultProgress& course);
-    static std::string why_waiting(const FaultProgress& course);
+    std::string absent_client(const FaultProgress& course) const;
+    std::optional<std::string> why_idle(const FaultProgress& course) const;
+    std::string why_waiting(const FaultProgress& course) const;
     static bool began(const FaultProgress& course);
 
     World& world_;

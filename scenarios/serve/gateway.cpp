@@ -199,7 +199,7 @@ void Gateway::send_all(sim::Fiber& fiber, Link& link, sim::Connection& connectio
         link.unsent.pop_front();
         // The first request names the client, which faults of the network can single out.
         if (const auto& header = request->exchange.header; header && !std::exchange(has_id, true)) {
-            connection.assign_to(world_.host_of_real_client(header->client_id.value_or("")));
+            connection.assign_to(world_.host_of_real_connection(header->client_id.value_or("")));
         }
         const auto sent = connection.send(fiber, std::move(request->frame));
         if (!sent) return;

@@ -40,8 +40,8 @@ void LiveReport::answer(const RunResult& figures, const checkers::VerdictSoFar& 
         });
         last_.story_ids = std::move(ids);
     }
-    last_.json =
-        reports::live_verdict_json(summarize_(figures), so_far, last_.searched_at_ns, last_.story);
+    last_.json = reports::live_verdict_json(summarize_(figures), so_far, last_.searched_at_ns,
+                                            judge_(so_far.verdict), last_.story);
 }
 
 std::string LiveReport::timeline(std::uint64_t after) const {

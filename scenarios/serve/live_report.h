@@ -28,6 +28,7 @@ class LiveReport {
 public:
     using Event = reports::LiveEvent;
     using Summarize = std::function<reports::RunSummary(const RunResult&)>;
+    using Judge = std::function<int(const checkers::Verdict&)>;  // Returns an exit code.
 
     /// A recent verdict is renewed when this many times its cost have passed.
     static constexpr std::int64_t kPauseFactor = 30;
@@ -35,7 +36,8 @@ public:
     /// invariants, so that it never stops the simulation for long.
     static constexpr std::int64_t kRecentRecordsMost = 100'000;
 
-    explicit LiveReport(Summarize summarize) : summarize_(std::move(summarize)) {}
+    LiveReport(Summarize summarize, Judge judge)
+        : summarize_(std::move(summarize)), judge_(std::move(judge)) {}
     LiveReport(const LiveReport&) = delete;
     LiveReport& operator=(const LiveReport&) = delete;
 
@@ -68,6 +70,7 @@ private:
     void answer(const RunResult& figures, const checkers::VerdictSoFar& so_far);
 
     Summarize summarize_;
+    Judge judge_;
     Stopwatch stopwatch_;
     RunSoFar* run_ = nullptr;
     const reports::OutlineRecorder* outline_ = nullptr;

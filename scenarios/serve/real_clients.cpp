@@ -200,7 +200,8 @@ void RealClients::report(RunResult& result) const {
         if (is_idle(error)) result.notes.push_back(error.what);
     }
     std::erase_if(result.errors, is_idle);
-    if (requests() == 0) result.notes.emplace_back("no client sent a request");
+    if (requests() == 0 && !has_traffic(world_->plan()))
+        result.notes.emplace_back("no client sent a request to a broker");
     if (gateway_->dropped() == 0) return;
     result.notes.push_back(
         fmt::format("connections dropped: {}; the events client_dropped have the reasons",

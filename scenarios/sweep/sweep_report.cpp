@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "checkers/verdict.h"
 #include "reports/html/page.h"
 #include "reports/json/json_members.h"
 #include "reports/json/verdict_json.h"
@@ -74,6 +75,16 @@ std::string swept_result(const SweepRun& run) {
     return run.outcome ? std::string(to_string(run.outcome->ending)) : "not run";
 }
 
+/// Returns the result with the worst harm that it allows: "held, but lost 76".
+std::string swept_verdict(const SweepRun& run) {
+    if (!run.outcome || run.outcome->ending != Outcome::Ending::kHeld ||
+        !checkers::has_impact_beyond_refusals(run.outcome->run_impact))
+        return swept_result(run);
+    const auto worst =
+        std::ranges::min(run.outcome->run_impact.impacts, {}, &checkers::ImpactTotal::impact);
+    return fmt::format("held, but {} {}", to_string(worst.impact), reports::grouped(worst.records));
+}
+
 std::string swept_reason(const SweepRun& run) {
     if (!run.outcome) return "";
     const std::vector<Failure>& failures = run.outcome->failures;
@@ -101,7 +112,7 @@ std::string sweep_table(const Sweep& sweep) {
     for (const SweepRun& run : sweep.runs) {
         std::vector<std::string>& row = rows.emplace_back(run.values);
         for (const SweptFigure& figure : kSweptFigures) row.push_back(swept_cell(figure, run));
-        row.push_back(swept_result(run));
+        row.push_back(swept_verdict(run));
         const std::string reason = swept_reason(run);
         if (!reason.empty()) reasons += fmt::format("\n{}\n  {}\n", run.reproduce, reason);
     }
@@ -129,6 +140,7 @@ std::string sweep_json(const Sweep& sweep, std::string_view git_revision) {
     for (const SweepRun& run : sweep.runs) {
         JsonMembers::Json json{{"values", run.values},
                                {"result", swept_result(run)},
+                               {"verdict", swept_verdict(run)},
                                {"reason", swept_reason(run)},
                                {"reproduce", run.reproduce}};
         for (const SweptFigure& figure : kSweptFigures) {

@@ -140,6 +140,19 @@ sim::HostId World::host_of_real_client(std::string_view client_id) const {
                              known == host_parts_.end() ? next : known->second);
 }
 
+sim::HostId World::host_of_real_connection(std::string_view client_id) const {
+    return first_requests_.emplace(host_of_real_client(client_id), simulation_.now()).first->first;
+}
+
+bool World::is_absent_client(std::string_view name, sim::Instant until) const {
+    if (!is_external_client(name) || name == kExternalClients) return false;
+    // Asking must not give an id a part, which would change the trace.
+    const std::string id = file::parse_target(name)->name;
+    if (!host_parts_.contains(id) && host_parts_.size() + 1 < sim::kHostPartsMax) return true;
+    const auto first = first_requests_.find(host_of_real_client(id));
+    return first == first_requests_.end() || first->second > until;
+}
+
 sim::Process& World::process(std::string_view name) const {
     const auto other = others_.find(is_external_client(name) ? kExternalClients : name);
     return other == others_.end() ? cluster_->process(name) : *other->second;

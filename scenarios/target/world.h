@@ -79,6 +79,12 @@ public:
     /// Returns the part of their host that has the connections of a client.id, for rules of the
     /// network. If there are too many ids, further ones share a part. Requires: external_clients().
     sim::HostId host_of_real_client(std::string_view client_id) const;
+    /// The same, for the first request of a connection.
+    sim::HostId host_of_real_connection(std::string_view client_id) const;
+    /// Returns the ids that faults or connections have named, with the numbers of their parts.
+    const auto& real_client_ids() const { return host_parts_; }
+    /// Returns true for "client(ID)" if no real client has sent a request with that id until then.
+    bool is_absent_client(std::string_view name, sim::Instant until) const;
 
     /// Returns false if real clients take the place of those of the plan.
     bool runs_own_clients() const { return !external_clients_ || has_traffic(plan_); }
@@ -142,6 +148,7 @@ private:
     std::map<std::string, Workload*, std::less<>> users_;       // Of the clients.
     std::map<std::string, sim::ClockOptions, std::less<>> clocks_;          // Of the clients.
     mutable std::map<std::string, std::uint32_t, std::less<>> host_parts_;  // By client.id.
+    mutable std::map<sim::HostId, sim::Instant> first_requests_;            // By part.
 };
 
 }  // namespace assize::scenarios

@@ -3,6 +3,8 @@
 
 import json
 import os
+import pty
+import subprocess
 import tomllib
 import unittest
 from unittest import mock
@@ -25,22 +27,23 @@ class CtlTest(ServeTest):
         return answer.stdout + answer.stderr
 
     def test_a_shell_crashes_a_leader_waits_heals_and_resets(self):
-        self.start("--speed", 10)
+        server = self.start("--speed", 10)
         self.assertRegex(self.ctl("status"), r"orders-0 +leader 1, replicas \S+ ISR \[1,2,3\]")
         self.assertRegex(self.ctl("crash", "leader(orders-0)"), r"fault 1 +active: .*broker-1")
         self.assertRegex(self.ctl("status"), r"(?s)broker-1 +down.*fault 1 +active")
         self.ctl("wait", "healthy", "--timeout", "10ms", code=1)
         self.assertRegex(self.ctl("heal", 1), r"fault 1 +over")
+        server.wait_for("ended: crash broker-1 (id 1)")
         self.ctl("pause", "broker-3", "--for", "10ms", "--when", '{ event = "fault_ended" }')
-        self.ctl("heal")
+        self.assertEqual(self.ctl("heal"), "All faults are over.\n")
         self.ctl("wait")
         self.assertIn("HELD", self.ctl("verdict"))
-        self.assertIn("held", self.ctl("reset"))
+        self.assertIn("HELD", self.ctl("reset"))
         self.assertEqual(json.loads(self.ctl("crash", "broker-2", "--json"))["id"], 1)
 
     def test_each_action_makes_the_fault_of_its_example_in_a_scenario_file(self):
-        server = self.start()
-        server.api("POST", "/api/clock", {"paused": True})
+        server = self.start("--paused")
+        self.assertTrue(server.api("GET", "/api/clock")["paused"])
         for action in server.api("GET", "/api/actions"):
             with self.subTest(action["name"]):
                 answer = assize("ctl", "--json", *action["example"].split(" = ", 1))
@@ -62,7 +65,35 @@ class CtlTest(ServeTest):
     def test_a_command_of_serve_needs_no_options(self):
         answer = assize("serve", "--port", 0, "--out", self.folder, "--", PROGRAM, "ctl", "status")
         self.assertRegex(answer.stdout, r"broker-3 +up")
-        self.assertNotIn("ASSIZE_TOKEN=", answer.stdout)
+        self.assertEqual(answer.returncode, 0, answer.stderr)
+
+    def test_the_token_of_a_session_with_a_command_is_shown_only_on_a_terminal(self):
+        serve = [PROGRAM, "serve", "--port=0", "--out", self.folder, "--", "sh", "-c",
+                 f'echo $ASSIZE_TOKEN >{self.folder}/token']
+        answer = assize(*serve[1:])
+        self.assertIn("The live page: http://", answer.stdout)
+        self.assertNotIn((self.folder / "token").read_text().strip(), answer.stdout + answer.stderr)
+        screen, terminal = pty.openpty()
+        with open(screen) as shown, open(terminal) as _:
+            subprocess.run(serve, stdout=terminal, stderr=subprocess.DEVNULL, check=False)
+            line = next(each for each in shown if "The live page" in each)
+        self.assertIn("#token=" + (self.folder / "token").read_text(), line)
+
+    def test_a_loss_that_was_not_promised_fails_a_strict_verdict_and_is_told_by_a_reset(self):
+        server = self.start("--speed", 10, "--strict")
+        write_to_leader(server.ports, batch(b"kept"))
+        self.ctl("cut", '{"from": "broker-1", "to": ["broker-2", "broker-3"]}')
+        self.assertEqual(write_to_leader(server.ports, batch(b"lost"), 1), 1)
+        self.ctl("crash", "broker-1")
+        self.assertEqual(write_to_leader(server.ports, batch(b"next")), 1)
+        self.assertIn("LOST", self.ctl("verdict", code=1))
+        self.assertIn("LOST 1 of 3 acknowledged records (not promised)", self.ctl("reset"))
+
+    def test_a_request_of_the_operator_returns_with_its_answer(self):
+        self.start("--speed", 10)
+        self.assertIn("INVALID_PARTITIONS",
+                      self.ctl("add_partitions", '{ topic = "orders", count = 1 }', code=65))
+        self.assertRegex(self.ctl("delete_topic", "orders"), "over: delete topic orders.*again")
 
     def test_a_mistake_is_named_with_its_exit_code(self):
         server = self.start()
@@ -73,7 +104,13 @@ class CtlTest(ServeTest):
                 (["status", "--for", "1s"], 64, "neither --for nor --when"),
                 (["status", "--url", "https://localhost:1"], 64, "expected http://HOST:PORT"),
                 (["crash", "broker-9"], 65, "broker-9"),
-                (["crash", "broker-1", "--for", "5"], 65, "for: "),
+                (["crash", "broker-1", "--for", "5"], 64, "a duration such as 5s"),
+                (["crash", "broker-1", "--when", "nonsense"], 65, "no event"),
+                (["crash", "outside"], 65, "only faults of the network"),
+                (["crash", "client(x)"], 65, "only faults of the network"),
+                (["cut", '{ from = "brokers", to = "broker-1" }'], 65, "cut.to: "),
+                (["revoke", '{ user = "operator", allow = ["Write"], topic = "orders" }'], 65,
+                 "super user"),
                 (["heal", "7"], 65, "7")]:
             self.assertIn(text, self.ctl(*arguments, code=code))
         with mock.patch.dict(os.environ, ASSIZE_TOKEN="wrong"):

@@ -88,6 +88,36 @@ class Errors(ServeTest):
             self.assertEqual(server.api("GET", fault)["hits"], 1)
             self.assertNotEqual(struct.unpack_from(">i", client.ask(fetch(1, epoch=0)), 6), (0,))
 
+    def test_a_fault_ends_when_its_count_is_used_up_and_no_message_waits(self):
+        server = self.serve(self.scenario(), "--speed", 10)
+        message = {"api": "Fetch", "from": "broker-2", "count": 1}
+        for more in ({"fate": "error", "error": "NOT_LEADER_OR_FOLLOWER"},
+                     {"fate": "delay", "by": "1s"}, {"fate": "hold"}):
+            path = self.begin(server, message=message | more, **{"for": "1h"})
+            until = {"fault": int(path.rsplit("/", 1)[1]), "hits": 1}
+            if more["fate"] != "hold":
+                until["state"] = "over"
+            server.api("POST", "/api/wait", {"until": until})
+        _, delayed, held = server.api("GET", "/api/faults")
+        self.assertGreaterEqual(delayed["ended_ns"] - delayed["began_ns"], 10**9)
+        self.assertEqual(held["state"], "active")
+        verdict = server.stop()
+        self.assertEqual(str(verdict).count("instead of"), 1)
+        self.assert_replays(server, verdict)
+
+    def test_a_cut_of_a_client_id_that_nobody_uses_has_no_hits(self):
+        server = self.serve(self.scenario())
+        with Client(server.ports[0]) as client:
+            client.ask(request(API_VERSIONS, 0, client=b"east"))
+        names = "client(east)", "client(typo)"
+        for name in names:
+            self.begin(server, cut={"from": name, "to": "broker-1", "one_way": True})
+        self.assertEqual([each["hits"] for each in server.api("GET", "/api/faults")], [1, 0])
+        self.assertEqual(server.api("GET", "/api/cluster")["blocked_links"],
+                         [{"from": name, "to": "broker-1", "state": "cut"} for name in names])
+        self.assertEqual([each for each in server.stop()["notes"] if "never fired" in each],
+                         ["fault 2 (cut) never fired: no request has come from client(typo)"])
+
     def test_a_fault_of_the_network_hits_old_and_new_connections_of_one_client_id(self):
         server = self.serve(self.scenario())
         east, west = (request(API_VERSIONS, 0, client=name) for name in (b"east", b"west"))

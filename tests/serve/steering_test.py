@@ -278,8 +278,18 @@ class Session(ServeTest):
     def test_traffic_without_a_scenario_has_a_group(self):
         server = self.serve("--traffic", "--strict", "--speed", 20)
         wait(server, {"group": "billing", "members": 2})
+        clients = server.api("GET", "/api/cluster")["clients"]
+        self.assertEqual({each["name"]: each["acks"] for each in clients if each["acks"]},
+                         {"producer-1": "all"})
         self.assertEqual(begin(server, crash="coordinator(billing)", **{"for": "1s"})["hits"], 1)
-        self.assertGreater(server.stop()["stats"]["records_delivered"], 0)
+        verdict = server.stop()
+        self.assertGreater(verdict["stats"]["records_delivered"], 0)
+        self.assertNotIn("no client sent", str(verdict))
+
+    def test_without_a_running_node_no_partition_is_said_not_to_exist(self):
+        server = self.serve(self.scenario())
+        begin(server, crash="nodes")
+        self.assertIn("no node", server.api("GET", "/api/records?topic=orders", None, 404)["error"])
 
 
 if __name__ == "__main__":

@@ -13,6 +13,7 @@
 #include "scenarios/cli/interrupt.h"
 #include "scenarios/cli/output/control_text.h"
 #include "scenarios/cli/output/print_error.h"
+#include "scenarios/format/units.h"
 #include "scenarios/plan/fault.h"
 #include "scenarios/plan/suggest.h"
 #include "scenarios/serve/http/client.h"
@@ -38,15 +39,19 @@ struct CtlRequest {
     http::Json body = http::Json::object();
 };
 
-/// Reads a table, an array or a quoted text as in a scenario file. All else is a text.
+/// Reads a table, an array or a quoted text as in a scenario file, or as JSON. All else is a text.
 sim::Result<http::Json, std::string> ctl_value_of(const std::string& text) {
     if (text.find_first_of("{[\"") != 0) return http::Json(text);
+    // The session refuses less than this depth, and writing a value is recursive.
+    const auto is_shallow = [](int depth, auto, const auto&) { return depth < 32; };
+    if (http::Json::accept(text)) return http::Json::parse(text, is_shallow);
     try {
         std::ostringstream json;
         json << toml::json_formatter(toml::parse("value = " + text));
         return http::Json::parse(json.str()).at("value");
     } catch (const toml::parse_error& error) {
-        return sim::Failure(fmt::format("{} is no value of TOML: {}", text, error.description()));
+        return sim::Failure(
+            fmt::format("{} is no value of TOML or JSON: {}", text, error.description()));
     }
 }
 
@@ -67,7 +72,8 @@ sim::Result<CtlRequest, std::string> ctl_action_of(const CtlOptions& options) {
         if (!text) continue;
         const auto value = ctl_value_of(*text);
         if (!value) return sim::Failure(value.error());
-        request.body[key] = *value;
+        const bool names_event = key == "when" && value->is_string();
+        request.body[key] = names_event ? http::Json{{"event", *value}} : *value;
     }
     return request;
 }
@@ -76,6 +82,12 @@ sim::Result<CtlRequest, std::string> ctl_request_of(const CtlOptions& options) {
     const std::string& verb = options.verb;
     if (options.timeout && verb != "wait")
         return sim::Failure(std::string("--timeout is an option of wait"));
+    for (const auto& [name, time] :
+         {std::pair("--for", options.lasts), {"--timeout", options.timeout}}) {
+        if (!time || file::read_duration(*time)) continue;
+        return sim::Failure(
+            fmt::format("{} is '{}'; it is a duration such as 5s or 250ms", name, *time));
+    }
     // With a value, `reset` is the fault that resets connections.
     const bool is_reset = verb == "reset" && !options.value;
     if (!is_reset && verb != "status" && verb != "verdict" && verb != "heal" && verb != "wait")
@@ -83,7 +95,7 @@ sim::Result<CtlRequest, std::string> ctl_request_of(const CtlOptions& options) {
     if (options.lasts || options.when)
         return sim::Failure(fmt::format("{} takes neither --for nor --when", verb));
     if (is_reset) return CtlRequest{"POST", "/api/reset", reset_text};
-    if (verb == "heal" && !options.value) return CtlRequest{"DELETE", "/api/faults", fault_lines};
+    if (verb == "heal" && !options.value) return CtlRequest{"DELETE", "/api/faults", healing_text};
     if (verb == "heal") return CtlRequest{"DELETE", "/api/faults/" + *options.value, fault_line};
     if (verb == "wait") {
         return ctl_value_of(options.value.value_or("healthy")).map([&](const http::Json& until) {
@@ -108,10 +120,25 @@ ExitCode print_refusal(int status, const http::Json& error) {
     return print_error(status < 500 ? ExitCode::kBadInput : ExitCode::kInternal, why);
 }
 
+/// Returns a new fault once the cluster has answered its operator, or as it is after the timeout of
+/// a wait. A paused cluster answers nothing.
+http::Json answered_fault(const http::Json& fault, http::Client& client) {
+    if (fault.at("awaits_answer") == false) return fault;
+    const auto clock = client.send("GET", "/api/clock");
+    if (!clock || http::Json::parse(clock->body).value("paused", true)) return fault;
+    const http::Json wait{{"until", {{"fault", fault.at("id")}}}};
+    if (!client.send("POST", "/api/wait", wait.dump())) return fault;
+    const auto now = client.send("GET", "/api/faults/" + fault.at("id").dump());
+    return now && now->status == 200 ? http::Json::parse(now->body) : fault;
+}
+
 /// Throws if the reply has another form than the route's.
 ExitCode print_reply(const CtlRequest& request, const http::Reply& reply, http::Client& client,
                      const CommonOptions& common) {
-    const http::Json json = http::Json::parse(reply.body);
+    http::Json json = http::Json::parse(reply.body);
+    const bool has_added =
+        reply.status == 200 && request.method == "POST" && request.path == "/api/faults";
+    if (has_added) json = answered_fault(json, client);
     if (common.json) fmt::print("{}\n", json.dump(2));
     if (reply.status != 200) return print_refusal(reply.status, json);
     if (!common.json && !common.quiet && request.text_of) {
@@ -126,8 +153,10 @@ ExitCode print_reply(const CtlRequest& request, const http::Reply& reply, http::
             text, [](unsigned char c) { return c < ' ' && c != '\n'; }, '?');
         fmt::print("{}", text);
     }
-    if (request.path != "/api/verdict" || json.at("result") == "held") return ExitCode::kHeld;
-    return json.at("result") == "violated" ? ExitCode::kViolated : ExitCode::kUndecided;
+    if (has_added && !json.at("error").is_null())
+        return print_error(ExitCode::kBadInput, "the cluster refused the operator's request");
+    if (request.path != "/api/verdict") return ExitCode::kHeld;
+    return static_cast<ExitCode>(json.at("exit_code").get<int>());
 }
 
 ExitCode run_ctl(const CtlOptions& options, const CommonOptions& common) {
@@ -181,7 +210,9 @@ Command add_ctl(CLI::App& line, const CommonOptions& common) {
         ->type_name("VALUE");
     parser->add_option("--for", options->lasts, "End the fault after this time, such as 5s")
         ->type_name("TIME");
-    parser->add_option("--when", options->when, "Begin the fault at this event")
+    parser
+        ->add_option("--when", options->when,
+                     "Begin the fault at this event, such as batch_appended")
         ->type_name("EVENT");
     parser->add_option("--timeout", options->timeout, "Of wait; default: 30s")->type_name("TIME");
     parser->add_option("--url", options->url, "Of the session")

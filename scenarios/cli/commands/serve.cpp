@@ -266,6 +266,7 @@ Command add_serve(CLI::App& line, const CommonOptions& common,
     parser->add_flag("--open", options->opens_page, "Open the live page in a browser");
     parser->add_option("--speed", options->speed, "Virtual seconds in a real one; default: 1")
         ->type_name("N");
+    parser->add_flag("--paused", options->starts_paused, "Stop the clock until Resume on the page");
     parser->add_option("--for", options->length, "End after this real time, such as 60s")
         ->type_name("TIME");
     parser->add_option("--listen", options->listen, "Default: 127.0.0.1, only this machine")

@@ -41,7 +41,14 @@ sim::Result<std::vector<Plan>, LoadError> load_swept_plans(Sweep& sweep, const P
         choice.settings.insert(choice.settings.end(), varied.begin(), varied.end());
         auto plan = load_plan(choice, *text);
         if (!plan) {
-            plan.error().why += fmt::format("\nin the run with {}", fmt::join(varied, " "));
+            std::string& why = plan.error().why;
+            for (const std::string& setting : varied) {
+                const std::string place = "--set " + setting + ":";
+                for (std::size_t at; (at = why.find(place)) != why.npos;)
+                    why.replace(at, place.size(), "--vary " + setting + ":");
+            }
+            if (!why.ends_with('\n')) why += '\n';
+            why += fmt::format("in the run with {}", fmt::join(varied, " "));
             return sim::Failure(plan.error());
         }
         run.reproduce = command_for(choice, plan->seed);

@@ -42,6 +42,10 @@ std::string cluster_text(const nlohmann::ordered_json& cluster) {
 std::string fault_line(const nlohmann::ordered_json& fault) {
     std::string text = fmt::format("{:<24} {}: {}", "fault " + member_text(fault, "id"),
                                    member_text(fault, "state"), member_text(fault, "what"));
+    const auto& plan = fault.at("fault");
+    if (plan.contains("message")) text += "; hits: " + member_text(fault, "hits");
+    if (plan.contains("delete_topic") && fault.at("hits") == 1)
+        text += "; with auto.create.topics.enable, its producers create it again";
     for (const char* name : {"reason", "error"}) {
         if (!fault.at(name).is_null()) text += "; " + member_text(fault, name);
     }
@@ -54,6 +58,12 @@ std::string fault_lines(const nlohmann::ordered_json& faults) {
         if (fault.at("state") != "over") text += fault_line(fault);
     }
     return text;
+}
+
+std::string healing_text(const nlohmann::ordered_json& faults) {
+    const std::string left = fault_lines(faults);
+    if (left.empty()) return "All faults are over.\n";
+    return "These end when the cluster has answered the operator; all others are over.\n" + left;
 }
 
 std::string verdict_so_far_text(const nlohmann::ordered_json& verdict) {
@@ -72,8 +82,8 @@ std::string verdict_so_far_text(const nlohmann::ordered_json& verdict) {
 }
 
 std::string reset_text(const nlohmann::ordered_json& reset) {
-    return fmt::format("The cluster is new. The run before it: {}, in {}\n",
-                       member_text(reset.at("verdict"), "result"), member_text(reset, "folder"));
+    return fmt::format("The cluster is new. The run before it is in {}\n{}\n",
+                       member_text(reset, "folder"), member_text(reset, "headline"));
 }
 
 }  // namespace assize::scenarios

@@ -11,6 +11,7 @@ std::string cluster_text(const nlohmann::ordered_json& cluster);
 std::string fault_line(const nlohmann::ordered_json& fault);
 /// Leaves out the faults that are over.
 std::string fault_lines(const nlohmann::ordered_json& faults);
+std::string healing_text(const nlohmann::ordered_json& faults);
 std::string verdict_so_far_text(const nlohmann::ordered_json& verdict);
 std::string reset_text(const nlohmann::ordered_json& reset);
 

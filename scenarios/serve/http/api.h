@@ -1,5 +1,7 @@
 #pragma once
 
+#include <atomic>
+
 namespace assize::scenarios::serve {
 class LiveReport;
 class Mailbox;
@@ -8,11 +10,12 @@ class Steering;
 
 namespace assize::scenarios::http {
 
-/// The session behind the routes. Only jobs of the mailbox may use the other members.
+/// The session behind the routes. Only jobs of the mailbox may use `steering` and `report`.
 struct Api {
     serve::Mailbox& mailbox;
     serve::Steering& steering;
     serve::LiveReport& report;
+    std::atomic<bool>& was_used;  // By a request with the token.
 };
 
 }  // namespace assize::scenarios::http

@@ -119,7 +119,7 @@ Reply get_metrics(const Call& call) {
 
 constexpr Shape kFaultShape =
     "id:integer what:string state:string reason:string? error:string? hits:integer "
-    "began_ns:integer? ended_ns:integer? fault:object sides:array";
+    "awaits_answer:boolean began_ns:integer? ended_ns:integer? fault:object sides:array";
 constexpr Shape kFaultsShape = "[id:integer what:string state:string hits:integer]";
 constexpr Shape kClockShape = "speed:number paused:boolean now_ns:integer resets:integer";
 
@@ -175,7 +175,8 @@ constexpr Route kRoutes[] = {
     {.method = "GET", .path = "/api/verdict", .name = "getVerdict",
      .summary = "verdict.json so far",
      .parameters = "recent:integer?",
-     .reply = "result:string properties:array stats:object provisional:boolean report:object",
+     .reply = "result:string properties:array stats:object provisional:boolean "
+              "exit_code:integer report:object",
      .handle = get_verdict},
     {.method = "GET", .path = "/api/timeline", .name = "getTimeline",
      .summary = "Key events, spans and plots",

@@ -41,7 +41,7 @@ void LiveSource::on_ready(Gateway& gateway) {
     sockets_.deliver(gateway);  // After a reset, the ports listen again.
     options_.on_ready(gateway.simulation().trace());
     prctl(PR_SET_TIMERSLACK, 1UL);  // By default each sleep is 50 us longer.
-    set_pace({.speed = pace_.speed});
+    set_pace({.speed = pace_.speed, .is_paused = std::exchange(options_.starts_paused, false)});
 }
 
 void LiveSource::run_until(Gateway& gateway, sim::Instant limit) {

@@ -23,6 +23,7 @@ struct ClockPace {
 
 struct LiveSourceOptions {
     double speed = 1;
+    bool starts_paused = false;  // Only the first cluster.
     /// Called for each cluster: when it is ready for clients, and after its last event.
     std::function<void(sim::Trace&)> on_ready;
     std::function<void()> on_end;

@@ -12,6 +12,7 @@
 #include "scenarios/serve/real_clients.h"
 #include "scenarios/serve/standalone_plan.h"
 #include "scenarios/serve/steering/wait.h"
+#include "scenarios/target/fault_targets.h"
 
 namespace assize::scenarios::serve {
 
@@ -40,10 +41,41 @@ Steering::Json fault_row(std::int64_t id, const FaultStatus& fault) {
             {"reason", text(fault.reason)},
             {"error", text(fault.error)},
             {"hits", fault.hits},
+            {"awaits_answer", fault.awaits_answer},
             {"began_ns", time(fault.began_at)},
             {"ended_ns", time(fault.ended_at)},
             {"fault", fault_json(fault.plan)},
             {"sides", fault.sides}};
+}
+
+/// Returns an error for a fault that would wait for a target in vain.
+std::optional<FieldError> why_impossible(FaultPlan& fault, const World& world) {
+    const std::string action(name_of(fault.action));
+    const FaultReferences references = references_of(fault.action);
+    const auto names_in = [&](const std::vector<Target>& targets) {
+        return resolve_all(world, targets).value_or(Names());
+    };
+    if (kind_of(fault.action).area != model::FaultArea::kNetwork) {
+        for (const Target* target : references.targets) {
+            if (std::ranges::none_of(names_in({*target}), is_external_client)) continue;
+            return FieldError{
+                fmt::format("'{}' includes real clients, which only faults of the network affect",
+                            *target),
+                action};
+        }
+        return std::nullopt;
+    }
+    // The roles of a later fault may have changed by then.
+    const auto* time = std::get_if<AtTime>(&fault.begins);
+    const auto& sides = references.target_lists;
+    if (!time || time->at > sim::Duration::zero() || sides.size() != 2 ||
+        std::holds_alternative<fault::Message>(fault.action))
+        return std::nullopt;
+    const Names to = names_in(*sides[1]);
+    if (to.empty() || !without(to, names_in(*sides[0])).empty()) return std::nullopt;
+    return FieldError{
+        fmt::format("expected a host that is not also in 'from', found {}", in_words(to)),
+        action + ".to"};
 }
 
 }  // namespace
@@ -61,6 +93,8 @@ Steering::Task Steering::add_fault(const Json& request) {
     if (!plan) return answered_with(SteeringAnswer::refusal(400, plan.error()));
     sim::Random random = sim::Random(known.seed).split("added faults", number);
     file::draw_targets(*plan, known, random);
+    if (const auto error = why_impossible(*plan, world()))
+        return answered_with(SteeringAnswer::refusal(400, *error));
     source_.enter({.kind = Input::Kind::kAddFault,
                    .frame = model::wire::Bytes::copy_of(fault_json(*plan).dump())});
     return after_turn([this, id = static_cast<std::int64_t>(number) + 1] { return fault(id); });
@@ -135,7 +169,7 @@ SteeringAnswer Steering::clock() const {
                                {"paused", source_.pace().is_paused},
                                {"now_ns", world().simulation().now().since_origin().nanoseconds()},
                                {"scenario", world().plan().scenario},
-                               {"seed", fmt::format("{:#x}", world().plan().seed)},
+                               {"seed", std::to_string(world().plan().seed)},
                                {"resets", resets_}});
 }
 
@@ -202,10 +236,13 @@ void Steering::end() {
     counters_.reset();
 }
 
-void Steering::on_reset(const std::string& verdict, const std::string& folder, int exit_code) {
+void Steering::on_reset(const std::string& verdict, const std::string& headline,
+                        const std::string& folder, int exit_code) {
     resets_ += 1;
-    const Json answer{
-        {"folder", folder}, {"exit_code", exit_code}, {"verdict", Json::parse(verdict)}};
+    const Json answer{{"folder", folder},
+                      {"exit_code", exit_code},
+                      {"headline", headline},
+                      {"verdict", Json::parse(verdict)}};
     last_reset_ = SteeringAnswer::ok(answer).body;
 }
 

@@ -68,8 +68,9 @@ public:
     void begin(const Plan& plan, RealClients& clients);
     /// Called after its last event, while its simulation still exists.
     void end();
-    /// Called after a run that a reset has ended, with its verdict.json.
-    void on_reset(const std::string& verdict, const std::string& folder, int exit_code);
+    /// Called after a run that a reset has ended, with its verdict.json and its result in words.
+    void on_reset(const std::string& verdict, const std::string& headline,
+                  const std::string& folder, int exit_code);
 
     void on_event(const sim::Event& event) override;
     bool takes_run(const sim::Event&) override;

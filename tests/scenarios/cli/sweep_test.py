@@ -71,7 +71,8 @@ class Sweep(unittest.TestCase):
 
     def test_lost_records_are_counted_and_fail_only_a_strict_sweep_without_a_promise(self):
         options = ["--vary", "producer.0.config.acks=1,all"]
-        self.sweep(*options, scenario="acks_one_loses")
+        self.assertRegex(self.sweep(*options, scenario="acks_one_loses").stdout,
+                         r" (\d+)  held, but lost \1\n.* 0  held\n")
         answer = self.sweep(*options, "--strict", scenario="acks_one_loses", code=VIOLATED)
         one, every = self.written("acks_one_loses")["runs"]
         self.assertEqual((one["result"], every["result"], every["lost"]), ("violated", "held", 0))
@@ -91,6 +92,8 @@ class Sweep(unittest.TestCase):
                 (USAGE, "--max-wall is '5'", "seed=1", "--max-wall", "5"),
                 (USAGE, "a password cannot vary", "security.user.0.password=hunter2,b"),
                 (BAD_INPUT, "did you mean acks?", "producer.0.config.ack=1,all"),
+                (BAD_INPUT, "assize: --vary seed=1..3: expected", "seed=1..3"),
+                (BAD_INPUT, "'1..3'\nassize: in the run", "seed=1..3"),
                 (BAD_INPUT, "in the run with cluster.brokers=0", "cluster.brokers=3,0"),
                 (CANNOT_WRITE, "/dev/null/sweep-small", "seed=1", "--out", "/dev/null")):
             with self.subTest(words):

@@ -67,8 +67,8 @@ RunOutline::Line line_of_health(const LiveTimeline& timeline, const RunOutline& 
 /// Adds the last faults that were in effect at a promise to the steps of its story.
 void add_faults_at_promise(std::vector<checkers::WitnessStep>& steps, const EventLog& log) {
     constexpr std::size_t kFaultsMost = 2;
-    using Step = checkers::WitnessStep;
-    const auto promise = std::ranges::find(steps, "the promise", &Step::role);
+    using StoryStep = checkers::WitnessStep;
+    const auto promise = std::ranges::find(steps, "the promise", &StoryStep::role);
     if (promise == steps.end()) return;
     std::vector<std::size_t> faults;
     for (std::size_t i = 0; i < log.size() && log[i].id < promise->event; ++i) {
@@ -81,10 +81,10 @@ void add_faults_at_promise(std::vector<checkers::WitnessStep>& steps, const Even
     }
     for (std::size_t i = faults.size() - std::min(faults.size(), kFaultsMost); i < faults.size();
          ++i) {
-        if (std::ranges::count(steps, log[faults[i]].id, &Step::event) == 0)
+        if (std::ranges::count(steps, log[faults[i]].id, &StoryStep::event) == 0)
             steps.push_back({log[faults[i]].id, "still in effect at the promise"});
     }
-    std::ranges::stable_sort(steps, {}, &Step::event);
+    std::ranges::stable_sort(steps, {}, &StoryStep::event);
 }
 
 /// A loss is red even if nothing promised the record. A doubt about records is never green.

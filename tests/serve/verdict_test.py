@@ -173,7 +173,7 @@ class VerdictSoFar(ServeTest):
         self.assertEqual((headline["tone"], headline["label"], headline["sentence"]),
                          ("bad", "LOST", "3 of 4 acknowledged records"))
         story = [f"{step['who']} {step['line']}" for step in now["report"]["story"]]
-        self.assertIn("cut broker-1", story[-5])
+        self.assertIn("cut {broker-1}", story[-5])
         self.assertIn("is acknowledged at orders-0@1", story[-3])
         self.assertEqual(story[-2], "broker-1 crashed")
         self.assertRegex(story[-1], "broker-[23] is the leader of orders-0 in epoch 1")

@@ -26,12 +26,6 @@ bool has_no_leader(std::string_view partition, const RunState& run) {
     return state && !state->leader;
 }
 
-/// Only the final read shows whether a later record of their key has replaced such records.
-bool may_be_compacted(const MissingBatch& missing, const ledger::Ledger& ledger) {
-    const ledger::RecordLocation& first = missing.location;
-    return first.offset < ledger.logs().partitions()[first.partition].cleaned_end;
-}
-
 }  // namespace
 
 // --- Acknowledgements ------------------------------------------------------------------------
@@ -267,7 +261,7 @@ Findings AckedSurvives::finish(const RunState& run) {
         for (Violation& each : so_far(run).violations) {
             const std::string& name = each.scope.partition;
             const Partition& partition = partitions_[number_of(name)];
-            const bool is_unchecked = !partition.final_read && !partition.is_compacted &&
+            const bool is_unchecked = !partition.final_read &&
                                       each.scope.offsets.begin >= partition.deleted_below &&
                                       !partition_events_.find(name).was_deleted;
             if (!is_unchecked || !has_no_leader(name, run)) continue;
@@ -317,7 +311,8 @@ Findings AckedSurvives::so_far(const RunState& run) const {
     for (const MissingBatch& each : find_missing_batches(run)) {
         Scope scope = scope_of(ledger_, each.first, each.location);
         const sim::EventId removed = removal_of(ledger_, each.location);
-        const bool is_doubt = each.kept_by || may_be_compacted(each, ledger_);
+        // In a compacted log, only the end shows whether a later record of its key replaces it.
+        const bool is_doubt = each.kept_by || run.may_compact(scope.partition);
         lost += is_doubt ? 0 : each.records;
         (is_doubt ? findings.doubts : findings.violations)
             .push_back({.anomaly = Anomaly::kLostWrite,
@@ -396,8 +391,8 @@ void AckedSurvives::explain(const MissingBatch& missing, const RunState& run,
                     has_no_leader(names_[acked.partition], run) ? "last " : "", leader);
     if (!missing.kept_by) {
         verdict.observed += ", nor of a replica that can be elected";
-        if (may_be_compacted(missing, ledger_))
-            verdict.summary += ", unless compaction has replaced it";
+        if (run.may_compact(names_[acked.partition]))
+            verdict.summary += ", unless a later record has its key";
         return;
     }
     verdict.summary = fmt::format(

@@ -55,11 +55,20 @@ def let_pass(server: Server, time: str):
     wait(server, {"fault": jump["id"]})
 
 
+def let_sends_arrive(server: Server):
+    """A simulated producer of a saved scenario needs virtual time to connect before it can send."""
+    until = server.api("GET", "/api/clock")["now_ns"] + 200_000_000
+    while server.api("GET", "/api/clock")["now_ns"] < until:
+        continue
+
+
 def lose_three(server: Server, acks: int):
     write_to_leader(server.ports, batch(b"kept"))
+    let_sends_arrive(server)
     cut = begin(server, cut={"from": "leader(orders-0)", "to": "followers(orders-0)"})
     assert cut["sides"] == [["broker-1"], ["broker-2", "broker-3"]], cut
     assert write_to_leader(server.ports, batch(b"a", b"b", b"c"), acks) == 1
+    let_sends_arrive(server)
     begin(server, crash="broker-1")
     assert write_to_leader(server.ports, batch(b"instead")) == 1
 

@@ -71,6 +71,7 @@ PLACES = [
     ("wall clock", "tests/bench/", "a benchmark measures real time"),
     ("wall clock", "scenarios/os/stopwatch.cpp", "the user is told how long a run took"),
     ("wall clock", "scenarios/cli/limits.", "a timer ends a run whose virtual time stands still"),
+    ("wall clock", "tests/scenarios/cli/limit_guard_test.cpp", "that timer counts processor time"),
     ("wall clock", "scenarios/serve/live/live_source.cpp", "real clients stamp the real date"),
     *((rule, place, "HTTP clients have threads and deadlines, outside the simulation")
       for rule in ("thread", "wall clock")

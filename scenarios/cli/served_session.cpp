@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <atomic>
 #include <cstdint>
 #include <string_view>
 #include <utility>
@@ -81,7 +80,6 @@ private:
     std::string reproduce_;                      // Of the current cluster.
     std::optional<serve::RealClients> clients_;  // Of the current cluster.
     std::int64_t requests_ = 0;                  // To all clusters.
-    std::atomic<bool> has_used_api_ = false;
     std::optional<http::Server> server_;
 };
 
@@ -108,7 +106,7 @@ ServedSession::ServedSession(const Plan& plan, const Plan& served, ServedPorts o
     const bool is_loopback =
         serve::kind_of_address(options.listen) == serve::AddressKind::kLoopback;
     server_.emplace(std::move(*open.http), http::Access{open.token, header_.host, is_loopback},
-                    http::Api{mailbox_, steering_, live_report_, has_used_api_});
+                    http::Api{mailbox_, steering_, live_report_});
 }
 
 serve::SocketSecurity ServedSession::with_messages(serve::SocketSecurity security) {
@@ -223,12 +221,12 @@ ExitCode ServedSession::with_command(ExitCode judged) const {
         const auto status = static_cast<ExitCode>(failure->exit_status);
         return print_error(judged == ExitCode::kViolated ? judged : status, failure->what);
     }
-    const bool has_run =
-        options_.traffic || requests_ > 0 || (has_used_api_ && !session_.has_refused());
+    // Faults alone do not count: a test whose Kafka client never connected must not pass.
+    const bool has_run = options_.traffic || requests_ > 0;
     if (judged != ExitCode::kHeld || options_.command.empty() || has_run) return judged;
     return print_error(
         ExitCode::kNothingRan,
-        fmt::format("nothing ran: {} sent no request; {}", options_.command.front(),
+        fmt::format("nothing ran: {} sent no request to a broker; {}", options_.command.front(),
                     session_.has_refused() ? "its connections were refused"
                                            : "does it use KAFKA_BOOTSTRAP_SERVERS?"));
 }

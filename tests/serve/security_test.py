@@ -251,7 +251,7 @@ class Hostile(SecureTest):
                         "sh", "-c", 'kcat -b "$KAFKA_BOOTSTRAP_SERVERS" -X security.protocol=ssl '
                         "-L -m 2; true")
         self.assertIn("a client refused the certificate of a broker", answer.stdout)
-        self.assertIn("sent no request; its connections were refused", answer.stderr)
+        self.assertIn("to a broker; its connections were refused", answer.stderr)
 
     def test_tls_on_a_plain_port_is_told(self):
         server = self.serve("--security", "sasl_plaintext")

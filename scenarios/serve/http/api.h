@@ -1,7 +1,5 @@
 #pragma once
 
-#include <atomic>
-
 namespace assize::scenarios::serve {
 class LiveReport;
 class Mailbox;
@@ -15,7 +13,6 @@ struct Api {
     serve::Mailbox& mailbox;
     serve::Steering& steering;
     serve::LiveReport& report;
-    std::atomic<bool>& was_used;  // By a request with the token.
 };
 
 }  // namespace assize::scenarios::http

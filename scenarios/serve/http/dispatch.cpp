@@ -66,7 +66,6 @@ std::optional<Reply> refusal_of(const Request& request, const Access& access) {
 
 Reply answer(const Request& request, const Api& api) {
     const Route& route = *route_of(request);
-    if (route.needs_token) api.was_used = true;
     auto parameters = parameters_of(request, route);
     if (!parameters) return parameters.error();
     auto body = parse_body(request.body);

@@ -30,7 +30,7 @@ class SweepPage(unittest.TestCase):
             self.assertEqual(texts(".plot:first-child .dygraph-axis-label-x"), TITLES)
             self.assertEqual(texts("#lines li"),
                              ["producer.0.config.acks=1", "producer.0.config.acks=all"])
-            self.assertEqual(texts("#runs .status"), ["held"] * 6)
+            self.assertEqual(texts("#runs .status"), ["held, but lost 76"] * 3 + ["held"] * 3)
 
 
 if __name__ == "__main__":

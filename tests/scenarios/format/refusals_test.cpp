@@ -383,6 +383,7 @@ TEST(Refusals, AreRulesForMessagesAndDisksThatMakeNoSense) {
 TEST(Refusals, AreShortWhenAWordIsLong) {
     const std::string word(1'000'000, 'x');
     EXPECT_EQ(refusal(with("partitions = 3", "config = { " + word + " = 1 }")),
+              "s.toml:3:12: expected a text of at most 16 KiB\n"
               "s.toml:3:12: Kafka has no key that long\n");
     EXPECT_FALSE(refusal(with("crash =", word + " =")).empty());
 }

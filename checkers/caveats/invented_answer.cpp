@@ -138,21 +138,6 @@ void add_false_reset(Observation& seen, const InventedError& answer) {
     }
 }
 
-bool is_coordinator_of(const Observation& seen, const std::string& id, const std::string& node) {
-    const auto* state = seen.losses().in_force(seen.run().state_partition_of(id));
-    return state && state->leader && seen.setup().node_name(*state->leader) == node;
-}
-
-/// A coordinator sends a marker again only after an error of the leader or its replicas. One that
-/// replaces it starts anew.
-void add_abandoned_marker(Observation& seen, const InventedError& answer) {
-    const Cause cause = cause_in(answer, "so the coordinator gave up the transaction's markers");
-    for (const auto& [id, partitions] : seen.run().white_box().transactions().partitions_by_id()) {
-        if (partitions.contains(answer.partition) && is_coordinator_of(seen, id, answer.client))
-            add_stuck_transaction(seen, id, cause);
-    }
-}
-
 /// Returns true if a replica has a batch that was written after the answer arrived.
 bool has_fetched_since(const ledger::Ledger& ledger, std::int32_t broker,
                        const InventedError& answer) {
@@ -187,9 +172,6 @@ void observe_invented_answer(Observation& seen) {
             if (seen.wants(kOfFalseResets)) add_false_reset(seen, answer);
         } else if (answer.error == "FENCED_LEADER_EPOCH") {
             add_fenced_follower(seen, answer);
-        } else if (answer.api == "WriteTxnMarkers" &&
-                   (!answer.is_retriable || answer.error == "CORRUPT_MESSAGE")) {
-            add_abandoned_marker(seen, answer);
         } else if (answer.api == "EndTxn" && answer.replaced == "NONE" && !answer.is_retriable) {
             add_broken_transactions(seen, answer.transactional_id, answer.invented, answer.invented,
                                     cause_in(answer, "although it ended the transaction"));

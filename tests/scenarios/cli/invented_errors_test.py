@@ -73,9 +73,8 @@ class InventedErrors(unittest.TestCase):
                  "delivery.at-least-once"),
                 ("Fetch", "OFFSET_OUT_OF_RANGE", 'topic = "orders"', "delivery.exactly-once"),
                 ("EndTxn", "PRODUCER_FENCED", 'side = "response"', "atomicity.transaction"),
-                ("Fetch", "FENCED_LEADER_EPOCH", 'from = "brokers"', "liveness.consumers-catch-up"),
-                ("WriteTxnMarkers", "INVALID_PRODUCER_EPOCH", 'from = "brokers"',
-                 "liveness.transactions-close")):
+                ("Fetch", "FENCED_LEADER_EPOCH", 'from = "brokers"',
+                 "liveness.consumers-catch-up")):
             with self.subTest(api=api, error=name):
                 # The results of a pipeline that is stuck stay undecided.
                 verdict = self.verdict(error(api, name, f"{keys}, count = 3"), at="600ms",
@@ -83,6 +82,12 @@ class InventedErrors(unittest.TestCase):
                 found = next(each for each in verdict["properties"] if each["name"] == harm)
                 self.assertEqual((found["status"], found["caveats"]),
                                  ("violated", ["invented-answer"]))
+
+    def test_a_transaction_whose_marker_was_refused_fails_the_run_without_a_caveat(self):
+        keys = error("WriteTxnMarkers", "INVALID_PRODUCER_EPOCH", 'from = "brokers", count = 3')
+        found = next(each for each in self.verdict(keys, at="600ms", exit_code=1)["properties"]
+                     if each["name"] == "liveness.transactions-close")
+        self.assertEqual((found["status"], found["caveats"]), ("violated", []))
 
     def test_an_answer_that_kafka_could_give_hides_no_bug(self):
         keys = error("Produce", "NOT_ENOUGH_REPLICAS_AFTER_APPEND", 'side = "response", count = 3')

@@ -4,14 +4,18 @@
 
 #include <vector>
 
+#include "scenarios/serve/steering/answer.h"
+
 namespace assize::scenarios::http {
 
 std::string json_text(const Json& value) {
-    return value.dump(-1, ' ', false, Json::error_handler_t::replace);
+    return serve::SteeringAnswer::ok(value).body;
 }
 
 Reply error_reply(int status, std::string_view text, std::string_view field) {
-    return {json_text({{"error", text}, {"field", field.empty() ? Json() : Json(field)}}), status};
+    FieldError error{std::string(text)};
+    if (!field.empty()) error.field = field;
+    return {serve::SteeringAnswer::refusal(status, error).body, status};
 }
 
 sim::Result<Json, Reply> parse_body(std::string_view body) {

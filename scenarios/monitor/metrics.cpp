@@ -145,7 +145,7 @@ Sampler replicas_with(bool ReplicaReport::*flag) {
     });
 }
 
-/// As in Kafka, a series without the label `topic` has the sum of all topics.
+/// The series without the label `topic` has the sum of all topics, as in Kafka.
 Sampler per_topic_and_all(std::int64_t AppendCounts::*count) {
     return per_node([=](const NodeReport& node, Samples& samples) {
         std::int64_t all = 0;

@@ -45,7 +45,7 @@ struct AppendCounts {
 struct NodeCounts {
     std::map<std::string_view, ApiCounts> apis = {};
     std::map<sim::NameId, AppendCounts> appends = {};  // By partition.
-    /// As in Kafka, only the changes that this leader asked for: not those
+    /// Counts the changes that this leader asked for, as Kafka does: not those
     /// that the controller makes when a broker is fenced.
     std::int64_t isr_shrinks = 0;
     std::int64_t isr_expands = 0;

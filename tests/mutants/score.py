@@ -66,8 +66,8 @@ class Child:
         return os.waitid(os.P_PID, self.process.pid, flags) is not None
 
 
-def run(command: list, log: Path) -> int:
-    with Child(command, log) as child:
+def run(command: list, log: Path, **environment: str) -> int:
+    with Child(command, log, **environment) as child:
         while not child.has_ended():
             pass
     return child.process.returncode
@@ -83,8 +83,6 @@ def files_in(folder: Path) -> list[Path]:
 def apply(patch: Path, sources: dict[str, bytes]) -> None:
     """Changes `sources` by the whole patch, or not at all."""
     text = patch.read_text(encoding="utf-8")
-    if f'mutant("{patch.stem}")' not in text:
-        raise Unscored(f'the patch has no guard mutant("{patch.stem}")')
     paths = re.findall(r"^\+\+\+ b/(\S+)", text, flags=re.MULTILINE)
     with tempfile.TemporaryDirectory() as scratch:
         for path in sources.keys() & paths:
@@ -103,8 +101,14 @@ def patched_sources(patches: list[Path]) -> tuple[dict[str, bytes], dict[str, st
     original = {file.relative_to(ROOT).as_posix(): file.read_bytes()
                 for file in [*files_in(ROOT), ROOT / HEADER]}
     sources, errors = dict(original), {}
+    try:
+        apply(HERE / "skip_runs.patch", sources)
+    except Unscored as error:
+        sys.exit(f"score.py: skip_runs.patch: {error}")
     for patch in patches:
         try:
+            if f'mutant("{patch.stem}")' not in patch.read_text(encoding="utf-8"):
+                raise Unscored(f'the patch has no guard mutant("{patch.stem}")')
             apply(patch, sources)
         except Unscored as error:
             errors[patch.stem] = str(error)
@@ -140,24 +144,44 @@ def read_hunt(folder: Path) -> dict:
     return json.loads(file.read_text(encoding="utf-8")) if file.exists() else {"kinds": []}
 
 
+def has_reached_its_end(result: dict) -> bool:
+    return bool(result.get("runs")) and not result["interrupted"] and result["parts"][0]["ended"]
+
+
+def list_seeds(hunt: list, folder: Path, jobs: int) -> Path:
+    """Hunts without a mutant, unless that was done before. Returns a folder that has a file for
+    each guard, with the seeds whose runs evaluate it."""
+    if not (folder / "seeds").exists():
+        shutil.rmtree(folder, ignore_errors=True)
+        (folder / "seeds.part").mkdir(parents=True)
+        print(f"hunting without a mutant: {folder / 'log'}", file=sys.stderr)
+        run([*hunt, "-j", str(jobs), "--out", folder], folder / "log",
+            ASSIZE_MUTANT_SEEDS=str(folder / "seeds.part"))
+        if not has_reached_its_end(read_hunt(folder)):
+            sys.exit(f"score.py: the hunt did not reach its end: see {folder / 'log'}")
+        (folder / "seeds.part").rename(folder / "seeds")
+    return folder / "seeds"
+
+
 def holds_without_mutant(plan: str, hunt: list, folder: Path) -> bool:
     """Runs the plan as the corpus of a hunt, which judges it by the same options."""
     shutil.rmtree(folder, ignore_errors=True)
     (folder / "corpus").mkdir(parents=True)
     shutil.copy(plan, folder / "corpus")
-    run([*hunt, "--runs", "0", "--corpus", folder / "corpus", "--out", folder], folder / "log")
+    run([*hunt, "-j", "1", "--runs", "0", "--corpus", folder / "corpus", "--out", folder],
+        folder / "log")
     result = read_hunt(folder)
     if result.get("replayed") != 1 or "stale" in result["corpus"]:
         raise Unscored(f"a plan could not be run without the mutant: see {folder / 'log'}")
     return not result["kinds"]
 
 
-def hunt_for(name: str, hunt: list, folder: Path) -> dict:
+def hunt_for(name: str, hunt: list, seeds: Path, folder: Path) -> dict:
     shutil.rmtree(folder, ignore_errors=True)  # The corpus of an interrupted hunt would be run.
     folder.mkdir(parents=True)
     kill, alarms, has_ended = None, [], False
-    with Child([*hunt, "--out", folder], folder / "log", ASSIZE_MUTANT=name,
-               ASSIZE_MUTANT_REACHED=str(folder / "reached")) as child:
+    with Child([*hunt, "-j", "1", "--out", folder], folder / "log", ASSIZE_MUTANT=name,
+               ASSIZE_MUTANT_SEEDS=str(seeds)) as child:
         while not kill and not has_ended:
             has_ended = child.has_ended()
             result = read_hunt(folder)
@@ -172,18 +196,19 @@ def hunt_for(name: str, hunt: list, folder: Path) -> dict:
     if kill:
         return record | {"runs": kill["first_run"], "guarantee": kill["property"],
                          "signature": kill["signature"], "plan": kill["plan"]}
-    if not result.get("runs") or result["interrupted"] or not result["parts"][0]["ended"]:
+    if not has_reached_its_end(result):
         raise Unscored(f"the hunt did not reach its end: see {folder / 'log'}")
-    return record | {"runs": result["runs"], "reached": (folder / "reached").exists(),
+    evaluated = len(set((seeds / name).read_text().split())) if (seeds / name).exists() else 0
+    return record | {"runs": result["runs"], "evaluated": evaluated,
                      "over_limit": result["endings"].get("over limit", 0)}
 
 
-def score(name: str, hunt: list, results: Path) -> dict:
+def score(name: str, hunt: list, seeds: Path, results: Path) -> dict:
     """Returns the saved record of a mutant; hunts for it if there is none."""
     file = results / f"{name}.json"
     if not file.exists():
         try:
-            record = hunt_for(name, hunt, results / name)
+            record = hunt_for(name, hunt, seeds, results / name)
         except Unscored as error:
             return {"error": str(error)}
         file.with_suffix(".part").write_text(json.dumps(record, indent=2) + "\n")
@@ -201,7 +226,7 @@ def row(name: str, record: dict) -> str:
     for key, words in (("error", "not scored"), ("left_out", "left out")):
         if key in record:
             return COLUMNS.format(name, words, "", "", record[key])
-    notes = [record.get("guarantee") or f"guard {'' if record['reached'] else 'never '}evaluated"]
+    notes = [record.get("guarantee") or f"runs that evaluate the guard: {record['evaluated']}"]
     if record.get("over_limit"):
         notes.append(f"runs over a limit: {record['over_limit']}")
     if record["alarms"]:
@@ -261,7 +286,7 @@ def main(options: argparse.Namespace) -> int:
         print(f"{len(options.patches) - len(errors)} of {len(options.patches)} patches apply")
         return 1 if errors else 0
 
-    hunt = [PROGRAM, "hunt", "--runs", str(options.runs), "--seed", str(options.seed), "-j", "1",
+    hunt = [PROGRAM, "hunt", "--runs", str(options.runs), "--seed", str(options.seed),
             "--no-shrink", *options.for_hunt]
     # Results of other sources or options are in another folder, so that no score mixes them.
     key = hashlib.sha256(repr((sources, hunt[1:])).encode()).hexdigest()[:8]
@@ -273,11 +298,12 @@ def main(options: argparse.Namespace) -> int:
         sys.exit(f"score.py: another score.py is using {WORK}")
     build(sources, options.jobs)
     print(f"results: {results}", file=sys.stderr)
+    seeds = list_seeds(hunt, results / "unmodified", options.jobs)
 
     def record_of(name: str) -> dict:
         if name in options.left_out:
             return {"left_out": options.left_out[name]}
-        return {"error": errors[name]} if name in errors else score(name, hunt, results)
+        return {"error": errors[name]} if name in errors else score(name, hunt, seeds, results)
 
     names = list(dict.fromkeys(options.only or (patch.stem for patch in options.patches)))
     with ThreadPoolExecutor(options.jobs) as pool:

@@ -40,7 +40,9 @@ class Score(unittest.TestCase):
         for name in NAMES:
             self.write(f"tests/mutants/set/{name}.patch", patch_of(name))
         self.write("tests/mutants/set/left_out.toml", 'harmless = "only a metric differs"\n')
-        for file in ("score.py", "mutant.h"):
+        attempt = "scenarios/hunt/attempt.cpp"  # skip_runs.patch has to apply to it.
+        self.write(attempt, (HERE.parents[1] / attempt).read_text())
+        for file in ("score.py", "mutant.h", "skip_runs.patch"):
             shutil.copy(HERE / file, self.root / "tests/mutants")
         for tool in ("cmake", "ninja"):
             text = f"#!{sys.executable}\n" + (HERE / "stand_in.py").read_text()
@@ -82,8 +84,8 @@ class Score(unittest.TestCase):
             r"found killed 7 \S+ order.key "
             r"found_late killed 9 \S+ crash; alarms also without it: 1 "
             r"harmless left out only a metric differs "
-            r"missed survived 50 \S+ guard evaluated; alarms also without it: 1 "
-            r"unreached survived 50 \S+ guard never evaluated "
+            r"missed survived 50 \S+ runs that evaluate the guard: 2; alarms also without it: 1 "
+            r"unreached survived 50 \S+ runs that evaluate the guard: 0 "
             r"killed with the signature of an alarm without a mutant: found "
             r"score: 2 of 4 killed \(50.0%\); 1 left out; 1 not scored$")
         self.assertEqual(code, 1)
@@ -136,16 +138,25 @@ class Score(unittest.TestCase):
         self.write("tests/mutants/set/left_out.toml", 'typo = "no harm"\n')
         self.assertIn("left_out.toml: the set has no patch for typo", self.score()[1])
 
-    def test_a_guard_is_true_only_if_selected_and_is_listed_once_unless_another_one_is(self):
-        source = self.write("main.cpp", '#include "tests/mutants/mutant.h"\n'
-                                        'int main() { return mutant("a") + mutant("a"); }\n')
-        program, reached = self.root / "out/main", self.root / "out/reached"
+    def test_a_mutant_runs_only_with_the_seeds_that_evaluated_its_guard(self):
+        source = self.write("main.cpp", """#include <cstdio>
+            #include "tests/mutants/mutant.h"
+            int main() {
+                for (int seed : {1, 2, 3}) {
+                    if (!begin_mutant_run(seed)) continue;
+                    std::printf("%d:%d ", seed, seed == 2 ? 0 : mutant("a") + mutant("a"));
+                }
+            }""")
+        program, seeds = self.root / "out/main", self.root / "out"
         subprocess.run([COMPILER, "-std=c++20", source, "-o", program], check=True)
-        for chosen, calls, names in (({"ASSIZE_MUTANT": "ab"}, 0, ""), ({}, 0, "a\n"),
-                                     ({"ASSIZE_MUTANT": "a"}, 2, "a\n")):
-            reached.write_text("")
-            done = subprocess.run(program, env={"ASSIZE_MUTANT_REACHED": reached, **chosen})
-            self.assertEqual((done.returncode, reached.read_text()), (calls, names))
+        listed = {"ASSIZE_MUTANT_SEEDS": seeds}
+        for variables, runs in ((listed, "1:0 2:0 3:0 "),
+                                ({"ASSIZE_MUTANT": "a", **listed}, "1:2 3:2 "),
+                                ({"ASSIZE_MUTANT": "ab", **listed}, ""),
+                                ({"ASSIZE_MUTANT": "a"}, "1:2 2:0 3:2 "),
+                                ({"ASSIZE_MUTANT": "ab"}, "1:0 2:0 3:0 ")):
+            self.assertEqual(subprocess.check_output(program, env=variables, text=True), runs)
+            self.assertEqual((seeds / "a").read_text(), "1\n3\n")
 
 
 if __name__ == "__main__":

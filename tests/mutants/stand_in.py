@@ -26,14 +26,17 @@ def hunt() -> None:
         (out / "part").write_text(json.dumps(result))
         (out / "part").replace(out / "hunt.json")
 
+    if name is None and "--corpus" not in sys.argv:
+        for guard in ("dies", *FAILURES):
+            Path(os.environ["ASSIZE_MUTANT_SEEDS"], guard).write_text("2\n2\n7\n")
+        result |= {"runs": int(option("--runs")), "parts": [{"ended": True}]}
+        return write()
     if name is None:
         plans = [plan.read_text() for plan in Path(option("--corpus")).iterdir()]
         result |= {"replayed": len(plans), "kinds": [{} for plan in plans if plan == "True"]}
         return write()
     with open(os.environ["HUNTS"], "a") as hunts:
         print(name, os.getpid(), *sys.argv[1:], file=hunts)
-    if name != "unreached":
-        Path(os.environ["ASSIZE_MUTANT_REACHED"]).touch()
     for run, guarantee, fails_anyway in FAILURES.get(name, []):
         plan = out / f"{run}.toml"
         plan.write_text(str(fails_anyway))

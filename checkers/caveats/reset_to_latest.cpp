@@ -21,7 +21,40 @@ void add_resets_of_consumers(Observation& seen, const std::string& text) {
     }
 }
 
+/// Returns true if the consumer needs a reset at the end: its position is below the log start, or
+/// it has none and its group has no offset.
+bool awaits_reset(const Observation& seen, const ledger::ReadSpan& span) {
+    const auto& logs = seen.ledger().logs().partitions();
+    if (span.partition >= logs.size() || logs[span.partition].topic_deletion()) return false;
+    std::int64_t next = span.turns.empty() ? span.from : span.turns.back().position;
+    if (span.deliveries.size() > (span.turns.empty() ? 0 : span.turns.back().index))
+        next = span.deliveries.back().offset + 1;
+    if (next != ledger::kNoOffset) return next < logs[span.partition].deleted_below();
+    const auto* commit =
+        seen.ledger().commits().find(span.group, span.partition).in_force_at(kEndOfRun);
+    return !commit || commit->removed != ledger::kNoEvent;
+}
+
+/// ListOffsets returns no offset if all records are older than the duration, and the consumer asks
+/// again after request.timeout.ms. Source: OffsetFetcherUtils.handleListOffsetResponse.
+void add_waits_for_young_record(Observation& seen) {
+    const ledger::ReadSpans& spans = seen.ledger().read_spans();
+    for (const ledger::ReadSpan& span : spans.all()) {
+        const ConsumerSetup* consumer = seen.setup().consumer(spans.reader_name(span.reader));
+        if (!consumer || !consumer->resets_by_duration || span.over != ledger::kNoEvent ||
+            !awaits_reset(seen, span))
+            continue;
+        seen.add(
+            {Anomaly::kConsumerBehind},
+            {.partition = seen.ledger().partition_name(span.partition), .client = consumer->name},
+            seen.after_healing(consumer->name +
+                               " has no valid offset, and auto.offset.reset=by_duration finds no "
+                               "record that is young enough"));
+    }
+}
+
 void observe_reset_to_latest(Observation& seen) {
+    if (seen.wants({Anomaly::kConsumerBehind})) add_waits_for_young_record(seen);
     const std::string out_of_range =
         "the position was out of range, and auto.offset.reset=latest goes to the end";
     add_resets_of_consumers(seen, out_of_range);
@@ -48,12 +81,13 @@ const Caveat kResetToLatest{
              .kind = CaveatKind::kLimit,
              .evidence = Evidence::kDocumented,
              .summary = "A consumer with auto.offset.reset=latest has no valid offset and begins "
-                        "at the end of the log, so it skips records",
+                        "at the end of the log, so it skips records; with by_duration it reads "
+                        "nothing until a record is young enough",
              .reference = "auto.offset.reset",
              .versions = "trunk of October 2024",
              .workaround = "set auto.offset.reset=earliest",
              .scenario = "reset_to_latest"},
-    .explains = {Anomaly::kPollSkip, Anomaly::kSkippedProcessing},
+    .explains = {Anomaly::kPollSkip, Anomaly::kSkippedProcessing, Anomaly::kConsumerBehind},
     .observe = observe_reset_to_latest};
 
 }  // namespace assize::checkers

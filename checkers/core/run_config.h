@@ -97,6 +97,7 @@ struct ConsumerSetup {
     std::string rack = {};                                     // client.rack
     /// metadata.recovery.rebootstrap.trigger.ms
     sim::Duration rebootstrap_trigger = sim::Duration::seconds(300);
+    bool resets_by_duration = false;  // auto.offset.reset; `from_earliest` is false then.
 
     bool operator==(const ConsumerSetup&) const = default;
 };

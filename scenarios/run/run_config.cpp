@@ -183,7 +183,9 @@ checkers::ConsumerSetup consumer_setup(const std::string& name, std::vector<std:
         .rebootstraps = config.metadata_recovery_strategy ==
                         model::config::MetadataRecoveryStrategy::kRebootstrap,
         .rack = config.client_rack,
-        .rebootstrap_trigger = config.metadata_recovery_rebootstrap_trigger};
+        .rebootstrap_trigger = config.metadata_recovery_rebootstrap_trigger,
+        .resets_by_duration = config.auto_offset_reset.strategy ==
+                              model::config::AutoOffsetReset::Strategy::kByDuration};
 }
 
 checkers::MembershipSetup membership_setup(const std::string& group, sim::Duration processing,

@@ -107,6 +107,24 @@ TEST(GroupCaveats, only_a_group_without_an_offset_may_begin_with_the_latest_reco
     EXPECT_EQ(skips_after_reset(true, false), "violated*");
 }
 
+/// consumer-1 begins at the committed offset 1 and gets nothing.
+std::string wait_at_offset_1(bool by_duration, std::int64_t log_start) {
+    RunConfig setup = GroupScript::members(CommitTime::kAfterProcessing, true, false);
+    for (ConsumerSetup& consumer : setup.consumers) consumer.resets_by_duration = by_duration;
+    GroupScript script(std::move(setup));
+    script.write(3);
+    script.take("consumer-1", 1);
+    script.delete_below(log_start);
+    return script.caveats(Anomaly::kConsumerBehind,
+                          {.partition = "orders-0", .client = "consumer-1"});
+}
+
+TEST(GroupCaveats, only_a_reset_by_duration_may_find_no_position) {
+    EXPECT_EQ(wait_at_offset_1(true, 2), "reset-to-latest");
+    EXPECT_EQ(wait_at_offset_1(true, 1), "");
+    EXPECT_EQ(wait_at_offset_1(false, 2), "");
+}
+
 /// consumer-1 processes two records, of which `before` come before a rebalance, and gives its
 /// partition back without a commit.
 std::string handover_after_rebalance(CommitTime commits, bool is_cooperative, std::int64_t before) {

@@ -14,6 +14,8 @@ void NodeFailures::on_event(const Events& event) {
     if (const auto* directory = event.as<model::LogDirectoryFailed>()) {
         if (!node().failed_directory) node().has_failed_again = node().ever_had_failed_directory;
         node().failed_directory = directory->path;
+        node().failed_operations.push_back(
+            {std::string(directory->path), std::string(directory->operation)});
         node().ever_had_failed_directory = true;
     } else if (const auto* failed = event.as<model::NodeFailed>()) {
         node().has_log_twice = failed->has_duplicate_logs;

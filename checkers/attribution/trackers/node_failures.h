@@ -19,9 +19,14 @@ public:
                            model::BrokerRegistrationAccepted, model::FetcherStopped,
                            model::ControlRequestHandled>;
 
+    struct FailedOperation {
+        std::string directory;
+        std::string operation;  // As in LogDirectoryFailed.
+    };
     /// The state of a node since its last start.
     struct Node {
         std::optional<std::string> failed_directory = {};
+        std::vector<FailedOperation> failed_operations = {};  // One for each failed directory.
         bool has_failed_again = false;  // A directory had failed in an earlier incarnation, too.
         bool has_metadata_failed = false;
         bool has_log_twice = false;  // In two log directories.

@@ -63,7 +63,7 @@ void Processes::on_host(const sim::Event& event) {
             if (effect == "lies" || effect == "loses_pages") process.has_false_syncs = true;
             const auto path = text_in(event, "path");
             if (effect == "rots_bit" && path && is_needed_to_start(*path)) {
-                process.corrupt_file = path;
+                process.corrupt_files.emplace(*path);
             }
         }
         if (event.kind.name == "host_lost_power") {
@@ -72,7 +72,7 @@ void Processes::on_host(const sim::Event& event) {
         }
         if (event.kind.name == "host_wiped") {
             process.wipes += 1;
-            process.corrupt_file.reset();
+            process.corrupt_files.clear();
         }
         if (event.kind.name == "wall_clock_jumped") {
             const std::int64_t by = number_in(event, "by_ns").value_or(0);

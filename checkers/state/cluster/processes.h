@@ -2,7 +2,7 @@
 
 #include <cstdint>
 #include <map>
-#include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 
@@ -29,8 +29,8 @@ public:
         std::int64_t wipes = 0;
         bool has_false_syncs = false;       // Its disk reported syncs that had no effect ...
         bool has_lost_synced_data = false;  // ... and lost power afterwards.
-        /// The last file with a flipped bit that Kafka does not repair. A wipe resets it.
-        std::optional<std::string> corrupt_file = {};
+        /// The files with a flipped bit that Kafka does not repair, since the last wipe.
+        std::set<std::string> corrupt_files = {};
         sim::Duration clock_jumps = sim::Duration::zero();  // In total, in both directions.
         bool has_clock_gone_back = false;
         sim::EventId changed_at{0};  // The last start, end, pause or resumption.

@@ -202,6 +202,32 @@ TEST_F(RecoveryAfterFaults, a_corrupt_file_keeps_a_node_down_only_if_kafka_does_
     EXPECT_EQ(caveats_of_partition(), "corrupt-file");
 }
 
+TEST_F(RecoveryAfterFaults, a_corrupt_file_explains_only_a_failure_to_use_that_file) {
+    const auto caveats_after = [this](const auto& failure) {
+        trial.start("broker-3");
+        trial.tell("broker-3", failure);
+        trial.crash("broker-3");
+        return caveats_of_partition();
+    };
+    const auto failure_in = [](const char* path, const char* operation) {
+        return model::LogDirectoryFailed{
+            .broker = 3, .path = path, .operation = operation, .error = "io"};
+    };
+    trial.decide({.isr = {1, 2}});
+    for (const char* path : {"/data-a/meta.properties", "/data-a/orders-0/partition.metadata"}) {
+        trial.tell("broker-3", sim::DiskFaultStruck{.host = trial.host("broker-3"),
+                                                    .fault = sim::DiskFaultId(1),
+                                                    .path = path,
+                                                    .operation = sim::DiskOperation::kRead,
+                                                    .effect = "rots_bit"});
+    }
+    trial.crash("broker-3");
+    EXPECT_EQ(caveats_after(failure_in("/data", "open")), "") << "another directory";
+    EXPECT_EQ(caveats_after(failure_in("/data-a", "append")), "") << "it reads neither file";
+    EXPECT_EQ(caveats_after(model::KraftFailed{.node = 3, .why = "cannot read a snapshot"}), "");
+    EXPECT_EQ(caveats_after(failure_in("/data-a", "open")), "corrupt-file");
+}
+
 TEST_F(RecoveryAfterFaults, writes_are_refused_only_if_fewer_replicas_run_than_the_minimum) {
     trial.crash("broker-3");
     trial.decide({.isr = {1}});

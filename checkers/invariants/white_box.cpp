@@ -48,6 +48,7 @@ void WhiteBox::use_zookeeper(const RunConfig& setup, KafkaZnodes::Restate restat
                            if (restate) restate(event);
                        });
     losses_.use_zookeeper();
+    transactions_.use_zookeeper();
     router_ = Router();
     add_checkers();
 }

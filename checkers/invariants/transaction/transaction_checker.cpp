@@ -61,7 +61,7 @@ void TransactionChecker::on_event(const Events& event) {
     } else if (const auto* marker = event.as<TxnMarkerAppended>()) {
         on(*marker, event);
     } else if (const auto* changed = event.as<TransactionStateChanged>()) {
-        on(*changed);
+        on(*changed, event);
     } else if (const auto* sent = event.as<TransactionMarkersSent>()) {
         on(*sent);
     } else if (const auto* loaded = event.as<TransactionCoordinatorLoaded>()) {
@@ -74,7 +74,10 @@ void TransactionChecker::on_event(const Events& event) {
         using enum ForgottenRecords::Latest;
         forgotten_.on(*verified, event.id, lacks_it ? kLacksIt : kHasIt);
     } else if (const auto* deleted = event.as<TopicDeleted>()) {
-        deleted_topics_.insert(deleted->topic);
+        deleted_topics_[deleted->topic] = {};
+    } else if (const auto* created = event.as<TopicCreated>()) {
+        const auto found = deleted_topics_.find(created->topic);
+        if (found != deleted_topics_.end()) found->second = {.id = created->topic_id};
     } else {
         topic_.on_event(event);
     }
@@ -93,6 +96,7 @@ void TransactionChecker::violate(Invariant invariant, Subject subject, std::stri
 // --- Commits.
 
 void TransactionChecker::on(const HighWatermarkMoved& fact, const sim::Event& event) {
+    if (!deleted_topics_.empty() && !has_zookeeper_) note_new_partition(fact, event);
     if (fact.reason != HighWatermarkReason::kLeader || known_.empty()) return;
     const auto partition = partition_of(event);
     if (!partition) return;
@@ -101,6 +105,40 @@ void TransactionChecker::on(const HighWatermarkMoved& fact, const sim::Event& ev
     std::int64_t& end = committed_ends_[name];
     if (end < 0) names_.emplace(std::string(trace_.name(*partition)), name);
     end = std::max(end, fact.to);
+}
+
+/// A broker leads or follows a partition only after its metadata has it.
+void TransactionChecker::note_new_partition(const HighWatermarkMoved& fact,
+                                            const sim::Event& event) {
+    const bool leads = fact.reason == HighWatermarkReason::kLeader;
+    const auto partition = partition_of(event);
+    if (!partition || !event.emitter || (!leads && fact.reason != HighWatermarkReason::kFollower))
+        return;
+    const std::string label(trace_.name(*partition));
+    const auto topic = deleted_topics_.find(topic_of(label));
+    if (topic == deleted_topics_.end() || fact.topic_id.empty() ||
+        topic->second.id != fact.topic_id)
+        return;
+    NewPartition& state = topic->second.partitions[label];
+    state.known_since.try_emplace({event.emitter->process, event.emitter->incarnation.value()},
+                                  event.id);
+    if (leads) state.committed_end = std::max(state.committed_end, fact.to);
+}
+
+/// Returns the high watermark that the marker of a decision must be below, or 0 if that is unknown.
+/// A coordinator skips a partition that is not in its metadata, and names the others without their
+/// topic id. So after a deletion it must have had the new partition before the decision.
+std::int64_t TransactionChecker::end_for_marker(const std::string& partition, const Step& decision,
+                                                const sim::Event& completion) const {
+    const auto topic = deleted_topics_.find(topic_of(partition));
+    if (topic == deleted_topics_.end()) return committed_end(partition);
+    const auto found = topic->second.partitions.find(partition);
+    if (found == topic->second.partitions.end() || !completion.emitter) return 0;
+    const NewPartition& state = found->second;
+    const auto since = state.known_since.find(
+        {completion.emitter->process, completion.emitter->incarnation.value()});
+    const bool had_it = since != state.known_since.end() && since->second < decision.event;
+    return had_it && state.marker_in_old < decision.event ? state.committed_end : 0;
 }
 
 std::int64_t TransactionChecker::committed_end(std::string_view partition) const {
@@ -177,7 +215,7 @@ void TransactionChecker::note_uncommitted(const Known& known) {
     }
 }
 
-void TransactionChecker::on(const TransactionStateChanged& fact) {
+void TransactionChecker::on(const TransactionStateChanged& fact, const sim::Event& event) {
     Known& known = known_[std::string(fact.transactional_id)];
     if (known.id.empty()) {
         known.id = fact.transactional_id;
@@ -201,7 +239,7 @@ void TransactionChecker::on(const TransactionStateChanged& fact) {
     const auto loaded = loaded_epochs_.find(known.log);
     const bool is_replaced = loaded != loaded_epochs_.end() && epoch < loaded->second;
     if (now.is_prepared()) note_decision(known, now);
-    if (!is_replaced) check_step(known, now, fact.from);
+    if (!is_replaced) check_step(known, now, fact.from, event);
     std::vector<Step>& steps = is_replaced ? known.steps.absent : known.steps.present;
     if (steps.size() >= kStepsKept) {
         // A coordinator that cannot commit takes all steps from the same state.
@@ -227,7 +265,8 @@ void TransactionChecker::note_decision(const Known& known, const Step& now) {
                                            .event = now.event});
 }
 
-void TransactionChecker::check_step(const Known& known, const Step& now, std::string_view from) {
+void TransactionChecker::check_step(const Known& known, const Step& now, std::string_view from,
+                                    const sim::Event& event) {
     const Subject about{fmt::format("transactional id {}", known.id), now.producer_id};
     const auto [owner, is_new] = ids_.try_emplace(now.producer_id, known.id);
     if (!is_new && owner->second != known.id) {
@@ -262,30 +301,30 @@ void TransactionChecker::check_step(const Known& known, const Step& now, std::st
                     fmt::format("epoch {}", now.producer_epoch), origin->event);
         }
     }
-    if (last->is_prepared() && now.state.starts_with("Complete")) check_complete(known, *last);
+    if (last->is_prepared() && now.state.starts_with("Complete"))
+        check_complete(known, *last, event);
 }
 
 /// Checks that each partition of the transaction has a committed marker.
-void TransactionChecker::check_complete(const Known& known, const Step& decision) {
+void TransactionChecker::check_complete(const Known& known, const Step& decision,
+                                        const sim::Event& event) {
     const auto markers = markers_.find(decision.producer_id);
     for (const std::string& partition : decision.partitions) {
-        if (committed_end(partition) == 0) continue;  // The partition is unknown.
-        // A coordinator skips a partition that is not in its metadata. The trace does not show
-        // whether that metadata had the old topic, none, or the new one.
-        if (deleted_topics_.contains(topic_of(partition))) continue;
+        const std::int64_t end = end_for_marker(partition, decision, event);
+        if (end == 0) continue;
         const Marker* marker = nullptr;
         if (markers != markers_.end()) {
             const auto found = markers->second.find(partition);
             if (found != markers->second.end()) marker = &found->second;
         }
         const bool is_written = marker && marker->event > decision.event;
-        if (is_written && marker->at < committed_end(partition)) continue;
+        if (is_written && marker->at < end) continue;
         violate(Invariant::kT4,
                 {fmt::format("transactional id {}", known.id), decision.producer_id, partition},
                 fmt::format("a committed marker in {}", partition),
-                is_written ? fmt::format("it is at {}, and the high watermark is {}", marker->at,
-                                         committed_end(partition))
-                           : std::string("there is none"),
+                is_written
+                    ? fmt::format("it is at {}, and the high watermark is {}", marker->at, end)
+                    : std::string("there is none"),
                 decision.event);
     }
 }
@@ -349,6 +388,9 @@ void TransactionChecker::on(const TxnMarkerAppended& fact, const sim::Event& eve
     const auto partition = partition_of(event);
     if (!written_in_ || !partition || !ids_.contains(fact.producer_id)) return;
     const std::string label(trace_.name(*partition));
+    const auto topic = deleted_topics_.find(topic_of(label));
+    if (topic != deleted_topics_.end() && topic->second.id != fact.topic_id)
+        topic->second.partitions[label].marker_in_old = event.id;
     Marker& marker = markers_[fact.producer_id][label];
     const bool has_marker = marker.event > last_change(fact.producer_id);
     if (has_marker && *written_in_ < marker.leader_epoch) return;

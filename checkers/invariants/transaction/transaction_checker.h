@@ -30,17 +30,19 @@ inline constexpr std::string_view kBatchIsLateFromHere =
 /// which may write for a while, are dropped and do not count.
 class TransactionChecker {
 public:
-    using Events =
-        EventOfAll<OffsetsTopic::Events,
-                   EventOf<model::BatchAppended, model::HighWatermarkMoved,
-                           model::TxnMarkerAppended, model::TransactionStateChanged,
-                           model::TransactionMarkersSent, model::TransactionCoordinatorLoaded,
-                           model::TransactionVerified, model::ProduceFailed, model::TopicDeleted>>;
+    using Events = EventOfAll<
+        OffsetsTopic::Events,
+        EventOf<model::BatchAppended, model::HighWatermarkMoved, model::TxnMarkerAppended,
+                model::TransactionStateChanged, model::TransactionMarkersSent,
+                model::TransactionCoordinatorLoaded, model::TransactionVerified,
+                model::ProduceFailed, model::TopicDeleted, model::TopicCreated>>;
 
     TransactionChecker(const sim::Trace& trace, const Shadows& shadows, Violations& violations)
         : trace_(trace), shadows_(shadows), violations_(violations) {}
 
     void on_event(const Events& event);
+    /// With ZooKeeper a broker may have a replica of a topic that is not in its metadata cache.
+    void use_zookeeper() { has_zookeeper_ = true; }
 
     /// Returns the reason why a partition is in no open transaction of a producer: "its coordinator
     /// has it as Empty". Returns nothing if it is in one, or if no coordinator has the producer id.
@@ -102,8 +104,19 @@ private:
         std::int32_t leader_epoch = -1;
         sim::EventId event{0};
     };
+    /// A partition of the topic that has taken the name of a deleted one.
+    struct NewPartition {
+        std::int64_t committed_end = 0;
+        sim::EventId marker_in_old{0};  // The last one, by a leader of a deleted topic.
+        /// By process and incarnation: an event from which on its metadata has the partition.
+        std::map<std::pair<sim::ProcessId, std::uint32_t>, sim::EventId> known_since = {};
+    };
+    struct NewTopic {
+        std::string id = {};  // Empty until the topic is created again.
+        std::map<std::string, NewPartition, std::less<>> partitions = {};
+    };
 
-    void on(const model::TransactionStateChanged& fact);
+    void on(const model::TransactionStateChanged& fact, const sim::Event& event);
     void on(const model::TransactionCoordinatorLoaded& fact, const sim::Event& event);
     void on(const model::TransactionMarkersSent& fact);
     void on(const model::ProduceFailed& fact, const sim::Event& event);
@@ -115,8 +128,12 @@ private:
     void note_uncommitted(const Known& known);
     void note_early_markers(const Known& known, const model::TransactionMarkersSent& fact);
     void note_decision(const Known& known, const Step& now);
-    void check_step(const Known& known, const Step& now, std::string_view from);
-    void check_complete(const Known& known, const Step& decision);
+    void check_step(const Known& known, const Step& now, std::string_view from,
+                    const sim::Event& event);
+    void check_complete(const Known& known, const Step& decision, const sim::Event& event);
+    void note_new_partition(const model::HighWatermarkMoved& fact, const sim::Event& event);
+    std::int64_t end_for_marker(const std::string& partition, const Step& decision,
+                                const sim::Event& completion) const;
     std::int64_t committed_end(std::string_view partition) const;
     void violate(Invariant invariant, Subject subject, std::string expected, std::string observed,
                  sim::EventId witness);
@@ -144,7 +161,8 @@ private:
     std::map<std::pair<std::string, std::int32_t>, std::pair<sim::ProcessId, sim::EventId>>
         coordinators_;
     std::map<std::string, std::int32_t, std::less<>> loaded_epochs_;  // By partition, the latest.
-    std::set<std::string, std::less<>> deleted_topics_;
+    bool has_zookeeper_ = false;
+    std::map<std::string, NewTopic, std::less<>> deleted_topics_;  // By name.
     std::vector<std::int64_t> committed_ends_;                 // By the NameId of the partition.
     std::map<std::string, std::uint32_t, std::less<>> names_;  // The NameIds of these partitions.
 };

@@ -152,6 +152,57 @@ TEST_F(TransactionCheckerTest, rejects_a_transaction_that_is_complete_without_it
     EXPECT_EQ(violated(), "T4");
 }
 
+/// The topic "orders" was deleted, and has the id Told::kTopicId now.
+class MarkerInNewTopic : public TransactionCheckerTest {
+protected:
+    MarkerInNewTopic() {
+        delete_topic("old-id");
+        told.tell(1, TopicCreated{.controller = 1,
+                                  .epoch = 1,
+                                  .offset = 0,
+                                  .topic = "orders",
+                                  .topic_id = Told::kTopicId});
+        begin();
+        state({"Empty", "Ongoing", 0});
+    }
+    void delete_topic(const char* id) {
+        told.tell(1,
+                  TopicDeleted{
+                      .controller = 1, .epoch = 1, .offset = 0, .topic = "orders", .topic_id = id});
+    }
+    void decide() { state({"Ongoing", "PrepareCommit", 1}); }
+    std::string complete() {
+        state({"PrepareCommit", "CompleteCommit", 1, ""});
+        return violated();
+    }
+};
+
+TEST_F(MarkerInNewTopic, completes_a_transaction) {
+    append(0);
+    decide();
+    append_marker(true, 1);
+    EXPECT_EQ(complete(), "");
+}
+
+TEST_F(MarkerInNewTopic, is_needed_if_the_coordinator_had_the_topic_before_the_decision) {
+    append(0);
+    decide();
+    EXPECT_EQ(complete(), "T4");
+}
+
+TEST_F(MarkerInNewTopic, may_be_missing_if_the_coordinator_got_the_topic_after_the_decision) {
+    decide();
+    append(0);
+    EXPECT_EQ(complete(), "");
+}
+
+TEST_F(MarkerInNewTopic, may_be_missing_if_that_topic_is_deleted_too) {
+    append(0);
+    decide();
+    delete_topic(Told::kTopicId);
+    EXPECT_EQ(complete(), "");
+}
+
 TEST_F(TransactionCheckerTest, rejects_a_marker_against_the_decision) {
     begin();
     state({"Empty", "Ongoing", 0});

@@ -41,6 +41,19 @@ class CtlTest(ServeTest):
         self.assertIn("HELD", self.ctl("reset"))
         self.assertEqual(json.loads(self.ctl("crash", "broker-2", "--json"))["id"], 1)
 
+    def test_a_delay_inside_a_follower_takes_it_out_of_the_isr_until_it_is_healed(self):
+        server = self.start("--speed", 10)
+        delay = '{ target = "broker-2", point = "fetcher_append", by = "1h" }'
+        self.assertRegex(self.ctl("delay", delay), r"fault 1 +active: delay .* in broker-2")
+        self.assertEqual(write_to_leader(server.ports, batch(b"late")), 0)
+        self.assertRegex(self.ctl("status"), r"orders-0 .* ISR \[1,3\]")
+        self.assertRegex(self.ctl("heal", 1), r"fault 1 +over")
+        self.ctl("wait")
+        self.assertRegex(self.ctl("status"), r"orders-0 .* ISR \[1,(2,3|3,2)\]")
+        of_other_mode = delay.replace("fetcher_append", "controller_send")
+        self.assertIn("needs a cluster with ZooKeeper", self.ctl("delay", of_other_mode, code=65))
+        self.assert_replays(server, server.stop())
+
     def test_each_action_makes_the_fault_of_its_example_in_a_scenario_file(self):
         server = self.start("--paused")
         self.assertTrue(server.api("GET", "/api/clock")["paused"])

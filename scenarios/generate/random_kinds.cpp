@@ -70,6 +70,23 @@ FaultAction expire_session(RandomScene& scene) {
     return fault::ExpireSession{is_broker ? scene.target : "controller"};
 }
 
+FaultAction delay_inside_node(RandomScene& scene) {
+    const auto is_compacted = [](const TopicPlan& topic) {
+        const auto policy = topic.config.find("cleanup.policy");
+        return policy != topic.config.end() && policy->second.find("compact") != std::string::npos;
+    };
+    const Scenario& scenario = scene.scenario;
+    const auto points = delay_points_of(
+        scenario.cluster, {.compaction = std::ranges::any_of(scenario.topics, is_compacted),
+                           .groups = !names_of_groups(scenario).empty(),
+                           .transactions = !names_of_transactional_ids(scenario).empty()});
+    fault::Delay delay{.target = scene.target, .point = points[scene.random.below(points.size())]};
+    // Short delays change the order of steps. Long ones outlast elections and timeouts.
+    const bool is_short = scene.random.happens(Chance::percent(50));
+    delay.by = scene.random.between(10, is_short ? 100 : 3000) * 1_ms;
+    return delay;
+}
+
 // --- Network
 
 // Splits the nodes into two groups. The target and a random half of the others are in the first.
@@ -261,6 +278,7 @@ constexpr std::array kRandomKinds = {
     RandomKind{.name = "pause", .draw = one_target<fault::Pause>},
     RandomKind{.name = "shut_down", .draw = one_target<fault::ShutDown>},
     RandomKind{.name = "expire_session", .draw = expire_session, .mode = ModeNeed::kZooKeeper},
+    RandomKind{.name = "delay", .draw = delay_inside_node},
     RandomKind{.name = "cut", .draw = cut},
     RandomKind{.name = "partition", .draw = split},
     RandomKind{.name = "slow_link", .draw = slow_link},
@@ -289,6 +307,26 @@ constexpr std::array kRandomKinds = {
 
 std::span<const RandomKind> random_kinds() {
     return kRandomKinds;
+}
+
+std::vector<model::DelayPoint> delay_points_of(const ClusterScenario& cluster, OptionalWork work) {
+    using model::DelayPoint;
+    const auto is_passed = [&](DelayPoint point) {
+        switch (point) {
+            case DelayPoint::kCleanerSwap: return work.compaction;
+            case DelayPoint::kGroupEvent: return work.groups;
+            case DelayPoint::kVerificationCallback:
+            case DelayPoint::kMarkerSend: return work.transactions;
+            case DelayPoint::kCoordinatorLoad:
+            case DelayPoint::kCoordinatorUnload: return work.groups || work.transactions;
+            default: return is_met(need_of(fault::Delay{.target = {}, .point = point}), cluster);
+        }
+    };
+    std::vector<DelayPoint> points;
+    for (std::size_t i = 0; i < model::kDelayPoints.size(); ++i) {
+        if (is_passed(DelayPoint(i))) points.push_back(DelayPoint(i));
+    }
+    return points;
 }
 
 bool has_consumer_protocol(const model::config::Settings& config) {

@@ -36,6 +36,15 @@ inline bool has_consumer_protocol(const ConsumerScenario& consumers) {
     return has_consumer_protocol(consumers.config);
 }
 
+/// The work that nodes have only in some runs.
+struct OptionalWork {
+    bool compaction;
+    bool groups;
+    bool transactions;
+};
+/// Returns the points that the nodes of such a run pass.
+std::vector<model::DelayPoint> delay_points_of(const ClusterScenario& cluster, OptionalWork work);
+
 /// The number of entries in apis_of() for an API that is sent all the time. Others have fewer.
 inline constexpr int kOftenSent = 3;
 /// Returns all APIs that the nodes, the clients and the operator of a scenario send.

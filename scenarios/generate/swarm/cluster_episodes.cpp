@@ -1,5 +1,4 @@
 #include <algorithm>
-#include <numeric>
 #include <string>
 #include <vector>
 
@@ -20,14 +19,6 @@ constexpr const char* kFirstPartition = "orders-0";
 
 Target broker_target(std::int32_t id) {
     return "broker-" + std::to_string(id);
-}
-
-ReplicaIds draw_replicas(const ClusterScenario& cluster, std::int32_t count, Draws& draws) {
-    ReplicaIds brokers(static_cast<std::size_t>(cluster.brokers));
-    std::iota(brokers.begin(), brokers.end(), cluster.first_broker_id);
-    brokers = draws.in_any_order(std::move(brokers));
-    brokers.resize(static_cast<std::size_t>(count));
-    return brokers;
 }
 
 /// Assigns the replicas of the first topic, so that faults can name them. Returns those of

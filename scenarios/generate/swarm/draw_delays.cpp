@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <vector>
 
+#include "scenarios/generate/random_kinds.h"
 #include "scenarios/generate/swarm/features.h"
-#include "scenarios/plan/cluster_mode.h"
 
 namespace assize::scenarios {
 
@@ -13,29 +13,6 @@ using namespace sim::literals;
 namespace {
 
 using model::DelayPoint;
-
-/// Returns the points that the nodes of such a run pass.
-std::vector<DelayPoint> delay_points_of(const Features& features, const Scenario& scenario) {
-    const auto is_passed = [&](DelayPoint point) {
-        switch (point) {
-            case DelayPoint::kCleanerSwap: return features.compaction || features.pipeline;
-            case DelayPoint::kGroupEvent: return features.has_groups();
-            case DelayPoint::kVerificationCallback:
-            case DelayPoint::kMarkerSend: return features.has_transactions();
-            case DelayPoint::kCoordinatorLoad:
-            case DelayPoint::kCoordinatorUnload:
-                return features.has_groups() || features.has_transactions();
-            default:
-                return is_met(need_of(fault::Delay{.target = {}, .point = point}),
-                              scenario.cluster);
-        }
-    };
-    std::vector<DelayPoint> points;
-    for (std::size_t i = 0; i < model::kDelayPoints.size(); ++i) {
-        if (is_passed(DelayPoint(i))) points.push_back(DelayPoint(i));
-    }
-    return points;
-}
 
 fault::Delay draw_inner_delay(DelayPoint point, Draws& draws) {
     fault::Delay delay{.target = "controller", .point = point};
@@ -70,7 +47,11 @@ decltype(FaultPlan::begins) draw_delay_start(const std::vector<FaultPlan>& other
 
 void draw_delays(const Features& features, Draws draws, Scenario& scenario) {
     const std::vector<FaultPlan> others = scenario.faults;
-    for (const DelayPoint point : draws.some_of(delay_points_of(features, scenario), 20)) {
+    const file::OptionalWork work{.compaction = features.compaction || features.pipeline,
+                                  .groups = features.has_groups(),
+                                  .transactions = features.has_transactions()};
+    for (const DelayPoint point :
+         draws.some_of(file::delay_points_of(scenario.cluster, work), 20)) {
         for (std::int32_t left = draws.number(1, 3); left > 0; --left) {
             FaultPlan fault{
                 .action = draw_inner_delay(point, draws), .begins = AtTime{0_s}, .drawn = true};

@@ -3,14 +3,13 @@
 #include <span>
 #include <string>
 
-#include "model/config/words.h"
 #include "scenarios/generate/swarm/features.h"
 
 namespace assize::scenarios {
 
 namespace {
 
-// A row has keys that are set together, each with the values of which one is drawn.
+// Rows for draw_key_values(). The text of a row is also the name of its random stream.
 
 constexpr std::string_view kSmallBrokerLimits[] = {
     "max.incremental.fetch.session.cache.slots=0|1|2",
@@ -45,13 +44,7 @@ void set_some_limits(std::span<const std::string_view> rows, const Draws& source
     for (const std::string_view row : rows) {
         Draws draws = source.split(row);
         if (!draws.percent(35)) continue;
-        for (const std::string_view setting : model::config::Words(row, ' ')) {
-            const std::size_t equals = setting.find('=');
-            std::vector<std::string> values;
-            for (const auto each : model::config::Words(setting.substr(equals + 1), '|'))
-                values.emplace_back(each);
-            config[std::string(setting.substr(0, equals))] = draws.in_any_order(values).front();
-        }
+        for (const auto& [key, value] : draw_key_values(row, draws)) config[key] = value;
     }
 }
 

@@ -3,7 +3,6 @@
 // Not drawn: add_partitions by a tool from before Kafka 2.8. After the known bug topic-id-dropped,
 // consumers fetch without a pause, and such a run costs as much as a hundred others.
 
-#include <numeric>
 #include <string>
 #include <vector>
 
@@ -45,9 +44,7 @@ void move_replicas(Episode& episode, Draws& draws, sim::Duration lasts) {
         episode.add(fault::AlterTopic{.topic = "orders", .config = {{key + "replicas", "*"}}},
                     lasts);
     }
-    std::vector<std::int32_t> brokers(static_cast<std::size_t>(scenario.cluster.brokers));
-    std::iota(brokers.begin(), brokers.end(), scenario.cluster.first_broker_id);
-    brokers = draws.in_any_order(brokers);
+    auto brokers = draw_replicas(scenario.cluster, scenario.cluster.brokers, draws);
     const std::int32_t least = scenario.topics.front().replication_factor - 1;
     brokers.resize(static_cast<std::size_t>(draws.number(least, scenario.cluster.brokers)));
     episode.add(fault::Reassign{.partition = "orders-0", .replicas = brokers});

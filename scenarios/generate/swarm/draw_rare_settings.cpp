@@ -18,60 +18,53 @@ namespace {
 
 using model::config::Settings;
 
-/// A key of Kafka, and values that take effect within a run.
-struct RareKey {
-    std::string_view name;
-    std::string_view values;  // Separated by spaces.
-};
+// Rows for draw_key_values(), with values that take effect within a run.
 
 /// Running brokers can change these.
-constexpr RareKey kRareDynamicKeys[] = {
-    {"log.cleaner.threads", "2"},
-    {"log.segment.delete.delay.ms", "0 500"},
-    {"num.replica.fetchers", "1 2"},
+constexpr std::string_view kRareDynamicKeys[] = {
+    "log.cleaner.threads=2",
+    "log.segment.delete.delay.ms=0|500",
+    "num.replica.fetchers=1|2",
 };
-constexpr RareKey kRareBrokerKeys[] = {
-    {"auto.leader.rebalance.enable", "false"},
-    {"connections.max.idle.ms", "3000"},
-    {"controlled.shutdown.enable", "false"},
-    {"log.flush.scheduler.interval.ms", "2000"},
-    {"log.flush.start.offset.checkpoint.interval.ms", "1000"},
-    {"replica.fetch.backoff.ms", "100"},
-    {"replica.fetch.min.bytes", "500"},
+constexpr std::string_view kRareBrokerKeys[] = {
+    "auto.leader.rebalance.enable=false",
+    "connections.max.idle.ms=3000",
+    "controlled.shutdown.enable=false",
+    "log.flush.scheduler.interval.ms=2000",
+    "log.flush.start.offset.checkpoint.interval.ms=1000",
+    "replica.fetch.backoff.ms=100",
+    "replica.fetch.min.bytes=500",
 };
-constexpr RareKey kRareKraftKeys[] = {
-    {"controller.quorum.append.linger.ms", "0 100"},
-    {"group.consumer.assignment.interval.ms", "0"},
-    {"group.consumer.regex.refresh.interval.ms", "10000"},
-    {"log.dir.failure.timeout.ms", "1000"},
-    {"metadata.log.max.snapshot.interval.ms", "3000"},
-    {"unclean.leader.election.interval.ms", "1000"},
+constexpr std::string_view kRareKraftKeys[] = {
+    "controller.quorum.append.linger.ms=0|100",       "group.consumer.assignment.interval.ms=0",
+    "group.consumer.regex.refresh.interval.ms=10000", "log.dir.failure.timeout.ms=1000",
+    "metadata.log.max.snapshot.interval.ms=3000",     "unclean.leader.election.interval.ms=1000",
 };
-constexpr RareKey kRareTopicKeys[] = {
-    {"compression.type", "uncompressed gzip snappy lz4 zstd"},
-    {"flush.messages", "1 10"},
-    {"index.interval.bytes", "1 200"},
-    {"max.compaction.lag.ms", "2000"},
-    {"message.timestamp.type", "LogAppendTime"},
-    {"min.compaction.lag.ms", "500"},
-    {"segment.jitter.ms", "200"},
-    {"segment.ms", "2000"},
+constexpr std::string_view kRareTopicKeys[] = {
+    "compression.type=uncompressed|gzip|snappy|lz4|zstd",
+    "flush.messages=1|10",
+    "index.interval.bytes=1|200",
+    "max.compaction.lag.ms=2000",
+    "message.timestamp.type=LogAppendTime",
+    "min.compaction.lag.ms=500",
+    "segment.jitter.ms=200",
+    "segment.ms=2000",
 };
-constexpr RareKey kRareClientKeys[] = {
-    {"connections.max.idle.ms", "1000"},
-    {"metadata.recovery.rebootstrap.trigger.ms", "2000"},
-    {"metadata.recovery.strategy", "none rebootstrap"},
-    {"socket.connection.setup.timeout.ms", "500"},
+constexpr std::string_view kRareClientKeys[] = {
+    "connections.max.idle.ms=1000",
+    "metadata.recovery.rebootstrap.trigger.ms=2000",
+    "metadata.recovery.strategy=none|rebootstrap",
+    "socket.connection.setup.timeout.ms=500",
 };
-constexpr RareKey kRareProducerKeys[] = {
-    {"compression.type", "gzip snappy lz4 zstd"},
-    {"partitioner.adaptive.partitioning.enable", "false"},
-    {"partitioner.availability.timeout.ms", "300"},
+constexpr std::string_view kRareProducerKeys[] = {
+    "compression.type=gzip|snappy|lz4|zstd",
+    "partitioner.adaptive.partitioning.enable=false",
+    "partitioner.availability.timeout.ms=300",
 };
-constexpr RareKey kRareConsumerKeys[] = {
-    {"auto.offset.reset", "latest latest by_duration:PT1H by_duration:PT10S"},
-    {"default.api.timeout.ms", "3000"},
-    {"fetch.min.bytes", "500"},
+constexpr std::string_view kRareConsumerKeys[] = {
+    "auto.offset.reset=latest|latest|by_duration:PT1H|by_duration:PT10S",
+    "default.api.timeout.ms=3000",
+    "fetch.min.bytes=500",
 };
 
 /// Keys of topics, and the keys of brokers that are their defaults.
@@ -82,24 +75,16 @@ constexpr std::pair<const char*, const char*> kInheritedKeys[] = {
     {"retention.ms", "log.retention.ms"},
 };
 
-std::string draw_rare_value(const RareKey& key, Draws& draws) {
-    std::vector<std::string> values;
-    for (const std::string_view each : model::config::Words(key.values, ' ')) {
-        values.emplace_back(each);
-    }
-    return draws.in_any_order(values).front();
-}
-
 /// Leaves the keys alone that are set: other draws depend on them.
-void set_rare_keys(std::span<const RareKey> keys, Draws& draws, Settings& config) {
-    for (const RareKey& key : keys) {
-        if (draws.percent(15)) config.emplace(key.name, draw_rare_value(key, draws));
+void set_rare_keys(std::span<const std::string_view> rows, Draws& draws, Settings& config) {
+    for (const std::string_view row : rows) {
+        if (draws.percent(15)) config.merge(draw_key_values(row, draws));
     }
 }
 
-Settings draw_one_rare_key(std::span<const RareKey> keys, Draws& draws) {
-    const RareKey key = draws.in_any_order<RareKey>({keys.begin(), keys.end()}).front();
-    return {{std::string(key.name), draw_rare_value(key, draws)}};
+Settings draw_one_rare_key(std::span<const std::string_view> rows, Draws& draws) {
+    const std::vector<std::string_view> all(rows.begin(), rows.end());
+    return draw_key_values(draws.in_any_order(all).front(), draws);
 }
 
 void vary_cluster(Draws draws, ClusterScenario& cluster) {
@@ -182,6 +167,18 @@ void add_second_topic(Draws draws, Scenario& scenario) {
 }
 
 }  // namespace
+
+Settings draw_key_values(std::string_view row, Draws& draws) {
+    Settings drawn;
+    for (const std::string_view setting : model::config::Words(row, ' ')) {
+        const std::size_t equals = setting.find('=');
+        std::vector<std::string> values;
+        for (const auto each : model::config::Words(setting.substr(equals + 1), '|'))
+            values.emplace_back(each);
+        drawn.emplace(setting.substr(0, equals), draws.in_any_order(values).front());
+    }
+    return drawn;
+}
 
 Settings draw_topic_change(Draws& draws) {
     return draw_one_rare_key(kRareTopicKeys, draws);

@@ -1,5 +1,6 @@
 #include "scenarios/generate/swarm/episode.h"
 
+#include <numeric>
 #include <utility>
 
 namespace assize::scenarios {
@@ -35,6 +36,15 @@ sim::Duration time_to_shrink(Episode& episode) {
 
 fault::Message delayed_requests(std::string api, sim::Duration by) {
     return {.api = std::move(api), .fate = fault::Message::Fate::kDelay, .by = by};
+}
+
+std::vector<std::int32_t> draw_replicas(const ClusterScenario& cluster, std::int32_t count,
+                                        Draws& draws) {
+    std::vector<std::int32_t> brokers(static_cast<std::size_t>(cluster.brokers));
+    std::iota(brokers.begin(), brokers.end(), cluster.first_broker_id);
+    brokers = draws.in_any_order(std::move(brokers));
+    brokers.resize(static_cast<std::size_t>(count));
+    return brokers;
 }
 
 FaultAction draw_stop(const Target& target, Draws& draws) {

@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "scenarios/generate/swarm/draws.h"
 #include "scenarios/plan/scenario.h"
@@ -45,6 +46,9 @@ sim::Duration time_to_fence(Episode& episode);
 sim::Duration time_to_shrink(Episode& episode);
 
 fault::Message delayed_requests(std::string api, sim::Duration by);
+/// Returns the ids of so many different brokers, in any order.
+std::vector<std::int32_t> draw_replicas(const ClusterScenario& cluster, std::int32_t count,
+                                        Draws& draws);
 /// Returns a crash, a power loss, a shutdown or a pause.
 FaultAction draw_stop(const Target& target, Draws& draws);
 

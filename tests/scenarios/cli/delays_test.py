@@ -61,6 +61,16 @@ class Delays(unittest.TestCase):
             hit = {each["fact"]["point"] for each in self.events("work_delayed")}
             self.assertEqual(hit, points)
 
+    def test_random_faults_delay_only_points_that_the_scenario_has(self):
+        (self.folder / "s.toml").write_text(
+            SMALL + 'random_faults = [{ kinds = ["delay"], every = "50ms", at_once = 100 }]')
+        self.run_file(self.folder / "s.toml")
+        plan = tomllib.loads((self.folder / "out" / "latest" / "plan.toml").read_text())
+        drawn = {each["delay"]["point"] for each in plan["fault"]}
+        self.assertGreater(len(drawn), 10)
+        self.assertFalse(drawn & {"controller_send", "cleaner_swap", "group_event", "marker_send"})
+        self.assertTrue(self.events("work_delayed"))
+
     def test_the_page_has_all_points(self):
         table = PAGE.read_text().partition("## The points")[2].partition("\n## ")[0]
         self.assertEqual(re.findall(r"^\| `(\w+)` \|", table, re.MULTILINE), POINTS)

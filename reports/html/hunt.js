@@ -1,15 +1,16 @@
 "use strict";
-// hunt.html is complete without scripts, except for the plots of its growth.
+// hunt.html is complete without scripts, except for the plot of its growth.
 
-// `points` are [runs, features, pool]; `failures` are the runs that found a new kind.
+// `points` are [runs, features]; `failures` are the runs that found a new kind.
 const growth = JSON.parse(byId("growth-data").textContent);
 
-function drawGrowth(title, column, hue) {
-  const rows = growth.points.map((point) => [point[0], point[column]]);
-  if (!rows.some(([, value]) => value)) return;
+function drawGrowth() {
+  const title = "Features reached", rows = growth.points;
+  if (!rows.length) return;
   const canvas = element("div", {class: "canvas"});
   byId("plots").append(element("div", {class: "plot"}, element("h3", {}, title), canvas));
-  const style = plotStyle({colors: [color(hue)], fillGraph: true, strokeWidth: 2, pointSize: 3});
+  const style = plotStyle({colors: [color("leader")], fillGraph: true, strokeWidth: 2,
+                           pointSize: 3});
   style.axes.x = {valueFormatter: (run) => `run ${grouped(run)}`,
                   axisLabelFormatter: (run) => axisNumber(run, {})};
   style.axes.y.axisLabelWidth = 56;
@@ -24,6 +25,5 @@ function drawGrowth(title, column, hue) {
 
 completeStaticPage(() => {
   byId("plots")?.replaceChildren();
-  drawGrowth("Features reached", 1, "leader");
-  drawGrowth("Plans in the pool", 2, "good");
+  drawGrowth();
 });

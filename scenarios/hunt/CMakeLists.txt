@@ -4,14 +4,6 @@ assize_sources(
   HEADERS
   attempt.h
   crash_failure.h
-  guidance/design.h
-  guidance/guide.h
-  guidance/mutation.h
-  guidance/novelty.h
-  guidance/pool.h
-  guidance/pool_file.h
-  guidance/recipe.h
-  guidance/trace_feature.h
   hunt.h
   outcome.h
   probes.h
@@ -20,6 +12,7 @@ assize_sources(
   results/corpus.h
   results/failure_json.h
   results/findings.h
+  results/growth.h
   results/hunt_json.h
   results/hunt_parts.h
   results/hunt_result.h
@@ -34,6 +27,7 @@ assize_sources(
   shrink/shrink.h
   shrink/simplify.h
   shrink/trials.h
+  trace_features.h
   why/explanation.h
   why/futures.h
   why/plan_variations.h
@@ -52,12 +46,6 @@ assize_sources(
   SOURCES
   attempt.cpp
   crash_failure.cpp
-  guidance/guide.cpp
-  guidance/mutation.cpp
-  guidance/novelty.cpp
-  guidance/pool.cpp
-  guidance/pool_file.cpp
-  guidance/recipe.cpp
   hunt.cpp
   probes.cpp
   probes/clients.cpp
@@ -70,6 +58,7 @@ assize_sources(
   probes/zookeeper.cpp
   results/corpus.cpp
   results/findings.cpp
+  results/growth.cpp
   results/hunt_json.cpp
   results/hunt_parts.cpp
   results/hunt_result.cpp
@@ -88,6 +77,7 @@ assize_sources(
   shrink/simplify_faults.cpp
   shrink/simplify_time.cpp
   shrink/trials.cpp
+  trace_features.cpp
   why/explanation.cpp
   why/futures.cpp
   why/plan_variations.cpp

@@ -5,10 +5,9 @@
 #include <utility>
 
 #include "scenarios/hunt/crash_failure.h"
-#include "scenarios/hunt/guidance/novelty.h"
 #include "scenarios/hunt/probes.h"
+#include "scenarios/hunt/trace_features.h"
 #include "scenarios/hunt/witness_shape.h"
-#include "scenarios/plan/topology.h"
 
 namespace assize::scenarios {
 
@@ -110,10 +109,10 @@ void set_ending(Outcome& outcome, const RunResult& result) {
 }
 
 /// Adds an observer to a run. `observer` points to it from the start of the run to its verdict.
-template <class Observer, class... More>
-void observe_with(const Observer*& observer, RunOptions& options, const More&... more) {
-    options.observers.push_back([&observer, more...](sim::Trace& trace) {
-        auto made = std::make_unique<Observer>(trace, more...);
+template <class Observer>
+void observe_with(const Observer*& observer, RunOptions& options) {
+    options.observers.push_back([&observer](sim::Trace& trace) {
+        auto made = std::make_unique<Observer>(trace);
         observer = made.get();
         return made;
     });
@@ -132,7 +131,7 @@ Outcome attempt(const Plan& plan, const AttemptLimits& limits, RunOptions option
     if (limits.judged == Judged::kAll) options.caveats.allows_all = false;
     observe_with(shapes, options);
     observe_with(probes, options);
-    if (limits.has_features) observe_with(features, options, file::names_of_nodes(plan.cluster));
+    if (limits.has_features) observe_with(features, options);
     options.on_verdict = [&](const checkers::Verdict& verdict) {
         outcome.failures = failures_of(verdict, *shapes, limits.judged, options.caveats);
         if (limits.judged == Judged::kUnexpected && outcome.failures.empty()) {

@@ -6,8 +6,6 @@
 #include <optional>
 #include <utility>
 
-#include "scenarios/hunt/guidance/guide.h"
-#include "scenarios/hunt/guidance/pool_file.h"
 #include "scenarios/hunt/results/findings.h"
 #include "scenarios/hunt/why/single_faults.h"
 #include "scenarios/hunt/workers/rank_pool.h"
@@ -44,12 +42,13 @@ public:
     const CorpusEntry& corpus_entry(std::uint64_t job) const { return options_.corpus.at(job); }
     /// Requires: `job` is no replay.
     std::uint64_t run(std::uint64_t job) const { return job - replays_; }
+    std::uint64_t seed(std::uint64_t job) const { return seed_of_run(run(job)); }
     std::uint64_t seed_of_run(std::uint64_t number) const {
-        return options_.seed + options_.shard.nth(number);
+        return options_.seed + number * options_.shard.count + options_.shard.index;
     }
     /// The plans of the corpus expect their failures, which count here all the same.
-    /// Requires: `job` is a replay.
     Plan plan(std::uint64_t job) const {
+        if (!is_replay(job)) return options_.source.plan(seed(job));
         Plan plan = corpus_entry(job).plan;
         plan.expect.clear();
         plan.expected_caveats.clear();
@@ -72,23 +71,14 @@ Workers::Options workers_for(const HuntOptions& options) {
                              .limits = options.of_run,
                              .wall_seconds = options.wall_seconds_of_run};
     if (options.ranks) workers.poll_ms = kRankPollMs;
-    workers.limits.has_features = options.source.mutated != nullptr;
-    workers.plan_of_recipe = [&source = options.source](const std::string& text) {
-        return source.plan_of(parse_recipe(text).value());
-    };
+    workers.limits.has_features = options.source.has_growth;
     return workers;
 }
 
 class Hunt {
 public:
     explicit Hunt(const HuntOptions& options)
-        : options_(options),
-          jobs_(options),
-          findings_(options),
-          guide_({.seed = options.seed,
-                  .shard = options.shard,
-                  .design = options.guidance,
-                  .first_pool = options.first_pool}) {}
+        : options_(options), jobs_(options), findings_(options) {}
 
     HuntResult go();
 
@@ -97,7 +87,6 @@ private:
     void search_with(JobPool& workers);
     std::optional<std::uint64_t> next_job();
     void add(std::uint64_t job, Outcome outcome);
-    void keep_pool();
     bool deserves_second_run(std::uint64_t job, const Outcome& outcome) const;
     bool has_losses_to_explain() const;
     void explain_losses();
@@ -113,16 +102,13 @@ private:
     const HuntJobs jobs_;
     const Stopwatch stopwatch_;
     Findings findings_;
-    Guide guide_;
     std::uint64_t next_ = 0;
-    std::map<std::uint64_t, Recipe> recipes_;  // Of the jobs in progress that are no replays.
     std::map<std::uint64_t, Outcome> first_outcomes_;  // Of the jobs that are run again.
     std::deque<std::uint64_t> repeats_;                // Those that have to begin yet.
 };
 
 HuntResult Hunt::go() {
     search();
-    keep_pool();
     if (has_losses_to_explain() && !is_interrupted()) explain_losses();
     if (options_.shrink && !is_interrupted()) shrink_all();
     findings_.result().wall_ns = stopwatch_.elapsed_ns();
@@ -133,7 +119,9 @@ HuntResult Hunt::go() {
 void Hunt::search() {
     Workers local(workers_for(options_), [this](std::uint64_t job) { return jobs_.plan(job); });
     if (!options_.ranks) return search_with(local);
-    RankPool all(*options_.ranks, local);
+    RankPool all(*options_.ranks, local, [this](std::uint64_t job) {
+        return jobs_.is_replay(job) ? std::nullopt : std::optional(jobs_.seed(job));
+    });
     search_with(all);
 }
 
@@ -142,7 +130,7 @@ void Hunt::search_with(JobPool& workers) {
         while (workers.has_room()) {
             const auto job = next_job();
             if (!job) break;
-            workers.give(*job, jobs_.is_replay(*job) ? "" : to_string(recipes_.at(*job)));
+            workers.give(*job);
         }
         auto done = workers.take([this] { return has_to_stop(); });
         if (!done) return;
@@ -150,7 +138,7 @@ void Hunt::search_with(JobPool& workers) {
     }
 }
 
-/// Returns none if no further run has to begin, or none can before another one has ended.
+/// Returns none if no further run has to begin.
 std::optional<std::uint64_t> Hunt::next_job() {
     if (!repeats_.empty()) {
         const std::uint64_t job = repeats_.front();
@@ -160,47 +148,29 @@ std::optional<std::uint64_t> Hunt::next_job() {
     if (jobs_.is_replay(next_)) return next_++;
     const HuntLimits& limits = options_.limits;
     if (limits.kinds && findings_.new_kinds() >= *limits.kinds) return std::nullopt;
-    const std::uint64_t before = options_.shard.nth(jobs_.run(next_));  // Runs of all shards.
+    const std::uint64_t before = jobs_.seed(next_) - options_.seed;  // Runs of all shards.
     if (limits.runs && before >= static_cast<std::uint64_t>(*limits.runs)) return std::nullopt;
-    const std::optional<Recipe> recipe = guide_.next();
-    if (!recipe) return std::nullopt;
-    recipes_.emplace(next_, *recipe);
     return next_++;
 }
 
 void Hunt::add(std::uint64_t job, Outcome outcome) {
     if (const auto first = first_outcomes_.extract(job)) {
         ++findings_.result().repeated;
-        const auto recipe = recipes_.extract(job);
-        if (is_same(first.mapped(), outcome)) return;
-        findings_.add_difference(recipe ? findings_.origin_of(recipe.mapped())
-                                        : findings_.origin_of(jobs_.corpus_entry(job)),
-                                 first.mapped(), outcome);
+        if (!is_same(first.mapped(), outcome)) {
+            findings_.add_difference(jobs_.plan(job),
+                                     jobs_.is_replay(job) ? &jobs_.corpus_entry(job) : nullptr,
+                                     first.mapped(), outcome);
+        }
         return;
     }
     if (jobs_.is_replay(job)) {
         findings_.add_replayed(jobs_.corpus_entry(job), outcome);
     } else {
-        guide_.add(jobs_.run(job), outcome);
-        findings_.result().growth = guide_.growth();
-        findings_.add_fresh(jobs_.seed_of_run(jobs_.run(job)), recipes_.at(job), outcome);
+        findings_.add_fresh(jobs_.seed(job), outcome);
     }
-    if (!deserves_second_run(job, outcome)) return void(recipes_.erase(job));
+    if (!deserves_second_run(job, outcome)) return;
     first_outcomes_.emplace(job, std::move(outcome));
     repeats_.push_back(job);
-}
-
-void Hunt::keep_pool() {
-    guide_.finish();
-    HuntResult& result = findings_.result();
-    result.growth = guide_.growth();
-    const std::vector<Recipe> pool = guide_.pool();
-    if (options_.pool_file.empty() || pool.empty()) return;
-    if (const auto written = write_pool(options_.pool_file, {pool})) {
-        result.parts.front().pool = options_.pool_file;
-    } else {
-        result.errors.push_back(written.error());
-    }
 }
 
 bool Hunt::deserves_second_run(std::uint64_t job, const Outcome& outcome) const {
@@ -295,7 +265,7 @@ HuntResult hunt(const HuntOptions& options) {
 }
 
 bool assist_hunt(const HuntOptions& options) {
-    Workers local(workers_for(options), nullptr);  // All jobs have recipes.
+    Workers local(workers_for(options), options.source.plan);
     return serve_rank_zero(*options.ranks, local, options.workers);
 }
 

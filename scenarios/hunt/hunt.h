@@ -8,8 +8,6 @@
 #include <vector>
 
 #include "scenarios/hunt/attempt.h"
-#include "scenarios/hunt/guidance/design.h"
-#include "scenarios/hunt/guidance/recipe.h"
 #include "scenarios/hunt/results/corpus.h"
 #include "scenarios/hunt/results/hunt_result.h"
 #include "scenarios/hunt/shard.h"
@@ -19,23 +17,13 @@
 
 namespace assize::scenarios {
 
-/// The source of the plans of a hunt. All functions are pure.
+/// The source of the plans of a hunt. Both functions are pure.
 struct PlanSource {
     std::function<Plan(std::uint64_t seed)> plan;
     std::function<std::string(std::uint64_t seed)> reproduce;  // The command that repeats the run.
     /// The scenario file of the seed; empty if there is none.
     std::function<std::string(std::uint64_t seed)> file;
-    /// Returns the source of the same plans with these mutations. Empty unless this is the swarm.
-    std::function<PlanSource(const std::vector<Mutation>&)> mutated = {};
-
-    Plan plan_of(const Recipe& recipe) const {
-        if (recipe.mutations.empty()) return plan(recipe.seed);
-        return mutated(recipe.mutations).plan(recipe.seed);
-    }
-    std::string command_of(const Recipe& recipe) const {
-        if (recipe.mutations.empty()) return reproduce(recipe.seed);
-        return mutated(recipe.mutations).reproduce(recipe.seed);
-    }
+    bool has_growth = false;  // True if the features of its runs are counted.
 };
 
 /// The end of a hunt: whatever comes first. None: no limit.
@@ -51,12 +39,6 @@ struct HuntOptions {
     std::string command = {};  // See HuntPart.
     std::uint64_t seed = 1;    // Of the first run. The next run has the next seed.
     Shard shard = {};
-    /// The way to mutate plans that reached something new: see guidance/guide.h. None: only fresh
-    /// seeds are run. Requires: none, or `source` has `mutated`.
-    std::optional<GuideDesign> guidance = std::nullopt;
-    std::vector<Recipe> first_pool = {};  // See Guide::Options.
-    std::string first_pool_file = {};     // See HuntPart.
-    std::string pool_file = {};           // The place for the pool at the end; empty: none.
     HuntLimits limits = {};
     int workers = 1;
     Ranks* ranks = nullptr;  // Other processes that run seeds, too: see assist_hunt().

@@ -4,7 +4,6 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/hunt/guidance/trace_feature.h"
 #include "scenarios/run/run.h"
 
 namespace assize::scenarios {
@@ -47,7 +46,7 @@ struct Outcome {
     bool has_unscoped_caveat = false;           // See Verdict.
     checkers::RunImpact run_impact = {};        // The same.
     std::vector<checkers::Advice> advice = {};  // The same.
-    std::vector<TraceFeature> features = {};    // See AttemptLimits::has_features.
+    std::vector<std::uint32_t> features = {};   // See AttemptLimits::has_features.
 };
 
 std::string_view to_string(Outcome::Ending ending);

@@ -15,8 +15,6 @@ struct Shard {
 
     /// Returns the number of the part from 1 to `count`: 0/4 is the same part as 4/4.
     std::uint64_t number() const { return index == 0 ? count : index; }
-    /// Returns the number in the whole hunt of a run of this part. Both count from 0.
-    std::uint64_t nth(std::uint64_t run) const { return run * count + index; }
     bool operator==(const Shard&) const = default;
 };
 

@@ -6,7 +6,6 @@ The museum is the planted bugs with a source. Each figure is measured from outsi
 
 import argparse
 import json
-import math
 import os
 import re
 import shutil
@@ -18,9 +17,7 @@ import tempfile
 import time
 from pathlib import Path
 
-MODES = ["none", "faults", "moments", "draws"]  # Of --guidance. The first is the default hunt.
 SEEDS_APART = 1_000_000  # The first seeds of two hunts, so that they share no run.
-HARDEST = 10
 RUNS_OF_SPEED = 200
 NOTHING_RAN = 4  # As in scenarios/cli/exit_code.h.
 
@@ -73,14 +70,14 @@ class Assize:
                           f"--rows={rows}", "-o", drawn.name, check=True)
         shutil.move(drawn, picture)
 
-    def hunt(self, bug: str, mode: str, seed: int, cap: int):
+    def hunt(self, bug: str, seed: int, cap: int):
         """Returns the runs to find a bug, the CPU seconds and the plan; no runs and no plan if
         `cap` runs do not find it. Alarms that are not due to the bug do not end the hunt."""
         out = self.scratch / "hunt"
         shutil.rmtree(out, ignore_errors=True)
         hunt = subprocess.Popen(
             [self.program, "hunt", f"--bug={bug}", f"--seed={seed}", f"--runs={cap}", "-j1",
-             "--no-shrink", f"--out={out}", f"--guidance={mode}"],
+             "--no-shrink", f"--out={out}"],
             stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL, process_group=0)
         judged, runs, plan, has_ended = set(), None, None, False
         try:
@@ -105,13 +102,12 @@ class Assize:
             sys.exit(f"assize: {' '.join(map(str, hunt.args))} ended with {hunt.returncode}")
         return runs, usage.ru_utime + usage.ru_stime, plan
 
-    def speed(self, mode: str, rounds: int) -> dict:
+    def speed(self, rounds: int) -> dict:
         """One and two workers take turns, so that a slowdown of the machine affects both."""
         def rate(workers):
             return json.loads(self.call(
                 "hunt", "--json", "--seed=1", f"--runs={RUNS_OF_SPEED}", f"-j{workers}",
-                "--no-shrink", "--out", self.scratch / "speed",
-                f"--guidance={mode}").stdout)["runs_per_s"]
+                "--no-shrink", "--out", self.scratch / "speed").stdout)["runs_per_s"]
         rates = [(rate(1), rate(2)) for _ in range(rounds)]
         return {"runs_per_s_per_core": statistics.median(one for one, _ in rates),
                 "scaling_2": statistics.median(two / one for one, two in rates)}
@@ -130,31 +126,32 @@ def guarantee_of(plan: str) -> str:
 
 class Results:
     """The hunts so far: a file with one line of JSON for each. A later line replaces an earlier
-    one of the same bug, mode and seed. Several processes may append to it."""
+    one of the same bug and seed. Several processes may append to it."""
 
     def __init__(self, file: Path):
         self.file = file
         lines = file.read_text().splitlines() if file.exists() else []
-        self.hunts = {(each["bug"], each["mode"], each["seed"]): each
-                      for each in map(json.loads, lines)}
+        # Files of earlier versions also have hunts with guidance: see docs/adr/0019.
+        self.hunts = {(each["bug"], each["seed"]): each for each in map(json.loads, lines)
+                      if "mode" not in each or each["mode"] == "none"}
 
-    def measure(self, assize: Assize, bug: str, mode: str, seed: int, cap: int):
-        known = self.hunts.get((bug, mode, seed))
+    def measure(self, assize: Assize, bug: str, seed: int, cap: int):
+        known = self.hunts.get((bug, seed))
         if known and (known["runs"] or known["cap"] >= cap):
             return
-        runs, cpu_s, plan = assize.hunt(bug, mode, seed, cap)
-        hunt = dict(bug=bug, mode=mode, seed=seed, cap=cap, runs=runs, cpu_s=cpu_s, plan=plan)
-        self.hunts[bug, mode, seed] = hunt
+        runs, cpu_s, plan = assize.hunt(bug, seed, cap)
+        hunt = dict(bug=bug, seed=seed, cap=cap, runs=runs, cpu_s=cpu_s, plan=plan)
+        self.hunts[bug, seed] = hunt
         with self.file.open("a") as file:
             file.write(json.dumps(hunt) + "\n")
 
-    def of(self, bug: str, mode: str) -> list:
-        return [each for key, each in self.hunts.items() if key[:2] == (bug, mode)]
+    def of(self, bug: str) -> list:
+        return [each for key, each in self.hunts.items() if key[0] == bug]
 
-    def median(self, bug: str, mode: str):
+    def median(self, bug: str):
         """A hunt without a find counts as the longest. If the median is one of them, `found` is
         false and the figures are lower bounds. Returns None without hunts."""
-        hunts = self.of(bug, mode)
+        hunts = self.of(bug)
         if not hunts:
             return None
         missed, runs = statistics.median_high(
@@ -163,33 +160,16 @@ class Results:
         return {"hunts": len(hunts), "found": not missed, "runs": runs, "cpu_s": cpu_s}
 
 
-def ratios_of(bugs: dict, mode: str) -> dict:
-    """Compares the CPU time with this guidance and without any, for the bugs that have both."""
-    both = sorted((each for each in bugs.values() if each.get("none") and each[mode]),
-                  key=lambda each: (not each["none"]["found"], each["none"]["runs"]))
-    def ratio(some):
-        return (math.fsum(each[mode]["cpu_s"] for each in some)
-                / math.fsum(each["none"]["cpu_s"] for each in some))
-    return {"hardest": ratio(both[-HARDEST:]) if both else None,
-            "worst_of_others": max((ratio([each]) for each in both[:-HARDEST]), default=None)}
-
-
 def runs_in_words(median) -> str:
     if not median:
         return ""
     return f"{'' if median['found'] else 'over '}{median['runs']} ({median['hunts']})"
 
 
-def print_row(name: str, medians: dict):
-    print(f"{name:<38}" + "".join(
-        f"{runs_in_words(each):>16}{each['cpu_s']:>8.1f}" if each else " " * 24
-        for each in medians.values()), flush=True)
-
-
 def kept_plan(assize: Assize, results: Results, bug: str, file: Path):
     """Returns the plan in `file`. If it does not show the bug, a find is shrunk in its place.
     Returns None if there is none."""
-    finds = [each["plan"] for mode in MODES for each in results.of(bug, mode) if each["plan"]]
+    finds = [each["plan"] for each in results.of(bug) if each["plan"]]
     while not (file.exists() and assize.shows_its_bug(file.read_text())):
         file.unlink(missing_ok=True)
         if not finds:
@@ -220,7 +200,7 @@ def write_page(assize: Assize, results: Results, docs: Path):
             assize.draw(plan, docs / picture)
             guarantee, faults = f"`{guarantee_of(plan)}`", str(plan.count("[[fault]]"))
             links = f"[plan]({file}), [picture]({picture})"
-        runs = runs_in_words(results.median(name, "none")) or old_runs.get(name, "")
+        runs = runs_in_words(results.median(name)) or old_runs.get(name, "")
         cells = [f"`{name}`", bug["meaning"], bug["source"], bug["versions"], guarantee, runs,
                  faults, links]
         rows.append(f"| {' | '.join(cells)} |\n")
@@ -228,34 +208,25 @@ def write_page(assize: Assize, results: Results, docs: Path):
 
 
 def measure(assize: Assize, results: Results, parts: list, options) -> dict:
-    modes = options.mode
     figures = {"bugs": {}}
     if not options.json:
-        print(f"{'Median of (hunts)':<38}"
-              + "".join(f"{'runs, ' + mode:>16}{'CPU s':>8}" for mode in modes))
+        print(f"{'Median of (hunts)':<38}{'runs':>16}{'CPU s':>8}")
     for bug in (part for part in parts if part != "speed"):
         for number in range(options.hunts):
-            for mode in modes:
-                results.measure(assize, bug, mode, 1 + number * SEEDS_APART, options.runs)
-        figures["bugs"][bug] = {mode: results.median(bug, mode) for mode in modes}
-        if not options.json:
-            print_row(bug, figures["bugs"][bug])
-    figures["ratios"] = {mode: ratios_of(figures["bugs"], mode) for mode in modes if mode != "none"}
+            results.measure(assize, bug, 1 + number * SEEDS_APART, options.runs)
+        figures["bugs"][bug] = median = results.median(bug)
+        if median and not options.json:
+            print(f"{bug:<38}{runs_in_words(median):>16}{median['cpu_s']:>8.1f}", flush=True)
     if "speed" in parts and options.hunts:
-        figures |= assize.speed(modes[0], options.hunts)
+        figures |= assize.speed(options.hunts)
     return figures
 
 
-def print_totals(figures: dict):
-    rows = [(f"CPU time, {mode} to none: {words}", ratios[key])
-            for mode, ratios in figures["ratios"].items()
-            for key, words in (("hardest", f"the {HARDEST} found last without guidance"),
-                               ("worst_of_others", "the worst of the others"))]
-    rows += [("Runs in a second, on one core", figures.get("runs_per_s_per_core")),
-             ("Speed of two workers compared with one", figures.get("scaling_2"))]
-    for words, figure in rows:
-        if figure is not None:
-            print(f"{words:<78}{figure:>8.2f}")
+def print_speed(figures: dict):
+    for words, key in (("Runs in a second, on one core", "runs_per_s_per_core"),
+                       ("Speed of two workers compared with one", "scaling_2")):
+        if key in figures:
+            print(f"{words:<54}{figures[key]:>8.2f}")
 
 
 def main():
@@ -265,15 +236,12 @@ def main():
     parser.add_argument("--only", type=lambda text: text.split(","))
     parser.add_argument("--hunts", type=int, default=5)
     parser.add_argument("--runs", type=int, default=10_000)
-    parser.add_argument("--mode", type=lambda text: text.split(","), default=MODES)
     parser.add_argument("--keep", type=Path)
     parser.add_argument("--page", type=lambda text: Path(text).resolve())
     parser.add_argument("--json", action="store_true")
     options = parser.parse_args()
     if options.hunts < 0 or options.runs < 1:
         parser.error("--hunts is a number from 0, and --runs one from 1")
-    if unknown := set(options.mode) - set(MODES):
-        parser.error(f"--mode has {min(unknown)}; expected some of {','.join(MODES)}")
 
     with tempfile.TemporaryDirectory() as scratch:
         assize = Assize(options.program, Path(scratch))
@@ -290,7 +258,7 @@ def main():
         if options.json:
             print(json.dumps(figures))
         else:
-            print_totals(figures)
+            print_speed(figures)
         if options.page:
             write_page(assize, results, options.page)
 

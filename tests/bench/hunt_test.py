@@ -54,38 +54,35 @@ class Benchmark(WithProgram):
 
     def keep(self, hunts):
         (self.folder / "kept").write_text("".join(
-            json.dumps(dict(bug=bug, mode=mode, seed=seed, cap=100, runs=runs, cpu_s=cpu_s,
-                            plan=None)) + "\n" for bug, mode, seed, runs, cpu_s in hunts))
+            json.dumps(dict(bug=EASY, cap=100, plan=None) | each) + "\n" for each in hunts))
+
+    def kept_median(self):
+        return json.loads(self.bench("--only", EASY, "--hunts=0").stdout)["bugs"][EASY]
 
     def test_a_hunt_is_kept_and_not_repeated_and_its_find_gets_into_the_page(self):
-        part = "--only", EASY, "--hunts=1", "--mode=none"
+        part = "--only", EASY, "--hunts=1"
         first = json.loads(self.bench(*part).stdout)
-        self.assertTrue(first["bugs"][EASY]["none"]["found"])
+        self.assertTrue(first["bugs"][EASY]["found"])
         self.assertEqual(json.loads(self.bench(*part, "--page", self.folder).stdout), first)
         self.assertIn(f"[plan](museum/{EASY}.toml)", hunt.page_in(self.folder).read_text())
         self.assertIn("# Shrunk in", (self.folder / "museum" / f"{EASY}.toml").read_text())
         self.assertIn("<svg", (self.folder / "pictures" / "museum" / f"{EASY}.svg").read_text())
 
     def test_a_hunt_without_a_find_counts_as_the_longest(self):
-        self.keep([(EASY, "none", 1, None, 1.0), (EASY, "none", 2, 7, 2.0),
-                   (EASY, "none", 3, 9, 3.0), (EASY, "draws", 1, None, 4.0)])
-        figures = json.loads(self.bench("--only", EASY, "--hunts=0", "--mode=none,draws").stdout)
-        self.assertEqual(figures["bugs"][EASY],
-                         {"none": {"hunts": 3, "found": True, "runs": 9, "cpu_s": 3.0},
-                          "draws": {"hunts": 1, "found": False, "runs": 100, "cpu_s": 4.0}})
+        missed = dict(seed=1, runs=None, cpu_s=1.0)
+        self.keep([missed, dict(seed=2, runs=7, cpu_s=2.0), dict(seed=3, runs=9, cpu_s=3.0)])
+        self.assertEqual(self.kept_median(), {"hunts": 3, "found": True, "runs": 9, "cpu_s": 3.0})
+        self.keep([missed])
+        self.assertEqual(self.kept_median(),
+                         {"hunts": 1, "found": False, "runs": 100, "cpu_s": 1.0})
 
-    def test_the_ten_bugs_that_the_plain_swarm_finds_last_have_their_own_ratio(self):
-        bugs = list(self.assize.museum())[:12]
-        self.keep([(bug, "none", 1, 1 + i, 4.0) for i, bug in enumerate(bugs)]
-                  + [(bug, "draws", 1, 1, [8.0, 2.0, 1.0][min(i, 2)])
-                     for i, bug in enumerate(bugs)])
-        figures = json.loads(self.bench("--hunts=0").stdout)
-        self.assertEqual(figures["ratios"]["draws"], {"hardest": 0.25, "worst_of_others": 2})
-        self.assertIsNone(figures["ratios"]["faults"]["hardest"])
+    def test_the_guided_hunts_of_an_earlier_file_are_left_out(self):
+        self.keep([dict(mode="none", seed=1, runs=7, cpu_s=2.0),
+                   dict(mode="draws", seed=1, runs=9, cpu_s=3.0)])
+        self.assertEqual(self.kept_median(), {"hunts": 1, "found": True, "runs": 7, "cpu_s": 2.0})
 
-    def test_an_invented_bug_an_unknown_mode_and_a_file_of_another_kind_are_refused(self):
+    def test_an_invented_bug_and_a_file_of_another_kind_are_refused(self):
         self.assertEqual(self.bench("--only=acknowledge_before_isr").returncode, 64)
-        self.assertIn("--mode has all", self.bench("--mode=none,all").stderr)
         (self.folder / "kept").write_text("text\n")
         self.assertIn("expected a file of earlier hunts", self.bench("--hunts=0").stderr)
 

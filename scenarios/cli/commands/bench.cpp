@@ -97,9 +97,8 @@ Command add_bench(CLI::App& line, const CommonOptions& common) {
     pass_on("--only", "NAME[,NAME]",
             "Parts of the benchmark: see docs/hunt.md, docs/performance.md");
     group = "Options of hunt";
-    pass_on("--hunts", "N", "For each bug and mode; default: 5");
+    pass_on("--hunts", "N", "For each bug; default: 5");
     pass_on("--runs", "N", "The most runs of a hunt; default: 10000");
-    pass_on("--mode", "NAME[,NAME]", "Values of --guidance; default: none,faults,moments,draws");
     pass_on("--keep", "FILE", "Add each hunt to this file, and skip those that it has");
     pass_on("--page", "DIR", "Write museum.md with its plans and pictures there");
     group = "Options of scale";

@@ -23,7 +23,6 @@
 #include "scenarios/cli/output/hunt_report.h"
 #include "scenarios/cli/output/print_error.h"
 #include "scenarios/cli/output/progress.h"
-#include "scenarios/hunt/guidance/pool_file.h"
 
 namespace assize::scenarios {
 
@@ -56,11 +55,6 @@ ExitCode lead_hunt(const HuntSettings& settings, HuntOptions options, const Comm
     };
     write_so_far({.seed = options.seed, .parts = {{options.command, options.shard}}});
     print_head(settings, options, common);
-    // The hunt replaces the pool of its corpus, but the command that repeats it needs the old one.
-    if (!options.first_pool_file.empty()) {
-        const auto written = write_pool(options.first_pool_file, {options.first_pool});
-        if (!written) return print_error(ExitCode::kCannotWrite, written.error());
-    }
 
     const InterruptGuard interrupt_guard;
     HuntResult result;

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -15,7 +14,6 @@
 #include "scenarios/cli/output/hunt_files.h"
 #include "scenarios/cli/output/hunt_output.h"
 #include "scenarios/cli/output/print_error.h"
-#include "scenarios/hunt/guidance/pool_file.h"
 #include "scenarios/hunt/results/corpus.h"
 #include "scenarios/hunt/results/hunt_json.h"
 
@@ -45,11 +43,6 @@ sim::Result<HuntResult, LoadError> read_part(const fs::path& path) {
         const fs::path here = file.parent_path() / "corpus" / place_in_corpus(kind.failure);
         if (fs::exists(here, ignored)) kind.plan_file = here.string();
     }
-    for (HuntPart& each : part->parts) {
-        const fs::path here =
-            file.parent_path() / "corpus" / "pool" / fs::path(each.pool).filename();
-        if (fs::is_regular_file(here, ignored)) each.pool = here.string();
-    }
     return std::move(*part);
 }
 
@@ -65,22 +58,6 @@ std::optional<std::string> take_plan(FailureKind& kind, const fs::path& corpus) 
     if (error) return fmt::format("cannot copy {}: {}", kind.plan_file, error.message());
     kind.plan_file = to.string();
     return std::nullopt;
-}
-
-/// Writes the best plans of the pools of all parts into the merged corpus. A part whose pool is
-/// lost only gives none.
-void take_pools(HuntResult& merged, const fs::path& corpus) {
-    std::map<fs::path, std::vector<std::vector<Recipe>>> pools;
-    for (HuntPart& part : merged.parts) {
-        const auto pool = read_pool(part.pool);
-        if (!pool) continue;
-        part.pool = (corpus / "pool" / fs::path(part.pool).filename()).string();
-        pools[part.pool].push_back(pool->recipes);
-    }
-    for (const auto& [path, parts] : pools) {
-        if (auto written = write_pool(path, parts); !written)
-            merged.errors.push_back(written.error());
-    }
 }
 
 bool has_same_seeds(const HuntResult& one, const HuntResult& other) {
@@ -107,7 +84,6 @@ ExitCode run_merge(const MergeOptions& options, const CommonOptions& common) {
         auto error = take_plan(kind, fs::path(options.out) / "corpus");
         if (error) merged->errors.push_back(std::move(*error));
     }
-    take_pools(*merged, fs::path(options.out) / "corpus");
     return end_hunt(std::move(*merged), {.all_probes = options.all_probes, .all_parts = true},
                     HuntFiles(options.out, options.junit), common);
 }

@@ -83,21 +83,15 @@ sim::Result<HuntedFile, LoadError> read_hunted(const std::string& path, const Hu
 }
 
 PlanSource swarm_source(const PlanChoice& swarm) {
-    return {
-        .plan =
-            [swarm](std::uint64_t seed) {
-                PlanChoice choice = swarm;
-                choice.seed = seed;
-                return *draw_chosen(choice);
-            },
-        .reproduce = [swarm](std::uint64_t seed) { return command_for(swarm, seed); },
-        .file = [](std::uint64_t) { return std::string(); },
-        .mutated =
-            [swarm](const std::vector<Mutation>& mutations) {
-                PlanChoice choice = swarm;
-                choice.settings.push_back(std::string(kMutationsKey) + "=" + to_string(mutations));
-                return swarm_source(choice);
-            }};
+    return {.plan =
+                [swarm](std::uint64_t seed) {
+                    PlanChoice choice = swarm;
+                    choice.seed = seed;
+                    return *draw_chosen(choice);
+                },
+            .reproduce = [swarm](std::uint64_t seed) { return command_for(swarm, seed); },
+            .file = [](std::uint64_t) { return std::string(); },
+            .has_growth = true};
 }
 
 }  // namespace

@@ -2,7 +2,6 @@
 
 #include <fmt/format.h>
 
-#include <algorithm>
 #include <optional>
 #include <set>
 #include <utility>
@@ -18,7 +17,6 @@
 #include "scenarios/cli/output/hunt_output.h"
 #include "scenarios/cli/output/print_error.h"
 #include "scenarios/format/units.h"
-#include "scenarios/hunt/guidance/pool_file.h"
 #include "scenarios/os/cores.h"
 #include "scenarios/os/stopwatch.h"
 #include "scenarios/os/subprocess.h"
@@ -100,15 +98,14 @@ std::optional<LoadError> take_shard(const std::string& text, Shard& shard) {
     return invalid_option(fmt::format("--shard is '{}'; it is a part such as 2/4", text));
 }
 
-std::string command_without_limits(const HuntSettings& settings, const HuntOptions& options) {
+std::string command_without_limits(const HuntSettings& settings, std::uint64_t seed) {
     std::string command = "assize hunt";
     for (const std::string& path : settings.paths) command += " " + for_shell(path);
-    command += " --seed " + seed_text(options.seed);
+    command += " --seed " + seed_text(seed);
     command += set_options({.path = settings.paths.empty() ? kSwarmPath : settings.paths.front(),
                             .settings = settings.settings});
     if (settings.broker_config) command += " --broker-config " + for_shell(*settings.broker_config);
     if (!settings.bug.empty()) command += " --bug " + settings.bug;
-    if (options.guidance) command += " --guidance " + settings.guidance;
     return command + policy_options(settings.caveats, settings.strict);
 }
 
@@ -140,43 +137,6 @@ std::optional<LoadError> take_open_plans(const HuntChoice& choice, HuntOptions& 
         if (each.plan.cluster.bug != choice.bug) continue;
         options.open_plans.emplace(each.failure.signature, std::filesystem::path(each.path).stem());
     }
-    return std::nullopt;
-}
-
-std::optional<LoadError> take_guidance(const HuntSettings& settings, HuntOptions& options) {
-    if (settings.guidance.empty() || settings.guidance == "none") {
-        if (settings.pool.empty()) return std::nullopt;
-        return invalid_option("--pool needs --guidance faults, moments or draws");
-    }
-    const auto* design = std::ranges::find(kGuideDesigns, settings.guidance, &GuideDesign::name);
-    if (design == kGuideDesigns.end()) {
-        return invalid_option(fmt::format(
-            "--guidance is '{}'; it is none, faults, moments or draws", settings.guidance));
-    }
-    if (!settings.paths.empty()) {
-        return invalid_option("--guidance mutates plans of the swarm; it takes no scenario");
-    }
-    options.guidance = *design;
-    return std::nullopt;
-}
-
-/// The default corpus gives no first pool, so that the same command is the same hunt.
-/// Requires: `options` has its source, its guidance and `keep_in`.
-std::optional<LoadError> take_pool(const HuntSettings& settings, HuntOptions& options) {
-    if (!options.guidance) return std::nullopt;
-    const std::string swarm = options.source.reproduce(0);
-    options.pool_file = pool_in_corpus(options.keep_in, swarm).string();
-    std::filesystem::path path = settings.pool;
-    if (std::error_code ignored; path.empty()) {
-        path = pool_in_corpus(settings.corpus, swarm);
-        if (settings.corpus.empty() || !std::filesystem::exists(path, ignored)) return std::nullopt;
-    }
-    auto pool = read_pool(path);
-    if (!pool) return LoadError{ExitCode::kBadInput, std::move(pool.error())};
-    if (!pool->damage.empty()) print_error(ExitCode::kBadInput, pool->damage);
-    options.first_pool = std::move(pool->recipes);
-    if (options.first_pool.empty()) return std::nullopt;
-    options.first_pool_file = (settings.folder(options.shard) / "first_pool.txt").string();
     return std::nullopt;
 }
 
@@ -224,11 +184,6 @@ void add_hunt_settings(CLI::App& parser, HuntSettings& settings) {
     add("--corpus", settings.corpus,
         "Plans that are run first; new failures are kept there; default: OUT/corpus", "DIR");
     add("--new-to", settings.new_to, "Keep new failures there instead", "DIR");
-    add("--guidance", settings.guidance,
-        "Mutate plans that reached something new: none (default), faults, moments or draws",
-        "NAME");
-    add("--pool", settings.pool, "The plans to begin to mutate; default: the pool of --corpus",
-        "FILE");
     add("--junit", settings.junit, "Write a JUnit file", "FILE");
     add("--bug,--variant", settings.bug, "Plant a historical bug: assize list variants", "NAME");
     add_set(parser, settings.settings);
@@ -247,7 +202,6 @@ sim::Result<HuntOptions, LoadError> hunt_options(const HuntSettings& settings) {
                       .caveats = settings.caveats,
                       .strict = settings.strict};
     if (auto wrong = take_limits(settings, options)) return sim::Failure(std::move(*wrong));
-    if (auto wrong = take_guidance(settings, options)) return sim::Failure(std::move(*wrong));
     if (!settings.bug.empty()) {
         const auto bug = parse_bug(settings.bug);
         if (!bug) return sim::Failure(invalid_option(bug.error()));
@@ -256,7 +210,7 @@ sim::Result<HuntOptions, LoadError> hunt_options(const HuntSettings& settings) {
     auto source = plan_source(choice);
     if (!source) return sim::Failure(std::move(source.error()));
     options.source = std::move(*source);
-    options.command = command_without_limits(settings, options);
+    options.command = command_without_limits(settings, options.seed);
     options.git = build_info().git_revision;
     if (!settings.no_shrink) options.shrink = shrink;
     options.of_run.judged = settings.strict ? Judged::kAll : Judged::kUnexpected;
@@ -273,7 +227,6 @@ sim::Result<HuntOptions, LoadError> hunt_options(const HuntSettings& settings) {
     options.corpus = std::move(*corpus_entry);
     select_from_corpus(settings, options);
     options.keep_in = settings.new_to.empty() ? corpus : settings.new_to;
-    if (auto wrong = take_pool(settings, options)) return sim::Failure(std::move(*wrong));
     return options;
 }
 

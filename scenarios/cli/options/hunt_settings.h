@@ -24,8 +24,6 @@ struct HuntSettings {
     std::string out;
     std::string corpus;
     std::string new_to;
-    std::string guidance;
-    std::string pool;
     std::string junit;
     std::string bug;
     std::vector<std::string> settings;

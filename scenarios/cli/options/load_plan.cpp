@@ -13,7 +13,6 @@
 #include "scenarios/format/read_scenario.h"
 #include "scenarios/format/units.h"
 #include "scenarios/generate/swarm/swarm.h"
-#include "scenarios/hunt/guidance/mutation.h"
 #include "scenarios/os/input_file.h"
 #include "scenarios/os/subprocess.h"
 #include "scenarios/plan/caveat_names.h"
@@ -28,8 +27,7 @@ LoadError bad_input(std::string why) {
 }
 
 /// Applies "phases.faults=20s" or "features.bad_disks=40%". Returns what was expected instead.
-std::optional<std::string> apply_setting(std::string_view setting, SwarmSettings& swarm,
-                                         Recipe& recipe) {
+std::optional<std::string> apply_setting(std::string_view setting, SwarmSettings& swarm) {
     constexpr std::string_view kFeature = "features.";
     const std::string_view key = setting.substr(0, setting.find('='));
     const std::string_view value = setting.substr(std::min(key.size() + 1, setting.size()));
@@ -51,13 +49,6 @@ std::optional<std::string> apply_setting(std::string_view setting, SwarmSettings
     if (key == "cluster.first_broker_id") {
         if (value != "0" && value != "1") return "expected 0 or 1";
         swarm.first_broker_id = value == "0" ? 0 : 1;
-        return std::nullopt;
-    }
-    if (key == kMutationsKey) {
-        const auto mutations = parse_mutations(value);
-        if (!mutations)
-            return "expected the mutations that a hunt printed, such as add:7:1500000:2";
-        recipe.mutations = *mutations;
         return std::nullopt;
     }
     if (!key.starts_with(kFeature)) {
@@ -101,16 +92,15 @@ sim::Result<Plan, LoadError> draw_chosen(const PlanChoice& choice) {
             LoadError{ExitCode::kUsage, "--broker-config needs a scenario: the swarm is drawn"});
     }
     SwarmSettings swarm{.bug = choice.bug};
-    Recipe recipe{.seed = choice.seed.value_or(1)};
     for (const std::string& setting : choice.settings) {
-        if (const auto expected = apply_setting(setting, swarm, recipe)) {
+        if (const auto expected = apply_setting(setting, swarm)) {
             Secrets secrets;
             const std::string shown = file::without_passwords(setting, secrets);
             return sim::Failure(
                 LoadError{ExitCode::kUsage, fmt::format("--set {}: {}", shown, *expected)});
         }
     }
-    return with_bug(mutated_plan(recipe, swarm), choice.bug);
+    return with_bug(draw_plan(choice.seed.value_or(1), swarm), choice.bug);
 }
 
 sim::Result<Plan, LoadError> with_bug(Plan plan, std::optional<model::PlantedBug> bug) {

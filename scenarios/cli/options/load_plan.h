@@ -17,8 +17,6 @@ namespace assize::scenarios {
 
 /// Stands for the default swarm of `assize hunt` instead of a path: its seeds can be run alone.
 inline constexpr const char* kSwarmPath = "swarm";
-/// The setting of the swarm that repeats a mutated run of a hunt.
-inline constexpr std::string_view kMutationsKey = "mutations";
 
 /// The plan selected by the command line.
 struct PlanChoice {

@@ -72,7 +72,7 @@ private:
     void write_growth() {
         std::vector<std::string> points;
         for (const GrowthPoint& each : result_.growth) {
-            points.push_back(fmt::format("[{},{},{}]", each.runs, each.features, each.pool));
+            points.push_back(fmt::format("[{},{}]", each.runs, each.features));
         }
         std::vector<std::int64_t> failures;
         for (const FailureKind& kind : result_.kinds) {
@@ -112,10 +112,9 @@ private:
             id, title, column);
     }
 
-    /// Ends a row with a run that shows it: its command, or its seed if the command is empty.
-    void end_row(const std::string& command, std::uint64_t seed) {
-        if (command.empty()) put(R"(<div class="quiet">first with seed {}</div>)", seed_text(seed));
-        if (!command.empty()) write_command(command);
+    /// Ends a row with a run that shows it.
+    void end_row(std::uint64_t seed) {
+        put(R"(<div class="quiet">first with seed {}</div>)", seed_text(seed));
         put("</td></tr>\n");
     }
 
@@ -129,9 +128,7 @@ private:
                 R"(<div class="quiet">reference: {}</div>)",
                 reports::grouped(result_.caveats.at(id)), reports::caveat_label(*each),
                 each->summary, each->reference);
-            const bool has_seed = result_.caveat_seeds.contains(id);
-            end_row(has_seed ? "" : result_.caveat_commands.at(id),
-                    has_seed ? result_.caveat_seeds.at(id) : 0);
+            end_row(result_.caveat_seeds.at(id));
         }
         put("</tbody></table></section>\n");
     }
@@ -143,7 +140,7 @@ private:
             put(R"(<tr><td class="number">{}</td><td><b>{}</b>)", reports::grouped(open.runs),
                 reason);
             if (!reason.ends_with(open.why)) put("<div>{}</div>", open.why);
-            end_row(open.reproduce, open.seed);
+            end_row(open.seed);
         }
         put("</tbody></table></section>\n");
     }

@@ -40,10 +40,9 @@ public:
     void write_numbers() {
         write({hunt_words::runs_line(result_)});
         for (const auto& [reason, open] : result_.open) {
-            const bool has_seed = open.reproduce.empty();
-            write("open", fmt::format("{} {}, first with{}", hunt_words::many(open.runs, "run"),
-                                      reason, has_seed ? " seed " + seed_text(open.seed) : ":"));
-            if (!has_seed) write_command("", open.reproduce);
+            write("open",
+                  fmt::format("{} {}, first with seed {}", hunt_words::many(open.runs, "run"),
+                              reason, seed_text(open.seed)));
         }
         write(hunt_words::loss_lines(result_));
         write_caveats();
@@ -58,11 +57,9 @@ public:
         if (!met.empty()) row("caveats", "kind", "runs", "first seed", "id");
         for (const checkers::CaveatInfo* each : met) {
             const std::string id(each->id);
-            const bool has_seed = result_.caveat_seeds.contains(id);
             row("", each->is_open() ? "open" : to_string(each->kind),
-                reports::grouped(result_.caveats.at(id)),
-                has_seed ? seed_text(result_.caveat_seeds.at(id)) : "mutated", id);
-            if (!has_seed) write_command("", "  " + result_.caveat_commands.at(id));
+                reports::grouped(result_.caveats.at(id)), seed_text(result_.caveat_seeds.at(id)),
+                id);
         }
     }
 
@@ -111,11 +108,10 @@ std::string hunt_report(const HuntResult& result, const std::string& page, repor
 std::string hunt_progress(const HuntResult& result) {
     using hunt_words::many;
     const std::int64_t ms = std::max<std::int64_t>(result.wall_ns / 1'000'000, 1);
-    const GrowthPoint now = result.growth.empty() ? GrowthPoint{} : result.growth.back();
-    return fmt::format("{}, {}/s, {} of failure, {}{}", many(result.runs, "run"),
-                       result.runs * 1000 / ms, many(std::ssize(result.kinds), "kind"),
-                       many(now.features, "feature"),
-                       now.pool > 0 ? ", pool of " + reports::grouped(now.pool) : "");
+    const std::string features =
+        result.growth.empty() ? "" : ", " + many(result.growth.back().features, "feature");
+    return fmt::format("{}, {}/s, {} of failure{}", many(result.runs, "run"),
+                       result.runs * 1000 / ms, many(std::ssize(result.kinds), "kind"), features);
 }
 
 std::string github_annotations(const HuntResult& result) {

@@ -49,7 +49,6 @@ std::string growth_of(const HuntResult& result) {
                             reports::grouped(last.features - half->features),
                             reports::grouped(half->runs));
     }
-    if (last.pool > 0) text += fmt::format("; {} in the pool", many(last.pool, "plan"));
     return result.parts.size() > 1 ? text + " (of the part with the most features)" : text;
 }
 
@@ -100,10 +99,8 @@ Line runs_line(const HuntResult& result) {
                                  : result.runs_with_loss == 0
                                      ? "no failure"
                                      : "losses, but none that fails the hunt (see --strict)";
-    return {"runs",
-            fmt::format("{}{}, {} a second; {}", many(result.runs - result.mutated, "seed"),
-                        result.mutated > 0 ? " and " + many(result.mutated, "mutated plan") : "",
-                        reports::grouped(result.runs * 1000 / ms), failures)};
+    return {"runs", fmt::format("{}, {} a second; {}", many(result.runs, "seed"),
+                                reports::grouped(result.runs * 1000 / ms), failures)};
 }
 
 std::vector<Line> loss_lines(const HuntResult& result) {
@@ -169,9 +166,7 @@ std::vector<const checkers::CaveatInfo*> caveats_met(const HuntResult& result) {
     std::vector<const checkers::CaveatInfo*> met = checkers::list_caveats();
     std::erase_if(met, [&](const checkers::CaveatInfo* each) {
         const std::string id(each->id);
-        const bool has_run =
-            result.caveat_seeds.contains(id) || result.caveat_commands.contains(id);
-        return !has_run || !result.caveats.contains(id);
+        return !result.caveat_seeds.contains(id) || !result.caveats.contains(id);
     });
     sim::stable_sort(met, reports::is_more_urgent);
     return met;

@@ -25,18 +25,7 @@ public:
 
     /// Returns the child stream with that name. Children of a Source share it.
     Draws split(std::string_view name) const {
-        if (source_) return *this;
-        Draws child(random_.split(name));
-        for (const auto& [path, other] : replaced_) {
-            if (path.substr(0, path.find('/')) != name) continue;
-            if (path == name) child = Draws(other.split(name));
-            if (path != name) child.replace(path.substr(name.size() + 1), other.split(name));
-        }
-        return child;
-    }
-    /// Takes a child stream, "faults", or one of its children, "faults/episode", from `other`.
-    void replace(const std::string& path, const sim::Random& other) {
-        replaced_.emplace_back(path, other);
+        return source_ ? *this : Draws(random_.split(name));
     }
 
     bool happens(sim::Chance chance) {
@@ -87,7 +76,6 @@ private:
 
     sim::Random random_;
     Source source_ = nullptr;
-    std::vector<std::pair<std::string, sim::Random>> replaced_;
 };
 
 }  // namespace assize::scenarios

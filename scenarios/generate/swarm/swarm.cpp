@@ -18,7 +18,7 @@ std::int32_t draw_zookeepers(const SwarmSettings& settings, Draws draws) {
 }  // namespace
 
 Scenario draw_swarm(std::uint64_t seed, const SwarmSettings& settings) {
-    return draw_swarm(seed, settings, Draws(swarm_stream(seed)));
+    return draw_swarm(seed, settings, Draws(sim::Random(seed).split("swarm")));
 }
 
 Scenario draw_swarm(std::uint64_t seed, const SwarmSettings& settings, const Draws& source) {

@@ -27,11 +27,6 @@ struct SwarmSettings {
     std::int32_t first_broker_id = 1;  // 0 or 1.
 };
 
-/// Returns the stream from which draw_swarm() takes the choices of a seed.
-inline sim::Random swarm_stream(std::uint64_t seed) {
-    return sim::Random(seed).split("swarm");
-}
-
 /// Draws a random scenario: topology, configuration, topics, clients and kinds of faults. Each seed
 /// uses only some of the features, and each of them with another intensity ("swarm testing",
 /// Groce et al. 2012), because a run that does everything at once reaches few rare states.

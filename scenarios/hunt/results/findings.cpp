@@ -13,12 +13,11 @@ namespace assize::scenarios {
 
 namespace {
 
-void count_run(FailureKind& kind, std::optional<std::uint64_t> seed) {
+void add_seed(FailureKind& kind, std::uint64_t seed) {
     ++kind.runs;
-    if (!seed) return;
-    const auto at = std::ranges::lower_bound(kind.seeds, *seed);
-    if (at != kind.seeds.end() && *at == *seed) return;
-    kind.seeds.insert(at, *seed);
+    const auto at = std::ranges::lower_bound(kind.seeds, seed);
+    if (at != kind.seeds.end() && *at == seed) return;
+    kind.seeds.insert(at, seed);
     if (kind.seeds.size() > kSeedsOfKind) kind.seeds.pop_back();
 }
 
@@ -43,52 +42,25 @@ Failure difference(const Outcome& first, const Outcome& second) {
 
 Findings::Findings(const HuntOptions& options) : options_(options) {
     result_.seed = options.seed;
-    result_.parts = {{.command = options.command,
-                      .shard = options.shard,
-                      .is_guided = options.guidance.has_value(),
-                      .first_pool = options.first_pool_file}};
+    result_.parts = {{.command = options.command, .shard = options.shard}};
 }
 
-Findings::RunOrigin Findings::origin_of(const Recipe& recipe) const {
-    const PlanSource& source = options_.source;
-    return {.plan = [&source, recipe] { return source.plan_of(recipe); },
-            .reproduce = [&source, recipe] { return source.command_of(recipe); },
-            .seed = recipe.mutations.empty() ? std::optional(recipe.seed) : std::nullopt};
-}
-
-Findings::RunOrigin Findings::origin_of(const CorpusEntry& corpus_entry) const {
-    const std::string command =
-        "assize replay " + corpus_entry.path +
-        policy_options(options_.of_run.caveats, options_.of_run.judged == Judged::kAll);
-    return {.plan = [&corpus_entry] { return corpus_entry.plan; },
-            .reproduce = [command] { return command; },
-            .seed = std::nullopt};
-}
-
-void Findings::add_fresh(std::uint64_t place, const Recipe& recipe, const Outcome& outcome) {
-    const RunOrigin origin = origin_of(recipe);
-    if (!origin.seed) ++result_.mutated;
+void Findings::add_fresh(std::uint64_t seed, const Outcome& outcome) {
     result_.parts.front().runs = ++result_.runs;
     ++result_.endings[std::string(to_string(outcome.ending))];
-    result_.trace_hash ^= hash_of_run(place, outcome.trace_hash);
+    result_.trace_hash ^= hash_of_run(seed, outcome.trace_hash);
     result_.events += static_cast<std::int64_t>(outcome.stats.events);
     result_.virtual_time += outcome.stats.virtual_time;
     for (const std::string& probe : outcome.probes) {
         if (++result_.probes[probe] == 1) result_.last_new_run = result_.runs;
     }
-    for (const std::string& id : outcome.caveats) {
-        add_caveat_runs(result_, id, 1, origin.seed);
-        if (origin.seed || result_.caveat_commands.contains(id)) continue;
-        result_.caveat_commands[id] = origin.reproduce();
-    }
+    growth_.add(outcome.features, result_.growth);
+    for (const std::string& id : outcome.caveats) add_caveat_runs(result_, id, 1, seed);
     if (outcome.has_unscoped_caveat) ++result_.runs_with_unscoped_caveat;
-    if (outcome.run_impact.lost > 0) {
-        add_loss_runs(result_, 1,
-                      origin.seed ? std::vector{*origin.seed} : std::vector<std::uint64_t>());
-    }
+    if (outcome.run_impact.lost > 0) add_loss_runs(result_, 1, {seed});
     if (outcome.failures.empty()) {
         if (outcome.ending != Outcome::Ending::kHeld || !outcome.why.empty())
-            add_open(origin, outcome);
+            add_open(seed, outcome);
         return;
     }
     const Failure& failure = outcome.failures.front();
@@ -98,22 +70,21 @@ void Findings::add_fresh(std::uint64_t place, const Recipe& recipe, const Outcom
         const CorpusEntry* corpus_entry = find_open(options_.corpus, failure);
         if (corpus_entry) kind = &add_known(*corpus_entry, failure, outcome);
     }
-    if (!kind) kind = &add_kind(failure, origin, outcome);
+    if (!kind) kind = &add_kind(failure, options_.source.plan(seed), nullptr, outcome);
     const auto shortest = shortest_.find(failure.signature);
     if (shortest != shortest_.end() && outcome.stats.events < shortest->second.events) {
-        shortest->second = {origin.plan(), outcome.stats.events};
+        shortest->second = {options_.source.plan(seed), outcome.stats.events};
     }
-    if (kind->scenario.empty()) kind->scenario = options_.source.file(recipe.seed);
-    count_run(*kind, origin.seed);
+    if (kind->scenario.empty()) kind->scenario = options_.source.file(seed);
+    add_seed(*kind, seed);
     if (kind->runs == 1) report();
 }
 
-void Findings::add_open(const RunOrigin& origin, const Outcome& outcome) {
+void Findings::add_open(std::uint64_t seed, const Outcome& outcome) {
     const std::string reason = outcome.why.substr(0, outcome.why.find(": "));
     OpenRuns& open = result_.open[fmt::format("{}: {}", to_string(outcome.ending), reason)];
     if (++open.runs == 1) {
-        open.seed = origin.seed.value_or(0);
-        if (!origin.seed) open.reproduce = origin.reproduce();
+        open.seed = seed;
         open.why = outcome.why;
     }
 }
@@ -131,7 +102,7 @@ void Findings::add_replayed(const CorpusEntry& corpus_entry, const Outcome& outc
         add_known(corpus_entry, failure, outcome);
         return;
     }
-    add_kind(failure, origin_of(corpus_entry), outcome);
+    add_kind(failure, corpus_entry.plan, &corpus_entry, outcome);
     report();
 }
 
@@ -140,7 +111,7 @@ FailureKind& Findings::add_known(const CorpusEntry& corpus_entry, const Failure&
     return result_.kinds.emplace_back(
         FailureKind{.failure = failure,
                     .trace_hash = outcome.trace_hash,
-                    .reproduce = origin_of(corpus_entry).reproduce(),
+                    .reproduce = replay_command(corpus_entry),
                     .plan_file = corpus_entry.path,
                     .was_known = true,
                     .faults = corpus_entry.plan.faults.size(),
@@ -150,12 +121,16 @@ FailureKind& Findings::add_known(const CorpusEntry& corpus_entry, const Failure&
                     .fault_lines = fault_lines_of(corpus_entry.plan)});
 }
 
-void Findings::add_difference(const RunOrigin& origin, const Outcome& first,
+void Findings::add_difference(const Plan& plan, const CorpusEntry* replayed, const Outcome& first,
                               const Outcome& second) {
     const Failure failure = difference(first, second);
     FailureKind* kind = find_kind(result_.kinds, failure);
-    if (!kind) kind = &add_kind(failure, origin, first);
-    count_run(*kind, origin.seed);
+    if (!kind) kind = &add_kind(failure, plan, replayed, first);
+    if (replayed) {
+        ++kind->runs;
+    } else {
+        add_seed(*kind, plan.seed);
+    }
     if (kind->runs == 1) report();
 }
 
@@ -164,12 +139,13 @@ void Findings::report() const {
 }
 
 /// Keeps the plan in the corpus at once: the hunt can end at any time.
-FailureKind& Findings::add_kind(const Failure& failure, const RunOrigin& origin,
-                                const Outcome& outcome) {
-    const Plan plan = origin.plan();
+FailureKind& Findings::add_kind(const Failure& failure, const Plan& plan,
+                                const CorpusEntry* replayed, const Outcome& outcome) {
+    const std::string command =
+        replayed ? replay_command(*replayed) : options_.source.reproduce(plan.seed);
     FailureKind& kind = result_.kinds.emplace_back(FailureKind{.failure = failure,
                                                                .trace_hash = outcome.trace_hash,
-                                                               .reproduce = origin.reproduce(),
+                                                               .reproduce = command,
                                                                .faults = plan.faults.size(),
                                                                .faults_found = plan.faults.size(),
                                                                .open_plan = open_plan_of(failure),
@@ -179,7 +155,7 @@ FailureKind& Findings::add_kind(const Failure& failure, const RunOrigin& origin,
     }
     result_.last_new_run = result_.runs;
     shortest_.emplace(failure.signature, FailedRun{plan, outcome.stats.events});
-    keep_plan(kind, plan, found_with(kind));
+    keep_plan(kind, plan, origin_of(kind));
     return kind;
 }
 
@@ -188,11 +164,16 @@ std::string Findings::open_plan_of(const Failure& failure) const {
     return found == options_.open_plans.end() ? "" : found->second;
 }
 
-std::string Findings::found_with(const FailureKind& kind) const {
+std::string Findings::replay_command(const CorpusEntry& corpus_entry) const {
+    return "assize replay " + corpus_entry.path +
+           policy_options(options_.of_run.caveats, options_.of_run.judged == Judged::kAll);
+}
+
+std::string Findings::origin_of(const FailureKind& kind) const {
     return fmt::format("found by assize {} with: {}", options_.git, kind.reproduce);
 }
 
-/// A failure that cannot be written is not lost: the result has its command.
+/// A failure that cannot be written is not lost: the result has its seed.
 void Findings::keep_plan(FailureKind& kind, const Plan& plan, const std::string& note) {
     if (kind.failure.signature.ends_with(kNotAsExpected)) return;  // The scenario has it all.
     const auto corpus_entry = keep(options_.keep_in, plan, kind.failure, note);
@@ -211,7 +192,7 @@ void Findings::add_shrunk(std::size_t index, const Shrunk& shrunk) {
     kind.faults = shrunk.plan.faults.size();
     kind.fault_lines = fault_lines_of(shrunk.plan);
     kind.shrink_runs = shrunk.tries;
-    keep_plan(kind, shrunk.plan, found_with(kind) + "\n" + note_of(shrunk, original));
+    keep_plan(kind, shrunk.plan, origin_of(kind) + "\n" + note_of(shrunk, original));
     report();
 }
 

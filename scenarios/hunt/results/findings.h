@@ -1,14 +1,13 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
 #include <map>
-#include <optional>
 #include <string>
 #include <vector>
 
 #include "scenarios/hunt/hunt.h"
 #include "scenarios/hunt/outcome.h"
+#include "scenarios/hunt/results/growth.h"
 #include "scenarios/hunt/results/hunt_result.h"
 
 namespace assize::scenarios {
@@ -16,25 +15,15 @@ namespace assize::scenarios {
 /// Collects the outcomes of a hunt, and keeps the plan of each new kind of failure.
 class Findings {
 public:
-    /// The plan of a run, and the ways to repeat it.
-    struct RunOrigin {
-        std::function<Plan()> plan;
-        std::function<std::string()> reproduce;  // Returns the command.
-        std::optional<std::uint64_t> seed;       // None: no seed alone gives the plan.
-    };
-
     /// Requires: `options` outlives this.
     explicit Findings(const HuntOptions& options);
 
-    RunOrigin origin_of(const Recipe& recipe) const;
-    /// Requires: `corpus_entry` outlives the result.
-    RunOrigin origin_of(const CorpusEntry& corpus_entry) const;
-
-    /// `place` is the seed that the run would have had without guidance.
-    void add_fresh(std::uint64_t place, const Recipe& recipe, const Outcome& outcome);
+    void add_fresh(std::uint64_t seed, const Outcome& outcome);
     void add_replayed(const CorpusEntry& corpus_entry, const Outcome& outcome);
     /// Adds a run whose trace was another one when it was run again.
-    void add_difference(const RunOrigin& origin, const Outcome& first, const Outcome& second);
+    /// `replayed` is the source of the plan; null for a fresh seed.
+    void add_difference(const Plan& plan, const CorpusEntry* replayed, const Outcome& first,
+                        const Outcome& second);
     /// Replaces the plan of a kind by a smaller one.
     void add_shrunk(std::size_t kind, const Shrunk& shrunk);
 
@@ -54,17 +43,20 @@ private:
         std::uint64_t events;
     };
 
-    FailureKind& add_kind(const Failure& failure, const RunOrigin& origin, const Outcome& outcome);
+    FailureKind& add_kind(const Failure& failure, const Plan& plan, const CorpusEntry* replayed,
+                          const Outcome& outcome);
     FailureKind& add_known(const CorpusEntry& corpus_entry, const Failure& failure,
                            const Outcome& outcome);
     std::string open_plan_of(const Failure& failure) const;
-    std::string found_with(const FailureKind& kind) const;
+    std::string replay_command(const CorpusEntry& corpus_entry) const;
+    std::string origin_of(const FailureKind& kind) const;
     void keep_plan(FailureKind& kind, const Plan& plan, const std::string& note);
     void report() const;
-    void add_open(const RunOrigin& origin, const Outcome& outcome);
+    void add_open(std::uint64_t seed, const Outcome& outcome);
 
     const HuntOptions& options_;
     HuntResult result_;
+    GrowthCounter growth_;
     std::map<std::string, FailedRun> shortest_;  // Of new kinds, by signature.
 };
 

@@ -43,7 +43,6 @@ static void members(JsonMembers& json, OpenRuns& open) {
     json.required("runs", open.runs);
     json.required("seed", open.seed);
     json.required("why", open.why);
-    json.optional("reproduce", open.reproduce);
 }
 
 static void members(JsonMembers& json, SingleFault& fault) {
@@ -55,7 +54,6 @@ static void members(JsonMembers& json, SingleFault& fault) {
 static void members(JsonMembers& json, GrowthPoint& point) {
     json.required("runs", point.runs);
     json.required("features", point.features);
-    json.required("pool", point.pool);
 }
 
 static void members(JsonMembers& json, HuntPart& part) {
@@ -64,9 +62,6 @@ static void members(JsonMembers& json, HuntPart& part) {
     json.required("shards", part.shard.count);
     json.required("runs", part.runs);
     json.required("ended", part.has_ended);
-    json.optional("guided", part.is_guided);
-    json.optional("first_pool", part.first_pool);
-    json.optional("pool", part.pool);
 }
 
 static void members(JsonMembers& json, HuntResult& result) {
@@ -74,7 +69,6 @@ static void members(JsonMembers& json, HuntResult& result) {
     double runs_per_s = seconds > 0 ? static_cast<double>(result.runs) / seconds : 0;
     json.required("seed", result.seed);
     json.required("runs", result.runs);
-    json.optional("mutated", result.mutated);
     json.required("replayed", result.replayed);
     json.required("repeated", result.repeated);
     json.optional("runs_per_s", runs_per_s);
@@ -83,7 +77,6 @@ static void members(JsonMembers& json, HuntResult& result) {
     json.required("open", result.open);
     json.optional("caveats", result.caveats);
     json.optional("caveat_seeds", result.caveat_seeds);
-    json.optional("caveat_commands", result.caveat_commands);
     json.optional("runs_with_unscoped_caveat", result.runs_with_unscoped_caveat);
     json.optional("runs_with_loss", result.runs_with_loss);
     json.optional("loss_seeds", result.loss_seeds);

@@ -8,8 +8,6 @@
 #include <set>
 #include <utility>
 
-#include "scenarios/os/subprocess.h"
-
 namespace assize::scenarios {
 
 namespace {
@@ -21,7 +19,7 @@ std::string as_option(const Shard& shard) {
 /// Returns the value of --runs with which the part runs the same seeds.
 std::uint64_t runs_of_whole_hunt(const HuntPart& part) {
     if (part.runs == 0) return 0;
-    return part.shard.nth(static_cast<std::uint64_t>(part.runs - 1)) + 1;
+    return static_cast<std::uint64_t>(part.runs - 1) * part.shard.count + part.shard.index + 1;
 }
 
 }  // namespace
@@ -48,16 +46,10 @@ std::string gaps_in(const std::vector<HuntPart>& parts) {
 
 std::vector<std::string> commands_of(const std::vector<HuntPart>& parts) {
     std::map<std::string, std::uint64_t> runs;  // By command.
-    std::vector<std::string> commands;
     for (const HuntPart& part : parts) {
-        if (!part.is_guided) {
-            runs[part.command] = std::max(runs[part.command], runs_of_whole_hunt(part));
-            continue;
-        }
-        commands.push_back(fmt::format("{} --runs {}", part.command, runs_of_whole_hunt(part)));
-        if (part.shard.count > 1) commands.back() += " --shard " + as_option(part.shard);
-        if (!part.first_pool.empty()) commands.back() += " --pool " + for_shell(part.first_pool);
+        runs[part.command] = std::max(runs[part.command], runs_of_whole_hunt(part));
     }
+    std::vector<std::string> commands;
     for (const auto& [command, most] : runs) {
         commands.push_back(fmt::format("{} --runs {}", command, most));
         if (std::ranges::count(parts, command, &HuntPart::command) > 1) continue;

@@ -14,9 +14,6 @@ struct HuntPart {
     Shard shard = {};
     std::int64_t runs = 0;
     bool has_ended = false;  // False while it runs, and if it was killed.
-    bool is_guided = false;
-    std::string first_pool = {};  // A copy of the pool that it began with; empty: it had none.
-    std::string pool = {};        // The file of the pool that it ended with; likewise.
 
     bool has_seeds_of(const HuntPart& other) const {
         return command == other.command && shard == other.shard;
@@ -26,8 +23,7 @@ struct HuntPart {
 /// Returns the shards that are missing or have not ended, in words. Empty if there are none.
 std::string gaps_in(const std::vector<HuntPart>& parts);
 
-/// Returns the commands that run all seeds of the parts again: one for each hunt, or for each
-/// shard of a guided hunt, because a shard mutates only its own plans.
+/// Returns the commands that run all seeds of the parts again: one for each hunt.
 std::vector<std::string> commands_of(const std::vector<HuntPart>& parts);
 
 }  // namespace assize::scenarios

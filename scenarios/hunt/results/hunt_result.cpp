@@ -33,11 +33,10 @@ FailureKind* find_kind(std::vector<FailureKind>& kinds, const Failure& failure) 
 }
 
 void add_caveat_runs(HuntResult& into, const std::string& id, std::int64_t runs,
-                     std::optional<std::uint64_t> seed) {
+                     std::uint64_t seed) {
     into.caveats[id] += runs;
-    if (!seed) return;
-    std::uint64_t& lowest = into.caveat_seeds.try_emplace(id, *seed).first->second;
-    lowest = std::min(lowest, *seed);
+    std::uint64_t& lowest = into.caveat_seeds.try_emplace(id, seed).first->second;
+    lowest = std::min(lowest, seed);
 }
 
 void SingleFault::add(const SingleFault& more) {
@@ -55,22 +54,21 @@ void add_loss_runs(HuntResult& into, std::int64_t runs, const std::vector<std::u
 
 void merge(HuntResult& into, const HuntResult& part) {
     into.runs += part.runs;
-    into.mutated += part.mutated;
     into.replayed += part.replayed;
     into.repeated += part.repeated;
     add_counts(into.endings, part.endings);
     add_counts(into.corpus, part.corpus);
     add_counts(into.probes, part.probes);
-    add_counts(into.caveats, part.caveats);
-    for (const auto& [id, seed] : part.caveat_seeds) add_caveat_runs(into, id, 0, seed);
-    into.caveat_commands.insert(part.caveat_commands.begin(), part.caveat_commands.end());
+    for (const auto& [id, seed] : part.caveat_seeds) {
+        const auto runs = part.caveats.find(id);
+        if (runs != part.caveats.end()) add_caveat_runs(into, id, runs->second, seed);
+    }
     into.runs_with_unscoped_caveat += part.runs_with_unscoped_caveat;
     add_loss_runs(into, part.runs_with_loss, part.loss_seeds);
     for (const auto& [kind, runs] : part.single_faults) into.single_faults[kind].add(runs);
     for (const auto& [reason, open] : part.open) {
         OpenRuns& known = into.open[reason];
-        if (known.runs == 0)
-            known = {.seed = open.seed, .why = open.why, .reproduce = open.reproduce};
+        if (known.runs == 0) known = {.seed = open.seed, .why = open.why};
         known.runs += open.runs;
     }
     for (const FailureKind& kind : part.kinds) {

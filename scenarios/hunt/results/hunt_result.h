@@ -2,7 +2,6 @@
 
 #include <cstdint>
 #include <map>
-#include <optional>
 #include <string>
 #include <vector>
 
@@ -16,7 +15,7 @@ namespace assize::scenarios {
 struct FailureKind {
     Failure failure;                        // Of the first run, or of the shrunk plan.
     std::int64_t runs = 0;                  // The runs with fresh seeds that failed in this way.
-    std::vector<std::uint64_t> seeds = {};  // Of the first unmutated ones; sorted.
+    std::vector<std::uint64_t> seeds = {};  // Of the first of them, at most kSeedsOfKind, sorted.
     std::vector<std::string> also = {};     // Other properties that broke in the first run.
     std::uint64_t trace_hash = 0;           // Of the first run.
     std::string reproduce = {};             // The command that repeats the failure.
@@ -37,8 +36,6 @@ struct OpenRuns {
     std::int64_t runs = 0;
     std::uint64_t seed = 0;  // Of the first one.
     std::string why = {};    // The same.
-    /// The command of that run if its plan was mutated; `seed` does not repeat it then.
-    std::string reproduce = {};
 };
 
 /// Runs that had faults of one kind only.
@@ -51,18 +48,16 @@ struct SingleFault {
     void add(const SingleFault& more);
 };
 
-/// The progress of a hunt after so many runs, counted in the order in which they began.
+/// The progress of a hunt after so many runs, counted in the order in which they ended.
 struct GrowthPoint {
     std::int64_t runs = 0;
-    std::int64_t features = 0;  // Different ones so far: see guidance/novelty.h.
-    std::int64_t pool = 0;      // Plans in the pool; 0 without guidance.
+    std::int64_t features = 0;  // Different ones so far: see trace_features.h.
 };
 
 /// The result of a hunt, or of its part so far.
 struct HuntResult {
     std::uint64_t seed = 0;     // Of the first run.
     std::int64_t runs = 0;      // With fresh seeds.
-    std::int64_t mutated = 0;   // Those of `runs` whose plans were mutated. No seed repeats them.
     std::int64_t replayed = 0;  // Plans of the corpus.
     std::int64_t repeated = 0;  // Runs that were run again to compare their traces.
     std::map<std::string, std::int64_t> endings = {};  // Number of runs: "held", "violated" ...
@@ -71,9 +66,6 @@ struct HuntResult {
     std::map<std::string, OpenRuns> open = {};         // By ending and property.
     std::map<std::string, std::int64_t> caveats = {};  // Number of runs in which each was a cause.
     std::map<std::string, std::uint64_t> caveat_seeds = {};  // The lowest seed of those runs.
-    /// The command of one run for each caveat that mutated plans reached. A caveat that no other
-    /// plan reached is not in `caveat_seeds`.
-    std::map<std::string, std::string> caveat_commands = {};
     std::int64_t runs_with_unscoped_caveat = 0;
     std::int64_t runs_with_loss =
         0;  // Of acknowledged records, whether or not that broke a promise.
@@ -85,8 +77,7 @@ struct HuntResult {
     sim::Duration virtual_time = sim::Duration::zero();
     std::int64_t wall_ns = 0;
     std::int64_t last_new_run = 0;  // The run that first reached a probe or failed anew.
-    /// Ascending, at most some hundred points; the last one is the latest. Also without guidance,
-    /// but only for the swarm.
+    /// Ascending, at most some hundred points; the last one is the latest. Only for the swarm.
     std::vector<GrowthPoint> growth = {};
     std::vector<std::string> errors = {};  // Files that could not be written.
     bool interrupted = false;
@@ -96,10 +87,9 @@ struct HuntResult {
 /// Returns the kind with the signature of the failure; null if there is none.
 FailureKind* find_kind(std::vector<FailureKind>& kinds, const Failure& failure);
 
-/// Counts runs in which a caveat caused a violation. `seed` is the lowest of them; none if all
-/// were mutated.
+/// Counts runs in which a caveat caused a violation. `seed` is the lowest of them.
 void add_caveat_runs(HuntResult& into, const std::string& id, std::int64_t runs,
-                     std::optional<std::uint64_t> seed);
+                     std::uint64_t seed);
 
 inline constexpr std::size_t kLossSeeds = 32;
 /// Counts runs that lost acknowledged records. `seeds` are the lowest of them.

@@ -110,13 +110,9 @@ private:
 
     void receive() {
         std::uint64_t job = 0;
-        std::uint64_t size = 0;
-        if (!read_all(socket_, &job, sizeof job) || !read_all(socket_, &size, sizeof size))
-            _exit(0);
-        std::string recipe(size, ' ');
-        if (!read_all(socket_, recipe.data(), size)) _exit(0);
+        if (!read_all(socket_, &job, sizeof job)) _exit(0);
         clear_log();
-        plan_ = recipe.empty() ? jobs_.make_plan(job) : jobs_.plan_of_recipe(recipe);
+        plan_ = jobs_.make_plan(job);
     }
 
     void answer(const Outcome& outcome) {

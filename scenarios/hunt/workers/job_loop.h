@@ -2,7 +2,6 @@
 
 #include <cstdint>
 #include <functional>
-#include <string>
 
 #include "scenarios/hunt/attempt.h"
 #include "scenarios/plan/plan.h"
@@ -20,14 +19,12 @@ enum class RunStart : std::uint8_t {
 /// The jobs of a worker.
 struct WorkerJobs {
     std::function<Plan(std::uint64_t job)> make_plan;
-    std::function<Plan(const std::string& recipe)> plan_of_recipe = {};  // See JobPool::give().
     AttemptLimits limits = {};
     RunStart start = RunStart::kBeginning;
 };
 
-/// Reads jobs from the socket, each as its number, the size of its recipe and that recipe, and
-/// writes their outcomes to it. Ends this process when the socket is closed.
-/// Empties standard error, which is a file, before each job.
+/// Reads job numbers from the socket and writes their outcomes to it. Ends this process when the
+/// socket is closed. Empties standard error, which is a file, before each job.
 [[noreturn]] void run_job_loop(int socket, const WorkerJobs& jobs);
 
 }  // namespace assize::scenarios

@@ -3,7 +3,6 @@
 #include <cstdint>
 #include <functional>
 #include <optional>
-#include <string>
 
 #include "scenarios/hunt/outcome.h"
 
@@ -21,9 +20,8 @@ public:
 
     /// Returns true if a worker is free for another job.
     virtual bool has_room() const = 0;
-    /// The plan of a job follows from its `recipe`, or from its number if that is empty.
     /// Requires: has_room().
-    virtual void give(std::uint64_t job, const std::string& recipe = {}) = 0;
+    virtual void give(std::uint64_t job) = 0;
     /// Waits for the next result, in the order in which runs end. None if there is no job, or
     /// `interrupted` returned true.
     virtual std::optional<Done> take(const std::function<bool()>& interrupted) = 0;

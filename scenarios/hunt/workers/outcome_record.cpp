@@ -1,7 +1,6 @@
 #include "scenarios/hunt/workers/outcome_record.h"
 
 #include <nlohmann/json.hpp>
-#include <type_traits>
 
 #include "reports/json/verdict_json.h"
 #include "scenarios/hunt/results/failure_json.h"
@@ -9,13 +8,12 @@
 namespace assize::scenarios {
 
 /// Transfers the bytes of the features: a member for each of thousands would cost milliseconds.
-static void feature_members(reports::JsonMembers& json, std::vector<TraceFeature>& features) {
-    static_assert(std::has_unique_object_representations_v<TraceFeature>);
+static void feature_members(reports::JsonMembers& json, std::vector<std::uint32_t>& features) {
     std::string bytes(reinterpret_cast<const char*>(features.data()),
-                      features.size() * sizeof(TraceFeature));
+                      features.size() * sizeof(std::uint32_t));
     json.required("features", bytes);
-    features.resize(bytes.size() / sizeof(TraceFeature), {0});
-    bytes.copy(reinterpret_cast<char*>(features.data()), features.size() * sizeof(TraceFeature));
+    features.resize(bytes.size() / sizeof(std::uint32_t));
+    bytes.copy(reinterpret_cast<char*>(features.data()), features.size() * sizeof(std::uint32_t));
 }
 
 static void members(reports::JsonMembers& json, Outcome& outcome) {

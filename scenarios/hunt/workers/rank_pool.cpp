@@ -14,7 +14,8 @@ constexpr std::int64_t kRankLostNs = 10 * kRankAliveNs;
 
 }  // namespace
 
-RankPool::RankPool(Ranks& ranks, JobPool& local) : ranks_(ranks), local_(local) {}
+RankPool::RankPool(Ranks& ranks, JobPool& local, SeedOf seed_of)
+    : ranks_(ranks), local_(local), seed_of_(std::move(seed_of)) {}
 
 RankPool::~RankPool() {
     for (int rank = 1; rank < ranks_.count(); ++rank) {
@@ -22,9 +23,9 @@ RankPool::~RankPool() {
     }
 }
 
-void RankPool::give(std::uint64_t job, const std::string& recipe) {
+void RankPool::give(std::uint64_t job) {
     ++open_jobs_;
-    waiting_.emplace_back(job, recipe);
+    waiting_.push_back(job);
     exchange_messages();
 }
 
@@ -65,38 +66,36 @@ void RankPool::on_message(const RankMessage& message) {
     const auto job = remote.jobs.extract(message.number);
     if (!job) return;  // Another worker got it while the rank was silent.
     if (auto outcome = read_record(message.record)) {
-        done_.push_back({.job = job.key(), .outcome = std::move(*outcome)});
+        done_.push_back({.job = job.mapped(), .outcome = std::move(*outcome)});
     } else {
-        waiting_.emplace_back(job.key(), job.mapped());
+        waiting_.push_back(job.mapped());
     }
 }
 
 void RankPool::drop_silent_ranks() {
     std::erase_if(remotes_, [this](const auto& entry) {
         if (entry.second.silent.elapsed_ns() < kRankLostNs) return false;
-        waiting_.insert(waiting_.end(), entry.second.jobs.begin(), entry.second.jobs.end());
+        for (const auto& [seed, job] : entry.second.jobs) waiting_.push_back(job);
         return true;
     });
 }
 
 void RankPool::start_waiting_jobs() {
-    while (!waiting_.empty() && try_to_start(waiting_.front().first, waiting_.front().second)) {
-        waiting_.pop_front();
-    }
+    while (!waiting_.empty() && try_to_start(waiting_.front())) waiting_.pop_front();
 }
 
-bool RankPool::try_to_start(std::uint64_t job, const std::string& recipe) {
+bool RankPool::try_to_start(std::uint64_t job) {
     if (local_.has_room()) {
-        local_.give(job, recipe);
+        local_.give(job);
         return true;
     }
-    if (recipe.empty()) return false;
+    const std::optional<std::uint64_t> seed = seed_of_(job);
+    if (!seed) return false;
     for (auto& [rank, remote] : remotes_) {
         // One job more than workers, so that no worker waits for the network.
         if (remote.jobs.size() > remote.workers) continue;
-        remote.jobs.emplace(job, recipe);
-        ranks_.send(
-            {.peer = rank, .kind = RankMessage::Kind::kJob, .number = job, .record = recipe});
+        remote.jobs.emplace(*seed, job);
+        ranks_.send({.peer = rank, .kind = RankMessage::Kind::kJob, .number = *seed});
         return true;
     }
     return false;

@@ -38,12 +38,12 @@ private:
     bool exchange_messages() {
         while (const auto message = ranks_.receive()) {
             silent_ = Stopwatch();
-            if (message->kind == RankMessage::Kind::kJob) jobs_.push_back(*message);
+            if (message->kind == RankMessage::Kind::kJob) seeds_.push_back(message->number);
             if (message->kind == RankMessage::Kind::kStop) is_stopped_ = true;
         }
         if (is_stopped_ || silent_.elapsed_ns() > kRankZeroLostNs) return false;
-        for (; !jobs_.empty() && local_.has_room(); jobs_.pop_front())
-            local_.give(jobs_.front().number, jobs_.front().record);
+        for (; !seeds_.empty() && local_.has_room(); seeds_.pop_front())
+            local_.give(seeds_.front());
         if (since_alive_.elapsed_ns() > kRankAliveNs) send_alive();
         return true;
     }
@@ -56,7 +56,7 @@ private:
     Ranks& ranks_;
     JobPool& local_;
     const std::uint64_t workers_;
-    std::deque<RankMessage> jobs_;  // Those without a worker.
+    std::deque<std::uint64_t> seeds_;  // Those without a worker.
     Stopwatch silent_;
     Stopwatch since_alive_;
     bool is_stopped_ = false;

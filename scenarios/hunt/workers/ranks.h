@@ -10,8 +10,8 @@ namespace assize::scenarios {
 struct RankMessage {
     enum class Kind : std::uint8_t {
         kAlive,    // Sent regularly in both directions. `number`: the workers of the sender.
-        kJob,      // From rank 0. `number`: the job; `record`: its recipe.
-        kOutcome,  // To rank 0. `number`: the job; `record`: see outcome_record.h.
+        kJob,      // From rank 0. `number`: a seed.
+        kOutcome,  // To rank 0. `number`: the seed; `record`: see outcome_record.h.
         kStop,     // From rank 0.
     };
     int peer;  // The receiver in Ranks::send(), the sender in Ranks::receive().

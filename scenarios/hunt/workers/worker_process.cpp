@@ -79,11 +79,8 @@ WorkerProcess::~WorkerProcess() {
     if (process_ > 0) end_of(process_);
 }
 
-bool WorkerProcess::give(std::uint64_t job, const std::string& recipe) {
-    const std::array<std::uint64_t, 2> head{job, recipe.size()};
-    const std::string bytes =
-        std::string(reinterpret_cast<const char*>(&head), sizeof head) + recipe;
-    return send(socket_.get(), bytes.data(), bytes.size(), MSG_NOSIGNAL) == std::ssize(bytes);
+bool WorkerProcess::give(std::uint64_t job) {
+    return send(socket_.get(), &job, sizeof job, MSG_NOSIGNAL) == static_cast<ssize_t>(sizeof job);
 }
 
 WorkerProcess::Answer WorkerProcess::read() {

@@ -24,7 +24,7 @@ public:
     WorkerProcess& operator=(const WorkerProcess&) = delete;
 
     /// Returns false if the process has ended.
-    bool give(std::uint64_t job, const std::string& recipe);
+    bool give(std::uint64_t job);
 
     /// Readable when there is an outcome, or the process has ended.
     int descriptor() const { return socket_.get(); }

@@ -31,22 +31,19 @@ class Workers::Impl {
 public:
     Impl(const Options& options, MakePlan make_plan)
         : options_(options),
-          jobs_{.make_plan = std::move(make_plan),
-                .plan_of_recipe = options.plan_of_recipe,
-                .limits = options.limits,
-                .start = options.start},
+          jobs_{
+              .make_plan = std::move(make_plan), .limits = options.limits, .start = options.start},
           seats_(static_cast<std::size_t>(std::max(options.count, 1))) {}
 
     bool has_room() const {
         return std::ranges::any_of(seats_, [](const WorkerSlot& seat) { return !seat.task; });
     }
-    void give(std::uint64_t job, const std::string& recipe);
+    void give(std::uint64_t job);
     std::optional<Done> take(const std::function<bool()>& interrupted);
 
 private:
     struct Task {
         std::uint64_t job;
-        std::string recipe;
         Stopwatch begun = {};
         int kills = 0;  // Processes that were killed from outside while they ran it.
     };
@@ -66,7 +63,7 @@ private:
     std::vector<WorkerSlot> seats_;
 };
 
-void Workers::Impl::give(std::uint64_t job, const std::string& recipe) {
+void Workers::Impl::give(std::uint64_t job) {
     const auto seat =
         std::ranges::find_if(seats_, [](const WorkerSlot& each) { return !each.task; });
     INVARIANT(seat != seats_.end(), "give() requires has_room()");
@@ -76,16 +73,16 @@ void Workers::Impl::give(std::uint64_t job, const std::string& recipe) {
     for (WorkerSlot& each : seats_) {
         if (is_first) each.process = std::make_unique<WorkerProcess>(jobs_);
     }
-    seat->task = Task{.job = job, .recipe = recipe};
+    seat->task = Task{.job = job};
     begin(*seat);
 }
 
 /// Sends the task to the process of this seat, or to a new one if that has ended.
 void Workers::Impl::begin(WorkerSlot& seat) {
     seat.task->begun = Stopwatch();
-    if (seat.process && seat.process->give(seat.task->job, seat.task->recipe)) return;
+    if (seat.process && seat.process->give(seat.task->job)) return;
     seat.process = std::make_unique<WorkerProcess>(jobs_);
-    seat.process->give(seat.task->job, seat.task->recipe);
+    seat.process->give(seat.task->job);
 }
 
 std::optional<Workers::Done> Workers::Impl::take(const std::function<bool()>& interrupted) {
@@ -154,8 +151,8 @@ bool Workers::has_room() const {
     return impl_->has_room();
 }
 
-void Workers::give(std::uint64_t job, const std::string& recipe) {
-    impl_->give(job, recipe);
+void Workers::give(std::uint64_t job) {
+    impl_->give(job);
 }
 
 std::optional<Workers::Done> Workers::take(const std::function<bool()>& interrupted) {

@@ -4,7 +4,6 @@
 #include <functional>
 #include <memory>
 #include <optional>
-#include <string>
 
 #include "scenarios/hunt/attempt.h"
 #include "scenarios/hunt/workers/job_loop.h"
@@ -25,8 +24,6 @@ public:
         int wall_seconds = 60;  // A run that takes longer is stopped: kOverLimit.
         int poll_ms = 100;      // The interval at which take() checks limits and interruptions.
         RunStart start = RunStart::kBeginning;
-        /// Makes the plan of a job that has a recipe. Called in a worker.
-        std::function<Plan(const std::string& recipe)> plan_of_recipe = {};
     };
     /// Makes the plan of a job. Called in a worker, which has the memory of this process as it was
     /// at the first give().
@@ -39,7 +36,7 @@ public:
     Workers& operator=(const Workers&) = delete;
 
     bool has_room() const override;
-    void give(std::uint64_t job, const std::string& recipe = {}) override;
+    void give(std::uint64_t job) override;
     /// `interrupted` may call give().
     std::optional<Done> take(const std::function<bool()>& interrupted = {}) override;
 

@@ -15,11 +15,11 @@ from chromium import By, open_browser
 
 PROGRAM = Path(sys.argv.pop(1)).resolve()
 MARKUP = "</script><i>a & b"
-MUTATED = "assize run swarm --seed 0x7 --set mutations=1"
+COMMAND = "assize run swarm --seed 0x7"
 
 
-def point(runs, features, pool):
-    return {"runs": runs, "features": features, "pool": pool}
+def point(runs, features):
+    return {"runs": runs, "features": features}
 
 
 class HuntPage(unittest.TestCase):
@@ -68,17 +68,16 @@ class HuntPage(unittest.TestCase):
         self.assertIn(self.texts(".command code")[-1], self.report.splitlines()[-1])
 
     def test_a_merge_has_the_growth_of_the_part_with_the_most_features(self):
-        most = [point(10, 500, 8), point(20, 700, 12), point(40, 750, 15)]
-        report = self.merge({"runs": 50, "growth": [point(50, 600, 20)]},
+        most = [point(10, 500), point(20, 700), point(40, 750)]
+        report = self.merge({"runs": 50, "growth": [point(50, 600)]},
                             {"runs": 40, "growth": most}, {"growth": []})
         self.assertEqual(json.loads((self.folder / "out/merged/hunt.json").read_text())["growth"],
                          most)
-        growth = ("750 features, 50 of them after run 20; 15 plans in the pool "
-                  "(of the part with the most features)")
+        growth = "750 features, 50 of them after run 20 (of the part with the most features)"
         self.assertIn(growth, report)
         self.assertIn(growth, self.texts("#verdict dd"))
         self.assertEqual(self.texts("h1"), ["No failure in 91 runs"])
-        self.assertEqual(self.texts(".plot h3"), ["Features reached", "Plans in the pool"])
+        self.assertEqual(self.texts(".plot h3"), ["Features reached"])
 
     def test_a_hunt_that_does_not_pass_without_a_failure_says_why(self):
         self.merge({"endings": {"held": 1, "over limit": 1}})
@@ -89,31 +88,24 @@ class HuntPage(unittest.TestCase):
     def test_a_failure_has_its_faults_and_its_command_as_text(self):
         kind = {"property": "order.key", "signature": "order.key-1", "summary": MARKUP,
                 "expected": "", "observed": "", "unpromised": "", "runs": 2, "seeds": [],
-                "also": [], "trace_hash": "0" * 16, "reproduce": MUTATED + MARKUP, "plan": "",
+                "also": [], "trace_hash": "0" * 16, "reproduce": COMMAND + MARKUP, "plan": "",
                 "scenario": "", "known": False, "open_plan": "late_commit", "faults": 1,
                 "faults_found": 9, "shrink_runs": 5, "first_run": 1, "fault_lines": [MARKUP]}
         self.merge({"runs": 3, "kinds": [kind]})
         self.assertEqual(self.texts("h1"), ["1 kind of failure in 3 runs, 1 known and open"])
         self.assertRegex(self.texts("article")[0], "^VIOLATED +order.key +2 runs.*late_commit")
-        self.assertEqual(self.texts("article code"), [MARKUP, MUTATED + MARKUP])
+        self.assertEqual(self.texts("article code"), [MARKUP, COMMAND + MARKUP])
         self.assertEqual(self.texts("article button, i"), ["copy"])
 
-    def test_a_caveat_has_its_reference_and_a_mutated_run_is_named_by_its_command(self):
-        plain, mutated = json.loads(self.assize("list", "caveats", "--json"))[:2]
-        undecided = {"runs": 1, "seed": 7, "why": "order.key: no read", "reproduce": MUTATED + "2"}
-        report = self.merge({
-            "runs": 9, "mutated": 5, "caveats": {plain["id"]: 4, mutated["id"]: 3},
-            "caveat_seeds": {plain["id"]: 42}, "caveat_commands": {mutated["id"]: MUTATED},
-            "open": {"undecided: order.key": undecided}})
-        for caveat, runs, example in ((plain, "4", "seed 0x2a"), (mutated, "3", MUTATED)):
-            [row] = [each for each in self.texts("#caveats tr") if caveat["summary"] in each]
-            self.assertTrue(row.startswith(runs), row)
-            self.assertIn(caveat["reference"], row)
-            self.assertIn(example, row)
-        self.assertEqual(self.texts("#undecided code"), [MUTATED + "2"])
-        for words in ("4 seeds and 5 mutated plans", f"first with: {MUTATED}2",
-                      f"3 mutated {mutated['id']} {MUTATED}"):
-            self.assertIn(words, report)
+    def test_a_caveat_has_its_reference_and_an_undecided_run_its_seed(self):
+        caveat = json.loads(self.assize("list", "caveats", "--json"))[0]
+        self.merge({"runs": 9, "caveats": {caveat["id"]: 4}, "caveat_seeds": {caveat["id"]: 42},
+                    "open": {"undecided: order.key": {"runs": 1, "seed": 7, "why": "no read"}}})
+        [row] = self.texts("#caveats tbody tr")
+        self.assertTrue(row.startswith("4"), row)
+        for words in (caveat["summary"], caveat["reference"], "seed 0x2a"):
+            self.assertIn(words, row)
+        self.assertRegex(self.texts("#undecided tbody tr")[0], "no read.*first with seed 0x7")
 
 
 if __name__ == "__main__":

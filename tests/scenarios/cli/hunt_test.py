@@ -8,7 +8,7 @@ import json
 import os
 import re
 import resource
-import shlex
+import shutil
 import signal
 import subprocess
 import sys
@@ -273,78 +273,23 @@ class Hunt(Hunts):
         self.assertRegex(answer.stderr, "(?m)^::error file=small.toml,title=[a-z.-]+::.*%0A")
 
 
-class GuidedHunt(Hunts):
-    SWARM = ["hunt", "--seed", "1", "--set", "phases.faults=3s", "--no-shrink",
-             "--guidance", "draws"]
-
-    def swarm(self, runs, *arguments):
-        answer = self.assize(*self.SWARM, "--runs", str(runs), "--json", *arguments)
-        return json.loads(answer.stdout)
-
-    def pool_of(self, result):
-        return (self.folder / result["parts"][0]["pool"]).read_text()
-
-    def test_a_guided_hunt_is_the_same_with_any_number_of_processes(self):
-        alone, others = self.swarm(50, "-j", "1", "--out", "one"), [self.swarm(50, "-j", "5")]
-        if MPIRUN:
-            subprocess.run([MPIRUN, "--allow-run-as-root", "--oversubscribe", "-n", "3", PROGRAM,
-                            *self.SWARM, "--runs", "50", "--out", "ranks"],
+class HuntOfSwarm(Hunts):
+    def test_a_hunt_reaches_the_same_features_with_any_number_of_processes(self):
+        def swarm(*workers, ranks=()):
+            subprocess.run([*ranks, PROGRAM, "hunt", "--seed", "1", "--set", "phases.faults=3s",
+                            "--no-shrink", "--runs", "20", "--out", "swarm", *workers],
                            cwd=self.folder, capture_output=True)
-            others.append(json.loads((self.folder / "ranks/hunt.json").read_text()))
-        self.assertGreater(alone["mutated"], 0)
-        for other in others:
-            for key in ("runs", "mutated", "trace_hash", "growth"):
-                self.assertEqual(other[key], alone[key])
-            self.assertEqual(self.pool_of(other), self.pool_of(alone))
+            result = json.loads((self.folder / "swarm/hunt.json").read_text())
+            shutil.rmtree(self.folder / "swarm")
+            self.assertGreater(result["growth"][-1]["features"], result["growth"][0]["features"])
+            self.assertEqual(result["growth"][-1]["runs"], 20)
+            return result["trace_hash"], result["growth"][-1]
 
-    def test_a_hunt_goes_on_with_the_pool_of_its_corpus_also_if_that_is_damaged(self):
-        first = self.swarm(6, "--corpus", "corpus")
-        pool = self.folder / first["parts"][0]["pool"]
-        lines = pool.read_text().splitlines()
-        pool.write_bytes(b"\xff\0 add:1\n" + pool.read_bytes())
-        second = self.assize(*self.SWARM, "--runs", "8", "--corpus", "corpus")
-        self.assertIn(f"{first['parts'][0]['pool']}:1: expected a seed", second.stderr)
-        self.assertEqual((self.result / "first_pool.txt").read_text().splitlines(), lines)
-        trace_hash = self.kept()["trace_hash"]
-        again = self.assize(*shlex.split(second.stdout.splitlines()[-1])[2:], "--json")
-        self.assertEqual(json.loads(again.stdout)["trace_hash"], trace_hash)
-        self.assertNotEqual(self.swarm(8)["trace_hash"], trace_hash)
-        self.assertNotIn("pool", self.assize("corpus", "list").stdout)
-
-    def test_the_failures_and_caveats_of_mutated_plans_have_commands_that_repeat_them(self):
-        (self.folder / "pool.txt").write_text("".join(
-            f"{seed} add:{seed}:1000000:1,splice:7:1500000:2\n" for seed in range(100, 130)))
-        result = self.swarm(24, "--pool", "pool.txt", "--strict",
-                            "--set", "features.unsafe_clients=100%")
-        kinds = [kind for kind in result["kinds"] if "mutations=" in kind["reproduce"]]
-        self.assertTrue(kinds)
-        self.assertLess(max(seed for kind in result["kinds"] for seed in [0, *kind["seeds"]]), 100)
-        run = self.assize(*shlex.split(kinds[0]["reproduce"])[1:])
-        self.assertEqual(run.returncode, VIOLATED)
-        self.assertIn(kinds[0]["reproduce"], run.stdout)
-        verdict = (self.folder / "out/latest/verdict.json").read_text()
-        self.assertIn(kinds[0]["trace_hash"], verdict)
-
-    def test_the_pools_of_shards_are_merged(self):
-        parts = [self.swarm(6, "--shard", part) for part in ("1/2", "2/2")]
-        merged = self.assize("merge", "out/hunt-1of2", "out/hunt-2of2")
-        self.assertRegex(merged.stdout, "--guidance draws .*--shard 1/2\n.*--shard 2/2\n")
-        [pool] = self.folder.glob("out/merged/corpus/pool/*")
-        self.assertCountEqual(pool.read_text().split(), "".join(map(self.pool_of, parts)).split())
-
-    def test_a_hunt_has_no_guidance_by_default_and_still_counts_features(self):
-        result = json.loads(self.assize(*self.SWARM[:-2], "--runs", "10", "--json").stdout)
-        self.assertEqual((result["mutated"], result["parts"][0]["pool"]), (0, ""))
-        self.assertGreater(result["growth"][-1]["features"], result["growth"][0]["features"])
-        self.assertEqual(self.swarm(10, "--guidance", "none")["parts"], result["parts"])
-
-    def test_an_unknown_guidance_one_of_a_scenario_and_a_pool_without_one_are_refused(self):
-        for *arguments, message in (("--guidance", "all", "none, faults, moments or draws"),
-                                    ("--guidance", "faults", "small.toml", "takes no scenario"),
-                                    ("--pool", "small.toml", "--pool needs --guidance")):
-            answer = self.assize("hunt", "--runs", "1", *arguments)
-            self.assertEqual(answer.returncode, USAGE)
-            self.assertIn(message, answer.stderr)
+        alone = swarm("-j", "1")
+        self.assertEqual(swarm("-j", "5"), alone)
+        if MPIRUN:
+            ranks = MPIRUN, "--allow-run-as-root", "--oversubscribe", "-n", "3"
+            self.assertEqual(swarm(ranks=ranks), alone)
 
 
 class DisturbedHunt(Hunts):

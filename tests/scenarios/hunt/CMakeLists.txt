@@ -4,12 +4,10 @@ assize_test(
   SOURCES
   ../format/arbitrary_plan.cpp
   ../run/plans.cpp
-  guidance/guide_test.cpp
-  guidance/mutation_test.cpp
-  guidance/novelty_test.cpp
   hunt_test.cpp
   regressions_test.cpp
   probes_test.cpp
+  trace_features_test.cpp
   results/corpus_test.cpp
   results/hunt_files_test.cpp
   shard_test.cpp

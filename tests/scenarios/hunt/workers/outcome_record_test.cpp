@@ -18,7 +18,7 @@ Outcome violated() {
                           .observed = "b"}},
             .probes = {"replication.two-leaders"},
             .stats = {.events = 7, .virtual_time = sim::Duration::seconds(3), .wall_ns = 9},
-            .features = {{0xff00, {.microseconds = 5, .node = 2}}, {7}}};
+            .features = {0xff00, 7}};
 }
 
 TEST(OutcomeRecord, GivesTheSameOutcomeAgain) {

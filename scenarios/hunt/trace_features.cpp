@@ -1,10 +1,9 @@
-#include "scenarios/hunt/guidance/novelty.h"
+#include "scenarios/hunt/trace_features.h"
 
 #include <algorithm>
 #include <string_view>
 
 #include "model/facts/rpc.h"
-#include "model/facts/trial.h"
 
 namespace assize::scenarios {
 
@@ -135,8 +134,7 @@ private:
     std::optional<std::int64_t> offset_;
 };
 
-FeatureRecorder::FeatureRecorder(sim::Trace& trace, std::vector<std::string> nodes)
-    : trace_(trace), nodes_(std::move(nodes)) {
+FeatureRecorder::FeatureRecorder(sim::Trace& trace) : trace_(trace) {
     trace_.subscribe(*this);
 }
 
@@ -170,15 +168,13 @@ void FeatureRecorder::on_event(const sim::Event& event) {
     if (const auto* sent = event.as<model::MessageSent>(); sent && !sent->error) return;
     KindUse& kind = use_of(event.kind);
     if (kind.use == FactUse::kIgnored) return;
-    const auto* began = event.as<model::PhaseBegan>();
-    if (began && began->phase == model::Phase::kFaults) faults_began_ = event.at;
     const Summary summary(event, kind.fields);
-    add(TraceFeature::Family::kFact, mixed(summary.words, summary.details), event);
+    add(FeatureFamily::kFact, mixed(summary.words, summary.details));
     if (kind.use == FactUse::kStop) return add_stop(event, summary.words);
     if (kind.use != FactUse::kFault) return add_to_subject(event, kind.use, summary);
     for (const SubjectState& each : subjects_) {
         if (each.decided == 0) continue;
-        add(TraceFeature::Family::kState, mixed(summary.words, each.decided), event);
+        add(FeatureFamily::kState, mixed(summary.words, each.decided));
     }
 }
 
@@ -190,7 +186,7 @@ void FeatureRecorder::add_to_subject(const sim::Event& event, FactUse use, const
     Participant& own =
         subject.participant(event.emitter ? std::optional(event.emitter->process) : std::nullopt);
     const std::uint64_t before = std::exchange(own.last_fact, summary.words);
-    add(TraceFeature::Family::kSequence, mixed(mixed(0, before), summary.words), event);
+    add(FeatureFamily::kSequence, mixed(mixed(0, before), summary.words));
     if (use == FactUse::kLogEnd) own.log_end = summary.log_end;
     if (use != FactUse::kRole && use != FactUse::kDecision) return;
     subject.decided = mixed(summary.role, summary.lacks_field ? 1 : 0);
@@ -199,7 +195,7 @@ void FeatureRecorder::add_to_subject(const sim::Event& event, FactUse use, const
         own.role = summary.role;
         own.epoch = summary.epoch;
     }
-    add(TraceFeature::Family::kState, subject.hash(), event);
+    add(FeatureFamily::kState, subject.hash());
 }
 
 void FeatureRecorder::add_stop(const sim::Event& event, std::uint64_t fact) {
@@ -207,30 +203,20 @@ void FeatureRecorder::add_stop(const sim::Event& event, std::uint64_t fact) {
         for (Participant& each : subject.participants) {
             if (!event.emitter || each.process != event.emitter->process) continue;
             const std::uint64_t before = std::exchange(each.last_fact, fact);
-            add(TraceFeature::Family::kSequence, mixed(mixed(0, before), fact), event);
+            add(FeatureFamily::kSequence, mixed(mixed(0, before), fact));
             if (each.role == 0) continue;
-            add(TraceFeature::Family::kState, mixed(mixed(fact, each.role), subject.decided),
-                event);
+            add(FeatureFamily::kState, mixed(mixed(fact, each.role), subject.decided));
             each.role = 0;
         }
     }
 }
 
-void FeatureRecorder::add(TraceFeature::Family family, std::uint64_t hash,
-                          const sim::Event& event) {
-    const std::uint32_t id = static_cast<std::uint32_t>(family) * TraceFeature::kIdsOfFamily +
-                             static_cast<std::uint32_t>(hash % TraceFeature::kIdsOfFamily);
+void FeatureRecorder::add(FeatureFamily family, std::uint64_t hash) {
+    const std::uint32_t id = static_cast<std::uint32_t>(family) * kFeatureIdsOfFamily +
+                             static_cast<std::uint32_t>(hash % kFeatureIdsOfFamily);
     if (std::exchange(recent_[id % recent_.size()], id + 1) == id + 1 || is_reached_[id]) return;
     is_reached_[id] = true;
-    RunMoment moment;
-    if (faults_began_) {
-        const std::int64_t nanoseconds = (event.at - *faults_began_).nanoseconds();
-        moment.microseconds = static_cast<std::uint32_t>(nanoseconds / 1000 + 1);
-    }
-    for (std::uint32_t i = 0; event.emitter && i < nodes_.size(); ++i) {
-        if (nodes_[i] == trace_.name(event.emitter->process)) moment.node = i + 1;
-    }
-    features_.push_back({id, moment});
+    features_.push_back(id);
 }
 
 FeatureRecorder::Participant& FeatureRecorder::SubjectState::participant(

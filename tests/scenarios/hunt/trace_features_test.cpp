@@ -1,17 +1,17 @@
-#include "scenarios/hunt/guidance/novelty.h"
+#include "scenarios/hunt/trace_features.h"
 
 #include <gtest/gtest.h>
 
 #include <set>
 
 #include "model/facts.h"
+#include "scenarios/hunt/results/growth.h"
 #include "sim/facts.h"
 
 namespace assize::scenarios {
 namespace {
 
 using namespace sim::literals;
-using FeatureFamily = TraceFeature::Family;
 
 /// A trace of a client and two brokers, which are the processes 0, 1 and 2.
 class FeatureTrace {
@@ -30,11 +30,10 @@ public:
         return *this;
     }
 
-    const std::vector<TraceFeature>& features() const { return recorder_.features(); }
     std::set<std::uint32_t> ids(FeatureFamily family) const {
         std::set<std::uint32_t> found;
-        for (const TraceFeature& each : features()) {
-            if (each.family() == family) found.insert(each.id);
+        for (const std::uint32_t id : recorder_.features()) {
+            if (FeatureFamily(id / kFeatureIdsOfFamily) == family) found.insert(id);
         }
         return found;
     }
@@ -42,7 +41,7 @@ public:
 private:
     sim::Trace trace_;
     sim::Instant now_ = sim::Instant::origin();
-    FeatureRecorder recorder_{trace_, {"broker-1", "broker-2"}};
+    FeatureRecorder recorder_{trace_};
 };
 
 model::LogTruncated truncation_to(std::int64_t to, std::int64_t high_watermark) {
@@ -64,7 +63,7 @@ struct FollowsInEpoch {
     }
 };
 
-TEST(Novelty, IgnoresNamesAndNumbersButNotHowOffsetsCompare) {
+TEST(TraceFeatures, IgnoresNamesAndNumbersButNotHowOffsetsCompare) {
     FeatureTrace trace;
     trace.then(1, truncation_to(10, 8)).then(2, truncation_to(700, 3), "totals-4");
     EXPECT_EQ(trace.ids(FeatureFamily::kFact).size(), 1U);
@@ -72,7 +71,7 @@ TEST(Novelty, IgnoresNamesAndNumbersButNotHowOffsetsCompare) {
     EXPECT_EQ(trace.ids(FeatureFamily::kFact).size(), 2U);
 }
 
-TEST(Novelty, KnowsTheOrderOfFactsOnlyWithinOneProcessAndSubject) {
+TEST(TraceFeatures, KnowsTheOrderOfFactsOnlyWithinOneProcessAndSubject) {
     const auto sequences = [](bool is_reversed, std::uint32_t process, std::string_view partition) {
         FeatureTrace trace;
         if (!is_reversed) trace.then(1, FollowsInEpoch{1});
@@ -85,7 +84,7 @@ TEST(Novelty, KnowsTheOrderOfFactsOnlyWithinOneProcessAndSubject) {
     EXPECT_EQ(sequences(false, 1, "orders-1"), sequences(true, 1, "orders-1"));
 }
 
-TEST(Novelty, KnowsHowFarEpochsAreApartUpToTwo) {
+TEST(TraceFeatures, KnowsHowFarEpochsAreApartUpToTwo) {
     const auto states = [](std::int32_t first, std::int32_t second) {
         FeatureTrace trace;
         trace.then(1, FollowsInEpoch{first}).then(2, FollowsInEpoch{second});
@@ -97,7 +96,7 @@ TEST(Novelty, KnowsHowFarEpochsAreApartUpToTwo) {
     EXPECT_EQ(states(1, 3), states(1, 9));
 }
 
-TEST(Novelty, KnowsTheRoleThatAStopHits) {
+TEST(TraceFeatures, KnowsTheRoleThatAStopHits) {
     FeatureTrace trace;
     trace.then(1, FollowsInEpoch{1}).then(2, sim::ProcessPaused{});
     EXPECT_EQ(trace.ids(FeatureFamily::kState).size(), 1U);
@@ -105,15 +104,16 @@ TEST(Novelty, KnowsTheRoleThatAStopHits) {
     EXPECT_EQ(trace.ids(FeatureFamily::kState).size(), 2U);
 }
 
-TEST(Novelty, KeepsTheFirstMomentOfAFeatureSinceTheStartOfTheFaults) {
-    FeatureTrace trace;
-    trace.then(0, model::PhaseBegan{model::Phase::kWarmUp});
-    trace.then(0, model::PhaseBegan{model::Phase::kFaults});
-    const std::size_t before = trace.features().size();
-    trace.then(2, truncation_to(10, 8)).then(1, truncation_to(10, 8));
-    EXPECT_EQ(trace.features().front().first, RunMoment());
-    EXPECT_EQ(trace.features().at(before).first, (RunMoment{.microseconds = 1001, .node = 2}));
-    EXPECT_EQ(trace.features().back().first, trace.features().at(before).first);
+TEST(GrowthCounter, CountsEachFeatureOnceAndKeepsFewPoints) {
+    GrowthCounter counter;
+    std::vector<GrowthPoint> curve;
+    counter.add({}, curve);
+    EXPECT_TRUE(curve.empty());
+    for (std::uint32_t run = 0; run < 1500; ++run) counter.add({run / 2, kFeatureIds - 1}, curve);
+    EXPECT_EQ(curve.front().features, 2);
+    EXPECT_EQ(curve.back().runs, 1501);
+    EXPECT_EQ(curve.back().features, 751);
+    EXPECT_LT(curve.size(), 200U);
 }
 
 }  // namespace

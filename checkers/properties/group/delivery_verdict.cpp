@@ -12,6 +12,15 @@ namespace assize::checkers {
 
 namespace {
 
+/// Returns the event that committed the first skipped record, or kNoEvent. An unclean election can
+/// commit a record long after its append, at an offset that the group has passed in another log.
+sim::EventId commit_of_skipped(const Incident& incident, const ledger::Ledger& ledger) {
+    const std::uint32_t written =
+        location_of(ledger, incident.send, incident.partition, incident.first).written;
+    return written == ledger::kNoNumber ? ledger::kNoEvent
+                                        : ledger.logs().written()[written].committed;
+}
+
 /// Returns the event with which a group repeated the records, or went on behind them.
 sim::EventId time_of(const Incident& incident, const RunState& run) {
     sim::EventId at = std::max(incident.again, incident.began);
@@ -22,9 +31,11 @@ sim::EventId time_of(const Incident& incident, const RunState& run) {
     }
     if (at == ledger::kNoEvent) return run.last_event();
     // A record may be written at an offset that the group has passed, and a result may be lost.
-    const bool is_skipped = incident.anomaly == GroupAnomaly::kSkipped;
-    return std::max({at, last_change_of(is_skipped ? incident.send : ledger::SendRef(), run),
-                     last_change_of(incident.result, run)});
+    if (incident.anomaly == GroupAnomaly::kSkipped) {
+        at = std::max(
+            {at, last_change_of(incident.send, run), commit_of_skipped(incident, run.ledger())});
+    }
+    return std::max(at, last_change_of(incident.result, run));
 }
 
 /// Returns why records were repeated although their offset was committed. Empty if it was not.

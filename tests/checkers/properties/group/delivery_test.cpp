@@ -378,6 +378,24 @@ TEST(GroupDelivery, a_commit_of_records_that_were_not_returned_breaks_the_promis
     EXPECT_EQ(script.status(kAtLeastOnce), "violated*");
 }
 
+TEST(GroupDelivery, a_later_unclean_election_does_not_explain_the_skip_of_a_committed_record) {
+    RunConfig setup = GroupScript::members(CommitTime::kAutomatic);
+    setup.topics[0].unclean_leader_election = true;
+    GroupScript script(setup);
+    script.lead(1, 0, 0);
+    script.write(4);
+    script.take("consumer-1", 0, PositionReason::kReset);
+    script.work("consumer-1", 0, 2);
+    script.commit("consumer-1", 4);
+    script.give_back("consumer-1");
+    script.take("consumer-2", 4);
+    script.lead(2, 1, 0);
+    script.lead(1, 2, 4);
+    script.high_watermark(1, 4);
+    EXPECT_EQ(script.end(4).skipped, 2);
+    EXPECT_EQ(script.status(kAtLeastOnce), "violated*");
+}
+
 TEST(GroupDelivery, a_group_without_committed_offset_skips_records_with_reset_to_latest) {
     GroupScript script(GroupScript::members(CommitTime::kAfterProcessing, true, false));
     script.write(6);

@@ -123,6 +123,17 @@ void count_repeats(Findings& findings, const Ledger& ledger) {
         std::ranges::count_if(standing, [](const auto& entry) { return entry.second > 1; });
 }
 
+/// Returns the event that committed one copy if the leader that wrote the other was elected without
+/// it, or else kNoEvent. That leader was right to write: there is no duplicate before this event.
+sim::EventId return_of_missing_copy(const Duplicate& duplicate, const Ledger& ledger) {
+    if (duplicate.one.written == kNoNumber || duplicate.other.written == kNoNumber) return kNoEvent;
+    const ledger::Logs& logs = ledger.logs();
+    const ledger::WrittenBatch& one = logs.written()[duplicate.one.written];
+    const ledger::WrittenBatch& other = logs.written()[duplicate.other.written];
+    if (logs.was_elected_without(other, one)) return one.committed;
+    return logs.was_elected_without(one, other) ? other.committed : kNoEvent;
+}
+
 void tell(PropertyVerdict& verdict, const Ledger& ledger, const Duplicate& found) {
     WitnessBuilder builder(verdict, ledger);
     const std::string name = builder.name(found.send);
@@ -183,7 +194,8 @@ Violation violation_of(const Duplicate& duplicate, const Ledger& ledger) {
     Violation violation{
         .anomaly = Anomaly::kDuplicateWrite,
         .scope = scope_of(ledger, duplicate.send, later),
-        .at = std::max(written(later), duplicate.again),
+        .at =
+            std::max({written(later), duplicate.again, return_of_missing_copy(duplicate, ledger)}),
         .describe = [&ledger,
                      duplicate](PropertyVerdict& verdict) { tell(verdict, ledger, duplicate); },
         .cases = duplicate.is_first ? 1 : 0,

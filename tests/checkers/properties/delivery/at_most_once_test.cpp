@@ -300,6 +300,25 @@ TEST(AtMostOnce, a_log_that_was_loaded_knows_the_last_batch_of_a_producer) {
     EXPECT_EQ(script.status(Property::kAtMostOnce), "violated*");
 }
 
+TEST(AtMostOnce, a_later_unclean_election_does_not_explain_two_copies_in_one_log) {
+    RunConfig setup = Script::idempotent();
+    setup.topics[0].unclean_leader_election = true;
+    Script script(setup);
+    script.identity(7, 0);
+    script.lead(1, 0, 0);
+    script.send(0);
+    script.batch(1, {0});
+    script.append(1, 1, 0, 0);
+    script.again(1);
+    script.append(1, 1, 1, 0);
+    script.lead(2, 1, 0);
+    script.lead(1, 2, 2);
+    script.high_watermark(1, 2);
+    script.ack(1, 1);
+    script.final_read(0, 2, {{0, 0}, {1, 0}});
+    EXPECT_EQ(script.status(Property::kAtMostOnce), "violated*");
+}
+
 /// Send 0 is written, the answer is lost, and it is written again.
 void write_twice(Script& script) {
     script.send(0);

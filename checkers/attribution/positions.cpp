@@ -55,13 +55,17 @@ const ledger::CommittedOffset* setback_of(const Incident& incident, const ledger
 
 const ledger::Logs::Deletion* deletion_before_reset(const Incident& incident, const RunState& run) {
     const ledger::Ledger& ledger = run.ledger();
-    if (incident.position_by != model::PositionReason::kReset ||
-        incident.last >= run.deleted_below(ledger.partition_name(incident.partition))) {
+    const auto& logs = ledger.logs().partitions();
+    if (incident.position_by != model::PositionReason::kReset || incident.partition >= logs.size())
         return nullptr;
-    }
-    const auto* deletion =
-        ledger.logs().partitions()[incident.partition].deletion_of(incident.last);
-    return deletion && deletion->event < incident.began ? deletion : nullptr;
+    const auto* deletion = logs[incident.partition].deletion_of(incident.last);
+    if (!deletion || deletion->event >= incident.began) return nullptr;
+    // The run knows the due deletions only of topics that still exist. L7 has checked the others.
+    const auto* of_topic = logs[incident.partition].topic_deletion();
+    const bool is_due =
+        (of_topic && of_topic != deletion) ||
+        incident.last < run.deleted_below(ledger.partition_name(incident.partition));
+    return is_due ? deletion : nullptr;
 }
 
 bool resets_to_latest(const Observation& seen, const ledger::ReadSpan* read_span) {

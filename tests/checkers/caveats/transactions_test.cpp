@@ -128,6 +128,24 @@ TEST(TransactionCaveats, a_worker_lacks_only_the_results_that_were_deleted_befor
     EXPECT_EQ(exactly_once_after_deletion(false), "violated*");
 }
 
+/// sums-1 gets the first input, and is reset behind it. Later the topic is deleted.
+std::string exactly_once_in_deleted_topic(bool is_deleted_before_reset) {
+    PipelineScript script;
+    script.write_inputs(2);
+    script.take("sums-1", 0);
+    script.read("sums-1", {{0, 0}});
+    if (is_deleted_before_reset) script.delete_below(1, model::LogStartReason::kDeleteRecords);
+    script.move_to("sums-1", 1);
+    script.recreate_topic();
+    script.end(0);
+    return script.status(Property::kExactlyOnce);
+}
+
+TEST(TransactionCaveats, a_deleted_topic_explains_only_inputs_that_were_deleted_before_the_reset) {
+    EXPECT_EQ(exactly_once_in_deleted_topic(true), "violated pipeline-records-deleted");
+    EXPECT_EQ(exactly_once_in_deleted_topic(false), "violated*");
+}
+
 TEST(TransactionCaveats, a_coordinator_forgets_only_an_uncommitted_record_that_was_acted_on) {
     for (const std::string_view error : {"", "NOT_COORDINATOR"}) {
         constexpr const char* kStates = "__transaction_state-0";

@@ -1,3 +1,5 @@
+#include <algorithm>
+
 #include "checkers/attribution/producer_state.h"
 #include "checkers/caveats/catalogue.h"
 
@@ -5,10 +7,38 @@ namespace assize::checkers {
 
 namespace {
 
+constexpr const char* kTookLaterBatch =
+    "the log had no batch of the producer, and took a later batch before an earlier one";
+
+/// If the later batch is acknowledged, the earlier one is never the next in sequence. Its producer
+/// then retries it in the same epoch until it expires. Source: TransactionManager.canRetry.
+void add_expired_sends(Observation& seen, const ledger::OutOfOrder& refusal) {
+    const ledger::Ledger& ledger = seen.ledger();
+    const auto& sent = ledger.sends().batches();
+    const ledger::SentBatch& refused = sent[refusal.batch];
+    const auto& written = ledger.logs().written();
+    const auto first = std::ranges::find_if(written, [&](const ledger::WrittenBatch& each) {
+        return each.partition == refused.partition && each.producer_id == refused.producer_id;
+    });
+    if (first == written.end() || first->written > refusal.event ||
+        first->producer_epoch != refused.producer_epoch ||
+        first->base_sequence <= refused.base_sequence)
+        return;
+    sim::EventId until = first->written;
+    for (const ledger::Send& send : ledger.sends().of(refused.producer)) {
+        if (send.has_ended && send.invoked < first->written) until = std::max(until, send.ended);
+    }
+    seen.add({Anomaly::kLateSend},
+             {.partition = ledger.partition_name(refused.partition),
+              .client = ledger.sends().producer_name(refused.producer)},
+             {first->written, kTookLaterBatch}, until);
+}
+
 void observe_first_batch_overtaken(Observation& seen) {
-    add_overtaking(
-        seen, NoState::kFirstBatch,
-        "the log had no batch of the producer, and took a later batch before an earlier one");
+    add_overtaking(seen, NoState::kFirstBatch, kTookLaterBatch);
+    if (!seen.wants({Anomaly::kLateSend})) return;
+    for (const ledger::OutOfOrder& each : seen.ledger().sends().out_of_order())
+        add_expired_sends(seen, each);
 }
 
 }  // namespace
@@ -23,7 +53,7 @@ const Caveat kFirstBatchOvertaken{
              .versions = "2.5 to 4.4; the fix on trunk covers only logs that never had a record",
              .workaround = "max.in.flight.requests.per.connection=1",
              .scenario = "first_batch_overtaken"},
-    .explains = {Anomaly::kDuplicateWrite, Anomaly::kReorderedWrite},
+    .explains = {Anomaly::kDuplicateWrite, Anomaly::kReorderedWrite, Anomaly::kLateSend},
     .observe = observe_first_batch_overtaken};
 
 }  // namespace assize::checkers

@@ -15,6 +15,8 @@ namespace {
 constexpr sim::Duration kGrace = sim::Duration::seconds(1);
 /// The error of sends whose producer has crashed. It does not come from the producer.
 constexpr std::string_view kProducerDied = "CLIENT_CRASHED";
+/// Stands for the partition of a stuck send that was never given one.
+constexpr const char* kEachPartition = "each partition";
 
 std::int64_t whole_ms(sim::Duration duration) {
     return duration / sim::Duration::milliseconds(1);
@@ -99,7 +101,8 @@ void SendsEnd::check_progress(const model::SendEnded& fact, Late send) {
 
 Violation SendsEnd::violation_of(const Late& late) const {
     return {.anomaly = Anomaly::kLateSend,
-            .scope = {.client = late.producer},
+            .scope = {.partition = late.stuck_in == kEachPartition ? "" : late.stuck_in,
+                      .client = late.producer},
             .at = late.ended_at.value_or(clock_.last_event()),
             .describe = [this, late](PropertyVerdict& verdict) { explain(late, verdict); }};
 }
@@ -110,7 +113,7 @@ Findings SendsEnd::finish(const RunState& run) {
         const ledger::SendRef send = sends.find(each.send.value);
         const std::uint32_t number = send.known() ? sends.at(send).partition : ledger::kNoNumber;
         const bool is_known = number != ledger::kNoNumber;
-        each.stuck_in = is_known ? run.ledger().partition_name(number) : "each partition";
+        each.stuck_in = is_known ? run.ledger().partition_name(number) : kEachPartition;
         // The cluster also counts as recovered with too few replicas for acks=all.
         const auto is_writable = [&](const std::string& partition) {
             // A batch may wait for a partition of an earlier topic with that name.

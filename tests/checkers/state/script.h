@@ -132,8 +132,8 @@ public:
     const PropertyVerdict& verdict(Property property);
     std::string status(Property property) { return in_short(verdict(property)); }
     /// Returns the caveats that would explain a violation now.
-    std::string caveats(Anomaly anomaly, Scope scope) const {
-        return caveats_for(judge_, anomaly, std::move(scope));
+    std::string caveats(Anomaly anomaly, Scope scope, sim::EventId at = kEndOfRun) const {
+        return caveats_for(judge_, anomaly, std::move(scope), at);
     }
     const ledger::Ledger& ledger() const { return ledger_; }
     ledger::SendFate fate(std::int64_t number) const;

@@ -130,6 +130,33 @@ TEST(ProducerOrder, a_log_that_does_not_know_an_idempotent_producer_yet_takes_an
     EXPECT_EQ(script.status(Property::kOrderProducer), "violated* first-batch-overtaken");
 }
 
+TEST(ProducerOrder, an_overtaken_batch_expires_only_if_the_log_did_not_know_its_producer) {
+    for (const std::int64_t first : {0, 1}) {
+        Script script(Script::idempotent());
+        script.identity(7, 0);
+        if (first == 1) {
+            script.set_sequence(1, 0);
+            script.whole(0, 0);
+        }
+        script.send(first);
+        script.send(first + 1);
+        script.set_sequence(11, first);
+        script.set_sequence(12, first + 1);
+        script.batch(11, {first});
+        script.batch(12, {first + 1});
+        script.write(12, first);
+        script.ack(12, first);
+        script.again(11, "OUT_OF_ORDER_SEQUENCE_NUMBER");
+        const sim::EventId expired = script.give_up(11);
+        const Scope stuck{.partition = "orders-0", .client = "producer-1"};
+        EXPECT_EQ(script.caveats(Anomaly::kLateSend, stuck, expired),
+                  first == 0 ? "first-batch-overtaken" : "");
+        EXPECT_EQ(script.caveats(Anomaly::kLateSend, stuck), "") << "a later send";
+        EXPECT_EQ(script.caveats(Anomaly::kLateSend, {.client = "producer-1"}, expired), "")
+            << "a send that exceeds its timeouts";
+    }
+}
+
 TEST(ProducerOrder, with_retries_0_a_reordering_breaks_a_promise) {
     Script script(Script::with({.name = "producer-1", .retries = 0}));
     overtake(script);

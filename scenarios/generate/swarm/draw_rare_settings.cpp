@@ -90,6 +90,12 @@ Settings draw_one_rare_key(std::span<const std::string_view> rows, Draws& draws)
 void vary_cluster(Draws draws, ClusterScenario& cluster) {
     set_rare_keys(kRareDynamicKeys, draws, cluster.config);
     set_rare_keys(kRareBrokerKeys, draws, cluster.config);
+    // Each fetch of a small write then waits for this time, and with replica.fetch.max.bytes=1 it
+    // brings one batch. Followers must keep up with pipelines, and with five members that commit
+    // each 200 ms. Source: Kafka, DelayedFetch.tryComplete.
+    if (cluster.config.contains("replica.fetch.min.bytes")) {
+        cluster.config["replica.fetch.wait.max.ms"] = "25";
+    }
     if (!cluster.has_zookeeper()) set_rare_keys(kRareKraftKeys, draws, cluster.config);
     if (draws.percent(10)) cluster.start_up = draws.duration(50_ms, 300_ms);
 }

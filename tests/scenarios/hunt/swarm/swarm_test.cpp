@@ -180,6 +180,19 @@ TEST(Swarm, DrawsRareSettingsAndFaultsThatAFileCanHold) {
     }
 }
 
+TEST(Swarm, ShortensTheWaitOfFollowersExactlyIfTheyWaitForMoreBytes) {
+    int shortened = 0;
+    for (std::uint64_t seed = 1; seed <= 100; ++seed) {
+        const auto config =
+            draw_swarm(seed, {.features = {{"rare_settings", sim::Chance::always()}}})
+                .cluster.config;
+        const bool is_short = config.at("replica.fetch.wait.max.ms") == "25";
+        EXPECT_EQ(is_short, config.contains("replica.fetch.min.bytes")) << seed;
+        shortened += is_short;
+    }
+    EXPECT_GT(shortened, 0);
+}
+
 TEST(Swarm, KeepsItsPromisesWithABrokerZero) {
     for (std::uint64_t seed = 1; seed <= 100; ++seed) {
         const Plan plan = draw_plan(seed, {.faults = sim::Duration::seconds(5),

@@ -48,7 +48,12 @@ void ConsumerWorkload::hand_over(const sim::Incarnation& incarnation,
 void ConsumerWorkload::note_positions(sim::Fiber& fiber, model::client::Consumer& consumer) {
     for (const model::TopicPartition& partition : partitions_) {
         const auto position = consumer.position(fiber, partition, fiber.after(0_s));
-        if (position) positions_.insert_or_assign(partition, *position);
+        // During a reset there is none. The last one may be beyond the end of a new, shorter log.
+        if (position) {
+            positions_.insert_or_assign(partition, *position);
+        } else {
+            positions_.erase(partition);
+        }
     }
 }
 

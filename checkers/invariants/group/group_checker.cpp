@@ -81,8 +81,15 @@ void GroupChecker::violate(Invariant invariant, const Group& group, std::string 
 
 void GroupChecker::on(const GroupStateChanged& fact, Group& group) {
     // A coordinator drops a new classic group without a fact, if its first record is refused.
-    // Source: GroupMetadataManager.classicGroupJoinToClassicGroup.
-    if (group.is_classic() && group.generation == 0 && fact.from == "Empty") group.state = "Empty";
+    // Its first join phase can end before that, if group.initial.rebalance.delay.ms is short.
+    // Source: GroupMetadataManager.classicGroupJoinToClassicGroup,
+    // CoordinatorRuntime.failCurrentBatch.
+    const bool may_be_unwritten =
+        group.generation == 0 || (group.generation == 1 && group.state == "CompletingRebalance");
+    if (group.is_classic() && may_be_unwritten && fact.from == "Empty" && fact.generation <= 0) {
+        group.generation = 0;
+        group.state = "Empty";
+    }
     // Generations start again for groups that are new, were loaded, or changed their protocol.
     if (!fact.from.empty() && group.protocol == fact.protocol) check_step(fact, group);
     group.protocol = fact.protocol;

@@ -154,6 +154,17 @@ TEST_F(GroupCheckerTest, accepts_a_new_group_that_is_dropped_and_made_again) {
     EXPECT_EQ(told.violated(), "");
 }
 
+TEST_F(GroupCheckerTest, a_new_group_may_be_dropped_after_its_first_join_phase_but_not_later) {
+    for (int attempt = 0; attempt < 2; ++attempt) {
+        enter("Empty", "PreparingRebalance", 0);
+        enter("PreparingRebalance", "CompletingRebalance", 1);
+    }
+    enter("CompletingRebalance", "Stable", 1);
+    EXPECT_EQ(told.violated(), "");
+    enter("Empty", "PreparingRebalance", 0);
+    EXPECT_TRUE(told.violated().starts_with("G1"));
+}
+
 TEST_F(GroupCheckerTest, rejects_a_stable_group_with_a_member_that_lags_behind) {
     protocol = "consumer";
     enter("", "Reconciling", 3);

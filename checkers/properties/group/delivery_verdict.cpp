@@ -21,6 +21,13 @@ sim::EventId commit_of_skipped(const Incident& incident, const ledger::Ledger& l
                                         : ledger.logs().written()[written].committed;
 }
 
+/// Returns the deletion of the topic of a partition, or kNoEvent.
+sim::EventId deletion_of_topic(std::uint32_t partition, const ledger::Ledger& ledger) {
+    const auto& logs = ledger.logs().partitions();
+    const auto* deletion = partition < logs.size() ? logs[partition].topic_deletion() : nullptr;
+    return deletion ? deletion->event : ledger::kNoEvent;
+}
+
 /// Returns the event with which a group repeated the records, or went on behind them.
 sim::EventId time_of(const Incident& incident, const RunState& run) {
     sim::EventId at = std::max(incident.again, incident.began);
@@ -28,6 +35,10 @@ sim::EventId time_of(const Incident& incident, const RunState& run) {
         at = std::max(at, settled_by(incident.transaction, run));
     if (at == ledger::kNoEvent && incident.kind == CauseKind::kNotDelivered) {
         at = incident.one->first_delivery_above(incident.last);
+    }
+    // No consumer began behind the commit, and none can read the records after their deletion.
+    if (at == ledger::kNoEvent && incident.anomaly == GroupAnomaly::kSkipped && incident.request) {
+        at = deletion_of_topic(incident.partition, run.ledger());
     }
     if (at == ledger::kNoEvent) return run.last_event();
     // A record may be written at an offset that the group has passed, and a result may be lost.

@@ -396,6 +396,18 @@ TEST(GroupDelivery, a_later_unclean_election_does_not_explain_the_skip_of_a_comm
     EXPECT_EQ(script.status(kAtLeastOnce), "violated*");
 }
 
+TEST(GroupDelivery, the_deletion_of_a_topic_does_not_explain_a_commit_of_unprocessed_records) {
+    GroupScript script;
+    script.lead(1, 0, 0);
+    script.write(4);
+    script.take("consumer-1", 0, PositionReason::kReset);
+    script.poll("consumer-1", 0, 4);
+    script.commit("consumer-1", 4);
+    script.lose("consumer-1");
+    script.recreate_topic();
+    EXPECT_EQ(script.status(kAtLeastOnce), "violated*");
+}
+
 TEST(GroupDelivery, a_group_without_committed_offset_skips_records_with_reset_to_latest) {
     GroupScript script(GroupScript::members(CommitTime::kAfterProcessing, true, false));
     script.write(6);

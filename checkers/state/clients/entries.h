@@ -70,6 +70,7 @@ struct SentBatch {
     std::uint32_t run_count = 0;
     std::uint32_t attempts = 0;
     std::uint32_t appends = 0;              // The number of times that a leader wrote it.
+    std::uint32_t last_append = kNoNumber;  // In Sends.
     std::uint32_t alike = kNoNumber;        // An older batch of the same partition and checksum.
     std::uint32_t retry_error = kNoNumber;  // The error of the first attempt that was retried.
     std::int32_t broker = -1;               // The receiver of the first attempt.

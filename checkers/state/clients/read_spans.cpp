@@ -18,7 +18,7 @@ void ReadSpans::on(const model::ReaderAssigned& fact, const sim::Event& event) {
 
 void ReadSpans::on(const model::RecordDelivered& fact, const sim::Event& event) {
     const SendRef send = sends_.find(fact.value);
-    ReadSpan* read_span = read_span_of(event, partition_of(fact.partition, send));
+    ReadSpan* read_span = read_span_of(event, partition_of(fact.partition, fact.offset, send));
     if (!read_span) return;
     if (partitions_.has_renewed()) take_turn_of_later_topic(*read_span, fact.partition);
     delivered_ += 1;
@@ -82,7 +82,7 @@ void ReadSpans::on(const model::PartitionRevoked& fact, const sim::Event& event)
 
 void ReadSpans::on(const model::RecordProcessed& fact, const sim::Event& event) {
     const SendRef send = sends_.find(fact.value);
-    ReadSpan* read_span = read_span_of(event, partition_of(fact.partition, send));
+    ReadSpan* read_span = read_span_of(event, partition_of(fact.partition, fact.offset, send));
     if (!read_span) return;
     processed_ += 1;
     if (!read_span->is_of_group()) read_span->group = groups_.of(fact.group);
@@ -92,7 +92,7 @@ void ReadSpans::on(const model::RecordProcessed& fact, const sim::Event& event) 
 
 void ReadSpans::on(const model::RecordTransformed& fact, const sim::Event& event) {
     const SendRef input = sends_.find(fact.value);
-    ReadSpan* read_span = read_span_of(event, partition_of(fact.partition, input));
+    ReadSpan* read_span = read_span_of(event, partition_of(fact.partition, fact.offset, input));
     if (!read_span) return;
     if (!read_span->is_of_group()) read_span->group = groups_.of(fact.group);
     Transformation made{.offset = fact.offset,
@@ -149,10 +149,11 @@ const ReadSpan* ReadSpans::final_of(std::uint32_t partition) const {
     return nullptr;
 }
 
-std::uint32_t ReadSpans::partition_of(std::string_view name, SendRef send) const {
+std::uint32_t ReadSpans::partition_of(std::string_view name, std::int64_t offset,
+                                      SendRef send) const {
     const std::uint32_t latest = partitions_.of(name);
     if (!partitions_.has_renewed() || !send.known()) return latest;
-    const std::uint32_t written = sends_.at(send).partition;
+    const std::uint32_t written = sends_.partition_at(sends_.at(send), offset);
     const bool same_name =
         written != kNoNumber && partitions_.first_of(written) == partitions_.first_of(latest);
     return same_name ? written : latest;
@@ -196,7 +197,8 @@ void ReadSpans::check(const model::RecordDelivered& fact, const ReadSpan& read_s
     const bool same_key =
         fact.key ? send.key != kNoNumber && words_[send.key] == *fact.key : send.key == kNoNumber;
     if (!same_key) add_phantom(Phantom::Kind::kOtherKey, fact, read_span, delivery);
-    if (send.partition != kNoNumber && send.partition != read_span.partition) {
+    if (send.partition != kNoNumber &&
+        partitions_.first_of(send.partition) != partitions_.first_of(read_span.partition)) {
         add_phantom(Phantom::Kind::kOtherPartition, fact, read_span, delivery);
     }
 }

@@ -54,8 +54,8 @@ private:
     void take_turn_of_later_topic(ReadSpan& read_span, std::string_view name);
     ReadSpan* read_span_of(const sim::Event& event, std::uint32_t partition);
     /// Returns the partition that a record was delivered from. If several have that name, it is the
-    /// one to which the send was written.
-    std::uint32_t partition_of(std::string_view name, SendRef send) const;
+    /// one to which the send was written at that offset.
+    std::uint32_t partition_of(std::string_view name, std::int64_t offset, SendRef send) const;
     ReadSpan& begin(const sim::Event& event, std::uint32_t reader, std::uint32_t partition);
     /// Returns the read span by which a record was delivered that is processed now: the latest one
     /// that has it, or else the current one.

@@ -1,7 +1,7 @@
 #include "checkers/state/clients/sends.h"
 
-#include <algorithm>
 #include <string>
+#include <utility>
 
 #include "checkers/core/send_value.h"
 
@@ -65,6 +65,7 @@ void Sends::on(const model::SendEnded& fact, const sim::Event& event) {
             send.partition = partitions_.of(fact.partition);
         }
         if (fact.offset) send.offset = *fact.offset + i;
+        if (is_placed) send.partition = partition_at(send, send.offset);
         if (!fact.error.empty()) send.error = words_.of(fact.error);
     });
 }
@@ -163,7 +164,7 @@ void Sends::on(const model::ProducerBatchSplit& fact, const sim::Event& event) {
     if (SentBatch* batch = batch_of(event, fact.batch)) batch->ended = event.id;
 }
 
-std::uint32_t Sends::note_append(std::uint32_t partition, std::uint32_t crc,
+std::uint32_t Sends::note_append(std::uint32_t partition, std::int64_t base, std::uint32_t crc,
                                  std::uint32_t records) {
     // Two batches of one checksum are a rare chance: the one is meant that is not in a log yet.
     std::uint32_t best = kNoNumber;
@@ -178,17 +179,34 @@ std::uint32_t Sends::note_append(std::uint32_t partition, std::uint32_t crc,
     if (batches_[best].run_count > 0) {
         const std::uint32_t of_sends = sends[runs_[batches_[best].first_run].begin].batch;
         if (of_sends != best && of_sends != kNoNumber) batches_[of_sends].appends += 1;
+        if (of_sends != kNoNumber) {
+            std::uint32_t& last = batches_[of_sends].last_append;
+            appends_.push_back({.partition = partition, .before = last, .base = base});
+            last = static_cast<std::uint32_t>(appends_.size() - 1);
+        }
     }
     if (partitions_.has_renewed()) {
         for_each_send_in(batches_[best], [&](std::uint32_t, std::uint32_t number) {
             sends.update(number, [&](Send& send) {
-                // A leader of the deleted topic may write a late copy. Readers get the other one.
-                const bool is_copy = send.batch != kNoNumber && batches_[send.batch].appends > 1;
-                send.partition = is_copy ? std::max(send.partition, partition) : partition;
+                // A late copy leaves an acknowledged offset in the topic that it came from.
+                send.partition = partition;
+                send.partition = partition_at(send, send.offset);
             });
         });
     }
     return best;
+}
+
+std::uint32_t Sends::partition_at(const Send& send, std::int64_t offset) const {
+    if (send.batch == kNoNumber || batches_[send.batch].appends < 2) return send.partition;
+    std::optional<std::pair<bool, std::uint32_t>> best;  // Has the offset, and the partition.
+    for (std::uint32_t i = batches_[send.batch].last_append; i != kNoNumber;
+         i = appends_[i].before) {
+        const Append& append = appends_[i];
+        const std::pair place(append.base + send.index_in_batch == offset, append.partition);
+        if (!best || *best < place) best = place;
+    }
+    return best ? best->second : send.partition;
 }
 
 SendRef Sends::find(std::string_view value) const {

@@ -35,7 +35,11 @@ public:
 
     /// Notes that a leader wrote a batch. Returns the sent batch with that checksum and size, or
     /// kNoNumber if no producer sent such a batch to that partition.
-    std::uint32_t note_append(std::uint32_t partition, std::uint32_t crc, std::uint32_t records);
+    std::uint32_t note_append(std::uint32_t partition, std::int64_t base, std::uint32_t crc,
+                              std::uint32_t records);
+    /// Returns the partition of a send. If its record was written to several topics of one name, it
+    /// is that of the latest one that has the record at this offset, or else of the latest one.
+    std::uint32_t partition_at(const Send& send, std::int64_t offset) const;
 
     std::uint32_t producers() const { return names_.size(); }
     const std::string& producer_name(std::uint32_t producer) const { return names_[producer]; }
@@ -78,6 +82,12 @@ private:
         std::uint32_t incarnation;
         std::vector<std::uint32_t> batches = {};  // By batch number; kNoNumber if not sent.
     };
+    /// A place at which a leader wrote a batch.
+    struct Append {
+        std::uint32_t partition;
+        std::uint32_t before;  // The previous one of that batch, or kNoNumber.
+        std::int64_t base;
+    };
     struct Producer {
         /// The records of one partition may be far apart here.
         PackedVector<Send> sends = PackedVector<Send>(8);
@@ -104,6 +114,7 @@ private:
     std::vector<Producer> producers_;
     std::vector<SentBatch> batches_;
     std::vector<SendRun> runs_;
+    std::vector<Append> appends_;
     std::vector<OutOfOrder> out_of_order_;
     std::map<SendRef, sim::Instant> tombstones_;
     CrcIndex by_crc_;

@@ -348,7 +348,7 @@ std::uint32_t Logs::write(Partition& partition, const model::BatchAppended& fact
                      .base_sequence = fact.base_sequence.value_or(-1)});
     if (by_client) {
         const std::uint32_t sent_crc = fact.sent_crc.value_or(fact.crc);
-        batch.sent = sends_.note_append(batch.partition, sent_crc, batch.count);
+        batch.sent = sends_.note_append(batch.partition, batch.base, sent_crc, batch.count);
     }
     auto& epoch = partition.by_epoch[fact.leader_epoch];
     // A leader that lost the end of its log may write in its epoch anew.

@@ -55,6 +55,36 @@ TEST(OffsetStable, a_record_may_be_at_two_offsets) {
     EXPECT_EQ(script.status(Property::kOffsetStable), "held*");
 }
 
+/// Send 1 is at offset 1 of a topic. A late attempt writes it at offset 0 of the next topic of that
+/// name, which has send 2 at offset 1. A consumer then gets send 1 at that offset.
+std::string status_with_copy_in_next_topic(bool is_acknowledged_first, std::int64_t offset) {
+    Script script;
+    script.lead(1, 0, 0);
+    script.whole(0, 0);
+    script.send(1);
+    script.batch(2, {1});
+    script.again(2);
+    script.write(2, 1);
+    if (is_acknowledged_first) script.ack(2, 1);
+    script.recreate_topic();
+    script.write(2, 0);
+    if (!is_acknowledged_first) script.ack(2, 1);
+    script.whole(2, 1);
+    script.whole(3, 2);
+    script.read("consumer-1", {{offset, 1}});
+    script.final_read(0, 3, {{0, 1}, {1, 2}, {2, 3}});
+    return script.status(Property::kOffsetStable);
+}
+
+TEST(OffsetStable, a_record_in_two_topics_of_one_name_has_its_offset_in_each_and_no_other) {
+    for (const bool is_acknowledged_first : {false, true}) {
+        EXPECT_EQ(status_with_copy_in_next_topic(is_acknowledged_first, 0), "held*");
+        EXPECT_EQ(status_with_copy_in_next_topic(is_acknowledged_first, 1), "held*");
+        const std::string nowhere = status_with_copy_in_next_topic(is_acknowledged_first, 2);
+        EXPECT_EQ(nowhere, "violated*");
+    }
+}
+
 // --- Histories with a caveat: an offset is reused after an allowed loss (C2, 10.0 O2 and O3).
 
 // Broker 2 leads from epoch 1 on without what broker 1 wrote in epoch 0. Nobody decided that it is

@@ -147,6 +147,9 @@ Outcome attempt(const Plan& plan, const AttemptLimits& limits, RunOptions option
     outcome.stats = result.stats;
     outcome.run_impact = result.verdict.run_impact;
     outcome.advice = result.verdict.advice;
+    for (const RunError& error : result.errors) {
+        if (error.kind == RunError::Kind::kIdleFault) outcome.idle_faults.push_back(error.fault);
+    }
     set_ending(outcome, result);
     return outcome;
 }

@@ -47,6 +47,8 @@ struct Outcome {
     checkers::RunImpact run_impact = {};        // The same.
     std::vector<checkers::Advice> advice = {};  // The same.
     std::vector<std::uint32_t> features = {};   // See AttemptLimits::has_features.
+    /// The faults that hit nothing although they must (RunError), by their index in Plan::faults.
+    std::vector<std::int64_t> idle_faults = {};
 };
 
 std::string_view to_string(Outcome::Ending ending);

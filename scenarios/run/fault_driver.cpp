@@ -412,7 +412,8 @@ std::vector<RunError> FaultDriver::errors() const {
         errors.push_back({.what = fmt::format("fault {} ({}) never fired: {}", course.number + 1,
                                               name_of(course.plan->action), *why),
                           .line = course.plan->line,
-                          .kind = RunError::Kind::kIdleFault});
+                          .kind = RunError::Kind::kIdleFault,
+                          .fault = course.number});
     }
     return errors;
 }

@@ -84,6 +84,7 @@ struct RunError {
     std::string what;
     int line = 0;  // In the plan's file, if known.
     Kind kind = Kind::kNoVerdict;
+    std::int64_t fault = -1;  // Index in Plan::faults, with kIdleFault.
 };
 
 /// The result of a run.

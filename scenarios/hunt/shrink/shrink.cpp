@@ -26,6 +26,7 @@ public:
 private:
     bool fails_at_all();
     void try_all_candidates();
+    void take(const Trials::Hit& hit);
 
     const ShrinkOptions& options_;
     Trials trials_;
@@ -50,10 +51,20 @@ bool Shrinker::fails_at_all() {
     const auto hit = trials_.first_failing(std::span(&shrunk_.plan, 1));
     if (!hit) return false;
     trials_.expect_events(hit->events);
-    shrunk_.failure = hit->failure;
-    shrunk_.events = hit->events;
+    take(*hit);
     shrunk_.events_at_first = hit->events;
     return true;
+}
+
+/// Notes the run of the smallest plan. A fault that hits nothing may still be needed, for the order
+/// of events that it causes. It becomes optional, which changes no event, so that `assize run`
+/// accepts the plan.
+void Shrinker::take(const Trials::Hit& hit) {
+    shrunk_.failure = hit.failure;
+    shrunk_.events = hit.events;
+    for (const std::int64_t fault : hit.idle_faults) {
+        shrunk_.plan.faults[static_cast<std::size_t>(fault)].optional = true;
+    }
 }
 
 void Shrinker::try_all_candidates() {
@@ -66,8 +77,7 @@ void Shrinker::try_all_candidates() {
         const auto hit = trials_.first_failing(plans);
         if (!hit) continue;
         shrunk_.plan = std::move(plans[hit->index]);
-        shrunk_.failure = hit->failure;
-        shrunk_.events = hit->events;
+        take(*hit);
         shrunk_.tries = trials_.count();
         if (options_.on_progress) options_.on_progress(shrunk_);
         candidates.accept(shrunk_.plan, hit->index);

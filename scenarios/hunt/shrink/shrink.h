@@ -48,7 +48,8 @@ struct ShrinkOptions {
 
 /// Removes from a plan what its failure does not need: faults, clients, records, partitions, nodes
 /// and settings; then shortens times. Each step keeps the property and the signature of the
-/// failure, and so its known cause, or the lack of one. Requires: the plan fails in this way.
+/// failure, and so its known cause, or the lack of one. Faults that remain but hit nothing
+/// become optional. Requires: the plan fails in this way.
 Shrunk shrink(const Plan& plan, const Failure& failure, const ShrinkOptions& options);
 
 }  // namespace assize::scenarios

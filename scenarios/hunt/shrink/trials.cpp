@@ -20,13 +20,13 @@ std::optional<Trials::Hit> find_failure(const Outcome& outcome, const std::strin
                                         const ShrinkOptions& options) {
     if (options.keeps) {
         if (!options.keeps(outcome)) return std::nullopt;
-        return Trials::Hit{.index = 0, .failure = {}, .events = outcome.stats.events};
+        return Trials::Hit{0, {}, outcome.stats.events, outcome.idle_faults};
     }
     const auto found = std::ranges::find_if(outcome.failures, [&](const Failure& failure) {
         return failure.signature == kind || failure.property == kind;
     });
     if (found == outcome.failures.end()) return std::nullopt;
-    return Trials::Hit{.index = 0, .failure = *found, .events = outcome.stats.events};
+    return Trials::Hit{0, *found, outcome.stats.events, outcome.idle_faults};
 }
 
 /// Returns none if a plan file could not contain the plan.
@@ -104,7 +104,8 @@ std::optional<Trials::Hit> Trials::first_failing(std::span<const Plan> plans) {
         const auto some = plans.subspan(begin, std::min(at_once, plans.size() - begin));
         const std::vector<std::optional<Key>> keys = run(some, Until::kFirstFailure);
         for (std::size_t i = 0; i < keys.size() && count_ < options_.max_tries; ++i) {
-            if (const Hit* hit = hit_of(keys[i])) return Hit{begin + i, hit->failure, hit->events};
+            const Hit* hit = hit_of(keys[i]);
+            if (hit) return Hit{begin + i, hit->failure, hit->events, hit->idle_faults};
         }
     }
     return std::nullopt;

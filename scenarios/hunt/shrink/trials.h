@@ -30,6 +30,7 @@ public:
         std::size_t index;
         Failure failure;
         std::uint64_t events;
+        std::vector<std::int64_t> idle_faults;  // As in Outcome.
     };
     /// Stops later runs that take far more events than that.
     void expect_events(std::uint64_t events);

@@ -34,6 +34,7 @@ static void members(reports::JsonMembers& json, Outcome& outcome) {
     json.required("records_delivered", outcome.stats.records_delivered);
     json.required("faults", outcome.stats.faults);
     json.required("faults_idle", outcome.stats.faults_idle);
+    json.required("idle_faults", outcome.idle_faults);
     feature_members(json, outcome.features);
 }
 

@@ -55,6 +55,24 @@ TEST(Shrink, LeavesWhatTheFailureNeeds) {
     EXPECT_EQ(alone.tries, shrunk.tries);
 }
 
+TEST(Shrink, AFaultThatStaysButHitsNothingIsNoErrorOfTheShrunkPlan) {
+    Plan plan = small_plan();
+    plan.faults = {fault_at(200_ms, fault::Pause{"consumer-1"}, 300_ms),
+                   fault_at(1_s, fault::Message{.api = "CreateTopics"}, 1_s)};
+    const RunResult before = run(plan);
+    ASSERT_EQ(before.errors.size(), 1u);
+    // With an equal trace as the condition, no fault can be removed.
+    const auto keeps = [&](const Outcome& outcome) {
+        return outcome.trace_hash == before.trace_hash;
+    };
+    const Shrunk shrunk = shrink(plan, {}, {.wall_seconds = 600, .keeps = keeps, .max_tries = 4});
+    ASSERT_EQ(shrunk.plan.faults.size(), 2u);
+    EXPECT_FALSE(shrunk.plan.faults.front().optional);
+    const RunResult after = run(shrunk.plan);
+    EXPECT_TRUE(after.errors.empty());
+    EXPECT_EQ(after.trace_hash, before.trace_hash);
+}
+
 TEST(Shrink, TriesOnlyPlansThatAreTheSameInAFile) {
     for (std::uint64_t seed = 1; seed <= 12; ++seed) {
         const Plan plan = draw_plan(seed, {.faults = kShortestFaultsOfSwarm});

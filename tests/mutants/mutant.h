@@ -9,11 +9,12 @@
 #include <string>
 #include <string_view>
 
-/// The run in progress in this process.
-inline struct {
+struct MutantRun {
     std::uint64_t seed = 0;
     std::set<std::string_view> evaluated;  // The names of guards.
-} mutant_run;
+};
+/// The run in progress in this process.
+inline MutantRun mutant_run;
 
 /// Returns true if the environment variable ASSIZE_MUTANT is `name`, a string literal.
 ///

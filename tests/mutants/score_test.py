@@ -139,16 +139,19 @@ class Score(unittest.TestCase):
         self.assertIn("left_out.toml: the set has no patch for typo", self.score()[1])
 
     def test_a_mutant_runs_only_with_the_seeds_that_evaluated_its_guard(self):
+        model = self.write("model.cpp", """#include "tests/mutants/mutant.h"
+            int step() { return mutant("a") + mutant("a"); }""")
         source = self.write("main.cpp", """#include <cstdio>
             #include "tests/mutants/mutant.h"
+            int step();
             int main() {
                 for (int seed : {1, 2, 3}) {
                     if (!begin_mutant_run(seed)) continue;
-                    std::printf("%d:%d ", seed, seed == 2 ? 0 : mutant("a") + mutant("a"));
+                    std::printf("%d:%d ", seed, seed == 2 ? 0 : step());
                 }
             }""")
         program, seeds = self.root / "out/main", self.root / "out"
-        subprocess.run([COMPILER, "-std=c++20", source, "-o", program], check=True)
+        subprocess.run([COMPILER, "-std=c++20", source, model, "-o", program], check=True)
         listed = {"ASSIZE_MUTANT_SEEDS": seeds}
         for variables, runs in ((listed, "1:0 2:0 3:0 "),
                                 ({"ASSIZE_MUTANT": "a", **listed}, "1:2 3:2 "),

@@ -116,7 +116,7 @@ private:
         }
         const auto locations = ledger_.record_index().locations_of(send);
         Missing missing{.send = send, .read_span = last};
-        if (!locations.empty()) missing.location = best(send, locations);
+        if (!locations.empty()) missing.location = best(locations);
         sink_(violation_of(missing, run_));
     }
 
@@ -125,9 +125,8 @@ private:
     }
 
     /// Returns the acknowledged location, or else the last one that was written.
-    const RecordLocation& best(SendRef send, const std::vector<RecordLocation>& locations) const {
-        const std::int64_t told = ledger_.sends().at(send).offset;
-        const auto found = std::ranges::find(locations, told, &RecordLocation::offset);
+    static const RecordLocation& best(const std::vector<RecordLocation>& locations) {
+        const auto found = std::ranges::find(locations, true, &RecordLocation::told);
         return found == locations.end() ? locations.back() : *found;
     }
 

@@ -1,7 +1,7 @@
 #include "checkers/properties/delivery/missing_batches.h"
 
 #include <algorithm>
-#include <set>
+#include <map>
 #include <string>
 #include <utility>
 
@@ -64,7 +64,15 @@ private:
 
     void add(const Log& log, std::uint32_t written) {
         const ledger::WrittenBatch& batch = logs_.written()[written];
-        if (batch.sent == ledger::kNoNumber || !met_.emplace(batch.sent, batch.base).second) return;
+        if (batch.sent == ledger::kNoNumber) return;
+        // A retry has written it at this offset again: it is lost with the copy of the last epoch.
+        const auto [met, is_new] = met_.try_emplace({batch.sent, batch.base});
+        if (!is_new) {
+            if (!met->second) return;
+            ledger::RecordLocation& location = found_[*met->second].location;
+            if (location.partition == batch.partition) location.written = written;
+            return;
+        }
         const ledger::Sends& sends = run_.ledger().sends();
         const ledger::SentBatch& sent = sends.batches()[batch.sent];
         if (!sends.is_itemised(sent)) return;
@@ -83,12 +91,15 @@ private:
             }
             missing->records += 1;
         });
-        if (missing) found_.push_back(*missing);
+        if (!missing) return;
+        met->second = found_.size();
+        found_.push_back(*missing);
     }
 
     const RunState& run_;
     const ledger::Logs& logs_;
-    std::set<std::pair<std::uint32_t, std::int64_t>> met_;  // Sent batches and their offsets.
+    /// By sent batch and offset: its index in `found_`, if it has one.
+    std::map<std::pair<std::uint32_t, std::int64_t>, std::optional<std::size_t>> met_;
     std::vector<MissingBatch> found_;
 };
 

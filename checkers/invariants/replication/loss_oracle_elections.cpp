@@ -131,11 +131,16 @@ void LossOracle::on_in_force(PartitionShadow& partition, PartitionState state) {
     if (ghost.in_force && has_zookeeper_) {
         Brokers joining = state.isr;
         std::erase_if(joining, [&](std::int32_t id) { return ghost.in_force->isr.contains(id); });
+        for (const std::int32_t broker : joining) ghost.overlooked.erase(broker);
         if (state.leader_epoch == ghost.in_force->leader_epoch) {
             note_overlooked(partition, joining, Loss::Cause::kStaleIsrExpansion);
         }
-        std::erase_if(ghost.overlooked,
-                      [&](const auto& each) { return !state.isr.contains(each.first); });
+        // The broker that was elected last may begin to lead after it has left the ISR.
+        const bool may_lead_late = !state.leader && ghost.last_elected != ghost.latest_leader;
+        std::erase_if(ghost.overlooked, [&](const auto& each) {
+            return !state.isr.contains(each.first) &&
+                   !(may_lead_late && each.first == ghost.last_elected);
+        });
     }
     ghost.elr.on_change({.replicas = state.replicas,
                          .isr = state.isr,
@@ -150,7 +155,8 @@ void LossOracle::on_in_force(PartitionShadow& partition, PartitionState state) {
     now.insert(ghost.in_force->last_known_elr.begin(), ghost.in_force->last_known_elr.end());
     // A damaged record stays on the disk while its replica leaves the ISR and returns.
     std::erase_if(ghost.tainted, [&](const auto& entry) {
-        return !now.contains(entry.first) && !damage_.damaged_at(partition, entry.first);
+        return !now.contains(entry.first) && !ghost.overlooked.contains(entry.first) &&
+               !damage_.damaged_at(partition, entry.first);
     });
     note_whether_all_lost(partition, ghost);
 }

@@ -80,6 +80,24 @@ TEST_F(CaveatsWithZooKeeper, a_leader_whose_restart_is_unnoticed_loses_records_i
     EXPECT_EQ(trial.caveats_of_loss(0, 0, "orders-1"), "");
 }
 
+TEST_F(CaveatsWithZooKeeper, a_broker_whose_restart_is_unnoticed_may_lead_after_it_left_the_isr) {
+    trial.lose_from(2, 0);
+    change_controller();
+    znodes.decide(2, 1, {2, 3});
+    znodes.decide(-1, 2, {3});
+    trial.lead(2, 1, {2, 3});
+    EXPECT_EQ(trial.caveats_of_loss(0, 0), "restart-unnoticed");
+    EXPECT_EQ(trial.about(Property::kLeaderCompleteness).status, Status::kHeld);
+}
+
+TEST_F(CaveatsWithZooKeeper, an_unnoticed_restart_does_not_explain_an_election_outside_the_isr) {
+    trial.lose_from(2, 0);
+    change_controller();
+    znodes.decide(2, 1, {2, 3});
+    znodes.decide(-1, 2, {3});
+    EXPECT_EQ(after_election_of_broker_2(3), "");
+}
+
 TEST_F(CaveatsWithZooKeeper, a_replica_that_joins_the_isr_after_its_loss_is_a_stale_expansion) {
     znodes.decide(1, 0, {1, 3});
     trial.lose_from(2, 0);

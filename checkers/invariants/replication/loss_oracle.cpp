@@ -46,6 +46,7 @@ void LossOracle::on_event(const Events& event) {
             Ghost& ghost = ghost_of(partition);
             if constexpr (std::is_same_v<F, model::BecameLeader>) {
                 add_loss_of_late_leader(partition, fact);
+                note_restart_of_leader(partition, fact, event.id);
                 if (metadata_lost_) add_loss_by_old_metadata(partition, fact, event.id);
             }
             if (!ghost.in_force || ghost.in_force->leader != fact.broker.value()) return;

@@ -191,6 +191,9 @@ private:
     Ghost& ghost_of(const PartitionShadow& partition);
     void add_loss_by_metadata(const PartitionShadow& partition, const PartitionState& state);
     void add_loss_of_late_leader(const PartitionShadow& partition, const model::BecameLeader& fact);
+    void note_restart_of_leader(const PartitionShadow& partition, const model::BecameLeader& fact,
+                                sim::EventId at);
+    void note_uncommitted_loss(const PartitionShadow& partition, Loss loss, const Taints& all_lost);
     void add_loss_by_old_metadata(const PartitionShadow& partition, const model::BecameLeader& fact,
                                   sim::EventId at);
     void add_loss_by_difference(const PartitionShadow& partition, std::int32_t leader,

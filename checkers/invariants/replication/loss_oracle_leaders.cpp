@@ -87,15 +87,7 @@ std::optional<Loss> LossOracle::on_new_leader(const PartitionShadow& partition, 
               .elected_at = at,
               .cause = Loss::Cause::kNone};
     if (!missing && !unclean) {
-        if (!all_lost || !all_lost->contains(leader)) return std::nullopt;
-        loss.begin = loss.end = std::max(log_end, all_lost->at(leader).from);
-        loss.cause = all_lost->at(leader).cause;
-        loss.because = {all_lost->at(leader).since};
-        for (const auto& [broker, each] : *all_lost) loss.struck.push_back(broker);
-        ghost.uncommitted_losses.push_back(std::move(loss));
-        for (const auto& [epoch, to] : ghost.late_high_watermarks) {
-            on_late_commit(partition, to - 1, epoch);
-        }
+        if (all_lost) note_uncommitted_loss(partition, std::move(loss), *all_lost);
         return std::nullopt;
     }
     // Compaction may have removed the first records that differ, which are not missing then.
@@ -114,6 +106,43 @@ std::optional<Loss> LossOracle::on_new_leader(const PartitionShadow& partition, 
     loss.because = {unclean->at};
     losses_.push_back(std::move(loss));
     return missing ? std::optional(losses_.back()) : std::nullopt;
+}
+
+/// Notes that the leader of `loss` may lack records that a replaced leader can still commit.
+void LossOracle::note_uncommitted_loss(const PartitionShadow& partition, Loss loss,
+                                       const Taints& all_lost) {
+    const auto taint = all_lost.find(loss.leader);
+    if (taint == all_lost.end()) return;
+    const ReplicaShadow* log = partition.find(loss.leader);
+    loss.begin = loss.end = std::max<std::int64_t>(log ? log->end : 0, taint->second.from);
+    loss.cause = taint->second.cause;
+    loss.because = {taint->second.since};
+    for (const auto& [broker, each] : all_lost) loss.struck.push_back(broker);
+    Ghost& ghost = ghost_of(partition);
+    ghost.uncommitted_losses.push_back(std::move(loss));
+    for (const auto& [epoch, to] : ghost.late_high_watermarks) {
+        on_late_commit(partition, to - 1, epoch);
+    }
+}
+
+/// A broker that restarts may lead in its epoch again. If it has all committed records it is no new
+/// leader, but it may lack those that it had fetched from the leader before it.
+void LossOracle::note_restart_of_leader(const PartitionShadow& partition,
+                                        const model::BecameLeader& fact, sim::EventId at) {
+    const Ghost& ghost = ghost_of(partition);
+    const std::int32_t leader = fact.broker.value(), epoch = fact.leader_epoch.value();
+    const bool leads_again = ghost.latest_leader == leader && partition.leaders.contains(epoch) &&
+                             ghost.in_force && ghost.in_force->leader_epoch == epoch;
+    if (!leads_again || !ghost.all_lost || first_committed_missing(partition, leader)) return;
+    note_uncommitted_loss(partition,
+                          {.partition = partition.label,
+                           .begin = 0,
+                           .end = 0,
+                           .leader = leader,
+                           .leader_epoch = epoch,
+                           .elected_at = at,
+                           .cause = Loss::Cause::kNone},
+                          *ghost.all_lost);
 }
 
 void LossOracle::on_late_high_watermark(const PartitionShadow& partition, std::int64_t to,

@@ -98,6 +98,23 @@ TEST_F(CaveatsWithZooKeeper, an_unnoticed_restart_does_not_explain_an_election_o
     EXPECT_EQ(after_election_of_broker_2(3), "");
 }
 
+TEST_F(CaveatsWithZooKeeper, a_replaced_leader_may_commit_what_the_only_replica_in_sync_has_lost) {
+    trial.append(1, 1, 0);
+    for (const std::int32_t follower : {2, 3}) trial.copy(follower, 1, 0);
+    znodes.decide(2, 1, {2});
+    trial.lead(2, 1, {2});
+    trial.lose_from(2, 1);
+    change_controller();
+    trial.lead(2, 1, {2});
+    trial.high_watermark(1, 2);
+    trial.append(2, 1, 1);
+    znodes.decide(2, 2, {2});
+    trial.lead(2, 2, {2});
+    EXPECT_EQ(trial.caveats_of_loss(1, 0), "all-replicas-lose-data");
+    EXPECT_EQ(trial.caveats_of_loss(0, 0), "");
+    EXPECT_EQ(trial.caveats_of_loss(1, 1), "");
+}
+
 TEST_F(CaveatsWithZooKeeper, a_replica_that_joins_the_isr_after_its_loss_is_a_stale_expansion) {
     znodes.decide(1, 0, {1, 3});
     trial.lose_from(2, 0);

@@ -114,11 +114,11 @@ private:
         return deletion && event < deletion->event;
     }
     bool is_visible(const OffsetRow& row) const {
-        if (row.seen != kNoEvent || row.fate == OffsetFate::kRead) return true;
-        if (row.written == kNoNumber) return false;
-        // Readers do not get the markers of transactions.
+        if (row.fate == OffsetFate::kRead) return true;
+        if (row.written == kNoNumber) return row.seen != kNoEvent;
+        // Readers do not get markers. One can have the offset of a lost record that was read.
         const ledger::WrittenBatch& batch = ledger_.logs().written()[row.written];
-        return !batch.control && batch.committed != kNoEvent;
+        return !batch.control && (row.seen != kNoEvent || batch.committed != kNoEvent);
     }
 
     const Ledger& ledger_;

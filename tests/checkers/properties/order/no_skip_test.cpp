@@ -67,6 +67,20 @@ TEST_F(NoSkipTest, control_records_that_are_deleted_afterwards_are_left_out) {
     EXPECT_EQ(script.status(Property::kNoSkip), "held*");
 }
 
+TEST_F(NoSkipTest, a_control_record_at_the_offset_of_a_lost_record_is_left_out) {
+    script.lead(1, 0, 0);
+    script.assign("consumer-1", 3);
+    script.read("consumer-1", {{3, 3}, {4, 4}});
+    script.truncate(1, 5, 4);
+    script.control(1, 4);
+    script.whole(5, 5);
+    script.move_to("consumer-1", 3, model::PositionReason::kSeek);
+    script.read("consumer-1", {{3, 3}, {5, 5}});
+    script.delete_below(6);
+    script.create_log(1);
+    EXPECT_EQ(script.status(Property::kNoSkip), "held*");
+}
+
 TEST_F(NoSkipTest, what_had_been_deleted_by_then_is_left_out) {
     script.assign("consumer-1", 0);
     script.read("consumer-1", {{0, 0}});

@@ -355,6 +355,11 @@ Violation violation_of(const Missing& missing, const RunState& run) {
             missing.reset ? missing.reset->event : passed(*missing.read_span, location.offset);
     }
     if (violation.at == kNoEvent) violation.at = run.last_event();
+    // An unclean election can commit a record at an offset that was passed in another log.
+    if (violation.anomaly == Anomaly::kPollSkip && !missing.reset &&
+        location.written != ledger::kNoNumber) {
+        violation.at = std::max(violation.at, ledger.logs().written()[location.written].committed);
+    }
     return violation;
 }
 

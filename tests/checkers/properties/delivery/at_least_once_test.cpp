@@ -206,6 +206,21 @@ TEST(AtLeastOnce, a_running_consumer_has_to_be_given_what_it_passes) {
               "consumer-1 was never given record producer-1/1 of orders-0");
 }
 
+TEST(AtLeastOnce, a_later_unclean_election_does_not_explain_that_a_committed_record_was_passed) {
+    RunConfig setup = Script::usual();
+    setup.topics[0].unclean_leader_election = true;
+    Script script(setup);
+    script.lead(1, 0, 0);
+    for (int i = 0; i < 3; ++i) script.whole(i, i);
+    script.assign("consumer-1", 0);
+    script.read("consumer-1", {{0, 0}, {2, 2}});
+    script.lead(2, 1, 0);
+    script.lead(1, 2, 3);
+    script.high_watermark(1, 3);
+    script.final_read(0, 3, {{0, 0}, {1, 1}, {2, 2}});
+    EXPECT_EQ(script.status(Property::kAtLeastOnce), "violated*");
+}
+
 TEST(AtLeastOnce, retention_below_a_record_does_not_exempt_it) {
     Script script;
     for (int i = 0; i < 3; ++i) script.whole(i, i);

@@ -50,6 +50,8 @@ public:
             });
             if (last == last_.end()) return look_before_start(offset, row);
             if (row.fate != OffsetFate::kRead && row.fate != OffsetFate::kDeleted) return;
+            if (row.compacted_elsewhere && passed_after_cleaning(history_.stretches[*last], offset))
+                return;
             const ledger::Logs::Deletion* deletion = deletion_of(offset);
             // Without a deletion it was compacted: a later record has its key.
             if (row.fate == OffsetFate::kDeleted && (!deletion || row.compacted_elsewhere)) return;
@@ -113,6 +115,18 @@ private:
         const auto& logs = ledger_.logs().partitions();
         return history_.partition < logs.size() ? logs[history_.partition].topic_deletion()
                                                 : nullptr;
+    }
+
+    /// Returns true if a consumer read past an offset without getting its record, after a cleaner
+    /// had run there. An earlier one may have got the record, and died before it processed it.
+    bool passed_after_cleaning(const Stretch& stretch, std::int64_t offset) const {
+        if (stretch.end <= offset) return false;
+        for (const Delivery& each : stretch.read_span->deliveries) {
+            if (each.event < stretch.began || each.offset < offset) continue;
+            return each.offset > offset &&
+                   ledger_.logs().was_cleaned(history_.partition, offset, each.event);
+        }
+        return false;
     }
 
     /// Whether the group had been given a record, or had gone on behind it, before it was deleted.

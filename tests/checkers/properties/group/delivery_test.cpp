@@ -378,6 +378,31 @@ TEST(GroupDelivery, a_commit_of_records_that_were_not_returned_breaks_the_promis
     EXPECT_EQ(script.status(kAtLeastOnce), "violated*");
 }
 
+/// consumer-1 dies with the first of two values of a key. consumer-2 begins at 0, is given the
+/// records from `given_from` on, and processes the second. Returns the number of skipped records.
+std::int64_t skipped_in_compacted_topic(bool has_cleaner_run, std::int64_t given_from) {
+    RunConfig setup = GroupScript::members(CommitTime::kAfterProcessing);
+    setup.topics[0].compacts = true;
+    GroupScript script(setup);
+    script.lead(1, 0, 0);
+    script.whole(0, 0, {.key = "a"});
+    script.whole(1, 1, {.key = "a"});
+    script.take("consumer-1", 0, PositionReason::kReset);
+    script.poll("consumer-1", 0, 1);
+    script.restart("consumer-1");
+    if (has_cleaner_run) script.compact_follower(2);
+    script.take("consumer-2", 0, PositionReason::kReset);
+    script.poll("consumer-2", given_from, 2);
+    script.process("consumer-2", 1, 2);
+    return script.end(2).skipped;
+}
+
+TEST(GroupDelivery, a_record_that_is_compacted_before_it_is_read_again_is_not_skipped) {
+    EXPECT_EQ(skipped_in_compacted_topic(true, 1), 0);
+    EXPECT_EQ(skipped_in_compacted_topic(false, 1), 1);
+    EXPECT_EQ(skipped_in_compacted_topic(true, 0), 1);
+}
+
 TEST(GroupDelivery, a_later_unclean_election_does_not_explain_the_skip_of_a_committed_record) {
     RunConfig setup = GroupScript::members(CommitTime::kAutomatic);
     setup.topics[0].unclean_leader_election = true;

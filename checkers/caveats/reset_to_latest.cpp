@@ -21,6 +21,13 @@ void add_resets_of_consumers(Observation& seen, const std::string& text) {
     }
 }
 
+/// Returns true if a loss with a known cause has taken the commit from __consumer_offsets.
+bool is_commit_lost(const Observation& seen, std::uint32_t group,
+                    const ledger::CommittedOffset& commit) {
+    return is_taken_by_loss(seen, seen.run().offsets_partition_of(seen.ledger().group_name(group)),
+                            commit.written_at, commit.coordinator_epoch);
+}
+
 /// Returns true if the consumer needs a reset at the end: its position is below the log start, or
 /// it has none and its group has no offset.
 bool awaits_reset(const Observation& seen, const ledger::ReadSpan& span) {
@@ -32,7 +39,8 @@ bool awaits_reset(const Observation& seen, const ledger::ReadSpan& span) {
     if (next != ledger::kNoOffset) return next < logs[span.partition].deleted_below();
     const auto* commit =
         seen.ledger().commits().find(span.group, span.partition).in_force_at(kEndOfRun);
-    return !commit || commit->removed != ledger::kNoEvent;
+    return !commit || commit->removed != ledger::kNoEvent ||
+           is_commit_lost(seen, span.group, *commit);
 }
 
 /// ListOffsets returns no offset if all records are older than the duration, and the consumer asks
@@ -62,11 +70,7 @@ void observe_reset_to_latest(Observation& seen) {
         if (!resets_to_latest(seen, each->other)) continue;
         if (each->kind == CauseKind::kOutOfRange) seen.add(*each, {each->began, out_of_range});
         if (each->kind != CauseKind::kNoCommittedOffset) continue;
-        const std::string log =
-            seen.run().offsets_partition_of(seen.ledger().group_name(each->group));
-        if (each->written && !is_taken_by_loss(seen, log, each->written->written_at,
-                                               each->written->coordinator_epoch))
-            continue;
+        if (each->written && !is_commit_lost(seen, each->group, *each->written)) continue;
         seen.add(
             *each,
             {each->began,

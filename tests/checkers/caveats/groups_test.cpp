@@ -125,6 +125,22 @@ TEST(GroupCaveats, only_a_reset_by_duration_may_find_no_position) {
     EXPECT_EQ(wait_at_offset_1(false, 2), "");
 }
 
+TEST(GroupCaveats, a_reset_by_duration_is_due_only_if_the_committed_offset_is_lost) {
+    const auto wait_after_commit_in = [](std::int32_t coordinator_epoch) {
+        RunConfig setup = GroupScript::members(CommitTime::kAfterProcessing, true, false);
+        for (ConsumerSetup& consumer : setup.consumers) consumer.resets_by_duration = true;
+        GroupScript script(std::move(setup));
+        script.write(3);
+        script.elect_uncleanly_in("__consumer_offsets-0");  // It loses what epoch 0 writes.
+        script.write_offset(1, 1, coordinator_epoch);
+        script.tell("consumer-1", model::PartitionAssigned{"billing", "orders-0", "member", 2}, {});
+        return script.caveats(Anomaly::kConsumerBehind,
+                              {.partition = "orders-0", .client = "consumer-1"});
+    };
+    EXPECT_THAT(wait_after_commit_in(0), testing::HasSubstr("reset-to-latest"));
+    EXPECT_THAT(wait_after_commit_in(1), testing::Not(testing::HasSubstr("reset-to-latest")));
+}
+
 /// consumer-1 processes two records, of which `before` come before a rebalance, and gives its
 /// partition back without a commit.
 std::string handover_after_rebalance(CommitTime commits, bool is_cooperative, std::int64_t before) {

@@ -13,7 +13,9 @@ namespace {
 
 constexpr std::int32_t kReadBytes = 1 << 20;
 
+/// Source: KafkaRaftClient.ListenerContext.fireHandleCommit, which validates the checksum.
 sim::Result<CommittedBatch, wire::BatchError> committed(const wire::RecordBatchView& batch) {
+    if (!wire::check_crc(batch)) return sim::Failure(wire::BatchError::kBadCrc);
     CommittedBatch result{.base_offset = batch.base_offset(),
                           .last_offset = batch.last_offset(),
                           .epoch = batch.leader_epoch().value_or(LeaderEpoch(0)),

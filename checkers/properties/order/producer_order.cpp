@@ -58,8 +58,15 @@ private:
         std::int64_t offset;
     };
 
-    static bool is_there(const OffsetRow& row) {
-        if (row.fate == OffsetFate::kDeleted) return row.seen != kNoEvent;
+    /// A deletion also covers offsets whose records had been cut off before.
+    bool was_cut_off(const OffsetRow& row) const {
+        if (row.written == kNoNumber) return false;
+        const ledger::WrittenBatch& batch = ledger_.logs().written()[row.written];
+        return batch.cut != kNoEvent && !batch.survives;
+    }
+
+    bool is_there(const OffsetRow& row) const {
+        if (row.fate == OffsetFate::kDeleted) return row.seen != kNoEvent && !was_cut_off(row);
         return row.fate == OffsetFate::kRead || row.fate == OffsetFate::kUnread ||
                row.fate == OffsetFate::kNotCommitted;
     }

@@ -108,6 +108,24 @@ TEST(ProducerOrder, rejects_a_retry_behind_a_later_batch) {
     EXPECT_EQ(verdict.witness[6].role, "producer-1/0 is written at 1");
 }
 
+TEST(ProducerOrder, in_a_deleted_topic_only_records_that_were_cut_off_have_no_order) {
+    Script kept(Script::with(kOneInFlight));
+    kept.lead(1, 0, 0);
+    overtake(kept);
+    kept.read("consumer-1", {{0, 1}, {1, 0}});
+    kept.recreate_topic();
+    EXPECT_EQ(kept.status(Property::kOrderProducer), "violated*");
+
+    Script lost(Script::with(kOneInFlight));
+    lost.lead(1, 0, 0);
+    for (const int n : {0, 1}) lost.whole(n, n);
+    lost.read("consumer-1", {{0, 0}, {1, 1}});
+    lost.truncate(1, 2, 0);
+    lost.whole(2, 0);
+    lost.recreate_topic();
+    EXPECT_EQ(lost.status(Property::kOrderProducer), "held*");
+}
+
 TEST(ProducerOrder, with_one_request_in_flight_a_reordering_breaks_a_promise) {
     Script script(Script::with(kOneInFlight));
     overtake(script);

@@ -89,6 +89,12 @@ void GroupChecker::on(const GroupStateChanged& fact, Group& group) {
     if (group.is_classic() && may_be_unwritten && fact.from == "Empty" && fact.generation <= 0) {
         group.generation = 0;
         group.state = "Empty";
+        // Only the member that has just joined is of the new group.
+        sim::EventId latest(0);
+        for (const auto& [id, member] : group.members)
+            latest = std::max(latest, member.assigned_at);
+        std::erase_if(group.members,
+                      [&](const auto& each) { return each.second.assigned_at < latest; });
     }
     // Generations start again for groups that are new, were loaded, or changed their protocol.
     if (!fact.from.empty() && group.protocol == fact.protocol) check_step(fact, group);

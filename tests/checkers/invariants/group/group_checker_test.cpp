@@ -154,6 +154,18 @@ TEST_F(GroupCheckerTest, accepts_a_new_group_that_is_dropped_and_made_again) {
     EXPECT_EQ(told.violated(), "");
 }
 
+TEST_F(GroupCheckerTest, a_group_that_is_made_again_has_none_of_the_dropped_members) {
+    for (const char* member : {"ann", "bob"}) {
+        told.tell(1, GroupMemberAdded{"billing", member, member, 0});
+        enter("Empty", "PreparingRebalance", 0);
+        enter("PreparingRebalance", "CompletingRebalance", 1);
+    }
+    add("ann-2", "ann");
+    EXPECT_EQ(told.violated(), "");
+    add("bob-2", "bob");
+    EXPECT_EQ(told.violated(), "G4");
+}
+
 TEST_F(GroupCheckerTest, a_new_group_may_be_dropped_after_its_first_join_phase_but_not_later) {
     for (int attempt = 0; attempt < 2; ++attempt) {
         enter("Empty", "PreparingRebalance", 0);

@@ -20,13 +20,22 @@ void add_records_at_wrong_offsets(Observation& seen, const std::string& client,
     }
 }
 
+/// A producer believes the throttle time of a response, and sends nothing to that broker until it
+/// is over. Its sends must still end in time. Source: NetworkClient.maybeThrottle.
+void add_throttled_sends(Observation& seen, const std::string& producer, const Cause& cause) {
+    for (const std::string& partition : seen.run().partitions())
+        seen.add({Anomaly::kLateSend}, {.partition = partition, .client = producer}, cause);
+}
+
 void observe_damaged_client_message(Observation& seen) {
     const RunConfig& setup = seen.setup();
     for (const DamagedMessages::Message& each : seen.trackers().damaged_messages.all()) {
         const std::string& client = setup.is_node(each.sender) ? each.receiver : each.sender;
         if (setup.is_node(client)) continue;
         const Cause cause{each.received_at, to_string(each)};
-        seen.add(Anomalies::all(), {.client = client}, cause);
+        seen.add(Anomalies::all().without({Anomaly::kLateSend}), {.client = client}, cause);
+        if (each.receiver == client && setup.producer(client))
+            add_throttled_sends(seen, client, cause);
         if (each.api == "Fetch" && each.receiver == client)
             add_records_at_wrong_offsets(seen, client, cause);
         if (const ConsumerSetup* consumer = setup.consumer(client);
@@ -49,16 +58,16 @@ const Caveat kDamagedClientMessage{
              .evidence = Evidence::kDocumented,
              .summary =
                  "Bits flip in a message to or from a client, outside of the checksum of a record "
-                 "batch, so the client writes or reads with a wrong offset, partition or id",
+                 "batch, so the client writes or reads with a wrong offset, partition or id, "
+                 "or waits for a wrong throttle time",
              .reference =
                  "Kafka's documentation, Implementation: Record Batch (only batches have a CRC)",
              .versions = "trunk of October 2024",
              .workaround = "use TLS between clients and brokers",
              .scenario = "damaged_client_message"},
     .explains = Anomalies::all().without({Anomaly::kUnexpectedRead, Anomaly::kLocalInvariant,
-                                          Anomaly::kLateSend, Anomaly::kRoleInvariant,
-                                          Anomaly::kReplicaInvariant, Anomaly::kLostMetadata,
-                                          Anomaly::kNoRecovery}),
+                                          Anomaly::kRoleInvariant, Anomaly::kReplicaInvariant,
+                                          Anomaly::kLostMetadata, Anomaly::kNoRecovery}),
     .observe = observe_damaged_client_message};
 
 }  // namespace assize::checkers

@@ -53,6 +53,8 @@ void SendsEnd::on_event(const Events& event) {
         if (healed->whole) recovered_at_ = event.at;
         return;
     }
+    if (const auto* failed = event.as<model::ProducerBatchFailed>())
+        return note_partition(*failed, event);
     const auto* invoked = event.as<model::SendInvoked>();
     const auto* ended = event.as<model::SendEnded>();
     if (!invoked && !ended) return processes_.on_event(event);
@@ -80,6 +82,17 @@ void SendsEnd::on_event(const Events& event) {
     open_.erase(open);
 }
 
+/// The ledger knows the partition of a send only if it was asked for or its batch went out.
+void SendsEnd::note_partition(const model::ProducerBatchFailed& fact, const sim::Event& event) {
+    for (const sim::Subject& subject : event.about.subjects) {
+        if (subject.kind != "send") continue;
+        const std::string producer(trace_.name(subject.name));
+        const auto last = open_.lower_bound(Key(producer, subject.end));
+        for (auto each = open_.lower_bound(Key(producer, subject.begin)); each != last; ++each)
+            each->second.failed_in = fact.partition;
+    }
+}
+
 void SendsEnd::check_progress(const model::SendEnded& fact, Late send) {
     const ProducerSetup* setup = setup_.producer(send.producer);
     if (!setup || !setup->transactional_id.empty()) return;
@@ -101,7 +114,8 @@ void SendsEnd::check_progress(const model::SendEnded& fact, Late send) {
 
 Violation SendsEnd::violation_of(const Late& late) const {
     return {.anomaly = Anomaly::kLateSend,
-            .scope = {.partition = late.stuck_in == kEachPartition ? "" : late.stuck_in,
+            .scope = {.partition =
+                          late.stuck_in == kEachPartition ? late.send.failed_in : late.stuck_in,
                       .client = late.producer},
             .at = late.ended_at.value_or(clock_.last_event()),
             .describe = [this, late](PropertyVerdict& verdict) { explain(late, verdict); }};

@@ -25,8 +25,9 @@ namespace assize::checkers {
 /// its sends. Undecided if the run ended while a send was still within its time.
 class SendsEnd final : public PropertyChecker {
 public:
-    using Events = EventOfAll<Processes::Events,
-                              EventOf<model::SendInvoked, model::SendEnded, model::HealingEnded>>;
+    using Events =
+        EventOfAll<Processes::Events, EventOf<model::SendInvoked, model::SendEnded,
+                                              model::HealingEnded, model::ProducerBatchFailed>>;
 
     /// Twice the default of request.timeout.ms, and of socket.connection.setup.timeout.max.ms.
     static constexpr sim::Duration kTimeToResume = sim::Duration::seconds(60);
@@ -45,6 +46,7 @@ private:
         sim::Instant invoked;
         sim::Duration paused_before;  // Total pause of its producer until then.
         std::string value;
+        std::string failed_in = {};  // The partition of its batch, if that has failed.
     };
     struct Late {
         Send send;
@@ -61,6 +63,7 @@ private:
     sim::Duration bound_of(const std::string& producer) const;
     sim::Duration paused(const std::string& producer) const;
     sim::Duration took(const std::string& producer, const Send& send) const;
+    void note_partition(const model::ProducerBatchFailed& fact, const sim::Event& event);
     void check_progress(const model::SendEnded& fact, Late send);
     Violation violation_of(const Late& late) const;
     void explain(const Late& late, PropertyVerdict& verdict) const;

@@ -34,6 +34,17 @@ TEST(DamagedMessage, to_a_client_breaks_only_what_that_client_sees_from_then_on)
     EXPECT_FALSE(trial.finish().has_unscoped_caveat);
 }
 
+TEST(DamagedMessage, lets_sends_expire_only_if_their_producer_has_received_it) {
+    const Scope stuck{.partition = "orders-0", .client = "producer-1"};
+    ToldTrial trial;
+    trial.damage_message("producer-1", "broker-1");
+    EXPECT_EQ(trial.caveats(Anomaly::kLateSend, stuck), "");
+    trial.damage_message("broker-1", "producer-1");
+    EXPECT_EQ(trial.caveats(Anomaly::kLateSend, stuck), "damaged-client-message");
+    EXPECT_EQ(trial.caveats(Anomaly::kLateSend, {.client = "producer-1"}), "")
+        << "a send that exceeds its timeouts";
+}
+
 /// consumer-1 gets record 0 at an offset that it never had, and then at its own.
 std::string duplicate_after_damage_for(const char* receiver) {
     RunConfig setup = ToldTrial::usual();

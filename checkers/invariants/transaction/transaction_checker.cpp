@@ -394,7 +394,10 @@ void TransactionChecker::on(const TxnMarkerAppended& fact, const sim::Event& eve
     Marker& marker = markers_[fact.producer_id][label];
     const bool has_marker = marker.event > last_change(fact.producer_id);
     if (has_marker && *written_in_ < marker.leader_epoch) return;
-    marker = {.at = fact.base, .leader_epoch = *written_in_, .event = event.id};
+    // A leader appends a marker for each attempt of the coordinator, which needs only one of them.
+    const bool is_repeated = has_marker && *written_in_ == marker.leader_epoch;
+    const std::int64_t first = is_repeated ? std::min(marker.at, fact.base) : fact.base;
+    marker = {.at = first, .leader_epoch = *written_in_, .event = event.id};
     // An operator can abort a hanging transaction without a coordinator.
     if (fact.coordinator_epoch < 0) return;
     const auto decisions = decisions_.find(fact.producer_id);

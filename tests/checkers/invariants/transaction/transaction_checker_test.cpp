@@ -152,6 +152,52 @@ TEST_F(TransactionCheckerTest, rejects_a_transaction_that_is_complete_without_it
     EXPECT_EQ(violated(), "T4");
 }
 
+/// The coordinator has decided to commit a record at offset 0, and sends its marker twice.
+class RepeatedMarker : public TransactionCheckerTest {
+protected:
+    RepeatedMarker() {
+        begin();
+        state({"Empty", "Ongoing", 0});
+        append(0);
+        state({"Ongoing", "PrepareCommit", 1});
+        append_uncommitted_marker(1);
+        append_uncommitted_marker(2);
+    }
+    void append_uncommitted_marker(std::int64_t base) {
+        told.tell(1, BatchAppended{.broker = 1,
+                                   .topic_id = Told::kTopicId,
+                                   .base = base,
+                                   .end = base + 1,
+                                   .leader_epoch = 0,
+                                   .crc = static_cast<std::uint32_t>(base + 1),
+                                   .bytes = 100,
+                                   .origin = AppendedBy::kCoordinator,
+                                   .producer_id = 7,
+                                   .producer_epoch = 1,
+                                   .base_sequence = std::nullopt,
+                                   .transactional = true,
+                                   .control = true});
+        told.tell(1, TxnMarkerAppended{.broker = 1,
+                                       .topic_id = Told::kTopicId,
+                                       .base = base,
+                                       .producer_id = 7,
+                                       .producer_epoch = 1,
+                                       .coordinator_epoch = 0,
+                                       .commit = true});
+    }
+};
+
+TEST_F(RepeatedMarker, completes_a_transaction_when_the_first_one_is_committed) {
+    told.high_watermark(1, 1, 2);
+    state({"PrepareCommit", "CompleteCommit", 1, ""});
+    EXPECT_EQ(violated(), "");
+}
+
+TEST_F(RepeatedMarker, does_not_complete_a_transaction_while_neither_is_committed) {
+    state({"PrepareCommit", "CompleteCommit", 1, ""});
+    EXPECT_EQ(violated(), "T4");
+}
+
 /// The topic "orders" was deleted, and has the id Told::kTopicId now.
 class MarkerInNewTopic : public TransactionCheckerTest {
 protected:

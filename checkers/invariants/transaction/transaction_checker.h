@@ -148,6 +148,7 @@ private:
     std::map<std::int64_t, std::vector<Decision>> decisions_;  // By producer id, in order of time.
     /// The last marker of a producer id in each partition, of its latest leader: one that was
     /// replaced without knowing it may write a marker, too, which is truncated later.
+    /// If that leader has repeated the marker, `at` is the offset of the first one.
     std::map<std::int64_t, std::map<std::string, Marker, std::less<>>> markers_;
     /// The leader epoch of the control batch that was appended last. None if a follower copied it.
     std::optional<std::int32_t> written_in_;

@@ -80,8 +80,9 @@ TEST(OffsetStable, a_record_in_two_topics_of_one_name_has_its_offset_in_each_and
     for (const bool is_acknowledged_first : {false, true}) {
         EXPECT_EQ(status_with_copy_in_next_topic(is_acknowledged_first, 0), "held*");
         EXPECT_EQ(status_with_copy_in_next_topic(is_acknowledged_first, 1), "held*");
-        const std::string nowhere = status_with_copy_in_next_topic(is_acknowledged_first, 2);
-        EXPECT_EQ(nowhere, "violated*");
+        // No controller has elected the leaders of this history, so they count as unclean.
+        EXPECT_EQ(status_with_copy_in_next_topic(is_acknowledged_first, 2),
+                  "violated unclean-leader-election");
     }
 }
 

@@ -219,7 +219,7 @@ def score(name: str, hunt: list, seeds: Path, results: Path) -> dict:
 
 # --- The table.
 
-COLUMNS = "{:<44}{:<12}{:>6}{:>8}  {}"
+COLUMNS = "{:<47} {:<12}{:>6}{:>8}  {}"
 
 
 def row(name: str, record: dict) -> str:

@@ -3,11 +3,13 @@
 #include "model/client/admin.h"
 #include "model/client/admin_requests.h"
 #include "model/client/versions.h"
+#include "model/facts/security.h"
 #include "model/security/scram.h"
 #include "model/wire/messages/alter_client_quotas.h"
 #include "model/wire/messages/alter_user_scram_credentials.h"
 #include "model/wire/messages/create_acls.h"
 #include "model/wire/messages/delete_acls.h"
+#include "sim/process.h"
 
 namespace assize::model::client {
 namespace {
@@ -34,14 +36,22 @@ T acl_on_the_wire(const security::AclBinding& acl) {
             static_cast<std::int8_t>(acl.permission)};
 }
 
+// Returns `result`. A success is told to the checkers, which require that the change is committed.
+AdminResult<void> note_change(sim::Fiber& fiber, const SecurityChangeAcknowledged& change,
+                              AdminResult<void> result) {
+    if (result) fiber.incarnation().emit(change, {.changed = sim::Changed::kYes});
+    return result;
+}
+
 }  // namespace
 
 AdminResult<void> Admin::create_acl(sim::Fiber& fiber, const security::AclBinding& acl) {
     const wire::CreateAclsRequest request{
         .creations = {acl_on_the_wire<wire::CreateAclsRequest::Creation>(acl)}};
     return retry(fiber, [&] {
-        return first_verdict(ask_any(fiber, request, versions::kCreateAcls),
-                             &wire::CreateAclsResponse::results);
+        return note_change(fiber, {"acl", acl.principal, acl.resource_name, false},
+                           first_verdict(ask_any(fiber, request, versions::kCreateAcls),
+                                         &wire::CreateAclsResponse::results));
     });
 }
 
@@ -52,7 +62,9 @@ AdminResult<bool> Admin::delete_acl(sim::Fiber& fiber, const security::AclBindin
         const auto answer = ask_any(fiber, request, versions::kDeleteAcls);
         const auto verdict = first_verdict(answer, &wire::DeleteAclsResponse::filter_results);
         if (!verdict) return sim::Failure(verdict.error());
-        return !answer->filter_results.front().matching_acls.empty();
+        if (answer->filter_results.front().matching_acls.empty()) return false;
+        return note_change(fiber, {"acl", acl.principal, acl.resource_name, true}, verdict)
+            .has_value();
     });
 }
 
@@ -75,8 +87,10 @@ AdminResult<void> Admin::alter_scram_credential(sim::Fiber& fiber, std::string_v
         request.deletions.push_back({std::string(user), number});
     }
     return retry(fiber, [&] {
-        return first_verdict(ask_any(fiber, request, versions::kAlterUserScramCredentials),
-                             &wire::AlterUserScramCredentialsResponse::results);
+        return note_change(
+            fiber, {"credential", user, to_string(known), !password},
+            first_verdict(ask_any(fiber, request, versions::kAlterUserScramCredentials),
+                          &wire::AlterUserScramCredentialsResponse::results));
     });
 }
 
@@ -89,8 +103,9 @@ AdminResult<void> Admin::alter_quota(sim::Fiber& fiber, const QuotaEntity& entit
                          .value = static_cast<wire::Float64>(value.value_or(0)),
                          .remove = !value});
     return retry(fiber, [&] {
-        return first_verdict(ask_any(fiber, request, versions::kAlterClientQuotas),
-                             &wire::AlterClientQuotasResponse::entries);
+        return note_change(fiber, {"quota", key, "", !value},
+                           first_verdict(ask_any(fiber, request, versions::kAlterClientQuotas),
+                                         &wire::AlterClientQuotasResponse::entries));
     });
 }
 

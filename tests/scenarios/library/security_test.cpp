@@ -57,6 +57,14 @@ TEST(SecureScenario, RefusesATransactionalIdUntilItsAclReturns) {
     EXPECT_TRUE(has_field(run, "client_refused", "error", "TRANSACTIONAL_ID_AUTHORIZATION_FAILED"));
 }
 
+TEST(SecureScenario, TellsTheCheckersOfEachChangeThatWasAcknowledged) {
+    const auto kinds_in = [](const char* name) {
+        return run_secured(name).texts("security_change_acknowledged", "kind");
+    };
+    EXPECT_GE(std::ranges::count(kinds_in("acl_revoked_in_transaction"), "acl"), 2);
+    EXPECT_GE(std::ranges::count(kinds_in("password_rotated"), "credential"), 1);
+}
+
 TEST(SecureScenario, ThrottlesAProducerAndAConsumerAndFailsNoSend) {
     const checkers::RunImpact impact = run_secured("quota_throttles").result.verdict.run_impact;
     EXPECT_EQ(impact.acknowledged, impact.sent);

@@ -113,7 +113,7 @@ void vary_producer(Draws& draws, ProducerScenario& producer) {
 void vary_consumer(Draws& draws, ConsumerScenario& consumer) {
     set_rare_keys(kRareClientKeys, draws, consumer.config);
     set_rare_keys(kRareConsumerKeys, draws, consumer.config);
-    // As for followers: with small fetches each one would wait, and the consumer fall behind.
+    // Small fetches never reach that size, so with a long wait the consumer would fall behind.
     if (consumer.config.contains("fetch.min.bytes")) consumer.config["fetch.max.wait.ms"] = "25";
     if (!consumer.group) return;
     if (draws.percent(15)) consumer.concurrent = true;

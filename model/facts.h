@@ -6,6 +6,7 @@
 #include <tuple>
 #include <utility>
 
+#include "model/facts/app_process.h"
 #include "model/facts/broker.h"
 #include "model/facts/client.h"
 #include "model/facts/controller.h"
@@ -38,6 +39,6 @@ using AllFacts = decltype(std::tuple_cat(
     std::declval<LogIndexFacts>(), std::declval<ControllerFacts>(), std::declval<MetadataFacts>(),
     std::declval<KraftFacts>(), std::declval<ZabFacts>(), std::declval<ZooKeeperFacts>(),
     std::declval<ZkFacts>(), std::declval<QuotaFacts>(), std::declval<SecurityFacts>(),
-    std::declval<DelayFacts>()));
+    std::declval<DelayFacts>(), std::declval<AppProcessFacts>()));
 
 }  // namespace assize::model

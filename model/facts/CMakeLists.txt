@@ -2,6 +2,7 @@
 assize_sources(
   model
   HEADERS
+  app_process.h
   broker.h
   client.h
   controller.h

@@ -116,6 +116,7 @@ Scenario as_scenario(const Plan& plan) {
         .expected_caveats = plan.expected_caveats,
         .security = plan.security,
         .real_clients = plan.real_clients,
+        .app = plan.app,
     };
     if (plan.schedule != SchedulePlan{}) scenario.schedule = plan.schedule;
     for (const ProducerPlan& each : plan.producers) {

@@ -154,6 +154,7 @@ Plan plan_of(const Scenario& scenario, std::uint64_t seed) {
         .expected_caveats = scenario.expected_caveats,
         .security = scenario.security,
         .real_clients = scenario.real_clients,
+        .app = scenario.app,
     };
     plan.cluster.bug = scenario.bug;
     return plan;

@@ -2,6 +2,7 @@
 assize_sources(
   scenarios
   HEADERS
+  app_plan.h
   caveat_names.h
   cluster_mode.h
   consumer_defaults.h

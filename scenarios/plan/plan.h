@@ -11,6 +11,7 @@
 #include "checkers/verdict.h"
 #include "model/cluster.h"
 #include "model/config/parse.h"
+#include "scenarios/plan/app_plan.h"
 #include "scenarios/plan/fault.h"
 #include "scenarios/plan/security_plan.h"
 #include "scenarios/plan/topic_plan.h"
@@ -199,14 +200,21 @@ struct WorkerPlan {
 };
 std::vector<WorkerPlan> workers_of(const PipelinePlan& pipeline);
 
-/// A pattern that matches facts of the trace.
+/// A pattern that matches facts of the trace, or the messages of the application.
+/// Invariant: exactly one of `event`, `request` and `response` is not empty.
 struct EventPattern {
-    std::string event;                                    // Name of the fact: "batch_appended".
+    std::string event = {};                               // Name of the fact: "batch_appended".
     std::optional<Target> by = std::nullopt;              // The process of the fact.
     std::optional<std::string> partition = std::nullopt;  // Name of a subject ...
     std::optional<std::int64_t> offset = std::nullopt;    // ... and an offset in its interval.
     std::map<std::string, std::string> fields = {};       // Values as in the trace file.
     std::uint64_t nth = 1;                                // The nth match, from 1.
+    // Kafka's names of APIs. A fault without a delay begins before the message is passed on.
+    std::string request = {};
+    std::string response = {};
+    std::string after = {};  // The copy has sent this request since its last match.
+
+    bool is_of_app() const { return event.empty(); }
     bool operator==(const EventPattern&) const = default;
 };
 
@@ -303,6 +311,7 @@ struct Plan {
     SecurityPlan security = {};
     /// If set, faults may name topics, groups and transactional ids that only real clients make.
     std::optional<RealClientsRole> real_clients = std::nullopt;
+    std::optional<AppPlan> app = std::nullopt;
     bool operator==(const Plan&) const = default;
 };
 
@@ -310,7 +319,7 @@ struct Plan {
 std::vector<std::string> names_of_members(const Plan& plan, std::string_view group);
 /// Returns true if the clients of the plan also run when it is served.
 inline bool has_traffic(const Plan& plan) {
-    return plan.real_clients == RealClientsRole::kBeside;
+    return plan.real_clients == RealClientsRole::kBeside || plan.app;
 }
 /// Returns true if any application writes in transactions.
 bool has_transactions(const Plan& plan);

@@ -196,6 +196,7 @@ struct Scenario {
     std::vector<std::string> expected_caveats = {};
     SecurityPlan security = {};
     std::optional<RealClientsRole> real_clients = std::nullopt;  // See Plan.
+    std::optional<AppPlan> app = std::nullopt;
 
     bool operator==(const Scenario&) const = default;
 };

@@ -22,6 +22,7 @@ include(AssizeCompilerCache)
 include(AssizeWarnings)
 include(AssizeDeterminism)
 include(AssizeLibrary)
+include(AssizeRevision)
 include(AssizeProgram)
 
 # One target and one namespace for each folder. A folder may depend only on folders above it in this

@@ -33,4 +33,4 @@ add_subdirectory(caveats)
 add_subdirectory(explain)
 
 assize_unit(assize_checkers events -O2)
-assize_unit(assize_checkers histories -O2 MATCHING "/checkers/(history|jepsen)/")
+assize_unit(assize_checkers histories -O2 NOT_FOR_RUN MATCHING "/checkers/(history|jepsen)/")

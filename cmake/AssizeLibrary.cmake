@@ -42,13 +42,15 @@ function(assize_sources name)
   target_sources(assize_${name} PRIVATE ${arg_SOURCES} PUBLIC FILE_SET HEADERS FILES ${arg_HEADERS})
 endfunction()
 
-# assize_unit(TARGET NAME <optimisation option> [MATCHING <regular expression>])
+# assize_unit(TARGET NAME <optimisation option> [NOT_FOR_RUN] [MATCHING <regular expression>])
 #
 # In the preset `release`, compiles the sources of TARGET whose paths match, or else all, as one
 # file. A later call takes sources from an earlier one. The optimiser takes two thirds of a build,
 # so code that runs once for each run or command gets less of it (docs/adr/0014).
+#
+# NOT_FOR_RUN leaves the unit out of assize_run_program(), so that it does not delay a first verdict.
 function(assize_unit target name optimisation)
-  cmake_parse_arguments(PARSE_ARGV 3 arg "" "MATCHING" "")
+  cmake_parse_arguments(PARSE_ARGV 3 arg "NOT_FOR_RUN" "MATCHING" "")
   if(NOT CMAKE_UNITY_BUILD_BATCH_SIZE STREQUAL "0")
     return()
   endif()
@@ -61,6 +63,9 @@ function(assize_unit target name optimisation)
   endif()
   set_target_properties(${target} PROPERTIES UNITY_BUILD_MODE GROUP)
   set_source_files_properties(${sources} PROPERTIES UNITY_GROUP ${name})
+  if(arg_NOT_FOR_RUN)
+    set_property(GLOBAL APPEND PROPERTY ASSIZE_UNITS_NOT_FOR_RUN "/${target}.dir/.*/unity_${name}_")
+  endif()
   if(optimisation MATCHES "^-O[23]$")
     set(object "$<FILTER:$<TARGET_OBJECTS:${target}>,INCLUDE,/unity_${name}_cxx>")
     set_property(GLOBAL APPEND PROPERTY ASSIZE_OPTIMISED_OBJECTS "${object}")

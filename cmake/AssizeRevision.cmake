@@ -1,8 +1,8 @@
-# assize_revision(OUTPUT <file.cpp> DEPENDS <targets>)
+# assize_revision(OUTPUT <file.cpp> DEPENDS <targets or files>)
 #
-# Generates a source file with the git revision. It is updated when HEAD has changed or one of the
-# targets was rebuilt, because only then the revision (or "-dirty") of the program can change. A
-# build without changes stays a build without work.
+# Generates a source file with the git revision. It is updated when HEAD has changed or a dependency
+# was rebuilt, because only then the revision (or "-dirty") of the program can change. A build
+# without changes stays a build without work.
 function(assize_revision)
   cmake_parse_arguments(PARSE_ARGV 0 arg "" "OUTPUT" "DEPENDS")
 
@@ -19,21 +19,11 @@ function(assize_revision)
     endif()
   endforeach()
 
-  set(objects "")
-  foreach(target IN LISTS arg_DEPENDS)
-    get_target_property(type ${target} TYPE)
-    if(type STREQUAL "OBJECT_LIBRARY")
-      list(APPEND objects "$<TARGET_OBJECTS:${target}>")
-    else()
-      list(APPEND objects ${target})
-    endif()
-  endforeach()
-
   add_custom_command(
     OUTPUT "${arg_OUTPUT}"
     COMMAND "${CMAKE_COMMAND}" -D "SOURCE_DIR=${PROJECT_SOURCE_DIR}" -D "OUTPUT=${arg_OUTPUT}" -P
             "${PROJECT_SOURCE_DIR}/cmake/write_revision.cmake"
-    DEPENDS "${PROJECT_SOURCE_DIR}/cmake/write_revision.cmake" ${head_files} ${objects}
+    DEPENDS "${PROJECT_SOURCE_DIR}/cmake/write_revision.cmake" ${head_files} ${arg_DEPENDS}
     COMMENT "Asking git for the revision"
     VERBATIM)
 endfunction()

@@ -35,12 +35,21 @@ add_subdirectory(serve)
 add_subdirectory(testing)
 add_subdirectory(cli)
 
-assize_unit(assize_scenarios plans -Og)
-assize_unit(assize_scenarios audit -Og MATCHING "/scenarios/(audit|monitor|sweep)/")
-set(per_event "/scenarios/(target|workloads|run|serve|hunt/probes)[/.]")
-set(more "/(down_counts|event_trigger|node_counters|response_watch|scratch_file|send_stream)")
-set(of_hunt "/witness_shape|/trace_features")
-assize_unit(assize_scenarios events -O2 MATCHING "${per_event}|${more}|${of_hunt}")
-assize_unit(assize_scenarios plans -Og MATCHING "/serve/(steering/|standalone_plan)")
-assize_unit(assize_scenarios audit -Og MATCHING "/scenarios/serve/http/")
+# A new folder is in the unit `tools`, which `./assize run` does not wait for (docs/adr/0020).
+assize_unit(assize_scenarios tools -Og NOT_FOR_RUN)
+assize_unit(assize_scenarios sessions -Og NOT_FOR_RUN MATCHING "/scenarios/(serve|app_hunt)/")
+set(of_serve "/serve/(gateway|input_source|live/|live_report|real_clients|recorder|session.cpp)")
+set(of_hunt "/hunt/(probes|trace_features|witness_shape)")
+assize_unit(assize_scenarios observers -O2 NOT_FOR_RUN MATCHING "${of_serve}|${of_hunt}")
+
+assize_unit(assize_scenarios plans -Og MATCHING
+            "/scenarios/(os|plan|generate|format|faults|monitor)/")
+set(per_event "/scenarios/(target|workloads|run)/")
+set(more "/(down_counts|event_trigger|node_counters|response_watch|scratch_file|send_stream).cpp")
+assize_unit(assize_scenarios events -O2 MATCHING "${per_event}|${more}")
+
 assize_link_optimised_units_first(assize)
+assize_run_program(
+  assize-run
+  SOURCES cli/command_table_run.cpp
+  FROM assize_cli assize_scenarios assize_reports assize_checkers assize_model assize_sim)

@@ -19,7 +19,7 @@ list(TRANSFORM packages REPLACE "^(.+)$" "\"\\1\",")
 list(JOIN packages "\n" packages)
 file(CONFIGURE OUTPUT packages.inc CONTENT "${packages}\n")
 
-# Contains all files except main.cpp and the revision, so that the revision can depend on it.
+# Contains all files except the table of commands and the revision, of which each program has its own.
 add_library(
   assize_cli OBJECT
   build_info.cpp
@@ -53,6 +53,7 @@ add_library(
   limits.cpp
   live_run.cpp
   live_session.cpp
+  main.cpp
   options/bug_name.cpp
   options/hunt_plans.cpp
   options/hunt_settings.cpp
@@ -92,7 +93,15 @@ target_include_directories(assize_cli PRIVATE "${CMAKE_CURRENT_BINARY_DIR}")
 target_link_libraries(assize_cli PUBLIC assize::checkers assize::sim assize::scenarios CLI11::CLI11
                                         nlohmann_json::nlohmann_json)
 target_link_libraries(assize_cli PRIVATE tomlplusplus::tomlplusplus)
-assize_unit(assize_cli commands -Og)
+assize_unit(assize_cli commands -Og NOT_FOR_RUN)
+set(for_run
+    "^(build_info|command_line|crash_guard|exit_status|interrupt|limits|live_run|main).cpp"
+    "^(commands/run|saved_run|second_run).cpp"
+    "^options/(bug_name|limit_options|load_plan|plan_options|scenario_library|seed).cpp"
+    "^output/(color|first_difference|print_error|progress|run_output|summary|timeline_files).cpp")
+foreach(paths IN LISTS for_run)
+  assize_unit(assize_cli run -Og MATCHING "${paths}")
+endforeach()
 add_subdirectory(mpi)
 target_compile_definitions(
   assize_cli
@@ -106,11 +115,11 @@ target_compile_definitions(
 install(DIRECTORY "${PROJECT_SOURCE_DIR}/scenarios/library/"
         DESTINATION "${CMAKE_INSTALL_DATADIR}/assize/scenarios")
 
-include(AssizeRevision)
-assize_revision(OUTPUT "${CMAKE_CURRENT_BINARY_DIR}/revision.cpp" DEPENDS assize_cli assize_sim)
+assize_revision(OUTPUT "${CMAKE_CURRENT_BINARY_DIR}/revision.cpp"
+                DEPENDS $<TARGET_OBJECTS:assize_cli> assize_sim)
 
 assize_program(
   assize
-  SOURCES main.cpp "${CMAKE_CURRENT_BINARY_DIR}/revision.cpp"
+  SOURCES command_table.cpp "${CMAKE_CURRENT_BINARY_DIR}/revision.cpp"
   DEPENDS assize_cli assize_mpi
   DESTINATION "${CMAKE_INSTALL_BINDIR}")

@@ -81,28 +81,9 @@ ExitCode run_command_line(int argc, const char* const* argv) {
     const char* const* const end = argv + argc;
     const auto own_end =
         std::find(std::find(argv, end, std::string_view("serve")), end, std::string_view("--"));
-    const std::vector<Command> commands{
-        add_audit(line, common),
-        add_bench(line, common),
-        add_check(line, common),
-        add_corpus(line, common),
-        add_ctl(line, common),
-        add_diff(line, common),
-        add_doctor(line, common),
-        add_hunt(line, common),
-        add_list(line, common),
-        add_log(line, common),
-        add_merge(line, common),
-        add_replay(line, common),
-        add_run(line, common),
-        add_schema(line, common),
-        add_serve(line, common, {std::min(own_end + 1, end), end}),
-        add_show(line, common),
-        add_shrink(line, common),
-        add_sweep(line, common),
-        add_timeline(line, common),
-        add_why(line, common),
-    };
+    common.client_command.assign(std::min(own_end + 1, end), end);
+    std::vector<Command> commands;
+    for (AddCommand* add : command_table()) commands.push_back(add(line, common));
 
     try {
         line.parse(static_cast<int>(own_end - argv), argv);

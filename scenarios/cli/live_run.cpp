@@ -19,7 +19,6 @@
 #include "scenarios/os/private_folder.h"
 #include "scenarios/run/history_file.h"
 #include "scenarios/run/run_folder.h"
-#include "scenarios/serve/live_report.h"
 
 namespace assize::scenarios {
 
@@ -148,14 +147,14 @@ LiveRun run_live(const Plan& plan, const LiveOptions& options, const CommonOptio
     RunOptions run_options{.reproduce = options.reproduce,
                            .trace_file = origin->file.string(),
                            .external_clients = options.external_clients,
-                           .caveats = options.caveats};
+                           .caveats = options.caveats,
+                           .on_begin = options.on_begin};
     const auto outline = std::make_shared<reports::RunOutline>();
     run_options.observers.push_back([&](sim::Trace& trace) {
         auto recorder = std::make_unique<reports::OutlineRecorder>(trace, *outline);
-        if (options.report) options.report->attach(trace, *recorder);
+        if (options.on_trace) options.on_trace(trace, *recorder);
         return recorder;
     });
-    if (options.report) run_options.on_begin = [&](RunSoFar& run) { options.report->attach(run); };
     RunResult of_files;
     add_file_keepers(run_options, options, of_files);
     run_options.interrupted = [&] {

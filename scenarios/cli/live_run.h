@@ -9,11 +9,11 @@
 #include "scenarios/plan/plan.h"
 #include "scenarios/run/run.h"
 
-namespace assize::scenarios {
-
-namespace serve {
-class LiveReport;
+namespace assize::reports {
+class OutlineRecorder;
 }
+
+namespace assize::scenarios {
 
 /// A run with all data for its reports.
 struct LiveRun {
@@ -32,8 +32,10 @@ struct LiveOptions {
         false;  // `external_clients` reacts to Ctrl-C and limits, and reports progress.
     Limits limits = {};
     checkers::CaveatPolicy caveats = {};
-    serve::LiveReport* report = nullptr;  // It is attached to the run.
-    std::string metrics_file = {};        // File for metrics over time. Empty: none are collected.
+    /// Called before the first event, in this order, for a report that follows the run.
+    std::function<void(const sim::Trace&, reports::OutlineRecorder&)> on_trace = {};
+    std::function<void(RunSoFar&)> on_begin = {};
+    std::string metrics_file = {};  // File for metrics over time. Empty: none are collected.
     /// Called after the run. Returns true if it needs no log, unless it is long.
     std::function<bool(const RunResult&)> is_brief = {};
 };

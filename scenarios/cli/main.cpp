@@ -7,8 +7,6 @@
 
 namespace {
 
-using namespace assize::scenarios;
-
 // Flushes standard output. Errors such as a full disk only show then.
 bool standard_output_arrived() {
     std::cout.flush();
@@ -18,6 +16,7 @@ bool standard_output_arrived() {
 }  // namespace
 
 int main(int argc, char** argv) {
+    using namespace assize::scenarios;
     ExitCode code = ExitCode::kInternal;
     try {
         code = run_command_line(argc, argv);

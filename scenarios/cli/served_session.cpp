@@ -160,6 +160,7 @@ sim::Result<ExitCode, ExitCode> ServedSession::serve_cluster() {
                std::ranges::none_of(result.verdict.properties,
                                     &checkers::PropertyVerdict::has_violation);
     };
+    const auto attach_report = [this](auto&... parts) { live_report_.attach(parts...); };
     LiveRun live_run = run_live(served_,
                                 {.reproduce = reproduce_,
                                  .trace_file = folder->path_of(kTraceFile).string(),
@@ -168,7 +169,8 @@ sim::Result<ExitCode, ExitCode> ServedSession::serve_cluster() {
                                  .ends_itself = true,
                                  .limits = options_.limits,
                                  .caveats = options_.caveats,
-                                 .report = &live_report_,
+                                 .on_trace = attach_report,
+                                 .on_begin = attach_report,
                                  .is_brief = is_brief},
                                 common_);
     if (!source_.is_resetting()) {

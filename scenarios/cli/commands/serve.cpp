@@ -244,8 +244,7 @@ ExitCode run_serve(const ServeOptions& options, const CommonOptions& common) {
 
 }  // namespace
 
-Command add_serve(CLI::App& line, const CommonOptions& common,
-                  std::vector<std::string> client_command) {
+Command add_serve(CLI::App& line, const CommonOptions& common) {
     CLI::App* parser =
         line.add_subcommand("serve", "Let real clients use a simulated cluster, and check them");
     parser->footer(
@@ -254,7 +253,7 @@ Command add_serve(CLI::App& line, const CommonOptions& common,
         "java.properties, librdkafka.properties and ca.pem. ASSIZE_URL and ASSIZE_TOKEN are for\n"
         "assize ctl and the HTTP API.");
     const auto options = std::make_shared<ServeOptions>();
-    options->command = std::move(client_command);
+    options->command = common.client_command;
     parser->add_option("scenario", options->path, "Default: three brokers without faults")
         ->type_name("SCENARIO|PLAN");
     parser->add_option("--port", options->port, "Of the first broker; default: 9092; 0: free ports")

@@ -1,0 +1,43 @@
+#pragma once
+
+#include <vector>
+
+// Only declared, because the tables are compiled alone, and CLI11 takes seconds to compile.
+namespace CLI {
+class App;
+}
+
+namespace assize::scenarios {
+
+struct Command;
+struct CommonOptions;
+
+/// Adds a command to `line`. Parsing fills `common`, which outlives the command.
+using AddCommand = Command(CLI::App& line, const CommonOptions& common);
+
+AddCommand add_audit;
+AddCommand add_bench;
+AddCommand add_check;
+AddCommand add_corpus;
+AddCommand add_ctl;
+AddCommand add_diff;
+AddCommand add_doctor;
+AddCommand add_hunt;
+AddCommand add_list;
+AddCommand add_log;
+AddCommand add_merge;
+AddCommand add_replay;
+AddCommand add_run;
+AddCommand add_schema;
+AddCommand add_serve;
+AddCommand add_show;
+AddCommand add_shrink;
+AddCommand add_sweep;
+AddCommand add_timeline;
+AddCommand add_why;
+
+/// The commands of this program, in the order of --help. `assize` links command_table.cpp, and
+/// `assize-run` links command_table_run.cpp (docs/adr/0020).
+std::vector<AddCommand*> command_table();
+
+}  // namespace assize::scenarios

@@ -48,7 +48,7 @@ endfunction()
 # file. A later call takes sources from an earlier one. The optimiser takes two thirds of a build,
 # so code that runs once for each run or command gets less of it (docs/adr/0014).
 #
-# NOT_FOR_RUN leaves the unit out of assize_run_program(), so that it does not delay a first verdict.
+# NOT_FOR_RUN leaves the unit out of assize_run_program(), so a first verdict does not wait for it.
 function(assize_unit target name optimisation)
   cmake_parse_arguments(PARSE_ARGV 3 arg "NOT_FOR_RUN" "MATCHING" "")
   if(NOT CMAKE_UNITY_BUILD_BATCH_SIZE STREQUAL "0")

@@ -51,5 +51,5 @@ assize_unit(assize_scenarios events -O2 MATCHING "${per_event}|${more}")
 assize_link_optimised_units_first(assize)
 assize_run_program(
   assize-run
-  SOURCES cli/command_table_run.cpp
+  SOURCES cli/main_of_run.cpp
   FROM assize_cli assize_scenarios assize_reports assize_checkers assize_model assize_sim)

@@ -19,7 +19,7 @@ list(TRANSFORM packages REPLACE "^(.+)$" "\"\\1\",")
 list(JOIN packages "\n" packages)
 file(CONFIGURE OUTPUT packages.inc CONTENT "${packages}\n")
 
-# Contains all files except the table of commands and the revision, of which each program has its own.
+# Contains all files except main() and the revision, of which each program has its own.
 add_library(
   assize_cli OBJECT
   build_info.cpp
@@ -53,7 +53,6 @@ add_library(
   limits.cpp
   live_run.cpp
   live_session.cpp
-  main.cpp
   options/bug_name.cpp
   options/hunt_plans.cpp
   options/hunt_settings.cpp
@@ -95,7 +94,7 @@ target_link_libraries(assize_cli PUBLIC assize::checkers assize::sim assize::sce
 target_link_libraries(assize_cli PRIVATE tomlplusplus::tomlplusplus)
 assize_unit(assize_cli commands -Og NOT_FOR_RUN)
 set(for_run
-    "^(build_info|command_line|crash_guard|exit_status|interrupt|limits|live_run|main).cpp"
+    "^(build_info|command_line|crash_guard|exit_status|interrupt|limits|live_run).cpp"
     "^(commands/run|saved_run|second_run).cpp"
     "^options/(bug_name|limit_options|load_plan|plan_options|scenario_library|seed).cpp"
     "^output/(color|first_difference|print_error|progress|run_output|summary|timeline_files).cpp")
@@ -120,6 +119,6 @@ assize_revision(OUTPUT "${CMAKE_CURRENT_BINARY_DIR}/revision.cpp"
 
 assize_program(
   assize
-  SOURCES command_table.cpp "${CMAKE_CURRENT_BINARY_DIR}/revision.cpp"
+  SOURCES main.cpp "${CMAKE_CURRENT_BINARY_DIR}/revision.cpp"
   DEPENDS assize_cli assize_mpi
   DESTINATION "${CMAKE_INSTALL_BINDIR}")

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/cli/command_table.h"
+#include "scenarios/cli/command_line.h"
 #include "scenarios/cli/exit_code.h"
 
 namespace assize::scenarios {

@@ -3,6 +3,9 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cstdio>
+#include <exception>
+#include <iostream>
 #include <string>
 #include <vector>
 
@@ -62,9 +65,7 @@ ExitCode refuse(const CLI::App& line, const CLI::ParseError& error) {
     return print_error(ExitCode::kUsage, error.what());
 }
 
-}  // namespace
-
-ExitCode run_command_line(int argc, const char* const* argv) {
+ExitCode parse_and_run(int argc, const char* const* argv, const std::vector<AddCommand*>& table) {
     CLI::App line("Assize puts a Kafka on trial, in a deterministic simulation.", "assize");
     CommonOptions common;
     line.add_flag("--json", common.json, "Print only JSON to standard output");
@@ -83,7 +84,7 @@ ExitCode run_command_line(int argc, const char* const* argv) {
         std::find(std::find(argv, end, std::string_view("serve")), end, std::string_view("--"));
     common.client_command.assign(std::min(own_end + 1, end), end);
     std::vector<Command> commands;
-    for (AddCommand* add : command_table()) commands.push_back(add(line, common));
+    for (AddCommand* add : table) commands.push_back(add(line, common));
 
     try {
         line.parse(static_cast<int>(own_end - argv), argv);
@@ -103,6 +104,27 @@ ExitCode run_command_line(int argc, const char* const* argv) {
     if (const auto wrong = check_color(common)) return print_error(ExitCode::kUsage, *wrong);
     if (const auto wrong = check_progress(common)) return print_error(ExitCode::kUsage, *wrong);
     return chosen->run();
+}
+
+// Flushes standard output. Errors such as a full disk only show then.
+bool standard_output_arrived() {
+    std::cout.flush();
+    return std::cout.good() && std::fflush(stdout) == 0 && std::ferror(stdout) == 0;
+}
+
+}  // namespace
+
+int run_command_line(int argc, const char* const* argv, const std::vector<AddCommand*>& table) {
+    ExitCode code = ExitCode::kInternal;
+    try {
+        code = parse_and_run(argc, argv, table);
+    } catch (const std::exception& error) {
+        code = print_error(ExitCode::kInternal, error.what());
+    }
+    if (!standard_output_arrived()) {
+        code = print_error(ExitCode::kCannotWrite, "standard output could not be written");
+    }
+    return static_cast<int>(code);
 }
 
 }  // namespace assize::scenarios

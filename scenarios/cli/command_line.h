@@ -1,11 +1,43 @@
 #pragma once
 
-#include "scenarios/cli/exit_code.h"
+#include <vector>
+
+// Only declared, because main.cpp is compiled alone, and CLI11 takes seconds to compile.
+namespace CLI {
+class App;
+}
 
 namespace assize::scenarios {
 
-/// Parses the command line and runs its command. Errors in the command line are reported with one
-/// line on standard error.
-ExitCode run_command_line(int argc, const char* const* argv);
+struct Command;
+struct CommonOptions;
+
+/// Adds a command to `line`. Parsing fills `common`, which outlives the command.
+using AddCommand = Command(CLI::App& line, const CommonOptions& common);
+
+AddCommand add_audit;
+AddCommand add_bench;
+AddCommand add_check;
+AddCommand add_corpus;
+AddCommand add_ctl;
+AddCommand add_diff;
+AddCommand add_doctor;
+AddCommand add_hunt;
+AddCommand add_list;
+AddCommand add_log;
+AddCommand add_merge;
+AddCommand add_replay;
+AddCommand add_run;
+AddCommand add_schema;
+AddCommand add_serve;
+AddCommand add_show;
+AddCommand add_shrink;
+AddCommand add_sweep;
+AddCommand add_timeline;
+AddCommand add_why;
+
+/// Parses the command line, runs its command, and returns the exit code. Errors in the command line
+/// are reported with one line on standard error. `table` has the commands in the order of --help.
+int run_command_line(int argc, const char* const* argv, const std::vector<AddCommand*>& table);
 
 }  // namespace assize::scenarios

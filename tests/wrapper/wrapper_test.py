@@ -29,7 +29,9 @@ TOOLS = {
         done""",
     "apt-get": 'echo "apt-get $*" >>$TREE/calls; [ $1 = update ] || rm -f $TREE/absent',
     "sudo": '[ -e $TREE/sudoer ] || exit 1; shift; echo "sudo $*" >>$TREE/calls; exec "$@"',
-    "ninja": '[ -e $TREE/changed ] || echo "ninja: no work to do."',
+    "ninja": """
+        case $4 in assize*) [ -e "$2/bin/$4" ] || exit 0 ;; esac
+        [ -e $TREE/changed ] || echo 'ninja: no work to do.'""",
     "systemctl": 'echo "systemctl $*" >>$TREE/calls',
     "ctest": 'echo "ctest $*"',
     "cmake": """
@@ -44,8 +46,13 @@ TOOLS = {
         rmdir $TREE/building
         if [ -e $TREE/broken ]; then echo "a.cpp:1: error: no"; exit 1; fi
         mkdir -p $TREE/build/release/bin
-        printf '#!/bin/sh\\necho "program: $*"; exit 5\\n' >$TREE/build/release/bin/assize
-        chmod +x $TREE/build/release/bin/assize
+        case "$*" in
+            --fresh*) exit ;;
+            *assize-run) program=$TREE/build/release/bin/assize-run ;;
+            *) program=$TREE/build/release/bin/assize ;;
+        esac
+        printf '#!/bin/sh\\necho "program: $*"; exit 5\\n' >$program
+        chmod +x $program
         rm -f $TREE/changed""",
 }
 
@@ -112,6 +119,22 @@ class Build(Tree):
         configure, build = self.calls()
         self.assertEqual(configure, CONFIGURES)
         self.assertTrue(build.startswith("cmake --build ") and build.endswith("--target assize"))
+
+    def targets(self) -> list[str]:
+        return [call.split()[-1] for call in self.calls() if "--target" in call]
+
+    def test_run_builds_the_smaller_program_and_another_command_the_rest(self):
+        self.assert_ran(self.run_it("run", "bench"), said=SAYS_CONFIGURING, arguments="run bench")
+        self.assert_ran(self.run_it("run", "x"), said="", arguments="run x")
+        self.assertEqual(self.targets(), ["assize-run"])
+        self.assert_ran(self.run_it("hunt", "run"), said=SAYS_BUILDING, arguments="hunt run")
+        self.assertEqual(self.targets(), ["assize"])
+
+    def test_run_uses_the_whole_program_once_that_exists(self):
+        self.run_it("doctor")
+        (self.tree / "changed").touch()
+        self.assert_ran(self.run_it("run", "x"), said=SAYS_BUILDING, arguments="run x")
+        self.assertEqual(self.targets(), ["assize", "assize"])
 
     def test_the_benchmarks_are_built_when_they_are_called(self):
         self.assert_ran(self.run_it("--json", "bench", "kernel"), said=SAYS_CONFIGURING,

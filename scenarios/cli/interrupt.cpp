@@ -5,7 +5,6 @@
 #include <initializer_list>
 
 #include "scenarios/os/stopwatch.h"
-#include "scenarios/os/subprocess.h"
 
 namespace assize::scenarios {
 
@@ -25,7 +24,6 @@ extern "C" void on_interrupt(int signal) {
         return;
     }
     if (signal == SIGHUP || since_asked.elapsed_ns() < kSameRequestNs) return;
-    ChildProcess::kill_latest();
     std::signal(signal, SIG_DFL);
     std::raise(signal);
 }

@@ -15,7 +15,6 @@
 #include "scenarios/cli/interrupt.h"
 #include "scenarios/format/units.h"
 #include "scenarios/os/memory.h"
-#include "scenarios/os/subprocess.h"
 
 namespace assize::scenarios {
 
@@ -137,7 +136,6 @@ void LimitGuard::end_program() const {
     if (!is_interrupted) print_from_handler(*reached_.load());
     print_from_handler(last_words_);
     for (const std::string& path : half_written_) std::remove(path.c_str());
-    ChildProcess::kill_latest();
     _exit(static_cast<int>(is_interrupted ? ExitCode::kInterrupted : ExitCode::kUndecided));
 }
 

@@ -51,7 +51,7 @@ void LiveSession::on_ready(sim::Trace& trace) {
     publish_control();
     if (options_.command.empty()) return say("Ctrl-C ends the session and prints the verdict.");
     const auto output = common_.json ? StandardOutput::kToStandardError : StandardOutput::kShared;
-    const auto started = child_.start(options_.command, output);
+    const auto started = child_.start(options_.command, {.output = output});
     if (started) return;
     command_failure_ = {kCannotStartStatus, fmt::format("cannot start {}: {}",
                                                         options_.command.front(), started.error())};

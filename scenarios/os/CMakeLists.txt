@@ -11,6 +11,7 @@ assize_sources(
   output_file.h
   owned_descriptor.h
   private_folder.h
+  process_table.h
   scratch_file.h
   stopwatch.h
   subprocess.h
@@ -23,6 +24,7 @@ assize_sources(
   memory.cpp
   output_file.cpp
   private_folder.cpp
+  process_table.cpp
   scratch_file.cpp
   stopwatch.cpp
   subprocess.cpp)

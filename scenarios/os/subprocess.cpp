@@ -10,17 +10,20 @@
 #include <array>
 #include <cerrno>
 #include <csignal>
+#include <cstdlib>
 #include <cstring>
 #include <string_view>
 #include <system_error>
 #include <utility>
 
+#include "scenarios/os/process_table.h"
+
 namespace assize::scenarios {
 
 namespace {
 
-/// The process group of the ChildProcess that was started last, or 0.
-volatile std::sig_atomic_t latest_child = 0;
+/// The signal at which a guardian kills its processes.
+constexpr int kEndOfGuard = SIGUSR1;
 
 // Returns the null-terminated arguments for exec. Valid while `command` exists.
 std::vector<char*> arguments_of(const std::vector<std::string>& command) {
@@ -57,11 +60,90 @@ std::string read_to_end(int file) {
     return text;
 }
 
+int as_in_shell(int status) {
+    return WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status);
+}
+
 int exit_status_of(pid_t child) {
     int status = 0;
     while (waitpid(child, &status, 0) < 0 && errno == EINTR) {
     }
-    return WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status);
+    return as_in_shell(status);
+}
+
+void write_errno(int file) {
+    const char* why = std::strerror(errno);
+    [[maybe_unused]] const ssize_t written = ::write(file, why, std::strlen(why));
+}
+
+/// Returns only if the program cannot be started.
+void become_child(const std::vector<std::string>& command, const ChildOptions& options) {
+    setsid();  // Unlike a background group, a new session may read from the terminal.
+    prctl(PR_SET_PDEATHSIG, SIGKILL);
+    if (options.output == StandardOutput::kToStandardError) dup2(STDERR_FILENO, STDOUT_FILENO);
+    if (!options.file.empty()) {
+        const int file = open(options.file.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0666);
+        if (file < 0) return;
+        dup2(file, STDOUT_FILENO);
+        dup2(file, STDERR_FILENO);
+        dup2(open("/dev/null", O_RDONLY | O_CLOEXEC), STDIN_FILENO);
+    }
+    for (const auto& [name, value] : options.environment) setenv(name.c_str(), value.c_str(), 1);
+    become(command);
+}
+
+/// Returns the exit status of the child, or that of SIGKILL at kEndOfGuard.
+int await_child(pid_t child, pid_t parent, const sigset_t& blocked) {
+    while (getppid() == parent) {
+        siginfo_t got{};
+        const int number = sigwaitinfo(&blocked, &got);
+        if (number == kEndOfGuard) break;
+        if (number == SIGTERM && got.si_pid == parent) kill(-child, SIGTERM);
+        int status = 0;
+        for (pid_t ended = 0; (ended = waitpid(-1, &status, WNOHANG)) > 0;) {
+            if (ended == child) return as_in_shell(status);
+        }
+    }
+    return 128 + SIGKILL;
+}
+
+/// Repeats, since a process can fork while the others are killed. Leaves those of other users.
+void kill_descendants() {
+    for (;;) {
+        pid_t ended = 0;
+        while ((ended = waitpid(-1, nullptr, WNOHANG)) > 0) continue;
+        if (ended < 0) return;
+        int killed = 0;
+        for (const pid_t each : descendants_of(getpid())) killed += kill(each, SIGKILL) == 0;
+        if (killed == 0) return;
+        usleep(1'000);
+    }
+}
+
+[[noreturn]] void run_guardian(pid_t parent, const std::vector<std::string>& command,
+                               const ChildOptions& options, int errors) {
+    sigset_t all;
+    sigset_t before;
+    sigfillset(&all);
+    sigprocmask(SIG_SETMASK, &all, &before);
+    // Its own session and name keep it from the signals that kill its parent.
+    setsid();
+    prctl(PR_SET_NAME, "guardian");
+    prctl(PR_SET_CHILD_SUBREAPER, 1);
+    prctl(PR_SET_PDEATHSIG, kEndOfGuard);
+    const pid_t child = fork();
+    if (child == 0) {
+        sigprocmask(SIG_SETMASK, &before, nullptr);
+        become_child(command, options);
+    }
+    if (child <= 0) {
+        write_errno(errors);
+        _exit(127);
+    }
+    closefrom(STDERR_FILENO + 1);  // The sockets of the parent must close when it closes them.
+    const int status = await_child(child, parent, all);
+    kill_descendants();
+    _exit(status);
 }
 
 }  // namespace
@@ -109,25 +191,19 @@ std::string for_shell(const std::string& word) {
 }
 
 ChildProcess::~ChildProcess() {
-    if (id_ > 0) reap();
+    if (guardian_ == 0) return;
+    kill(guardian_, kEndOfGuard);
+    exit_status_of(guardian_);
 }
 
 sim::Result<void, std::string> ChildProcess::start(const std::vector<std::string>& command,
-                                                   StandardOutput output) {
+                                                   const ChildOptions& options) {
     const Pipe errors = open_pipe();
-    const pid_t child = fork();
-    if (child == 0) {
-        setsid();  // Unlike a background group, a new session may read from the terminal.
-        prctl(PR_SET_PDEATHSIG, SIGKILL);
-        if (output == StandardOutput::kToStandardError) dup2(STDERR_FILENO, STDOUT_FILENO);
-        become(command);
-    }
-    if (child <= 0) {
-        const char* why = std::strerror(errno);
-        [[maybe_unused]] const ssize_t written = ::write(errors.write_end, why, std::strlen(why));
-        if (child == 0) _exit(127);
-    }
-    if (child > 0) latest_child = id_ = child;
+    const pid_t parent = getpid();
+    const pid_t guardian = fork();
+    if (guardian == 0) run_guardian(parent, command, options, errors.write_end);
+    if (guardian < 0) write_errno(errors.write_end);
+    if (guardian > 0) guardian_ = guardian;
     ::close(errors.write_end);
     std::string error = read_to_end(errors.read_end);
     if (!error.empty()) return sim::Failure(std::move(error));
@@ -135,25 +211,22 @@ sim::Result<void, std::string> ChildProcess::start(const std::vector<std::string
 }
 
 std::optional<int> ChildProcess::exit_status() {
-    if (id_ == 0) return exit_status_;
-    siginfo_t ended{};
-    waitid(P_PID, static_cast<id_t>(id_), &ended, WEXITED | WNOHANG | WNOWAIT);
-    if (ended.si_pid != 0) reap();
+    int status = 0;
+    if (guardian_ != 0 && waitpid(guardian_, &status, WNOHANG) > 0) {
+        guardian_ = 0;
+        exit_status_ = as_in_shell(status);
+    }
     return exit_status_;
 }
 
 void ChildProcess::signal(int number) const {
-    if (id_ > 0) kill(-id_, number);
+    if (guardian_ == 0) return;
+    if (number == SIGTERM) return void(kill(guardian_, SIGTERM));
+    for (const pid_t each : processes()) kill(each, number);
 }
 
-void ChildProcess::kill_latest() {
-    if (latest_child > 0) kill(-latest_child, SIGKILL);
-}
-
-void ChildProcess::reap() {
-    signal(SIGKILL);  // Before the wait: until then no other group can get this id.
-    if (latest_child == id_) latest_child = 0;
-    exit_status_ = exit_status_of(std::exchange(id_, 0));
+std::vector<pid_t> ChildProcess::processes() const {
+    return guardian_ == 0 ? std::vector<pid_t>() : descendants_of(guardian_);
 }
 
 }  // namespace assize::scenarios

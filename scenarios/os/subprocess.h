@@ -2,6 +2,7 @@
 
 #include <sys/types.h>
 
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -31,8 +32,16 @@ std::string for_shell(const std::string& word);
 
 enum class StandardOutput { kShared, kToStandardError };
 
-/// A program that runs beside this one, in a process group of its own. The whole group is killed
-/// when the program ends, and by the destructor.
+struct ChildOptions {
+    StandardOutput output = StandardOutput::kShared;
+    /// If not empty, this file gets standard output and error, and there is no standard input.
+    std::string file = {};
+    std::map<std::string, std::string> environment = {};  // In addition to that of this process.
+};
+
+/// A program that runs beside this one, in a session of its own. Its parent is a guardian: a
+/// process that adopts its orphans, and kills it with all descendants when it exits, when this
+/// object is destroyed, and when the thread that started it ends, even by SIGKILL.
 class ChildProcess {
 public:
     ChildProcess() = default;
@@ -42,18 +51,17 @@ public:
 
     /// Called at most once. Fails: with the error of the system, if it cannot be started.
     sim::Result<void, std::string> start(const std::vector<std::string>& command,
-                                         StandardOutput output);
-    /// Returns its exit status as in Finished, or none unless it has ended. Does not wait.
+                                         const ChildOptions& options);
+    /// Returns its exit status as in Finished, or none while any of its processes is left. Does
+    /// not wait.
     std::optional<int> exit_status();
-    /// Sends a signal to its group, if it runs.
+    /// Sends SIGTERM to its process group, and any other signal to all its processes.
     void signal(int number) const;
-    /// Kills the group of the one that was started last, if it runs. Safe in a signal handler.
-    static void kill_latest();
+    /// Returns the program and its descendants.
+    std::vector<pid_t> processes() const;
 
 private:
-    void reap();
-
-    pid_t id_ = 0;  // 0 unless it runs.
+    pid_t guardian_ = 0;  // 0 unless it runs.
     std::optional<int> exit_status_;
 };
 

@@ -61,7 +61,7 @@ std::optional<Figures> timed_audit(int brokers, int topics, const std::string& l
     const auto seconds = [&] { return static_cast<double>(stopwatch.elapsed_ns()) / 1e9; };
     scenarios::ChildProcess audit;
     if (!audit.start({assize_program(), "audit", input, limit, "-j2", "--quiet", "--out", **folder},
-                     scenarios::StandardOutput::kToStandardError)) {
+                     {.output = scenarios::StandardOutput::kToStandardError})) {
         return std::nullopt;
     }
     Figures figures{{"first_table_s", nullptr}};

@@ -129,7 +129,7 @@ std::size_t Examples::draw() {
         auto& [drawing, process] = running_.emplace_back();
         drawing = std::move(waiting_.front());
         drawing.arguments.insert(drawing.arguments.begin(), {program_, "--quiet"});
-        if (!process.start(drawing.arguments, StandardOutput::kToStandardError))
+        if (!process.start(drawing.arguments, {.output = StandardOutput::kToStandardError}))
             running_.pop_back();
     }
     return running_.size() + waiting_.size();

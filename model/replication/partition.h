@@ -108,6 +108,11 @@ public:
     struct RoleChange {
         bool new_leader_epoch = false;  // A follower's fetcher has to start again.
     };
+    /// Returns the lock to hold from the creation of the log to the end of become_leader(). A fetch
+    /// that the old role would refuse waits for it, so that a follower need not back off.
+    /// Source: Partition.makeLeader and fetchRecords share leaderIsrUpdateLock.
+    /// Departs: other fetches do not wait.
+    sim::Mutex::Guard lock_for_leading(sim::Fiber& fiber) { return becoming_leader_.lock(fiber); }
     /// Fails: kKafkaStorageError.
     Result<RoleChange> become_leader(sim::Fiber& fiber,
                                      const metadata::PartitionRegistration& registration,
@@ -284,6 +289,7 @@ private:
     std::int32_t min_insync_replicas_ = 1;
 
     sim::Mutex turn_;                    // Held during appends, truncations and role changes.
+    sim::Mutex becoming_leader_;         // Locked before turn_.
     PartitionWatchList log_end_;         // Waiting for the log end offset to advance.
     PartitionWatchList high_watermark_;  // Waiting for the high watermark to advance.
     PartitionWatchList last_stable_;     // Waiting for transactions to end.

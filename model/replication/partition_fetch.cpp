@@ -25,6 +25,9 @@ bool serves_old_epoch(const config::BrokerConfig& config, std::optional<LeaderEp
 FetchedPartition Partition::fetch(sim::Fiber& fiber, const FetchParams& params,
                                   const PartitionFetch& fetch, std::int32_t max_bytes,
                                   log::MinOneMessage min_one_message) {
+    if (becoming_leader_.locked() && refusal(params, fetch)) {
+        const auto has_waited = becoming_leader_.lock(fiber);
+    }
     FetchedPartition found = read(fiber, params, fetch, max_bytes, min_one_message);
     if (!params.follower || found.error != ErrorCode::kNone || found.diverging_epoch) return found;
     on_follower_fetch(params.follower->broker,

@@ -75,6 +75,7 @@ ErrorCode ReplicaManager::lead(sim::Fiber& fiber, const metadata::LocalPartition
     Partition& partition = partition_for(local);
     if (partition.is_offline()) return ErrorCode::kKafkaStorageError;
     stop_fetching(partition, "metadata");
+    const auto becoming_leader = partition.lock_for_leading(fiber);
     auto log = log_for(fiber, local);
     if (!log) return take_offline(partition, log.error());
     const bool is_reported_later = has_zookeeper() && !partition.is_leader();

@@ -66,7 +66,7 @@ set(admin
     "/model/controller/[a-z_]+.cpp$"
     "/model/client/(admin|offset_fetch|consumer/(classic_|modern_|group_|owned_))"
     "/model/log/(checkpoint_files|interrupted_swap|log_loader|log_manager_)"
-    "/model/broker/(api_versions|broker.cpp|directory_|kraft_|lifecycle|listeners|topic_creation)"
+    "/model/broker/(api_versions|broker.cpp|directory_|kraft_|lifecycle|listeners|loggers|topic_)"
     "/model/node/(controller_|entry_rights|kraft_|node.cpp)"
     "/handlers/(acls|alter_configs|client_quotas|config_resources|delegation_tokens)"
     "/handlers/(delete_records|describe_|find_coordinator|group_|list_|log_dirs|scram)"

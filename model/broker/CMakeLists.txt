@@ -45,6 +45,7 @@ assize_sources(
   kraft_membership.h
   lifecycle.h
   listeners.h
+  loggers.h
   membership.h
   node_authorizer.h
   node_setup.h
@@ -93,6 +94,7 @@ assize_sources(
   kraft_membership.cpp
   lifecycle.cpp
   listeners.cpp
+  loggers.cpp
   node_authorizer.cpp
   rights.cpp
   topic_creation.cpp)

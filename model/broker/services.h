@@ -5,6 +5,7 @@
 #include <string>
 
 #include "model/broker/client_quota_manager.h"
+#include "model/broker/loggers.h"
 #include "model/broker/rights.h"
 #include "model/broker/topic_creation.h"
 #include "model/config/broker_config.h"
@@ -39,6 +40,7 @@ struct BrokerServices {
     ZkServices* zookeeper;                // Null in KRaft.
     ClientQuotaManager quotas{config};
     const NodeAuthorizer* authorizer = nullptr;  // Null if none is configured.
+    Loggers loggers = {};
 
     Rights rights(const rpc::RequestContext& request) const { return {authorizer, request}; }
     const metadata::MetadataImage& image() const { return controllers.image(); }

@@ -122,7 +122,6 @@ private:
             fmt::format("Config value append is not allowed for config key: {}", change.name)};
     }
 
-    /// Departs: there is one logger, whose level never changes.
     std::optional<Outcome> check_logger() const {
         if (!rights_.allows_on_cluster(AclOperation::kAlterConfigs)) {
             return Outcome{ErrorCode::kClusterAuthorizationFailed, "Cluster authorization failed."};
@@ -146,11 +145,12 @@ private:
         if (operation != Operation::kSet && operation != Operation::kDelete) {
             return invalid_request("Levels of loggers can only be set or deleted");
         }
-        if (change.name != kRootLogger) {
+        if (!std::ranges::binary_search(Loggers::names(), change.name)) {
             return Outcome{ErrorCode::kInvalidConfig,
                            fmt::format("Logger {} does not exist!", change.name)};
         }
         if (operation == Operation::kDelete) {
+            if (change.name != kRootLogger) return std::nullopt;
             return invalid_request("Removing the log level of the root logger is not allowed");
         }
         if (std::ranges::find(kLevels, *change.value) != kLevels.end()) return std::nullopt;
@@ -180,6 +180,18 @@ std::vector<std::optional<Outcome>> check_resources(const BrokerServices& broker
     return outcomes;
 }
 
+/// Requires: the resource is valid.
+void alter_loggers(Loggers& loggers, const wire::IncrementalAlterConfigsRequest::Resource& asked) {
+    if (ConfigResourceType(asked.resource_type) != ConfigResourceType::kBrokerLogger) return;
+    for (const auto& change : asked.configs) {
+        if (config::operation_of(change.config_operation) == Operation::kSet) {
+            loggers.set(change.name, *change.value);
+        } else {
+            loggers.unset(change.name);
+        }
+    }
+}
+
 }  // namespace
 
 template <class Request>
@@ -196,6 +208,10 @@ typename Request::Response check_and_alter(sim::Fiber& fiber, BrokerServices& br
     if (!left.resources.empty()) response = decide(fiber, broker, context, left);
     for (std::size_t i = 0; i < outcomes.size(); ++i) {
         if (!outcomes[i]) continue;
+        if constexpr (kIsIncremental<Request>) {
+            const bool applies = outcomes[i]->code == ErrorCode::kNone && !request.validate_only;
+            if (applies) alter_loggers(broker.loggers, request.resources[i]);
+        }
         auto& answer = response.responses.emplace_back();
         answer.error_code = outcomes[i]->code;
         answer.error_message = std::nullopt;

@@ -8,9 +8,6 @@
 
 namespace assize::model::broker {
 
-/// The name of the root logger.
-inline constexpr const char* kRootLogger = "root";
-
 /// Checks that a resource is this broker: a broker cannot describe or check the settings of
 /// another.
 /// Returns an error message, or none if `name` is this broker's id.

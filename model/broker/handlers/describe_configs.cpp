@@ -127,16 +127,17 @@ private:
         add(describe_broker(broker_settings(image_, broker_.config)));
     }
 
-    /// Departs: there is one logger, whose level never changes.
     void write_loggers() {
         if (auto error = check_is_self(broker_, asked_.resource_name)) {
             return refuse(result_, wire::ErrorCode::kInvalidRequest, *error);
         }
-        if (!is_asked_for(asked_, kRootLogger)) return;
-        auto& logger = result_.configs.emplace_back();
-        logger.name = kRootLogger;
-        logger.value = "INFO";
-        logger.config_source = static_cast<std::int8_t>(config::Source::kBrokerLogger);
+        for (const std::string& name : Loggers::names()) {
+            if (!is_asked_for(asked_, name)) continue;
+            auto& logger = result_.configs.emplace_back();
+            logger.name = name;
+            logger.value = broker_.loggers.level_of(name);
+            logger.config_source = static_cast<std::int8_t>(config::Source::kBrokerLogger);
+        }
     }
 
     /// Describes a group or a subscription to client metrics, which need not exist.

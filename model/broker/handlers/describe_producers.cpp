@@ -42,7 +42,7 @@ Described describe(const BrokerServices& broker, const std::string& topic, std::
         described.error_code = denial;
     } else if (!partition) {
         described.error_code = partition.error();
-    } else if (!(*partition)->is_leader()) {
+    } else if (!(*partition)->log()) {
         described.error_code = ErrorCode::kNotLeaderOrFollower;
     } else {
         for (const auto& [id, state] : (*partition)->log()->producer_states().producers()) {

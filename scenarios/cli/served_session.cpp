@@ -64,6 +64,8 @@ private:
     const CommonOptions& common_;
     const std::string path_ = options_.path.empty() ? "serve" : options_.path;
     const std::string plan_text_ = to_toml(plan_);
+    /// Passes in almost no real time, so the clocks have to begin earlier by as much.
+    const sim::Duration boot_time_ = serve::boot_time_of(served_);
     serve::SessionHeader header_;
     PrivateFolder client_config_;
     /// Keeps a signal that arrives between two clusters.
@@ -152,7 +154,7 @@ sim::Result<ExitCode, ExitCode> ServedSession::serve_cluster() {
 
     reproduce_ = "assize replay " + for_shell(folder->path().string()) +
                  policy_options(options_.caveats, options_.strict);
-    header_.date_shift = serve::date_shift_of_now();
+    header_.date_shift = serve::date_shift_of_now() - boot_time_;
     session_.open(folder->path_of(kSessionFile), header_);
     clients_.emplace(header_, source_, serve::SendList::kWhileShort);
     const auto is_brief = [this](const RunResult& result) {
@@ -191,6 +193,11 @@ sim::Result<ExitCode, ExitCode> ServedSession::report(RunFolder& folder, LiveRun
             *reason_without_effect(model::config::Scope::kBroker, "ssl.keystore.location");
         std::erase_if(result.notes,
                       [&](const std::string& each) { return each.ends_with(unread); });
+    }
+    if (const auto behind = source_.behind_most(); behind >= sim::Duration::seconds(1)) {
+        result.notes.push_back(fmt::format(
+            "the cluster fell {} s behind real time, so its clocks and faults were late",
+            behind / sim::Duration::seconds(1)));
     }
     if (session_.file_error()) result.file_errors.push_back(*session_.file_error());
     if (session_.command_failure()) result.notes.push_back(session_.command_failure()->what);

@@ -3,10 +3,13 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <memory>
 #include <utility>
 
 #include "model/config/key_text.h"
+#include "model/facts/trial.h"
 #include "scenarios/plan/secured_cluster.h"
+#include "scenarios/run/run.h"
 
 namespace assize::scenarios::serve {
 
@@ -76,6 +79,24 @@ std::optional<model::broker::BrokerListener> external_listener(
         }
     }
     return std::nullopt;
+}
+
+sim::Duration boot_time_of(const Plan& plan) {
+    struct FirstPhase final : sim::TraceSubscriber {
+        explicit FirstPhase(std::optional<sim::Duration>& found) : began(found) {}
+        void on_event(const sim::Event& event) override {
+            if (!began && event.as<model::PhaseBegan>()) began = event.at.since_origin();
+        }
+        std::optional<sim::Duration>& began;
+    };
+    std::optional<sim::Duration> began;
+    const auto observe = [&](sim::Trace& trace) {
+        auto observer = std::make_unique<FirstPhase>(began);
+        trace.subscribe(*observer);
+        return observer;
+    };
+    run(plan, {.observers = {observe}, .interrupted = [&] { return began.has_value(); }});
+    return began.value_or(sim::Duration::zero());
 }
 
 std::string host_and_port(const std::string& host, std::uint16_t port) {

@@ -38,6 +38,7 @@ void LiveSource::on_ready(Gateway& gateway) {
     gateway_ = &gateway;
     is_resetting_ = false;
     over_since_.reset();
+    behind_most_ = 0_ns;
     sockets_.deliver(gateway);  // After a reset, the ports listen again.
     options_.on_ready(gateway.simulation().trace());
     prctl(PR_SET_TIMERSLACK, 1UL);  // By default each sleep is 50 us longer.
@@ -46,8 +47,7 @@ void LiveSource::on_ready(Gateway& gateway) {
 
 void LiveSource::run_until(Gateway& gateway, sim::Instant limit) {
     sim::Simulation& simulation = gateway.simulation();
-    const sim::Duration excess = due() - simulation.now() - scaled_by(kLagMax, pace_.speed);
-    if (excess > 0_ns) origin_ = origin_ - excess;
+    limit_lag(simulation.now());
 
     if (has_to_end(simulation.now())) {
         enter({Input::Kind::kEnd});
@@ -87,6 +87,21 @@ void LiveSource::set_pace(ClockPace pace) {
     pace_ = pace;
     clock_ = Stopwatch();
     origin_ = gateway_->simulation().now();
+    behind_ = 0_ns;
+    limited_at_ = 0_ns;
+}
+
+/// Moves origin_, so that the simulation has at most kLagMax to run at once, and regains what it
+/// has lost by that at twice the pace.
+void LiveSource::limit_lag(sim::Instant now) {
+    const auto elapsed = sim::Duration::nanoseconds(clock_.elapsed_ns());
+    const sim::Duration since = elapsed - std::exchange(limited_at_, elapsed);
+    const sim::Duration excess = due() - now - scaled_by(kLagMax, pace_.speed);
+    const sim::Duration lost = std::max(excess, 0_ns - std::min(since, behind_));
+    origin_ = origin_ - lost;
+    if (pace_.speed != 1) return;  // At any other speed the date is wrong anyway.
+    behind_ = behind_ + lost;
+    behind_most_ = std::max(behind_most_, behind_);
 }
 
 sim::Instant LiveSource::due() const {

@@ -36,8 +36,8 @@ struct LiveSourceOptions {
 };
 
 /// Inputs from real sockets and from the jobs of a mailbox. Lets virtual time follow the wall
-/// clock. On a busy machine it falls behind and does not catch up more than a moment, since clients
-/// could not keep that pace. It can serve several runs, one after the other.
+/// clock. On a busy machine it falls behind, and then catches up at twice the pace: clients could
+/// not keep a faster one. It can serve several runs, one after the other.
 class LiveSource final : public InputSource {
 public:
     /// Requires: `mailbox` outlives this object.
@@ -50,6 +50,8 @@ public:
     void run_until(Gateway& gateway, sim::Instant limit) override;
     /// Returns true from reset() until the next cluster is ready.
     bool is_resetting() const { return is_resetting_; }
+    /// Returns the most that the current cluster has been behind the wall clock, at speed 1.
+    sim::Duration behind_most() const { return behind_most_; }
 
     // --- For jobs.
 
@@ -67,6 +69,7 @@ public:
 private:
     /// Returns the virtual time that corresponds to the wall clock.
     sim::Instant due() const;
+    void limit_lag(sim::Instant now);
     bool has_to_end(sim::Instant now);
 
     Sockets sockets_;
@@ -76,6 +79,9 @@ private:
     ClockPace pace_;
     Stopwatch clock_;
     sim::Instant origin_ = sim::Instant::origin();  // The virtual time at which clock_ read zero.
+    sim::Duration limited_at_ = sim::Duration::zero();  // By clock_: the last limit_lag().
+    sim::Duration behind_ = sim::Duration::zero();      // Of due(), to the wall clock.
+    sim::Duration behind_most_ = sim::Duration::zero();
     std::optional<sim::Instant> over_since_;
     std::uint64_t turns_ = 0;
     bool has_entered_ = false;  // In this turn.

@@ -43,3 +43,4 @@ if(ASSIZE_BUILD_TESTS)
 endif()
 
 include(AssizeInstall)
+include(package/AssizeRuntime)

@@ -6,10 +6,10 @@ list(JOIN dependencies "\n" dependencies)
 file(CONFIGURE OUTPUT dependencies.inc CONTENT "${dependencies}\n")
 
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/packages.txt")
-file(STRINGS "${PROJECT_SOURCE_DIR}/packages.txt" packages REGEX "^(# Tests|# Peers|[^# ])")
+file(STRINGS "${PROJECT_SOURCE_DIR}/packages.txt" packages REGEX "^(# Packages|# Peers|[^# ])")
 list(FIND packages "# Peers" peers_begin)
 list(SUBLIST packages 0 ${peers_begin} packages)
-list(FIND packages "# Tests" tests_begin)
+list(FIND packages "# Packages" tests_begin)
 if(ASSIZE_BUILD_TESTS)
   list(REMOVE_AT packages ${tests_begin})
 else()
@@ -109,6 +109,9 @@ target_compile_definitions(
           ASSIZE_BUILD_TYPE="${CMAKE_BUILD_TYPE}"
           ASSIZE_SOURCE_SCENARIOS="${PROJECT_SOURCE_DIR}/scenarios/library"
           ASSIZE_SHARED_SCENARIOS="${CMAKE_INSTALL_DATADIR}/assize/scenarios")
+
+# The packages contain this component (cmake/package).
+set(CMAKE_INSTALL_DEFAULT_COMPONENT_NAME runtime)
 
 # The scenario library: commands find its files by name.
 install(DIRECTORY "${PROJECT_SOURCE_DIR}/scenarios/library/"

@@ -55,6 +55,7 @@ std::string unknown_argument(const CLI::App& line, const std::string& argument) 
         return fmt::format("{} takes no argument '{}'", chosen.front()->get_name(), argument);
     }
     if (argument == "test") return "the tests are run by the wrapper: ./assize test";
+    if (argument == "package") return "the packages are built by the wrapper: ./assize package";
     return unknown_word("command", argument, command_names(line));
 }
 

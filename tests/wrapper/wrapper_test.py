@@ -16,7 +16,7 @@ import unittest
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
-INTERNAL, CANNOT_WRITE = 70, 74  # As in scenarios/cli/exit_code.h.
+USAGE, INTERNAL, CANNOT_WRITE = 64, 70, 74  # As in scenarios/cli/exit_code.h.
 
 # Replacements for the tools. They log to $TREE/calls and read files that tests create: `absent`
 # (packages that are not installed), `broken` (the build fails), `changed` (the build has work),
@@ -83,7 +83,7 @@ class Tree(unittest.TestCase):
         tree.chmod(0o777)
         shutil.copy(ROOT / "assize", tree)
         (tree / "packages.txt").write_text("# Build\ncmake\n\nlibfmt-dev  # formats\n\n"
-                                                "# Tests\nclang\n\n# Peers\nmaven\n")
+                                           "# Packages\npatchelf\n\n# Tests\nclang\n\n# Peers\nmaven\n")
         (tree / "CMakePresets.json").touch()
 
     def command(self, *arguments, program=None, prefix=()):
@@ -296,6 +296,21 @@ class Packages(Tree):
         self.assert_ran(self.run_it("doctor"), said=SAYS_CONFIGURING)
         answer = self.run_it("test")
         self.assertEqual(answer.stderr, "assize: installing clang\n" + SAYS_CONFIGURING)
+
+    def test_package_installs_its_tools_builds_the_program_and_prints_only_the_paths(self):
+        (self.tree / "absent").write_text("patchelf\nclang\n")
+        (self.tree / "sudoer").touch()
+        script = self.tree / "cmake/package/build.py"
+        script.parent.mkdir(parents=True)
+        script.write_text('#!/bin/sh\necho "$2/assize.whl"\n')
+        script.chmod(0o755)
+        self.assert_ran(self.run_it("doctor"), said=SAYS_CONFIGURING)
+        (self.tree / "changed").touch()
+        answer = self.run_it("package")
+        self.assertEqual(answer.stdout, f"{self.tree}/build/packages/assize.whl\n")
+        self.assertEqual(answer.stderr, "assize: installing patchelf\n" + SAYS_BUILDING +
+                         "assize: making the packages in build/packages\n")
+        self.assertEqual(self.run_it("package", "wheel").returncode, USAGE)
 
     def test_what_only_peers_need_is_installed_for_them(self):
         (self.tree / "absent").write_text("maven\n")

@@ -7,10 +7,12 @@
 #include <string_view>
 #include <vector>
 
+#include "reports/drawing/graphviz.h"
 #include "reports/json/json_text.h"
 #include "scenarios/cli/build_info.h"
 #include "scenarios/cli/command.h"
 #include "scenarios/cli/machine_info.h"
+#include "scenarios/cli/options/scenario_library.h"
 #include "scenarios/cli/output/print_error.h"
 
 namespace assize::scenarios {
@@ -20,15 +22,28 @@ namespace {
 struct Report {
     const BuildInfo& build;
     Machine machine;
-    std::optional<std::vector<Package>> packages;
-    std::vector<std::string> missing;  // Names of packages.
+    std::string picture_error;                     // Empty if all formats can be drawn.
+    std::optional<std::vector<Package>> packages;  // Those of a build: none if it is installed.
+    std::vector<std::string> missing;              // Names of packages.
 };
+
+// Graphviz loads its renderers at run time, so only a drawing shows that they are there.
+std::string try_to_draw() {
+    using Format = reports::Graphviz::Format;
+    reports::Graphviz graphviz;
+    for (const Format format : {Format::kSvg, Format::kPng, Format::kPdf}) {
+        const auto drawing = graphviz.draw(R"(graph { a [pos="0,0"] })", format);
+        if (!drawing) return drawing.error();
+    }
+    return "";
+}
 
 Report examine() {
     Report report{
         .build = build_info(),
         .machine = inspect_machine(),
-        .packages = inspect_packages(),
+        .picture_error = try_to_draw(),
+        .packages = is_installed() ? std::vector<Package>{} : inspect_packages(),
         .missing = {},
     };
     if (report.packages) {
@@ -49,17 +64,23 @@ void print_text(const Report& report) {
     fmt::print("{:<12}{}\n", "build", report.build.build_type);
     fmt::print("{:<12}{}\n", "kernel", report.machine.kernel);
     fmt::print("{:<12}{}, {} cores\n", "processor", report.machine.processor, report.machine.cores);
+    fmt::print("{:<12}{}\n", "scenarios", or_else(library_folder().string(), "not found"));
+    fmt::print("{:<12}{}\n", "pictures", or_else(report.picture_error, "svg, png, pdf"));
 
     fmt::print("\n{:<26}{:<12}{}\n", "dependency", "found", "needs");
     for (const Dependency& each : report.build.dependencies) {
         fmt::print("{:<26}{:<12}{}\n", each.name, or_else(each.found, "unnumbered"),
                    or_else(each.required, "any"));
     }
+    if (is_installed()) {
+        fmt::print("\nthis program is installed: the versions above are those of its build\n");
+        return;
+    }
 
     fmt::print("\n{:<26}{}\n", "package", "installed");
     if (!report.packages) fmt::print("unknown: dpkg-query is not installed\n");
     for (const Package& each : report.packages.value_or(std::vector<Package>{})) {
-        fmt::print("{:<26}{}\n", each.name, each.version.value_or("MISSING"));
+        fmt::print("{:<25} {}\n", each.name, each.version.value_or("MISSING"));
     }
 
     fmt::print("\n{}\n", report.missing.empty()
@@ -98,6 +119,9 @@ void print_json(const Report& report) {
         {"kernel", report.machine.kernel},
         {"processor", report.machine.processor},
         {"cores", report.machine.cores},
+        {"installed", is_installed()},
+        {"scenarios", or_null(library_folder().string())},
+        {"picture_error", or_null(report.picture_error)},
         {"dependencies", dependencies},
         {"packages", packages},
         {"missing", report.missing},
@@ -112,7 +136,8 @@ Command add_doctor(CLI::App& line, const CommonOptions& common) {
     return Command{.parser = parser, .run = [&common] {
                        const Report report = examine();
                        common.json ? print_json(report) : print_text(report);
-                       return report.missing.empty() ? ExitCode::kHeld : ExitCode::kInternal;
+                       const bool is_well = report.missing.empty() && report.picture_error.empty();
+                       return is_well ? ExitCode::kHeld : ExitCode::kInternal;
                    }};
 }
 

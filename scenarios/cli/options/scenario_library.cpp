@@ -21,6 +21,11 @@ fs::path library_folder() {
     return fs::is_directory(source, error) ? source : fs::path();
 }
 
+bool is_installed() {
+    const fs::path folder = library_folder();
+    return !folder.empty() && folder != ASSIZE_SOURCE_SCENARIOS;
+}
+
 namespace {
 
 LibraryScenario read(const fs::path& path) {

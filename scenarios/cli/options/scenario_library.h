@@ -25,6 +25,9 @@ struct LibraryScenario {
 /// in the source tree of the build. Empty if neither exists.
 std::filesystem::path library_folder();
 
+/// True if the program was installed with its library, and so needs nothing of a build.
+bool is_installed();
+
 /// Returns all scenarios, by name. Files with invalid TOML have no title.
 std::vector<LibraryScenario> scenario_library();
 

@@ -144,6 +144,12 @@ class Doctor(unittest.TestCase):
         for words in ("compiler", "Boost", "libboost-fiber-dev"):
             self.assertIn(words, answer.stdout)
 
+    def test_a_graphviz_without_its_plugins_is_reported(self):
+        self.assertIn("pictures    svg, png, pdf\n", assize("doctor").stdout)
+        answer = assize("doctor", GVBINDIR="/nonexistent")
+        self.assertEqual(answer.returncode, INTERNAL)
+        self.assertIn("pictures    Graphviz cannot draw it as svg", answer.stdout)
+
     def with_dpkg_query(self, script: str):
         with tempfile.TemporaryDirectory() as folder:
             write_program(Path(folder) / "dpkg-query", script)
@@ -410,7 +416,8 @@ class Bench(unittest.TestCase):
         shutil.rmtree(self.folder / "libexec")
         answer = self.bench()
         self.assertEqual((answer.returncode, answer.stderr),
-                         (INTERNAL, "assize: assize-bench is not installed\n"))
+                         (INTERNAL, "assize: assize-bench is not installed; "
+                                    "in a clone, run: ./assize bench kernel\n"))
 
 
 def write_program(path: Path, text: str):

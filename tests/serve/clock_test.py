@@ -1,0 +1,41 @@
+#!/usr/bin/env python3
+"""The clocks of a served cluster show the real date.
+
+    clock_test.py PROGRAM
+"""
+
+import signal
+import struct
+import time
+import unittest
+
+from own_client import ORDERS_0, Client, batch, produce, write_to_leader
+from serving import ServeTest
+
+APPEND_TIME = "cluster.config.log.message.timestamp.type=LogAppendTime"
+
+
+def seconds_ahead(client: Client) -> float:
+    """Returns the broker's clock at an append minus the real time of the response."""
+    append_ms = struct.unpack_from(">hqq", client.ask(produce(batch(b"x"))), len(ORDERS_0))[2]
+    assert append_ms > 0
+    return append_ms / 1000 - time.time()
+
+
+class Clock(ServeTest):
+    def test_the_clock_is_never_ahead_and_catches_up_after_a_stall(self):
+        server = self.serve(self.scenario(), "--set", APPEND_TIME)
+        write_to_leader(server.ports, batch(b"first"))
+        with Client(server.ports[0]) as client:
+            self.assertLess(seconds_ahead(client), 0.05)
+            server.process.send_signal(signal.SIGSTOP)
+            time.sleep(2.5)
+            server.process.send_signal(signal.SIGCONT)
+            while (ahead := seconds_ahead(client)) < -1.5:
+                time.sleep(0.1)
+            self.assertLess(ahead, 0.05)
+        self.assertRegex(str(server.stop()), r"the cluster fell \d+ s behind real time")
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -64,6 +64,7 @@ public:
 
     /// Returns the setup, to add the clients and topics that appear during a run.
     RunConfig& setup() { return setup_; }
+    const RunState& run_state() const { return run_; }
     const Contract& contract() const { return contract_; }
     const WhiteBox& white_box() const { return white_box_; }
     const Attribution& attribution() const { return attribution_; }

@@ -8,6 +8,7 @@
 
 #include "checkers/core/advice.h"
 #include "checkers/core/caveat_info.h"
+#include "checkers/core/delivery_summary.h"
 #include "checkers/core/property_table.h"
 #include "checkers/core/run_impact.h"
 #include "sim/trace.h"
@@ -173,6 +174,8 @@ struct Verdict {
     std::vector<Advice> advice = {};  // For the impacts of the run, the worst first.
     /// True if a cause occurred that may explain any later violation, in any part of the cluster.
     bool has_unscoped_caveat = false;
+    std::vector<DeliverySummary> deliveries = {};  // Of a real application.
+    std::vector<MissingCheck> missing_checks = {};
 
     /// Returns true if the status of a property is the expected one, or its caveat is allowed.
     bool is_accepted(const PropertyVerdict& property) const;

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "model/facts/app_process.h"
+#include "model/facts/app_records.h"
 #include "model/facts/broker.h"
 #include "model/facts/client.h"
 #include "model/facts/controller.h"
@@ -39,6 +40,6 @@ using AllFacts = decltype(std::tuple_cat(
     std::declval<LogIndexFacts>(), std::declval<ControllerFacts>(), std::declval<MetadataFacts>(),
     std::declval<KraftFacts>(), std::declval<ZabFacts>(), std::declval<ZooKeeperFacts>(),
     std::declval<ZkFacts>(), std::declval<QuotaFacts>(), std::declval<SecurityFacts>(),
-    std::declval<DelayFacts>(), std::declval<AppProcessFacts>()));
+    std::declval<DelayFacts>(), std::declval<AppProcessFacts>(), std::declval<AppRecordFacts>()));
 
 }  // namespace assize::model

@@ -9,6 +9,10 @@ namespace assize::checkers {
 namespace {
 
 constexpr auto kPropertyTable = std::to_array<PropertyRow>({
+    {Property::kAppAtLeastOnce, "app.at-least-once", PropertyCategory::kApp,
+     "a real application delivers each record of its input, or reports it as processed"},
+    {Property::kAppAtMostOnce, "app.at-most-once", PropertyCategory::kApp,
+     "a real application delivers no record twice, and reports none as processed twice"},
     {Property::kAtomicity, "atomicity.transaction", PropertyCategory::kAtomicity,
      "all writes of a transaction take effect, or none of them"},
     {Property::kBrokerLifecycle, "control.broker-lifecycle", PropertyCategory::kControl,

@@ -9,6 +9,7 @@ namespace assize::checkers {
 /// The properties that a run is checked for, in the order of their names.
 // clang-format off
 enum class Property : std::uint8_t {
+    kAppAtLeastOnce, kAppAtMostOnce,
     kAtomicity,
     kBrokerLifecycle, kMetadataDurable, kOneLeaderPerEpoch, kQuorumProtocol,
     kAtLeastOnce, kAtMostOnce, kExactlyOnce, kNoPhantom,
@@ -28,6 +29,7 @@ enum class Property : std::uint8_t {
 
 /// The area of a property: the part of its name before the dot.
 enum class PropertyCategory : std::uint8_t {
+    kApp,  // Only sessions with real clients have these.
     kAtomicity, kControl, kDelivery, kDurability, kGroup, kIsolation,
     kLiveness, kLog, kOrder, kProducer, kQuota, kReplication, kSecurity, kTransaction,
 };

@@ -3,6 +3,7 @@ assize_sources(
   model
   HEADERS
   app_process.h
+  app_records.h
   broker.h
   client.h
   controller.h

@@ -177,6 +177,29 @@ static void members(JsonMembers& json, checkers::ErrorSummary& summary) {
     json.required("undecided", summary.undecided);
 }
 
+static void members(JsonMembers& json, checkers::DeliverySummary& summary) {
+    json.required("from", summary.from);
+    json.required("to", summary.to);
+    json.required("group", summary.group);
+    json.required("guarantee", summary.guarantee);
+    json.required("records", summary.records);
+    json.required("once", summary.once);
+    json.required("repeated", summary.repeated);
+    json.required("lost", summary.lost);
+    json.required("behind", summary.behind);
+    json.required("unchecked", summary.unchecked);
+    json.required("extra_copies", summary.extra_copies);
+    json.required("lost_by_cluster", summary.lost_by_cluster);
+    json.required("without_identity", summary.without_identity);
+    json.required("without_input", summary.without_input);
+    json.required("causes", summary.causes);
+}
+
+static void members(JsonMembers& json, checkers::MissingCheck& check) {
+    json.required("sentence", check.sentence);
+    json.required("lines", check.lines);
+}
+
 static void members(JsonMembers& json, checkers::Advice& advice) {
     json.required("property", advice.property);
     json.required("where", advice.where);
@@ -372,6 +395,10 @@ static void members(JsonMembers& json, RunSummary& run) {
     impact_members(json, run.verdict.run_impact, run.verdict.advice);
     json.optional("groups", run.verdict.groups);
     json.optional("pipelines", run.verdict.pipelines);
+    if (json.is_reading() || run.verdict.find(checkers::Property::kAppAtLeastOnce)) {
+        json.optional("deliveries", run.verdict.deliveries);
+        json.optional("missing_checks", run.verdict.missing_checks);
+    }
     json.optional("errors", run.verdict.errors);
     json.required("stats", run.stats);
     json.optional("folder", run.folder);

@@ -25,6 +25,13 @@ inline constexpr EventWords kClientWords[] = {
     {"final_read_ended", "", "read {partition} from @{from} to its end @{end}", "read {from..end}",
      Mark::kDelivery, kHigh, kPartition},
 
+    {"record_identified", "", "{value} has the identity {identity}", "", Mark::kSend},
+    {"app_accepted", "", "reports {identity} as accepted", "accepted", Mark::kPromise, kHigh,
+     kRecords},
+    {"app_processed", "", "reports {partition}@{offset} as processed by group {group}",
+     "processed @{offset}", Mark::kDelivery, kHigh, kRecords},
+    {"app_line_damaged", "", "line {line} of the report: {why}", "", Mark::kRefusal},
+
     {"producer_batch_sent", "attempt=1",
      "sends batch {batch} of {partition} to {broker:node}, {records} records", "batch {batch}",
      Mark::kSend, kMiddle, kRecords},

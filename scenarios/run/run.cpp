@@ -367,6 +367,8 @@ void Run::finish() {
     }
     add_figures(result_);
     result_.verdict = checkers_.finish(expectations(plan_), options_.caveats);
+    if (options_.external_clients)
+        options_.external_clients->judge(checkers_.run_state(), result_.verdict);
     // A start that fails has no page, which would list the refusals.
     const auto& refusals = result_.verdict.run_impact.refusals;
     if (!workload_ && !result_.errors.empty() && !refusals.empty()) {

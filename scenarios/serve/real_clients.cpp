@@ -180,6 +180,8 @@ std::optional<std::string> RealClients::address_of(const std::string& node) cons
     return std::nullopt;
 }
 
+void RealClients::judge(const checkers::RunState&, checkers::Verdict&) const {}
+
 void RealClients::report(RunResult& result) const {
     result.served = true;
     if (!gateway_) return;

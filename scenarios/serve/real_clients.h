@@ -38,6 +38,7 @@ public:
                     std::vector<model::wire::Record>& records) const override;
     std::string_view state_topic_of(std::string_view name) const override;
     const TopicPlan* topic_as_created(const std::string& name) const override;
+    void judge(const checkers::RunState& run, checkers::Verdict& verdict) const override;
     void report(RunResult& result) const override;
 
     // --- For use while is_open().

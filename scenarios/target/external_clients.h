@@ -11,6 +11,11 @@
 #include "scenarios/plan/topic_plan.h"
 #include "sim/time.h"
 
+namespace assize::checkers {
+class RunState;
+struct Verdict;
+}  // namespace assize::checkers
+
 namespace assize::scenarios {
 
 class FaultDriver;
@@ -57,6 +62,8 @@ public:
     virtual std::string_view state_topic_of(std::string_view name) const = 0;
     /// Returns a topic with the settings that it had at first, or null if it never existed.
     virtual const TopicPlan* topic_as_created(const std::string& name) const = 0;
+    /// Adds the properties of the application to the final verdict.
+    virtual void judge(const checkers::RunState& run, checkers::Verdict& verdict) const = 0;
     /// Adds the figures and notes of the clients to the result.
     virtual void report(RunResult& result) const = 0;
 };

@@ -89,6 +89,8 @@ def twins(found: list[Name]) -> Iterator[tuple[Name, Name]]:
     """
     first_of: dict[tuple[str, ...], Name] = {}
     for name in found:
+        if not name.space and name.word.startswith("main("):  # Each program has its own.
+            continue
         folder = name.path.partition("/")[0]
         if folder == "tests":  # The tests of each folder are a separate program.
             folder = name.path.rpartition("/")[0]

@@ -110,6 +110,12 @@ class Planted(unittest.TestCase):
             self.assertEqual(len(found), 1, (use, found))
             self.assertIn("log has a Batch already, in model/log/a.h:3", found[0])
 
+    def test_each_program_may_have_its_main_but_no_other_function_twice(self):
+        for name, count in ("main", 0), ("maintain", 1):
+            source = f"int {name}(int argc, char** argv) {{\n}}\n"
+            found = findings({"scenarios/cli/a.cpp": source, "scenarios/cli/b.cpp": source})
+            self.assertEqual(len(found), count, found)
+
     def test_two_hidden_names_that_would_be_compiled_together_are_caught(self):
         hidden = "namespace assize::model::log {{\nnamespace {{\n\n{}\n}}\n}}\n"
         for one, other, word in (

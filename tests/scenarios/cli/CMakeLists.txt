@@ -36,6 +36,10 @@ assize_script_test(log_in SCRIPT log_in_test.py LABEL cli ARGUMENTS $<TARGET_FIL
 assize_script_test(limits SCRIPT limits_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>)
 assize_script_test(readme_run SCRIPT readme_run_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>)
 assize_script_test(run_command SCRIPT run_command_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>)
+if(TARGET assize-run)
+  assize_script_test(run_program SCRIPT run_program_test.py LABEL cli ARGUMENTS
+                     $<TARGET_FILE:assize> $<TARGET_FILE:assize-run>)
+endif()
 assize_script_test(scenario_names SCRIPT scenario_names_test.py LABEL cli ARGUMENTS
                    $<TARGET_FILE:assize>)
 assize_script_test(shrink_command SCRIPT shrink_command_test.py LABEL cli ARGUMENTS

@@ -2,7 +2,7 @@
 
     PREFIX/lib            the libraries, found by paths relative to the files that need them
     PREFIX/lib/graphviz   its plugins and their list; Graphviz looks for them beside its library
-    PREFIX/lib/fonts      the font of pictures (fonts.cpp)
+    PREFIX/lib/fonts      the font of pictures (fonts.c)
 
 No environment variable is involved, so a program that Assize starts is not affected.
 """
@@ -74,7 +74,7 @@ def bundle(prefix: Path):
     copy_licences(sorted(set(packages.values())), prefix / "share/doc/assize/licenses")
 
     fonts = lib / "libassize_fonts.so"
-    run("g++", "-shared", "-fPIC", "-Os", "-s", Path(__file__).with_name("fonts.cpp"),
+    run("gcc", "-shared", "-fPIC", "-Os", "-s", Path(__file__).with_name("fonts.c"),
         "-lfontconfig", "-o", fonts)
     run("patchelf", "--add-needed", fonts.name, *lib.glob("graphviz/libgvplugin_pango.*"))
     for file in [program, *lib.rglob("*.so*")]:

@@ -83,7 +83,8 @@ class Tree(unittest.TestCase):
         tree.chmod(0o777)
         shutil.copy(ROOT / "assize", tree)
         (tree / "packages.txt").write_text("# Build\ncmake\n\nlibfmt-dev  # formats\n\n"
-                                           "# Packages\npatchelf\n\n# Tests\nclang\n\n# Peers\nmaven\n")
+                                           "# Packages\npatchelf\n\n"
+                                           "# Tests\nclang\n\n# Peers\nmaven\n")
         (tree / "CMakePresets.json").touch()
 
     def command(self, *arguments, program=None, prefix=()):

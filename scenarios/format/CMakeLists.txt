@@ -20,6 +20,7 @@ assize_sources(
   schema.h
   settings_codec.h
   tables.h
+  template_codecs.h
   toml_text.h
   units.h
   value.h
@@ -49,6 +50,7 @@ assize_sources(
   schema.cpp
   security_tables.cpp
   settings_codec.cpp
+  template_codecs.cpp
   units.cpp
   value.cpp
   varied_values.cpp

@@ -40,8 +40,7 @@ void ParseContext::limit_texts(const Value& value) {
 }
 
 void ParseContext::limit_text(SourceLocation location, std::string_view text) {
-    // Kafka's strings have less than 32 KiB, and some are made of a name and more.
-    if (text.size() > (16 << 10)) refuse(location, "expected a text of at most 16 KiB");
+    if (text.size() > kStringBytesMost) refuse(location, "expected a text of at most 16 KiB");
 }
 
 void ParseContext::validate_later(SourceLocation location, Validator validate) {

@@ -14,6 +14,9 @@
 
 namespace assize::scenarios::file {
 
+/// Kafka's strings have less than 32 KiB, and some are made of a name and more.
+inline constexpr std::size_t kStringBytesMost = 16 << 10;
+
 /// State of reading one file: errors so far, and checks that need the whole file.
 class ParseContext {
 public:
@@ -26,6 +29,7 @@ public:
                  std::size_t broker_file_lines = 0);
 
     Language language() const { return language_; }
+    const std::string& path() const { return path_; }
     bool is_plan() const { return language_ == Language::kPlan; }
     /// Returns true if a broker key at that position can be unknown to Kafka: plans and the user's
     /// server.properties can have such keys.

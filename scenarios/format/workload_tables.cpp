@@ -6,6 +6,7 @@
 #include "scenarios/format/member_codecs.h"
 #include "scenarios/format/settings_codec.h"
 #include "scenarios/format/tables.h"
+#include "scenarios/format/template_codecs.h"
 #include "scenarios/format/units.h"
 #include "scenarios/plan/topology.h"
 
@@ -354,22 +355,26 @@ const std::vector<Field<ProducerScenario>>& fields() {
             "the average number of records per second, for each producer; intervals are random "
             "(exponential)",
             Presence::kOptional, In::kScenarios),
-        field<&P::every, SendInterval>("every",
-                                       "instead of 'rate': the interval between two records",
+        field<&P::every, SendInterval>("every", "instead of 'rate': the interval between records",
                                        Presence::kOptional, In::kScenarios),
         field<&P::records, SendCount>(
             "records",
             "the maximum number of records, for each producer; default: no limit until the faults "
             "phase ends",
             Presence::kOptional, In::kScenarios),
-        field<&P::keys, KeyCount>("keys",
-                                  "the number of different keys; default: 0, records without keys",
+        field<&P::keys, KeyCount>("keys", "the number of different keys; default: 0, no keys",
                                   Presence::kOptional, In::kScenarios),
         field<&P::value_bytes, ValueBytes>("value_bytes", "the size of a value; default: 100",
                                            Presence::kOptional, In::kScenarios),
         field<&P::tombstones, ChanceCodec>("tombstones",
                                            "the share of records with a null value; default: 0%",
                                            Presence::kOptional, In::kScenarios),
+        field<&P::key, TemplateCodec>("key", "instead of 'keys': a template of the key"),
+        field<&P::value, TemplateCodec>("value", "a template: text with {n}, {producer} or {line}"),
+        field<&P::headers, HeadersCodec>("headers", "a template for each header, by its name"),
+        field<&P::lines, FileLinesCodec>("file", "a text file with a {line} for each record",
+                                         Presence::kOptional, In::kScenarios),
+        field<&P::lines, ListCodec<TextCodec, 1>>("lines", "instead of 'file': its lines"),
         field<&P::partition, PartitionNumber>(
             "partition", "the partition to send to; default: chosen by the partitioner",
             Presence::kOptional, In::kScenarios),
@@ -445,6 +450,7 @@ void StructValidator<ProducerScenario>::validate(ParseContext& context, const Va
                                                  ProducerScenario& producer) {
     validate_client_name(context, value, producer.name, "producer");
     validate_transactions(context, value, producer);
+    validate_templates(context, value, producer);
     if (producer.starts) validate_time(context, location_of(value, "starts"), *producer.starts);
     if (!context.is_plan()) validate_pace(context, value, producer);
     if (!std::ranges::is_sorted(producer.sends, {}, &SendPlan::at)) {

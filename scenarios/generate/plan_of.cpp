@@ -26,7 +26,10 @@ std::optional<SendRule> rule_of_sends(const ProducerScenario& producer, const Sc
                                       std::uint64_t seed) {
     constexpr sim::Duration kLongestSession = sim::Duration::seconds(1'000 * 86'400);
     const PhaseScenario& phases = scenario.phases;
-    const bool is_traffic = scenario.real_clients == RealClientsRole::kBeside;
+    // An application gets a finite input: all the records that it is promised, however long a
+    // session lasts.
+    const bool outlasts_phases = scenario.app ? producer.records.has_value()
+                                              : scenario.real_clients == RealClientsRole::kBeside;
     if (!producer.sends.empty() || (!producer.rate && !producer.every)) return producer.rule;
     return SendRule{
         .topic = producer.topic,
@@ -34,7 +37,7 @@ std::optional<SendRule> rule_of_sends(const ProducerScenario& producer, const Sc
         .rate = producer.rate,
         .every = producer.every,
         .from = producer.starts ? phases.warm_up + *producer.starts : sim::Duration::zero(),
-        .until = is_traffic ? kLongestSession : phases.warm_up + phases.faults,
+        .until = outlasts_phases ? kLongestSession : phases.warm_up + phases.faults,
         .records = producer.records,
         .keys = producer.keys,
         .value_bytes = producer.value_bytes,
@@ -59,6 +62,8 @@ std::vector<ProducerPlan> producers_of(const Scenario& scenario, std::uint64_t s
                 .rule = rule_of_sends(each, scenario, seed),
                 .resend = each.resend,
                 .user = each.user};
+            RecordTemplate content{each.key, each.value, each.headers, each.lines};
+            if (content != RecordTemplate{}) producer.content = std::move(content);
             producers.push_back(std::move(producer));
         }
     }

@@ -24,6 +24,7 @@ assize_sources(
   plan.h
   property_names.h
   quantity_text.h
+  record_template.h
   scenario.h
   secrets.h
   secured_cluster.h
@@ -44,6 +45,7 @@ assize_sources(
   plan.cpp
   property_names.cpp
   quantity_text.cpp
+  record_template.cpp
   secrets.cpp
   secured_cluster.cpp
   send_stream.cpp

@@ -64,6 +64,12 @@ ProducerScenario producer_table(const ProducerPlan& producer) {
                               .rule = producer.rule,
                               .resend = producer.resend,
                               .user = producer.user};
+    if (producer.content) {
+        scenario.key = producer.content->key;
+        scenario.value = producer.content->value;
+        scenario.headers = producer.content->headers;
+        scenario.lines = producer.content->lines;
+    }
     if (!producer.transactions) return scenario;
     scenario.transactional_id = producer.transactions->transactional_id;
     scenario.records_per_transaction = producer.transactions->records;

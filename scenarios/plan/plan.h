@@ -13,6 +13,7 @@
 #include "model/config/parse.h"
 #include "scenarios/plan/app_plan.h"
 #include "scenarios/plan/fault.h"
+#include "scenarios/plan/record_template.h"
 #include "scenarios/plan/security_plan.h"
 #include "scenarios/plan/topic_plan.h"
 #include "sim/clock.h"
@@ -26,8 +27,8 @@ namespace assize::scenarios {
 /// The size of a null value, as in Kafka's records.
 inline constexpr std::int32_t kTombstone = -1;
 
-/// One record that a producer sends. Its value begins with "<producer>/<number> "; sends are
-/// numbered in the order of the send calls.
+/// One record that a producer sends. Without a RecordTemplate its value begins with
+/// "<producer>/<number> "; sends are numbered in the order of the send calls.
 struct SendPlan {
     sim::Duration at;  // Since the start of the warm-up.
     std::string topic;
@@ -112,6 +113,7 @@ struct ProducerPlan {
     std::optional<SendRule> rule = std::nullopt;      // Instead of `sends`.
     std::optional<ResendPlan> resend = std::nullopt;  // None: no retries.
     std::string user = {};                            // Empty: kDefaultUser.
+    std::optional<RecordTemplate> content = std::nullopt;
     bool operator==(const ProducerPlan&) const = default;
 };
 

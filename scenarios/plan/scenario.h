@@ -93,6 +93,11 @@ struct ProducerScenario {
     std::optional<SendRule> rule = std::nullopt;  // Only in plans.
     std::optional<ResendPlan> resend = std::nullopt;
     std::string user = {};
+    /// See RecordTemplate.
+    std::optional<std::string> key = std::nullopt;
+    std::optional<std::string> value = std::nullopt;
+    std::map<std::string, std::string> headers = {};
+    std::vector<std::string> lines = {};
 
     bool operator==(const ProducerScenario&) const = default;
 };

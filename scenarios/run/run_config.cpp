@@ -370,6 +370,9 @@ checkers::RunConfig run_config(const Plan& plan) {
         for (const SendPlan& send : producer.sends) {
             largest = std::max(largest, send.value_bytes);
         }
+        if (producer.content && producer.content->value) {
+            largest = static_cast<std::int32_t>(largest_value_of(*producer.content));
+        }
     }
     for (const ConsumerPlan& consumer : plan.consumers) {
         setup.consumers.push_back(consumer_setup(plan, consumer, broker));

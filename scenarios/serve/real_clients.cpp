@@ -119,6 +119,7 @@ void RealClients::on_consume(const model::TopicPartition& partition,
         model::wire::Record label = labelled(partition, record);
         record.key = std::move(label.key);
         record.value = std::move(label.value);
+        record.headers = std::move(label.headers);
     }
 }
 

@@ -19,8 +19,7 @@ sim::Subject subject_of(const sim::Incarnation& incarnation, const std::string& 
 }  // namespace
 
 std::string_view identity(const model::wire::Record& record) {
-    const auto& named =
-        record.value || record.headers.empty() ? record.value : record.headers.front().value;
+    const auto& named = record.headers.empty() ? record.value : record.headers.back().value;
     const std::string_view value = named ? named->text() : std::string_view();
     return value.substr(0, value.find(' '));
 }

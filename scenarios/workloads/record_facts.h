@@ -13,7 +13,9 @@ namespace assize::scenarios {
 
 // Facts about the records that applications read.
 
-/// Returns the part of a record's value that is unique in the run. A tombstone has it in a header.
+/// Returns the name of the send of a record, which is unique in the run. Its value begins with
+/// that. A tombstone and a record from a template have it in their last header, and no other record
+/// has headers. Requires: a record of a real client is labelled (ExternalClients::labelled).
 std::string_view identity(const model::wire::Record& record);
 
 /// Returns the part of a record's value after its identity, up to the next space.

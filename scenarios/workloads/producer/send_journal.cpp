@@ -37,16 +37,31 @@ std::optional<std::int64_t> timestamp_of(const ProducerPlan& plan, std::size_t r
     return (since + timestamp.distance) / 1_ms;
 }
 
+void add_content(const TemplatedRecord& from, std::string_view identity,
+                 model::client::ProducerRecord& record) {
+    using model::wire::Bytes;
+    if (from.content.value) record.value = Bytes::copy_of(from.expand(*from.content.value));
+    for (const auto& [name, text] : from.content.headers) {
+        record.headers.push_back({name, Bytes::copy_of(from.expand(text))});
+    }
+    record.headers.push_back({std::string(kSendHeader), Bytes::copy_of(identity)});
+}
+
 }  // namespace
 
 JournalSend send_of(const ProducerPlan& plan, const SendPlan& send, std::size_t record,
                     std::int64_t number, sim::WallInstant now) {
-    return {.number = number,
-            .topic = send.topic,
-            .partition = send.partition,
-            .key = send.key,
-            .value_bytes = send.value_bytes,
-            .timestamp_ms = timestamp_of(plan, record, now)};
+    JournalSend made{.number = number,
+                     .topic = send.topic,
+                     .partition = send.partition,
+                     .key = send.key,
+                     .value_bytes = send.value_bytes,
+                     .timestamp_ms = timestamp_of(plan, record, now)};
+    if (plan.content) {
+        made.templated.emplace(TemplatedRecord{*plan.content, plan.name, record});
+        if (plan.content->key) made.key = made.templated->expand(*plan.content->key);
+    }
+    return made;
 }
 
 std::string SendJournal::identity_of(std::int64_t number) const {
@@ -65,9 +80,14 @@ bool SendJournal::send(sim::Fiber& fiber, model::client::Producer& producer, Jou
     model::client::ProducerRecord record{.topic = std::move(send.topic),
                                          .partition = send.partition};
     if (send.key) record.key = model::wire::Bytes::copy_of(*send.key);
-    if (send.value_bytes == kTombstone) {
+    if (send.templated) {
+        add_content(*send.templated, value, record);
+    } else if (send.value_bytes == kTombstone) {
         record.headers.push_back({"send", model::wire::Bytes::copy_of(value)});
-    } else {
+    }
+    if (send.value_bytes == kTombstone) {
+        record.value.reset();
+    } else if (!record.value) {
         if (!send.text.empty()) value += " " + send.text;
         record.value = padded(value, send.value_bytes);
     }

@@ -19,7 +19,8 @@
 
 namespace assize::scenarios {
 
-/// A record that an application sends. Its value begins with "<process>/<number> ".
+/// A record that an application sends. Its value begins with "<process>/<number> ", unless a header
+/// has that name: see identity().
 struct JournalSend {
     std::int64_t number;  // Counts the sends of all incarnations of the process.
     std::string topic;
@@ -30,6 +31,7 @@ struct JournalSend {
     std::optional<std::int64_t> timestamp_ms = std::nullopt;  // Unset: the producer's clock.
     std::optional<std::int64_t> repeats = std::nullopt;       // As in model::SendInvoked.
     std::optional<std::int64_t> transaction = std::nullopt;   // As in model::SendInvoked.
+    std::optional<TemplatedRecord> templated = std::nullopt;  // Gives the value and headers.
 };
 
 /// Returns the send of a record of a plan, which has that index. `now`: the time of the producer's

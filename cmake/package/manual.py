@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
-"""Writes the manual page and the completions for bash, zsh and fish, from the program's --help.
+"""Writes the manual page and the completions for bash, zsh and fish, from the program's --help,
+and the compressed changelog that a Debian package must have.
 
     manual.py PROGRAM FOLDER      FOLDER gets the layout of /usr/share
 """
@@ -13,7 +14,7 @@ import sys
 from dataclasses import dataclass
 from pathlib import Path
 
-EXIT_CODES = Path(__file__).resolve().parents[2] / "scenarios/cli/exit_code.h"
+ROOT = Path(__file__).resolve().parents[2]
 COLUMN = 30  # CLI11 begins descriptions here, on the next line if the label is longer.
 
 Row = tuple[str, str]  # A label, such as "-j,--jobs N", and its description.
@@ -83,7 +84,7 @@ def manual(version: str, top: Help, commands: dict[str, Help]) -> str:
             # Indented text is a table, whose lines must stay as they are.
             mode = ".nf" if command.footer.startswith(" ") else ".fi"
             lines += [".PP", mode, roff(command.footer), ".fi"]
-    codes = re.findall(r"= (\d+), +// (.*)", EXIT_CODES.read_text())
+    codes = re.findall(r"= (\d+), +// (.*)", (ROOT / "scenarios/cli/exit_code.h").read_text())
     files = [("share/assize/scenarios", "The scenario library, below the install prefix."),
              ("share/doc/assize/examples", "Example programs and configurations.")]
     return "\n".join([*lines, ".SH EXIT STATUS", *roff_list(codes), ".SH FILES", *roff_list(files)])
@@ -119,18 +120,18 @@ def zsh(top: Help, commands: dict[str, Help], scenarios: str) -> str:
     def described(rows: list[Row]) -> str:
         return " ".join(shlex.quote(f"{name}:{text}") for name, text in rows)
 
-    cases = "\n".join(f"    {name}) options+=({described(command.options())})"
+    cases = "\n".join(f"    {name}) flags+=({described(command.options())})"
                       f"{f'; scenarios=({scenarios})' if command.takes_scenario() else ''} ;;"
                       for name, command in commands.items())
     return f"""#compdef assize
-local -a options=({described(top.options())}) scenarios
+local -a flags=({described(top.options())}) scenarios
 local -a names=({described(top.sections["Subcommands"])})
 local chosen=${{${{words[2,CURRENT-1]}}[(r)({"|".join(commands)})]}}
 case $chosen in
 {cases}
 esac
 if [[ $PREFIX == -* ]]; then
-    _describe option options
+    _describe option flags
 elif [[ -z $chosen ]]; then
     _describe command names
 else
@@ -161,6 +162,7 @@ def main(program: str, folder: str):
     scenarios = " ".join(each["name"] for each in library)
     files = {
         "man/man1/assize.1.gz": manual(output_of(program, "--version").strip(), top, commands),
+        "doc/assize/changelog.gz": (ROOT / "CHANGELOG.md").read_text(encoding="utf-8").rstrip(),
         "bash-completion/completions/assize": bash(top, commands, scenarios),
         "zsh/vendor-completions/_assize": zsh(top, commands, scenarios),
         "fish/vendor_completions.d/assize.fish": fish(top, commands, scenarios),

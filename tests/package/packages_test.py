@@ -54,10 +54,11 @@ class Wheel(unittest.TestCase):
         (WORK / "fonts.conf").write_text("<fontconfig/>")
         hostile = {"LD_DEBUG": "libs", "LD_LIBRARY_PATH": "/usr/lib/x86_64-linux-gnu",
                    "FONTCONFIG_FILE": str(WORK / "fonts.conf")}
-        log = run(self.program, "run", "leader_crash", **hostile).stderr
+        log = run(self.program, "run", "acks_one_loses", **hostile).stderr
         for name in "a.svg", "a.png", "a.pdf":
             log += run(self.program, "timeline", "out/latest", "-o", name, **hostile).stderr
-        run(self.program, "timeline", "out/latest", "--view", "causes", "-o", "causes.svg")
+        log += run(self.program, "timeline", "out/latest", "--view", "causes", "-o", "causes.svg",
+                   **hostile).stderr
         run(BUILD / "bin/assize", "timeline", "out/latest", "-o", "built.svg")
         self.assertEqual((WORK / "a.svg").read_text(), (WORK / "built.svg").read_text())
         self.assertIn(b"DejaVuSans-Bold", (WORK / "a.pdf").read_bytes())
@@ -98,14 +99,13 @@ class Deb(unittest.TestCase):
         return run("bash", "-c", script, "-", *line.split(" ")).stdout.split()
 
     def test_it_has_the_program_the_library_and_the_examples_but_nothing_to_compile_with(self):
-        usr = WORK / "deb/usr"
+        usr, library = WORK / "deb/usr", ROOT / "scenarios/library"
         self.assertEqual(sorted(each.name for each in usr.iterdir()), ["bin", "share"])
         self.assertTrue((usr / "share/doc/assize/examples/producer.py").is_file())
         listed = json.loads(run(usr / "bin/assize", "list", "scenarios", "--json").stdout)
-        self.assertEqual({Path(each["path"]).relative_to(usr / "share/assize/scenarios")
-                          for each in listed["scenarios"]},
-                         {each.relative_to(ROOT / "scenarios/library")
-                          for each in ROOT.glob("scenarios/library/**/*.toml")})
+        self.assertEqual({WORK / each["path"] for each in listed["scenarios"]},
+                         {usr / "share/assize/scenarios" / each.relative_to(library)
+                          for each in library.rglob("*.toml")})
 
     def test_it_depends_on_graphviz_and_the_font_but_not_on_a_build(self):
         depends = run("dpkg-deb", "--field", DEB, "Depends").stdout

@@ -1,6 +1,7 @@
 #include "scenarios/cli/live_session.h"
 
 #include <fmt/format.h>
+#include <poll.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -135,6 +136,8 @@ bool LiveSession::is_over() {
 }
 
 bool LiveSession::is_asked_to_end(sim::Duration elapsed) const {
+    pollfd input{.fd = STDIN_FILENO, .events = POLLRDHUP, .revents = 0};
+    if (options_.ends_with_input && poll(&input, 1, 0) > 0) return true;
     return LimitGuard::is_at_limit() || InterruptGuard::is_interrupt_requested() || file_error_ ||
            (options_.length && elapsed >= *options_.length);
 }

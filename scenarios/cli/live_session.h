@@ -31,6 +31,7 @@ struct LiveSessionOptions {
     bool opens_page;
     std::vector<std::string> command;     // Empty: the user starts the clients.
     std::optional<sim::Duration> length;  // Real time.
+    bool ends_with_input;                 // When standard input is a pipe without a writer.
 };
 
 /// The user's side of a session of `assize serve`: prints the address and the faults, runs the

@@ -4,12 +4,14 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <filesystem>
 #include <string_view>
 #include <utility>
 
 #include "model/config/unsupported.h"
 #include "reports/json/verdict_json.h"
 #include "reports/terminal/headline.h"
+#include "reports/terminal/terminal.h"
 #include "scenarios/cli/exit_status.h"
 #include "scenarios/cli/interrupt.h"
 #include "scenarios/cli/limits.h"
@@ -101,7 +103,8 @@ ServedSession::ServedSession(const Plan& plan, const Plan& served, ServedPorts o
                 .token = open.token,
                 .opens_page = options.opens_page,
                 .command = options.command,
-                .length = file::read_duration(options.length.value_or(""))},
+                .length = file::read_duration(options.length.value_or("")),
+                .ends_with_input = options.ends_with_input},
                common),
       source_(std::move(open.ports), with_messages(std::move(security)), mailbox_,
               source_options()) {
@@ -158,7 +161,8 @@ sim::Result<ExitCode, ExitCode> ServedSession::serve_cluster() {
     session_.open(folder->path_of(kSessionFile), header_);
     clients_.emplace(header_, source_, serve::SendList::kWhileShort);
     const auto is_brief = [this](const RunResult& result) {
-        return source_.is_resetting() && result.verdict.result != checkers::Result::kViolated &&
+        return source_.is_resetting() && steering_.reset_report() != serve::ResetReport::kAlways &&
+               exit_code_of(result.verdict, strictness_of(options_.strict)) == ExitCode::kHeld &&
                std::ranges::none_of(result.verdict.properties,
                                     &checkers::PropertyVerdict::has_violation);
     };
@@ -219,8 +223,12 @@ sim::Result<ExitCode, ExitCode> ServedSession::report(RunFolder& folder, LiveRun
     if (!live_run.is_brief && !common_.json) print_report(summary, live_run, common_);
     const auto code = static_cast<int>(judged);
     session_.say(fmt::format("reset: {} has the exit code {}", summary.folder, code));
-    steering_.on_reset(reports::to_verdict_json(summary), result_in_one_line(result.verdict),
-                       summary.folder, code);
+    std::error_code ignored;
+    steering_.on_reset({.folder = std::filesystem::absolute(folder.path(), ignored).string(),
+                        .exit_code = code,
+                        .headline = result_in_one_line(result.verdict),
+                        .page = reports::terminal_report(summary, live_run.log, {.ascii = true}),
+                        .verdict = reports::to_verdict_json(summary)});
     return judged;
 }
 

@@ -268,6 +268,8 @@ Command add_serve(CLI::App& line, const CommonOptions& common) {
     parser->add_flag("--paused", options->starts_paused, "Stop the clock until Resume on the page");
     parser->add_option("--for", options->length, "End after this real time, such as 60s")
         ->type_name("TIME");
+    parser->add_flag("--until-eof", options->ends_with_input,
+                     "End when the pipe on standard input is closed");
     parser->add_option("--listen", options->listen, "Default: 127.0.0.1, only this machine")
         ->type_name("ADDRESS");
     parser->add_option("--advertise", options->advertise, "The host that brokers name to clients")

@@ -96,6 +96,12 @@ Reply get_verdict(const Call& call) {
     return reading(call, [&](Steering&) { return call.api.report.verdict(freshness); });
 }
 
+Reply post_reset(const Call& call) {
+    const bool is_asked = call.parameters.value("report", std::int64_t{0}) != 0;
+    const auto report = is_asked ? serve::ResetReport::kAlways : serve::ResetReport::kIfViolated;
+    return steering(call, [&](Steering& it) { return it.reset(report); });
+}
+
 Reply get_timeline(const Call& call) {
     const std::uint64_t after = call.parameters.value("after", std::uint64_t{0});
     return reading(call, [&](Steering&) { return call.api.report.timeline(after); });
@@ -186,7 +192,8 @@ constexpr Route kRoutes[] = {
      .handle = get_timeline},
     {.method = "POST", .path = "/api/reset", .name = "reset",
      .summary = "Replaces the cluster by a new one on the same ports",
-     .handle = [](const Call& call) { return steering(call, &Steering::reset); }},
+     .parameters = "report:integer?",
+     .handle = post_reset},
     {.method = "GET", .path = "/api/clock", .name = "getClock",
      .summary = "The virtual time and its speed",
      .reply = kClockShape,

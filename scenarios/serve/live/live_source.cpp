@@ -50,6 +50,8 @@ void LiveSource::run_until(Gateway& gateway, sim::Instant limit) {
     limit_lag(simulation.now());
 
     if (has_to_end(simulation.now())) {
+        sockets_.wait(gateway, mailbox_.descriptor(), 0_ns);  // Some may have just been closed.
+        connections_at_end_ = sockets_.connections();
         enter({Input::Kind::kEnd});
         sockets_.deliver(gateway);
         sockets_.close_all();

@@ -52,6 +52,8 @@ public:
     bool is_resetting() const { return is_resetting_; }
     /// Returns the most that the current cluster has been behind the wall clock, at speed 1.
     sim::Duration behind_most() const { return behind_most_; }
+    /// Returns the number of connections that clients still had when the last run ended.
+    std::size_t connections_at_end() const { return connections_at_end_; }
 
     // --- For jobs.
 
@@ -84,6 +86,7 @@ private:
     sim::Duration behind_most_ = sim::Duration::zero();
     std::optional<sim::Instant> over_since_;
     std::uint64_t turns_ = 0;
+    std::size_t connections_at_end_ = 0;
     bool has_entered_ = false;  // In this turn.
     bool is_resetting_ = false;
 };

@@ -55,6 +55,7 @@ public:
     Secrets& passwords() { return secrets_.passwords(); }
     /// Returns true if no client is connected, and all inputs were taken.
     bool is_idle() const { return clients_.empty() && inputs_.empty(); }
+    std::size_t connections() const { return clients_.size(); }
 
 private:
     struct Client {

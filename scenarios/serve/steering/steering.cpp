@@ -211,7 +211,8 @@ SteeringAnswer Steering::scenario() const {
 
 // --- Clusters.
 
-Steering::Task Steering::reset() {
+Steering::Task Steering::reset(ResetReport report) {
+    reset_report_ = std::max(reset_report_, report);
     source_.reset();
     return [this, cluster = resets_]() -> std::optional<SteeringAnswer> {
         if (resets_ == cluster) return std::nullopt;
@@ -236,13 +237,15 @@ void Steering::end() {
     counters_.reset();
 }
 
-void Steering::on_reset(const std::string& verdict, const std::string& headline,
-                        const std::string& folder, int exit_code) {
+void Steering::on_reset(const EndedRun& run) {
     resets_ += 1;
-    const Json answer{{"folder", folder},
-                      {"exit_code", exit_code},
-                      {"headline", headline},
-                      {"verdict", Json::parse(verdict)}};
+    reset_report_ = ResetReport::kIfViolated;
+    const Json answer{{"folder", run.folder},
+                      {"exit_code", run.exit_code},
+                      {"headline", run.headline},
+                      {"page", run.page},
+                      {"open_connections", source_.connections_at_end()},
+                      {"verdict", Json::parse(run.verdict)}};
     last_reset_ = SteeringAnswer::ok(answer).body;
 }
 

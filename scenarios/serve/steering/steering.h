@@ -22,6 +22,18 @@ class LiveSource;
 class RealClients;
 class Wait;
 
+/// When the folder of a run that a reset ends gets report.html and the pictures.
+enum class ResetReport : bool { kIfViolated, kAlways };
+
+/// A run that a reset has ended.
+struct EndedRun {
+    std::string folder;
+    int exit_code;
+    std::string headline;
+    std::string page;     // As on a terminal.
+    std::string verdict;  // Its verdict.json.
+};
+
 /// The requests that change or await the cluster of a session. It outlives the resets.
 /// Changes become recorded inputs. All else emits no event and schedules none.
 /// Requires: requests are made, and their tasks called, only in jobs of the source's mailbox.
@@ -48,7 +60,7 @@ public:
     /// Takes {"until", "timeout"}. Answers 408 after the timeout, and 409 if it can never be met.
     Task wait(const Json& request);
     /// Answers when the next cluster is ready, with the verdict of this one.
-    Task reset();
+    Task reset(ResetReport report);
     SteeringAnswer clock() const;
     SteeringAnswer set_clock(const Json& request);
     /// Returns the session so far as a plan that needs no real clients. With 200 it is TOML.
@@ -68,9 +80,9 @@ public:
     void begin(const Plan& plan, RealClients& clients);
     /// Called after its last event, while its simulation still exists.
     void end();
-    /// Called after a run that a reset has ended, with its verdict.json and its result in words.
-    void on_reset(const std::string& verdict, const std::string& headline,
-                  const std::string& folder, int exit_code);
+    /// Returns what the requests for the current reset have asked for.
+    ResetReport reset_report() const { return reset_report_; }
+    void on_reset(const EndedRun& run);
 
     void on_event(const sim::Event& event) override;
     bool takes_run(const sim::Event&) override;
@@ -84,6 +96,7 @@ private:
     RealClients* clients_ = nullptr;
     std::optional<monitor::NodeCounters> counters_;
     std::int64_t resets_ = 0;
+    ResetReport reset_report_ = ResetReport::kIfViolated;
     std::string last_reset_;                  // Its answer.
     std::vector<std::weak_ptr<Wait>> waits_;  // Of this cluster.
 };

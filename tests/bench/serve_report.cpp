@@ -20,6 +20,7 @@
 #include <vector>
 
 #include "scenarios/os/stopwatch.h"
+#include "scenarios/os/subprocess.h"
 #include "scenarios/serve/http/client.h"
 #include "tests/bench/reports.h"
 
@@ -260,6 +261,14 @@ void add_steering(Figures& figures) {
         figures["fault_delay_ms"].get<double>() / figures["round_trip_acks_all_ms"].get<double>();
 }
 
+Figures figures_of_fixture() {
+    const auto script =
+        std::filesystem::read_symlink("/proc/self/exe").replace_filename("assize-bench-fixture");
+    const auto done = scenarios::run_and_capture({script.string(), assize_program()});
+    if (!done || done->exit_status != 0) throw std::runtime_error(script.string() + " failed");
+    return Figures::parse(done->standard_output);
+}
+
 /// Makes the requests of the live page and of Prometheus each second, until the session ends.
 void watch_session(const std::string& url, const std::string& token) {
     scenarios::http::Client client(url, token);
@@ -313,6 +322,7 @@ std::optional<Figures> measure_serve() {
         figures["secure"] = figures_with_security();
         figures["speed_of_10"] = speed_with_busy_producer();
         add_steering(figures);
+        figures.update(figures_of_fixture());
         figures["share_when_watched"] = share_when_watched();
         return figures;
     } catch (const std::runtime_error& error) {
@@ -336,6 +346,15 @@ void print_serve(const Figures& figures) {
     line("From the request of a fault to its reply, median", "fault_delay_ms", 2, "ms");
     line("The same in round trips with acks=all", "fault_delay_round_trips", 1, "x");
     line("Reset of the cluster, median", "reset_ms", 0, "ms");
+    line("The pytest fixture, for each test, median", "fixture_ms", 0, "ms");
+    line("The same when it needs a new server", "fixture_new_server_ms", 0, "ms");
+    if (figures.contains("kafka_start_ms")) {
+        line("Start of a real Kafka of three nodes", "kafka_start_ms", 0, "ms");
+        line("That start, divided by the fixture (aim: 100)", "kafka_start_to_fixture", 0, "x");
+    } else {
+        fmt::print(
+            "No real Kafka to compare with: set ASSIZE_KAFKA_JARS to a folder of its jars\n");
+    }
     line("Records written with the page and a scrape", "share_when_watched", 2, "x");
     print_cost_of_security(figures, {{"Records of 100 bytes, written", "records_in_per_s"},
                                      {"Records of 100 bytes, read", "records_out_per_s"}});

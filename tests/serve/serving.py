@@ -16,6 +16,9 @@ HERE = Path(__file__).resolve().parent
 ROOT = HERE.parents[1]
 PROGRAMS = HERE / "programs"
 DEBIAN_PYTHON = "/usr/bin/python3"  # Only this Python has Debian's packages.
+# Go with Debian's packages. The tests share a cache beside Assize.
+DEBIAN_GO = {"PATH": os.defpath, "GO111MODULE": "off", "GOPATH": "/usr/share/gocode",
+             "GOCACHE": str(PROGRAM.parent.parent / "go-cache")}
 
 # One partition that broker-1 leads. Tests append faults.
 CLUSTER = """
@@ -43,10 +46,8 @@ def assize(*arguments) -> subprocess.CompletedProcess:
 
 
 def go_program(source: Path, folder: Path) -> Path:
-    """Builds a program with Debian's packages. The tests share a cache beside Assize."""
-    debian = {"PATH": os.defpath, "GO111MODULE": "off", "GOPATH": "/usr/share/gocode",
-              "GOCACHE": str(PROGRAM.parent.parent / "go-cache")}
-    subprocess.run(["go", "build", "-o", folder / source.stem, source], env=debian, check=True)
+    """Builds a program with Debian's packages."""
+    subprocess.run(["go", "build", "-o", folder / source.stem, source], env=DEBIAN_GO, check=True)
     return folder / source.stem
 
 

@@ -1,0 +1,95 @@
+package assize;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** {@code assize serve} as a child process on free ports. It ends with stop(), or with the JVM. */
+final class Server {
+    private static final int PATIENCE_S = 60;  // For the start, and for the end.
+    private static final Pattern VARIABLE = Pattern.compile("(?m)^([A-Z_]+)=(.*)\n");
+
+    private final Path out;
+    private final Path log;  // A pipe would stop the session once it is full.
+    private final Process process;
+    final Map<String, String> environment;
+
+    /** Returns when the cluster is ready. */
+    Server(List<String> arguments) throws IOException, InterruptedException {
+        String parent = System.getProperty("assize.out", System.getProperty("java.io.tmpdir"));
+        out = Files.createTempDirectory(Files.createDirectories(Path.of(parent)), "assize");
+        log = out.resolve("serve.log");
+        List<String> command = new ArrayList<>(List.of(
+                System.getenv().getOrDefault("ASSIZE_PROGRAM", "assize"),
+                "serve", "--port", "0", "--until-eof", "--out", out.toString()));
+        command.addAll(arguments);
+        try {
+            process = new ProcessBuilder(command).redirectErrorStream(true)
+                    .redirectOutput(log.toFile()).start();
+        } catch (IOException error) {
+            remove(out);
+            throw new IllegalStateException("cannot start " + command.get(0)
+                    + "; install it, or set ASSIZE_PROGRAM to its path", error);
+        }
+        long began = System.nanoTime();
+        while (!variables().containsKey("ASSIZE_TOKEN")) {
+            boolean isLate = System.nanoTime() - began > TimeUnit.SECONDS.toNanos(PATIENCE_S);
+            if (process.waitFor(1, TimeUnit.MILLISECONDS) || isLate) throw ended("did not start");
+        }
+        environment = variables();
+    }
+
+    boolean isRunning() {
+        return process.isAlive();
+    }
+
+    /** Ends a session that no test uses, and removes all but the runs that tests have kept. */
+    void stop() throws IOException, InterruptedException {
+        if (!isRunning()) return;
+        end();
+        Path latest = out.resolve("latest");
+        if (Files.exists(latest)) remove(latest.toRealPath());
+        Files.deleteIfExists(latest);
+        Files.delete(log);
+        out.toFile().delete();  // Does nothing unless it is empty.
+    }
+
+    /** Ends a session that has failed, and returns an exception with its last lines. */
+    IllegalStateException ended(String what) throws IOException, InterruptedException {
+        int exitCode = end();
+        List<String> lines = List.of(output().split("\n"));
+        return new IllegalStateException("assize serve " + what + " (exit code " + exitCode + "):\n"
+                + String.join("\n", lines.subList(Math.max(0, lines.size() - 50), lines.size())));
+    }
+
+    static void remove(Path folder) throws IOException {
+        try (Stream<Path> files = Files.walk(folder)) {
+            files.sorted(Comparator.reverseOrder()).forEach(each -> each.toFile().delete());
+        }
+    }
+
+    private int end() throws InterruptedException {
+        process.destroy();
+        if (!process.waitFor(PATIENCE_S, TimeUnit.SECONDS)) process.destroyForcibly();
+        return process.waitFor();
+    }
+
+    private String output() throws IOException {
+        return new String(Files.readAllBytes(log), UTF_8);
+    }
+
+    private Map<String, String> variables() throws IOException {
+        return VARIABLE.matcher(output()).results().collect(
+                Collectors.toUnmodifiableMap(each -> each.group(1), each -> each.group(2)));
+    }
+}

@@ -1,0 +1,6 @@
+"""Starts and steers a simulated Kafka cluster: docs/testing.md."""
+
+from .cluster import AssizeError, Cluster, Run
+from .server import Server
+
+__all__ = ["AssizeError", "Cluster", "Run", "Server"]

@@ -1,0 +1,58 @@
+#!/usr/bin/env python3
+"""The JUnit extension fails the right tests, with the story and the path of the report.
+
+    junit_test.py PROGRAM
+"""
+
+import os
+import re
+import subprocess
+import unittest
+from pathlib import Path
+from xml.etree import ElementTree
+
+from kafka_jars import HERE, jars, need
+from serving import PROGRAM, ROOT, ServeTest
+
+API = ["junit-jupiter-api", "junit-platform-commons", "opentest4j", "apiguardian-api"]
+RUNNER = ["junit-jupiter-engine", "junit-platform-engine", "junit-platform-launcher", "picocli",
+          "junit-platform-console", "junit-platform-reporting", "opentest4j-reporting-events",
+          "opentest4j-reporting-schema"]
+
+
+def debian_jars(names: list[str]) -> str:
+    return ":".join(f"/usr/share/java/{name}.jar" for name in names)
+
+
+class Extension(ServeTest):
+    def test_only_tests_with_a_violation_or_a_mistake_fail_and_keep_their_runs(self):
+        self.scenario()
+        everything = f"{self.folder}:{debian_jars(API + RUNNER)}:{jars()}/*"
+        own = ROOT.glob("scenarios/testing/junit/assize/*.java")
+        for path, sources in (debian_jars(API), own), (everything, [HERE / "WithJUnit.java"]):
+            subprocess.run([need("javac"), "--release", "17", "-proc:none", "-cp", path,
+                            "-d", self.folder, *sources], check=True)
+        said = subprocess.run(
+            [need("java"), "-XX:TieredStopAtLevel=1", "-cp", everything, "-Dassize.out=runs",
+             "org.junit.platform.console.ConsoleLauncher", "--reports-dir", ".", "-c", "WithJUnit",
+             "-c", "WithJUnit$WithoutScenario", "-c", "WithJUnit$WithOwnServer"],
+            cwd=self.folder, env=os.environ | {"ASSIZE_PROGRAM": PROGRAM},
+            stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False).stdout
+        self.assertIn(" 5 tests successful", said)
+        cases = ElementTree.parse(self.folder / "TEST-junit-jupiter.xml").iter("testcase")
+        problems = {(case.get("name"), each.tag): each.text for case in cases for each in case
+                    if each.tag != "system-out"}
+        expected = {("violates()", "failure"): "(?s)LOST 1 of 2.*How it happened.*report.html",
+                    ("failsByItself()", "error"): "(?s)its own mistake.*HELD.*report.html",
+                    ("namesNoScenario()", "error"): "(?s)did not start.*no_such_scenario"}
+        self.assertEqual(problems.keys(), expected.keys(), said)
+        for key, words in expected.items():
+            self.assertRegex(problems[key], words)
+        shown = re.findall(r"(?m)^report +(/.*)", "".join(problems.values()))
+        kept = [each.with_name("report.html") for each in self.folder.glob("runs/*/*/plan.toml")]
+        self.assertCountEqual([Path(each).resolve() for each in shown],
+                              [each.resolve(strict=True) for each in kept])
+
+
+if __name__ == "__main__":
+    unittest.main()

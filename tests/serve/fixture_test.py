@@ -120,7 +120,7 @@ class Fixture(ServeTest):
         passed = go_test()
         self.assertEqual(passed.returncode, 0, passed)
         self.assertEqual(list(self.folder.glob("assize*/*/plan.toml")), [])
-        # The only replica is wiped in the healing phase, after both sends have succeeded.
+        # The only replica is wiped during its crash. Both sends succeed all the same.
         wipe = self.folder / "wipe.toml"
         wipe.write_text(WIPED)
         failed = go_test(str(wipe))
@@ -133,7 +133,7 @@ WIPED = """
 brokers = 1
 controllers = 1
 [[fault]]
-when = { event = "process_crashed" }
+when = { event = "fault_began" }
 wipe = "broker-1"
 for = "1s"
 [phases]

@@ -13,10 +13,15 @@ __attribute__((constructor)) static void use_bundled_fonts(void) {
     Dl_info library;
     dladdr(use_bundled_fonts, &library);
     const char* path = library.dli_fname;
-    char fonts[PATH_MAX];
-    snprintf(fonts, sizeof fonts, "%.*s/fonts", (int)(strrchr(path, '/') - path), path);
+    const int folder_length = (int)(strrchr(path, '/') - path);
 
     FcConfig* config = FcConfigCreate();
-    FcConfigAppFontAddDir(config, (const FcChar8*)fonts);
+    // For a whole folder, fontconfig would want to write a cache.
+    const char* const names[] = {"DejaVuSans.ttf", "DejaVuSans-Bold.ttf"};
+    for (size_t i = 0; i < sizeof names / sizeof *names; ++i) {
+        char font[PATH_MAX];
+        snprintf(font, sizeof font, "%.*s/fonts/%s", folder_length, path, names[i]);
+        FcConfigAppFontAddFile(config, (const FcChar8*)font);
+    }
     FcConfigSetCurrent(config);
 }

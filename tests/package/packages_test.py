@@ -55,11 +55,11 @@ class Wheel(unittest.TestCase):
         hostile = {"LD_DEBUG": "libs", "LD_LIBRARY_PATH": "/usr/lib/x86_64-linux-gnu",
                    "FONTCONFIG_FILE": str(WORK / "fonts.conf")}
         log = run(self.program, "run", "acks_one_loses", **hostile).stderr
-        for name in "a.svg", "a.png", "a.pdf":
-            log += run(self.program, "timeline", "out/latest", "-o", name, **hostile).stderr
-        log += run(self.program, "timeline", "out/latest", "--view", "causes", "-o", "causes.svg",
-                   **hostile).stderr
-        run(BUILD / "bin/assize", "timeline", "out/latest", "-o", "built.svg")
+        causes = "timeline", "out/latest", "--view", "causes", "-o"
+        log += run(self.program, *causes, "a.svg", **hostile).stderr
+        log += run(self.program, *causes[:2], "-o", "a.png", "-o", "a.pdf", **hostile).stderr
+        run(BUILD / "bin/assize", *causes, "built.svg")
+        self.assertNotIn("Fontconfig", log)
         self.assertEqual((WORK / "a.svg").read_text(), (WORK / "built.svg").read_text())
         self.assertIn(b"DejaVuSans-Bold", (WORK / "a.pdf").read_bytes())
 

@@ -25,7 +25,7 @@ def need(program: str) -> str:
 
 
 def jars(version: str = VERSION) -> Path:
-    """Returns the folder with the jars of the broker, the clients and the tools."""
+    """Returns the folder with the jars of the broker, the clients, the tools and Streams."""
     if own := os.environ.get("ASSIZE_KAFKA_JARS"):
         if not (Path(own) / f"kafka-clients-{version}.jar").exists():
             sys.exit(f"ASSIZE_KAFKA_JARS is {own}, which has no kafka-clients-{version}.jar")
@@ -35,7 +35,8 @@ def jars(version: str = VERSION) -> Path:
     folder = cache / f"kafka-{version}"
     with open(cache / "lock", "w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
-        if not folder.exists():
+        if not (folder / f"kafka-streams-{version}.jar").exists():
+            shutil.rmtree(folder, ignore_errors=True)  # An earlier pom.xml had fewer jars.
             fetch(version, folder)
     return folder
 

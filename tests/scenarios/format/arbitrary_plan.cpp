@@ -319,7 +319,12 @@ Plan plan() {
                        .sends = sends(),
                        .resend = ResendPlan{.after = duration(Duration::seconds(9)),
                                             .times = static_cast<std::int32_t>(number(1, 9))}},
-                      {.name = "producer-7", .config = {{"enable.idempotence", "false"}}},
+                      {.name = "producer-7",
+                       .config = {{"enable.idempotence", "false"}},
+                       .content = RecordTemplate{.key = "",
+                                                 .value = R"({"n": {n}, "is": "{line}"})",
+                                                 .headers = {{"sent by", "{producer}"}},
+                                                 .lines = {"{a}", "\t\\"}}},
                       transactional_producer()};
     plan.consumers = {{.name = "consumer-1",
                        .config = {{"auto.offset.reset", "latest"}},

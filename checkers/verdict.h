@@ -2,12 +2,14 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "checkers/core/advice.h"
 #include "checkers/core/caveat_info.h"
+#include "checkers/core/clients_summary.h"
 #include "checkers/core/delivery_summary.h"
 #include "checkers/core/property_table.h"
 #include "checkers/core/run_impact.h"
@@ -176,6 +178,7 @@ struct Verdict {
     bool has_unscoped_caveat = false;
     std::vector<DeliverySummary> deliveries = {};  // Of a real application.
     std::vector<MissingCheck> missing_checks = {};
+    std::optional<ClientsSummary> clients = std::nullopt;  // Only of a session.
 
     /// Returns true if the status of a property is the expected one, or its caveat is allowed.
     bool is_accepted(const PropertyVerdict& property) const;

@@ -5,6 +5,7 @@ assize_sources(
   advice.h
   broker_number.h
   caveat_info.h
+  clients_summary.h
   delivery_summary.h
   event_of.h
   field.h

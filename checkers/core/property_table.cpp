@@ -13,6 +13,8 @@ constexpr auto kPropertyTable = std::to_array<PropertyRow>({
      "a real application delivers each record of its input, or reports it as processed"},
     {Property::kAppAtMostOnce, "app.at-most-once", PropertyCategory::kApp,
      "a real application delivers no record twice, and reports none as processed twice"},
+    {Property::kAppProgress, "app.progress", PropertyCategory::kApp,
+     "a real client that still runs continues its unfinished work on a healthy cluster"},
     {Property::kAtomicity, "atomicity.transaction", PropertyCategory::kAtomicity,
      "all writes of a transaction take effect, or none of them"},
     {Property::kBrokerLifecycle, "control.broker-lifecycle", PropertyCategory::kControl,

@@ -9,7 +9,7 @@ namespace assize::checkers {
 /// The properties that a run is checked for, in the order of their names.
 // clang-format off
 enum class Property : std::uint8_t {
-    kAppAtLeastOnce, kAppAtMostOnce,
+    kAppAtLeastOnce, kAppAtMostOnce, kAppProgress,
     kAtomicity,
     kBrokerLifecycle, kMetadataDurable, kOneLeaderPerEpoch, kQuorumProtocol,
     kAtLeastOnce, kAtMostOnce, kExactlyOnce, kNoPhantom,

@@ -193,6 +193,7 @@ std::string run_data(const RunSummary& run, const EventLog& log, const Describer
         {"event_groups", event_groups()},
         {"plan", plan},
     });
+    if (run.verdict.clients) data["clients"] = verdict.at("clients");
     if (const RunOutline* outline = log.outline()) {
         data["outline"] = {{"cut_kinds", outline->cut_kinds},
                            {"lost_messages", outline->lost_messages},

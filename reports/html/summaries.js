@@ -19,6 +19,24 @@ function showAccounts(run, goTo) {
     ["Request", "Error", "Told the client", "Took effect", "Did not", "Not known"],
     (each) => [each.request.replaceAll("_", " "), each.error || "none", OUTCOMES[each.outcome],
                each.applied, each.not_applied, each.undecided], []);
+  if (run.clients) showRealClients(run.clients);
+}
+
+function showRealClients({warnings, groups, transactions, ids, requests}) {
+  const table = (rows, heads) => fillSection("clients", rows, heads, (row) => row, []);
+  byId("clients").append(...warnings.map((each) => element("p", {}, `Warning: ${each.text}.`)));
+  table(groups.map((each) => [
+    each.group, each.members_most, each.members, each.rebalances,
+    Object.entries(each.committed).map((pair) => pair.join("@")).join(" "), each.lag,
+    each.before_start]),
+    ["Group", "Members at most", "At the end", "Rebalances", "Committed", "Lag",
+     "Records from before it began"]);
+  table(transactions.flatMap((each) => Object.entries(each.outcomes).map(([outcome, count]) => [
+    each.transactional_id, outcome.replaceAll("_", " "), count.transactions, count.records,
+    each.timeout_ms])),
+    ["transactional.id", "Outcome", "Transactions", "Records", "transaction.timeout.ms"]);
+  table(Object.entries(ids), ["Name in this report", "client.id"]);
+  table(Object.entries(requests), ["API", "Requests"]);
 }
 
 const OUTCOMES = {ok: "done", fail: "failed", info: "unknown"};

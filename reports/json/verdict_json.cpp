@@ -362,6 +362,56 @@ void impact_members(JsonMembers& json, checkers::RunImpact& run_impact,
     json.optional("advice", advice);
 }
 
+static void members(JsonMembers& json, checkers::StepPair& pair) {
+    json.required("after", pair.after);
+    json.required("api", pair.api);
+    json.required("times", pair.times);
+}
+
+static void members(JsonMembers& json, checkers::RealGroup& group) {
+    json.required("group", group.group);
+    json.required("members", group.members);
+    json.required("members_most", group.members_most);
+    json.required("rebalances", group.rebalances);
+    json.required("committed", group.committed);
+    json.required("lag", group.lag);
+    json.required("before_start", group.before_start);
+}
+
+static void members(JsonMembers& json, checkers::TransactionCount& count) {
+    json.required("transactions", count.transactions);
+    json.required("records", count.records);
+}
+
+static void members(JsonMembers& json, checkers::RealTransactions& transactions) {
+    json.required("transactional_id", transactions.transactional_id);
+    json.required("timeout_ms", transactions.timeout_ms);
+    json.required("outcomes", transactions.outcomes);
+}
+
+static void members(JsonMembers& json, checkers::ClientWarning& warning) {
+    json.required("kind", warning.kind);
+    json.required("group", warning.group);
+    json.required("records", warning.records);
+    json.required("text", warning.text);
+}
+
+static void members(JsonMembers& json, checkers::ClientsSummary& clients) {
+    json.required("began_ms", clients.began);
+    json.required("ended_ms", clients.ended);
+    json.required("first_request_ms", clients.first_request);
+    json.required("last_request_ms", clients.last_request);
+    json.required("requests", clients.requests);
+    json.required("steps", clients.steps);
+    json.required("pairs", clients.pairs);
+    json.required("read", clients.read);
+    json.required("written", clients.written);
+    json.required("groups", clients.groups);
+    json.required("transactions", clients.transactions);
+    json.required("warnings", clients.warnings);
+    json.required("ids", clients.ids);
+}
+
 static void members(JsonMembers& json, RunStats& stats) {
     json.required("events", stats.events);
     json.required("virtual_ns", stats.virtual_ns);
@@ -400,6 +450,7 @@ static void members(JsonMembers& json, RunSummary& run) {
         json.optional("missing_checks", run.verdict.missing_checks);
     }
     json.optional("errors", run.verdict.errors);
+    json.if_any("clients", run.verdict.clients);
     json.required("stats", run.stats);
     json.optional("folder", run.folder);
     json.optional("files", run.files);

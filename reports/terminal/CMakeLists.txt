@@ -4,6 +4,7 @@ assize_sources(
   HEADERS
   summary_text.h
   caveat_text.h
+  clients_text.h
   colors.h
   headline.h
   run_impact_text.h
@@ -13,6 +14,7 @@ assize_sources(
   SOURCES
   summary_text.cpp
   caveat_text.cpp
+  clients_text.cpp
   headline.cpp
   run_impact_text.cpp
   terminal.cpp

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "reports/terminal/caveat_text.h"
+#include "reports/terminal/clients_text.h"
 #include "reports/terminal/colors.h"
 #include "reports/terminal/headline.h"
 #include "reports/terminal/run_impact_text.h"
@@ -31,6 +32,7 @@ constexpr std::size_t kAdvice = 2;
 constexpr std::size_t kErrors = 2;
 constexpr std::size_t kRefusals = 3;
 constexpr std::size_t kSummaryLines = 8;
+constexpr std::size_t kSessionSummaryLines = 16;
 constexpr std::string_view kIndent = "          ";  // As wide as "expected  ".
 constexpr std::size_t kFootMargin = 11;             // As wide as "reproduce  ".
 
@@ -258,8 +260,12 @@ private:
         const std::size_t taken =
             wrapper_.lines().size() + lines_of([this] { write_rest_of_foot(); });
         const std::size_t room = options_.lines > taken ? options_.lines - taken : 0;
-        const auto lines = summaries_in_lines(summaries_of(run_.verdict), kIndent.size(), kColumns,
-                                              std::clamp<std::size_t>(room, 2, kSummaryLines));
+        std::vector<SummaryText> summaries = summaries_of(run_.verdict);
+        const auto& clients = run_.verdict.clients;
+        if (clients) std::ranges::move(in_words(*clients), std::back_inserter(summaries));
+        const std::size_t most = clients ? kSessionSummaryLines : kSummaryLines;
+        const auto lines = summaries_in_lines(summaries, kIndent.size(), kColumns,
+                                              std::clamp<std::size_t>(room, 2, most));
         for (const std::string& line : lines) wrapper_.line(line);
     }
 

@@ -102,7 +102,7 @@ std::string Describer::line(std::size_t index) const {
 bool Describer::tells_of_history(std::size_t index) const {
     const std::string_view sentence = words_.sentence_of(index);
     const auto has = [&](std::string_view place) { return sentence.find(place) != sentence.npos; };
-    return has("was}") || has("{moved}") || has(":session}");
+    return has("was}") || has("{moved}") || has("{began}") || has(":session}");
 }
 
 // "some kind: field=1 other=[2 3]"
@@ -165,6 +165,7 @@ std::optional<std::string> Describer::place(std::string_view place, std::size_t 
         std::string partition = partition_of(index);
         return partition.empty() ? std::nullopt : std::optional(std::move(partition));
     }
+    if (place == "began") return fault_ended_by(index);
     if (place == "moved") return moved_to(index);
     if (const std::size_t dots = place.find(".."); dots != std::string_view::npos) {
         return range(place.substr(0, dots), place.substr(dots + 2), index);
@@ -221,6 +222,16 @@ std::optional<std::string> Describer::was(std::string_view field, std::string_vi
     const EventLog::Value* before = log_.value(*std::prev(here), field);
     if (!before || same(log_, *before, *now)) return std::nullopt;
     return shown(*before, form);
+}
+
+std::optional<std::string> Describer::fault_ended_by(std::size_t index) const {
+    const auto began = log_.name_of("fault_began");
+    for (std::size_t i = index; i-- > 0;) {
+        if (log_[i].kind == began && log_.number(i, "fault") == log_.number(index, "fault")) {
+            return place("what", i);
+        }
+    }
+    return std::nullopt;
 }
 
 // A reassignment is complete once the ISR has all replicas that it adds; until then the partition

@@ -65,6 +65,7 @@ private:
     std::optional<std::string> was(std::string_view field, std::string_view form,
                                    std::size_t index) const;
     std::optional<std::string> moved_to(std::size_t index) const;
+    std::optional<std::string> fault_ended_by(std::size_t index) const;
     View view_of(std::size_t index) const;
 
     const EventLog& log_;

@@ -51,6 +51,7 @@ enum class Scope : std::uint8_t {
 ///     {base..end}     the offsets of [base, end): @41, or @41..43
 ///     {first..=last}  the same of [first, last]
 ///     {of}            the topic-partition that the fact is about
+///     {began}         the description of the fault that the fact ends
 ///     {moved}         the replicas of a partition whose reassignment the fact completes
 ///     [... {x} ...]   left out if {x} holds nothing, is empty or zero-length
 ///     [?flag ...]     left out unless the flag is set;  [!flag ...]  unless it is not

@@ -9,6 +9,8 @@ inline constexpr EventWords kFaultWords[] = {
     {"phase_began", "", "phase: {phase:words}", "phase: {phase:words}", Mark::kPhase, kMust,
      kAlways},
     {"fault_began", "", "{what}", "{what}", Mark::kFault, kMust, kAlways},
+    {"fault_ended", "action=message", "message fault ended[: {began}]", "ended[: {began}]",
+     Mark::kRepair, kMust, kAlways},
     {"fault_ended", "", "{action:words}[ of {targets}] ended",
      "{action:words}[ of {targets}] ended", Mark::kRepair, kMust, kAlways},
     {"operator_answered", "action=reassign&error=", "the controller accepts the reassignment",

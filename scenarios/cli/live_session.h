@@ -48,6 +48,9 @@ public:
     void on_ready(sim::Trace& trace);
     void record(const serve::Input& input) { write(to_bytes(input)); }
     bool is_over();
+    bool is_stopping() const {
+        return is_asked_to_end(sim::Duration::nanoseconds(clock_->elapsed_ns()));
+    }
 
     /// Prints a line for the user, unless the output is quiet.
     void say(std::string_view line) const;

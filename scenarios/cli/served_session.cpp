@@ -129,6 +129,10 @@ serve::LiveSourceOptions ServedSession::source_options() {
             .on_ready = on_ready,
             .on_end = [this] { steering_.end(); },
             .is_over = [this] { return session_.is_over(); },
+            .is_stopping = [this] { return session_.is_stopping(); },
+            .stuck_after = file::read_duration(options_.stuck_after.value_or(""))
+                               .value_or(plan_.app.value_or(AppPlan()).timeout),
+            .has_command = !options_.command.empty(),
             .record = [this](const serve::Input& input) { session_.record(input); },
             .on_jobs = &LimitGuard::set_paused};
 }
@@ -204,7 +208,10 @@ sim::Result<ExitCode, ExitCode> ServedSession::report(RunFolder& folder, LiveRun
             behind / sim::Duration::seconds(1)));
     }
     if (session_.file_error()) result.file_errors.push_back(*session_.file_error());
-    if (session_.command_failure()) result.notes.push_back(session_.command_failure()->what);
+    // The page has room only for the first notes.
+    if (const auto& failure = session_.command_failure()) {
+        result.notes.insert(result.notes.begin(), failure->what);
+    }
     auto written = folder.become_latest();
     if (!written) result.file_errors.push_back(written.error());
     if (!has_verdict(plan_, result)) {

@@ -22,6 +22,7 @@ struct ServeOptions : PlanOptions {
     bool starts_paused = false;
     std::optional<std::string> length = std::nullopt;
     bool ends_with_input = false;
+    std::optional<std::string> stuck_after = std::nullopt;
     std::string listen = "127.0.0.1";
     std::optional<std::string> advertise = std::nullopt;
     std::optional<std::string> security = std::nullopt;

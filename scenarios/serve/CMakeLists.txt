@@ -2,6 +2,7 @@
 assize_sources(
   scenarios
   HEADERS
+  client_progress.h
   gateway.h
   input_source.h
   live/client_socket.h
@@ -14,13 +15,18 @@ assize_sources(
   live_report.h
   real_clients.h
   recorder.h
+  recorder/client_activity.h
   recorder/client_processes.h
+  recorder/decoded_body.h
   recorder/observed_consumer.h
   recorder/observed_producer.h
   recorder/observed_transactions.h
+  recorder/offset_ranges.h
+  recorder/reading_account.h
   recorder/record_names.h
   recorder/send_numbers.h
   recorder/topic_names.h
+  recorder/transaction_account.h
   served_plan.h
   session.h
   standalone_plan.h
@@ -28,6 +34,7 @@ assize_sources(
   steering/steering.h
   steering/wait.h
   SOURCES
+  client_progress.cpp
   gateway.cpp
   input_source.cpp
   live/client_socket.cpp
@@ -40,12 +47,15 @@ assize_sources(
   live_report.cpp
   real_clients.cpp
   recorder.cpp
+  recorder/client_activity.cpp
   recorder/client_processes.cpp
   recorder/observed_consumer.cpp
   recorder/observed_producer.cpp
   recorder/observed_transactions.cpp
+  recorder/reading_account.cpp
   recorder/record_names.cpp
   recorder/send_numbers.cpp
+  recorder/transaction_account.cpp
   served_plan.cpp
   session.cpp
   standalone_plan.cpp

@@ -85,10 +85,14 @@ void Gateway::apply(const Input& input) {
             if (is_open) enqueue(found->second, input.frame);
             return;
         case Input::Kind::kClose:
-            if (is_open) close(found->second, Output::Kind::kClose);
+            if (!is_open) return;
+            recorder_.activity().progress().on_closed(input.socket,
+                                                      ClientProgress::ClosedBy::kClient);
+            close(found->second, Output::Kind::kClose);
             return;
         case Input::Kind::kAddFault:
         case Input::Kind::kEndFault:
+        case Input::Kind::kStop:
         case Input::Kind::kHeal: return obey_(input);
         case Input::Kind::kEnd:
             for (auto& [socket, link] : links_) close(link, Output::Kind::kClose);
@@ -123,8 +127,9 @@ void Gateway::enqueue(Link& link, const model::wire::Bytes& frame) {
     }
     std::vector<std::byte> bytes(frame.span().begin(), frame.span().end());
     // The recorder reads only Kafka's requests.
-    auto exchange = link.listener->broker ? recorder_.on_request(*link.listener->broker, bytes)
-                                          : Exchange{model::BrokerId(-1), process_.incarnation()};
+    auto exchange = link.listener->broker
+                        ? recorder_.on_request(*link.listener->broker, bytes, link.socket)
+                        : Exchange{model::BrokerId(-1), process_.incarnation()};
     if (!exchange) return drop(link.socket, exchange.error());
     const auto request =
         std::make_shared<Request>(Request{std::move(*exchange), frame.size(), std::move(bytes)});
@@ -154,6 +159,7 @@ void Gateway::close(Link& link, Output::Kind how) {
     if (std::exchange(link.is_closed, true)) return;
     for (const auto& request : link.unanswered) recorder_.on_lost(request->exchange);
     link.unanswered.clear();
+    recorder_.activity().progress().on_closed(link.socket, ClientProgress::ClosedBy::kCluster);
     outputs_.push_back({how, link.socket});
     link.changed.notify_all();
 }

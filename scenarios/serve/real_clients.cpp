@@ -7,6 +7,8 @@
 #include <utility>
 #include <vector>
 
+#include "checkers/check.h"
+#include "checkers/explain/impact/impact_totals.h"
 #include "model/facts.h"
 #include "model/metadata/topic_name.h"
 #include "model/zookeeper/jute.h"
@@ -18,6 +20,12 @@
 #include "scenarios/target/world.h"
 
 namespace assize::scenarios::serve {
+
+namespace {
+
+constexpr sim::Duration kObserveEvery = sim::Duration::milliseconds(500);
+
+}  // namespace
 
 void RealClients::open(World& world, checkers::RunConfig& setup) {
     world_ = &world;
@@ -72,6 +80,11 @@ void RealClients::run_until(sim::Instant limit) {
     if (world_->simulation().now() < limit) return;
     ended_ = limit;
     note_topics();
+    if (limit - observed_at_ >= kObserveEvery || !is_open()) {
+        observed_at_ = limit;
+        recorder_->activity().observe(*world_);
+    }
+    if (!is_open()) recorder_->activity().finish();
     if (is_open()) return faults_->tend_session();
     last_faults_ = faults();
     faults_ = nullptr;
@@ -81,6 +94,13 @@ void RealClients::run_until(sim::Instant limit) {
 
 /// Ignores an invalid command, which no live session records.
 void RealClients::obey(const Input& command) {
+    if (command.kind == Input::Kind::kStop) {
+        using enum ClientProgress::Command;
+        recorder_->activity().observe(*world_);
+        return recorder_->activity().progress().stop(command.at,
+                                                     sim::Duration::milliseconds(command.socket),
+                                                     command.detail == 1 ? kRuns : kNone);
+    }
     if (command.kind == Input::Kind::kHeal) return faults_->end_all();
     if (command.kind == Input::Kind::kEndFault) {
         if (command.socket < faults_->size()) faults_->withdraw(command.socket);
@@ -181,7 +201,24 @@ std::optional<std::string> RealClients::address_of(const std::string& node) cons
     return std::nullopt;
 }
 
-void RealClients::judge(const checkers::RunState&, checkers::Verdict&) const {}
+void RealClients::judge(const checkers::RunState&, checkers::Verdict& verdict) const {
+    if (!gateway_) return;
+    add_activity(verdict);
+    checkers::sort_worst_first(verdict.run_impact.impacts);
+    checkers::Verdict sum = checkers::sum_up(verdict.properties, verdict.expectations);
+    verdict.result = sum.result;
+    verdict.properties = std::move(sum.properties);
+    verdict.expectations = std::move(sum.expectations);
+}
+
+void RealClients::add_activity(checkers::Verdict& verdict) const {
+    const auto promise =
+        world_->plan().app ? checkers::Promise::kPromised : checkers::Promise::kNone;
+    recorder_->activity().add_to(verdict, promise, setup_->cluster.transaction_max_timeout);
+    verdict.clients->began = began_;
+    verdict.clients->ended = ended();
+    verdict.clients->ids = recorder_->processes().changed_ids();
+}
 
 void RealClients::report(RunResult& result) const {
     result.served = true;

@@ -65,6 +65,7 @@ private:
     bool takes_run(const sim::Event&) override { return true; }
     void obey(const Input& command);
     void note_topics();
+    void add_activity(checkers::Verdict& verdict) const;
 
     SessionHeader header_;
     InputSource& source_;
@@ -77,7 +78,8 @@ private:
     std::unique_ptr<Recorder> recorder_;
     std::unique_ptr<Gateway> gateway_;
     std::map<std::string, TopicPlan> topics_;
-    model::Offset metadata_end_{0};  // When topics_ was updated.
+    model::Offset metadata_end_{0};                      // When topics_ was updated.
+    sim::Instant observed_at_ = sim::Instant::origin();  // By the recorder's activity.
     sim::Instant began_ = sim::Instant::origin();
     sim::Instant ended_ = sim::Instant::origin();
 };

@@ -5,6 +5,7 @@
 #include "model/facts/controller.h"
 #include "model/metadata/topic_name.h"
 #include "model/wire/messages/end_txn.h"
+#include "scenarios/serve/recorder/decoded_body.h"
 #include "scenarios/target/external_clients.h"
 #include "sim/simulation.h"
 
@@ -14,16 +15,6 @@ namespace {
 
 constexpr std::int64_t kRecordsInRequestMax = 1'000'000;
 constexpr std::int16_t kFirstEndTxnOfVersion2 = 5;  // KIP-890.
-
-/// Returns none if the message is invalid.
-template <class Message>
-std::optional<Message> body_of(const Exchange& exchange, model::wire::Reader& reader) {
-    const std::int16_t version = exchange.header->api_version;
-    if (!model::wire::has_version<Message>(version)) return std::nullopt;
-    auto message = model::wire::decode<Message>(reader, version);
-    if (!message) return std::nullopt;
-    return std::move(*message);
-}
 
 /// Returns none unless the bytes begin with an undamaged batch of records.
 std::optional<model::wire::RecordBatchView> valid_batch_in(
@@ -40,6 +31,7 @@ Recorder::Recorder(sim::Host& host, checkers::RunConfig& setup, TopicNames topic
     : trace_(host.simulation().trace()),
       setup_(setup),
       processes_(host),
+      simulation_(host.simulation()),
       topics_(std::move(topics)),
       list_(list) {
     trace_.subscribe(*this);
@@ -49,6 +41,7 @@ Recorder::Recorder(sim::Host& host, checkers::RunConfig& setup, TopicNames topic
 }
 
 void Recorder::on_event(const sim::Event& event) {
+    activity_.on_event(event);
     if (const auto* created = event.as<model::TopicCreated>()) {
         topics_.add(created->topic_id, created->topic);
     }
@@ -63,22 +56,26 @@ void Recorder::on_event(const sim::Event& event) {
 // --- Requests.
 
 sim::Result<Exchange, DropReason> Recorder::on_request(model::BrokerId broker,
-                                                       std::span<std::byte> frame) {
+                                                       std::span<std::byte> frame,
+                                                       std::uint32_t socket, std::int32_t copy) {
     using model::wire::ApiKey;
     frame = frame.subspan(model::wire::kFramePrefixSize);
-    const auto copy = model::wire::Bytes::copy_of(frame);
-    model::wire::Reader reader(copy);
+    const auto bytes = model::wire::Bytes::copy_of(frame);
+    model::wire::Reader reader(bytes);
     const auto header = model::wire::decode_request_header(reader);
     Exchange exchange{broker, processes_.of(header ? header->client_id.value_or("") : "")};
     if (!header) return exchange;
     exchange.header = *header;
+    exchange.note = activity_.on_request({exchange.client.process().name(), copy, socket}, *header,
+                                         reader, simulation_.now());
     if (header->api_key == ApiKey::kFetch) on_fetch(exchange, reader);
     if (header->api_key == ApiKey::kEndTxn) on_end_txn(exchange, reader);
     if (header->api_key != ApiKey::kProduce) return exchange;
 
-    const auto request = body_of<model::wire::ProduceRequest>(exchange, reader);
+    const auto request = body_of<model::wire::ProduceRequest>(*exchange.header, reader);
     if (!request || request->acks < -1 || request->acks > 1) return exchange;
-    if (const Status taken = on_produce(exchange, *request, copy, frame); !taken) {
+    exchange.note.transactional_id = request->transactional_id.value_or("");
+    if (const Status taken = on_produce(exchange, *request, bytes, frame); !taken) {
         on_lost(exchange);
         return sim::Failure(taken.error());
     }
@@ -88,6 +85,8 @@ sim::Result<Exchange, DropReason> Recorder::on_request(model::BrokerId broker,
     if (exchange.has_response) return exchange;
     for (const auto& [producer, batch] : exchange.attempts) {
         producer->on_acknowledged(*batch, std::nullopt);
+        activity_.on_produced(exchange.note, {.partition = to_string(batch->partition)},
+                              simulation_.now());
     }
     return exchange;
 }
@@ -150,7 +149,7 @@ ObservedProducer* Recorder::producer_of(const Exchange& exchange,
 }
 
 void Recorder::on_fetch(Exchange& exchange, model::wire::Reader& body) {
-    auto request = body_of<model::wire::FetchRequest>(exchange, body);
+    auto request = body_of<model::wire::FetchRequest>(*exchange.header, body);
     // Replicas, and clients that pose as one, also get records that are not committed.
     if (!request || request->replica_id != -1 || request->replica_state.replica_id != -1) return;
     const bool reads_committed = request->isolation_level == 1;
@@ -168,7 +167,7 @@ void Recorder::on_fetch(Exchange& exchange, model::wire::Reader& body) {
 }
 
 void Recorder::on_end_txn(Exchange& exchange, model::wire::Reader& body) {
-    const auto request = body_of<model::wire::EndTxnRequest>(exchange, body);
+    const auto request = body_of<model::wire::EndTxnRequest>(*exchange.header, body);
     if (!request) return;
     // An older client has only the guarantees of the older protocol, in any cluster.
     if (exchange.header->api_version < kFirstEndTxnOfVersion2) {
@@ -195,16 +194,20 @@ void Recorder::on_response(const Exchange& exchange, const model::wire::Bytes& f
     model::wire::Reader reader(content);
     const auto header = decode_response_header(reader, asked.api_key, asked.api_version);
     if (!header || header->correlation_id != asked.correlation_id) return on_lost(exchange);
+    activity_.on_response(exchange.note, asked, reader, simulation_.now());
 
     if (exchange.consumer) {
-        const auto response = body_of<model::wire::FetchResponse>(exchange, reader);
-        if (response) exchange.consumer->on_fetched(exchange.broker, exchange.fetch, *response);
+        const auto response = body_of<model::wire::FetchResponse>(*exchange.header, reader);
+        if (!response) return;
+        const auto ranges =
+            exchange.consumer->on_fetched(exchange.broker, exchange.fetch, *response);
+        activity_.on_fetched(exchange.note, ranges, simulation_.now());
     } else if (exchange.transactions) {
-        const auto response = body_of<model::wire::EndTxnResponse>(exchange, reader);
+        const auto response = body_of<model::wire::EndTxnResponse>(*exchange.header, reader);
         if (!response || is_error(response->error_code)) return;
         exchange.transactions->on_ended(exchange.ending);
     } else if (!exchange.attempts.empty()) {
-        const auto response = body_of<model::wire::ProduceResponse>(exchange, reader);
+        const auto response = body_of<model::wire::ProduceResponse>(*exchange.header, reader);
         if (!response) return on_lost(exchange);
         on_produced(exchange, *response);
     }
@@ -220,6 +223,7 @@ void Recorder::on_produced(const Exchange& exchange, const model::wire::ProduceR
     for (const auto& [producer, batch] : exchange.attempts) {
         const Result* result = results[batch->partition];
         const auto error = result ? result->error_code : model::wire::ErrorCode::kNetworkException;
+        const std::int64_t before = producer->acknowledged();
         if (!result || is_error(error)) {
             producer->on_failed(*batch, to_string(error));
         } else if (result->base_offset < 0) {
@@ -227,6 +231,11 @@ void Recorder::on_produced(const Exchange& exchange, const model::wire::ProduceR
         } else {
             producer->on_acknowledged(*batch, model::Offset(result->base_offset));
         }
+        activity_.on_produced(
+            exchange.note,
+            {to_string(batch->partition), error, producer->acknowledged() - before,
+             producer->setup().enable_idempotence},
+            simulation_.now());
     }
 }
 

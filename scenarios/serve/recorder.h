@@ -14,6 +14,7 @@
 #include "model/wire/frame.h"
 #include "model/wire/messages/produce.h"
 #include "scenarios/plan/gateway_facts.h"
+#include "scenarios/serve/recorder/client_activity.h"
 #include "scenarios/serve/recorder/client_processes.h"
 #include "scenarios/serve/recorder/observed_consumer.h"
 #include "scenarios/serve/recorder/observed_producer.h"
@@ -27,6 +28,7 @@ struct Exchange {
     sim::Incarnation client;
     std::optional<model::wire::RequestHeader> header = std::nullopt;  // None if it is invalid.
     bool has_response = true;
+    ActivityNote note = {};
 
     struct Attempt {
         ObservedProducer* producer;
@@ -44,13 +46,14 @@ struct Exchange {
 class Recorder final : public sim::TraceSubscriber {
 public:
     /// Adds clients to `setup`, and their processes to `host`. Requires: this object outlives the
-    /// simulation; only producers() and consumers() may be called after that has ended.
+    /// simulation; only activity(), producers() and consumers() may be called after that has ended.
     Recorder(sim::Host& host, checkers::RunConfig& setup, TopicNames topics, SendList list);
 
     /// May change the frame: see ObservedProducer::on_sent(). Requires: it begins with its size.
+    /// `copy` is that of the application which has the socket, from 1.
     /// Fails: kTooManyRecords, kTooManyClients.
-    sim::Result<Exchange, DropReason> on_request(model::BrokerId broker,
-                                                 std::span<std::byte> frame);
+    sim::Result<Exchange, DropReason> on_request(model::BrokerId broker, std::span<std::byte> frame,
+                                                 std::uint32_t socket, std::int32_t copy = 0);
     void on_response(const Exchange& exchange, const model::wire::Bytes& frame);
     /// Called if the connection ends before the response.
     void on_lost(const Exchange& exchange);
@@ -61,6 +64,8 @@ public:
     bool takes_run(const sim::Event&) override { return true; }
 
     bool has_send_lists() const { return list_ != SendList::kNone; }
+    ClientActivity& activity() { return activity_; }
+    const ClientActivity& activity() const { return activity_; }
     const RecordNames& names() const { return names_; }
     const ClientProcesses& processes() const { return processes_; }
     const std::deque<ObservedProducer>& producers() const { return producers_; }
@@ -80,6 +85,8 @@ private:
     sim::Trace& trace_;
     checkers::RunConfig& setup_;
     ClientProcesses processes_;
+    const sim::Simulation& simulation_;
+    ClientActivity activity_{trace_};
     TopicNames topics_;
     SendList list_;
     std::int64_t records_ = 0;  // In all Produce requests.

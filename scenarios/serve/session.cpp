@@ -102,7 +102,7 @@ std::optional<Input> SessionReader::next() {
                 .detail = static_cast<std::uint8_t>(reader.int8()),
                 .frame = reader.bytes(kEntryFormat),
                 .at = sim::Instant::at(sim::Duration::nanoseconds(reader.int64()))};
-    if (!reader.ok() || input.kind > Input::Kind::kHeal || is_whole_ || input.at < last_at_) {
+    if (!reader.ok() || input.kind > Input::Kind::kStop || is_whole_ || input.at < last_at_) {
         return damaged();
     }
     if ((kind & kIsCompressed) != 0) {

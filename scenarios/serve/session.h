@@ -29,6 +29,9 @@ struct Input {
         kAddFault,  // `frame` is a [[fault]] as JSON, without passwords and random targets.
         kEndFault,  // `socket` is the number of the fault, from 0.
         kHeal,
+        /// The clients are about to be stopped. `socket` is the time without progress after which
+        /// one is stuck, in virtual ms; `detail` is 1 if a command still runs.
+        kStop,
     };
     Kind kind;
     SocketId socket = 0;

@@ -69,8 +69,10 @@ std::optional<std::string> check_serve_options(const ServeOptions& options) {
           options.speed <= serve::ClockPace::kSpeedMax)) {
         return fmt::format("--speed is {}; it is a number from 0.01 to 1000", options.speed);
     }
-    if (options.length && !(file::read_duration(*options.length) > sim::Duration::zero())) {
-        return fmt::format("--for is '{}'; it is a duration such as 60s or 5m", *options.length);
+    for (const auto& [name, time] :
+         {std::pair("--for", options.length), {"--stuck-after", options.stuck_after}}) {
+        if (!time || file::read_duration(*time) > sim::Duration::zero()) continue;
+        return fmt::format("{} is '{}'; it is a duration such as 60s or 5m", name, *time);
     }
     if (serve::kind_of_address(options.listen) == serve::AddressKind::kInvalid) {
         return fmt::format("--listen is '{}'; it is an IP address such as 0.0.0.0", options.listen);
@@ -270,6 +272,10 @@ Command add_serve(CLI::App& line, const CommonOptions& common) {
         ->type_name("TIME");
     parser->add_flag("--until-eof", options->ends_with_input,
                      "End when the pipe on standard input is closed");
+    parser
+        ->add_option("--stuck-after", options->stuck_after,
+                     "Real time without progress; default: 60s, or [app] timeout")
+        ->type_name("TIME");
     parser->add_option("--listen", options->listen, "Default: 127.0.0.1, only this machine")
         ->type_name("ADDRESS");
     parser->add_option("--advertise", options->advertise, "The host that brokers name to clients")

@@ -87,6 +87,7 @@ void LiveSource::enter(Input input) {
 
 void LiveSource::set_pace(ClockPace pace) {
     pace_ = pace;
+    speed_most_ = std::max(speed_most_, pace.speed);
     clock_ = Stopwatch();
     origin_ = gateway_->simulation().now();
     behind_ = 0_ns;
@@ -106,6 +107,11 @@ void LiveSource::limit_lag(sim::Instant now) {
     behind_most_ = std::max(behind_most_, behind_);
 }
 
+sim::Duration LiveSource::patience() const {
+    constexpr sim::Duration kLongest = 1'000'000_s;  // The product must not overflow.
+    return scaled_by(std::min(options_.stuck_after, kLongest), speed_most_);
+}
+
 sim::Instant LiveSource::due() const {
     if (pace_.is_paused) return origin_;
     return origin_ + scaled_by(sim::Duration::nanoseconds(clock_.elapsed_ns()), pace_.speed);
@@ -115,6 +121,13 @@ bool LiveSource::has_to_end(sim::Instant now) {
     if (is_resetting_) return true;
     if (!over_since_) {
         if (options_.is_over()) over_since_ = now;
+        // This precedes the ends of all connections that the signal causes.
+        if (!is_stopping_ && options_.is_stopping()) {
+            is_stopping_ = true;
+            const auto ms =
+                static_cast<SocketId>(std::min<std::int64_t>(patience() / 1_ms, UINT32_MAX));
+            enter({Input::Kind::kStop, ms, options_.has_command});
+        }
         return false;
     }
     if (pace_.is_paused) set_pace({.speed = pace_.speed});

@@ -29,6 +29,10 @@ struct LiveSourceOptions {
     std::function<void()> on_end;
     /// Called periodically. Returns true to end the session.
     std::function<bool()> is_over;
+    /// Returns true once the user or a limit has asked for the end: see Input::Kind::kStop.
+    std::function<bool()> is_stopping;
+    sim::Duration stuck_after = sim::Duration::seconds(60);  // Real time.
+    bool has_command = false;
     /// Called for each input, before it is applied.
     std::function<void(const Input&)> record;
     /// Called with true before the jobs of the mailbox, which can take long, and with false after.
@@ -63,6 +67,9 @@ public:
     std::uint64_t turns() const { return turns_; }
     const ClockPace& pace() const { return pace_; }
     void set_pace(ClockPace pace);
+    /// Returns the virtual time without progress after which a client is stuck. Its own timeouts
+    /// and backoffs take real time, so a higher speed makes that longer.
+    sim::Duration patience() const;
     /// Ends the inputs of this run at once, and closes all connections. Does nothing once the
     /// session is over, which repeated resets would otherwise prolong.
     void reset() { is_resetting_ = !over_since_; }
@@ -89,6 +96,8 @@ private:
     std::size_t connections_at_end_ = 0;
     bool has_entered_ = false;  // In this turn.
     bool is_resetting_ = false;
+    bool is_stopping_ = false;
+    double speed_most_ = 1;
 };
 
 /// Returns the time from sim::kWallEpoch to now, in whole milliseconds.

@@ -10,11 +10,12 @@ namespace {
 
 constexpr std::size_t kClientNamesMax = 2'000;  // Further ids share one name.
 constexpr std::size_t kClientProcessesMax = 10'000;
-constexpr std::size_t kClientNameBytesMax = 48;
+constexpr std::size_t kClientNameBytesMax = 24;
+constexpr std::size_t kClientNameEndBytes = 17;  // As in "Thread-1-producer" of Kafka Streams.
 
 /// Returns a name that reports can print, and do not take for that of a node or a helper.
 std::string process_name_of(std::string_view client_id) {
-    std::string name(client_id.substr(0, kClientNameBytesMax));
+    std::string name(client_id);
     for (char& c : name) {
         if (!std::isalnum(static_cast<unsigned char>(c)) && c != '-') c = '_';
     }
@@ -22,6 +23,15 @@ std::string process_name_of(std::string_view client_id) {
         if (name.starts_with(taken)) return "client-" + name;
     }
     return name.empty() ? "client" : name;
+}
+
+/// Shortens a name in its middle. `number` counts the ids that would otherwise share the result.
+std::string short_client_name(const std::string& name, int number) {
+    const std::string count = number == 1 ? "" : fmt::format("~{}", number);
+    if (name.size() + count.size() <= kClientNameBytesMax) return name + count;
+    const std::string middle = count + "~";
+    return name.substr(0, kClientNameBytesMax - kClientNameEndBytes - middle.size()) + middle +
+           name.substr(name.size() - kClientNameEndBytes);
 }
 
 }  // namespace
@@ -46,12 +56,28 @@ void ClientProcesses::end() {
 }
 
 ClientProcesses::Client& ClientProcesses::client(std::string_view client_id) {
-    std::string name = process_name_of(client_id);
-    while (reserved_.contains(name)) name.insert(0, "client-");
-    if (clients_.size() >= kClientNamesMax && !clients_.contains(name)) name = "client";
-    const auto [entry, is_new] = clients_.try_emplace(name, Client{name, {}});
-    if (is_new) entry->second.id = client_id;
-    return entry->second;
+    if (const auto known = by_id_.find(client_id); known != by_id_.end()) return *known->second;
+    if (clients_.size() >= kClientNamesMax) {
+        return clients_.try_emplace("client", Client{"client", std::string(client_id)})
+            .first->second;
+    }
+    std::string whole = process_name_of(client_id);
+    while (reserved_.contains(whole)) whole.insert(0, "client-");
+    for (int number = 1;; ++number) {
+        const std::string name = short_client_name(whole, number);
+        if (clients_.contains(name)) continue;
+        Client& added = clients_[name] = {name, std::string(client_id)};
+        by_id_.emplace(client_id, &added);
+        return added;
+    }
+}
+
+std::map<std::string, std::string> ClientProcesses::changed_ids() const {
+    std::map<std::string, std::string> ids;
+    for (const auto& [name, client] : clients_) {
+        if (name != client.id) ids.emplace(name, client.id);
+    }
+    return ids;
 }
 
 sim::Incarnation ClientProcesses::nth(Client& client, std::size_t index) {

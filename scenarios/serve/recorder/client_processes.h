@@ -15,6 +15,7 @@ namespace assize::scenarios::serve {
 
 /// The simulated processes that emit the facts of real clients, named after their `client.id`.
 /// Clients often share an id, so further producers or consumers of "rdkafka" are "rdkafka.2" ...
+/// A long id loses its middle: "wordco~Thread-1-producer". Different ids get different names.
 class ClientProcesses {
 public:
     explicit ClientProcesses(sim::Host& host) : host_(host) {}
@@ -31,6 +32,9 @@ public:
     const std::string& id_of(const std::string& process) const {
         return clients_.at(process.substr(0, process.find('.'))).id;
     }
+
+    /// Returns the ids that differ from their names, by name.
+    std::map<std::string, std::string> changed_ids() const;
 
     /// Returns true if no more producers may be added.
     bool is_full() const;
@@ -50,6 +54,7 @@ private:
 
     sim::Host& host_;
     std::map<std::string, Client> clients_;  // By name.
+    std::map<std::string, Client*, std::less<>> by_id_;
     std::set<std::string> reserved_;
     bool ended_ = false;
     sim::Condition ending_;

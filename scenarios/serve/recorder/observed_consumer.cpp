@@ -11,15 +11,23 @@
 
 namespace assize::scenarios::serve {
 
-void ObservedConsumer::on_fetched(model::BrokerId broker, const model::wire::FetchRequest& request,
-                                  const model::wire::FetchResponse& response) {
-    if (is_error(response.error_code)) return;
+std::vector<FetchedRange> ObservedConsumer::on_fetched(model::BrokerId broker,
+                                                       const model::wire::FetchRequest& request,
+                                                       const model::wire::FetchResponse& response) {
+    std::vector<FetchedRange> ranges;
+    const auto add_range = [&](const auto& asked_at, model::Offset to) {
+        if (!is_checked_topic(asked_at->first.topic) || asked_at->first.topic.empty()) return;
+        ranges.push_back({to_string(asked_at->first), asked_at->second.value(), to.value(),
+                          setup_.reads_committed});
+    };
+    if (is_error(response.error_code)) return ranges;
     if (request.session_epoch <= 0) asked_.erase({broker, request.session_id});
     Positions& asked = asked_[{broker, response.session_id}];
     for (const auto& topic : request.topics) {
         const std::string name = topics_.of(topic.topic, topic.topic_id);
         for (const auto& each : topic.partitions) {
-            asked.insert_or_assign({name, each.partition}, model::Offset(each.fetch_offset));
+            const model::Offset from(each.fetch_offset);
+            add_range(asked.insert_or_assign({name, each.partition}, from).first, from);
         }
     }
     for (const auto& topic : response.responses) {
@@ -28,9 +36,12 @@ void ObservedConsumer::on_fetched(model::BrokerId broker, const model::wire::Fet
         for (const auto& each : topic.partitions) {
             if (is_error(each.error_code) || !each.records || each.records->empty()) continue;
             const auto from = asked.find({name, each.partition_index});
-            if (from != asked.end()) deliver(from->first, from->second, each);
+            if (from == asked.end()) continue;
+            deliver(from->first, from->second, each);
+            add_range(from, next_.at(from->first));
         }
     }
+    return ranges;
 }
 
 void ObservedConsumer::deliver(const model::TopicPartition& partition, model::Offset from,

@@ -3,9 +3,11 @@
 #include <cstdint>
 #include <map>
 #include <utility>
+#include <vector>
 
 #include "checkers/core/run_config.h"
 #include "model/wire/messages/fetch.h"
+#include "scenarios/serve/recorder/reading_account.h"
 #include "scenarios/serve/recorder/record_names.h"
 #include "scenarios/serve/recorder/topic_names.h"
 #include "sim/process.h"
@@ -22,8 +24,10 @@ public:
                      const RecordNames& names, const TopicNames& topics)
         : incarnation_(incarnation), setup_(std::move(setup)), names_(names), topics_(topics) {}
 
-    void on_fetched(model::BrokerId broker, const model::wire::FetchRequest& request,
-                    const model::wire::FetchResponse& response);
+    /// Returns an empty range for each offset in the request, and then those of the response.
+    std::vector<FetchedRange> on_fetched(model::BrokerId broker,
+                                         const model::wire::FetchRequest& request,
+                                         const model::wire::FetchResponse& response);
 
     const sim::Incarnation& incarnation() const { return incarnation_; }
     /// Its topics are those of which it has got records.

@@ -22,7 +22,7 @@ std::vector<EventWords> all_rows() {
 }
 
 std::set<std::string> fields_of(const sim::LegendEntry& kind) {
-    std::set<std::string> fields{"moved"};  // A place of its own.
+    std::set<std::string> fields{"began", "moved"};  // Places of their own.
     for (const auto& field : kind.fields) fields.emplace(field.name);
     return fields;
 }

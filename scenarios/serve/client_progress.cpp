@@ -1,0 +1,153 @@
+#include "scenarios/serve/client_progress.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "checkers/core/witness.h"
+
+namespace assize::scenarios::serve {
+
+namespace {
+
+/// Work that has waited for this part of the patience is no longer known to advance.
+constexpr std::int64_t kDoubtDivisor = 4;
+
+std::string whole_seconds(sim::Duration duration) {
+    return fmt::format("{} s", duration / sim::Duration::seconds(1));
+}
+
+}  // namespace
+
+void ClientProgress::on_fault_ended(std::int64_t fault, Moment now) {
+    faults_.erase(fault);
+    last_fault_end_ = now.event;
+    healthy_since_.reset();
+}
+
+void ClientProgress::on_request(const RequestOrigin& origin) {
+    clients_.insert(origin.client);
+    connections_.try_emplace(origin.socket, Connection{origin.copy});
+}
+
+void ClientProgress::on_closed(std::uint32_t socket, ClosedBy by) {
+    const auto found = connections_.find(socket);
+    if (found == connections_.end()) return;
+    found->second.is_open = false;
+    if (by == ClosedBy::kClient) connections_.erase(found);
+}
+
+void ClientProgress::on_copy_ended(std::int32_t copy) {
+    std::erase_if(connections_, [&](const auto& each) { return each.second.copy == copy; });
+}
+
+void ClientProgress::on_progress(sim::Instant now, std::int32_t copy) {
+    progress_.insert_or_assign(copy, now);
+}
+
+void ClientProgress::observe(sim::Instant now, Cluster cluster,
+                             const std::vector<UnfinishedWork>& all) {
+    if (cluster == Cluster::kImpaired || !faults_.empty()) {
+        healthy_since_.reset();
+    } else if (!healthy_since_) {
+        healthy_since_ = now;
+    }
+    const std::map<std::string, Waiting> before = std::exchange(waiting_, {});
+    for (const UnfinishedWork& work : all) {
+        const auto known = before.find(work.key);
+        waiting_.emplace(work.key,
+                         Waiting{work, known == before.end() ? now : known->second.seen_first});
+    }
+}
+
+sim::Instant ClientProgress::progress_of(std::int32_t copy) const {
+    const auto found = progress_.find(copy);
+    return found == progress_.end() ? sim::Instant::origin() : found->second;
+}
+
+std::optional<sim::Instant> ClientProgress::last_progress() const {
+    std::optional<sim::Instant> last;
+    for (const auto& [copy, at] : progress_) last = std::max(last.value_or(at), at);
+    return last;
+}
+
+sim::Duration ClientProgress::healthy_for(sim::Instant now) const {
+    return healthy_since_ && faults_.empty() ? now - *healthy_since_ : sim::Duration::zero();
+}
+
+sim::Duration ClientProgress::stalled_for(sim::Instant now) const {
+    return std::min(healthy_for(now), now - last_progress().value_or(sim::Instant::origin()));
+}
+
+/// A client that has lost its connection may hang or have ended. It is taken to run if it is part
+/// of a command that does, and that has done nothing else since.
+bool ClientProgress::still_runs(const UnfinishedWork& work, Command command) const {
+    const auto found = connections_.find(work.origin.socket);
+    if (found == connections_.end()) return false;
+    if (found->second.is_open || work.origin.copy > 0) return true;
+    return command == Command::kRuns && progress_of(0) <= work.advanced.at;
+}
+
+void ClientProgress::stop(sim::Instant now, sim::Duration patience, Command command) {
+    if (patience_) return;
+    patience_ = patience;
+    healed_by_ = last_fault_end_;
+    for (auto& [key, waiting] : waiting_) {
+        const UnfinishedWork& work = waiting.work;
+        if (!still_runs(work, command)) continue;
+        sim::Instant since = std::max(waiting.seen_first, work.advanced.at);
+        // A copy is one program: its reader may wait for its writer, or for a job that it reports.
+        if (work.origin.copy > 0) {
+            since = std::max({since, progress_of(work.origin.copy), progress_of(0)});
+        }
+        waiting.idle = now - since;
+        waiting.idle_while_healthy = std::min(waiting.idle, healthy_for(now));
+        if (work.is_certain && waiting.idle_while_healthy >= patience) {
+            stuck_.push_back(waiting);
+        } else if (waiting.idle >= patience / kDoubtDivisor) {
+            doubtful_.push_back(waiting);
+        }
+    }
+}
+
+void ClientProgress::describe(const Waiting& waiting, checkers::PropertyVerdict& verdict) const {
+    const UnfinishedWork& work = waiting.work;
+    verdict.summary = fmt::format("{} {}", work.origin.client, work.what);
+    verdict.expected =
+        fmt::format("progress within {} on a healthy cluster", whole_seconds(*patience_));
+    verdict.observed =
+        fmt::format("none for {} until it was stopped; the cluster was healthy for the last {}",
+                    whole_seconds(waiting.idle), whole_seconds(waiting.idle_while_healthy));
+    verdict.witness = work.witness;
+    verdict.witness.push_back({work.advanced.event, "its last step"});
+    if (healed_by_ > work.advanced.event) verdict.witness.push_back({healed_by_, "the last fault"});
+    checkers::keep_few(verdict.witness);
+}
+
+checkers::PropertyVerdict ClientProgress::verdict(checkers::Promise promise) const {
+    using checkers::Status;
+    checkers::PropertyVerdict verdict{
+        .name = std::string(to_string(checkers::Property::kAppProgress)),
+        .promise = promise,
+        .reason = promise == checkers::Promise::kPromised
+                      ? "[app] timeout limits the time without progress"
+                      : "the scenario has no table [app]; with --strict the exit code is 1",
+        .status = progress_.empty() ? Status::kVacuous : Status::kHeld,
+        .exposure = {{"clients", std::ssize(clients_)}}};
+    const std::vector<Waiting>& cases = stuck_.empty() ? doubtful_ : stuck_;
+    if (!cases.empty()) describe(cases.front(), verdict);
+    if (!stuck_.empty() || lacks_) {
+        verdict.status = Status::kViolated;
+        std::set<std::string> names;
+        for (const Waiting& each : stuck_) names.insert(each.work.origin.client);
+        verdict.cases = std::max<std::int64_t>(1, std::ssize(names));
+        if (stuck_.empty()) verdict.summary = *lacks_;
+    } else if (!doubtful_.empty()) {
+        verdict.status = Status::kUndecided;
+        verdict.cases = std::ssize(doubtful_);
+    }
+    return verdict;
+}
+
+}  // namespace assize::scenarios::serve

@@ -1,0 +1,185 @@
+#include "scenarios/serve/client_progress.h"
+
+#include <gtest/gtest.h>
+
+#include "scenarios/serve/recorder/offset_ranges.h"
+#include "scenarios/serve/recorder/transaction_account.h"
+
+namespace assize::scenarios::serve {
+namespace {
+
+using namespace sim::literals;
+using checkers::Status;
+
+/// A session in which one client has made a step at its begin, and has work left.
+struct ProgressHistory {
+    explicit ProgressHistory(std::int32_t copy = 0) {
+        work = {.what = "waits", .key = "w", .origin = {"shop", copy, 7}, .advanced = moment()};
+        progress.on_request(work->origin);
+        advance();
+    }
+    Moment moment() const { return {now, sim::EventId(1)}; }
+    void advance() {
+        work->advanced = moment();
+        progress.on_progress(now, work->origin.copy);
+    }
+    void pass(sim::Duration time,
+              ClientProgress::Cluster cluster = ClientProgress::Cluster::kWhole) {
+        for (const sim::Instant end = now + time; now < end; now = now + 1_s) {
+            progress.observe(now, cluster,
+                             work ? std::vector{*work} : std::vector<UnfinishedWork>());
+        }
+    }
+    Status stop(ClientProgress::Command command = ClientProgress::Command::kRuns) {
+        progress.stop(now, 60_s, command);
+        return progress.verdict(checkers::Promise::kNone).status;
+    }
+
+    sim::Instant now = sim::Instant::origin() + 1_s;
+    ClientProgress progress;
+    std::optional<UnfinishedWork> work;
+};
+
+TEST(ClientProgress, work_that_waits_for_the_timeout_on_a_healthy_cluster_is_stuck) {
+    ProgressHistory history;
+    history.pass(60_s);
+    EXPECT_EQ(history.progress.stalled_for(history.now), 60_s);
+    EXPECT_EQ(history.stop(), Status::kViolated);
+    EXPECT_EQ(history.progress.verdict(checkers::Promise::kNone).summary, "shop waits");
+}
+
+TEST(ClientProgress, work_that_waits_for_less_is_undecided) {
+    ProgressHistory history;
+    history.pass(59_s);
+    EXPECT_EQ(history.stop(), Status::kUndecided);
+}
+
+TEST(ClientProgress, an_idle_client_is_not_stuck) {
+    ProgressHistory history;
+    history.work.reset();
+    history.pass(600_s);
+    EXPECT_EQ(history.stop(), Status::kHeld);
+}
+
+TEST(ClientProgress, the_wait_for_new_work_does_not_count) {
+    ProgressHistory history;
+    const auto later = std::exchange(history.work, std::nullopt);
+    history.pass(600_s);
+    history.work = later;
+    history.pass(2_s);
+    EXPECT_EQ(history.stop(), Status::kHeld);
+}
+
+TEST(ClientProgress, a_slow_client_that_advances_is_not_stuck) {
+    ProgressHistory history;
+    for (int step = 0; step < 5; ++step) {
+        history.pass(59_s);
+        history.advance();
+    }
+    EXPECT_EQ(history.stop(), Status::kHeld);
+}
+
+TEST(ClientProgress, the_time_of_a_fault_or_of_an_impaired_cluster_does_not_count) {
+    for (const sim::Duration healthy : {59_s, 60_s}) {
+        ProgressHistory history;
+        history.pass(30_s);
+        history.progress.on_fault_began(0);
+        history.pass(100_s);
+        EXPECT_EQ(history.progress.stalled_for(history.now), 0_s);
+        history.progress.on_fault_ended(0, history.moment());
+        history.pass(100_s, ClientProgress::Cluster::kImpaired);
+        history.pass(healthy);
+        EXPECT_EQ(history.stop(), healthy == 60_s ? Status::kViolated : Status::kUndecided);
+    }
+}
+
+TEST(ClientProgress, a_client_that_has_closed_or_ended_is_not_stuck) {
+    ProgressHistory closed, crashed(1), exited;
+    closed.progress.on_closed(7, ClientProgress::ClosedBy::kClient);
+    crashed.progress.on_copy_ended(1);
+    for (ProgressHistory* each : {&closed, &crashed, &exited}) each->pass(600_s);
+    EXPECT_EQ(closed.stop(), Status::kHeld);
+    EXPECT_EQ(crashed.stop(), Status::kHeld);
+    EXPECT_EQ(exited.progress.verdict(checkers::Promise::kNone).status, Status::kHeld);
+}
+
+TEST(ClientProgress, a_client_that_lost_its_connection_is_stuck_only_in_a_command_that_hangs) {
+    ProgressHistory hangs, goes_on, unknown;
+    for (ProgressHistory* each : {&hangs, &goes_on, &unknown}) {
+        each->progress.on_closed(7, ClientProgress::ClosedBy::kCluster);
+        each->pass(600_s);
+    }
+    goes_on.progress.on_progress(goes_on.now);
+    EXPECT_EQ(hangs.stop(), Status::kViolated);
+    EXPECT_EQ(goes_on.stop(), Status::kHeld);
+    EXPECT_EQ(unknown.stop(ClientProgress::Command::kNone), Status::kHeld);
+}
+
+TEST(ClientProgress, only_the_progress_of_its_own_copy_counts_for_a_client) {
+    for (const std::int32_t copy : {1, 2}) {
+        ProgressHistory history(1);
+        history.pass(600_s);
+        history.progress.on_progress(history.now, copy);
+        EXPECT_EQ(history.stop(), copy == 1 ? Status::kHeld : Status::kViolated);
+    }
+}
+
+TEST(ClientProgress, work_that_a_correct_client_may_leave_is_undecided) {
+    ProgressHistory history;
+    history.work->is_certain = false;
+    history.pass(600_s);
+    EXPECT_EQ(history.stop(), Status::kUndecided);
+}
+
+TEST(ClientProgress, an_application_that_never_catches_up_is_stuck_without_any_request) {
+    ClientProgress progress;
+    progress.give_up("it has not read orders-0");
+    const checkers::PropertyVerdict verdict = progress.verdict(checkers::Promise::kPromised);
+    EXPECT_EQ(verdict.status, Status::kViolated);
+    EXPECT_EQ(verdict.summary, "it has not read orders-0");
+}
+
+/// Reports the states that a coordinator writes for one transaction with two records.
+void tell_transaction(TransactionAccount& account, std::int64_t epoch,
+                      const std::vector<std::string_view>& states, std::string_view reason) {
+    for (const std::string_view state : states) {
+        account.on_changed({"t", 1, epoch, 0, "", state, "", 5000, reason, 0}, {});
+        if (state == "Ongoing") account.on_acknowledged(2, {});
+    }
+}
+
+TEST(TransactionAccount, a_decision_that_a_new_coordinator_replaces_does_not_count) {
+    TransactionAccount account;
+    tell_transaction(account, 0, {"Ongoing", "PrepareCommit", "PrepareAbort", "CompleteAbort"},
+                     model::kTransactionTimeoutReason);
+    tell_transaction(account, 0, {"CompleteAbort"}, "");
+    const auto outcomes = account.summary("t").outcomes;
+    ASSERT_EQ(outcomes.size(), 1U);
+    EXPECT_EQ(outcomes.at("timed_out").transactions, 1);
+    EXPECT_TRUE(account.unfinished("t"));
+}
+
+TEST(TransactionAccount, the_refused_commit_of_a_fenced_producer_is_not_that_of_its_successor) {
+    TransactionAccount account;
+    tell_transaction(account, 0, {"Ongoing", "PrepareAbort", "CompleteAbort"}, "started again");
+    EXPECT_FALSE(account.unfinished("t"));
+    tell_transaction(account, 2, {"Ongoing", "Ongoing"}, "");
+    account.on_commit_refused(0, {});
+    const auto outcomes = account.summary("t").outcomes;
+    EXPECT_EQ(outcomes.at("commit_refused").records, 2);
+    EXPECT_EQ(outcomes.at("open").records, 4);
+    EXPECT_TRUE(account.unfinished("t"));
+}
+
+TEST(OffsetRanges, ranges_that_touch_are_joined_and_a_difference_keeps_the_gaps) {
+    OffsetRanges all, some;
+    all.add(0, 20);
+    for (const std::int64_t begin : {6, 2, 4, 12, 19}) some.add(begin, begin + 2);
+    using Ranges = std::map<std::int64_t, std::int64_t>;
+    EXPECT_EQ(some.ranges(), (Ranges{{2, 8}, {12, 14}, {19, 21}}));
+    EXPECT_EQ(all.without(some).ranges(), (Ranges{{0, 2}, {8, 12}, {14, 19}}));
+    EXPECT_EQ(some.without(all).count(), 1);
+}
+
+}  // namespace
+}  // namespace assize::scenarios::serve

@@ -1,0 +1,109 @@
+#!/usr/bin/env python3
+"""The requests of real clients show their groups, their transactions, and whether they are stuck.
+
+    activity_test.py PROGRAM
+"""
+
+import time
+import unittest
+
+from own_client import Client, batch, produce, request, write_to_leader
+from serving import DEBIAN_PYTHON, PROGRAMS, Server, ServeTest, assize, property_of
+
+PROGRESS = "app.progress"
+SPEED = 4
+
+
+def pass_time(server: Server, seconds: float):
+    """Waits for so many seconds of the clients, by the clock of the cluster."""
+    end = server.api("GET", "/api/cluster")["now_ns"] + seconds * SPEED * 1e9
+    while server.api("GET", "/api/cluster")["now_ns"] < end:
+        time.sleep(0.05)
+
+
+def page_of(server: Server) -> str:
+    return assize("replay", server.run).stdout
+
+
+def in_one_line(page: str) -> str:
+    return " ".join(page.split())
+
+
+class Activity(ServeTest):
+    def run_cases(self, cases: str, *options) -> Server:
+        server = self.serve("--speed", SPEED, "--stuck-after", "1s", *options, "--", "sh", "-c",
+                            f'echo "$ASSIZE_URL/#token=$ASSIZE_TOKEN"; exec "$@" {cases}', "sh",
+                            DEBIAN_PYTHON, PROGRAMS / "leaves_traces.py")
+        server.wait_for("done")
+        pass_time(server, 1.5)
+        return server
+
+    def test_each_end_of_a_transaction_is_counted_and_none_of_them_is_stuck(self):
+        server = self.run_cases("ends_transactions waits_at_open_transaction", "--strict")
+        verdict = server.stop()
+        self.assertEqual(property_of(verdict, PROGRESS)["status"], "held")
+        page = in_one_line(page_of(server))
+        self.assertIn("3 committed (7 records), 1 aborted by the client (2 records), 1 timed out "
+                      "(5 records), 1 aborted by a successor (3 records), 1 still open (1 record), "
+                      "1 with a refused commit (5 records)", page)
+        self.assertRegex(page, r"transaction.timeout.ms=\d+ instead of 8000 \(late\)")
+
+    def test_a_client_that_lets_its_transaction_time_out_is_stuck_also_in_the_replay(self):
+        server = self.run_cases("hangs_in_transaction", "--strict")
+        verdict = server.stop(1)
+        self.assertIn("let its transaction time out", property_of(verdict, PROGRESS)["summary"])
+        self.assertIn("was stopped", verdict["notes"][0])
+        self.assert_replays(server, verdict)
+
+    def test_a_member_that_stops_reading_is_stuck_which_is_not_promised(self):
+        server = self.run_cases("stops_reading")
+        progress = property_of(server.stop(), PROGRESS)
+        self.assertEqual((progress["status"], progress["promised"]), ("violated", False))
+        self.assertRegex(page_of(server), r"STUCK 1 of 2 real clients")
+        self.assertIn("billing owns input-0 in group billing", progress["summary"])
+
+    def test_only_an_idempotent_producer_that_gives_no_retry_is_stuck(self):
+        for sequence, retries, status in (0, False, "violated"), (None, False, "undecided"), \
+                                         (0, True, "held"):
+            server = self.serve(self.scenario(), "--speed", SPEED, "--stuck-after", "1s")
+            with Client(server.ports[1]) as follower:
+                self.assertIsNone(follower.write(batch(b"x", sequence=sequence)))
+                if retries:
+                    write_to_leader(server.ports, batch(b"x", sequence=sequence))
+                pass_time(server, 1.5)
+                self.assertEqual(property_of(server.stop(), PROGRESS)["status"], status)
+
+    def test_a_commit_behind_records_that_were_not_fetched_skips_them_but_a_late_begin_not(self):
+        server = self.run_cases("seeks_and_commits begins_late", "--strict")
+        clients = server.stop(1)["clients"]
+        self.assertEqual([(each["kind"], each["group"], each["records"])
+                          for each in clients["warnings"]], [("commit_unfetched", "billing", 4)])
+        self.assertEqual([each["before_start"] for each in clients["groups"]], [0] + [3] * 8)
+        page = page_of(server)
+        self.assertIn("billing: committed input-0@7, lag 0", page)
+        self.assertIn("and 6 more in report.html", page)
+        self.assertLessEqual(len(page.splitlines()), 40)
+
+    def test_offsets_beside_a_transaction_get_a_warning_that_fails_no_session(self):
+        clients = self.run_cases("commits_within commits_beside", "--strict").stop()["clients"]
+        self.assertEqual([(each["kind"], each["group"]) for each in clients["warnings"]],
+                         [("commit_beside_transaction", "beside")])
+        self.assertEqual([each["committed"] for each in clients["groups"]],
+                         [{"beside-0": 2}, {"within-0": 2}])
+        self.assertIn({"after": "EndTxn", "api": "OffsetCommit", "times": 1}, clients["pairs"])
+        self.assertEqual(clients["read"], ["beside-0", "within-0"])
+
+    def test_long_client_ids_keep_their_ends_and_stay_distinct(self):
+        server = self.serve(self.scenario())
+        ids = [f"wordcount-{each * 36}-StreamThread-1-{role}"
+               for each, role in (("a", "producer"), ("a", "consumer"), ("b", "producer"))]
+        with Client(server.ports[0]) as client:
+            for each in ids:
+                client.ask(request(0, 3, produce(batch(b"x"))[17:], each.encode()))
+        names = ["wordco~Thread-1-producer", "wordco~Thread-1-consumer", "word~2~Thread-1-producer"]
+        self.assertEqual(server.stop()["clients"]["ids"], dict(zip(names, ids)))
+        self.assertIn(names[2] + "/0", assize("log", server.run).stdout)
+
+
+if __name__ == "__main__":
+    unittest.main()

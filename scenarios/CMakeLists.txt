@@ -32,6 +32,7 @@ add_subdirectory(audit)
 add_subdirectory(sweep)
 add_subdirectory(monitor)
 add_subdirectory(serve)
+add_subdirectory(app_hunt)
 add_subdirectory(testing)
 add_subdirectory(cli)
 

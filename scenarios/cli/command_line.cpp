@@ -79,10 +79,11 @@ ExitCode parse_and_run(int argc, const char* const* argv, const std::vector<AddC
     line.fallthrough();  // Allows the common options after the command.
     line.require_subcommand(0, 1);
 
-    // The words after "serve ... --" belong to another program.
+    // The words after "serve ... --" or "hunt ... --" belong to another program.
     const char* const* const end = argv + argc;
+    const auto takes_command = [](std::string_view word) { return word == "serve" || word == "hunt"; };
     const auto own_end =
-        std::find(std::find(argv, end, std::string_view("serve")), end, std::string_view("--"));
+        std::find(std::find_if(argv, end, takes_command), end, std::string_view("--"));
     common.client_command.assign(std::min(own_end + 1, end), end);
     std::vector<Command> commands;
     for (AddCommand* add : table) commands.push_back(add(line, common));

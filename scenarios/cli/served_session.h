@@ -42,6 +42,11 @@ struct ServedPorts {
     std::string token = {};
 };
 
+/// Reads the plan of a session; with an empty path, that of the default cluster. Fails: as
+/// load_plan().
+sim::Result<Plan, LoadError> load_served_plan(PlanChoice choice, const ServeOptions& options,
+                                              Secrets& secrets);
+
 /// Serves a cluster of the plan, and after each reset a new one, until the session is over. Each is
 /// a run with its own folder and verdict. Returns the worst of their exit codes.
 ExitCode serve_session(const Plan& plan, const serve::SessionSecurity& security, ServedPorts open,

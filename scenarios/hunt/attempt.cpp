@@ -13,11 +13,10 @@ namespace assize::scenarios {
 
 namespace {
 
-Failure failure_of(const checkers::PropertyVerdict& verdict, const WitnessShapes& shapes) {
+Failure failure_of(const checkers::PropertyVerdict& verdict, const SignatureOf& signature) {
     const std::string caveat(verdict.caveat ? verdict.caveat->id : "");
     return {.property = verdict.name,
-            .signature = verdict.caveat ? verdict.name + "-" + caveat
-                                        : shapes.signature(verdict.name, verdict.witness),
+            .signature = verdict.caveat ? verdict.name + "-" + caveat : signature(verdict),
             .summary = verdict.summary,
             .expected = verdict.expected,
             .observed = verdict.observed,
@@ -26,9 +25,10 @@ Failure failure_of(const checkers::PropertyVerdict& verdict, const WitnessShapes
 }
 
 bool is_failure(const checkers::Verdict& verdict, const checkers::PropertyVerdict& property,
-                Judged judged, const checkers::CaveatPolicy& policy) {
+                Judged judged, checkers::CaveatPolicy policy) {
     using enum checkers::CaveatChoice;
     if (!property.has_violation()) return false;
+    if (judged == Judged::kAll) policy.allows_all = false;
     // Unlike property.choice, this does not include the caveats that the plan expects.
     const auto choice = property.caveat ? policy.choice_for(property.caveat->id) : kNone;
     if (choice != kNone) return choice == kDenied;
@@ -36,21 +36,6 @@ bool is_failure(const checkers::Verdict& verdict, const checkers::PropertyVerdic
     if (property.status != checkers::Status::kViolated) return false;
     if (property.promise != checkers::Promise::kPromised) return false;
     return judged == Judged::kPromises || !verdict.is_accepted(property);
-}
-
-/// Returns the violations, the leading one first. Those with a known cause come last.
-std::vector<Failure> failures_of(const checkers::Verdict& verdict, const WitnessShapes& shapes,
-                                 Judged judged, const checkers::CaveatPolicy& policy) {
-    std::vector<Failure> failures;
-    const checkers::PropertyVerdict* leading = verdict.leading();
-    for (const checkers::PropertyVerdict& each : verdict.properties) {
-        if (!is_failure(verdict, each, judged, policy)) continue;
-        const auto at = &each == leading ? failures.begin() : failures.end();
-        failures.insert(at, failure_of(each, shapes));
-    }
-    std::stable_partition(failures.begin(), failures.end(),
-                          [](const Failure& each) { return each.caveat.empty(); });
-    return failures;
 }
 
 /// Returns the violations that the plan expects, but that did not happen.
@@ -70,16 +55,6 @@ std::vector<Failure> unmet_expectations(const checkers::Verdict& verdict) {
                             : "it caused no violation, but the scenario expects one"});
     }
     return failures;
-}
-
-std::string why_undecided(const checkers::Verdict& verdict) {
-    for (const checkers::PropertyVerdict& each : verdict.properties) {
-        if (each.promise == checkers::Promise::kPromised &&
-            each.status == checkers::Status::kUndecided && !verdict.is_accepted(each)) {
-            return each.name + ": " + each.summary;
-        }
-    }
-    return {};
 }
 
 void set_ending(Outcome& outcome, const RunResult& result) {
@@ -120,6 +95,30 @@ void observe_with(const Observer*& observer, RunOptions& options) {
 
 }  // namespace
 
+std::vector<Failure> failures_of(const checkers::Verdict& verdict, const AttemptLimits& limits,
+                                 const SignatureOf& signature) {
+    std::vector<Failure> failures;
+    const checkers::PropertyVerdict* leading = verdict.leading();
+    for (const checkers::PropertyVerdict& each : verdict.properties) {
+        if (!is_failure(verdict, each, limits.judged, limits.caveats)) continue;
+        const auto at = &each == leading ? failures.begin() : failures.end();
+        failures.insert(at, failure_of(each, signature));
+    }
+    std::stable_partition(failures.begin(), failures.end(),
+                          [](const Failure& each) { return each.caveat.empty(); });
+    return failures;
+}
+
+std::string why_undecided(const checkers::Verdict& verdict) {
+    for (const checkers::PropertyVerdict& each : verdict.properties) {
+        if (each.promise == checkers::Promise::kPromised &&
+            each.status == checkers::Status::kUndecided && !verdict.is_accepted(each)) {
+            return each.name + ": " + each.summary;
+        }
+    }
+    return {};
+}
+
 Outcome attempt(const Plan& plan, const AttemptLimits& limits, RunOptions options) {
     Outcome outcome;
     const WitnessShapes* shapes = nullptr;
@@ -133,7 +132,9 @@ Outcome attempt(const Plan& plan, const AttemptLimits& limits, RunOptions option
     observe_with(probes, options);
     if (limits.has_features) observe_with(features, options);
     options.on_verdict = [&](const checkers::Verdict& verdict) {
-        outcome.failures = failures_of(verdict, *shapes, limits.judged, options.caveats);
+        outcome.failures = failures_of(verdict, limits, [&](const checkers::PropertyVerdict& each) {
+            return shapes->signature(each.name, each.witness);
+        });
         if (limits.judged == Judged::kUnexpected && outcome.failures.empty()) {
             outcome.failures = unmet_expectations(verdict);
         }

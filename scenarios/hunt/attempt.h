@@ -1,7 +1,10 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
+#include <string>
 #include <string_view>
+#include <vector>
 
 #include "scenarios/hunt/outcome.h"
 #include "scenarios/plan/plan.h"
@@ -30,6 +33,16 @@ struct AttemptLimits {
     checkers::CaveatPolicy caveats = {.allows_all = true};
     bool has_features = false;  // True if Outcome::features are recorded.
 };
+
+using SignatureOf = std::function<std::string(const checkers::PropertyVerdict&)>;
+
+/// Returns the violations that count, the leading one first. Those with a known cause come last,
+/// and have its signature.
+std::vector<Failure> failures_of(const checkers::Verdict& verdict, const AttemptLimits& limits,
+                                 const SignatureOf& signature);
+
+/// Returns "property: reason" for the first promise that is undecided; empty if none is.
+std::string why_undecided(const checkers::Verdict& verdict);
 
 /// Runs a plan in this process and sums up the result. Sets the limits, `caveats` and `on_verdict`
 /// of `options`. Requires: no other simulation exists in this thread.

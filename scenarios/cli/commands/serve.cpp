@@ -223,13 +223,8 @@ ExitCode run_serve(const ServeOptions& options, const CommonOptions& common) {
     auto choice = choice_of(options);
     if (!choice) return print_error(ExitCode::kUsage, choice.error());
     if (options.security) choice->settings.push_back("security.protocol=" + *options.security);
-    if (options.path != kSwarmPath) {
-        choice->settings.emplace_back(options.traffic ? "real_clients=beside"
-                                                      : "real_clients=instead");
-    }
     Secrets secrets;
-    auto plan = options.path.empty() ? load_quiet_cluster(*choice, options, secrets)
-                                     : load_plan(*choice, &secrets);
+    auto plan = load_served_plan(*choice, options, secrets);
     if (plan && options.security) plan = with_security_defaults(std::move(*plan));
     if (!plan) return print_error_lines(plan.error().code, plan.error().why);
     plan->real_clients = options.traffic ? RealClientsRole::kBeside : RealClientsRole::kInstead;
@@ -245,6 +240,16 @@ ExitCode run_serve(const ServeOptions& options, const CommonOptions& common) {
 }
 
 }  // namespace
+
+sim::Result<Plan, LoadError> load_served_plan(PlanChoice choice, const ServeOptions& options,
+                                              Secrets& secrets) {
+    if (choice.path != kSwarmPath) {
+        choice.settings.emplace_back(options.traffic ? "real_clients=beside"
+                                                     : "real_clients=instead");
+    }
+    return choice.path.empty() ? load_quiet_cluster(choice, options, secrets)
+                               : load_plan(choice, &secrets);
+}
 
 Command add_serve(CLI::App& line, const CommonOptions& common) {
     CLI::App* parser =

@@ -6,6 +6,7 @@
 #include <variant>
 
 #include "scenarios/cli/saved_session.h"
+#include "scenarios/cli/served_session.h"
 #include "scenarios/format/plan_file.h"
 #include "scenarios/format/read_scenario.h"
 #include "scenarios/format/varied_values.h"
@@ -137,6 +138,41 @@ sim::Result<PlanSource, LoadError> plan_source(const HuntChoice& choice) {
                                                  seed);
                           },
                       .file = file_of};
+}
+
+sim::Result<PlanSource, LoadError> application_source(const HuntChoice& choice) {
+    const std::string path = choice.paths.empty() ? "" : choice.paths.front();
+    if (choice.paths.size() > 1 || path == kSwarmPath) {
+        return sim::Failure(
+            LoadError{ExitCode::kUsage, "with COMMAND, a hunt takes one scenario or plan, or none"});
+    }
+    const auto load = [path, choice](std::uint64_t seed) {
+        Secrets unused;
+        return load_served_plan({.path = path,
+                                 .seed = seed,
+                                 .settings = choice.settings,
+                                 .bug = choice.bug,
+                                 .broker_config = choice.broker_config},
+                                {}, unused);
+    };
+    const auto first = load(1);
+    if (!first) return sim::Failure(first.error());
+    const auto plan_for = [load, first = *first](std::uint64_t seed) {
+        Plan plan = load(seed).value_or(first);  // The file may be gone.
+        plan.seed = seed;
+        plan.expect.clear();
+        plan.expected_caveats.clear();
+        if (plan.app) return plan;
+        // As in `assize serve`, the application takes the place of the clients.
+        plan.producers.clear();
+        plan.consumers.clear();
+        plan.pipelines.clear();
+        plan.app = AppPlan{.until = AppUntil::kExit};
+        return plan;
+    };
+    return PlanSource{.plan = plan_for,
+                      .reproduce = {},
+                      .file = [path](std::uint64_t) { return path; }};
 }
 
 }  // namespace assize::scenarios

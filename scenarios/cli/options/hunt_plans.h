@@ -24,4 +24,8 @@ struct HuntChoice {
 /// Reads the files. The seed of a run determines the file, too.
 sim::Result<PlanSource, LoadError> plan_source(const HuntChoice& choice);
 
+/// Returns the plans for the sessions of an application; all have `app`. Without a path their
+/// cluster is the default of `assize serve`. Fails: kUsage unless there is at most one scenario.
+sim::Result<PlanSource, LoadError> application_source(const HuntChoice& choice);
+
 }  // namespace assize::scenarios

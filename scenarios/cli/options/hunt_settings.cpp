@@ -30,6 +30,10 @@ namespace {
 /// A hunt without --runs and --budget ends after this time.
 constexpr std::int64_t kDefaultBudgetSeconds = 300;
 
+/// Sessions mostly wait. Their default number is limited by the memory of applications.
+constexpr std::int64_t kSessionsOfCore = 5;
+constexpr std::int64_t kSessionsUsual = 20;
+
 LoadError invalid_option(std::string why) {
     return {ExitCode::kUsage, std::move(why)};
 }
@@ -106,25 +110,34 @@ std::string command_without_limits(const HuntSettings& settings, std::uint64_t s
                             .settings = settings.settings});
     if (settings.broker_config) command += " --broker-config " + for_shell(*settings.broker_config);
     if (!settings.bug.empty()) command += " --bug " + settings.bug;
-    return command + policy_options(settings.caveats, settings.strict);
+    if (!settings.speed.empty()) command += " --speed " + for_shell(settings.speed);
+    // The lengths of the faults of an application depend on it.
+    if (!settings.command.empty() && !settings.budget.empty())
+        command += " --budget " + for_shell(settings.budget);
+    return command + policy_options(settings.caveats, settings.strict) +
+           application_words(settings);
 }
 
 /// Removes the plans that other kinds of hunts have kept: with --strict, --deny or a planted bug
-/// that this one does not have. Prints the errors of stale plans.
+/// that this one does not have, or of another application. Prints the errors of stale plans.
 void select_from_corpus(const HuntSettings& settings, HuntOptions& options) {
     std::set<std::optional<model::PlantedBug>> bugs{std::nullopt};
     for (std::uint64_t seed = 0; seed <= settings.paths.size(); ++seed) {
         bugs.insert(options.source.plan(seed).cluster.bug);
     }
+    for (const CorpusEntry& corpus_entry : options.corpus) {
+        if (!corpus_entry.error.empty()) print_error_lines(ExitCode::kBadInput, corpus_entry.error);
+    }
+    const Plan own = options.source.plan(0);
     std::erase_if(options.corpus, [&](const CorpusEntry& corpus_entry) {
+        const Plan& kept = corpus_entry.plan;
+        const bool is_of_same = kept.app && kept.scenario == own.scenario && kept.title == own.title;
+        if (settings.command.empty() ? kept.app.has_value() : !is_of_same) return true;
         if (!bugs.contains(corpus_entry.plan.cluster.bug)) return true;
         const std::string& caveat = corpus_entry.failure.caveat;
         if (caveat.empty()) return corpus_entry.judged() == Judged::kAll && !settings.strict;
         return options.of_run.caveats.choice_for(caveat) == checkers::CaveatChoice::kAllowed;
     });
-    for (const CorpusEntry& corpus_entry : options.corpus) {
-        if (!corpus_entry.error.empty()) print_error_lines(ExitCode::kBadInput, corpus_entry.error);
-    }
 }
 
 /// Reads the library's plans of failures that are known, but not understood.
@@ -145,6 +158,7 @@ std::optional<LoadError> take_open_plans(const HuntChoice& choice, HuntOptions& 
 std::optional<LoadError> take_limits(const HuntSettings& settings, HuntOptions& options) {
     HuntLimits& limits = options.limits;
     std::int64_t workers = number_of_cores();
+    if (!settings.command.empty()) workers = std::min(workers * kSessionsOfCore, kSessionsUsual);
     if (auto wrong = take_number("--runs", settings.runs, 0, limits.runs)) return wrong;
     if (auto wrong = take_number("--max-fail", settings.max_fail, 1, limits.kinds)) return wrong;
     if (auto wrong = take_number("-j", settings.workers, 1, workers)) return wrong;
@@ -155,6 +169,12 @@ std::optional<LoadError> take_limits(const HuntSettings& settings, HuntOptions& 
     if (auto wrong = take_budget(settings, limits)) return wrong;
     if (auto wrong = take_shard(settings.shard, options.shard)) return wrong;
     return take_seed(settings.seed, options.seed);
+}
+
+std::string application_words(const HuntSettings& settings) {
+    std::string words = settings.command.empty() ? "" : " --";
+    for (const std::string& each : settings.command) words += " " + for_shell(each);
+    return words;
 }
 
 std::filesystem::path HuntSettings::folder(const Shard& part) const {
@@ -177,7 +197,7 @@ void add_hunt_settings(CLI::App& parser, HuntSettings& settings) {
     add("--max-fail", settings.max_fail, "End after so many new kinds of failures", "N");
     add("--seed", settings.seed, "The first seed, or 'commit': of the git revision; default: new",
         "N");
-    add("-j,--jobs", settings.workers, "Processes; default: all cores", "N");
+    add("-j,--jobs", settings.workers, "Processes; default: all cores, or 5 sessions for each", "N");
     add("--shard", settings.shard, "A part of the seeds, such as 2/4; default: of the environment",
         "I/N");
     add("--out", settings.out, "The folder for the results; default: out/hunt", "DIR");
@@ -186,6 +206,7 @@ void add_hunt_settings(CLI::App& parser, HuntSettings& settings) {
     add("--new-to", settings.new_to, "Keep new failures there instead", "DIR");
     add("--junit", settings.junit, "Write a JUnit file", "FILE");
     add("--bug,--variant", settings.bug, "Plant a historical bug: assize list variants", "NAME");
+    add("--speed", settings.speed, "With COMMAND: virtual seconds in a real one; default: 1", "N");
     add_set(parser, settings.settings);
     add_broker_config(parser, settings.broker_config);
     parser.add_flag("--no-shrink", settings.no_shrink, "Keep plans as they were found");
@@ -207,7 +228,7 @@ sim::Result<HuntOptions, LoadError> hunt_options(const HuntSettings& settings) {
         if (!bug) return sim::Failure(invalid_option(bug.error()));
         choice.bug = *bug;
     }
-    auto source = plan_source(choice);
+    auto source = settings.command.empty() ? plan_source(choice) : application_source(choice);
     if (!source) return sim::Failure(std::move(source.error()));
     options.source = std::move(*source);
     options.command = command_without_limits(settings, options.seed);

@@ -26,6 +26,8 @@ struct HuntSettings {
     std::string new_to;
     std::string junit;
     std::string bug;
+    std::string speed;
+    std::vector<std::string> command;  // The application; empty: simulated clients.
     std::vector<std::string> settings;
     std::optional<std::string> broker_config;
     checkers::CaveatPolicy caveats;
@@ -39,6 +41,9 @@ struct HuntSettings {
 
 /// Adds the options to the command. Requires: `settings` outlives the parser.
 void add_hunt_settings(CLI::App& parser, HuntSettings& settings);
+
+/// Returns " -- COMMAND ARG..." for a shell, or nothing if there is no command.
+std::string application_words(const HuntSettings& settings);
 
 /// Sets `seed`, `shard`, `limits` and `workers`. Returns an error for an invalid option.
 std::optional<LoadError> take_limits(const HuntSettings& settings, HuntOptions& options);

@@ -101,6 +101,7 @@ private:
             for (const std::string& each : kind.fault_lines) put("<dd><code>{}</code></dd>", each);
             put("</dl>");
             write_command(kind.reproduce);
+            if (!kind.replay.empty()) write_command(kind.replay);
             put("</article>\n");
         }
         put("</section>\n");

@@ -33,6 +33,11 @@ public:
         }
         write("", kind.failure.summary);
         write(hunt_words::lines_of(kind));
+        if (!kind.run_folder.empty()) {
+            for (const std::string& each : kind.fault_lines) write_command("fault", each);
+            write_command("run", kind.run_folder + "/report.html");
+        }
+        if (!kind.replay.empty()) write_command("replay", kind.replay);
         write_command("reproduce", kind.reproduce);
         wrapper_.blank();
     }
@@ -41,7 +46,7 @@ public:
         write({hunt_words::runs_line(result_)});
         for (const auto& [reason, open] : result_.open) {
             write("open",
-                  fmt::format("{} {}, first with seed {}", hunt_words::many(open.runs, "run"),
+                  fmt::format("{} {}, first with seed {}", hunt_words::many(open.runs, result_.sessions ? "session" : "run"),
                               reason, seed_text(open.seed)));
         }
         write(hunt_words::loss_lines(result_));
@@ -108,6 +113,10 @@ std::string hunt_report(const HuntResult& result, const std::string& page, repor
 std::string hunt_progress(const HuntResult& result) {
     using hunt_words::many;
     const std::int64_t ms = std::max<std::int64_t>(result.wall_ns / 1'000'000, 1);
+    if (result.sessions) {
+        return fmt::format("{}, {} to shrink, {} of failure", many(result.runs, "session"),
+                           result.repeated, many(std::ssize(result.kinds), "kind"));
+    }
     const std::string features =
         result.growth.empty() ? "" : ", " + many(result.growth.back().features, "feature");
     return fmt::format("{}, {}/s, {} of failure{}", many(result.runs, "run"),

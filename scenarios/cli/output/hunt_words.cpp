@@ -68,7 +68,8 @@ std::string_view label_of(const FailureKind& kind) {
 std::string title_of(const FailureKind& kind) {
     const std::string& property = kind.failure.property;
     const bool is_in_label = property == kCrashProperty || property == kDeterminismProperty;
-    return fmt::format("{}   {}{}", is_in_label ? "" : "  " + property, many(kind.runs, "run"),
+    return fmt::format("{}   {}{}", is_in_label ? "" : "  " + property,
+                       many(kind.runs, kind.run_folder.empty() ? "run" : "session"),
                        kind.was_known ? "; known from the corpus" : "");
 }
 
@@ -89,6 +90,10 @@ std::vector<Line> lines_of(const FailureKind& kind) {
     lines.push_back({"also", fmt::format("{}", fmt::join(kind.also, ", "))});
     lines.push_back({"seeds", seeds_of(kind)});
     lines.push_back({"plan", plan_of_kind(kind)});
+    if (kind.tries > 0) {
+        lines.push_back(
+            {"", fmt::format("fails in {} of {}", kind.failed_tries, many(kind.tries, "session"))});
+    }
     return lines;
 }
 
@@ -99,6 +104,12 @@ Line runs_line(const HuntResult& result) {
                                  : result.runs_with_loss == 0
                                      ? "no failure"
                                      : "losses, but none that fails the hunt (see --strict)";
+    if (result.sessions) {
+        const std::string more =
+            result.repeated > 0 ? fmt::format(", and {} to shrink", result.repeated) : "";
+        return {"sessions", fmt::format("{} in {} s{}; {}", reports::grouped(result.runs),
+                                        ms / 1000, more, failures)};
+    }
     return {"runs", fmt::format("{}, {} a second; {}", many(result.runs, "seed"),
                                 reports::grouped(result.runs * 1000 / ms), failures)};
 }
@@ -134,7 +145,7 @@ std::vector<Line> loss_lines(const HuntResult& result) {
 
 std::vector<Line> coverage_lines(const HuntResult& result) {
     std::vector<Line> lines;
-    if (result.runs > 0) {
+    if (result.runs > 0 && !result.sessions) {
         const std::int64_t unscoped = result.runs_with_unscoped_caveat;
         const double share = static_cast<double>(unscoped) / static_cast<double>(result.runs);
         lines.push_back(
@@ -149,6 +160,16 @@ std::vector<Line> coverage_lines(const HuntResult& result) {
         }
         lines.push_back({"corpus", fmt::format("{}: {}", many(result.replayed, "plan"),
                                                fmt::join(corpus_statuses, ", "))});
+    }
+    if (result.sessions) {
+        std::vector<std::string> fired;
+        for (const auto& [kind, times] : result.sessions->fired) {
+            fired.push_back(fmt::format("{} ({})", kind, times));
+        }
+        lines.push_back({"fired", fmt::format("{}", fmt::join(fired, ", "))});
+        for (const auto& each : result.sessions->unchecked) lines.push_back({"unchecked", each});
+        for (const auto& each : result.sessions->notes) lines.push_back({"note", each});
+        return lines;
     }
     if (!result.probes.empty()) {
         lines.push_back(
@@ -173,6 +194,7 @@ std::vector<const checkers::CaveatInfo*> caveats_met(const HuntResult& result) {
 }
 
 std::vector<Probe> missing_probes(const HuntResult& result) {
+    if (result.sessions) return {};
     std::vector<Probe> missing = all_probes();
     std::erase_if(
         missing, [&](const Probe& each) { return result.probes.contains(std::string(each.name)); });

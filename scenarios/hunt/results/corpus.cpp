@@ -68,7 +68,7 @@ std::string place_in_corpus(const Failure& failure) {
 
 bool CorpusEntry::is_open() const {
     if (is_marked_fixed) return false;
-    if (!error.empty() || !can_be_expected(failure) || !failure.caveat.empty()) return true;
+    if (!error.empty() || plan.app || !can_be_expected(failure) || !failure.caveat.empty()) return true;
     const auto expected = plan.expect.find(failure.property);
     return expected != plan.expect.end() && expected->second == checkers::Status::kViolated;
 }
@@ -108,7 +108,7 @@ sim::Result<std::string, std::string> keep(const std::string& folder, const Plan
     if (!failure.caveat.empty()) {
         std::erase(open.expected_caveats, failure.caveat);
         open.expected_caveats.push_back(failure.caveat);
-    } else if (can_be_expected(failure)) {
+    } else if (can_be_expected(failure) && !plan.app) {
         open.expect[failure.property] = checkers::Status::kViolated;
     }
     if (auto written = write_whole_file(path, commented_plan(open, failure, note)); !written) {

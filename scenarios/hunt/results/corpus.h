@@ -15,7 +15,7 @@ namespace assize::scenarios {
 // The corpus: a folder with one plan file for each kind of failure that hunts have found:
 // `<folder>/<property>/<signature>.toml`. While the failure is open, the plan expects the property
 // to be violated, or the caveat of the failure, so that `assize run` of the file ends with exit
-// code 0.
+// code 0. The plan of an application expects nothing: it fails until the application is mended.
 
 /// A plan file of the corpus.
 struct CorpusEntry {

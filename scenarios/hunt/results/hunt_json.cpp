@@ -37,6 +37,21 @@ static void members(JsonMembers& json, FailureKind& kind) {
     json.required("shrink_runs", kind.shrink_runs);
     json.optional("first_run", kind.first_run);
     json.optional("fault_lines", kind.fault_lines);
+    if (!json.is_reading() && kind.run_folder.empty()) return;
+    json.optional("run", kind.run_folder);
+    json.optional("replay", kind.replay);
+    json.optional("tries", kind.tries);
+    json.optional("failed_tries", kind.failed_tries);
+}
+
+static void members(JsonMembers& json, SessionCounts& sessions) {
+    json.required("fired", sessions.fired);
+    for (const auto& [name, set] :
+         {std::pair("unchecked", &sessions.unchecked), {"notes", &sessions.notes}}) {
+        std::vector<std::string> list(set->begin(), set->end());
+        json.required(name, list);
+        set->insert(list.begin(), list.end());
+    }
 }
 
 static void members(JsonMembers& json, OpenRuns& open) {
@@ -92,6 +107,7 @@ static void members(JsonMembers& json, HuntResult& result) {
     json.required("errors", result.errors);
     json.required("interrupted", result.interrupted);
     json.required("parts", result.parts);
+    json.if_any("sessions", result.sessions);
 }
 
 std::string to_hunt_json(HuntResult result, const std::string& git) {

@@ -82,6 +82,12 @@ void merge(HuntResult& into, const HuntResult& part) {
         return each.growth.empty() ? 0 : each.growth.back().features;
     };
     if (features(part) > features(into)) into.growth = part.growth;
+    if (part.sessions) {
+        SessionCounts& sessions = into.sessions ? *into.sessions : into.sessions.emplace();
+        add_counts(sessions.fired, part.sessions->fired);
+        sessions.unchecked.insert(part.sessions->unchecked.begin(), part.sessions->unchecked.end());
+        sessions.notes.insert(part.sessions->notes.begin(), part.sessions->notes.end());
+    }
     into.trace_hash ^= part.trace_hash;
     into.events += part.events;
     into.virtual_time += part.virtual_time;

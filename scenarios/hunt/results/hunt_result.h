@@ -2,6 +2,8 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -28,6 +30,11 @@ struct FailureKind {
     std::string open_plan = {};             // The plan of the library with the same signature.
     std::int64_t first_run = 0;             // The number of fresh runs when it was found.
     std::vector<std::string> fault_lines = {};  // Of a plan that was shrunk, or is of the corpus.
+    // Only in a hunt of an application.
+    std::string run_folder = {};  // Of a session of the plan that failed.
+    std::string replay = {};      // The command that repeats that session exactly.
+    std::int64_t tries = 0;       // Sessions of the shrunk plan ...
+    std::int64_t failed_tries = 0;  // ... and those among them with this failure.
 };
 inline constexpr std::size_t kSeedsOfKind = 10;
 
@@ -54,12 +61,19 @@ struct GrowthPoint {
     std::int64_t features = 0;  // Different ones so far: see trace_features.h.
 };
 
+/// The part of a result that only a hunt of an application has. Its runs are sessions.
+struct SessionCounts {
+    std::map<std::string, std::int64_t> fired = {};  // Faults that hit something, by kind.
+    std::set<std::string> unchecked = {};            // Sentences.
+    std::set<std::string> notes = {};
+};
+
 /// The result of a hunt, or of its part so far.
 struct HuntResult {
     std::uint64_t seed = 0;     // Of the first run.
     std::int64_t runs = 0;      // With fresh seeds.
     std::int64_t replayed = 0;  // Plans of the corpus.
-    std::int64_t repeated = 0;  // Runs that were run again to compare their traces.
+    std::int64_t repeated = 0;  // Runs that were run again to compare traces, or sessions to shrink.
     std::map<std::string, std::int64_t> endings = {};  // Number of runs: "held", "violated" ...
     std::map<std::string, std::int64_t> corpus = {};   // Number of its plans: "still fails" ...
     std::map<std::string, std::int64_t> probes = {};   // Number of runs that reached each.
@@ -82,6 +96,7 @@ struct HuntResult {
     std::vector<std::string> errors = {};  // Files that could not be written.
     bool interrupted = false;
     std::vector<HuntPart> parts = {};  // One, unless results were merged.
+    std::optional<SessionCounts> sessions = std::nullopt;
 };
 
 /// Returns the kind with the signature of the failure; null if there is none.

@@ -53,6 +53,7 @@ std::string body_of(const FailureKind& kind) {
     line("runs", std::to_string(kind.runs));
     line("plan", kind.plan_file);
     line("reproduce", kind.reproduce);
+    line("replay", kind.replay);
     return text;
 }
 

@@ -1,0 +1,14 @@
+assize_sources(
+  scenarios
+  HEADERS
+  aimed_faults.h
+  app_hunt.h
+  session_outcome.h
+  session_pool.h
+  shrink_by_sessions.h
+  SOURCES
+  aimed_faults.cpp
+  app_hunt.cpp
+  session_outcome.cpp
+  session_pool.cpp
+  shrink_by_sessions.cpp)

@@ -1,0 +1,106 @@
+#include "scenarios/app_hunt/session_outcome.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <csignal>
+
+#include "reports/terminal/headline.h"
+#include "scenarios/app_hunt/aimed_faults.h"
+#include "scenarios/hunt/results/hunt_result.h"
+#include "sim/running_hash.h"
+
+namespace assize::scenarios {
+
+namespace {
+
+bool is_about_application(const std::string& property) {
+    return property.starts_with("app.");
+}
+
+std::string signature_in(const Plan& plan, const std::string& property) {
+    sim::RunningHash hash;
+    hash.add(std::string_view(plan.scenario));
+    hash.add(std::string_view(plan.title));
+    return fmt::format("{}-{:08x}", property, hash.value() >> 32U);
+}
+
+Outcome outcome_without_verdict(const HuntedSession& session) {
+    using enum Outcome::Ending;
+    if (!session.exit_status) return {kOverLimit, "the session did not end"};
+    const int status = *session.exit_status;
+    const std::string why = fmt::format("assize serve ended with exit code {}", status);
+    const std::set<int> crashes{5, 70, 128 + SIGABRT, 128 + SIGSEGV};
+    if (!crashes.contains(status)) return {kNoVerdict, why};
+    return {.ending = kCrashed,
+            .failures = {{.property = kCrashProperty,
+                          .signature = signature_in(session.plan, kCrashProperty),
+                          .summary = why + ": see output.txt"}}};
+}
+
+}  // namespace
+
+Outcome outcome_of(const HuntedSession& session, const AttemptLimits& limits) {
+    using enum Outcome::Ending;
+    if (!session.summary) return outcome_without_verdict(session);
+    const checkers::Verdict& verdict = session.summary->verdict;
+    Outcome outcome{.ending = kUndecided, .trace_hash = session.summary->trace_hash};
+    outcome.stats.events = static_cast<std::uint64_t>(session.summary->stats.events);
+    outcome.stats.virtual_time = sim::Duration::nanoseconds(session.summary->stats.virtual_ns);
+    for (const auto* each : verdict.caveats()) outcome.caveats.emplace_back(each->id);
+    outcome.failures = failures_of(verdict, limits, [&](const checkers::PropertyVerdict& each) {
+        return signature_in(session.plan, each.name);
+    });
+    std::erase_if(outcome.failures, [&](const Failure& each) {
+        if (is_about_application(each.property) && !outcome.caveats.empty()) {
+            outcome.why = "a known cause in Kafka broke a promise: " + outcome.caveats.front();
+            return true;
+        }
+        if (each.property != "app.progress" || !may_stop_application(session.plan)) return false;
+        outcome.why = "no progress after an error at which an application may give up";
+        return true;
+    });
+    const reports::Headline headline = reports::headline_of(verdict);
+    for (Failure& each : outcome.failures) {
+        if (!headline.about || headline.about->name != each.property || headline.detail.empty())
+            continue;
+        each.summary = fmt::format("{}: {}", headline.sentence, headline.detail);
+    }
+    if (!outcome.failures.empty()) {
+        outcome.ending = kViolated;
+    } else if (outcome.why.empty() && verdict.result == checkers::Result::kUndecided) {
+        outcome.why = why_undecided(verdict);
+    } else if (outcome.why.empty() && session.exit_status != 0 && outcome.caveats.empty()) {
+        outcome.why = fmt::format("exit code {} of the session", session.exit_status.value_or(-1));
+    } else if (outcome.why.empty()) {
+        outcome.ending = kHeld;
+    }
+    return outcome;
+}
+
+std::vector<std::string> fired_in(const HuntedSession& session) {
+    std::vector<std::string> kinds;
+    if (!session.summary) return kinds;
+    for (std::size_t i = 0; i < session.plan.faults.size(); ++i) {
+        const FaultAction& action = session.plan.faults[i].action;
+        // These are the words of FaultDriver::idle() and FaultDriver::errors().
+        const std::string fault = fmt::format("fault {} ({})", i + 1, name_of(action));
+        const bool is_idle = std::ranges::any_of(session.summary->notes, [&](const auto& note) {
+            return note.starts_with(fault + ", ") || note.find(fault + " never") != note.npos;
+        });
+        if (!is_idle) kinds.push_back(kind_in_words(action));
+    }
+    return kinds;
+}
+
+std::set<std::string> unchecked_in(const HuntedSession& session) {
+    std::set<std::string> sentences;
+    for (const checkers::PropertyVerdict& each : session.summary->verdict.properties) {
+        if (!is_about_application(each.name) || each.status != checkers::Status::kUndecided)
+            continue;
+        sentences.insert(each.name + ": " + (each.summary.empty() ? each.reason : each.summary));
+    }
+    return sentences;
+}
+
+}  // namespace assize::scenarios

@@ -1,0 +1,66 @@
+#include "scenarios/app_hunt/shrink_by_sessions.h"
+
+#include <gtest/gtest.h>
+
+#include <algorithm>
+
+#include "tests/scenarios/run/plans.h"
+
+namespace assize::scenarios {
+namespace {
+
+bool has_fault_for(const Plan& plan, std::string_view name, int seconds) {
+    return std::ranges::any_of(plan.faults, [&](const FaultPlan& each) {
+        return name_of(each.action) == name && each.lasts >= sim::Duration::seconds(seconds);
+    });
+}
+
+/// Shrinks three faults of 48 s. `fails` gets the number of the session among those of its plan.
+TriedPlan shrunk_with(const std::function<bool(const Plan&, int)>& fails, int sessions = 1'000) {
+    Plan plan = small_plan();
+    for (const FaultAction& each :
+         std::vector<FaultAction>{fault::Crash{"app"}, fault::Pause{"app"}, fault::ShutDown{"app"}}) {
+        plan.faults.push_back(fault_at(sim::Duration::zero(), each, sim::Duration::seconds(48)));
+    }
+    const auto run = [&](std::vector<TriedPlan>& plans, int tries) {
+        for (TriedPlan& each : plans) {
+            for (int i = 0; i < tries && sessions > 0; ++i, --sessions) {
+                ++each.sessions;
+                each.failed += fails(each.plan, i);
+            }
+        }
+    };
+    return shrink_by_sessions(
+        {plan}, {.run = run, .has_time = [&](const TriedPlan&, int) { return sessions > 0; }});
+}
+
+TEST(ShrinkBySessions, KeepsTheFaultsAndTheLengthThatAFailureNeeds) {
+    const TriedPlan best = shrunk_with([](const Plan& plan, int) {
+        return has_fault_for(plan, "pause", 10) && has_fault_for(plan, "crash", 0);
+    });
+    ASSERT_EQ(best.plan.faults.size(), 2U);
+    EXPECT_TRUE(has_fault_for(best.plan, "pause", 12) && !has_fault_for(best.plan, "pause", 13));
+    EXPECT_EQ(best.failed, 10);
+}
+
+TEST(ShrinkBySessions, CountsHowOftenAFailureByChanceHappens) {
+    const TriedPlan best = shrunk_with(
+        [](const Plan& plan, int nth) { return has_fault_for(plan, "pause", 0) && nth % 2 == 1; });
+    EXPECT_EQ(best.plan.faults.size(), 1U);
+    EXPECT_EQ(best.sessions, 10);
+    EXPECT_EQ(best.failed, 5);
+}
+
+TEST(ShrinkBySessions, RemovesAllFaultsOfAnApplicationThatAlwaysFails) {
+    EXPECT_TRUE(shrunk_with([](const Plan&, int) { return true; }).plan.faults.empty());
+}
+
+TEST(ShrinkBySessions, ReturnsTheLatestStepWhenTheTimeIsOver) {
+    const TriedPlan best =
+        shrunk_with([](const Plan& plan, int) { return has_fault_for(plan, "pause", 0); }, 6);
+    EXPECT_EQ(best.plan.faults.size(), 1U);
+    EXPECT_EQ(best.sessions, 2);
+}
+
+}  // namespace
+}  // namespace assize::scenarios

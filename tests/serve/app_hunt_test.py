@@ -1,0 +1,107 @@
+#!/usr/bin/env python3
+"""`assize hunt -- COMMAND`, with a program that sends again when it is in doubt or restarted."""
+
+import json
+import shlex
+import signal
+import subprocess
+import sys
+import time
+import unittest
+import xml.etree.ElementTree as xml
+from pathlib import Path
+
+from serving import HERE, PROGRAM, ServeTest, assize
+
+SENDER = [sys.executable, "-BS", "-c", f"""
+import os, sys
+sys.path.append({str(HERE)!r})
+from own_client import batch, write_to_leader
+ports = [int(each.split(":")[1]) for each in os.environ["KAFKA_BOOTSTRAP_SERVERS"].split(",")]
+for value in sys.argv[1:]:
+    write_to_leader(ports, batch(value.encode()))
+    with open(os.environ["ASSIZE_REPORT"], "a") as report:
+        report.write(f"accepted {{value}}\\n")
+"""]
+APP = """
+[app]
+timeout = "1h"
+identity = {{ orders = "value" }}
+[[app.delivery]]
+to = "orders"
+guarantee = "{}"
+"""
+
+
+class AppHuntTest(ServeTest):
+    def arguments(self, guarantee: str, *more) -> list:
+        return ["hunt", self.scenario(APP.format(guarantee)), "--seed", "1", "--speed", "20",
+                "-j", "4", "--out", self.folder / "out", *more]
+
+    def hunt(self, exit_code: int, guarantee: str, *more):
+        done = assize(*self.arguments(guarantee, *more))
+        self.assertEqual(done.returncode, exit_code, done.stdout + done.stderr)
+        return done, json.loads((self.folder / "out/hunt.json").read_text())
+
+    def test_a_failure_is_shrunk_counted_and_kept_with_its_commands(self):
+        junit = self.folder / "junit.xml"
+        done, result = self.hunt(1, "exactly-once", "--runs", "12", "--max-fail", "1",
+                                 "--junit", junit, "--", *SENDER, *"abcdef")
+        (kind,) = result["kinds"]
+        self.assertEqual((kind["property"], kind["faults"]), ("app.at-most-once", 1))
+        self.assertRegex(done.stdout, r"DUPLICATED \d of 6 (?s:.*)fails in \d+ of 10 sessions")
+        self.assertEqual(len(xml.parse(junit).findall(".//failure")), 1)
+        run = Path(kind["run"])
+        self.assertEqual(list((self.folder / "out").glob("sessions-*/*")), [run.parent])
+        self.assertTrue((run / "output.txt").exists() and (run / "report.html").exists())
+        again = json.loads(assize(*shlex.split(kind["replay"])[1:], "--json").stdout)
+        self.assertEqual(again["trace_hash"], kind["trace_hash"])
+        self.assertEqual(shlex.split(kind["reproduce"])[:3], ["assize", "serve", kind["plan"]])
+
+        _, result = self.hunt(1, "exactly-once", "--runs", "0", "--", *SENDER, *"abcdef")
+        self.assertEqual(result["corpus"], {"still fails": 1})
+
+    def test_a_hunt_that_holds_says_what_it_tried_and_keeps_no_session(self):
+        done, result = self.hunt(0, "at-least-once", "--runs", "4", "--", *SENDER, *"abcdef")
+        self.assertEqual(result["endings"], {"held": 4})
+        self.assertRegex(done.stdout, r"fired .*of a copy \(\d\)")
+        self.assertIn("unchecked  faults of more than 48 s", done.stdout)
+        self.assertEqual(list((self.folder / "out").glob("sessions-*")), [])
+
+    def test_a_failure_without_faults_is_the_finding(self):
+        _, result = self.hunt(1, "exactly-once", "--no-shrink", "--", *SENDER, *"aa")
+        self.assertEqual((result["runs"], result["kinds"][0]["faults"]), (1, 0))
+
+    def test_a_command_that_does_nothing_ends_the_hunt_with_its_output(self):
+        for code, command, words in ((127, ["no-such-program"], "no-such-program"),
+                                     (4, ["echo", "usage"], "usage"),
+                                     (7, ["sh", "-c", "echo broken >&2; exit 7"], "broken")):
+            done, _ = self.hunt(code, "exactly-once", "--", *command)
+            self.assertRegex(done.stderr, f"{words}(?s:.*)no hunt: COMMAND sent no request")
+
+    def test_an_option_that_cannot_work_is_refused(self):
+        for words, arguments in (("--all-probes", ["--all-probes", "--", "true"]),
+                                 ("--speed", ["--speed", "2"]),
+                                 ("one scenario", ["quiet", "canary", "--", "true"])):
+            done = assize("hunt", *arguments)
+            self.assertEqual(done.returncode, 64)
+            self.assertIn(words, done.stderr)
+
+    def test_no_process_outlives_a_hunt_that_is_interrupted_or_killed(self):
+        for number, code in (signal.SIGINT, 130), (signal.SIGKILL, -signal.SIGKILL):
+            pid = self.folder / f"pid{number}"
+            script = f"trap '' TERM; echo $$ > {pid}.part; mv {pid}.part {pid}; exec sleep 1h"
+            arguments = self.arguments("exactly-once", "--", "sh", "-c", script)
+            with subprocess.Popen([PROGRAM, *arguments], stdout=subprocess.DEVNULL,
+                                  stderr=subprocess.DEVNULL) as hunt:
+                while not pid.exists():
+                    self.assertIsNone(hunt.poll())
+                    time.sleep(0.02)
+                hunt.send_signal(number)
+                self.assertEqual(hunt.wait(), code)
+            while Path("/proc", pid.read_text().strip()).exists():
+                time.sleep(0.02)
+
+
+if __name__ == "__main__":
+    unittest.main()

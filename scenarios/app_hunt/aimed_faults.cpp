@@ -149,7 +149,8 @@ std::vector<AimedMoment> moments_for(AimedFamily family, const checkers::Clients
         const std::string name(api.name);
         if (!seen.requests.contains(name)) continue;
         // The last Fetch requests of a session find no records.
-        const std::int64_t times = (seen.steps.contains(name) ? seen.steps : seen.requests).at(name);
+        const std::int64_t times =
+            (seen.steps.contains(name) ? seen.steps : seen.requests).at(name);
         moments.push_back({&api, {.request = name}, times});
         // A fault of messages has to begin before the broker answers.
         if (family == AimedFamily::kMessage) continue;
@@ -168,7 +169,8 @@ bool is_possible(AimedFamily family, const AimedKind& kind, const AimedApi& api,
     if (family == AimedFamily::kBroker) return !brokers_for(api, seen).empty();
     if (kind.fate == fault::Message::Fate::kError) return !errors_for(kind, api).empty();
     // A late request can end or join the next transaction, unless the client follows KIP-890.
-    const bool is_late = kind.act == AimedAct::kRequests && kind.fate == fault::Message::Fate::kHold;
+    const bool is_late =
+        kind.act == AimedAct::kRequests && kind.fate == fault::Message::Fate::kHold;
     return !is_late || seen.transactions.empty();
 }
 

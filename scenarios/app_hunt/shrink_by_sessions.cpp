@@ -13,8 +13,9 @@ namespace {
 /// The shortest first, since their sessions are the quickest.
 std::vector<TriedPlan> with_single_faults(const Plan& plan) {
     std::vector<FaultPlan> faults = plan.faults;
-    sim::stable_sort(faults, std::less(),
-                     [&](const FaultPlan& each) { return each.lasts.value_or(plan.phases.faults); });
+    sim::stable_sort(faults, std::less(), [&](const FaultPlan& each) {
+        return each.lasts.value_or(plan.phases.faults);
+    });
     std::vector<TriedPlan> plans(faults.size(), {plan});
     for (std::size_t i = 0; i < faults.size(); ++i) plans[i].plan.faults = {faults[i]};
     return plans;

@@ -14,7 +14,7 @@ namespace assize::scenarios {
 struct TriedPlan {
     Plan plan;
     std::int64_t sessions = 0;
-    std::int64_t failed = 0;                       // With the failure that is shrunk.
+    std::int64_t failed = 0;                      // With the failure that is shrunk.
     std::shared_ptr<HuntedSession> example = {};  // One of these.
 };
 

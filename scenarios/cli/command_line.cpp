@@ -81,7 +81,9 @@ ExitCode parse_and_run(int argc, const char* const* argv, const std::vector<AddC
 
     // The words after "serve ... --" or "hunt ... --" belong to another program.
     const char* const* const end = argv + argc;
-    const auto takes_command = [](std::string_view word) { return word == "serve" || word == "hunt"; };
+    const auto takes_command = [](std::string_view word) {
+        return word == "serve" || word == "hunt";
+    };
     const auto own_end =
         std::find(std::find_if(argv, end, takes_command), end, std::string_view("--"));
     common.client_command.assign(std::min(own_end + 1, end), end);

@@ -42,14 +42,14 @@ void print_head(const HuntSettings& settings, const HuntOptions& options,
                 const CommonOptions& common) {
     if (common.quiet) return;
     const bool has_command = !settings.command.empty();
-    fmt::print(
-        common.json ? stderr : stdout, "{}  hunt  {}  seed {}{}  {} {}{}\n\n", version_line(),
-        settings.paths.empty() ? (has_command ? "default cluster" : "default swarm")
-                               : fmt::format("{}", fmt::join(settings.paths, " ")),
-        seed_text(options.seed),
-        options.shard.count == 1 ? "" : "  shard " + to_string(options.shard), options.workers,
-        has_command ? "sessions at a time" : "workers",
-        options.ranks ? fmt::format(" on each of {} ranks", options.ranks->count()) : "");
+    fmt::print(common.json ? stderr : stdout, "{}  hunt  {}  seed {}{}  {} {}{}\n\n",
+               version_line(),
+               settings.paths.empty() ? (has_command ? "default cluster" : "default swarm")
+                                      : fmt::format("{}", fmt::join(settings.paths, " ")),
+               seed_text(options.seed),
+               options.shard.count == 1 ? "" : "  shard " + to_string(options.shard),
+               options.workers, has_command ? "sessions at a time" : "workers",
+               options.ranks ? fmt::format(" on each of {} ranks", options.ranks->count()) : "");
     std::fflush(stdout);
 }
 
@@ -61,9 +61,7 @@ void touch_shard_status_file() {
 ExitCode lead_hunt(const HuntSettings& settings, HuntOptions options, const CommonOptions& common) {
     touch_shard_status_file();
     const HuntFiles files(settings.folder(options.shard), settings.junit);
-    const auto write_so_far = [&](const HuntResult& result) {
-        files.write(result, kHuntNotEnded);
-    };
+    const auto write_so_far = [&](const HuntResult& result) { files.write(result, kHuntNotEnded); };
     write_so_far({.seed = options.seed, .parts = {{options.command, options.shard}}});
     print_head(settings, options, common);
 
@@ -97,8 +95,8 @@ AppHuntOptions application_options(const HuntSettings& settings, HuntOptions hun
     SessionPool::Options sessions{
         .serve = std::move(serve),
         .command = settings.command,
-        .folder =
-            settings.folder(hunt.shard) / fmt::format("sessions-{:x}", hunt.seed + hunt.shard.index),
+        .folder = settings.folder(hunt.shard) /
+                  fmt::format("sessions-{:x}", hunt.seed + hunt.shard.index),
         .size = hunt.workers};
     return {std::move(hunt), std::move(sessions), rest + application_words(settings)};
 }
@@ -144,7 +142,8 @@ ExitCode run_application_hunt(const HuntSettings& settings, const CommonOptions&
     }
     const NoHunt& refusal = result.error();
     files.write(nothing, refusal.why);
-    if (common.json) fmt::print("{}", to_hunt_json(nothing, std::string(build_info().git_revision)));
+    if (common.json)
+        fmt::print("{}", to_hunt_json(nothing, std::string(build_info().git_revision)));
     fmt::print(stderr, "{}", refusal.output);
     return print_error(static_cast<ExitCode>(refusal.exit_status), "no hunt: " + refusal.why);
 }

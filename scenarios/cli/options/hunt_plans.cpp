@@ -143,8 +143,8 @@ sim::Result<PlanSource, LoadError> plan_source(const HuntChoice& choice) {
 sim::Result<PlanSource, LoadError> application_source(const HuntChoice& choice) {
     const std::string path = choice.paths.empty() ? "" : choice.paths.front();
     if (choice.paths.size() > 1 || path == kSwarmPath) {
-        return sim::Failure(
-            LoadError{ExitCode::kUsage, "with COMMAND, a hunt takes one scenario or plan, or none"});
+        return sim::Failure(LoadError{ExitCode::kUsage,
+                                      "with COMMAND, a hunt takes one scenario or plan, or none"});
     }
     const auto load = [path, choice](std::uint64_t seed) {
         Secrets unused;
@@ -170,9 +170,8 @@ sim::Result<PlanSource, LoadError> application_source(const HuntChoice& choice) 
         plan.app = AppPlan{.until = AppUntil::kExit};
         return plan;
     };
-    return PlanSource{.plan = plan_for,
-                      .reproduce = {},
-                      .file = [path](std::uint64_t) { return path; }};
+    return PlanSource{
+        .plan = plan_for, .reproduce = {}, .file = [path](std::uint64_t) { return path; }};
 }
 
 }  // namespace assize::scenarios

@@ -131,7 +131,8 @@ void select_from_corpus(const HuntSettings& settings, HuntOptions& options) {
     const Plan own = options.source.plan(0);
     std::erase_if(options.corpus, [&](const CorpusEntry& corpus_entry) {
         const Plan& kept = corpus_entry.plan;
-        const bool is_of_same = kept.app && kept.scenario == own.scenario && kept.title == own.title;
+        const bool is_of_same =
+            kept.app && kept.scenario == own.scenario && kept.title == own.title;
         if (settings.command.empty() ? kept.app.has_value() : !is_of_same) return true;
         if (!bugs.contains(corpus_entry.plan.cluster.bug)) return true;
         const std::string& caveat = corpus_entry.failure.caveat;
@@ -197,7 +198,8 @@ void add_hunt_settings(CLI::App& parser, HuntSettings& settings) {
     add("--max-fail", settings.max_fail, "End after so many new kinds of failures", "N");
     add("--seed", settings.seed, "The first seed, or 'commit': of the git revision; default: new",
         "N");
-    add("-j,--jobs", settings.workers, "Processes; default: all cores, or 5 sessions for each", "N");
+    add("-j,--jobs", settings.workers, "Processes; default: all cores, or 5 sessions for each",
+        "N");
     add("--shard", settings.shard, "A part of the seeds, such as 2/4; default: of the environment",
         "I/N");
     add("--out", settings.out, "The folder for the results; default: out/hunt", "DIR");

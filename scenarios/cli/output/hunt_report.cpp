@@ -46,7 +46,8 @@ public:
         write({hunt_words::runs_line(result_)});
         for (const auto& [reason, open] : result_.open) {
             write("open",
-                  fmt::format("{} {}, first with seed {}", hunt_words::many(open.runs, result_.sessions ? "session" : "run"),
+                  fmt::format("{} {}, first with seed {}",
+                              hunt_words::many(open.runs, result_.sessions ? "session" : "run"),
                               reason, seed_text(open.seed)));
         }
         write(hunt_words::loss_lines(result_));

@@ -68,7 +68,8 @@ std::string place_in_corpus(const Failure& failure) {
 
 bool CorpusEntry::is_open() const {
     if (is_marked_fixed) return false;
-    if (!error.empty() || plan.app || !can_be_expected(failure) || !failure.caveat.empty()) return true;
+    if (!error.empty() || plan.app || !can_be_expected(failure) || !failure.caveat.empty())
+        return true;
     const auto expected = plan.expect.find(failure.property);
     return expected != plan.expect.end() && expected->second == checkers::Status::kViolated;
 }

@@ -31,9 +31,9 @@ struct FailureKind {
     std::int64_t first_run = 0;             // The number of fresh runs when it was found.
     std::vector<std::string> fault_lines = {};  // Of a plan that was shrunk, or is of the corpus.
     // Only in a hunt of an application.
-    std::string run_folder = {};  // Of a session of the plan that failed.
-    std::string replay = {};      // The command that repeats that session exactly.
-    std::int64_t tries = 0;       // Sessions of the shrunk plan ...
+    std::string run_folder = {};    // Of a session of the plan that failed.
+    std::string replay = {};        // The command that repeats that session exactly.
+    std::int64_t tries = 0;         // Sessions of the shrunk plan ...
     std::int64_t failed_tries = 0;  // ... and those among them with this failure.
 };
 inline constexpr std::size_t kSeedsOfKind = 10;
@@ -73,7 +73,8 @@ struct HuntResult {
     std::uint64_t seed = 0;     // Of the first run.
     std::int64_t runs = 0;      // With fresh seeds.
     std::int64_t replayed = 0;  // Plans of the corpus.
-    std::int64_t repeated = 0;  // Runs that were run again to compare traces, or sessions to shrink.
+    std::int64_t repeated =
+        0;  // Runs that were run again to compare traces, or sessions to shrink.
     std::map<std::string, std::int64_t> endings = {};  // Number of runs: "held", "violated" ...
     std::map<std::string, std::int64_t> corpus = {};   // Number of its plans: "still fails" ...
     std::map<std::string, std::int64_t> probes = {};   // Number of runs that reached each.

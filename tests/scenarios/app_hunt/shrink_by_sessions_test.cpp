@@ -18,8 +18,8 @@ bool has_fault_for(const Plan& plan, std::string_view name, int seconds) {
 /// Shrinks three faults of 48 s. `fails` gets the number of the session among those of its plan.
 TriedPlan shrunk_with(const std::function<bool(const Plan&, int)>& fails, int sessions = 1'000) {
     Plan plan = small_plan();
-    for (const FaultAction& each :
-         std::vector<FaultAction>{fault::Crash{"app"}, fault::Pause{"app"}, fault::ShutDown{"app"}}) {
+    for (const FaultAction& each : std::vector<FaultAction>{
+             fault::Crash{"app"}, fault::Pause{"app"}, fault::ShutDown{"app"}}) {
         plan.faults.push_back(fault_at(sim::Duration::zero(), each, sim::Duration::seconds(48)));
     }
     const auto run = [&](std::vector<TriedPlan>& plans, int tries) {

@@ -2,8 +2,6 @@ assize_test(
   scenarios_hunt_test
   LABEL scenarios
   SOURCES
-  ../app_hunt/aimed_faults_test.cpp
-  ../app_hunt/shrink_by_sessions_test.cpp
   ../format/arbitrary_plan.cpp
   ../run/plans.cpp
   hunt_test.cpp

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "model/facts/app_process.h"
 #include "scenarios/target/fault_targets.h"
 
 namespace assize::scenarios {
@@ -48,12 +49,29 @@ private:
 }  // namespace
 
 bool PatternWatch::is_it(const sim::Event& event) {
-    if (matches_ >= pattern_.nth || !matches(event)) return false;
+    if (matches_ >= pattern_.nth) return false;
+    if (!(pattern_.after.empty() ? matches(event) : follows_request(event))) return false;
     matches_ += 1;
     return matches_ == pattern_.nth;
 }
 
+bool PatternWatch::follows_request(const sim::Event& event) {
+    const auto* message = event.as<model::AppMessage>();
+    if (!message) return false;
+    const std::pair copy(event.emitter->process, event.emitter->incarnation);
+    const bool is_match = matches(event) && prepared_.erase(copy) > 0;
+    if (message->side == model::MessageSide::kRequest && message->api == pattern_.after)
+        prepared_.insert(copy);
+    return is_match;
+}
+
 bool PatternWatch::matches(const sim::Event& event) const {
+    if (pattern_.is_of_app()) {
+        const auto* message = event.as<model::AppMessage>();
+        if (!message) return false;
+        const bool is_request = message->side == model::MessageSide::kRequest;
+        return message->api == (is_request ? pattern_.request : pattern_.response) && is_by(event);
+    }
     return event.kind.name == pattern_.event && has_subject(event) && has_fields(event) &&
            is_by(event);
 }
@@ -86,6 +104,9 @@ bool PatternWatch::has_fields(const sim::Event& event) const {
 
 std::string to_words(const EventPattern& pattern) {
     std::string words = pattern.event;
+    if (!pattern.request.empty()) words = pattern.request + " request";
+    if (!pattern.response.empty()) words = pattern.response + " response";
+    if (!pattern.after.empty()) words += " after " + pattern.after;
     if (pattern.partition) words += " of " + *pattern.partition;
     if (pattern.offset) words += fmt::format("@{}", *pattern.offset);
     if (pattern.by) words += " by " + *pattern.by;

@@ -1,6 +1,8 @@
 #pragma once
 
 #include <cstdint>
+#include <set>
+#include <utility>
 
 #include "scenarios/plan/plan.h"
 #include "scenarios/target/world.h"
@@ -22,6 +24,7 @@ public:
 
 private:
     bool matches(const sim::Event& event) const;
+    bool follows_request(const sim::Event& event);
     bool is_by(const sim::Event& event) const;
     bool has_subject(const sim::Event& event) const;
     bool has_fields(const sim::Event& event) const;
@@ -29,6 +32,8 @@ private:
     const EventPattern& pattern_;
     const World& world_;
     std::uint64_t matches_ = 0;
+    /// The copies that have sent EventPattern::after since their last match.
+    std::set<std::pair<sim::ProcessId, sim::IncarnationId>> prepared_;
 };
 
 /// Describes a pattern, for example "batch_appended of orders-0@12 by broker-1".

@@ -47,8 +47,9 @@ bool InventedAnswers::is_for(const model::rpc::RequestContext& context, sim::Hos
     sim::HostId peer = context.peer.host;
     if (choice_->is_over() || spared_.contains(peer) || !choice_->selects(context.header))
         return false;
-    if (world_.simulation().host(peer).name() == kExternalClients) {
-        peer = world_.host_of_real_client(context.header.client_id.value_or(""));
+    const std::string& host = world_.simulation().host(peer).name();
+    if (host == kExternalClients || std::ranges::count(world_.copies(), host) > 0) {
+        peer = world_.host_of_real_client(context.header.client_id.value_or(""), peer);
     }
     return executes_all() ? choice_->selects(broker, peer) : choice_->selects(peer, broker);
 }

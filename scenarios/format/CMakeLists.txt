@@ -27,6 +27,7 @@ assize_sources(
   varied_values.h
   SOURCES
   action_tables.cpp
+  app_tables.cpp
   cluster_tables.cpp
   consumer_tables.cpp
   fault_json.cpp

@@ -192,6 +192,39 @@ struct EventNameCodec {
     }
 };
 
+struct KafkaApiWords {
+    using type = std::string;
+    static auto all() {
+        std::vector<std::pair<std::string_view, type>> words;
+        for (const std::string& name : fault::api_names()) {
+            if (name == fault::kZooKeeperApi) break;  // Those of Kafka come first.
+            words.emplace_back(name, name);
+        }
+        return words;
+    }
+};
+
+void validate_message_of_app(ParseContext& context, const Value& value) {
+    const auto has = [&](std::string_view key) { return value.table()->find(key) != nullptr; };
+    const int subjects = has("event") + has("request") + has("response");
+    if (subjects != 1) {
+        return context.refuse(
+            value.location, subjects == 0
+                                ? "the key 'event' is missing, or 'request' or 'response'"
+                                : "'event', 'request' and 'response' contradict each other");
+    }
+    for (const std::string_view key : {"after", "partition", "offset", "fields"}) {
+        if (!has(key) || has("event") == (key != "after")) continue;
+        context.refuse(location_of(value, key),
+                       fmt::format("'{}' is only allowed with {}", key,
+                                   has("event") ? "'request' or 'response'" : "'event'"));
+    }
+    if (has("event")) return;
+    context.validate_later(value.location, [](const Scenario& scenario) {
+        return validate_target(kAppTarget, scenario);
+    });
+}
+
 struct AnyKey {
     static void validate(ParseContext&, const Entry&) {}
     static Table schema(Table of) { return map_schema(std::move(of)); }
@@ -203,8 +236,13 @@ template <>
 const std::vector<Field<EventPattern>>& fields() {
     using E = EventPattern;
     static const std::vector<Field<E>> kFields{
-        field<&E::event, EventNameCodec>("event", "the type of the event: see assize list events",
-                                         Presence::kRequired),
+        field<&E::event, EventNameCodec>("event", "the type of the event: see assize list events"),
+        field<&E::request, WordCodec<KafkaApiWords>>(
+            "request", "instead of 'event': a request of the application, before a broker gets it"),
+        field<&E::response, WordCodec<KafkaApiWords>>(
+            "response", "instead of 'event': a response to the application, before it gets it"),
+        field<&E::after, WordCodec<KafkaApiWords>>(
+            "after", "only the first such message after each request of this type by that copy"),
         field<&E::by, TargetCodec>("by", "the process of the event; default: any"),
         field<&E::partition, TextCodec>("partition", "a partition such as orders-0; default: any"),
         field<&E::offset, NumberCodec<std::int64_t, 0>>(
@@ -219,6 +257,7 @@ const std::vector<Field<EventPattern>>& fields() {
 
 void StructValidator<EventPattern>::validate(ParseContext& context, const Value& value,
                                              EventPattern& pattern) {
+    validate_message_of_app(context, value);
     if (const sim::LegendEntry* kind = find_event_kind(pattern.event)) {
         std::vector<std::string> known;
         for (const auto& field : kind->fields) known.emplace_back(field.name);
@@ -321,6 +360,7 @@ std::optional<FaultPlan> FaultCodec::read(ParseContext& context, const Value& va
     context.is_in_fault = false;
     if (!table || !table->action) return std::nullopt;
     require_mode(context, value, *table->action);
+    validate_for_app(context, location_of(value, name_of(*table->action)), *table->action);
     FaultPlan fault{.action = std::move(*table->action),
                     .begins = AtTime{table->at.value_or(sim::Duration::zero())},
                     .lasts = table->lasts,

@@ -127,6 +127,7 @@ void StructValidator<RandomFaults>::validate(ParseContext& context, const Value&
                                                   count, kRandomFaultsMost);
                            });
     validate_random_kinds(context, location_of(value, "kinds"), faults.kinds);
+    validate_for_app(context, location_of(value, "kinds"), faults);
     context.validate_later(location_of(value, "moments"),
                            [moments = faults.moments](const Scenario& scenario) {
                                return validate_mode_of(moments, scenario.cluster);

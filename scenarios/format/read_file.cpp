@@ -115,6 +115,7 @@ sim::Result<Scenario, std::vector<FileError>> read_file(Language language, std::
     context.limit_texts(all);
     Scenario scenario{.name = name_of_file(path)};
     read_onto(context, all, scenario);
+    add_implied_app(scenario);
     context.validate(scenario);
     if (context.names_are_certain()) {
         validate_cluster(context, all, scenario);

@@ -252,6 +252,8 @@ const std::vector<Field<Scenario>>& fields() {
             "consumer", "clients with the same settings"),
         field<&S::pipelines, ListCodec<ExplicitCodec<PipelinePlan>>>(
             "pipeline", "an application that reads, transforms and writes records"),
+        field<&S::app, ExplicitCodec<AppPlan>>(
+            "app", "the COMMAND of assize serve or assize hunt as a part of the scenario"),
         field<&S::faults, ListCodec<FaultCodec>>("fault", "a fault and its time"),
         field<&S::random_faults, ListCodec<StructCodec<RandomFaults>>>(
             "random_faults", "random faults, drawn by the seed", Presence::kOptional,

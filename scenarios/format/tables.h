@@ -146,6 +146,10 @@ const std::vector<Field<CertificatePlan>>& fields();
 template <>
 const std::vector<Field<SecurityPlan>>& fields();
 template <>
+const std::vector<Field<DeliveryPlan>>& fields();
+template <>
+const std::vector<Field<AppPlan>>& fields();
+template <>
 const std::vector<Field<Scenario>>& fields();
 
 template <>
@@ -204,6 +208,21 @@ template <>
 struct StructValidator<SecurityPlan> {
     static void validate(ParseContext& context, const Value& value, SecurityPlan& security);
 };
+template <>
+struct StructValidator<DeliveryPlan> {
+    static void validate(ParseContext& context, const Value& value, DeliveryPlan& delivery);
+};
+template <>
+struct StructValidator<AppPlan> {
+    static void validate(ParseContext& context, const Value& value, AppPlan& app);
+};
+
+/// Gives a scenario without [app] one copy if its faults name the application. With an application,
+/// faults may name all that real clients make.
+void add_implied_app(Scenario& scenario);
+/// Reject faults that name the application and cannot affect it.
+void validate_for_app(ParseContext& context, SourceLocation location, FaultAction action);
+void validate_for_app(ParseContext& context, SourceLocation location, const RandomFaults& faults);
 
 /// Returns the position of a key, or of the table if the key is missing.
 SourceLocation location_of(const Value& table, std::string_view key);

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <iterator>
 #include <type_traits>
 #include <utility>
 
@@ -52,9 +53,12 @@ Target drawn(const TargetText& target, const Scenario& scenario, sim::Random& ra
             std::ranges::move(names_of_workers(scenario), std::back_inserter(clients));
             return one_of(clients, random);
         }
+        case Kind::kRandomApp: return one_of(names_of_copies(scenario.app), random);
         case Kind::kRandomRack:
             return fmt::format("rack({})", one_of(names_of_racks(scenario), random));
         case Kind::kRandomLeader:
+            // Real clients create their topics later.
+            if (scenario.topics.empty()) return fmt::format("nth leader({})", random.below(1'000));
             return fmt::format("leader({})", to_string(random_partition(scenario.topics, random)));
         case Kind::kRandomFollower: return random_follower(target, scenario, random);
         case Kind::kRandomMember: return one_of(names_of_members(scenario, target.name), random);
@@ -99,6 +103,15 @@ void shuffle(std::vector<std::string>& names, sim::Random& random) {
     for (std::size_t i = names.size(); i > 1; --i) std::swap(names[i - 1], names[random.below(i)]);
 }
 
+/// Returns the copy of the application that a fault affects, if it names only one.
+std::optional<Target> only_copy_in(const FaultReferences& references) {
+    std::vector<Target> copies;
+    for (const Target* target : references.all_targets()) {
+        std::ranges::copy_if(parts_of(*target), std::back_inserter(copies), is_name_of_copy);
+    }
+    return copies.size() == 1 ? std::optional(copies.front()) : std::nullopt;
+}
+
 }  // namespace
 
 void draw_targets(FaultPlan& fault, const Scenario& scenario, sim::Random& random) {
@@ -124,6 +137,7 @@ void draw_targets(FaultPlan& fault, const Scenario& scenario, sim::Random& rando
         draw_partition(*partition, scenario, random);
     if (auto* event = std::get_if<AtEvent>(&fault.begins)) {
         if (event->when.by) draw(*event->when.by);
+        if (event->when.is_of_app() && !event->when.by) event->when.by = only_copy_in(references);
         if (event->before && event->before->by) draw(*event->before->by);
     }
 }

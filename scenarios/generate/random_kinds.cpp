@@ -40,6 +40,7 @@ std::vector<Target> nodes_and_other_racks(const RandomScene& scene) {
 std::vector<Target> others_of(const RandomScene& scene) {
     if (is_rack_or_list(scene.target)) return nodes_and_other_racks(scene);
     const auto target = parse_target(scene.target);
+    if (target->kind == TargetText::Kind::kNthLeader) return {"nodes"};
     if (target->kind == TargetText::Kind::kLeader) {
         return {"followers(" + to_string(*target->partition) + ")"};
     }

@@ -13,6 +13,7 @@ namespace assize::scenarios {
 
 /// The target that selects all copies of the application.
 inline constexpr std::string_view kAppTarget = "app";
+inline constexpr std::string_view kRandomApp = "random app";
 inline constexpr std::int32_t kAppCopiesMost = 32;
 
 /// The part of a record that tells it from all others of its topic.
@@ -55,6 +56,13 @@ struct AppPlan {
 /// Returns the name of the process and the host of a copy, counted from 1: "app-1".
 inline std::string name_of_copy(std::int32_t copy) {
     return std::string(kAppTarget) + "-" + std::to_string(copy);
+}
+inline std::vector<std::string> names_of_copies(const std::optional<AppPlan>& app) {
+    std::vector<std::string> names;
+    for (std::int32_t copy = 1; app && copy <= app->copies; ++copy) {
+        names.push_back(name_of_copy(copy));
+    }
+    return names;
 }
 /// Returns true for "app-" and a number, whether or not that copy exists.
 constexpr bool is_name_of_copy(std::string_view name) {

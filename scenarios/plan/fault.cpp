@@ -82,6 +82,14 @@ std::optional<std::string> topic_changed_by(const FaultAction& action) {
     return std::nullopt;
 }
 
+std::vector<Target*> FaultReferences::all_targets() const {
+    std::vector<Target*> all = targets;
+    for (std::vector<Target>* side : sides()) {
+        for (Target& each : *side) all.push_back(&each);
+    }
+    return all;
+}
+
 FaultReferences references_of(FaultAction& action) {
     FaultReferences found;
     std::visit([&]<class A>(A& one) { A::keys(ReferenceCollector<A>{one, found}); }, action);

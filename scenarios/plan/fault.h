@@ -61,6 +61,8 @@ struct FaultReferences {
 
     /// Returns the target lists, followed by the lists of the target groups.
     std::vector<std::vector<Target>*> sides() const;
+    /// Returns the targets, followed by those of all sides.
+    std::vector<Target*> all_targets() const;
 };
 /// The result points into `action`.
 FaultReferences references_of(FaultAction& action);

@@ -36,6 +36,7 @@ constexpr std::array kWords = {
     std::pair{std::string_view("random producer"), Kind::kRandomProducer},
     std::pair{std::string_view("random consumer"), Kind::kRandomConsumer},
     std::pair{std::string_view("random client"), Kind::kRandomClient},
+    std::pair{kRandomApp, Kind::kRandomApp},
     std::pair{std::string_view("random rack"), Kind::kRandomRack},
     std::pair{std::string_view("random leader"), Kind::kRandomLeader},
     std::pair{std::string_view("random follower"), Kind::kRandomFollower},
@@ -43,6 +44,7 @@ constexpr std::array kWords = {
 
 constexpr std::array kRoles = {
     std::pair{std::string_view("leader"), Kind::kLeader},
+    std::pair{std::string_view("nth leader"), Kind::kNthLeader},
     std::pair{std::string_view("followers"), Kind::kFollowers},
     std::pair{std::string_view("follower"), Kind::kFollower},
     std::pair{std::string_view("isr"), Kind::kIsr},
@@ -85,6 +87,12 @@ std::optional<TargetText> parse_role(std::string_view text) {
     if (role == kRoles.end()) return std::nullopt;
     TargetText target{.kind = role->second};
     std::string_view inside = text.substr(open + 1, text.size() - open - 2);
+    if (target.kind == Kind::kNthLeader) {
+        const char* last = inside.data() + inside.size();
+        const auto [end, error] = std::from_chars(inside.data(), last, target.nth);
+        if (error != std::errc() || end != last || target.nth < 0) return std::nullopt;
+        return target;
+    }
     if (target.kind == Kind::kFollower || target.kind == Kind::kMember) {
         const auto number = take_number(inside);
         if (!number) return std::nullopt;
@@ -122,6 +130,8 @@ std::vector<std::string> names_of_all(const Scenario& scenario) {
     std::ranges::move(names_of_producers(scenario), std::back_inserter(names));
     std::ranges::move(names_of_consumers(scenario), std::back_inserter(names));
     std::ranges::move(names_of_workers(scenario), std::back_inserter(names));
+    std::ranges::move(names_of_copies(scenario.app), std::back_inserter(names));
+    if (scenario.app) names.emplace_back(kAppTarget);
     return names;
 }
 
@@ -140,6 +150,9 @@ std::vector<std::string> names_of_the_same_kind(std::string_view text, const Sce
 
 std::string no_such_target(std::string_view text, const Scenario& scenario) {
     std::vector<std::string> known = names_of_all(scenario);
+    if (!scenario.app && (text == kAppTarget || text == kRandomApp || text == name_of_copy(1))) {
+        return "this session has no application as a target; start it with --set app.copies=1";
+    }
     for (const auto& [word, kind] : kWords) known.emplace_back(word);
     for (const TopicPlan& topic : scenario.topics) {
         for (const std::string_view role : {"leader", "followers", "isr"}) {
@@ -235,6 +248,8 @@ std::string validate_target(std::string_view text, const Scenario& scenario) {
         if (!scenario.cluster.has_zookeeper()) return wrong;
         return wrong + "; 'controller' is the broker that was elected";
     }
+    if (target->kind == Kind::kRandomApp) return scenario.app ? "" : no_such_target(text, scenario);
+    if (scenario.real_clients && target->kind == Kind::kRandomLeader) return "";
     if (scenario.real_clients && target->is_random()) {
         Scenario closed = scenario;
         closed.real_clients.reset();

@@ -32,6 +32,7 @@ struct TargetText {
         kMember,       // The nth member of a group, from 0.
         kRack,         // The nodes and clients in it.
         kClientId,     // The clients with that client.id.
+        kNthLeader,    // Of the nth of the partitions that exist then, counted round and round.
         // Only in scenarios: drawn by the seed.
         kRandomBroker,
         kRandomController,
@@ -40,6 +41,7 @@ struct TargetText {
         kRandomProducer,
         kRandomConsumer,
         kRandomClient,
+        kRandomApp,
         kRandomRack,
         kRandomLeader,    // Of any partition.
         kRandomFollower,  // Of `partition`, or of any.

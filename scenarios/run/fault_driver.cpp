@@ -31,6 +31,15 @@ bool needs_answers(const FaultPlan& plan) {
            message->fate != fault::Message::Fate::kError;
 }
 
+FaultAction aimed_at_copy(FaultAction action, std::string_view copy) {
+    for (Target* target : references_of(action).all_targets()) {
+        std::vector<Target> parts = parts_of(*target);
+        std::ranges::replace(parts, kAppTarget, Target(copy));
+        *target = list_of(parts);
+    }
+    return action;
+}
+
 }  // namespace
 
 FaultDriver::FaultDriver(World& world, Operator& by)
@@ -49,7 +58,10 @@ bool FaultDriver::watches_answers(const Plan& plan) {
 void FaultDriver::load(const std::vector<FaultPlan>& faults) {
     for (const FaultPlan& plan : faults) {
         courses_.push_back({.plan = &plan, .number = static_cast<std::int64_t>(courses_.size())});
+        const auto* event = std::get_if<AtEvent>(&plan.begins);
+        if (event && event->when.is_of_app() && event->since == 0_s) arm(courses_.back());
     }
+    listen();
 }
 
 FaultDriver::~FaultDriver() {
@@ -65,7 +77,9 @@ void FaultDriver::watch_answers() {
 // --- Start of faults.
 
 void FaultDriver::begin() {
-    for (std::size_t i = 0; i < planned(); ++i) arm(courses_[i]);
+    for (std::size_t i = 0; i < planned(); ++i) {
+        if (!courses_[i].armed_at) arm(courses_[i]);
+    }
     listen();
 }
 
@@ -113,15 +127,19 @@ void FaultDriver::look_at(FaultProgress& course, const sim::Event& event) {
     }
     if (!course.when->is_it(event)) return;
     course.state = FaultProgress::State::kTrying;
-    // The current event is still being handled, so the fault begins right after it.
     sim::Simulation& simulation = world_.simulation();
+    if (std::get<AtEvent>(course.plan->begins).when.is_of_app()) {
+        course.action =
+            aimed_at_copy(course.plan->action, simulation.trace().name(event.emitter->process));
+    }
+    // The current event is still being handled, so the fault begins right after it.
     simulation.at(simulation.now() + std::get<AtEvent>(course.plan->begins).then,
                   [this, &course, id = event.id] { try_to_begin(course, id); });
 }
 
 void FaultDriver::try_to_begin(FaultProgress& course, std::optional<sim::EventId> cause) {
     if (healed_ || course.withdrawn_at) return;
-    auto effect = effect_of(course.plan->action, tools_);
+    auto effect = effect_of(course.action ? *course.action : course.plan->action, tools_);
     if (effect && kind_of(course.plan->action).area != model::FaultArea::kNetwork &&
         std::ranges::any_of(effect->targets, is_external_client)) {
         effect = sim::Failure(std::string("only faults of the network affect real clients"));
@@ -291,6 +309,22 @@ void FaultDriver::tend_session() {
         tools_.answers = nullptr;
     }
     if (restarts_nodes_) tend({world_.nodes().begin(), world_.nodes().end()});
+}
+
+bool FaultDriver::has_timed_step() const {
+    const sim::Instant now = world_.simulation().now();
+    return std::ranges::any_of(courses_, [now](const FaultProgress& each) {
+        using enum FaultProgress::State;
+        if (began(each)) return !each.ended_at && (each.state != kBegun || each.plan->lasts);
+        if (each.withdrawn_at || each.state == kForbidden) return false;
+        // A fault without a target, or one that waits for an event, may never begin.
+        return each.awaits_event() ? now < each.since : each.why_not.empty();
+    });
+}
+
+bool FaultDriver::has_active_fault() const {
+    return std::ranges::any_of(
+        courses_, [](const FaultProgress& each) { return began(each) && !each.ended_at; });
 }
 
 FaultStatus FaultDriver::status(std::size_t number) const {

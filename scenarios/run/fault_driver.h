@@ -62,7 +62,8 @@ public:
     /// Returns true if the driver has to watch all requests of this plan from the warm-up on.
     static bool watches_answers(const Plan& plan);
 
-    /// Sets the faults. Requires: called once, before begin(); `faults` outlive this object.
+    /// Sets the faults. Those that wait for a message of the application count from now, unless
+    /// they have a `since`. Requires: called once, before begin(); `faults` outlive this object.
     void load(const std::vector<FaultPlan>& faults);
     /// Called at the start of the phase of faults.
     void begin();
@@ -83,6 +84,11 @@ public:
     /// Restarts nodes that ended by themselves, from the end of faults by one of these three until
     /// the next fault of a disk. Removes a ResponseWatch that no fault needs. Called repeatedly.
     void tend_session();
+    /// Starts a client that is down, unless a fault keeps it so.
+    void revive(const std::string& client) { down_counts_.revive_if_dead(client); }
+    /// Returns true if a fault will begin or end without a further event, or an operator is at work.
+    bool has_timed_step() const;
+    bool has_active_fault() const;
     std::size_t size() const { return courses_.size(); }
     FaultStatus status(std::size_t number) const;
 
@@ -118,6 +124,8 @@ private:
         std::optional<PatternWatch> when = std::nullopt;
         std::optional<PatternWatch> before = std::nullopt;
         sim::Instant since = sim::Instant::origin();  // Earlier facts do not count.
+        /// Replaces that of the plan, if "app" stands for the copy whose message began the fault.
+        std::optional<FaultAction> action = std::nullopt;
         std::optional<Effect> effect = std::nullopt;
         sim::Instant began_at = sim::Instant::origin();
         std::string why_not = {};  // The reason of the last failed attempt to begin.

@@ -138,6 +138,7 @@ private:
     bool open_files();
     bool boot();
     bool warm_up();
+    void prepare_faults();
     bool do_faults();
     bool find_living();
     bool heal();
@@ -225,6 +226,12 @@ bool Run::open_files() {
 }
 
 bool Run::boot() {
+    if (plan_.app && !options_.external_clients) {
+        give_up(
+            "this scenario is about an application; name it: assize serve SCENARIO -- COMMAND, or "
+            "assize hunt SCENARIO -- COMMAND");
+        return false;
+    }
     auto world = World::make(simulation_, plan_, date_shift_of(options_));
     if (!world) {
         give_up(world.error());
@@ -253,18 +260,27 @@ bool Run::boot() {
 bool Run::warm_up() {
     begin(model::Phase::kWarmUp);
     if (options_.external_clients) options_.external_clients->open(*world_, checkers_.setup());
+    if (plan_.app) {
+        // An application can take long to start, so the times of the plan count from its request.
+        prepare_faults();
+        while (is_serving() && options_.external_clients->requests() == 0 && go_on(kStep)) continue;
+    }
     auto workload = Workloads::start(*world_);
     if (!workload) {
         give_up(workload.error());
         return false;
     }
     workload_ = std::move(*workload);
-    faults_ = std::make_unique<FaultDriver>(*world_, *operator_);
-    if (options_.external_clients) {
-        faults_->load(plan_.faults);
-        options_.external_clients->begin(*faults_);
-    }
+    if (!plan_.app) prepare_faults();
+    if (options_.external_clients) options_.external_clients->run_beside(*workload_);
     return spend_phase(plan_.phases.warm_up);
+}
+
+void Run::prepare_faults() {
+    faults_ = std::make_unique<FaultDriver>(*world_, *operator_);
+    if (!options_.external_clients) return;
+    faults_->load(plan_.faults);
+    options_.external_clients->begin(*faults_);
 }
 
 bool Run::do_faults() {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -19,6 +20,7 @@ struct Verdict;
 namespace assize::scenarios {
 
 class FaultDriver;
+class Workloads;
 class World;
 struct RunResult;
 
@@ -45,6 +47,10 @@ public:
     virtual void open(World& world, checkers::RunConfig& setup) = 0;
     /// Called after open(). The session may add faults and end them while it is open.
     virtual void begin(FaultDriver& faults) = 0;
+    /// Called when the clients of the plan have started.
+    virtual void run_beside(const Workloads& workloads) = 0;
+    /// Returns the number of requests so far.
+    virtual std::int64_t requests() const = 0;
     /// Returns true from open() until the clients have finished.
     virtual bool is_open() const = 0;
     /// Runs the simulation up to `limit` or less, with the requests of the clients.

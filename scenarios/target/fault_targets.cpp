@@ -46,6 +46,20 @@ NamesResult holders_of(const World& world, const file::TargetText& role) {
     return Names{followers[static_cast<std::size_t>(role.nth)]};
 }
 
+NamesResult nth_leader(const World& world, std::size_t nth) {
+    const std::vector<model::TopicPartition> all = world.partitions();
+    if (all.empty()) return nobody("there is no topic");
+    return holders_of(
+        world, {.kind = file::TargetText::Kind::kLeader, .partition = all[nth % all.size()]});
+}
+
+NamesResult unfinished_copies(const World& world) {
+    Names copies = world.copies();
+    std::erase_if(copies, [&](const std::string& each) { return world.has_finished(each); });
+    if (copies.empty()) return nobody("the application has ended");
+    return copies;
+}
+
 // --- Roles of consumer groups and transactions.
 
 NamesResult coordinator_of(const World& world, std::string_view name) {
@@ -66,6 +80,7 @@ NamesResult coordinator_of(const World& world, std::string_view name) {
 NamesResult member_of(const World& world, std::string_view group, std::size_t number) {
     const std::vector<std::string> members = names_of_members(world.plan(), group);
     if (!world.runs_own_clients() || (world.external_clients() && members.empty())) {
+        if (world.plan().app) return unfinished_copies(world);
         return Names{std::string(kExternalClients)};
     }
     if (number >= members.size()) {
@@ -126,6 +141,7 @@ NamesResult selected_by(const World& world, const file::TargetText& target, cons
         case kFollowers:
         case kFollower:
         case kIsr: return holders_of(world, target);
+        case kNthLeader: return nth_leader(world, static_cast<std::size_t>(target.nth));
         case kCoordinator: return coordinator_of(world, target.name);
         case kMember: return member_of(world, target.name, static_cast<std::size_t>(target.nth));
         default: break;
@@ -138,6 +154,8 @@ NamesResult selected_by(const World& world, const file::TargetText& target, cons
 
 NamesResult resolve(const World& world, const Target& target) {
     using enum file::TargetText::Kind;
+    if (world.plan().app && target == kAppTarget) return unfinished_copies(world);
+    if (world.has_finished(target)) return nobody(target + " has ended");
     if (world.is_node(target) || world.is_client(target)) return Names{target};
     if (const auto parts = parts_of(target); parts.size() > 1) return resolve_all(world, parts);
     const auto parsed = file::parse_target(target).value_or(file::TargetText{.kind = kName});

@@ -15,6 +15,8 @@ public:
     /// Asks the application to close its client and to end the process. Returns false if it cannot,
     /// and must be killed.
     virtual bool shut_down() { return false; }
+    /// Returns true if it has ended for good, so that no fault may start it again.
+    virtual bool has_finished() const { return false; }
     /// Adds a duration, which may be negative, to the processing time of each record. Returns false
     /// if it processes none.
     virtual bool slow_down(sim::Duration) { return false; }

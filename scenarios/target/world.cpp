@@ -32,6 +32,7 @@ sim::Result<std::unique_ptr<World>, std::string> World::make(sim::Simulation& si
     }
     world->zookeepers_ = file::names_of_zookeepers(plan.cluster.zookeepers);
     world->nodes_ = file::names_of_nodes(plan.cluster);
+    world->copies_ = names_of_copies(plan.app);
     world->racks_ = file::racks_by_host(plan);
     for (const std::string& node : world->nodes_) world->link_racks(node);
     for (const FaultPlan& fault : plan.faults) {
@@ -140,8 +141,13 @@ sim::HostId World::host_of_real_client(std::string_view client_id) const {
                              known == host_parts_.end() ? next : known->second);
 }
 
-sim::HostId World::host_of_real_connection(std::string_view client_id) const {
-    return first_requests_.emplace(host_of_real_client(client_id), simulation_.now()).first->first;
+sim::HostId World::host_of_real_client(std::string_view client_id, sim::HostId of) const {
+    return sim::part_of_host(of, host_of_real_client(client_id).value() >> sim::kHostIdBits);
+}
+
+sim::HostId World::host_of_real_connection(std::string_view client_id, sim::HostId of) const {
+    first_requests_.emplace(host_of_real_client(client_id), simulation_.now());
+    return host_of_real_client(client_id, of);
 }
 
 bool World::is_absent_client(std::string_view name, sim::Instant until) const {
@@ -170,7 +176,13 @@ sim::HostId World::host_id(std::string_view name) const {
 
 sim::HostSet World::hosts(const std::vector<std::string>& names) const {
     std::vector<sim::HostId> ids;
-    for (const std::string& name : names) ids.push_back(host_id(name));
+    for (const std::string& name : names) {
+        ids.push_back(host_id(name));
+        if (!name.starts_with("client(")) continue;
+        for (const std::string& copy : copies_) {
+            ids.push_back(host_of_real_client(file::parse_target(name)->name, host(copy).id()));
+        }
+    }
     return sim::HostSet(std::move(ids));
 }
 
@@ -190,7 +202,7 @@ sim::ClockOptions World::clock_of(std::string_view name) const {
 
 void World::revive(std::string_view name) {
     sim::Process& one = process(name);
-    if (one.alive()) return;
+    if (one.alive() || has_finished(name)) return;
     if (is_node(name)) return cluster_->restart(name);
     one.host().restore_power();
     one.start();

@@ -79,8 +79,12 @@ public:
     /// Returns the part of their host that has the connections of a client.id, for rules of the
     /// network. If there are too many ids, further ones share a part. Requires: external_clients().
     sim::HostId host_of_real_client(std::string_view client_id) const;
+    /// The same on the host `of`, which can also be that of a copy of the application.
+    sim::HostId host_of_real_client(std::string_view client_id, sim::HostId of) const;
     /// The same, for the first request of a connection.
-    sim::HostId host_of_real_connection(std::string_view client_id) const;
+    sim::HostId host_of_real_connection(std::string_view client_id, sim::HostId of) const;
+    /// Returns the copies of the application.
+    const std::vector<std::string>& copies() const { return copies_; }
     /// Returns the ids that faults or connections have named, with the numbers of their parts.
     const auto& real_client_ids() const { return host_parts_; }
     /// Returns true for "client(ID)" if no real client has sent a request with that id until then.
@@ -98,7 +102,11 @@ public:
     /// Returns the clock of a node or client in the plan.
     sim::ClockOptions clock_of(std::string_view name) const;
     bool is_alive(std::string_view name) const { return process(name).alive(); }
-    /// Restores the power of its host and starts it, if it is down.
+    /// See Workload::has_finished().
+    bool has_finished(std::string_view name) const {
+        return user_of(name) && user_of(name)->has_finished();
+    }
+    /// Restores the power of its host and starts it, if it is down and has not finished.
     void revive(std::string_view name);
     /// Starts the shutdown of a node or client. Returns false if it cannot shut down.
     bool shut_down(std::string_view name);
@@ -140,6 +148,7 @@ private:
     std::vector<std::string> zookeepers_;
     std::vector<std::string> nodes_;
     std::vector<std::string> clients_;
+    std::vector<std::string> copies_;
     std::map<std::string, std::string> racks_;                  // By host.
     std::vector<std::string> placed_;                           // The hosts in racks that exist.
     std::vector<model::TopicPartition> fixed_partitions_;       // Of all other topics.

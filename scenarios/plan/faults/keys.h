@@ -26,7 +26,8 @@ struct FaultKind {
 /// "zookeeper followers", "leader(orders-0)", "followers(orders-0)",
 /// "isr(orders-0)", "follower(orders-0, 1)" (the nth by id, from 0), "coordinator(billing)" (of a
 /// group or a transactional id), "member(billing, 0)" (the nth consumer of the group), "rack(a)"
-/// (its nodes and clients), "client(my-id)" (those with that client.id). A role is resolved when
+/// (its nodes and clients), "client(my-id)" (those with that client.id), "app" (the copies
+/// of the application), "app-1". A role is resolved when
 /// the fault begins. Scenarios can also have
 /// "random broker", "random rack", "random follower of orders-0" etc.; plans cannot.
 using Target = std::string;

@@ -1,0 +1,220 @@
+// The table [app], and the rules for faults that name the application.
+
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+#include "model/metadata/topic_name.h"
+#include "scenarios/format/tables.h"
+#include "scenarios/plan/topology.h"
+
+namespace assize::scenarios::file {
+
+namespace {
+
+struct UntilWords {
+    using type = AppUntil;
+    static auto all() {
+        using W = std::pair<std::string_view, type>;
+        return std::array{W{"caught_up", type::kCaughtUp}, W{"exit", type::kExit}};
+    }
+};
+
+struct GuaranteeWords {
+    using type = DeliveryGuarantee;
+    static auto all() {
+        using W = std::pair<std::string_view, type>;
+        return std::array{W{"exactly-once", type::kExactlyOnce},
+                          W{"at-least-once", type::kAtLeastOnce},
+                          W{"at-most-once", type::kAtMostOnce}};
+    }
+};
+
+struct IdentityCodec : TextCodec {
+    using type = IdentityPlan;
+    /// In the order of IdentityPlan::Part. A name follows each colon.
+    static constexpr std::array<std::string_view, 4> kParts{"key", "value", "header:", "json:"};
+
+    static std::optional<type> read(ParseContext& context, const Value& value) {
+        const std::string text = value.text() ? *value.text() : "";
+        const std::string part = text.substr(0, std::min(text.find(':'), text.size()) + 1);
+        const auto known = std::ranges::find(kParts, part);
+        const type made{IdentityPlan::Part(known - kParts.begin()), text.substr(part.size())};
+        const bool lacks_name = made.part == IdentityPlan::Part::kJson
+                                    ? ("." + made.name + ".").find("..") != std::string::npos
+                                    : part.ends_with(':') && made.name.empty();
+        if (known != kParts.end() && !lacks_name) return made;
+        context.expect(value, R"("key", "value", "header:NAME" or "json:FIELD.FIELD")",
+                       lacks_name ? "" : did_you_mean(part, {kParts.begin(), kParts.end()}));
+        return std::nullopt;
+    }
+    static Value write(const type& identity) {
+        return Value::of(std::string(kParts[static_cast<std::size_t>(identity.part)]) +
+                         identity.name);
+    }
+};
+
+/// The application may create its topics, so they need no [[topic]].
+struct AppTopicRule {
+    static void validate(ParseContext& context, const Entry& entry) {
+        if (model::metadata::is_valid_topic_name(entry.key) && !entry.key.starts_with("__")) return;
+        context.refuse(entry.location,
+                       fmt::format("expected the name of a topic that is not internal, found '{}'",
+                                   entry.key));
+    }
+    static Table schema(Table of) { return map_schema(std::move(of)); }
+};
+
+void validate_identity(ParseContext& context, SourceLocation location, const std::string& topic) {
+    context.validate_later(location, [topic](const Scenario& scenario) -> std::string {
+        if (scenario.app->identity.contains(topic)) return "";
+        std::vector<std::string> known;
+        for (const auto& each : scenario.app->identity) known.push_back(each.first);
+        return fmt::format(R"(the records of '{0}' have no identity{1}; add one to [app], such )"
+                           R"(as identity = {{ "{0}" = "value" }})",
+                           topic, did_you_mean(topic, known));
+    });
+}
+
+bool is_app_target(const Target& target) {
+    return std::ranges::any_of(parts_of(target), [](const Target& each) {
+        return each == kAppTarget || each == kRandomApp || is_name_of_copy(each);
+    });
+}
+
+bool names_app(FaultPlan fault) {
+    const auto* event = std::get_if<AtEvent>(&fault.begins);
+    const auto is_of_app = [](const EventPattern& each) {
+        return each.is_of_app() || (each.by && is_app_target(*each.by));
+    };
+    if (event && (is_of_app(event->when) || (event->before && is_of_app(*event->before))))
+        return true;
+    return std::ranges::any_of(references_of(fault.action).all_targets(),
+                               [](const Target* each) { return is_app_target(*each); });
+}
+
+void refuse_with_app(ParseContext& context, SourceLocation location, std::string message) {
+    // Without an application, such a name is that of a pipeline's worker.
+    context.validate_later(location, [message = std::move(message)](const Scenario& scenario) {
+        return scenario.app ? message : "";
+    });
+}
+
+}  // namespace
+
+template <>
+const std::vector<Field<DeliveryPlan>>& fields() {
+    using D = DeliveryPlan;
+    static const std::vector<Field<D>> kFields{
+        field<&D::from, TextCodec>(
+            "from", "the topic of the inputs; default: the ids that it reports as accepted"),
+        field<&D::to, TextCodec>("to", "the topic of the outputs"),
+        field<&D::group, TextCodec>(
+            "group", "instead of 'to': the group whose records it reports as processed"),
+        field<&D::guarantee, WordCodec<GuaranteeWords>>(
+            "guarantee", R"("exactly-once", "at-least-once" or "at-most-once")",
+            Presence::kRequired),
+    };
+    return kFields;
+}
+
+void StructValidator<DeliveryPlan>::validate(ParseContext& context, const Value& value,
+                                             DeliveryPlan& delivery) {
+    if (delivery.to && delivery.group) {
+        context.refuse(location_of(value, "group"),
+                       "'to' and 'group' contradict each other: a delivery has one output");
+    } else if (!delivery.to && !delivery.group) {
+        context.refuse(value.location, "a delivery needs 'to' (a topic) or 'group'");
+    } else if (delivery.group && !delivery.from) {
+        context.refuse(value.location, "the key 'from' is missing: the topic that the group reads");
+    } else if (delivery.from == delivery.to) {
+        context.refuse(location_of(value, "to"), "expected another topic than 'from'");
+    } else if (delivery.to) {
+        validate_identity(context, location_of(value, "to"), *delivery.to);
+        if (delivery.from) validate_identity(context, location_of(value, "from"), *delivery.from);
+    }
+    context.validate_later(value.location, [delivery](const Scenario& scenario) {
+        const auto differs = [&](const DeliveryPlan& other) {
+            return other.from == delivery.from && other.to == delivery.to &&
+                   other.group == delivery.group && other.guarantee != delivery.guarantee;
+        };
+        return std::ranges::any_of(scenario.app->deliveries, differs)
+                   ? "another delivery has the same input and output, and another guarantee"
+                   : "";
+    });
+}
+
+template <>
+const std::vector<Field<AppPlan>>& fields() {
+    using A = AppPlan;
+    static const std::vector<Field<A>> kFields{
+        field<&A::copies, NumberCodec<std::int32_t, 1, kAppCopiesMost>>(
+            "copies", "the number of its processes: app-1, app-2 ...; default: 1"),
+        field<&A::until, WordCodec<UntilWords>>(
+            "until",
+            R"(the end of the session: "exit" of all copies, or also "caught_up" with the )"
+            "producers, which is the default if there are any"),
+        field<&A::timeout, DurationCodec<1'000'000'000>>(
+            "timeout", "the longest time without progress on a healthy cluster; default: 60s"),
+        field<&A::identity, MapCodec<IdentityCodec, AppTopicRule>>(
+            "identity",
+            R"(by topic, the part that identifies a record: "key", "value", "header:NAME" or )"
+            R"("json:FIELD.FIELD")"),
+        field<&A::deliveries, ListCodec<ExplicitCodec<DeliveryPlan>>>(
+            "delivery", "a promise of the application about its inputs and outputs"),
+    };
+    return kFields;
+}
+
+void StructValidator<AppPlan>::validate(ParseContext& context, const Value& value, AppPlan& app) {
+    context.validate_later(value.location, [](const Scenario& scenario) {
+        return std::ranges::any_of(names_of_workers(scenario), is_name_of_copy)
+                   ? "a [[pipeline]] has the name 'app', which is that of the application"
+                   : "";
+    });
+    if (app.until != AppUntil::kCaughtUp) return;
+    context.validate_later(location_of(value, "until"), [](const Scenario& scenario) {
+        return scenario.producers.empty() ? "'caught_up' needs a [[producer]] to catch up with" : "";
+    });
+}
+
+void add_implied_app(Scenario& scenario) {
+    const auto draws_app = [](const RandomFaults& each) {
+        return std::ranges::any_of(each.targets, is_app_target);
+    };
+    if (!scenario.app && (std::ranges::any_of(scenario.faults, names_app) ||
+                          std::ranges::any_of(scenario.random_faults, draws_app)) &&
+        std::ranges::none_of(names_of_workers(scenario), is_name_of_copy)) {
+        scenario.app.emplace();
+    }
+    if (scenario.app && !scenario.real_clients) scenario.real_clients = RealClientsRole::kInstead;
+}
+
+void validate_for_app(ParseContext& context, SourceLocation location, FaultAction action) {
+    if (kind_of(action).area == model::FaultArea::kNetwork) return;
+    const std::string_view name = name_of(action);
+    if (name == "crash" || name == "pause" || name == "shut_down") return;
+    for (const Target* target : references_of(action).all_targets()) {
+        if (!is_app_target(*target)) continue;
+        refuse_with_app(context, location,
+                        fmt::format("'{}' cannot affect the application; crash, pause, shut_down "
+                                    "and the faults of the network can",
+                                    name));
+    }
+}
+
+void validate_for_app(ParseContext& context, SourceLocation location, const RandomFaults& faults) {
+    constexpr std::array<std::string_view, 8> kKinds{
+        "crash", "pause", "shut_down", "cut", "slow_link", "stall", "reset", "corrupt"};
+    if (std::ranges::none_of(faults.targets, is_app_target)) return;
+    for (const std::string& kind : faults.kinds) {
+        if (std::ranges::count(kKinds, kind) > 0) continue;
+        refuse_with_app(context, location,
+                        fmt::format("'{}' cannot be drawn for the application; these can: {}", kind,
+                                    fmt::join(kKinds, ", ")));
+    }
+}
+
+}  // namespace assize::scenarios::file

@@ -10,6 +10,7 @@
 #include <cstdio>
 #include <cstdlib>
 #include <cstring>
+#include <system_error>
 #include <utility>
 
 #include "model/facts/security.h"
@@ -24,11 +25,29 @@ namespace assize::scenarios {
 
 namespace {
 
-/// The time between SIGTERM and SIGKILL, in which the command can still use the cluster.
-constexpr sim::Duration kCommandGrace = sim::Duration::seconds(5);
-constexpr int kCannotStartStatus = 127;  // As in a shell.
+/// The real time after which a command without a request gets a warning.
+constexpr sim::Duration kSilenceOfCommand = sim::Duration::seconds(30);
+/// The application gets its timeout to stop, but at most the default of Kubernetes.
+constexpr sim::Duration kLongestGrace = sim::Duration::seconds(30);
+
+std::string_view words_of_end(model::AppEnd end) {
+    switch (end) {
+        case model::AppEnd::kExited: return "has ended";
+        case model::AppEnd::kCaughtUp: return "has caught up";
+        case model::AppEnd::kIdle: return "has fetched all input, but has not committed it";
+        case model::AppEnd::kNoProgress: return "has made no progress within its timeout";
+        case model::AppEnd::kFailed: return "has failed";
+        case model::AppEnd::kInterrupted: break;
+    }
+    return "is stopped before its end";
+}
 
 }  // namespace
+
+LiveSession::~LiveSession() {
+    std::error_code is_in_use;
+    std::filesystem::remove(app_folder_, is_in_use);
+}
 
 void LiveSession::open(const std::filesystem::path& file, const serve::SessionHeader& header) {
     path_ = file;
@@ -36,11 +55,21 @@ void LiveSession::open(const std::filesystem::path& file, const serve::SessionHe
     write(to_bytes(header));
 }
 
-void LiveSession::on_ready(sim::Trace& trace) {
-    trace.subscribe(*this);
-    if (clock_) return;
-    clock_.emplace();
-    survive_closed_output();
+void LiveSession::on_ready(const serve::RealClients& clients) {
+    clients_ = &clients;
+    clients.world().simulation().trace().subscribe(*this);
+    if (!clock_) {
+        clock_.emplace();
+        survive_closed_output();
+        publish_addresses();
+        start_command();
+    }
+    if (!app_) return;
+    watch_.emplace(clients);
+    app_->adopt(*clients.application());
+}
+
+void LiveSession::publish_addresses() {
     const auto publish = [this](const char* variable, const std::string& addresses) {
         if (addresses.empty()) return;
         say(fmt::format("{}={}", variable, addresses));
@@ -50,12 +79,23 @@ void LiveSession::on_ready(sim::Trace& trace) {
     publish("ZOOKEEPER_CONNECT", options_.zookeeper_connect);
     publish("ASSIZE_CLIENT_CONFIG", options_.client_config);
     publish_control();
+}
+
+void LiveSession::start_command() {
     if (options_.command.empty()) return say("Ctrl-C ends the session and prints the verdict.");
-    const auto output = common_.json ? StandardOutput::kToStandardError : StandardOutput::kShared;
-    const auto started = child_.start(options_.command, {.output = output});
-    if (started) return;
-    command_failure_ = {kCannotStartStatus, fmt::format("cannot start {}: {}",
-                                                        options_.command.front(), started.error())};
+    std::error_code error;
+    app_folder_ = std::filesystem::absolute(path_, error).replace_filename("app");
+    std::filesystem::remove_all(app_folder_, error);
+    if (!std::filesystem::create_directory(app_folder_, error))
+        file_error_ = fmt::format("cannot make an empty folder {}", app_folder_.string());
+    const ChildOptions how{
+        .output = common_.json ? StandardOutput::kToStandardError : StandardOutput::kShared,
+        .environment = {{"ASSIZE_COPY", "1"}, {"ASSIZE_APP_DIR", app_folder_.string()}}};
+    if (clients_->application()) {
+        app_.emplace(options_.command, how, [this](const std::string& line) { say_now(line); });
+    } else if (const auto started = child_.start(options_.command, how); !started) {
+        command_failure_ = serve::failure_to_start(options_.command.front(), started.error());
+    }
 }
 
 void LiveSession::publish_control() {
@@ -75,10 +115,6 @@ void LiveSession::publish_control() {
 }
 
 void LiveSession::on_event(const sim::Event& event) {
-    const auto say_now = [&](const std::string& what) {
-        const std::int64_t ms = event.at.since_origin() / sim::Duration::milliseconds(1);
-        say(fmt::format("{:4}.{:03} s  {}", ms / 1000, ms % 1000, what));
-    };
     if (const auto* began = event.as<model::FaultBegan>()) {
         active_faults_[began->fault] = fmt::format("{} (id {})", began->what, began->fault + 1);
         say_now("fault: " + active_faults_[began->fault]);
@@ -87,6 +123,8 @@ void LiveSession::on_event(const sim::Event& event) {
         if (const auto words = active_faults_.extract(ended->fault))
             say_now("ended: " + words.mapped());
     }
+    if (const auto* end = event.as<model::AppEnded>())
+        say_now(fmt::format("the application {}", words_of_end(end->reason)));
     // A failure of real TLS has no port; the sockets have told it with more detail.
     const auto* failed = event.as<model::LoginFailed>();
     if (failed && failed->peer_port != sim::Port(0)) {
@@ -111,13 +149,57 @@ void LiveSession::on_refused(const std::string& line) {
     if (refusals_.size() < kLinesMax && refusals_.insert(shown).second) say(shown);
 }
 
+// --- The command and its end.
+
+std::vector<serve::Input> LiveSession::poll() {
+    if (!app_) return {};
+    const serve::Application& app = *clients_->application();
+    const bool is_asked = is_asked_to_end(sim::Duration::nanoseconds(clock_->elapsed_ns()));
+    const sim::Duration grace =
+        std::clamp(clients_->world().plan().app->timeout, serve::kCommandGrace, kLongestGrace);
+    std::vector<serve::Input> inputs =
+        app_->take_exits(app, is_asked ? serve::kCommandGrace : grace);
+    if (!inputs.empty() || app.end()) return inputs;
+    if (is_asked) {
+        note_interruption();
+        return {serve::Application::input_of({model::AppEnd::kInterrupted, false})};
+    }
+    if (auto due = watch_->look()) inputs.push_back(std::move(*due));
+    return inputs;
+}
+
+void LiveSession::on_turn() {
+    if (app_) app_->follow(*clients_->application());
+}
+
 bool LiveSession::is_over() {
     const auto elapsed = sim::Duration::nanoseconds(clock_->elapsed_ns());
     if (options_.command.empty()) return is_asked_to_end(elapsed);
+    has_warned_ = has_warned_ || clients_->requests() > 0;
+    if (elapsed > kSilenceOfCommand && !std::exchange(has_warned_, true)) {
+        say_now(options_.command.front() +
+                " has sent no request so far; does it use KAFKA_BOOTSTRAP_SERVERS?");
+    }
+    return app_ ? is_app_over() : is_command_over(elapsed);
+}
+
+bool LiveSession::is_app_over() {
+    const serve::Application& app = *clients_->application();
+    if (!app.end() || std::ranges::any_of(app.copies(), &serve::AppCopy::runs)) return false;
+    if (app_->forced_stop()) command_failure_ = app_->forced_stop();
+    if (app.end()->reason == model::AppEnd::kFailed && app_->last_error())
+        command_failure_ = app_->last_error();
+    return true;
+}
+
+bool LiveSession::is_command_over(sim::Duration elapsed) {
     const std::string& program = options_.command.front();
     const std::optional<int> status = child_.exit_status();
     if (stopping_since_) {
-        if (elapsed - *stopping_since_ > kCommandGrace) child_.signal(SIGKILL);
+        if (!status && elapsed - *stopping_since_ > serve::kCommandGrace) {
+            command_failure_ = serve::failure_to_stop(program, serve::kCommandGrace);
+            child_.signal(SIGKILL);
+        }
         return status.has_value();
     }
     if (command_failure_ || status == 0) return true;
@@ -126,18 +208,23 @@ bool LiveSession::is_over() {
         return true;
     }
     if (is_asked_to_end(elapsed)) {
-        // A command that a limit of Assize has stopped must not look like a success.
-        const auto code = LimitGuard::is_at_limit() ? ExitCode::kUndecided : ExitCode::kHeld;
-        command_failure_ = {static_cast<int>(code), program + " was stopped before it had ended"};
+        note_interruption();
         stopping_since_ = elapsed;
         child_.signal(SIGTERM);
     }
     return false;
 }
 
+void LiveSession::note_interruption() {
+    // A command that a limit of Assize has stopped must not look like a success.
+    const auto code = LimitGuard::is_at_limit() ? ExitCode::kUndecided : ExitCode::kHeld;
+    command_failure_ = {static_cast<int>(code),
+                        options_.command.front() + " was stopped before it had ended"};
+}
+
 bool LiveSession::is_asked_to_end(sim::Duration elapsed) const {
     pollfd input{.fd = STDIN_FILENO, .events = POLLRDHUP, .revents = 0};
-    if (options_.ends_with_input && poll(&input, 1, 0) > 0) return true;
+    if (options_.ends_with_input && ::poll(&input, 1, 0) > 0) return true;
     return LimitGuard::is_at_limit() || InterruptGuard::is_interrupt_requested() || file_error_ ||
            (options_.length && elapsed >= *options_.length);
 }
@@ -147,6 +234,12 @@ void LiveSession::write(const std::vector<std::byte>& bytes) {
     if (file_error_) return;
     if (file_.write(reinterpret_cast<const char*>(bytes.data()), std::ssize(bytes)).flush()) return;
     file_error_ = fmt::format("cannot write {}: {}", path_.string(), std::strerror(errno));
+}
+
+void LiveSession::say_now(const std::string& what) const {
+    const sim::Instant now = clients_->world().simulation().now();
+    const std::int64_t ms = now.since_origin() / sim::Duration::milliseconds(1);
+    say(fmt::format("{:4}.{:03} s  {}", ms / 1000, ms % 1000, what));
 }
 
 void LiveSession::say(std::string_view line) const {

@@ -17,6 +17,8 @@
 #include "scenarios/os/private_folder.h"
 #include "scenarios/os/stopwatch.h"
 #include "scenarios/os/subprocess.h"
+#include "scenarios/serve/app/app_processes.h"
+#include "scenarios/serve/app/app_watch.h"
 #include "scenarios/serve/session.h"
 #include "sim/trace.h"
 
@@ -42,10 +44,15 @@ public:
     LiveSession(LiveSessionOptions options, const CommonOptions& common)
         : options_(std::move(options)), common_(common) {}
 
+    ~LiveSession() override;
+
     /// Begins the recording of the next cluster.
     void open(const std::filesystem::path& file, const serve::SessionHeader& header);
     // For LiveSourceOptions. The command starts with the first cluster.
-    void on_ready(sim::Trace& trace);
+    void on_ready(const serve::RealClients& clients);
+    std::vector<serve::Input> poll();
+    void on_turn();
+    std::uint8_t copy_at(int descriptor) const { return app_ ? app_->copy_at(descriptor) : 0; }
     void record(const serve::Input& input) { write(to_bytes(input)); }
     bool is_over();
     bool is_stopping() const {
@@ -63,15 +70,16 @@ public:
     /// Returns a message if the recording could not be written.
     const std::optional<std::string>& file_error() const { return file_error_; }
 
-    /// The result of a command that did not succeed.
-    struct CommandFailure {
-        int exit_status;  // 0 if the end of the session stopped it.
-        std::string what;
-    };
-    const std::optional<CommandFailure>& command_failure() const { return command_failure_; }
+    const std::optional<serve::CommandFailure>& command_failure() const { return command_failure_; }
 
 private:
+    void publish_addresses();
     void publish_control();
+    void start_command();
+    void say_now(const std::string& what) const;
+    bool is_command_over(sim::Duration elapsed);
+    bool is_app_over();
+    void note_interruption();
     std::FILE* stream() const { return common_.json ? stderr : stdout; }
     bool is_asked_to_end(sim::Duration elapsed) const;
     void write(const std::vector<std::byte>& bytes);
@@ -85,8 +93,13 @@ private:
     std::set<std::string> refusals_;
     std::map<std::int64_t, std::string> active_faults_;  // Their words, by number.
     PrivateFolder page_link_;                            // For the browser.
-    ChildProcess child_;
-    std::optional<CommandFailure> command_failure_;
+    const serve::RealClients* clients_ = nullptr;        // Of the current cluster.
+    std::filesystem::path app_folder_;
+    ChildProcess child_;                      // The command, if the plan has no application.
+    std::optional<serve::AppProcesses> app_;  // Else its copies.
+    std::optional<serve::AppWatch> watch_;
+    bool has_warned_ = false;  // That the command has sent no request.
+    std::optional<serve::CommandFailure> command_failure_;
     std::optional<sim::Duration> stopping_since_;
 };
 

@@ -120,9 +120,9 @@ serve::SocketSecurity ServedSession::with_messages(serve::SocketSecurity securit
 }
 
 serve::LiveSourceOptions ServedSession::source_options() {
-    const auto on_ready = [this](sim::Trace& trace) {
+    const auto on_ready = [this] {
         steering_.begin(plan_, *clients_);
-        session_.on_ready(trace);
+        session_.on_ready(*clients_);
     };
     return {.speed = options_.speed,
             .starts_paused = options_.starts_paused,
@@ -133,6 +133,9 @@ serve::LiveSourceOptions ServedSession::source_options() {
             .stuck_after = file::read_duration(options_.stuck_after.value_or(""))
                                .value_or(plan_.app.value_or(AppPlan()).timeout),
             .has_command = !options_.command.empty(),
+            .poll = [this] { return session_.poll(); },
+            .on_turn = [this] { session_.on_turn(); },
+            .copy_at = [this](int descriptor) { return session_.copy_at(descriptor); },
             .record = [this](const serve::Input& input) { session_.record(input); },
             .on_jobs = &LimitGuard::set_paused};
 }
@@ -247,7 +250,9 @@ ExitCode ServedSession::with_command(ExitCode judged) const {
     }
     // Faults alone do not count: a test whose Kafka client never connected must not pass.
     const bool has_run = options_.traffic || requests_ > 0;
-    if (judged != ExitCode::kHeld || options_.command.empty() || has_run) return judged;
+    const bool says_nothing =
+        judged == ExitCode::kHeld || (plan_.app && judged == ExitCode::kUndecided);
+    if (!says_nothing || options_.command.empty() || has_run) return judged;
     return print_error(
         ExitCode::kNothingRan,
         fmt::format("nothing ran: {} sent no request to a broker; {}", options_.command.front(),

@@ -176,7 +176,8 @@ void StructValidator<AppPlan>::validate(ParseContext& context, const Value& valu
     });
     if (app.until != AppUntil::kCaughtUp) return;
     context.validate_later(location_of(value, "until"), [](const Scenario& scenario) {
-        return scenario.producers.empty() ? "'caught_up' needs a [[producer]] to catch up with" : "";
+        return scenario.producers.empty() ? "'caught_up' needs a [[producer]] to catch up with"
+                                          : "";
     });
 }
 
@@ -184,8 +185,9 @@ void add_implied_app(Scenario& scenario) {
     const auto draws_app = [](const RandomFaults& each) {
         return std::ranges::any_of(each.targets, is_app_target);
     };
-    if (!scenario.app && (std::ranges::any_of(scenario.faults, names_app) ||
-                          std::ranges::any_of(scenario.random_faults, draws_app)) &&
+    if (!scenario.app &&
+        (std::ranges::any_of(scenario.faults, names_app) ||
+         std::ranges::any_of(scenario.random_faults, draws_app)) &&
         std::ranges::none_of(names_of_workers(scenario), is_name_of_copy)) {
         scenario.app.emplace();
     }
@@ -206,8 +208,8 @@ void validate_for_app(ParseContext& context, SourceLocation location, FaultActio
 }
 
 void validate_for_app(ParseContext& context, SourceLocation location, const RandomFaults& faults) {
-    constexpr std::array<std::string_view, 8> kKinds{
-        "crash", "pause", "shut_down", "cut", "slow_link", "stall", "reset", "corrupt"};
+    constexpr std::array<std::string_view, 8> kKinds{"crash",     "pause", "shut_down", "cut",
+                                                     "slow_link", "stall", "reset",     "corrupt"};
     if (std::ranges::none_of(faults.targets, is_app_target)) return;
     for (const std::string& kind : faults.kinds) {
         if (std::ranges::count(kKinds, kind) > 0) continue;

@@ -208,10 +208,10 @@ void validate_message_of_app(ParseContext& context, const Value& value) {
     const auto has = [&](std::string_view key) { return value.table()->find(key) != nullptr; };
     const int subjects = has("event") + has("request") + has("response");
     if (subjects != 1) {
-        return context.refuse(
-            value.location, subjects == 0
-                                ? "the key 'event' is missing, or 'request' or 'response'"
-                                : "'event', 'request' and 'response' contradict each other");
+        return context.refuse(value.location,
+                              subjects == 0
+                                  ? "the key 'event' is missing, or 'request' or 'response'"
+                                  : "'event', 'request' and 'response' contradict each other");
     }
     for (const std::string_view key : {"after", "partition", "offset", "fields"}) {
         if (!has(key) || has("event") == (key != "after")) continue;

@@ -116,7 +116,7 @@ void kill_descendants() {
         int killed = 0;
         for (const pid_t each : descendants_of(getpid())) killed += kill(each, SIGKILL) == 0;
         if (killed == 0) return;
-        usleep(1'000);
+        waitpid(-1, nullptr, 0);
     }
 }
 

@@ -86,7 +86,8 @@ public:
     void tend_session();
     /// Starts a client that is down, unless a fault keeps it so.
     void revive(const std::string& client) { down_counts_.revive_if_dead(client); }
-    /// Returns true if a fault will begin or end without a further event, or an operator is at work.
+    /// Returns true if a fault will begin or end without a further event, or an operator is at
+    /// work.
     bool has_timed_step() const;
     bool has_active_fault() const;
     std::size_t size() const { return courses_.size(); }

@@ -2,6 +2,9 @@
 assize_sources(
   scenarios
   HEADERS
+  app/app_processes.h
+  app/app_watch.h
+  app/application.h
   client_progress.h
   gateway.h
   input_source.h
@@ -34,6 +37,9 @@ assize_sources(
   steering/steering.h
   steering/wait.h
   SOURCES
+  app/app_processes.cpp
+  app/app_watch.cpp
+  app/application.cpp
   client_progress.cpp
   gateway.cpp
   input_source.cpp

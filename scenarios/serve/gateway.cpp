@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <limits>
 
+#include "model/facts/app_process.h"
 #include "model/facts/security.h"
 #include "model/rpc/message_facts.h"
 #include "model/rpc/tls.h"
@@ -61,6 +62,10 @@ void Gateway::on_event(const sim::Event& event) {
     if (listener != listeners_.end()) listener->listens = opened != nullptr;
 }
 
+bool Gateway::has_connections_of(std::uint8_t copy) const {
+    return std::ranges::any_of(links_, [&](const auto& each) { return each.second.copy == copy; });
+}
+
 Backlog Gateway::backlog_of(SocketId socket) const {
     const auto found = links_.find(socket);
     return found == links_.end() ? Backlog() : found->second.backlog;
@@ -79,7 +84,7 @@ void Gateway::apply(const Input& input) {
     const auto found = links_.find(input.socket);
     const bool is_open = found != links_.end() && !found->second.is_closed;
     switch (input.kind) {
-        case Input::Kind::kOpen: return open(input.socket, input.detail, input.frame);
+        case Input::Kind::kOpen: return open(input);
         case Input::Kind::kDrop: return drop(input.socket, static_cast<DropReason>(input.detail));
         case Input::Kind::kFrame:
             if (is_open) enqueue(found->second, input.frame);
@@ -90,6 +95,8 @@ void Gateway::apply(const Input& input) {
                                                       ClientProgress::ClosedBy::kClient);
             close(found->second, Output::Kind::kClose);
             return;
+        case Input::Kind::kAppExit:
+        case Input::Kind::kAppEnd:
         case Input::Kind::kAddFault:
         case Input::Kind::kEndFault:
         case Input::Kind::kStop:
@@ -102,21 +109,31 @@ void Gateway::apply(const Input& input) {
     }
 }
 
-void Gateway::open(SocketId socket, std::size_t listener, const model::wire::Bytes& certificate) {
-    if (listener >= listeners_.size() || links_.contains(socket)) return;
+void Gateway::open(const Input& input) {
+    const SocketId socket = input.socket;
+    if (input.detail >= listeners_.size() || input.copy > world_.copies().size()) return;
+    if (links_.contains(socket)) return;
+    sim::Process& owner = input.copy == 0 ? process_ : world_.process(name_of_copy(input.copy));
+    if (!owner.alive()) return outputs_.push_back({Output::Kind::kReset, socket});
     if (links_.size() >= kLinksMax) {
         outputs_.push_back({Output::Kind::kReset, socket});
         return drop(socket, DropReason::kTooManyConnections);
     }
     Link& link = links_[socket];
     link.socket = socket;
-    link.listener = &listeners_[listener];
+    link.copy = input.copy;
+    link.listener = &listeners_[input.detail];
     if (const auto& issuers = link.listener->tls_issuers; issuers && !issuers->empty()) {
-        link.credentials = {certificate_in(certificate), *issuers};
+        link.credentials = {certificate_in(input.frame), *issuers};
         if (link.credentials.certificate) link.credentials.certificate->issuer = issuers->front();
     }
-    process_.spawn([this, &link, socket](sim::Fiber& fiber) {
-        own(fiber, link);
+    // The fibers of a copy are paused and killed with it.
+    std::optional<sim::FiberHandle> of_copy;
+    if (link.copy != 0) of_copy = owner.spawn([this, &link](sim::Fiber& its) { own(its, link); });
+    process_.spawn([this, &link, socket, of_copy](sim::Fiber& fiber) {
+        if (of_copy) fiber.join(*of_copy);
+        if (!of_copy) own(fiber, link);
+        close(link, Output::Kind::kReset);
         links_.erase(socket);
     });
 }
@@ -191,6 +208,8 @@ sim::NetworkError Gateway::carry(sim::Fiber& fiber, Link& link) {
     for (;;) {
         auto frame = connection->receive(fiber, std::numeric_limits<std::int32_t>::max());
         if (!frame) return frame.error();
+        if (!link.unanswered.empty())
+            announce(fiber, link, link.unanswered.front()->exchange, model::MessageSide::kResponse);
         if (link.is_closed) continue;
         pass_on(link, model::wire::Bytes(std::move(*frame)), connection->last_received());
     }
@@ -205,8 +224,10 @@ void Gateway::send_all(sim::Fiber& fiber, Link& link, sim::Connection& connectio
         link.unsent.pop_front();
         // The first request names the client, which faults of the network can single out.
         if (const auto& header = request->exchange.header; header && !std::exchange(has_id, true)) {
-            connection.assign_to(world_.host_of_real_connection(header->client_id.value_or("")));
+            connection.assign_to(
+                world_.host_of_real_connection(header->client_id.value_or(""), fiber.host().id()));
         }
+        announce(fiber, link, request->exchange, model::MessageSide::kRequest);
         const auto sent = connection.send(fiber, std::move(request->frame));
         if (!sent) return;
         const Exchange& exchange = request->exchange;
@@ -216,6 +237,14 @@ void Gateway::send_all(sim::Fiber& fiber, Link& link, sim::Connection& connectio
         emit_sent(exchange.client,
                   message_of(*exchange.header, side, *link.listener, request->size), *sent);
     }
+}
+
+void Gateway::announce(sim::Fiber& fiber, const Link& link, const Exchange& exchange,
+                       model::MessageSide side) {
+    if (link.copy == 0 || !exchange.header) return;
+    fiber.incarnation().emit(model::AppMessage{to_string(exchange.header->api_key), side},
+                             {.changed = sim::Changed::kNo});
+    fiber.sleep(sim::Duration::nanoseconds(1));
 }
 
 void Gateway::pass_on(Link& link, model::wire::Bytes frame, std::optional<sim::MessageId> message) {

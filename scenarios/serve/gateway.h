@@ -52,7 +52,7 @@ public:
 
     /// Applies an input now, outside of all fibers. Ignores one for a connection that has ended.
     void apply(const Input& input);
-    /// Sets the function that applies the inputs about faults.
+    /// Sets the function that applies the inputs about faults and the application.
     void on_command(std::function<void(const Input&)> obey) { obey_ = std::move(obey); }
     /// Returns the outputs since the last call.
     std::vector<Output> take_outputs() { return std::exchange(outputs_, {}); }
@@ -60,6 +60,7 @@ public:
     sim::Simulation& simulation() const { return process_.simulation(); }
     const std::vector<ServedListener>& listeners() const { return listeners_; }
     bool has_ended() const { return ended_; }
+    bool has_connections_of(std::uint8_t copy) const;
     Backlog backlog_of(SocketId socket) const;
     /// Returns the bytes of all backlogs, also of connections that their clients have closed.
     std::size_t backlog_bytes() const;
@@ -78,6 +79,7 @@ private:
     };
     struct Link {
         SocketId socket = 0;
+        std::uint8_t copy = 0;  // See Input.
         const ServedListener* listener = nullptr;
         model::security::Credentials credentials;
         std::deque<std::shared_ptr<Request>> unsent;
@@ -91,20 +93,23 @@ private:
         }
     };
 
-    void open(SocketId socket, std::size_t listener, const model::wire::Bytes& certificate);
+    void open(const Input& input);
     void enqueue(Link& link, const model::wire::Bytes& frame);
     void drop(SocketId socket, DropReason reason);
     void close(Link& link, Output::Kind how);
     void own(sim::Fiber& fiber, Link& link);
     sim::NetworkError carry(sim::Fiber& fiber, Link& link);
     void send_all(sim::Fiber& fiber, Link& link, sim::Connection& connection);
+    /// Lets the faults begin that wait for this message of a copy.
+    void announce(sim::Fiber& fiber, const Link& link, const Exchange& exchange,
+                  model::MessageSide side);
     void pass_on(Link& link, model::wire::Bytes frame, std::optional<sim::MessageId> message);
 
     const World& world_;
     sim::Process& process_;
     std::vector<ServedListener> listeners_;
     Recorder& recorder_;
-    std::map<SocketId, Link> links_;  // Each is removed by its own fiber.
+    std::map<SocketId, Link> links_;  // Each is removed by a fiber of process_.
     std::function<void(const Input&)> obey_ = [](const Input&) {};
     std::vector<Output> outputs_;
     std::int64_t requests_ = 0;

@@ -18,6 +18,7 @@
 #include "scenarios/run/run_config.h"
 #include "scenarios/serve/served_plan.h"
 #include "scenarios/target/world.h"
+#include "scenarios/workloads/workloads.h"
 
 namespace assize::scenarios::serve {
 
@@ -68,6 +69,8 @@ void RealClients::open(World& world, checkers::RunConfig& setup) {
 void RealClients::begin(FaultDriver& faults) {
     faults_ = &faults;
     gateway_->on_command([this](const Input& command) { obey(command); });
+    if (world_->plan().app)
+        application_ = std::make_unique<Application>(*world_, faults, *gateway_);
     note_topics();
     source_.on_ready(*gateway_);
 }
@@ -90,6 +93,17 @@ void RealClients::run_until(sim::Instant limit) {
     faults_ = nullptr;
 }
 
+// --- The application.
+
+bool RealClients::has_fed_all() const {
+    return workloads_ && workloads_->sends_have_ended();
+}
+
+bool RealClients::is_stalled() const {
+    const sim::Instant now = world_->simulation().now();
+    return now - began_ >= world_->plan().app->timeout;
+}
+
 // --- Faults.
 
 /// Ignores an invalid command, which no live session records.
@@ -100,6 +114,10 @@ void RealClients::obey(const Input& command) {
         return recorder_->activity().progress().stop(command.at,
                                                      sim::Duration::milliseconds(command.socket),
                                                      command.detail == 1 ? kRuns : kNone);
+    }
+    if (command.kind == Input::Kind::kAppExit || command.kind == Input::Kind::kAppEnd) {
+        if (application_) application_->apply(command);
+        return;
     }
     if (command.kind == Input::Kind::kHeal) return faults_->end_all();
     if (command.kind == Input::Kind::kEndFault) {
@@ -240,7 +258,7 @@ void RealClients::report(RunResult& result) const {
         if (is_idle(error)) result.notes.push_back(error.what);
     }
     std::erase_if(result.errors, is_idle);
-    if (requests() == 0 && !has_traffic(world_->plan()))
+    if (requests() == 0 && world_->plan().real_clients != RealClientsRole::kBeside)
         result.notes.emplace_back("no client sent a request to a broker");
     if (gateway_->dropped() == 0) return;
     result.notes.push_back(

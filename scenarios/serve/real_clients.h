@@ -10,6 +10,7 @@
 #include "scenarios/plan/scenario.h"
 #include "scenarios/plan/topic_plan.h"
 #include "scenarios/run/fault_driver.h"
+#include "scenarios/serve/app/application.h"
 #include "scenarios/serve/input_source.h"
 #include "scenarios/target/external_clients.h"
 
@@ -26,6 +27,8 @@ public:
     sim::Duration date_shift() const override { return header_.date_shift; }
     void open(World& world, checkers::RunConfig& setup) override;
     void begin(FaultDriver& faults) override;
+    void run_beside(const Workloads& workloads) override { workloads_ = &workloads; }
+    std::int64_t requests() const override { return gateway_->requests(); }
     bool is_open() const override { return gateway_ && !gateway_->has_ended(); }
     void run_until(sim::Instant limit) override;
     void close() override { source_.on_end(); }
@@ -45,13 +48,18 @@ public:
 
     World& world() const { return *world_; }
     const FaultDriver& fault_driver() const { return *faults_; }
+    /// Returns true once the producers of the plan have no more to send.
+    bool has_fed_all() const;
+    /// Returns true if no real client has made progress for the application's timeout.
+    bool is_stalled() const;
     /// Returns the scenario whose parts a fault may name now.
     Scenario scenario_for_faults() const;
 
     // --- For use then, or after a run that had a verdict.
 
     const Recorder& recorder() const { return *recorder_; }
-    std::int64_t requests() const { return gateway_->requests(); }
+    /// Returns null if the plan has none.
+    const Application* application() const { return application_.get(); }
     /// Returns the topics that existed during the session, with their first settings and replicas.
     const std::map<std::string, TopicPlan>& topics() const { return topics_; }
     sim::Instant began() const { return began_; }
@@ -77,6 +85,8 @@ private:
     std::map<std::string, std::string_view, std::less<>> state_topics_;
     std::unique_ptr<Recorder> recorder_;
     std::unique_ptr<Gateway> gateway_;
+    std::unique_ptr<Application> application_;
+    const Workloads* workloads_ = nullptr;
     std::map<std::string, TopicPlan> topics_;
     model::Offset metadata_end_{0};                      // When topics_ was updated.
     sim::Instant observed_at_ = sim::Instant::origin();  // By the recorder's activity.

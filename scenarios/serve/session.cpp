@@ -55,6 +55,7 @@ std::vector<std::byte> to_bytes(const Input& input) {
     body.int8(static_cast<std::int8_t>(input.detail));
     body.bytes(kEntryFormat, frame);
     body.int64(input.at.since_origin().nanoseconds());
+    if (input.copy != 0) body.int8(static_cast<std::int8_t>(input.copy));
     return entry_after("", body.take());
 }
 
@@ -102,7 +103,8 @@ std::optional<Input> SessionReader::next() {
                 .detail = static_cast<std::uint8_t>(reader.int8()),
                 .frame = reader.bytes(kEntryFormat),
                 .at = sim::Instant::at(sim::Duration::nanoseconds(reader.int64()))};
-    if (!reader.ok() || input.kind > Input::Kind::kStop || is_whole_ || input.at < last_at_) {
+    if (reader.remaining() > 0) input.copy = static_cast<std::uint8_t>(reader.int8());
+    if (!reader.ok() || input.kind > Input::Kind::kAppEnd || is_whole_ || input.at < last_at_) {
         return damaged();
     }
     if ((kind & kIsCompressed) != 0) {

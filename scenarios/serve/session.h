@@ -32,12 +32,15 @@ struct Input {
         /// The clients are about to be stopped. `socket` is the time without progress after which
         /// one is stuck, in virtual ms; `detail` is 1 if a command still runs.
         kStop,
+        kAppExit,  // `detail` is the exit status of the `copy`.
+        kAppEnd,   // `detail` is a model::AppEnd; `socket` is 1 if its work is complete.
     };
     Kind kind;
     SocketId socket = 0;
     std::uint8_t detail = 0;
     model::wire::Bytes frame = {};  // With its size.
     sim::Instant at = sim::Instant::origin();
+    std::uint8_t copy = 0;  // Of the application, from 1. With kOpen, 0 is any other program.
     bool operator==(const Input&) const = default;
 };
 

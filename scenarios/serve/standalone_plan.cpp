@@ -202,6 +202,7 @@ StandalonePlan standalone_plan(const Plan& served, const RealClients& clients) {
     StandalonePlan made{served};
     Plan& plan = made.plan;
     plan.real_clients.reset();
+    plan.app.reset();
     plan.faults.clear();
     if (!has_traffic(served)) {
         plan.producers.clear();

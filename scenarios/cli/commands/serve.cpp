@@ -227,6 +227,10 @@ ExitCode run_serve(const ServeOptions& options, const CommonOptions& common) {
     auto plan = load_served_plan(*choice, options, secrets);
     if (plan && options.security) plan = with_security_defaults(std::move(*plan));
     if (!plan) return print_error_lines(plan.error().code, plan.error().why);
+    if (plan->app && options.command.empty()) {
+        return print_error(ExitCode::kUsage,
+                           "this scenario is about an application; add it: -- COMMAND [ARG...]");
+    }
     plan->real_clients = options.traffic ? RealClientsRole::kBeside : RealClientsRole::kInstead;
     const auto security = security_of(*plan, std::move(secrets), options);
     if (!security) {

@@ -29,7 +29,7 @@ sim::Duration scaled_by(sim::Duration duration, double factor) {
 
 LiveSource::LiveSource(std::vector<ListeningPort> ports, SocketSecurity security, Mailbox& mailbox,
                        LiveSourceOptions options)
-    : sockets_(std::move(ports), std::move(security)),
+    : sockets_(std::move(ports), std::move(security), options.copy_at),
       mailbox_(mailbox),
       options_(std::move(options)),
       pace_{.speed = options_.speed} {}
@@ -40,7 +40,7 @@ void LiveSource::on_ready(Gateway& gateway) {
     over_since_.reset();
     behind_most_ = 0_ns;
     sockets_.deliver(gateway);  // After a reset, the ports listen again.
-    options_.on_ready(gateway.simulation().trace());
+    options_.on_ready();
     prctl(PR_SET_TIMERSLACK, 1UL);  // By default each sleep is 50 us longer.
     set_pace({.speed = pace_.speed, .is_paused = std::exchange(options_.starts_paused, false)});
 }
@@ -58,9 +58,13 @@ void LiveSource::run_until(Gateway& gateway, sim::Instant limit) {
         return simulation.run_until(limit);
     }
     const Stopwatch call;
+    bool has_polled = false;
     while (simulation.now() < limit && call.elapsed_ns() < kCallMax.nanoseconds()) {
         has_entered_ = false;
         for (Input& input : sockets_.take_inputs()) enter(std::move(input));
+        if (!std::exchange(has_polled, true)) {
+            for (Input& input : options_.poll()) enter(std::move(input));
+        }
         options_.on_jobs(true);
         mailbox_.run_jobs();
         options_.on_jobs(false);
@@ -73,6 +77,7 @@ void LiveSource::run_until(Gateway& gateway, sim::Instant limit) {
             if (pace_.is_paused) continue;
         }
         simulation.run_until(std::clamp(due(), simulation.now() + 1_ns, limit));
+        options_.on_turn();
         sockets_.deliver(gateway);
         turns_ += 1;
     }

@@ -25,7 +25,7 @@ struct LiveSourceOptions {
     double speed = 1;
     bool starts_paused = false;  // Only the first cluster.
     /// Called for each cluster: when it is ready for clients, and after its last event.
-    std::function<void(sim::Trace&)> on_ready;
+    std::function<void()> on_ready;
     std::function<void()> on_end;
     /// Called periodically. Returns true to end the session.
     std::function<bool()> is_over;
@@ -33,6 +33,11 @@ struct LiveSourceOptions {
     std::function<bool()> is_stopping;
     sim::Duration stuck_after = sim::Duration::seconds(60);  // Real time.
     bool has_command = false;
+    /// Called periodically. Returns the inputs that come from the processes of the application.
+    std::function<std::vector<Input>()> poll;
+    /// Called when the simulation has run, before clients get its outputs.
+    std::function<void()> on_turn;
+    std::function<std::uint8_t(int)> copy_at;  // See Sockets.
     /// Called for each input, before it is applied.
     std::function<void(const Input&)> record;
     /// Called with true before the jobs of the mailbox, which can take long, and with false after.

@@ -44,9 +44,11 @@ const char* explanation_of(DropReason reason) {
 
 }  // namespace
 
-Sockets::Sockets(std::vector<ListeningPort> ports, SocketSecurity security)
+Sockets::Sockets(std::vector<ListeningPort> ports, SocketSecurity security,
+                 std::function<std::uint8_t(int)> copy_at)
     : ports_(std::move(ports)),
       security_(std::move(security)),
+      copy_at_(std::move(copy_at)),
       secrets_(std::move(security_.secrets), std::move(security_.users)),
       clients_max_(connections_allowed()) {
     security_.ports.resize(ports_.size());
@@ -79,17 +81,21 @@ void Sockets::accept(std::uint8_t port, const Gateway& gateway) {
     for (int i = 0; i < kAcceptsAtOnce; ++i) {
         auto socket = ports_[port].accept();
         if (!socket) return;
+        const std::uint8_t copy = copy_at_(socket->get());
         Client client{{std::move(*socket), bytes_before_login.value_or(listener.request_bytes_max),
                        listener.broker ? Words::kRefused : Words::kAccepted, tls},
                       port,
                       std::nullopt,
-                      std::nullopt};
+                      std::nullopt,
+                      copy};
         using Login = SecretFilter::Login;
         const Login login = bytes_before_login ? Login::kRequired : Login::kNone;
         if (listener.broker) client.filter.emplace(secrets_, login);
         if (tls) client.opens_by = gateway.simulation().now() + kHandshakeTimeout;
         clients_.try_emplace(++last_id_, std::move(client));
-        if (!tls) inputs_.push_back({Input::Kind::kOpen, last_id_, port});
+        if (!tls)
+            inputs_.push_back(
+                {.kind = Input::Kind::kOpen, .socket = last_id_, .detail = port, .copy = copy});
         if (clients_.size() <= clients_max_) continue;
         // The oldest connection without a request or a login makes room: at the latest the new one.
         const auto silent = std::ranges::find_if(clients_, [](const auto& each) {
@@ -110,6 +116,7 @@ void Sockets::collect(const Gateway& gateway) {
             const auto certificate = tls->client_certificate();
             inputs_.push_back({Input::Kind::kOpen, id, client.port,
                                certificate ? to_bytes(*certificate) : model::wire::Bytes()});
+            inputs_.back().copy = client.copy;
         }
         if (socket.has_frame()) collect_frames(id, client, gateway);
         const bool is_late = client.opens_by && *client.opens_by < gateway.simulation().now();

@@ -38,7 +38,9 @@ struct SocketSecurity {
 class Sockets {
 public:
     /// Takes one port for each listener of the gateway.
-    Sockets(std::vector<ListeningPort> ports, SocketSecurity security);
+    /// `copy_at` returns Input::copy for the descriptor of a new connection.
+    Sockets(std::vector<ListeningPort> ports, SocketSecurity security,
+            std::function<std::uint8_t(int)> copy_at);
 
     /// Waits until there is an input or the descriptor `other` is readable, but at most for
     /// `timeout` of real time.
@@ -64,6 +66,7 @@ private:
         std::optional<SecretFilter> filter;  // None for ZooKeeper.
         /// The deadline of its TLS handshake; none once the gateway knows the connection.
         std::optional<sim::Instant> opens_by;
+        std::uint8_t copy;
 
         bool needs_login() const { return filter && filter->needs_login(); }
         bool waits() const { return filter && filter->waits(); }
@@ -77,6 +80,7 @@ private:
 
     std::vector<ListeningPort> ports_;
     SocketSecurity security_;
+    std::function<std::uint8_t(int)> copy_at_;
     SessionSecrets secrets_;
     std::size_t clients_max_;
     std::map<SocketId, Client> clients_;

@@ -68,8 +68,18 @@ void ObservedConsumer::deliver(const model::TopicPartition& partition, model::Of
             emit_delivered(incarnation_, partition, names_.labelled(partition, record));
         }
         delivered_ += std::ssize(*some);
+        after_last_record_.insert_or_assign(partition,
+                                            model::Offset(some->back().offset.value() + 1));
     }
     next->second = records.position();
+}
+
+std::optional<model::Offset> ObservedConsumer::read_up_to(const model::TopicPartition& partition,
+                                                          model::Offset end) const {
+    const auto next = next_.find(partition);
+    if (next == next_.end() || next->second < end) return std::nullopt;
+    const auto last = after_last_record_.find(partition);
+    return last == after_last_record_.end() ? model::Offset(0) : last->second;
 }
 
 }  // namespace assize::scenarios::serve

@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <utility>
 #include <vector>
 
@@ -33,6 +34,10 @@ public:
     /// Its topics are those of which it has got records.
     const checkers::ConsumerSetup& setup() const { return setup_; }
     std::int64_t delivered() const { return delivered_; }
+    /// Returns the offset after the last record that it has got of a partition, or 0 without one.
+    /// Returns none unless it has fetched all up to `end`.
+    std::optional<model::Offset> read_up_to(const model::TopicPartition& partition,
+                                            model::Offset end) const;
 
 private:
     using Positions = std::map<model::TopicPartition, model::Offset>;
@@ -46,6 +51,7 @@ private:
     /// By fetch session, whose requests leave out the offsets that have not changed (KIP-227).
     std::map<std::pair<model::BrokerId, std::int32_t>, Positions> asked_;
     Positions next_;
+    Positions after_last_record_;
     std::int64_t delivered_ = 0;
 };
 

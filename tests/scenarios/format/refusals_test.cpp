@@ -357,7 +357,7 @@ TEST(Refusals, AreEventsThatThereAreNot) {
               "s.toml:19:42: expected a whole number from 1 to 1000000000, found 0\n");
     EXPECT_EQ(
         when("by = \"broker-1\""),
-        "s.toml:19:8: the key 'event' is missing: the type of the event: see assize list events\n");
+        "s.toml:19:8: the key 'event' is missing, or 'request' or 'response'\n");
 }
 
 TEST(Refusals, AreRulesForMessagesAndDisksThatMakeNoSense) {

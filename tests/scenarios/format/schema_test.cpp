@@ -116,6 +116,8 @@ TEST(Manual, HasEveryKey) {
     expect_documented<ProducerScenario>(manual);
     expect_documented<ConsumerScenario>(manual);
     expect_documented<PipelinePlan>(manual);
+    expect_documented<AppPlan>(manual);
+    expect_documented<DeliveryPlan>(manual);
     expect_documented<PhaseScenario>(manual);
     expect_documented<file::FaultTable>(manual);
     expect_documented<EventPattern>(manual);

@@ -1,0 +1,36 @@
+#pragma once
+
+#include <cstdint>
+#include <optional>
+
+#include "scenarios/serve/real_clients.h"
+
+namespace assize::scenarios::serve {
+
+/// Decides when the trial of the application is over: docs/applications.md has the rules. It only
+/// reads the simulation, and its decisions become inputs, so a replay does not need it.
+class AppWatch {
+public:
+    /// Requires: `clients` has an application, and outlives this object.
+    explicit AppWatch(const RealClients& clients) : clients_(clients) {}
+
+    /// Returns the input that is due: kAppEnd, or kHeal if only faults without a duration are left.
+    /// Called often, until the application has ended.
+    std::optional<Input> look();
+
+private:
+    /// Returns true if the application has had no output for longer than it usually pauses.
+    bool is_quiet_for(sim::Duration least) const;
+    void note_outputs(bool is_disturbed);
+
+    const RealClients& clients_;
+    sim::Instant next_look_ = sim::Instant::origin();
+    sim::Instant busy_at_ = sim::Instant::origin();     // The last output, or sign of work to come.
+    sim::Instant may_recover_from_ = clients_.began();  // When it was last whole, or had a fault.
+    std::int64_t outputs_ = 0;
+    std::int64_t faults_begun_ = 0;
+    std::optional<sim::Instant> output_at_;                // None after a disturbance.
+    sim::Duration longest_pause_ = sim::Duration::zero();  // Between two outputs.
+};
+
+}  // namespace assize::scenarios::serve

@@ -55,7 +55,7 @@ void LiveSession::open(const std::filesystem::path& file, const serve::SessionHe
     write(to_bytes(header));
 }
 
-void LiveSession::on_ready(const serve::RealClients& clients) {
+void LiveSession::on_ready(const serve::RealClients& clients, const serve::LiveSource& source) {
     clients_ = &clients;
     clients.world().simulation().trace().subscribe(*this);
     if (!clock_) {
@@ -65,7 +65,7 @@ void LiveSession::on_ready(const serve::RealClients& clients) {
         start_command();
     }
     if (!app_) return;
-    watch_.emplace(clients);
+    watch_.emplace(clients, source);
     app_->adopt(*clients.application());
 }
 
@@ -154,7 +154,7 @@ void LiveSession::on_refused(const std::string& line) {
 std::vector<serve::Input> LiveSession::poll() {
     if (!app_) return {};
     const serve::Application& app = *clients_->application();
-    const bool is_asked = is_asked_to_end(sim::Duration::nanoseconds(clock_->elapsed_ns()));
+    const bool is_asked = is_stopping();
     const sim::Duration grace =
         std::clamp(clients_->world().plan().app->timeout, serve::kCommandGrace, kLongestGrace);
     std::vector<serve::Input> inputs =

@@ -49,7 +49,7 @@ public:
     /// Begins the recording of the next cluster.
     void open(const std::filesystem::path& file, const serve::SessionHeader& header);
     // For LiveSourceOptions. The command starts with the first cluster.
-    void on_ready(const serve::RealClients& clients);
+    void on_ready(const serve::RealClients& clients, const serve::LiveSource& source);
     std::vector<serve::Input> poll();
     void on_turn();
     std::uint8_t copy_at(int descriptor) const { return app_ ? app_->copy_at(descriptor) : 0; }

@@ -122,7 +122,7 @@ serve::SocketSecurity ServedSession::with_messages(serve::SocketSecurity securit
 serve::LiveSourceOptions ServedSession::source_options() {
     const auto on_ready = [this] {
         steering_.begin(plan_, *clients_);
-        session_.on_ready(*clients_);
+        session_.on_ready(*clients_, source_);
     };
     return {.speed = options_.speed,
             .starts_paused = options_.starts_paused,

@@ -323,6 +323,10 @@ std::vector<std::string> names_of_members(const Plan& plan, std::string_view gro
 inline bool has_traffic(const Plan& plan) {
     return plan.real_clients == RealClientsRole::kBeside || plan.app;
 }
+/// Requires: the plan has an application.
+inline bool ends_when_caught_up(const Plan& plan) {
+    return !plan.producers.empty() && plan.app->until != AppUntil::kExit;
+}
 /// Returns true if any application writes in transactions.
 bool has_transactions(const Plan& plan);
 

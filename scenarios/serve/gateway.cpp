@@ -144,9 +144,9 @@ void Gateway::enqueue(Link& link, const model::wire::Bytes& frame) {
     }
     std::vector<std::byte> bytes(frame.span().begin(), frame.span().end());
     // The recorder reads only Kafka's requests.
-    auto exchange = link.listener->broker
-                        ? recorder_.on_request(*link.listener->broker, bytes, link.socket)
-                        : Exchange{model::BrokerId(-1), process_.incarnation()};
+    auto exchange = link.listener->broker ? recorder_.on_request(*link.listener->broker, bytes,
+                                                                 link.socket, link.copy)
+                                          : Exchange{model::BrokerId(-1), process_.incarnation()};
     if (!exchange) return drop(link.socket, exchange.error());
     const auto request =
         std::make_shared<Request>(Request{std::move(*exchange), frame.size(), std::move(bytes)});

@@ -99,11 +99,6 @@ bool RealClients::has_fed_all() const {
     return workloads_ && workloads_->sends_have_ended();
 }
 
-bool RealClients::is_stalled() const {
-    const sim::Instant now = world_->simulation().now();
-    return now - began_ >= world_->plan().app->timeout;
-}
-
 // --- Faults.
 
 /// Ignores an invalid command, which no live session records.
@@ -117,7 +112,12 @@ void RealClients::obey(const Input& command) {
     }
     if (command.kind == Input::Kind::kAppExit || command.kind == Input::Kind::kAppEnd) {
         if (application_) application_->apply(command);
-        return;
+        if (!application_ || !application_->end()) return;
+        if (application_->end()->reason != model::AppEnd::kNoProgress) return;
+        return recorder_->activity().progress().give_up(
+            ends_when_caught_up(world_->plan())
+                ? "the application stopped making progress before it had caught up"
+                : "the application stopped making progress, and did not exit");
     }
     if (command.kind == Input::Kind::kHeal) return faults_->end_all();
     if (command.kind == Input::Kind::kEndFault) {

@@ -50,8 +50,6 @@ public:
     const FaultDriver& fault_driver() const { return *faults_; }
     /// Returns true once the producers of the plan have no more to send.
     bool has_fed_all() const;
-    /// Returns true if no real client has made progress for the application's timeout.
-    bool is_stalled() const;
     /// Returns the scenario whose parts a fault may name now.
     Scenario scenario_for_faults() const;
 

@@ -102,7 +102,7 @@ std::optional<Input> AppWatch::look() {
     const bool has_exited = std::ranges::all_of(copies, &AppCopy::is_finished);
     if (now < next_look_ && !has_exited) return std::nullopt;
     next_look_ = now + kBetweenLooks;
-    if (clients_.requests() == 0 && now - clients_.began() > plan.app->timeout)
+    if (clients_.requests() == 0 && now - clients_.began() > source_.patience())
         return Application::input_of({kFailed, false});
 
     const monitor::ClusterStatus status = monitor::read_status(world);
@@ -129,14 +129,15 @@ std::optional<Input> AppWatch::look() {
     const bool has_work = !has_all_input || !position.has_fetched || !status.transactions.empty();
     if (is_unsettled || has_work) busy_at_ = now;
 
-    const bool until_caught_up = !plan.producers.empty() && plan.app->until != AppUntil::kExit;
+    const bool until_caught_up = ends_when_caught_up(plan);
     const bool has_more = !has_all_input || faults.has_timed_step();
     if (until_caught_up && is_done && !has_more) {
         if (faults.has_active_fault()) return Input{Input::Kind::kHeal};
         if (is_quiet_for(position.has_group ? kQuietAfterCommits : kQuietWithoutCommits))
             return Application::input_of({kCaughtUp, true});
     }
-    if (clients_.requests() == 0 || !clients_.is_stalled()) return std::nullopt;
+    const sim::Duration stalled = clients_.recorder().activity().progress().stalled_for(now);
+    if (clients_.requests() == 0 || stalled < source_.patience()) return std::nullopt;
     if (position.has_fetched && has_more) return std::nullopt;
     if (!until_caught_up || has_work || is_unsettled)
         return Application::input_of({kNoProgress, false});
@@ -162,8 +163,10 @@ void AppWatch::note_outputs(bool is_disturbed) {
 bool AppWatch::is_quiet_for(sim::Duration least) const {
     const AppPlan& app = *clients_.world().plan().app;
     const bool owes_first_output = outputs_ == 0 && !app.deliveries.empty();
-    const sim::Duration usual = owes_first_output ? app.timeout : least + longest_pause_ * 2;
-    return clients_.world().simulation().now() - busy_at_ >= std::min(usual, app.timeout);
+    const sim::Duration quiet = clients_.world().simulation().now() - busy_at_;
+    // An application works in real time.
+    const auto speed = static_cast<std::int64_t>(std::max(source_.pace().speed, 1.0));
+    return !owes_first_output && quiet >= least * speed + longest_pause_ * 2;
 }
 
 }  // namespace assize::scenarios::serve

@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <optional>
 
+#include "scenarios/serve/live/live_source.h"
 #include "scenarios/serve/real_clients.h"
 
 namespace assize::scenarios::serve {
@@ -11,8 +12,9 @@ namespace assize::scenarios::serve {
 /// reads the simulation, and its decisions become inputs, so a replay does not need it.
 class AppWatch {
 public:
-    /// Requires: `clients` has an application, and outlives this object.
-    explicit AppWatch(const RealClients& clients) : clients_(clients) {}
+    /// Requires: `clients` has an application; the arguments outlive this object.
+    AppWatch(const RealClients& clients, const LiveSource& source)
+        : clients_(clients), source_(source) {}
 
     /// Returns the input that is due: kAppEnd, or kHeal if only faults without a duration are left.
     /// Called often, until the application has ended.
@@ -24,6 +26,7 @@ private:
     void note_outputs(bool is_disturbed);
 
     const RealClients& clients_;
+    const LiveSource& source_;
     sim::Instant next_look_ = sim::Instant::origin();
     sim::Instant busy_at_ = sim::Instant::origin();     // The last output, or sign of work to come.
     sim::Instant may_recover_from_ = clients_.began();  // When it was last whole, or had a fault.

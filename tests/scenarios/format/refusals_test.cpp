@@ -355,9 +355,8 @@ TEST(Refusals, AreEventsThatThereAreNot) {
               "s.toml:19:48: there is no topic 'order' (did you mean orders?)\n");
     EXPECT_EQ(when("event = \"batch_appended\", nth = 0"),
               "s.toml:19:42: expected a whole number from 1 to 1000000000, found 0\n");
-    EXPECT_EQ(
-        when("by = \"broker-1\""),
-        "s.toml:19:8: the key 'event' is missing, or 'request' or 'response'\n");
+    EXPECT_EQ(when("by = \"broker-1\""),
+              "s.toml:19:8: the key 'event' is missing, or 'request' or 'response'\n");
 }
 
 TEST(Refusals, AreRulesForMessagesAndDisksThatMakeNoSense) {

@@ -66,18 +66,14 @@ sim::Instant ClientProgress::progress_of(std::int32_t copy) const {
     return found == progress_.end() ? sim::Instant::origin() : found->second;
 }
 
-std::optional<sim::Instant> ClientProgress::last_progress() const {
-    std::optional<sim::Instant> last;
-    for (const auto& [copy, at] : progress_) last = std::max(last.value_or(at), at);
-    return last;
-}
-
 sim::Duration ClientProgress::healthy_for(sim::Instant now) const {
     return healthy_since_ && faults_.empty() ? now - *healthy_since_ : sim::Duration::zero();
 }
 
 sim::Duration ClientProgress::stalled_for(sim::Instant now) const {
-    return std::min(healthy_for(now), now - last_progress().value_or(sim::Instant::origin()));
+    sim::Duration stalled = healthy_for(now);
+    for (const auto& [copy, last] : progress_) stalled = std::min(stalled, now - last);
+    return stalled;
 }
 
 /// A client that has lost its connection may hang or have ended. It is taken to run if it is part

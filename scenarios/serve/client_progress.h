@@ -53,15 +53,13 @@ public:
     void on_closed(std::uint32_t socket, ClosedBy by);
     /// Forgets the work of a copy that has crashed or exited.
     void on_copy_ended(std::int32_t copy);
-    /// Notes a step that no earlier one has made, also of the work in its `advanced`.
+    /// Notes that a client has written, fetched or committed something new.
     void on_progress(sim::Instant now, std::int32_t copy = 0);
 
     /// Called periodically, with all unfinished work.
     enum class Cluster : bool { kImpaired, kWhole };
     void observe(sim::Instant now, Cluster cluster, const std::vector<UnfinishedWork>& all);
 
-    /// Returns the time of the last progress of any client; none before the first.
-    std::optional<sim::Instant> last_progress() const;
     /// Returns for how long the cluster has been healthy and no client has made progress.
     sim::Duration stalled_for(sim::Instant now) const;
 

@@ -219,7 +219,7 @@ void ClientActivity::on_event(const sim::Event& event) {
         progress_.on_fault_ended(ended->fault, now);
     } else if (event.as<sim::ProcessDied>()) {
         const std::string name(trace_.name(event.emitter->process));
-        if (!is_name_of_copy(name)) return;
+        if (!is_name_of_copy(name) || name.size() > name_of_copy(kAppCopiesMost).size()) return;
         const std::int32_t copy = std::stoi(name.substr(kAppTarget.size() + 1));
         progress_.on_copy_ended(copy);
         last_step_.erase(copy);
@@ -253,11 +253,6 @@ void ClientActivity::observe(const World& world) {
     const RecoveryCheck recovery(world, {world.nodes().begin(), world.nodes().end()});
     using enum ClientProgress::Cluster;
     progress_.observe(now, recovery.is_whole() ? kWhole : kImpaired, all);
-}
-
-bool ClientActivity::has_open_transaction() const {
-    return std::ranges::any_of(transactions_,
-                               [](const auto& each) { return each.second.is_open(); });
 }
 
 // --- The verdict.

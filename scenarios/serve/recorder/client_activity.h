@@ -61,8 +61,6 @@ public:
 
     ClientProgress& progress() { return progress_; }
     const ClientProgress& progress() const { return progress_; }
-    const ReadingAccount& reading() const { return reading_; }
-    bool has_open_transaction() const;
 
     /// Adds Verdict::clients, the property app.progress, and their impacts and advice. The caller
     /// sums the verdict up again, and sorts its impacts.

@@ -254,16 +254,6 @@ std::optional<UnfinishedWork> ReadingAccount::work_of(const Group& group,
 
 // --- Results.
 
-std::optional<std::int64_t> ReadingAccount::fetched_to(const std::string& partition) const {
-    std::optional<std::int64_t> highest;
-    const auto found = partitions_.find(partition);
-    if (found == partitions_.end()) return highest;
-    for (const auto& [client, reader] : found->second.readers) {
-        highest = std::max({highest.value_or(0), reader.highest, reader.position});
-    }
-    return highest;
-}
-
 std::vector<checkers::RealGroup> ReadingAccount::groups() const {
     std::vector<checkers::RealGroup> all;
     for (const auto& [name, group] : groups_) {

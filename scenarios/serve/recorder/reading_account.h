@@ -41,9 +41,6 @@ public:
     /// Requires: called outside of all fibers.
     std::vector<UnfinishedWork> observe(const World& world);
 
-    /// Returns the highest offset up to which any client has fetched a partition, or has asked for
-    /// it. None if no client has asked.
-    std::optional<std::int64_t> fetched_to(const std::string& partition) const;
     /// Returns the groups that had a member or a commit.
     std::vector<checkers::RealGroup> groups() const;
     std::vector<checkers::ClientWarning> warnings() const;

@@ -139,9 +139,11 @@ std::optional<Input> AppWatch::look() {
     const sim::Duration stalled = clients_.recorder().activity().progress().stalled_for(now);
     if (clients_.requests() == 0 || stalled < source_.patience()) return std::nullopt;
     if (position.has_fetched && has_more) return std::nullopt;
-    if (!until_caught_up || has_work || is_unsettled)
+    if (!until_caught_up || !position.has_fetched || is_unsettled)
         return Application::input_of({kNoProgress, false});
-    return Application::input_of({is_done ? kCaughtUp : kIdle, is_done});
+    // An open transaction may be that of a crashed copy, which only its timeout ends.
+    const bool is_complete = is_done && !has_work;
+    return Application::input_of({is_complete ? kCaughtUp : kIdle, is_complete});
 }
 
 void AppWatch::note_outputs(bool is_disturbed) {

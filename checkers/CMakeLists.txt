@@ -31,6 +31,8 @@ add_subdirectory(contract)
 add_subdirectory(attribution)
 add_subdirectory(caveats)
 add_subdirectory(explain)
+add_subdirectory(app)
 
 assize_unit(assize_checkers events -O2)
+assize_unit(assize_checkers app -Og NOT_FOR_RUN MATCHING "/checkers/app/")
 assize_unit(assize_checkers histories -O2 NOT_FOR_RUN MATCHING "/checkers/(history|jepsen)/")

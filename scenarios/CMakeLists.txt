@@ -15,6 +15,7 @@ assize_library(
   PkgConfig::httplib
   pugixml::pugixml
   rdkafka::rdkafka
+  simdjson::simdjson
   tomlplusplus::tomlplusplus
   yaml-cpp)
 

@@ -178,6 +178,8 @@ std::string run_data(const RunSummary& run, const EventLog& log, const Describer
     Json data = summary_data(run, log, describer);
     data.update(Json{
         {"slice", slice_of(log, run.verdict)},
+        {"deliveries", verdict.value("deliveries", nlohmann::ordered_json::array())},
+        {"missing_checks", verdict.value("missing_checks", nlohmann::ordered_json::array())},
         {"groups", verdict.at("groups")},
         {"pipelines", verdict.at("pipelines")},
         {"errors", verdict.at("errors")},

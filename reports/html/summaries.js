@@ -1,8 +1,21 @@
 "use strict";
-// The accounts of consumer groups, of pipelines, and of requests that ended with an error.
+// The accounts of deliveries, consumer groups, pipelines, and requests that ended with an error.
 
 function showAccounts(run, goTo) {
   const causes = (accounts, thing, skipped) => causesOf(accounts, thing, skipped, goTo);
+  fillSection("deliveries", run.deliveries,
+    ["From", "To", "Guarantee", "Once", "Duplicated", "Lost or skipped", "Of these by the cluster",
+     "Not delivered yet", "Not checked", "Outputs without input", "Without identity"],
+    (each) => [each.from || "the application", each.to || `group ${each.group}`, each.guarantee,
+               each.once, each.repeated, each.lost, each.lost_by_cluster, each.behind,
+               each.unchecked, each.without_input, each.without_identity],
+    run.deliveries.flatMap((each) => each.causes.map((cause) =>
+      element("p", {}, `${each.to || each.group}: ${cause}.`))));
+  for (const {sentence, lines} of run.missing_checks) {
+    byId("deliveries").hidden = byId("deliveries-link").hidden = false;
+    byId("deliveries").append(element("p", {}, `Undecided: ${sentence}`),
+      ...(lines.length ? [element("pre", {}, lines.join("\n"))] : []));
+  }
   fillSection("groups", run.groups,
     ["Group", "Processed once", "Duplicated", "Skipped", "Deleted before it read them",
      "Not processed yet", "From before it began"],

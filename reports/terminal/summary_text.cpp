@@ -64,6 +64,23 @@ std::string_view requests_in_words(std::string_view request) {
 
 }  // namespace
 
+SummaryText in_words(const checkers::DeliverySummary& summary) {
+    const bool is_of_group = summary.to.empty();
+    std::string words = fmt::format(
+        "{}{}: {} once, {} duplicated, {} {}", summary.from.empty() ? "to " : summary.from + " to ",
+        is_of_group ? "group " + summary.group : summary.to, count_of(summary.once, "record"),
+        grouped(summary.repeated), grouped(summary.lost), is_of_group ? "skipped" : "lost");
+    if (summary.lost_by_cluster > 0)
+        words += fmt::format(" ({} by the cluster)", grouped(summary.lost_by_cluster));
+    words += and_some(summary.behind, "not delivered yet");
+    words += and_some(summary.unchecked, "not checked");
+    if (summary.without_input > 0)
+        words += fmt::format("; {} without input", count_of(summary.without_input, "output"));
+    if (summary.without_identity > 0)
+        words += fmt::format("; {} without identity", count_of(summary.without_identity, "record"));
+    return {.of = "delivery", .text = std::move(words), .causes = summary.causes};
+}
+
 SummaryText in_words(const checkers::GroupSummary& summary) {
     return {.of = "group",
             .text = fmt::format(
@@ -102,6 +119,7 @@ SummaryText in_words(const checkers::ErrorSummary& summary) {
 
 std::vector<SummaryText> summaries_of(const checkers::Verdict& verdict) {
     std::vector<SummaryText> summaries;
+    for (const auto& each : verdict.deliveries) summaries.push_back(in_words(each));
     for (const checkers::GroupSummary& each : verdict.groups) summaries.push_back(in_words(each));
     for (const checkers::PipelineSummary& each : verdict.pipelines) {
         summaries.push_back(in_words(each));

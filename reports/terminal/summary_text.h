@@ -11,11 +11,13 @@ namespace assize::reports {
 
 /// A summary of a verdict in words.
 struct SummaryText {
-    std::string_view of;  // "group", "pipeline" or "errors".
+    std::string_view of;  // "delivery", "group", "pipeline" or "errors".
     std::string text;     // "billing: 812 records processed once, 14 duplicated, 0 skipped"
     std::vector<std::string> causes;  // "consumer-2 crashed ...: 8 records duplicated"
 };
 
+/// "orders to invoices: 2 953 records once, 0 duplicated, 47 lost"
+SummaryText in_words(const checkers::DeliverySummary& summary);
 SummaryText in_words(const checkers::GroupSummary& summary);
 /// "enrich writes totals: 812 inputs took effect once, 3 duplicated, 0 lost"
 SummaryText in_words(const checkers::PipelineSummary& summary);

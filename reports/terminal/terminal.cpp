@@ -279,7 +279,17 @@ private:
         write_rest_of_foot();
     }
 
+    // The lines of TOML are whole, whatever their length: they are there to be copied.
+    void write_missing_checks() {
+        for (const checkers::MissingCheck& each : run_.verdict.missing_checks) {
+            wrapper_.text(padded("undecided", kIndent.size()), each.sentence);
+            for (const std::string& line : each.lines)
+                wrapper_.lines().push_back(std::string(kIndent) + line);
+        }
+    }
+
     void write_rest_of_foot() {
+        write_missing_checks();
         if (!headline_.needs_no_explanation()) {
             std::vector<std::string> phrases = rest_of(run_.verdict, headline_.about);
             phrases.push_back(trace_in_words());

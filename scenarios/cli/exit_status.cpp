@@ -75,6 +75,9 @@ ExitCode exit_code_of(const Plan& plan, const RunResult& result, Strictness stri
     if (result.lacks_verdict()) return ExitCode::kBadInput;
     if (!has_work(plan, result)) return ExitCode::kNothingRan;
     const ExitCode code = exit_code_of(result.verdict, strictness);
+    const bool has_damaged_report =
+        std::ranges::count(result.errors, RunError::Kind::kDamagedReport, &RunError::kind) > 0;
+    if (has_damaged_report && code != ExitCode::kViolated) return ExitCode::kBadInput;
     return code == ExitCode::kHeld && !result.errors.empty() ? ExitCode::kBadInput : code;
 }
 
@@ -88,7 +91,8 @@ std::vector<std::string> errors_in_words(const std::string& path, const RunResul
     std::vector<std::string> words;
     for (const RunError& error : result.errors) {
         const std::string place = error.line > 0 ? fmt::format("{}:{}", path, error.line) : path;
-        words.push_back(fmt::format("{}: {}", place, error.what));
+        const bool has_place = error.kind == RunError::Kind::kDamagedReport;
+        words.push_back(has_place ? error.what : fmt::format("{}: {}", place, error.what));
     }
     return words;
 }

@@ -20,6 +20,7 @@
 #include "scenarios/cli/limits.h"
 #include "scenarios/cli/output/print_error.h"
 #include "scenarios/os/browser.h"
+#include "scenarios/run/run_folder.h"
 
 namespace assize::scenarios {
 
@@ -88,9 +89,13 @@ void LiveSession::start_command() {
     std::filesystem::remove_all(app_folder_, error);
     if (!std::filesystem::create_directory(app_folder_, error))
         file_error_ = fmt::format("cannot make an empty folder {}", app_folder_.string());
+    report_.emplace(path_.parent_path() / kAppReportFile);
+    if (!report_->is_open()) file_error_ = fmt::format("cannot write {}", report_->path().string());
     const ChildOptions how{
         .output = common_.json ? StandardOutput::kToStandardError : StandardOutput::kShared,
-        .environment = {{"ASSIZE_COPY", "1"}, {"ASSIZE_APP_DIR", app_folder_.string()}}};
+        .environment = {{"ASSIZE_COPY", "1"},
+                        {"ASSIZE_REPORT", report_->path().string()},
+                        {"ASSIZE_APP_DIR", app_folder_.string()}}};
     if (clients_->application()) {
         app_.emplace(options_.command, how, [this](const std::string& line) { say_now(line); });
     } else if (const auto started = child_.start(options_.command, how); !started) {
@@ -166,6 +171,12 @@ std::vector<serve::Input> LiveSession::poll() {
     }
     if (auto due = watch_->look()) inputs.push_back(std::move(*due));
     return inputs;
+}
+
+std::vector<serve::Input> LiveSession::take_report(bool has_ended) {
+    using enum serve::ReportFile::Command;
+    if (!report_) return {};
+    return report_->take(!has_ended ? kRuns : command_failure_ ? kStopped : kSucceeded);
 }
 
 void LiveSession::on_turn() {

@@ -19,6 +19,7 @@
 #include "scenarios/os/subprocess.h"
 #include "scenarios/serve/app/app_processes.h"
 #include "scenarios/serve/app/app_watch.h"
+#include "scenarios/serve/live/report_file.h"
 #include "scenarios/serve/session.h"
 #include "sim/trace.h"
 
@@ -55,6 +56,7 @@ public:
     std::uint8_t copy_at(int descriptor) const { return app_ ? app_->copy_at(descriptor) : 0; }
     void record(const serve::Input& input) { write(to_bytes(input)); }
     bool is_over();
+    std::vector<serve::Input> take_report(bool has_ended);
     bool is_stopping() const {
         return is_asked_to_end(sim::Duration::nanoseconds(clock_->elapsed_ns()));
     }
@@ -95,6 +97,7 @@ private:
     PrivateFolder page_link_;                            // For the browser.
     const serve::RealClients* clients_ = nullptr;        // Of the current cluster.
     std::filesystem::path app_folder_;
+    std::optional<serve::ReportFile> report_;
     ChildProcess child_;                      // The command, if the plan has no application.
     std::optional<serve::AppProcesses> app_;  // Else its copies.
     std::optional<serve::AppWatch> watch_;

@@ -136,6 +136,7 @@ serve::LiveSourceOptions ServedSession::source_options() {
             .poll = [this] { return session_.poll(); },
             .on_turn = [this] { session_.on_turn(); },
             .copy_at = [this](int descriptor) { return session_.copy_at(descriptor); },
+            .take_report = [this](bool is_over) { return session_.take_report(is_over); },
             .record = [this](const serve::Input& input) { session_.record(input); },
             .on_jobs = &LimitGuard::set_paused};
 }

@@ -91,8 +91,9 @@ void FinalRead::read(sim::Fiber& fiber, Spans spans) {
         for (const model::client::PartitionRecords& some : *polled) {
             for (const model::wire::Record& record : some.records) {
                 if (const ExternalClients* external_clients = world_.external_clients()) {
-                    emit_delivered(fiber.incarnation(), some.partition,
-                                   external_clients->labelled(some.partition, record));
+                    const auto label = external_clients->labelled(some.partition, record);
+                    emit_delivered(fiber.incarnation(), some.partition, label);
+                    external_clients->on_final_read(some.partition.topic, identity(label), record);
                 } else {
                     emit_delivered(fiber.incarnation(), some.partition, record);
                 }

@@ -78,8 +78,9 @@ struct RunStats {
 /// An error of the plan: it cannot be run, or a fault had no effect.
 struct RunError {
     enum class Kind : std::uint8_t {
-        kNoVerdict,  // The run says nothing about the cluster.
-        kIdleFault,  // A fault hit nothing. The verdict is about the run without it.
+        kNoVerdict,      // The run says nothing about the cluster.
+        kIdleFault,      // A fault hit nothing. The verdict is about the run without it.
+        kDamagedReport,  // A line of the application. `what` begins with its place.
     };
     std::string what;
     int line = 0;  // In the plan's file, if known.

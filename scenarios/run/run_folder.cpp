@@ -14,8 +14,8 @@ namespace fs = std::filesystem;
 namespace {
 
 constexpr std::string_view kAllFiles[] = {
-    kPlanFile,         kVerdictFile, kHistoryFile, kTraceFile,   kTimelineSvgFile,
-    kTimelineTextFile, kReportFile,  kSessionFile, kOutlineFile, kMetricsFile,
+    kPlanFile,   kVerdictFile, kHistoryFile, kTraceFile,   kTimelineSvgFile, kTimelineTextFile,
+    kReportFile, kSessionFile, kOutlineFile, kMetricsFile, kAppReportFile,
 };
 
 sim::Result<void, std::string> outcome(const fs::path& path, std::string_view what,

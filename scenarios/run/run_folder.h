@@ -40,9 +40,10 @@ inline constexpr std::string_view kTraceFile = "trace.jsonl.zst";
 inline constexpr std::string_view kTimelineSvgFile = "timeline.svg";
 inline constexpr std::string_view kTimelineTextFile = "timeline.txt";
 inline constexpr std::string_view kReportFile = "report.html";
-inline constexpr std::string_view kOutlineFile = "outline.json";  // Only of a long run.
-inline constexpr std::string_view kSessionFile = "session.bin";   // Only with real clients.
-inline constexpr std::string_view kMetricsFile = "metrics.txt";   // Only with --metrics.
+inline constexpr std::string_view kOutlineFile = "outline.json";      // Only of a long run.
+inline constexpr std::string_view kSessionFile = "session.bin";       // Only with real clients.
+inline constexpr std::string_view kAppReportFile = "app_report.txt";  // ASSIZE_REPORT, if used.
+inline constexpr std::string_view kMetricsFile = "metrics.txt";       // Only with --metrics.
 
 /// Returns a name such as "leader_crash-5eed41".
 std::string run_name(std::string_view scenario, std::uint64_t seed);

@@ -2,6 +2,7 @@
 assize_sources(
   scenarios
   HEADERS
+  app_evidence.h
   app/app_processes.h
   app/app_watch.h
   app/application.h
@@ -11,12 +12,14 @@ assize_sources(
   live/client_socket.h
   live/live_source.h
   live/mailbox.h
+  live/report_file.h
   live/secret_filter.h
   live/session_security.h
   live/sockets.h
   live/tls.h
   live_report.h
   real_clients.h
+  record_identity.h
   recorder.h
   recorder/client_activity.h
   recorder/client_processes.h
@@ -37,6 +40,7 @@ assize_sources(
   steering/steering.h
   steering/wait.h
   SOURCES
+  app_evidence.cpp
   app/app_processes.cpp
   app/app_watch.cpp
   app/application.cpp
@@ -46,12 +50,14 @@ assize_sources(
   live/client_socket.cpp
   live/live_source.cpp
   live/mailbox.cpp
+  live/report_file.cpp
   live/secret_filter.cpp
   live/session_security.cpp
   live/sockets.cpp
   live/tls.cpp
   live_report.cpp
   real_clients.cpp
+  record_identity.cpp
   recorder.cpp
   recorder/client_activity.cpp
   recorder/client_processes.cpp

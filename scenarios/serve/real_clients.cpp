@@ -4,11 +4,10 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <functional>
 #include <utility>
 #include <vector>
 
-#include "checkers/check.h"
-#include "checkers/explain/impact/impact_totals.h"
 #include "model/facts.h"
 #include "model/metadata/topic_name.h"
 #include "model/zookeeper/jute.h"
@@ -62,6 +61,8 @@ void RealClients::open(World& world, checkers::RunConfig& setup) {
     }
     sim::Process& process = world.add_external_clients(*this);
     recorder_ = std::make_unique<Recorder>(process.host(), setup, std::move(names), list_);
+    evidence_ = std::make_unique<AppEvidence>(world.plan().app, setup, process);
+    recorder_->on_batch(std::bind_front(&AppEvidence::on_sent, evidence_.get()));
     gateway_ = std::make_unique<Gateway>(world, process, std::move(listeners), *recorder_);
     world.simulation().trace().subscribe(*this);
 }
@@ -118,6 +119,10 @@ void RealClients::obey(const Input& command) {
             ends_when_caught_up(world_->plan())
                 ? "the application stopped making progress before it had caught up"
                 : "the application stopped making progress, and did not exit");
+    }
+    if (command.kind == Input::Kind::kReport) {
+        if (!command.frame.empty()) recorder_->activity().progress().on_progress(command.at);
+        return evidence_->on_report(command);
     }
     if (command.kind == Input::Kind::kHeal) return faults_->end_all();
     if (command.kind == Input::Kind::kEndFault) {
@@ -219,14 +224,10 @@ std::optional<std::string> RealClients::address_of(const std::string& node) cons
     return std::nullopt;
 }
 
-void RealClients::judge(const checkers::RunState&, checkers::Verdict& verdict) const {
+void RealClients::judge(const checkers::RunState& run, checkers::Verdict& verdict) const {
     if (!gateway_) return;
     add_activity(verdict);
-    checkers::sort_worst_first(verdict.run_impact.impacts);
-    checkers::Verdict sum = checkers::sum_up(verdict.properties, verdict.expectations);
-    verdict.result = sum.result;
-    verdict.properties = std::move(sum.properties);
-    verdict.expectations = std::move(sum.expectations);
+    evidence_->judge(run, verdict);
 }
 
 void RealClients::add_activity(checkers::Verdict& verdict) const {
@@ -258,6 +259,8 @@ void RealClients::report(RunResult& result) const {
         if (is_idle(error)) result.notes.push_back(error.what);
     }
     std::erase_if(result.errors, is_idle);
+    result.errors.insert(result.errors.end(), evidence_->errors().begin(),
+                         evidence_->errors().end());
     if (requests() == 0 && world_->plan().real_clients != RealClientsRole::kBeside)
         result.notes.emplace_back("no client sent a request to a broker");
     if (gateway_->dropped() == 0) return;

@@ -11,6 +11,7 @@
 #include "scenarios/plan/topic_plan.h"
 #include "scenarios/run/fault_driver.h"
 #include "scenarios/serve/app/application.h"
+#include "scenarios/serve/app_evidence.h"
 #include "scenarios/serve/input_source.h"
 #include "scenarios/target/external_clients.h"
 
@@ -35,6 +36,10 @@ public:
     model::wire::Record labelled(const model::TopicPartition& partition,
                                  const model::wire::Record& record) const override {
         return recorder_->names().labelled(partition, record);
+    }
+    void on_final_read(const std::string& topic, std::string_view send,
+                       const model::wire::Record& record) const override {
+        evidence_->on_final_read(topic, send, record);
     }
     std::optional<std::string> address_of(const std::string& node) const override;
     void on_consume(const model::TopicPartition& partition,
@@ -81,6 +86,7 @@ private:
     FaultDriver* faults_ = nullptr;  // Null after the session.
     std::vector<FaultStatus> last_faults_;
     std::map<std::string, std::string_view, std::less<>> state_topics_;
+    std::unique_ptr<AppEvidence> evidence_;
     std::unique_ptr<Recorder> recorder_;
     std::unique_ptr<Gateway> gateway_;
     std::unique_ptr<Application> application_;

@@ -124,6 +124,7 @@ Recorder::Status Recorder::on_produce(Exchange& exchange,
         const auto bytes = frame.subspan(at, batch.size_bytes());
         exchange.attempts.push_back(
             {producer, &producer->on_sent(partition, exchange.broker, bytes, *records)});
+        if (on_batch_) on_batch_(*exchange.attempts.back().batch, batch);
     }
     return {};
 }

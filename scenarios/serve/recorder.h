@@ -3,6 +3,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <deque>
+#include <functional>
 #include <map>
 #include <optional>
 #include <span>
@@ -55,6 +56,10 @@ public:
     sim::Result<Exchange, DropReason> on_request(model::BrokerId broker, std::span<std::byte> frame,
                                                  std::uint32_t socket, std::int32_t copy = 0);
     void on_response(const Exchange& exchange, const model::wire::Bytes& frame);
+    /// Sets a function that gets each batch of a Produce request, once its sends are numbered.
+    using BatchObserver =
+        std::function<void(const ObservedBatch&, const model::wire::RecordBatchView&)>;
+    void on_batch(BatchObserver observer) { on_batch_ = std::move(observer); }
     /// Called if the connection ends before the response.
     void on_lost(const Exchange& exchange);
     /// Called at the end of the session, after the end of all connections.
@@ -91,6 +96,7 @@ private:
     SendList list_;
     std::int64_t records_ = 0;  // In all Produce requests.
     RecordNames names_;
+    BatchObserver on_batch_;
     std::deque<ObservedProducer> producers_;
     std::deque<ObservedConsumer> consumers_;
     /// By producer id, name and acks. The name is empty if there is a producer id.

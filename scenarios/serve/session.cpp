@@ -104,7 +104,7 @@ std::optional<Input> SessionReader::next() {
                 .frame = reader.bytes(kEntryFormat),
                 .at = sim::Instant::at(sim::Duration::nanoseconds(reader.int64()))};
     if (reader.remaining() > 0) input.copy = static_cast<std::uint8_t>(reader.int8());
-    if (!reader.ok() || input.kind > Input::Kind::kAppEnd || is_whole_ || input.at < last_at_) {
+    if (!reader.ok() || input.kind > Input::Kind::kReport || is_whole_ || input.at < last_at_) {
         return damaged();
     }
     if ((kind & kIsCompressed) != 0) {

@@ -17,6 +17,9 @@ namespace assize::scenarios::serve {
 /// The number of a real connection, from 1.
 using SocketId = std::uint32_t;
 
+/// A change of the file ASSIZE_REPORT, or its last one: that of a COMMAND with the exit code 0.
+enum class ReportNews : std::uint8_t { kLines, kTruncated, kCommandSucceeded };
+
 /// An action of a real client, or a command of the user. Nothing else enters the simulation from
 /// outside.
 struct Input {
@@ -34,6 +37,7 @@ struct Input {
         kStop,
         kAppExit,  // `detail` is the exit status of the `copy`.
         kAppEnd,   // `detail` is a model::AppEnd; `socket` is 1 if its work is complete.
+        kReport,   // `detail` is a ReportNews; `frame` has lines, from the number `socket` on.
     };
     Kind kind;
     SocketId socket = 0;

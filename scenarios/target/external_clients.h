@@ -61,6 +61,9 @@ public:
     /// Returns a record of a log as checkers know it: its value is the name of its send.
     virtual model::wire::Record labelled(const model::TopicPartition& partition,
                                          const model::wire::Record& record) const = 0;
+    /// Called for each record of the final read. `send` is its name in facts.
+    virtual void on_final_read(const std::string& topic, std::string_view send,
+                               const model::wire::Record& record) const = 0;
     /// Returns the "host:port" at which real clients reach a node, if they can.
     virtual std::optional<std::string> address_of(const std::string& node) const = 0;
     /// Returns the internal topic with the state of the group or transactional id of that name, or

@@ -120,6 +120,7 @@ assize_test(
   checkers_transactions_test
   LABEL checkers
   SOURCES
+  app/app_verdict_test.cpp
   state/script.cpp
   properties/transaction/atomicity_test.cpp
   properties/transaction/pipeline_script.cpp

@@ -52,6 +52,7 @@ void LiveSource::run_until(Gateway& gateway, sim::Instant limit) {
     if (has_to_end(simulation.now())) {
         sockets_.wait(gateway, mailbox_.descriptor(), 0_ns);  // Some may have just been closed.
         connections_at_end_ = sockets_.connections();
+        for (Input& input : options_.take_report(!is_resetting_)) enter(std::move(input));
         enter({Input::Kind::kEnd});
         sockets_.deliver(gateway);
         sockets_.close_all();
@@ -61,6 +62,7 @@ void LiveSource::run_until(Gateway& gateway, sim::Instant limit) {
     bool has_polled = false;
     while (simulation.now() < limit && call.elapsed_ns() < kCallMax.nanoseconds()) {
         has_entered_ = false;
+        for (Input& input : options_.take_report(false)) enter(std::move(input));
         for (Input& input : sockets_.take_inputs()) enter(std::move(input));
         if (!std::exchange(has_polled, true)) {
             for (Input& input : options_.poll()) enter(std::move(input));

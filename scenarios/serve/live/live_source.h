@@ -38,6 +38,9 @@ struct LiveSourceOptions {
     /// Called when the simulation has run, before clients get its outputs.
     std::function<void()> on_turn;
     std::function<std::uint8_t(int)> copy_at;  // See Sockets.
+    /// Called before the requests of each turn, and with true after the end of the session. Returns
+    /// the news of the report.
+    std::function<std::vector<Input>(bool)> take_report;
     /// Called for each input, before it is applied.
     std::function<void(const Input&)> record;
     /// Called with true before the jobs of the mailbox, which can take long, and with false after.

@@ -178,6 +178,7 @@ protected:
     const std::string& producer_name() const { return producer_; }
 
     void pass(sim::Duration time) { now_ = now_ + time; }
+    const RunState& run_state() const { return judge_.run_state(); }
     sim::Trace& trace() { return trace_; }
     const std::string& partition_name() const { return partition_; }
     void begin_next_life(std::string_view process) { life_[std::string(process)] += 1; }

@@ -1,0 +1,15 @@
+# The deliveries of a real application: see docs/applications.md. Only sessions call this code.
+assize_sources(
+  checkers
+  HEADERS
+  app_history.h
+  app_verdict.h
+  comparison.h
+  story.h
+  traffic.h
+  SOURCES
+  app_history.cpp
+  app_verdict.cpp
+  comparison.cpp
+  story.cpp
+  traffic.cpp)

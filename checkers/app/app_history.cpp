@@ -1,0 +1,68 @@
+#include "checkers/app/app_history.h"
+
+#include <algorithm>
+
+#include "checkers/core/field.h"
+#include "checkers/core/send_value.h"
+#include "checkers/core/witness.h"
+
+namespace assize::checkers::app {
+
+void AppHistory::on_event(const Events& event) {
+    const Moment now{event.id, event.at};
+    if (const auto* identified = event.as<model::RecordIdentified>()) {
+        on_identified(*identified);
+    } else if (const auto* accepted = event.as<model::AppAccepted>()) {
+        if (was_accepted(accepted->identity)) return;
+        accepted_.push_back({identities_.of(accepted->identity), now});
+        is_accepted_.resize(identities_.size());
+        is_accepted_[accepted_.back().identity] = true;
+    } else if (const auto* processed = event.as<model::AppProcessed>()) {
+        const std::string topic(topic_of(processed->partition));
+        const int index = std::stoi(std::string(processed->partition.substr(topic.size() + 1)));
+        processed_[{std::string(processed->group), topic}].push_back(
+            {index, processed->offset, event.id});
+    } else if (event.as<model::AppLineDamaged>()) {
+        damaged_lines_ += 1;
+    } else if (const auto* ended = event.as<model::AppEnded>()) {
+        if (ended->is_complete) completed_ = now;
+    } else if (event.as<model::FaultBegan>()) {
+        faults_.push_back(now);
+    } else if (const auto* state = event.as<model::TransactionStateChanged>()) {
+        if (state->reason == model::kTransactionTimeoutReason)
+            timeouts_.emplace(state->producer_id, event.id);
+    } else if (event.name().starts_with("process_")) {
+        on_process(event);
+    }
+}
+
+void AppHistory::on_identified(const model::RecordIdentified& fact) {
+    const auto send = parse_send_value(fact.value);
+    if (!send || !fact.identity) return;
+    std::vector<std::uint32_t>& all = of_sends_[std::string(send->producer)];
+    all.resize(std::max<std::size_t>(all.size(), send->number + 1), ledger::kNoNumber);
+    all[send->number] = identities_.of(*fact.identity);
+}
+
+void AppHistory::on_process(const Events& event) {
+    const bool is_paused = event.name() == "process_paused";
+    if (!event.emitter || completed_ || (!is_paused && event.name() != "process_died")) return;
+    const std::string name(trace_.name(event.emitter->process));
+    if (!name.starts_with("app-")) return;
+    const bool has_exited = text_in(event, "death") == "returned";
+    const char* what = is_paused ? " was paused" : has_exited ? " exited" : " crashed";
+    stops_.push_back({{event.id, event.at}, name + what});
+}
+
+std::uint32_t AppHistory::identity_of(std::string_view producer, std::uint32_t send) const {
+    const auto found = of_sends_.find(producer);
+    const bool is_known = found != of_sends_.end() && send < found->second.size();
+    return is_known ? found->second[send] : ledger::kNoNumber;
+}
+
+bool AppHistory::was_accepted(std::string_view identity) const {
+    const std::uint32_t number = identities_.find(identity);
+    return number < is_accepted_.size() && is_accepted_[number];
+}
+
+}  // namespace assize::checkers::app

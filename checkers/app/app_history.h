@@ -1,0 +1,85 @@
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "checkers/core/event_of.h"
+#include "checkers/state/clients/names.h"
+#include "model/facts.h"
+#include "sim/trace.h"
+
+namespace assize::checkers::app {
+
+/// The facts about a real application that the ledger does not keep. It decides nothing.
+/// Memory: 4 bytes for each identified record, 24 for each line, and each distinct identity.
+class AppHistory {
+public:
+    using Events = EventOf<model::RecordIdentified, model::AppAccepted, model::AppProcessed,
+                           model::AppLineDamaged, model::AppEnded, model::FaultBegan,
+                           model::TransactionStateChanged, WorldFacts>;
+    struct Moment {
+        sim::EventId event;
+        sim::Instant at;
+    };
+    struct Accepted {
+        std::uint32_t identity;
+        Moment line;
+    };
+    struct Processed {
+        std::int32_t partition;
+        std::int64_t offset;
+        sim::EventId line;
+    };
+    /// A crash, pause or shutdown of a copy.
+    struct Stop {
+        Moment moment;
+        std::string what;  // "app-1 crashed"
+    };
+    using GroupAndTopic = std::pair<std::string, std::string>;
+
+    /// Requires: the trace outlives this object.
+    explicit AppHistory(const sim::Trace& trace) : trace_(trace) {}
+    void on_event(const Events& event);
+
+    /// Returns the number of the identity of a send, or ledger::kNoNumber if it has none.
+    std::uint32_t identity_of(std::string_view producer, std::uint32_t send) const;
+    const std::string& text_of(std::uint32_t identity) const { return identities_[identity]; }
+    bool was_accepted(std::string_view identity) const;
+
+    // All lists are in the order of time.
+
+    /// Returns the first line for each identity.
+    const std::vector<Accepted>& accepted() const { return accepted_; }
+    const std::map<GroupAndTopic, std::vector<Processed>>& processed() const { return processed_; }
+    std::int64_t damaged_lines() const { return damaged_lines_; }
+    const std::vector<Stop>& stops() const { return stops_; }
+    const std::vector<Moment>& faults() const { return faults_; }
+    /// Returns the aborts of transactions that timed out, by producer id.
+    const std::multimap<std::int64_t, sim::EventId>& timeouts() const { return timeouts_; }
+    /// Returns the end of the application if it had done all its work then.
+    const std::optional<Moment>& completed() const { return completed_; }
+
+private:
+    void on_identified(const model::RecordIdentified& fact);
+    void on_process(const Events& event);
+
+    const sim::Trace& trace_;
+    ledger::Names identities_;
+    std::map<std::string, std::vector<std::uint32_t>, std::less<>> of_sends_;  // By producer.
+    std::vector<bool> is_accepted_;                                            // By identity.
+    std::vector<Accepted> accepted_;
+    std::map<GroupAndTopic, std::vector<Processed>> processed_;
+    std::int64_t damaged_lines_ = 0;
+    std::vector<Stop> stops_;
+    std::vector<Moment> faults_;
+    std::multimap<std::int64_t, sim::EventId> timeouts_;
+    std::optional<Moment> completed_;
+};
+
+}  // namespace assize::checkers::app

@@ -1,0 +1,261 @@
+#include "checkers/app/app_verdict.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "checkers/app/comparison.h"
+#include "checkers/app/story.h"
+#include "checkers/check.h"
+#include "checkers/explain/impact/impact_totals.h"
+
+namespace assize::checkers::app {
+
+namespace {
+
+// --- Deliveries that the scenario does not name.
+
+/// Returns the delivery of the accepted IDs if it is clear: the application wrote one topic, in
+/// which most records have one of these IDs, and each another.
+std::optional<Delivery> default_for_accepted(const Traffic& traffic) {
+    const std::vector<std::string> topics = traffic.topics_written();
+    if (topics.size() != 1) return std::nullopt;
+    const Delivery delivery{
+        .from = "", .to = topics.front(), .at_most_once = false, .is_default = true};
+    std::set<std::int64_t> matched;
+    std::size_t records = 0;
+    for (const Item& each : traffic.outputs_of(delivery)) {
+        if (each.identity == Item::kNoIdentity) continue;
+        records += 1;
+        const std::string& text =
+            traffic.history.text_of(static_cast<std::uint32_t>(each.identity));
+        if (traffic.history.was_accepted(text)) matched.insert(each.identity);
+    }
+    return matched.size() * 2 > records ? std::optional(delivery) : std::nullopt;
+}
+
+bool has_delivery_of_accepted(const std::vector<Delivery>& all) {
+    return std::ranges::any_of(all, [](const Delivery& each) { return each.from.empty(); });
+}
+
+std::vector<Delivery> with_defaults(const Traffic& traffic) {
+    std::vector<Delivery> all = traffic.setup.deliveries;
+    for (const auto& lines : traffic.history.processed()) {
+        const Delivery of_lines{.from = lines.first.second,
+                                .to = "",
+                                .group = lines.first.first,
+                                .at_most_once = false,
+                                .is_default = true};
+        const auto is_same = [&](const Delivery& each) {
+            return each.group == of_lines.group && each.from == of_lines.from;
+        };
+        if (std::ranges::none_of(traffic.setup.deliveries, is_same)) all.push_back(of_lines);
+    }
+    if (traffic.history.accepted().empty() || has_delivery_of_accepted(all)) return all;
+    if (const auto delivery = default_for_accepted(traffic)) all.push_back(*delivery);
+    return all;
+}
+
+// --- Checks that nobody asked for.
+
+MissingCheck check_of_topics(std::string sentence, const std::string& from, const std::string& to) {
+    const auto key_of = [](const std::string& topic) {
+        return fmt::format(
+            fmt::runtime(topic.find('.') == topic.npos ? "{} = \"value\"" : "\"{}\" = \"value\""),
+            topic);
+    };
+    return {
+        std::move(sentence) + " (an identity is key, value, header:NAME or json:PATH):",
+        {"[app]",
+         fmt::format("identity = {{ {}{} }}", from.empty() ? "" : key_of(from) + ", ", key_of(to)),
+         fmt::format("delivery = [{{ {}to = \"{}\", guarantee = \"exactly-once\" }}]",
+                     from.empty() ? "" : "from = \"" + from + "\", ", to)}};
+}
+
+/// Returns the most useful check for the topics that the application has used.
+std::optional<MissingCheck> missing_check(const Traffic& traffic,
+                                          const std::vector<Delivery>& all) {
+    const std::vector<std::string> read = traffic.topics_read();
+    std::vector<std::string> written = traffic.topics_written();
+    // Kafka Streams names its own topics so.
+    std::erase_if(written, [](const std::string& topic) {
+        return topic.ends_with("-changelog") || topic.ends_with("-repartition");
+    });
+    if (!traffic.history.accepted().empty() && !has_delivery_of_accepted(all)) {
+        return check_of_topics(fmt::format("the topic and the part of a record in which the {} "
+                                           "accepted IDs belong. Add to the scenario",
+                                           traffic.history.accepted().size()),
+                               "", written.empty() ? "TOPIC" : written.front());
+    }
+    if (!all.empty() || (read.empty() && written.empty())) return std::nullopt;
+    for (const std::string& to : written) {
+        if (read.empty() || to == read.front()) continue;
+        return check_of_topics(
+            fmt::format(
+                "whether each record of {} reached {} once. To check it, add to the scenario",
+                read.front(), to),
+            read.front(), to);
+    }
+    const auto groups =
+        read.empty() ? std::vector<std::uint32_t>() : traffic.groups_of({read.front(), ""});
+    if (groups.empty() && !written.empty()) {
+        return check_of_topics(
+            fmt::format(
+                "whether each record of the application reached {} once. To check it, append "
+                "`accepted ID` to the file ASSIZE_REPORT, and add to the scenario",
+                written.front()),
+            "", written.front());
+    }
+    return MissingCheck{fmt::format(
+        "whether the application processed each record of {0}. To check it, append `processed {1} "
+        "{0} PARTITION OFFSET` to the file ASSIZE_REPORT",
+        read.front(), groups.empty() ? "GROUP" : traffic.book.group_name(groups.front()))};
+}
+
+/// Requests show the records that a group was given, not those that its application has processed.
+void withdraw_unknown(const Traffic& traffic, Verdict& verdict) {
+    const auto holds = [&](Property property) {
+        return verdict.find(property)->status == Status::kHeld;
+    };
+    const auto withdraw = [&](Property property) {
+        const auto found =
+            std::ranges::find(verdict.properties, to_string(property), &PropertyVerdict::name);
+        if (found->status != Status::kHeld) return;
+        found->status = Status::kUndecided;
+        found->promise = Promise::kNone;
+        found->reason = "it also depends on the real application";
+        found->summary =
+            "the cluster did its part; see app.at-least-once and app.at-most-once for the rest";
+    };
+    const std::vector<std::string> read = traffic.topics_read();
+    const bool has_group = std::ranges::any_of(read, [&](const std::string& topic) {
+        return !traffic.groups_of({topic, ""}).empty();
+    });
+    if (has_group && !holds(Property::kAppAtLeastOnce)) withdraw(Property::kAtLeastOnce);
+    if (has_group && !holds(Property::kAppAtMostOnce)) withdraw(Property::kAtMostOnce);
+    if (holds(Property::kAppAtLeastOnce) && holds(Property::kAppAtMostOnce)) return;
+    if (!read.empty() || !traffic.topics_written().empty()) withdraw(Property::kExactlyOnce);
+}
+
+// --- The two properties.
+
+/// The parts in which the properties differ.
+struct Side {
+    Property property;
+    bool Delivery::*is_promised;
+    std::int64_t DeliverySummary::*cases;
+    std::optional<Case> Comparison::*first;
+    std::string Comparison::*doubt;
+    decltype(&tell_loss) tell;
+    Impact in_topic;
+    std::string_view what_in_topic;
+    Impact in_group;
+    std::string_view what_in_group;
+};
+constexpr Side kSides[] = {
+    {Property::kAppAtLeastOnce, &Delivery::at_least_once, &DeliverySummary::lost,
+     &Comparison::first_lost, &Comparison::doubt_of_loss, &tell_loss, Impact::kLost,
+     "never reached {}", Impact::kSkipped, "were never processed by group {}"},
+    {Property::kAppAtMostOnce, &Delivery::at_most_once, &DeliverySummary::repeated,
+     &Comparison::first_repeated, &Comparison::doubt_of_repeat, &tell_repeat, Impact::kRepeated,
+     "reached {} more than once", Impact::kRepeated, "were processed more than once by group {}"},
+};
+
+/// The verdict of one side on one delivery.
+struct Answer {
+    PropertyVerdict property;
+    std::optional<ImpactTotal> impact = std::nullopt;
+    int urgency = 0;
+};
+
+Answer answer_for(const Side& side, const Delivery& delivery, Comparison& found,
+                  const Traffic& traffic) {
+    DeliverySummary& sum = found.summary;
+    const bool is_asked = delivery.*side.is_promised;
+    const std::string target = delivery.to.empty() ? "group " + delivery.group : delivery.to;
+    Answer answer{
+        {.name = std::string(to_string(side.property)),
+         .promise = is_asked ? Promise::kPromised : Promise::kNone,
+         .reason = fmt::format("{} {} delivery to {}",
+                               delivery.is_default ? "the report implies" : "the scenario asks for",
+                               sum.guarantee, target),
+         .status = Status::kHeld,
+         .cases = sum.*side.cases,
+         .exposure = {{"records", sum.records}}}};
+    PropertyVerdict& property = answer.property;
+    answer.urgency = is_asked ? 2 : 1;
+    if (property.cases > 0) {
+        property.status = Status::kViolated;
+        answer.urgency = is_asked ? 6 : 4;
+        sum.causes.push_back(side.tell(*(found.*side.first), delivery, traffic, property));
+        const bool has_source = !delivery.from.empty() || !traffic.history.accepted().empty();
+        const std::string records = !delivery.from.empty() ? "records of " + delivery.from
+                                    : has_source           ? "accepted records"
+                                                           : "records";
+        const std::string what = delivery.to.empty()
+                                     ? fmt::format(fmt::runtime(side.what_in_group), delivery.group)
+                                     : fmt::format(fmt::runtime(side.what_in_topic), delivery.to);
+        answer.impact = {.impact = delivery.to.empty() ? side.in_group : side.in_topic,
+                         .records = property.cases,
+                         .of = sum.records,
+                         .what = records + " " + what,
+                         .property = {},
+                         .sentence = property.summary};
+    } else if (const std::string& doubt = found.*side.doubt; !doubt.empty()) {
+        property.status = Status::kUndecided;
+        property.summary = fmt::format("delivery to {}: {}", target, doubt);
+        // Only a violation of a default changes the exit code.
+        if (delivery.is_default) property.promise = Promise::kNone;
+        answer.urgency = !is_asked ? 0 : delivery.is_default ? 3 : 5;
+        if (is_asked && delivery.is_default) sum.causes.push_back("undecided: " + doubt);
+    }
+    return answer;
+}
+
+void add_property(const Side& side, const std::vector<Delivery>& all,
+                  std::vector<Comparison>& found, const Traffic& traffic, Verdict& verdict) {
+    std::vector<Answer> answers;
+    for (std::size_t i = 0; i < all.size(); ++i)
+        answers.push_back(answer_for(side, all[i], found[i], traffic));
+    answers.push_back(
+        {.property = {.name = std::string(to_string(side.property)),
+                      .reason = "the scenario has no [[app.delivery]]",
+                      .status = Status::kUndecided,
+                      .summary = "requests do not show it: see docs/applications.md"}});
+    Answer& worst = *std::ranges::max_element(answers, {}, [](const Answer& each) {
+        return std::pair(each.urgency, each.property.cases);
+    });
+    if (worst.impact) worst.impact->property = worst.property.name;
+    verdict.properties.push_back(worst.property);
+    for (const Answer& each : answers) {
+        if (each.impact) verdict.run_impact.impacts.push_back(*each.impact);
+    }
+}
+
+}  // namespace
+
+void add_app_verdict(const AppSetup& setup, const AppHistory& history, const RunState& run,
+                     Verdict& verdict) {
+    const Traffic traffic(setup, history, run);
+    const std::vector<Delivery> all = with_defaults(traffic);
+    std::vector<Comparison> found;
+    for (const Delivery& each : all) found.push_back(compare(each, all, traffic));
+    for (const Side& side : kSides) add_property(side, all, found, traffic, verdict);
+    for (Comparison& each : found) verdict.deliveries.push_back(std::move(each.summary));
+    if (auto check = missing_check(traffic, all))
+        verdict.missing_checks.push_back(std::move(*check));
+    withdraw_unknown(traffic, verdict);
+
+    sort_worst_first(verdict.run_impact.impacts);
+    Verdict summed = sum_up(std::move(verdict.properties), std::move(verdict.expectations));
+    const bool is_open = summed.result == Result::kHeld && history.damaged_lines() > 0;
+    verdict.result = is_open ? Result::kUndecided : summed.result;
+    verdict.properties = std::move(summed.properties);
+    verdict.expectations = std::move(summed.expectations);
+}
+
+}  // namespace assize::checkers::app

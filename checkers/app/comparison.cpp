@@ -1,0 +1,358 @@
+#include "checkers/app/comparison.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cstdint>
+#include <map>
+#include <span>
+#include <utility>
+
+#include "checkers/core/witness.h"
+
+namespace assize::checkers::app {
+
+namespace {
+
+using Items = std::span<const Item>;
+
+bool was_readable(const Item& item) {
+    return item.presence <= Presence::kDeleted;
+}
+
+bool may_be_readable(const Item& item) {
+    return item.presence <= Presence::kUnknown;
+}
+
+/// Removes the items with an identity from the front of `rest`, and returns them.
+Items take_front(Items& rest, std::int64_t identity) {
+    std::size_t count = 0;
+    while (count < rest.size() && rest[count].identity == identity) ++count;
+    return std::exchange(rest, rest.subspan(count)).first(count);
+}
+
+/// Returns true if deliveries lead from one topic to the other.
+bool leads_to(const std::string& from, const std::string& to, const std::vector<Delivery>& all) {
+    std::set<std::string> reached{from};
+    for (std::size_t round = 0; round < all.size(); ++round) {
+        for (const Delivery& each : all) {
+            if (!each.to.empty() && reached.contains(each.from)) reached.insert(each.to);
+        }
+    }
+    return reached.contains(to);
+}
+
+/// Decides whether an input of a delivery must have its output by the end of the run.
+class Deadline {
+public:
+    Deadline(const Delivery& delivery, const Traffic& traffic, Items inputs, Items outputs)
+        : delivery_(delivery), traffic_(traffic), groups_(traffic.groups_of(delivery)) {
+        const auto& completed = traffic.history.completed();
+        const auto is_late = [&](const Item& each) { return each.event > completed->event; };
+        could_read_all_ =
+            completed && traffic.history.faults().empty() && std::ranges::none_of(inputs, is_late);
+        if (delivery.from.empty()) find_passed_lines(outputs);
+    }
+
+    bool is_due(const Item& input) const {
+        if (input.presence != Presence::kPresent) return false;
+        const bool is_complete = traffic_.history.completed().has_value();
+        if (delivery_.from.empty()) return is_complete || input.event < passed_;
+        if (traffic_.is_committed(input, groups_)) return true;
+        // A test may read a few records and exit, unless its scenario says otherwise.
+        if (!is_complete || delivery_.is_default) return false;
+        return could_read_all_ || !traffic_.fetches_of(input).empty();
+    }
+
+private:
+    /// A producer keeps its order, so an ID is overdue if later ones have reached each partition.
+    void find_passed_lines(Items outputs) {
+        constexpr sim::Duration kTimeToResend = sim::Duration::seconds(10);
+        const TopicSetup* topic = traffic_.run.setup().topic(delivery_.to);
+        std::map<std::int64_t, sim::EventId> lines;
+        for (const AppHistory::Accepted& each : traffic_.history.accepted()) {
+            lines.emplace(each.identity, each.line.event);
+            if (each.line.at + kTimeToResend > traffic_.run.healing().began_at) continue;
+            passed_ = sim::EventId(each.line.event.value() + 1);
+        }
+        std::map<std::uint32_t, sim::EventId> latest;  // By partition.
+        for (const Item& each : outputs) {
+            const auto line = lines.find(each.identity);
+            if (!was_readable(each) || line == lines.end()) continue;
+            sim::EventId& known = latest.emplace(each.partition, line->second).first->second;
+            known = std::max(known, line->second);
+        }
+        if (!topic || std::ssize(latest) < topic->partitions) passed_ = ledger::kNoEvent;
+        for (const auto& [partition, line] : latest) passed_ = std::min(passed_, line);
+    }
+
+    const Delivery& delivery_;
+    const Traffic& traffic_;
+    const std::vector<std::uint32_t> groups_;
+    bool could_read_all_ = false;
+    sim::EventId passed_ = ledger::kNoEvent;  // The lines before it are overdue.
+};
+
+/// The inputs with one identity, in numbers.
+struct Demand {
+    std::int64_t sends = 0;   // That may have been readable.
+    std::int64_t due = 0;     // Of these.
+    std::int64_t copies = 0;  // That a consumer can have got.
+    bool is_certain = true;   // The final read has found all.
+};
+
+Demand demand_of(Items inputs, const Deadline& deadline) {
+    Demand demand;
+    const Item* counted = nullptr;  // The copies of a send follow each other.
+    for (const Item& each : inputs) {
+        demand.copies += each.presence <= Presence::kCut ? 1 : 0;
+        if (!may_be_readable(each) || (counted && counted->event == each.event)) continue;
+        counted = &each;
+        demand.sends += 1;
+        demand.due += deadline.is_due(each) ? 1 : 0;
+        demand.is_certain = demand.is_certain && each.presence == Presence::kPresent;
+    }
+    return demand;
+}
+
+class Comparer {
+public:
+    Comparer(const Delivery& delivery, const Traffic& traffic)
+        : delivery_(delivery),
+          traffic_(traffic),
+          inputs_(traffic.inputs_of(delivery)),
+          outputs_(traffic.outputs_of(delivery)),
+          deadline_(delivery, traffic, inputs_, outputs_) {}
+
+    Comparison compare(const std::vector<Delivery>& all) {
+        if (delivery_.is_default && !delivery_.group.empty()) drop_before_start();
+        for (const Delivery& other : all) add_share_of(other, all);
+        Items inputs = inputs_, outputs = outputs_;
+        const std::int64_t blind_inputs = count_blind(take_front(inputs, Item::kNoIdentity));
+        const std::int64_t blind_outputs = count_blind(take_front(outputs, Item::kNoIdentity));
+        while (!inputs.empty() || !outputs.empty()) {
+            const std::int64_t identity =
+                std::min(inputs.empty() ? INT64_MAX : inputs.front().identity,
+                         outputs.empty() ? INT64_MAX : outputs.front().identity);
+            const Items its_inputs = take_front(inputs, identity);
+            count(identity, its_inputs, take_front(outputs, identity));
+        }
+        allow_for_blind(blind_inputs, blind_outputs);
+        sum_.records = sum_.once + sum_.repeated + sum_.lost + sum_.behind + sum_.unchecked;
+        find_doubts();
+        return std::move(found_);
+    }
+
+private:
+    /// The outputs with one identity that belong to other deliveries into the topic.
+    struct Share {
+        std::int64_t least = 0;  // Only of those before this one, so that a loss counts once.
+        std::int64_t most = 0;
+    };
+
+    bool lacks_report() const {
+        return delivery_.from.empty() ? inputs_.empty() : delivery_.to.empty() && outputs_.empty();
+    }
+
+    /// A group may begin where it likes, unless its scenario says that it processes all records.
+    void drop_before_start() {
+        std::map<std::uint32_t, std::int64_t> first;  // By partition.
+        for (const Item& each : outputs_) first.emplace(each.partition, each.offset);
+        std::erase_if(inputs_, [&](const Item& each) {
+            const auto start = first.find(each.partition);
+            return (start == first.end() || each.offset < start->second) &&
+                   traffic_.fetches_of(each).empty();
+        });
+    }
+
+    void add_share_of(const Delivery& other, const std::vector<Delivery>& all) {
+        if (other.to.empty() || other.to != delivery_.to || other.from == delivery_.from) return;
+        if (!sources_.insert(other.from).second) return;
+        // Accepted IDs, and the topics of one chain, may be the same records as these inputs.
+        const bool is_separate = !other.from.empty() &&
+                                 !leads_to(other.from, delivery_.from, all) &&
+                                 !leads_to(delivery_.from, other.from, all);
+        const bool is_first = &other < &delivery_ && other.at_least_once && !delivery_.from.empty();
+        const std::vector<Item> inputs = traffic_.inputs_of(other);
+        const Deadline deadline(other, traffic_, inputs, outputs_);
+        for (Items rest = inputs; !rest.empty();) {
+            Share& share = shares_[rest.front().identity];
+            const Demand demand = demand_of(take_front(rest, rest.front().identity), deadline);
+            share.least += is_separate && is_first ? demand.due : 0;
+            share.most += is_separate ? demand.copies : 0;
+        }
+    }
+
+    /// Returns the number of records whose identity is not known.
+    std::int64_t count_blind(Items items) {
+        for (const Item& each : items) {
+            if (each.presence != Presence::kPresent) continue;
+            sum_.without_identity += 1;
+            if (!first_blind_) first_blind_ = &each;
+        }
+        return std::ranges::count_if(items, may_be_readable);
+    }
+
+    void count(std::int64_t identity, Items inputs, Items outputs) {
+        Demand demand = demand_of(inputs, deadline_);
+        const std::int64_t arrived = std::ranges::count_if(outputs, was_readable);
+        const std::int64_t possible = std::ranges::count_if(outputs, may_be_readable);
+        const auto shared = shares_.find(identity);
+        const Share share = shared == shares_.end() ? Share() : shared->second;
+        std::int64_t allowed = demand.copies + share.most;
+        if (delivery_.from.empty()) {
+            allowed = std::max<std::int64_t>(1, share.most);
+            // A repetition needs no report.
+            if (arrived > (lacks_report() ? 0 : allowed)) demand.sends = 1;
+        }
+        if (demand.sends == 0) {
+            if (arrived == 0 || shared != shares_.end()) return;
+            sum_.without_input += arrived;
+            if (!first_stranger_) first_stranger_ = &outputs.front();
+            return;
+        }
+        const auto at_most = [](std::int64_t most, std::int64_t number) {
+            return std::clamp<std::int64_t>(number, 0, most);
+        };
+        const std::int64_t delivered = at_most(demand.sends, arrived - share.least);
+        const std::int64_t repeated = at_most(delivered, arrived - allowed);
+        const std::int64_t lost = at_most(demand.due, demand.due + share.least - possible);
+        const bool is_certain = demand.is_certain && possible == arrived;
+        sum_.once += delivered - repeated;
+        sum_.repeated += repeated;
+        sum_.lost += lost;
+        (is_certain ? sum_.behind : sum_.unchecked) += demand.sends - delivered - lost;
+        may_repeat_ = may_repeat_ || possible > std::max(arrived, allowed);
+        if (lost + repeated == 0) return;
+
+        const auto input = std::ranges::find_if(inputs, may_be_readable);
+        Case one{input == inputs.end() ? outputs.front() : *input,
+                 {outputs.begin(), outputs.end()}};
+        if (lost > 0) return add_loss(std::move(one), lost);
+        sum_.extra_copies += arrived - allowed;
+        std::erase_if(one.outputs, [](const Item& each) { return !was_readable(each); });
+        auto& first = found_.first_repeated;
+        if (!first || one.outputs[1].event < first->outputs[1].event) first = std::move(one);
+    }
+
+    void add_loss(Case one, std::int64_t records) {
+        const auto rank = [&](const Case& each) {
+            return std::pair(lost_by_cluster(each, traffic_) != nullptr, each.input.event);
+        };
+        if (rank(one).first) sum_.lost_by_cluster += records;
+        if (!found_.first_lost || rank(one) < rank(*found_.first_lost))
+            found_.first_lost = std::move(one);
+    }
+
+    /// Each record without identity, and each damaged line, can be the one that explains a case.
+    void allow_for_blind(std::int64_t blind_inputs, std::int64_t blind_outputs) {
+        has_blind_ = blind_inputs + blind_outputs > 0;
+        if (delivery_.to.empty()) blind_outputs += traffic_.history.damaged_lines();
+        const bool compares_nothing = lacks_report() || has_no_match();
+        const std::int64_t explained =
+            compares_nothing ? sum_.lost : std::min(sum_.lost, blind_outputs);
+        sum_.lost -= explained;
+        sum_.lost_by_cluster = std::min(sum_.lost_by_cluster, sum_.lost);
+        sum_.unchecked += explained + blind_inputs;
+        if (compares_nothing) sum_.unchecked += std::exchange(sum_.behind, 0);
+        if (sum_.extra_copies > blind_inputs) return;
+        sum_.unchecked += std::exchange(sum_.repeated, 0);
+        sum_.extra_copies = 0;
+    }
+
+    bool has_no_match() const { return sum_.once + sum_.repeated == 0 && first_stranger_; }
+
+    /// Returns the reason why neither guarantee can be checked completely, if there is one.
+    std::string common_doubt() const {
+        for (const std::string& topic : {delivery_.from, delivery_.to}) {
+            const bool is_needed = topic == delivery_.from || sum_.records == 0;
+            if (is_needed && !topic.empty() && !traffic_.run.setup().topic(topic))
+                return fmt::format("the topic {} never existed", topic);
+        }
+        if (const std::int64_t lines = traffic_.history.damaged_lines();
+            lines > 0 && (delivery_.from.empty() || delivery_.to.empty()))
+            return fmt::format("lines of the report are damaged: {}", lines);
+        if (delivery_.to.empty() && lacks_report()) {
+            return fmt::format(
+                "the application reported nothing: after each record it has to append `processed "
+                "{} {} PARTITION OFFSET` to the file ASSIZE_REPORT",
+                delivery_.group, delivery_.from);
+        }
+        if (first_blind_) {
+            const std::string place = traffic_.name_of(*first_blind_);
+            const auto part = traffic_.setup.identities.find(std::string(topic_of(place)));
+            return fmt::format("records without identity: {}, such as {}, which has no {}",
+                               sum_.without_identity, place,
+                               part == traffic_.setup.identities.end() ? "value" : part->second);
+        }
+        if (has_blind_) return "records were deleted or unreadable before their identity was taken";
+        if (sum_.records == 0 && !delivery_.from.empty())
+            return fmt::format("{} has no committed records", delivery_.from);
+        if (!has_no_match()) return "";
+        const std::string place = traffic_.name_of(*first_stranger_);
+        if (delivery_.to.empty()) return "no line names a record: the first one names " + place;
+        return fmt::format(
+            "no output has the identity of an input: {} has {}; check app.identity", place,
+            traffic_.history.text_of(static_cast<std::uint32_t>(first_stranger_->identity)));
+    }
+
+    void find_doubts() {
+        std::string& of_loss = found_.doubt_of_loss;
+        std::string& of_repeat = found_.doubt_of_repeat;
+        of_loss = of_repeat = common_doubt();
+        if (!of_loss.empty()) return;
+        if (lacks_report()) {
+            of_loss =
+                "the application reported nothing: for each record that it is responsible for, it "
+                "has to append `accepted ID` to the file ASSIZE_REPORT";
+        } else if (sum_.behind > 0) {
+            of_loss = fmt::format("the application ended before it had come to {} of {} records",
+                                  sum_.behind, sum_.records);
+        } else if (sum_.unchecked > 0) {
+            of_loss = fmt::format("{} of {} records were deleted, or unreadable at the end",
+                                  sum_.unchecked, sum_.records);
+        }
+        if (may_repeat_)
+            of_repeat = fmt::format("the final read missed a part of {}", delivery_.to);
+        if (sum_.once == 0) of_repeat = "the application delivered no record";
+    }
+
+    const Delivery& delivery_;
+    const Traffic& traffic_;
+    std::vector<Item> inputs_;
+    const std::vector<Item> outputs_;
+    const Deadline deadline_;
+    std::set<std::string> sources_;         // Of `shares_`.
+    std::map<std::int64_t, Share> shares_;  // By identity.
+    Comparison found_{{delivery_.from, delivery_.to, delivery_.group,
+                       !delivery_.at_most_once   ? "at-least-once"
+                       : delivery_.at_least_once ? "exactly-once"
+                                                 : "at-most-once"}};
+    DeliverySummary& sum_ = found_.summary;
+    const Item* first_blind_ = nullptr;
+    const Item* first_stranger_ = nullptr;  // An output without input.
+    bool has_blind_ = false;
+    bool may_repeat_ = false;
+};
+
+}  // namespace
+
+Comparison compare(const Delivery& delivery, const std::vector<Delivery>& all,
+                   const Traffic& traffic) {
+    return Comparer(delivery, traffic).compare(all);
+}
+
+const Item* lost_by_cluster(const Case& lost, const Traffic& traffic) {
+    const auto found = std::ranges::find_if(lost.outputs, [&](const Item& each) {
+        if (!each.send.known()) return false;
+        // With acks=0 nobody has promised anything, and a transaction may have been aborted.
+        const ledger::Send send = traffic.book.sends().at(each.send);
+        return send.acks != 0 && traffic.book.record_index().is_lost(each.send) &&
+               (send.transaction == ledger::kNoNumber ||
+                traffic.book.transactions().all()[send.transaction].is_told(
+                    ledger::Transaction::End::kCommit));
+    });
+    return found == lost.outputs.end() ? nullptr : &*found;
+}
+
+}  // namespace assize::checkers::app

@@ -1,0 +1,331 @@
+#include "checkers/app/story.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "checkers/core/witness.h"
+
+namespace assize::checkers::app {
+
+namespace {
+
+using ledger::kNoEvent;
+using ledger::kNoNumber;
+
+class Story {
+public:
+    Story(const Case& one, const Delivery& delivery, const Traffic& traffic,
+          PropertyVerdict& verdict)
+        : case_(one), delivery_(delivery), traffic_(traffic), verdict_(verdict) {
+        add_subject(input_);
+        for (const Item& each : one.outputs) add_subject(each);
+    }
+
+    std::string tell_loss() {
+        const std::string& to = delivery_.to;
+        verdict_.summary = to.empty() ? fmt::format("group {} never processed {}", delivery_.group,
+                                                    name_of_input())
+                                      : fmt::format("{} never reached {}", name_of_input(), to);
+        verdict_.expected = fmt::format("{} at least once", output_in_words());
+        if (delivery_.from.empty()) step(input_.event, std::string(kThePromise));
+        if (!fetches_.empty()) step(fetches_.back().event, "the application gets it");
+        const auto attempt =
+            std::find_if(case_.outputs.rbegin(), case_.outputs.rend(),
+                         [](const Item& each) { return each.presence > Presence::kUnknown; });
+        const Item* of_cluster = lost_by_cluster(case_, traffic_);
+        const sim::EventId commit = add_commit();
+        std::string cause = of_cluster                        ? why_cut(*of_cluster)
+                            : attempt != case_.outputs.rend() ? why_failed(*attempt)
+                            : delivery_.from.empty()          ? why_unsent()
+                                                              : why_passed(commit);
+        add_final_read();
+        keep_few(verdict_.witness);
+        const bool lacks_topic = !to.empty() && !traffic_.run.setup().topic(to);
+        return lacks_topic && case_.outputs.empty() ? "the topic " + to + " never existed" : cause;
+    }
+
+    std::string tell_repeat() {
+        const Item& first = case_.outputs[0];
+        const Item& second = case_.outputs[1];
+        const std::size_t times = case_.outputs.size();
+        const bool is_of_group = delivery_.to.empty();
+        verdict_.summary =
+            is_of_group ? fmt::format("group {} processed {} {} times", delivery_.group,
+                                      name_of_input(), times)
+                        : fmt::format("{} is in {} {} times", name_of_input(), delivery_.to, times);
+        verdict_.expected = fmt::format("{} no more often than in the input", output_in_words());
+        verdict_.observed = is_of_group
+                                ? fmt::format("{} such lines", times)
+                                : fmt::format("it is at {} and at {}", traffic_.name_of(first),
+                                              traffic_.name_of(second));
+        std::string cause = !is_of_group && first.send == second.send ? why_retried(first, second)
+                                                                      : why_redone(first, second);
+        keep_few(verdict_.witness);
+        return cause;
+    }
+
+private:
+    // --- Losses.
+
+    std::string why_cut(const Item& output) {
+        const ledger::Send send = book_.sends().at(output.send);
+        step(send.ended, "its output is acknowledged");
+        if (output.written != kNoNumber) step(batch_of(output).cut, "drops the output");
+        verdict_.observed =
+            fmt::format("{} was acknowledged, and is in no log", book_.name_of(output.send));
+        return fmt::format("the cluster lost its output after the acknowledgement{}",
+                           send.acks == 1 ? ": write with acks=all"
+                                          : ", not the application: see durability.acked-survives");
+    }
+
+    std::string why_failed(const Item& output) {
+        const std::string name = book_.name_of(output.send);
+        step(output.event, "its output");
+        if (output.presence != Presence::kAborted) {
+            const ledger::SentBatch* batch = book_.sends().batch_of(output.send);
+            if (batch) step(batch->retried, "it is not written");
+            verdict_.observed = fmt::format("its output {} was sent, and is in no log", name);
+            if (book_.sends().at(output.send).acks == 0)
+                return "with acks=0 a failed send goes unnoticed: write with acks=all";
+            return "the application went on without an acknowledgement: wait for the result of "
+                   "each send, and send again after an error";
+        }
+        const ledger::WrittenBatch& batch = batch_of(output);
+        const bool is_open = batch.closed_by == kNoNumber;
+        verdict_.observed =
+            fmt::format("its output {} is in a transaction that {}", traffic_.name_of(output),
+                        is_open ? "is still open" : "was aborted");
+        if (is_open)
+            return "the transaction was never committed: commit it before the input counts as done";
+        const sim::EventId marker = book_.logs().written()[batch.closed_by].written;
+        step(marker, "its output is aborted");
+        const auto timeouts = traffic_.history.timeouts().equal_range(batch.producer_id);
+        for (auto each = timeouts.first; each != timeouts.second; ++each) {
+            if (each->second < batch.written || each->second > marker) continue;
+            step(each->second, "before its commit");
+            return "the transaction timed out, and its work was not done again: raise "
+                   "transaction.timeout.ms, or go back to the input after a refused commit";
+        }
+        add_stop(first_stop_between(output.event, marker));
+        return "the transaction was aborted, and its work was not done again: after an abort, go "
+               "back to the committed offsets, and commit them only in the transaction";
+    }
+
+    std::string why_unsent() {
+        // The report is read a moment after it was written, so a stop can precede its last lines.
+        constexpr sim::Duration kMoment = sim::Duration::seconds(1);
+        const AppHistory& history = traffic_.history;
+        const sim::Instant at =
+            std::ranges::find(history.accepted(), input_.identity, &AppHistory::Accepted::identity)
+                ->line.at;
+        const auto is_near = [&](const AppHistory::Moment& moment) {
+            return moment.at + kMoment / 10 >= at && moment.at <= at + kMoment;
+        };
+        verdict_.observed = "no request to a broker had it";
+        const auto stop = std::ranges::find_if(history.stops(), is_near, &AppHistory::Stop::moment);
+        const bool is_at_end = history.completed() && is_near(*history.completed());
+        if (stop != history.stops().end() || is_at_end) {
+            const bool is_stop = stop != history.stops().end();
+            step(is_stop ? stop->moment.event : history.completed()->event, "before it was sent");
+            return fmt::format(
+                "it was still in the producer's buffer when {}: flush, and accept a record only "
+                "after its acknowledgement",
+                is_stop ? stop->what : "the application ended");
+        }
+        const auto later =
+            std::ranges::upper_bound(history.faults(), at + kMoment, {}, &AppHistory::Moment::at);
+        if (later != history.faults().begin())
+            step(std::prev(later)->event, "the last fault before it");
+        return "its send failed or stayed inside the client: look at the result of each send, and "
+               "accept a record only after its acknowledgement";
+    }
+
+    /// `commit` is the first one behind the input, or kNoEvent.
+    std::string why_passed(sim::EventId commit) {
+        verdict_.observed = commit == kNoEvent ? "none, and the application has ended"
+                                               : "none, and an offset behind it is committed";
+        if (std::ranges::count(fetches_, input_.send, &Fetch::send) == 0) {
+            step(input_.event, "the input");
+            if (!fetches_.empty())
+                return "the cluster gave the application another record at that offset, and lost "
+                       "it later";
+            if (commit == kNoEvent) return "the application ended without fetching it";
+            return "the application never fetched it: begin with auto.offset.reset=earliest, and "
+                   "commit only the offsets of records that were processed";
+        }
+        if (commit == kNoEvent) return "the application fetched it, and ended without a result";
+        const AppHistory::Stop* stop = first_stop_between(commit, next_commit_);
+        if (!stop) {
+            return "the application fetched it and went on without a result: it may have ignored "
+                   "an error, or filtered the record";
+        }
+        add_stop(stop);
+        add_resumption(stop->moment.event, "goes on behind it");
+        return fmt::format(
+            "its offset was committed first, and then {}: commit only after {}", stop->what,
+            delivery_.to.empty() ? "the processing" : "the outputs are acknowledged");
+    }
+
+    /// Returns the first commit behind the input, and notes the next one with another offset.
+    sim::EventId add_commit() {
+        const std::vector<std::uint32_t> groups = traffic_.groups_of(delivery_);
+        if (input_.partition == kNoNumber || !traffic_.is_committed(input_, groups))
+            return kNoEvent;
+        const auto& all = book_.commits().find(groups.front(), input_.partition).written;
+        const auto first = std::ranges::find_if(all, [&](const ledger::CommittedOffset& each) {
+            return each.offset > input_.offset && each.written > input_.event;
+        });
+        const auto next = std::find_if(first, all.end(), [&](const ledger::CommittedOffset& each) {
+            return each.offset != first->offset;
+        });
+        if (next != all.end()) next_commit_ = next->written;
+        step(first->written, "commits an offset behind it");
+        return first->written;
+    }
+
+    void add_final_read() {
+        const std::uint32_t partition = book_.find_partition(delivery_.to + "-0");
+        const ledger::ReadSpan* span = book_.read_spans().final_of(partition);
+        if (span) step(span->final_read, "it is in no partition");
+    }
+
+    // --- Repetitions.
+
+    std::string why_retried(const Item& first, const Item& second) {
+        step(first.event, "the only send");
+        step(batch_of(first).written, "the first copy");
+        const ledger::SentBatch& sent = *book_.sends().batch_of(first.send);
+        step(sent.retried, "the producer does not know of it");
+        step(batch_of(second).written, "the second copy");
+        if (sent.producer_id < 0)
+            return "a retry of the producer wrote it again: set enable.idempotence=true";
+        return "the producer sent it again in a new epoch, in which the broker sees no duplicate: "
+               "raise delivery.timeout.ms, or use transactions";
+    }
+
+    std::string why_redone(const Item& first, const Item& second) {
+        const bool is_in_transaction = add_output(first, "the first");
+        add_output(second, "the second");
+        const auto is_between = [&](const Fetch& each) {
+            return each.event > fetches_.front().event && each.event < second.event;
+        };
+        const auto again = std::find_if(fetches_.rbegin(), fetches_.rend(), is_between);
+        const bool is_fetched_again = again != fetches_.rend();
+        const AppHistory::Stop* stop =
+            is_fetched_again ? first_stop_between(std::prev(again.base(), 2)->event, again->event)
+                             : first_stop_between(first.event, second.event);
+        add_stop(stop);
+        if (!is_fetched_again) {
+            if (stop)
+                return fmt::format("{}, and the application then did that work again", stop->what);
+            const ledger::SentBatch* batch =
+                first.send.known() ? book_.sends().batch_of(first.send) : nullptr;
+            if (!batch) return "the application processed one fetched record twice";
+            step(batch->retried, "no acknowledgement yet");
+            return "the application sent it again itself: a send that timed out may still be "
+                   "written, so leave retries to the idempotent producer";
+        }
+        step(std::prev(again.base(), 2)->event, "the application gets it");
+        step(again->event, "it gets it again");
+        const std::string how = stop ? stop->what : "its consumer went back or lost the partition";
+        if (is_in_transaction) {
+            return fmt::format(
+                "its output was committed without its offset, and then {}: send the "
+                "offsets in the transaction",
+                how);
+        }
+        return fmt::format("{} before its offset was committed: only {} prevents that", how,
+                           delivery_.to.empty() ? "a store that keeps offsets with the results"
+                                                : "a transaction with outputs and offsets");
+    }
+
+    /// Returns true if the output is in a transaction.
+    bool add_output(const Item& output, std::string_view which) {
+        step(output.event, fmt::format("{} {}", which, delivery_.to.empty() ? "time" : "copy"));
+        if (output.written == kNoNumber || batch_of(output).closed_by == kNoNumber) return false;
+        step(book_.logs().written()[batch_of(output).closed_by].written,
+             fmt::format("commits {} copy", which));
+        return true;
+    }
+
+    // --- Parts of both.
+
+    /// Returns null if no copy has stopped between the two events.
+    const AppHistory::Stop* first_stop_between(sim::EventId after, sim::EventId before) const {
+        for (const AppHistory::Stop& each : traffic_.history.stops()) {
+            if (each.moment.event > after && each.moment.event < before) return &each;
+        }
+        return nullptr;
+    }
+
+    void add_stop(const AppHistory::Stop* stop) {
+        if (stop) step(stop->moment.event, "");
+    }
+
+    void add_resumption(sim::EventId after, std::string role) {
+        for (const ledger::ReadSpan* span : traffic_.spans_of(input_.partition)) {
+            if (span->assigned > after) return step(span->assigned, std::move(role));
+        }
+    }
+
+    void step(sim::EventId event, std::string role) {
+        verdict_.witness.push_back({event, std::move(role)});
+    }
+
+    void add_subject(const Item& item) {
+        if (item.partition == kNoNumber || verdict_.subjects.size() > 2) return;
+        const SubjectRange place{"records", book_.partition_name(item.partition), item.offset,
+                                 item.offset + 1};
+        if (std::ranges::count(verdict_.subjects, place) == 0) verdict_.subjects.push_back(place);
+    }
+
+    const ledger::WrittenBatch& batch_of(const Item& item) const {
+        return book_.logs().written().at(item.written);
+    }
+
+    std::string identity() const {
+        return traffic_.history.text_of(static_cast<std::uint32_t>(input_.identity));
+    }
+
+    std::string name_of_input() const {
+        if (delivery_.to.empty()) return traffic_.name_of(input_);
+        if (delivery_.from.empty()) return fmt::format("record \"{}\"", identity());
+        return fmt::format("record \"{}\" at {}", identity(), traffic_.name_of(input_));
+    }
+
+    std::string output_in_words() const {
+        if (!delivery_.to.empty())
+            return fmt::format("a committed record \"{}\" in {}", identity(), delivery_.to);
+        const std::string& partition = book_.partition_name(input_.partition);
+        return fmt::format("the line `processed {} {} {} {}`", delivery_.group, delivery_.from,
+                           partition.substr(delivery_.from.size() + 1), input_.offset);
+    }
+
+    const Case& case_;
+    const Delivery& delivery_;
+    const Traffic& traffic_;
+    PropertyVerdict& verdict_;
+    const ledger::Ledger& book_ = traffic_.book;
+    const Item& input_ = case_.input;
+    const std::vector<Fetch> fetches_ =
+        delivery_.from.empty() ? std::vector<Fetch>() : traffic_.fetches_of(input_);
+    sim::EventId next_commit_{UINT64_MAX};
+};
+
+}  // namespace
+
+std::string tell_loss(const Case& lost, const Delivery& delivery, const Traffic& traffic,
+                      PropertyVerdict& verdict) {
+    return Story(lost, delivery, traffic, verdict).tell_loss();
+}
+
+std::string tell_repeat(const Case& repeated, const Delivery& delivery, const Traffic& traffic,
+                        PropertyVerdict& verdict) {
+    return Story(repeated, delivery, traffic, verdict).tell_repeat();
+}
+
+}  // namespace assize::checkers::app

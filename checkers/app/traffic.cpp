@@ -1,0 +1,203 @@
+#include "checkers/app/traffic.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <tuple>
+#include <utility>
+
+#include "checkers/core/witness.h"
+#include "sim/stable_sort.h"
+
+namespace assize::checkers::app {
+
+namespace {
+
+/// Offsets beyond 2^40 share an identity, which no record of a run has.
+std::int64_t identity_of_place(std::uint32_t partition, std::int64_t offset) {
+    constexpr std::int64_t kOffsets = std::int64_t{1} << 40;
+    constexpr std::uint32_t kPartitions = 1 << 22;
+    return std::min(partition, kPartitions) * kOffsets + std::min(offset, kOffsets - 1);
+}
+
+std::vector<Item> by_identity(std::vector<Item> items) {
+    sim::stable_sort(items, [](const Item& a, const Item& b) {
+        return std::tie(a.identity, a.event, a.offset) < std::tie(b.identity, b.event, b.offset);
+    });
+    return items;
+}
+
+std::vector<std::string> by_first_use(std::vector<std::pair<sim::EventId, std::string>> uses) {
+    sim::stable_sort(uses);
+    std::vector<std::string> topics;
+    for (const auto& [event, topic] : uses) {
+        if (std::ranges::count(topics, topic) == 0) topics.push_back(topic);
+    }
+    return topics;
+}
+
+}  // namespace
+
+Traffic::Traffic(const AppSetup& app_setup, const AppHistory& app_history,
+                 const RunState& run_state)
+    : setup(app_setup),
+      history(app_history),
+      run(run_state),
+      book(run.ledger()),
+      spans_(book.partitions()) {
+    for (const ledger::ReadSpan& span : book.read_spans().all()) {
+        const std::string& reader = book.read_spans().reader_name(span.reader);
+        if (run.setup().consumer(reader) && !setup.simulated_consumers.contains(reader) &&
+            !span.deliveries.empty())
+            spans_[span.partition].push_back(&span);
+    }
+}
+
+// --- Inputs and outputs.
+
+std::vector<Item> Traffic::inputs_of(const Delivery& delivery) const {
+    if (!delivery.from.empty()) return records_of(delivery.from, delivery);
+    std::vector<Item> items;
+    for (const AppHistory::Accepted& each : history.accepted())
+        items.push_back({each.identity, Presence::kPresent, each.line.event});
+    return by_identity(std::move(items));
+}
+
+std::vector<Item> Traffic::outputs_of(const Delivery& delivery) const {
+    if (!delivery.to.empty()) return records_of(delivery.to, delivery);
+    const auto lines = history.processed().find({delivery.group, delivery.from});
+    if (lines == history.processed().end()) return {};
+    std::vector<Item> items;
+    for (const AppHistory::Processed& each : lines->second) {
+        const std::uint32_t partition =
+            book.find_partition(fmt::format("{}-{}", delivery.from, each.partition));
+        items.push_back({.identity = identity_of_place(partition, each.offset),
+                         .presence = Presence::kPresent,
+                         .event = each.line,
+                         .partition = partition,
+                         .offset = each.offset});
+    }
+    return by_identity(std::move(items));
+}
+
+std::vector<Item> Traffic::records_of(const std::string& topic, const Delivery& delivery) const {
+    const ledger::Sends& sends = book.sends();
+    std::vector<Item> items;
+    for (std::uint32_t producer = 0; producer < sends.producers(); ++producer) {
+        for (ledger::SendRef ref{producer, 0}; ref.number < sends.of(producer).size();
+             ++ref.number) {
+            const ledger::Send send = sends.at(ref);
+            if (!send.invoked_at_all() || book.word(send.topic) != topic) continue;
+            const std::uint32_t identity =
+                history.identity_of(sends.producer_name(producer), ref.number);
+            const bool is_identified = delivery.group.empty() && identity != ledger::kNoNumber;
+            Item item{is_identified ? std::int64_t{identity} : Item::kNoIdentity,
+                      Presence::kUnwritten, send.invoked, ref};
+            book.record_index().for_each_location(ref, [&](const ledger::RecordLocation& at) {
+                item.presence = presence_of(at);
+                item.partition = at.partition;
+                item.written = at.written;
+                item.offset = at.offset;
+                // A line cannot tell the topics of one name apart.
+                const std::uint32_t latest = book.find_partition(book.partition_name(at.partition));
+                if (!delivery.group.empty()) item.identity = identity_of_place(latest, at.offset);
+                items.push_back(item);
+            });
+            if (item.presence == Presence::kUnwritten) items.push_back(item);
+        }
+    }
+    return by_identity(std::move(items));
+}
+
+Presence Traffic::presence_of(const ledger::RecordLocation& location) const {
+    if (!location.survives && !location.deleted) return Presence::kCut;
+    const ledger::TransactionFate fate = book.fate_of(location);
+    const bool was_read = location.final_read != ledger::kNoEvent;
+    if (fate == ledger::TransactionFate::kAborted) return Presence::kAborted;
+    if (fate == ledger::TransactionFate::kOpen) {
+        // Without a coordinator, or behind a deletion, a commit may lack its marker.
+        return was_read && !run.healing().has_failed() ? Presence::kAborted : Presence::kUnknown;
+    }
+    if (was_read) return Presence::kPresent;
+    return location.deleted ? Presence::kDeleted : Presence::kUnknown;
+}
+
+// --- Consumers and groups.
+
+std::vector<Fetch> Traffic::fetches_of(const Item& input) const {
+    std::vector<Fetch> fetches;
+    if (input.partition == ledger::kNoNumber) return fetches;
+    for (const ledger::ReadSpan* span : spans_[input.partition]) {
+        // The offsets of a real consumer's span increase: each jump begins another.
+        std::size_t low = 0;
+        for (std::size_t high = span->deliveries.size() - 1; low < high;) {
+            const std::size_t middle = (low + high) / 2;
+            if (span->deliveries[middle].offset < input.offset) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        const ledger::Delivery found = span->deliveries[low];
+        if (found.offset == input.offset) fetches.push_back({found.event, found.send});
+    }
+    sim::stable_sort(fetches, {}, &Fetch::event);
+    return fetches;
+}
+
+std::vector<std::uint32_t> Traffic::groups_of(const Delivery& delivery) const {
+    std::set<std::uint32_t> groups;
+    book.commits().for_each([&](std::uint32_t group, std::uint32_t partition,
+                                const ledger::Commits::OfPartition& commits) {
+        const std::string& name = book.group_name(group);
+        const bool is_its = delivery.group.empty() ? !setup.simulated_groups.contains(name)
+                                                   : name == delivery.group;
+        const bool is_input = topic_of(book.partition_name(partition)) == delivery.from;
+        if (is_its && is_input && !commits.written.empty()) groups.insert(group);
+    });
+    return {groups.begin(), groups.end()};
+}
+
+bool Traffic::is_committed(const Item& input, const std::vector<std::uint32_t>& groups) const {
+    const auto has_passed = [&](std::uint32_t group) {
+        const ledger::CommittedOffset* last =
+            book.commits().find(group, input.partition).in_force_at(sim::EventId(UINT64_MAX));
+        return last && last->offset > input.offset && last->written > input.event &&
+               last->removed == ledger::kNoEvent;
+    };
+    return !groups.empty() && std::ranges::all_of(groups, has_passed);
+}
+
+// --- Names.
+
+std::vector<std::string> Traffic::topics_read() const {
+    std::vector<std::pair<sim::EventId, std::string>> uses;
+    for (const auto& spans : spans_) {
+        if (spans.empty()) continue;
+        uses.emplace_back(spans.front()->deliveries[0].event,
+                          topic_of(book.partition_name(spans.front()->partition)));
+    }
+    return by_first_use(std::move(uses));
+}
+
+std::vector<std::string> Traffic::topics_written() const {
+    std::set<std::uint32_t> real;
+    for (const ProducerSetup& each : run.setup().producers) {
+        if (each.is_real) real.insert(book.sends().find_producer(each.name));
+    }
+    std::set<std::uint32_t> partitions;
+    std::vector<std::pair<sim::EventId, std::string>> uses;
+    for (const ledger::SentBatch& batch : book.sends().batches()) {
+        if (real.contains(batch.producer) && partitions.insert(batch.partition).second)
+            uses.emplace_back(batch.first_sent, topic_of(book.partition_name(batch.partition)));
+    }
+    return by_first_use(std::move(uses));
+}
+
+std::string Traffic::name_of(const Item& item) const {
+    if (item.partition != ledger::kNoNumber)
+        return fmt::format("{}@{}", book.partition_name(item.partition), item.offset);
+    return item.send.known() ? book.name_of(item.send) : "a partition that never existed";
+}
+
+}  // namespace assize::checkers::app

@@ -1,0 +1,344 @@
+#include "checkers/app/app_verdict.h"
+
+#include <fmt/format.h>
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <map>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "tests/checkers/properties/transaction/transaction_script.h"
+
+namespace assize::checkers::app {
+namespace {
+
+using testing::HasSubstr;
+using Ids = std::vector<std::optional<std::string>>;
+
+const Delivery kPipeline{.from = "orders", .to = "invoices"};
+const Delivery kOfGroup{.from = "orders", .to = "", .group = "billing"};
+const Delivery kOfAccepted{.from = "", .to = "invoices"};
+
+/// The real clients "shop" and "billing" of an application. Each topic has one partition.
+class AppScript : public TransactionScript, private sim::TraceSubscriber {
+public:
+    explicit AppScript(std::vector<Delivery> deliveries)
+        : TransactionScript(session()), setup_{std::move(deliveries)} {
+        trace().subscribe(*this);
+    }
+    ~AppScript() override { trace().unsubscribe(*this); }
+
+    /// Writes records to the end of a topic, which are acknowledged.
+    void add(const std::string& topic, const Ids& ids) {
+        for (const auto& id : ids) {
+            const std::int64_t send = begin_send(topic, id);
+            whole(send, next_offset(topic, send));
+        }
+    }
+    /// Returns the number of the next send, which has that identity.
+    std::int64_t begin_send(const std::string& topic, const std::optional<std::string>& id) {
+        producer(topic == "invoices" ? "shop" : "producer-1").partition(topic + "-0");
+        tell("outside", model::RecordIdentified{value_of(sends_), id}, {});
+        return sends_++;
+    }
+    std::int64_t next_offset(const std::string& topic, std::optional<std::int64_t> send) {
+        if (send) logs_[topic].push_back({ends_[topic], *send});
+        return ends_[topic]++;
+    }
+    void fetch(std::size_t from, std::size_t end) {
+        producer("producer-1").partition("orders-0");
+        assign("billing", static_cast<std::int64_t>(from));
+        for (std::size_t i = from; i < end; ++i) read("billing", {logs_["orders"][i]});
+    }
+    void commit(std::int64_t offset) {
+        tell("broker-1",
+             model::OffsetCommitted{"billing", "orders-0", offset, "", -1, 0, commits_++}, {});
+    }
+    void accept(std::string_view id) { tell("outside", model::AppAccepted{id}, {}); }
+    void process(std::initializer_list<std::int64_t> offsets) {
+        for (const std::int64_t each : offsets)
+            tell("outside", model::AppProcessed{"billing", "orders-0", each}, {});
+    }
+    void crash() { tell("app-1", sim::ProcessDied{sim::Death::kCrash}, {}); }
+    void complete() { tell("outside", model::AppEnded{model::AppEnd::kExited, true}, {}); }
+    void expire(const std::string& topic, std::int64_t below) {
+        partition(topic + "-0").delete_below(starts_[topic] = below);
+        std::erase_if(logs_[topic], [&](const Read& each) { return each.offset < below; });
+    }
+
+    /// Reads all topics. Returns the status of both properties, and the counts of a delivery.
+    std::string judge(std::size_t delivery = 0) {
+        heal();
+        for (const auto& [topic, end] : ends_) {
+            producer(topic == "invoices" ? "shop" : "producer-1").partition(topic + "-0");
+            final_read(starts_[topic], end, logs_[topic]);
+        }
+        judged = finish();
+        add_app_verdict(setup_, history_, run_state(), judged);
+        std::string text =
+            fmt::format("{} {}", to_string(least().status), to_string(most().status));
+        if (delivery >= judged.deliveries.size()) return text;
+        const DeliverySummary& sum = judged.deliveries[delivery];
+        const std::pair<const char*, std::int64_t> counts[] = {{"once", sum.once},
+                                                               {"repeated", sum.repeated},
+                                                               {"lost", sum.lost},
+                                                               {"by cluster", sum.lost_by_cluster},
+                                                               {"behind", sum.behind},
+                                                               {"unchecked", sum.unchecked},
+                                                               {"strangers", sum.without_input}};
+        for (const auto& [name, count] : counts) {
+            if (count > 0) text += fmt::format(", {} {}", count, name);
+        }
+        return text;
+    }
+    const PropertyVerdict& least() const { return *judged.find(Property::kAppAtLeastOnce); }
+    const PropertyVerdict& most() const { return *judged.find(Property::kAppAtMostOnce); }
+    const std::string& cause() const { return judged.deliveries.at(0).causes.at(0); }
+
+    Verdict judged;
+
+private:
+    static RunConfig session() {
+        RunConfig config = usual();
+        config.has_real_clients = true;
+        config.topics.push_back({.name = "invoices", .retention_bytes = 0});
+        config.topics.push_back({.name = "refunds"});
+        config.producers.push_back({.name = "shop", .is_real = true});
+        config.consumers = {{.name = "billing", .topics = {"orders"}}};
+        return config;
+    }
+    void on_event(const sim::Event& event) override { history_.on_event(event); }
+
+    AppSetup setup_;
+    AppHistory history_{trace()};
+    std::int64_t sends_ = 0;
+    std::int64_t commits_ = 0;
+    std::map<std::string, Reads> logs_;
+    std::map<std::string, std::int64_t> starts_;
+    std::map<std::string, std::int64_t> ends_;
+};
+
+TEST(AppVerdict, each_output_is_counted_against_the_inputs_with_its_identity) {
+    struct Row {
+        Ids inputs;
+        Ids outputs;
+        std::string verdict;
+    };
+    const Row rows[] = {
+        {{"a", "b"}, {"b", "a"}, "held held, 2 once"},
+        {{"a", "b"}, {"b"}, "violated held, 1 once, 1 lost"},
+        {{"a", "b"}, {"a", "a", "a"}, "violated violated, 1 repeated, 1 lost"},
+        {{"a", "a"}, {"a", "a"}, "held held, 2 once"},
+        {{"a", "a"}, {"a"}, "violated held, 1 once, 1 lost"},
+        {{"a", "a"}, {"a", "a", "a"}, "held violated, 1 once, 1 repeated"},
+        {{"a"}, {"a", "x", "x"}, "held held, 1 once, 2 strangers"},
+        {{"a", "b"}, {}, "violated undecided, 2 lost"},
+        {{}, {}, "undecided undecided"},
+        // The scenario names the wrong part, or records lack it.
+        {{"a", "b"}, {"x", "y"}, "undecided undecided, 2 unchecked, 2 strangers"},
+        {{"a", "b"}, {"a", std::nullopt}, "undecided undecided, 1 once, 1 unchecked"},
+        {{"a", "b", "c"}, {"a", std::nullopt}, "violated undecided, 1 once, 1 lost, 1 unchecked"},
+        {{"a", std::nullopt}, {"a", "a"}, "undecided undecided, 2 unchecked"},
+    };
+    for (const Row& row : rows) {
+        AppScript script({kPipeline});
+        script.add("orders", row.inputs);
+        script.add("invoices", row.outputs);
+        script.complete();
+        EXPECT_EQ(script.judge(), row.verdict) << &row - rows;
+    }
+}
+
+TEST(AppVerdict, a_stopped_application_has_lost_only_records_below_its_committed_offset) {
+    AppScript script({kPipeline});
+    script.add("orders", {"a", "b", "c", "d"});
+    script.fetch(0, 4);
+    script.add("invoices", {"a"});
+    script.commit(3);
+    script.crash();
+    script.fetch(3, 4);
+    EXPECT_EQ(script.judge(), "violated held, 1 once, 2 lost, 1 behind");
+    EXPECT_EQ(script.least().summary, "record \"b\" at orders-0@1 never reached invoices");
+    EXPECT_THAT(script.cause(), HasSubstr("committed first, and then app-1 crashed"));
+    EXPECT_EQ(script.least().witness.size(), 5U);
+    const ImpactTotal& impact = *lead_of(script.judged).impact;
+    EXPECT_EQ(fmt::format("{} of {} {}", impact.records, impact.of, impact.what),
+              "2 of 4 records of orders never reached invoices");
+}
+
+TEST(AppVerdict, records_that_the_application_may_still_deliver_are_undecided) {
+    AppScript stopped({kPipeline});
+    stopped.add("orders", {"a", "b"});
+    stopped.fetch(0, 2);
+    stopped.add("invoices", {"a"});
+    stopped.commit(1);
+    EXPECT_EQ(stopped.judge(), "undecided held, 1 once, 1 behind");
+    EXPECT_EQ(stopped.least().promise, Promise::kPromised);
+
+    AppScript late({kPipeline});
+    late.add("orders", {"a"});
+    late.add("invoices", {"a"});
+    late.complete();
+    late.add("orders", {"b"});
+    EXPECT_EQ(late.judge(), "undecided held, 1 once, 1 behind");
+}
+
+TEST(AppVerdict, only_committed_records_are_inputs_and_outputs) {
+    for (const bool is_done_again : {false, true}) {
+        AppScript script({kPipeline});
+        script.add("orders", {"a"});
+        script.producer("producer-1").begin(1);
+        script.add("orders", {"aborted"});
+        script.marker(script.next_offset("orders", std::nullopt), false);
+        for (int transaction = 1; transaction < (is_done_again ? 3 : 2); ++transaction) {
+            script.producer("shop").begin(transaction);
+            script.add("invoices", {"a"});
+            script.marker(script.next_offset("invoices", std::nullopt), transaction == 2);
+        }
+        script.complete();
+        EXPECT_EQ(script.judge(),
+                  is_done_again ? "held held, 1 once" : "violated undecided, 1 lost");
+        if (is_done_again) continue;
+        EXPECT_THAT(script.cause(), HasSubstr("the transaction was aborted"));
+    }
+}
+
+TEST(AppVerdict, deleted_records_cause_no_alarm) {
+    AppScript script({kPipeline});
+    script.add("orders", {"a", "b", "c"});
+    script.add("invoices", {"a", "c"});
+    script.commit(3);
+    script.expire("orders", 2);
+    script.expire("invoices", 2);
+    script.complete();
+    EXPECT_EQ(script.judge(), "undecided held, 2 once, 1 unchecked");
+}
+
+TEST(AppVerdict, an_input_that_was_never_acknowledged_counts_if_it_is_in_the_log) {
+    AppScript script({kPipeline});
+    for (const bool is_written : {true, false}) {
+        const std::int64_t send = script.begin_send("orders", is_written ? "a" : "b");
+        const auto batch = static_cast<std::uint64_t>(send);
+        script.send(send);
+        script.batch(batch, {send});
+        if (is_written) script.write(batch, script.next_offset("orders", send));
+        script.give_up(batch);
+    }
+    script.complete();
+    EXPECT_EQ(script.judge(), "violated undecided, 1 lost");
+}
+
+TEST(AppVerdict, a_loss_after_the_acknowledgement_is_named_as_that_of_the_cluster) {
+    AppScript script({kOfAccepted});
+    script.accept("a");
+    script.whole(script.begin_send("invoices", "a"), 0, {.acks = 1});
+    script.truncate(1, 1, 0);
+    script.lead(1, 1, 0);
+    script.final_read(0, 0, {});
+    script.complete();
+    EXPECT_EQ(script.judge(), "violated undecided, 1 lost, 1 by cluster");
+    EXPECT_THAT(script.cause(), HasSubstr("the cluster lost its output"));
+}
+
+TEST(AppVerdict, deliveries_into_one_topic_share_its_records) {
+    const Delivery refunds{.from = "refunds", .to = "invoices"};
+    const std::pair<Ids, std::string> rows[] = {{{"1", "1"}, "held held, 1 once"},
+                                                {{"1"}, "violated undecided, 1 lost"},
+                                                {{"1", "1", "1"}, "held violated, 1 repeated"}};
+    for (const auto& [outputs, verdict] : rows) {
+        AppScript script({kPipeline, refunds});
+        script.add("orders", {"1"});
+        script.add("refunds", {"1"});
+        script.add("invoices", outputs);
+        script.complete();
+        EXPECT_EQ(script.judge(1), verdict);
+    }
+    AppScript chain({kPipeline, refunds, {.from = "orders", .to = "refunds"}});
+    for (const char* topic : {"orders", "refunds", "invoices"}) chain.add(topic, {"1"});
+    chain.complete();
+    EXPECT_EQ(chain.judge(1), "held held, 1 once");
+}
+
+TEST(AppVerdict, a_repetition_breaks_only_a_guarantee_that_was_asked_for) {
+    for (const bool is_asked : {false, true}) {
+        AppScript script({{.from = "orders", .to = "invoices", .at_most_once = is_asked}});
+        script.add("orders", {"a"});
+        script.fetch(0, 1);
+        script.add("invoices", {"a"});
+        script.crash();
+        script.fetch(0, 1);
+        script.add("invoices", {"a"});
+        EXPECT_EQ(script.judge(), "held violated, 1 repeated");
+        EXPECT_EQ(script.most().promise, is_asked ? Promise::kPromised : Promise::kNone);
+        EXPECT_THAT(script.cause(), HasSubstr("app-1 crashed before its offset was committed"));
+    }
+}
+
+TEST(AppVerdict, accepted_ids_are_lost_at_the_end_or_when_later_ones_have_long_arrived) {
+    for (const int seconds : {1, 60}) {
+        AppScript script({kOfAccepted});
+        for (const char* id : {"a", "a", "b", "c", "d"}) script.accept(id);
+        script.add("invoices", {"a", "c"});
+        script.wait(sim::Duration::seconds(seconds));
+        EXPECT_EQ(script.judge(), seconds == 1 ? "undecided held, 2 once, 2 behind"
+                                               : "violated held, 2 once, 1 lost, 1 behind");
+    }
+}
+
+TEST(AppVerdict, without_a_report_only_repetitions_are_decided) {
+    AppScript of_topic({kOfAccepted});
+    of_topic.add("invoices", {"a", "b", "a"});
+    of_topic.complete();
+    EXPECT_EQ(of_topic.judge(), "undecided violated, 1 once, 1 repeated");
+    EXPECT_THAT(of_topic.least().summary, HasSubstr("`accepted ID`"));
+
+    AppScript of_group({kOfGroup});
+    of_group.add("orders", {"a"});
+    of_group.commit(1);
+    EXPECT_EQ(of_group.judge(), "undecided undecided, 1 unchecked");
+    EXPECT_THAT(of_group.least().summary, HasSubstr("`processed billing orders PARTITION OFFSET`"));
+}
+
+TEST(AppVerdict, a_damaged_line_may_be_that_of_a_record_that_seems_skipped) {
+    for (const bool is_damaged : {false, true}) {
+        AppScript script({kOfGroup});
+        script.add("orders", {"a", "b", "c"});
+        script.process({0, 2, 2});
+        if (is_damaged) script.tell("outside", model::AppLineDamaged{2, "?"}, {});
+        script.commit(3);
+        EXPECT_EQ(script.judge(), is_damaged ? "undecided violated, 1 once, 1 repeated, 1 unchecked"
+                                             : "violated violated, 1 once, 1 repeated, 1 lost");
+    }
+}
+
+TEST(AppVerdict, lines_without_a_delivery_are_checked_from_the_first_fetch_to_the_last_commit) {
+    AppScript script({});
+    script.add("orders", {"a", "b", "c", "d"});
+    script.fetch(1, 4);
+    script.process({2});
+    script.commit(3);
+    script.complete();
+    EXPECT_EQ(script.judge(), "violated held, 1 once, 1 lost, 1 behind");
+    EXPECT_EQ(script.judged.result, Result::kViolated);
+}
+
+TEST(AppVerdict, a_session_that_asks_for_nothing_is_undecided_about_the_application_only) {
+    AppScript script({});
+    script.add("orders", {"a"});
+    script.fetch(0, 1);
+    script.add("invoices", {"a"});
+    script.commit(1);
+    EXPECT_EQ(script.judge(), "undecided undecided");
+    EXPECT_EQ(script.judged.result, script.finish().result);
+    EXPECT_EQ(script.verdict(Property::kExactlyOnce).status, Status::kHeld);
+    EXPECT_EQ(script.judged.find(Property::kExactlyOnce)->status, Status::kUndecided);
+    EXPECT_THAT(script.judged.missing_checks.at(0).lines.back(),
+                HasSubstr("from = \"orders\", to = \"invoices\""));
+}
+
+}  // namespace
+}  // namespace assize::checkers::app

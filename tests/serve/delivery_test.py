@@ -1,0 +1,111 @@
+#!/usr/bin/env python3
+"""The identities of records and the report of COMMAND decide whether it delivers each once.
+
+    delivery_test.py PROGRAM
+"""
+
+import json
+import re
+import unittest
+
+from serving import DEBIAN_PYTHON, PROGRAMS, ServeTest, assize, property_of
+
+INVOICES = '[[topic]]\nname = "invoices"\n'
+TWO_ORDERS = ["send orders 1 a", "send orders 2 b"]
+
+
+def pipeline(orders: str, invoices: str) -> str:
+    return (f'{INVOICES}[app]\nidentity = {{ orders = "{orders}", invoices = "{invoices}" }}\n'
+            '[[app.delivery]]\nfrom = "orders"\nto = "invoices"\nguarantee = "exactly-once"\n')
+
+
+def status_of(verdict: dict, *names: str) -> list[str]:
+    return [property_of(verdict, name)["status"] for name in names]
+
+
+class Delivery(ServeTest):
+    def judge(self, tables: str, exit_code: int, *steps: str) -> dict:
+        """Runs a session and its replay. Keeps the page, also without its line breaks."""
+        ended = assize("serve", self.scenario(tables), "--port", 0, "--out", self.folder, "--speed",
+                       5, "--", DEBIAN_PYTHON, PROGRAMS / "reports_its_work.py", *steps)
+        self.assertEqual(ended.returncode, exit_code, ended.stdout + ended.stderr)
+        self.page, self.words = ended.stdout, " ".join(ended.stdout.split())
+        verdict = json.loads((self.folder / "latest/verdict.json").read_text())
+        replayed = assize("replay", self.folder / "latest", "--json")
+        self.assertEqual(replayed.returncode, exit_code, replayed.stderr)
+        for key in "trace_hash", "properties", "deliveries":
+            self.assertEqual(json.loads(replayed.stdout)[key], verdict[key])
+        return verdict
+
+    def test_a_json_field_equals_a_header_with_the_same_text(self):
+        ids = ['41', '"a\\u0062"', "123456789012345678901", "123456789012345678902", "true"]
+        texts = ["41", "ab", *ids[2:]]
+        orders = [f'send orders - {{"id":0,"order":{{"id":{each}\t}}}}' for each in ids]
+        verdict = self.judge(pipeline("json:order.id", "header:order"), 0, *orders,
+                             *(f"send invoices - same {each}" for each in texts))
+        self.assertEqual(verdict["deliveries"][0]["once"], 5)
+        self.assertEqual(status_of(verdict, "app.at-least-once", "app.at-most-once",
+                                   "delivery.exactly-once"), ["held"] * 3)
+        self.assertEqual(verdict["missing_checks"], [])
+
+    def test_a_record_without_identity_is_named_and_leaves_the_check_undecided(self):
+        verdict = self.judge(pipeline("key", "json:id"), 2, "send orders 1 a",
+                             'send invoices - {"id":1}', "send invoices - {", 'send invoices - 7',
+                             'send invoices - {"id":null}', 'send invoices - {"id":[1]}')
+        self.assertEqual(verdict["deliveries"][0]["without_identity"], 4)
+        self.assertIn("invoices-0@1, which has no JSON field id", self.words)
+
+    def test_an_aborted_output_is_lost_and_a_huge_binary_identity_is_printed_safely(self):
+        verdict = self.judge(pipeline("key", "key"), 1, *TWO_ORDERS, "send orders big c",
+                             "consume 3", "abort invoices 1", "send invoices 2 b",
+                             "send invoices big c", "send invoices big c")
+        self.assertIn("LOST 1 of 3 records of orders never reached invoices", self.words)
+        self.assertIn("the transaction was aborted", self.words)
+        self.assertRegex(property_of(verdict, "app.at-most-once")["summary"],
+                         r'^record "(\\xff\\x1b){3}\.\.\.#\w{16}" at orders-0@2 is in invoices 2 ')
+        self.assertIn("aborted", (self.folder / "latest/timeline.txt").read_text())
+
+    def test_processed_lines_need_no_scenario(self):
+        self.judge("", 1, *TWO_ORDERS, "consume 2", "report processed billing orders 0 1|")
+        self.assertIn("SKIPPED 1 of 2 records of orders were never processed by group billing",
+                      self.words)
+
+    def test_accepted_lines_are_compared_with_the_keys_or_values_of_the_only_topic(self):
+        for first, second in "12", "ab":
+            self.judge("", 1, f"report accepted {first}|accepted x y\r||", *TWO_ORDERS,
+                       f"report accepted {second}|")
+            self.assertIn("LOST 1 of 3 accepted records never reached orders", self.words)
+        verdict = self.judge("", 0, *TWO_ORDERS, "report accepted elsewhere|")
+        self.assertEqual(status_of(verdict, "app.at-least-once"), ["undecided"])
+        self.assertIn('delivery = [{ to = "orders"', self.words)
+
+    def test_a_damaged_line_is_named_by_its_number(self):
+        verdict = self.judge("", 65, "send orders 1 a", "consume 1",
+                             "report processed billing orders 0 0||processed billing orders 0 x|",
+                             "report done\x1b|accepted 1")
+        self.assertEqual([each for each in verdict["notes"] if "ASSIZE_REPORT" in each], [
+            'ASSIZE_REPORT, line 3: expected `processed GROUP TOPIC PARTITION OFFSET`, found '
+            '"processed billing orders 0 x"',
+            'ASSIZE_REPORT, line 4: expected `accepted ID` or `processed GROUP TOPIC PARTITION '
+            'OFFSET`, found "done\\x1b"',
+            'ASSIZE_REPORT, line 5: expected a line feed at its end, found "accepted 1"'])
+        self.assertEqual((verdict["result"], *status_of(verdict, "app.at-least-once")),
+                         ("undecided", "undecided"))
+
+    def test_a_report_that_is_overwritten_is_damaged(self):
+        self.judge("", 65, "send orders 1 a", "report accepted 1|", "truncate")
+        self.assertIn("the file has become shorter", self.words)
+
+    def test_the_lines_that_the_page_proposes_make_the_check_decidable(self):
+        steps = "send orders 1 a", "consume 1", "send invoices 1 a"
+        verdict = self.judge(INVOICES, 0, *steps)
+        names = "delivery.exactly-once", "delivery.at-least-once", "app.at-most-once"
+        self.assertEqual(status_of(verdict, *names), ["undecided"] * 3)
+        self.assertFalse((self.folder / "latest/app_report.txt").exists())
+        proposed = re.search(r" +\[app\]\n.*\n.*\n", self.page)[0]
+        verdict = self.judge(INVOICES + proposed, 0, *steps)
+        self.assertEqual(status_of(verdict, *names), ["held"] * 3)
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -109,9 +109,9 @@ class Fixture(ServeTest):
         self.assertEqual(self.kept(), set())
 
     def test_the_example_for_go_passes_and_fails_with_the_verdict(self):
-        def go_test(*options) -> subprocess.CompletedProcess:
+        def go_test(scenario="") -> subprocess.CompletedProcess:
             (self.folder / "assize").write_text(
-                f'#!/bin/sh\nexec "{PROGRAM}" "$@" {" ".join(options)}\n')
+                f'#!/bin/sh\nshift\nexec "{PROGRAM}" serve {scenario} "$@"\n')
             (self.folder / "assize").chmod(0o755)
             own = {"PATH": f"{self.folder}:{os.defpath}", "TMPDIR": self.folder}
             return subprocess.run(["go", "test", "-vet=off"], cwd=ROOT / "docs/examples/go",
@@ -123,7 +123,7 @@ class Fixture(ServeTest):
         # The only replica is wiped during its crash. Both sends succeed all the same.
         wipe = self.folder / "wipe.toml"
         wipe.write_text(WIPED)
-        failed = go_test(str(wipe))
+        failed = go_test(wipe)
         self.assertEqual(failed.returncode, 1, failed)
         self.assertRegex(failed.stdout, r"LOST \d of \d acknowledged")
 

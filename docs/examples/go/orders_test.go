@@ -27,8 +27,8 @@ func check(t *testing.T, err error) {
 func serve(t *testing.T) cluster {
 	out, err := os.MkdirTemp("", "assize")
 	check(t, err)
-	server := exec.Command("assize", "serve", "--port", "0", "--until-eof", "--strict", "--out", out,
-		"--set", "cluster.config.broker.session.timeout.ms=3000")
+	server := exec.Command("assize", "serve", "--port", "0", "--until-eof", "--out", out,
+		"--strict", "--speed", "3")
 	input, err := server.StdinPipe()
 	check(t, err)
 	pipe, err := server.StdoutPipe()

@@ -93,27 +93,32 @@ def _assize_clusters(pytestconfig: pytest.Config,
 
 
 @pytest.fixture
-def kafka(request: pytest.FixtureRequest, _assize_clusters: Clusters) -> Iterator[Cluster]:
-    """An empty, simulated Kafka cluster. The test fails if a guarantee is violated."""
-    try:
-        cluster = _assize_clusters.begin(arguments_of(request))
-    except AssizeError as error:
-        raise pytest.fail.Exception(str(error), pytrace=False) from None
+def _assize_runs(request: pytest.FixtureRequest) -> Iterator[list[Run]]:
+    """Outlasts `kafka`: only the teardown knows of failures in unittest and in other fixtures."""
+    runs: list[Run] = []
     failures_before = request.session.testsfailed
-    yield cluster
-    has_passed = request.node.stash.get(HAS_PASSED, False)
-    run = _assize_clusters.end(cluster, report=not has_passed)
-    if has_passed and run.exit_code != 0:
-        pytest.fail(str(run), pytrace=False)
-
-    def show_or_remove() -> None:
+    yield runs
+    for run in runs:
         if request.session.testsfailed > failures_before:
             print(run)
         else:
             remove_if_held(run)
 
-    # Only the teardown of the test knows of failures in unittest, subtests and other fixtures.
-    request.node.addfinalizer(show_or_remove)
+
+@pytest.fixture
+def kafka(request: pytest.FixtureRequest, _assize_clusters: Clusters,
+          _assize_runs: list[Run]) -> Iterator[Cluster]:
+    """An empty, simulated Kafka cluster. The test fails if a guarantee is violated."""
+    try:
+        cluster = _assize_clusters.begin(arguments_of(request))
+    except AssizeError as error:
+        raise pytest.fail.Exception(str(error), pytrace=False) from None
+    yield cluster
+    has_passed = request.node.stash[HAS_PASSED]
+    run = _assize_clusters.end(cluster, report=not has_passed)
+    if has_passed and run.exit_code != 0:
+        pytest.fail(str(run), pytrace=False)
+    _assize_runs.append(run)
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:

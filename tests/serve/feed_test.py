@@ -94,6 +94,7 @@ class Feed(ServeTest):
             name = "invoices"
             [[consumer]]
             group = "billing"
+            config = { "isolation.level" = "read_committed" }
             topics = ["orders"]
             [[pipeline]]
             name = "accounting"

@@ -17,6 +17,21 @@ from serving import DEBIAN_GO, DEBIAN_PYTHON, HERE, PROGRAM, PROGRAMS, ROOT, Ser
 
 PACKAGE = ROOT / "scenarios/testing/python"
 SUITE = PROGRAMS / "with_pytest.py"
+WIPED = """
+[cluster]
+brokers = 1
+controllers = 1
+[cluster.config]
+"unclean.leader.election.enable" = true
+"unclean.leader.election.interval.ms" = 500
+[[fault]]
+when = { event = "fault_began" }
+wipe = "broker-1"
+for = "1s"
+[phases]
+warm_up = "0s"
+faults = "1h"
+"""
 
 
 def is_running(process: int) -> bool:
@@ -125,21 +140,8 @@ class Fixture(ServeTest):
         wipe.write_text(WIPED)
         failed = go_test(wipe)
         self.assertEqual(failed.returncode, 1, failed)
-        self.assertRegex(failed.stdout, r"LOST \d of \d acknowledged")
+        self.assertIn("LOST 1 of 2 acknowledged", failed.stdout)
 
-
-WIPED = """
-[cluster]
-brokers = 1
-controllers = 1
-[[fault]]
-when = { event = "fault_began" }
-wipe = "broker-1"
-for = "1s"
-[phases]
-warm_up = "0s"
-faults = "1h"
-"""
 
 if __name__ == "__main__":
     unittest.main()

@@ -15,8 +15,8 @@ import pytest
 from .cluster import AssizeError, Cluster, Run
 from .server import Server
 
-TEAR_DOWN = pytest.StashKey[Callable[[], None]]()
-HAS_PASSED = pytest.StashKey[bool]()
+# The teardown of `kafka`, for a test that has the fixture and has not passed yet.
+TEARDOWNS: dict[pytest.Item, Callable[[], None]] = {}
 
 
 class Clusters:
@@ -114,7 +114,7 @@ def kafka(request: pytest.FixtureRequest, _assize_clusters: Clusters,
     except AssizeError as error:
         raise pytest.fail.Exception(str(error), pytrace=False) from None
     yield cluster
-    has_passed = request.node.stash[HAS_PASSED]
+    has_passed = TEARDOWNS.pop(request.node, None) is None
     run = _assize_clusters.end(cluster, report=not has_passed)
     if has_passed and run.exit_code != 0:
         pytest.fail(str(run), pytrace=False)
@@ -135,8 +135,7 @@ def pytest_configure(config: pytest.Config) -> None:
 @pytest.hookimpl(tryfirst=True)
 def pytest_fixture_setup(fixturedef: Any, request: pytest.FixtureRequest) -> None:
     if fixturedef.argname == "kafka" and fixturedef.func.__module__ == __name__:
-        request.node.stash[TEAR_DOWN] = lambda: fixturedef.finish(request)
-        request.node.stash[HAS_PASSED] = False
+        TEARDOWNS[request.node] = lambda: fixturedef.finish(request)
 
 
 @pytest.hookimpl(trylast=True)
@@ -145,6 +144,5 @@ def pytest_runtest_call(item: pytest.Item) -> None:
 
     So they close their clients before the verdict, and a violation is a failure of the test itself.
     """
-    if TEAR_DOWN in item.stash:
-        item.stash[HAS_PASSED] = True
-        item.stash[TEAR_DOWN]()
+    if teardown := TEARDOWNS.pop(item, None):
+        teardown()

@@ -110,14 +110,21 @@ void ClientProgress::stop(sim::Instant now, sim::Duration patience, Command comm
 void ClientProgress::describe(const Waiting& waiting, checkers::PropertyVerdict& verdict) const {
     const UnfinishedWork& work = waiting.work;
     verdict.summary = fmt::format("{} {}", work.origin.client, work.what);
-    verdict.expected =
-        fmt::format("progress within {} on a healthy cluster", whole_seconds(*patience_));
+    const bool has_app = verdict.promise == checkers::Promise::kPromised;
+    verdict.expected = fmt::format("progress within {} on a healthy cluster",
+                                   has_app ? "its timeout" : whole_seconds(*patience_));
     verdict.observed =
         fmt::format("none for {} until it was stopped; the cluster was healthy for the last {}",
                     whole_seconds(waiting.idle), whole_seconds(waiting.idle_while_healthy));
     verdict.witness = work.witness;
     verdict.witness.push_back({work.advanced.event, "its last step"});
-    if (healed_by_ > work.advanced.event) verdict.witness.push_back({healed_by_, "the last fault"});
+    checkers::keep_few(verdict.witness);
+    // Timelines mark the last step as the violation, which the end of a fault is not.
+    if (healed_by_ < work.advanced.event || verdict.witness.empty() ||
+        healed_by_ >= verdict.witness.back().event) {
+        return;
+    }
+    verdict.witness.push_back({healed_by_, "the last fault"});
     checkers::keep_few(verdict.witness);
 }
 

@@ -7,7 +7,7 @@
 import time
 import unittest
 
-from own_client import Client, batch, produce, request, write_to_leader
+from own_client import Client, batch, fetch, produce, request, write_to_leader
 from serving import DEBIAN_PYTHON, PROGRAMS, Server, ServeTest, assize, property_of
 
 PROGRESS = "app.progress"
@@ -72,6 +72,29 @@ class Activity(ServeTest):
                     write_to_leader(server.ports, batch(b"x", sequence=sequence))
                 pass_time(server, 1.5)
                 self.assertEqual(property_of(server.stop(), PROGRESS)["status"], status)
+
+    def test_a_reader_that_fetches_the_same_records_again_and_again_is_stuck(self):
+        server = self.serve(self.scenario(), "--speed", SPEED, "--stuck-after", "1s")
+        write_to_leader(server.ports, batch(b"a", b"b"))
+        with Client(server.ports[0]) as client:
+            end = server.api("GET", "/api/cluster")["now_ns"] + 2 * SPEED * 1e9
+            while server.api("GET", "/api/cluster")["now_ns"] < end:
+                client.ask(fetch(1))
+                time.sleep(0.05)
+            progress = property_of(server.stop(), PROGRESS)
+        self.assertEqual((progress["status"], progress["summary"]),
+                         ("violated", "own fetches orders-0@1 again and again"))
+
+    def test_the_end_of_a_message_fault_says_which_it_was(self):
+        server = self.serve(self.scenario("""
+            [[fault]]
+            at = "0s"
+            message = { api = "EndTxn", fate = "drop" }
+            for = "10ms"
+            optional = true"""))
+        server.wait_for("ended: ")
+        server.stop()
+        self.assertRegex(assize("log", server.run).stdout, "message fault ended: .*EndTxn")
 
     def test_a_commit_behind_records_that_were_not_fetched_skips_them_but_a_late_begin_not(self):
         server = self.run_cases("seeks_and_commits begins_late", "--strict")

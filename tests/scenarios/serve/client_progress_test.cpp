@@ -76,6 +76,7 @@ TEST(ClientProgress, a_slow_client_that_advances_is_not_stuck) {
         history.pass(59_s);
         history.advance();
     }
+    history.pass(1_s);
     EXPECT_EQ(history.stop(), Status::kHeld);
 }
 

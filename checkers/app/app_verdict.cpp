@@ -104,14 +104,15 @@ std::optional<MissingCheck> missing_check(const Traffic& traffic,
         read.empty() ? std::vector<std::uint32_t>() : traffic.groups_of({read.front(), ""});
     if (groups.empty() && !written.empty()) {
         return check_of_topics(
-            fmt::format(
-                "whether each record of the application reached {} once. To check it, append "
-                "`accepted ID` to the file ASSIZE_REPORT, and add to the scenario",
-                written.front()),
+            fmt::format("whether each record of the application reached {} once. To check it, let "
+                        "COMMAND append "
+                        "`accepted ID` to the file ASSIZE_REPORT, and add to the scenario",
+                        written.front()),
             "", written.front());
     }
     return MissingCheck{fmt::format(
-        "whether the application processed each record of {0}. To check it, append `processed {1} "
+        "whether the application processed each record of {0}. To check it, let COMMAND append "
+        "`processed {1} "
         "{0} PARTITION OFFSET` to the file ASSIZE_REPORT",
         read.front(), groups.empty() ? "GROUP" : traffic.book.group_name(groups.front()))};
 }
@@ -199,10 +200,13 @@ Answer answer_for(const Side& side, const Delivery& delivery, Comparison& found,
         const std::string what = delivery.to.empty()
                                      ? fmt::format(fmt::runtime(side.what_in_group), delivery.group)
                                      : fmt::format(fmt::runtime(side.what_in_topic), delivery.to);
+        const bool has_more = side.in_topic == Impact::kRepeated && sum.extra_copies > sum.repeated;
+        const std::string copies =
+            has_more ? fmt::format(" ({} extra copies)", sum.extra_copies) : "";
         answer.impact = {.impact = delivery.to.empty() ? side.in_group : side.in_topic,
                          .records = property.cases,
                          .of = sum.records,
-                         .what = records + " " + what,
+                         .what = records + " " + what + copies,
                          .property = {},
                          .sentence = property.summary};
     } else if (const std::string& doubt = found.*side.doubt; !doubt.empty()) {

@@ -57,7 +57,9 @@ public:
             is_of_group ? fmt::format("group {} processed {} {} times", delivery_.group,
                                       name_of_input(), times)
                         : fmt::format("{} is in {} {} times", name_of_input(), delivery_.to, times);
-        verdict_.expected = fmt::format("{} no more often than in the input", output_in_words());
+        verdict_.expected = output_in_words() + (is_of_group || delivery_.from.empty()
+                                                     ? " only once"
+                                                     : " no more often than in the input");
         verdict_.observed = is_of_group
                                 ? fmt::format("{} such lines", times)
                                 : fmt::format("it is at {} and at {}", traffic_.name_of(first),
@@ -87,8 +89,15 @@ private:
         step(output.event, "its output");
         if (output.presence != Presence::kAborted) {
             const ledger::SentBatch* batch = book_.sends().batch_of(output.send);
-            if (batch) step(batch->retried, "it is not written");
+            const sim::EventId failed = batch ? batch->retried : kNoEvent;
             verdict_.observed = fmt::format("its output {} was sent, and is in no log", name);
+            if (const AppHistory::Stop* stop = first_stop_between(output.event, failed)) {
+                add_stop(stop);
+                return fmt::format(
+                    "{} before its output was acknowledged: flush before a record counts as done",
+                    stop->what);
+            }
+            step(failed, "it is not written");
             if (book_.sends().at(output.send).acks == 0)
                 return "with acks=0 a failed send goes unnoticed: write with acks=all";
             return "the application went on without an acknowledgement: wait for the result of "

@@ -66,10 +66,15 @@ std::string_view requests_in_words(std::string_view request) {
 
 SummaryText in_words(const checkers::DeliverySummary& summary) {
     const bool is_of_group = summary.to.empty();
+    const std::string copies =
+        summary.extra_copies > summary.repeated
+            ? fmt::format(" ({} extra copies)", grouped(summary.extra_copies))
+            : "";
     std::string words = fmt::format(
-        "{}{}: {} once, {} duplicated, {} {}", summary.from.empty() ? "to " : summary.from + " to ",
+        "{}{}: {} once, {} duplicated{}, {} {}",
+        summary.from.empty() ? "to " : summary.from + " to ",
         is_of_group ? "group " + summary.group : summary.to, count_of(summary.once, "record"),
-        grouped(summary.repeated), grouped(summary.lost), is_of_group ? "skipped" : "lost");
+        grouped(summary.repeated), copies, grouped(summary.lost), is_of_group ? "skipped" : "lost");
     if (summary.lost_by_cluster > 0)
         words += fmt::format(" ({} by the cluster)", grouped(summary.lost_by_cluster));
     words += and_some(summary.behind, "not delivered yet");

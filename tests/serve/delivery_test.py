@@ -58,11 +58,12 @@ class Delivery(ServeTest):
     def test_an_aborted_output_is_lost_and_a_huge_binary_identity_is_printed_safely(self):
         verdict = self.judge(pipeline("key", "key"), 1, *TWO_ORDERS, "send orders big c",
                              "consume 3", "abort invoices 1", "send invoices 2 b",
-                             "send invoices big c", "send invoices big c")
+                             *["send invoices big c"] * 3)
         self.assertIn("LOST 1 of 3 records of orders never reached invoices", self.words)
+        self.assertIn("1 duplicated (2 extra copies), 1 lost", self.words)
         self.assertIn("the transaction was aborted", self.words)
         self.assertRegex(property_of(verdict, "app.at-most-once")["summary"],
-                         r'^record "(\\xff\\x1b){3}\.\.\.#\w{16}" at orders-0@2 is in invoices 2 ')
+                         r'^record "(\\xff\\x1b){3}\.\.\.#\w{16}" at orders-0@2 is in invoices 3 ')
         self.assertIn("aborted", (self.folder / "latest/timeline.txt").read_text())
 
     def test_processed_lines_need_no_scenario(self):

@@ -24,6 +24,7 @@ constexpr std::int64_t kSecondInNs = 1'000'000'000;
 /// The longest fault is this part of the budget, or without one of kUsualBudgetSeconds.
 constexpr std::int64_t kBudgetsForFault = 6;
 constexpr std::int64_t kUsualBudgetSeconds = 300;
+constexpr std::int64_t kReliableSessions = 8;  // Of kConfirmingSessions.
 constexpr int kNothingRanStatus = 4;
 constexpr int kUndecidedStatus = 2;
 constexpr int kCannotWriteStatus = 74;
@@ -60,6 +61,7 @@ private:
     std::int64_t first_ns_ = 0;    // The length of the first session.
     std::int64_t longest_ns_ = 0;  // That of the longest one.
     std::uint64_t next_ = 0;
+    std::int64_t seeds_ = 0;               // Up to the highest one whose session has ended.
     std::deque<std::uint64_t> postponed_;  // Jobs that were cancelled for a shrinking.
     std::map<std::size_t, std::shared_ptr<HuntedSession>> examples_;  // By kind.
 };
@@ -125,8 +127,8 @@ std::optional<NoHunt> ApplicationHunt::learn() {
                                                   budget_seconds_ / kBudgetsForFault);
     if (longer != kFaultSeconds.end()) {
         result().sessions->unchecked.insert(
-            fmt::format("faults of more than {} s; --budget {}s has some of {} s", *(longer - 1),
-                        *longer * kBudgetsForFault, *longer));
+            fmt::format("faults of more than {} s; --budget {}m has some of {} s", *(longer - 1),
+                        (*longer * kBudgetsForFault + 59) / 60, *longer));
     }
     if (!allows_broker_faults(first->plan)) {
         result().sessions->unchecked.insert("faults of brokers beyond those of the scenario");
@@ -175,16 +177,25 @@ void ApplicationHunt::add(const std::shared_ptr<HuntedSession>& session) {
     longest_ns_ = std::max(longest_ns_, session->wall_ns);
     for (const std::string& kind : fired_in(*session)) ++result().sessions->fired[kind];
     const Outcome outcome = outcome_of(*session, hunt_.of_run);
-    const std::size_t kind = result().kinds.size();
     if (session->job < replays_) {
         findings_.add_replayed(hunt_.corpus[session->job], outcome);
     } else {
         findings_.add_fresh(seed_of(session->job), outcome);
+        // Sessions end in any order, and some are cancelled.
+        seeds_ = std::max(seeds_, static_cast<std::int64_t>(session->job - replays_ + 1));
+        result().parts.front().runs = seeds_;
     }
-    if (kind == result().kinds.size()) return;
     const TriedPlan found{.plan = session->plan, .example = session};
-    describe(kind, found);
-    if (hunt_.shrink && !result().kinds[kind].was_known) shrink(kind, found);
+    std::vector<FailureKind>& kinds = result().kinds;
+    if (examples_.size() < kinds.size()) describe(kinds.size() - 1, found);
+    const FailureKind* kind =
+        outcome.failures.empty() ? nullptr : find_kind(kinds, outcome.failures.front());
+    if (!hunt_.shrink || !kind || kind->was_known) return;
+    // A plan that fails only by chance is of little use, and another session may give a better one.
+    const bool is_worth_it =
+        kind->failed_tries < kReliableSessions && left_ns() > session->wall_ns * 3;
+    if (kind->tries == 0 || is_worth_it)
+        shrink(static_cast<std::size_t>(kind - kinds.data()), found);
 }
 
 void ApplicationHunt::describe(std::size_t kind, const TriedPlan& tried) {
@@ -219,6 +230,7 @@ void ApplicationHunt::shrink(std::size_t kind, const TriedPlan& found) {
     if (best.sessions < kConfirmingSessions && !result().interrupted) {
         result().sessions->notes.insert("the budget ended while a failure was shrunk");
     }
+    if (best.failed <= result().kinds[kind].failed_tries && result().kinds[kind].tries > 0) return;
     if (best.sessions == 0) return;
     const Outcome outcome = outcome_of(*best.example, hunt_.of_run);
     findings_.add_shrunk(

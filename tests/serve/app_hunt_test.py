@@ -65,6 +65,7 @@ class AppHuntTest(ServeTest):
         done, result = self.hunt(0, "at-least-once", "--runs", "4", "--", *SENDER, *"abcdef")
         self.assertEqual(result["endings"], {"held": 4})
         self.assertRegex(done.stdout, r"fired .*of a copy \(\d\)")
+        self.assertRegex(done.stdout, r"reproduce  assize hunt .* --runs 4 -- ")
         self.assertIn("unchecked  faults of more than 48 s", done.stdout)
         self.assertEqual(list((self.folder / "out").glob("sessions-*")), [])
 

@@ -51,10 +51,13 @@ std::vector<std::string> commands_of(const std::vector<HuntPart>& parts) {
     }
     std::vector<std::string> commands;
     for (const auto& [command, most] : runs) {
-        commands.push_back(fmt::format("{} --runs {}", command, most));
-        if (std::ranges::count(parts, command, &HuntPart::command) > 1) continue;
+        std::string limits = fmt::format(" --runs {}", most);
         const Shard& shard = std::ranges::find(parts, command, &HuntPart::command)->shard;
-        if (shard.count > 1) commands.back() += " --shard " + as_option(shard);
+        const bool is_alone = std::ranges::count(parts, command, &HuntPart::command) == 1;
+        if (is_alone && shard.count > 1) limits += " --shard " + as_option(shard);
+        // The words after " -- " are those of an application.
+        const std::size_t end = std::min(command.find(" -- "), command.size());
+        commands.push_back(std::string(command).insert(end, limits));
     }
     return commands;
 }

@@ -2,8 +2,8 @@
 # scenarios/cli adds the program and the scenario library to it.
 
 set(documents "${CMAKE_INSTALL_DATADIR}/doc/assize")
-install(FILES "${PROJECT_SOURCE_DIR}/LICENSE" DESTINATION "${documents}" COMPONENT runtime)
-install(FILES "${CMAKE_CURRENT_LIST_DIR}/copyright" DESTINATION "${documents}" COMPONENT runtime)
+install(FILES CHANGELOG.md LICENSE cmake/package/copyright DESTINATION "${documents}"
+        COMPONENT runtime)
 install(
   DIRECTORY "${PROJECT_SOURCE_DIR}/docs/examples"
   DESTINATION "${documents}"

@@ -21,7 +21,8 @@ GLIBC = "libc6"
 
 
 def run(*command: str | Path) -> str:
-    return subprocess.run(command, check=True, stdout=subprocess.PIPE, text=True).stdout
+    """Returns all that the command prints. If it fails, the exception has that text."""
+    return subprocess.check_output(command, stderr=subprocess.STDOUT, text=True)
 
 
 def needed_libraries(*files: Path) -> list[Path]:

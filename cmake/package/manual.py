@@ -1,6 +1,5 @@
 #!/usr/bin/env python3
-"""Writes the manual page and the completions for bash, zsh and fish, from the program's --help,
-and the compressed changelog that a Debian package must have.
+"""Writes the manual page and the completions for bash, zsh and fish, from the program's --help.
 
     manual.py PROGRAM FOLDER      FOLDER gets the layout of /usr/share
 """
@@ -162,7 +161,6 @@ def main(program: str, folder: str):
     scenarios = " ".join(each["name"] for each in library)
     files = {
         "man/man1/assize.1.gz": manual(output_of(program, "--version").strip(), top, commands),
-        "doc/assize/changelog.gz": (ROOT / "CHANGELOG.md").read_text(encoding="utf-8").rstrip(),
         "bash-completion/completions/assize": bash(top, commands, scenarios),
         "zsh/vendor-completions/_assize": zsh(top, commands, scenarios),
         "fish/vendor_completions.d/assize.fish": fish(top, commands, scenarios),

@@ -311,6 +311,7 @@ sim::Result<config::BrokerConfig, ClusterError> config_of(const ClusterConfig& c
     parsed->file = std::make_shared<const config::Settings>(std::move(file));
     parsed->bug = cluster.bug;
     parsed->first_producer_epoch = cluster.first_producer_epoch;
+    parsed->refuses_early_fetches = cluster.refuses_early_fetches;
     return *parsed;
 }
 

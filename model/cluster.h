@@ -104,6 +104,9 @@ struct ClusterConfig {
     metadata::ClientQuotas client_quotas = {};
     /// The first epoch of a new transactional id, as if it had been in use before the run.
     std::int16_t first_producer_epoch = 0;
+    /// A fetch that arrives while a broker becomes the leader is ordered before that change, and so
+    /// refused. Otherwise it waits for it. Kafka's leaderIsrUpdateLock allows both orders.
+    bool refuses_early_fetches = false;
 
     /// Returns brokers 1, 2, ... and controllers 101, 102, ..., each on its own host.
     static ClusterConfig separate(std::int32_t brokers, std::int32_t controllers);

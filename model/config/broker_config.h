@@ -212,6 +212,8 @@ struct BrokerConfig {
     std::optional<PlantedBug> bug = std::nullopt;
     /// ClusterConfig::first_producer_epoch.
     std::int16_t first_producer_epoch = 0;
+    /// ClusterConfig::refuses_early_fetches.
+    bool refuses_early_fetches = false;
 
     bool has_authorizer() const { return !authorizer_class_name.empty(); }
     const Settings& settings_of_file() const {

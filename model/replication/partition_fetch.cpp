@@ -25,7 +25,8 @@ bool serves_old_epoch(const config::BrokerConfig& config, std::optional<LeaderEp
 FetchedPartition Partition::fetch(sim::Fiber& fiber, const FetchParams& params,
                                   const PartitionFetch& fetch, std::int32_t max_bytes,
                                   log::MinOneMessage min_one_message) {
-    if (becoming_leader_.locked() && refusal(params, fetch)) {
+    if (becoming_leader_.locked() && !context_.config.refuses_early_fetches &&
+        refusal(params, fetch)) {
         const auto has_waited = becoming_leader_.lock(fiber);
     }
     FetchedPartition found = read(fiber, params, fetch, max_bytes, min_one_message);

@@ -151,6 +151,11 @@ std::optional<Value> write_first_epoch(const ClusterScenario& cluster, const Clu
     return Value::of(std::int64_t{cluster.first_producer_epoch});
 }
 
+std::optional<Value> write_early_fetches(const ClusterScenario& cluster, const ClusterScenario*) {
+    if (!cluster.refuses_early_fetches) return std::nullopt;
+    return Value::of(true);
+}
+
 std::optional<Value> write_ensemble(const ClusterScenario& cluster, const ClusterScenario* base) {
     if (!cluster.has_zookeeper()) return std::nullopt;
     Table table = write_fields(cluster.ensemble, base ? &base->ensemble : nullptr);
@@ -461,6 +466,11 @@ const std::vector<Field<ClusterScenario>>& fields() {
         written_by(field<&C::first_producer_epoch, NumberCodec<std::int16_t, 0, 32766>>(
                        "first_producer_epoch", "of each transactional id; default: 0"),
                    write_first_epoch),
+        written_by(
+            field<&C::refuses_early_fetches, FlagCodec>(
+                "refuses_early_fetches",
+                "true: a broker that is becoming the leader refuses fetches; default: they wait"),
+            write_early_fetches),
         Field<C>{.name = "nodes",
                  .documentation = "settings of single nodes, by name",
                  .read = read_nodes,

@@ -39,7 +39,8 @@ ClusterScenario cluster_of(const Plan& plan) {
                             .features = plan.cluster.features,
                             .link = plan.link,
                             .rack_links = plan.rack_links,
-                            .first_producer_epoch = plan.cluster.first_producer_epoch};
+                            .first_producer_epoch = plan.cluster.first_producer_epoch,
+                            .refuses_early_fetches = plan.cluster.refuses_early_fetches};
     // The settings of the first node become those of the cluster; other nodes list only
     // differences.
     if (!plan.cluster.nodes.empty()) {

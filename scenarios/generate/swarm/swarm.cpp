@@ -45,6 +45,7 @@ Scenario draw_swarm(std::uint64_t seed, const SwarmSettings& settings, const Dra
     if (features.recreation) draw_recreation(source.split("recreation"), scenario);
     if (features.delays) draw_delays(features, source.split("delays"), scenario);
     if (features.lasting_faults) draw_lasting_faults(source.split("lasting faults"), scenario);
+    scenario.cluster.refuses_early_fetches = source.split("early fetches").one_of({false, true});
     scenario.schedule = draw_schedule(source.split("schedule"));
     return scenario;
 }

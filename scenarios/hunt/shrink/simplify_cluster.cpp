@@ -154,6 +154,7 @@ constexpr ClusterChange kClusterChanges[] = {
     [](Plan& plan) { plan.link = {}; },
     [](Plan& plan) { plan.rack_links.clear(); },
     [](Plan& plan) { plan.cluster.first_producer_epoch = 0; },
+    [](Plan& plan) { plan.cluster.refuses_early_fetches = false; },
     reset_hardware,
     [](Plan& plan) {
         for (model::NodeConfig& node : plan.cluster.nodes) node.clock = {};

@@ -134,7 +134,9 @@ ObservedProducer* Recorder::producer_of(const Exchange& exchange,
                                         const model::wire::ProduceRequest& request,
                                         const model::wire::RecordBatchView& batch) {
     const auto id = batch.producer_id();
-    const std::string& client = exchange.client.process().name();
+    // The copies of an application have the same client ids.
+    const std::string client =
+        exchange.client.process().name() + "/" + std::to_string(exchange.note.origin.copy);
     ObservedProducer*& known =
         producer_of_[{id ? id->value() : -1, id ? "" : client, request.acks}];
     if (known || processes_.is_full()) return known;

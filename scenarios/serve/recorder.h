@@ -99,7 +99,7 @@ private:
     BatchObserver on_batch_;
     std::deque<ObservedProducer> producers_;
     std::deque<ObservedConsumer> consumers_;
-    /// By producer id, name and acks. The name is empty if there is a producer id.
+    /// By producer id, name with copy, and acks. The name is empty if there is a producer id.
     std::map<std::tuple<std::int64_t, std::string, int>, ObservedProducer*> producer_of_;
     std::map<std::pair<std::string, bool>, ObservedConsumer*>
         consumer_of_;  // By name and isolation.

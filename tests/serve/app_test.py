@@ -10,7 +10,7 @@ import sys
 import unittest
 from pathlib import Path
 
-from serving import DEBIAN_PYTHON, HERE, Server, ServeTest, assize, property_of
+from serving import DEBIAN_PYTHON, HERE, Server, ServeTest, assize, property_of, violated
 
 # The start of a program with a client that does exactly what it is told.
 OWN_CLIENT = f"""
@@ -23,6 +23,7 @@ notes = open(os.environ["ASSIZE_APP_DIR"] + "/" + copy, "a+", buffering=1)
 notes.seek(0)
 is_first = not notes.read()
 print("start", file=notes)
+print(os.environ["ASSIZE_URL"] + "/#token=" + os.environ["ASSIZE_TOKEN"], flush=True)
 def write():
     print(write_to_leader(ports, batch(os.urandom(8))), file=notes)
 """
@@ -83,7 +84,7 @@ class Application(ServeTest):
         self.assertIn("app-2", (self.server.run / "timeline.txt").read_text())
 
     def test_a_paused_or_cut_off_copy_is_overtaken_by_another(self):
-        for action in 'pause = "app-1"', 'cut = { from = "app-1" }':
+        for action in 'pause = "app-1"', 'cut = { from = "app-1", to = "brokers" }':
             server = self.start(
                 "[app]\ncopies = 2\n" + fault(action, 'request = "Produce"', "30m"),
                 "while copy == '2' and not os.path.exists(notes.name + '.go'): time.sleep(0.02)\n"
@@ -92,7 +93,9 @@ class Application(ServeTest):
             (server.run / "app/2.go").touch()
             server.wait_for("written")
             server.api("DELETE", "/api/faults")
-            self.assert_replays(server, server.verdict())
+            verdict = server.verdict()
+            self.assertEqual(violated(verdict), set())
+            self.assert_replays(server, verdict)
             self.assertEqual([(server.run / "app" / each).read_text().split() for each in "12"],
                              [["start", "1"], ["start", "0"]])
 
@@ -103,7 +106,7 @@ class Application(ServeTest):
                          [["start", "0", "1", "start", "2"]])
 
     def test_a_copy_that_fails_after_a_fault_is_restarted_but_not_for_ever(self):
-        scenario = fault('reset = { from = "app" }', 'request = "Produce"').replace("for =", "#")
+        scenario = fault('pause = "app"', 'request = "Produce"')
         notes = self.notes(scenario, "write(); sys.exit(3)", "--speed", 10, exit_code=3)
         self.assertEqual(notes[0].count("start"), 5)
 

@@ -193,10 +193,11 @@ class Application(ServeTest):
             self.assertIn(f"wrong.toml:{line}:", done.stderr)
             self.assertIn(message, done.stderr)
 
-    def test_run_says_that_an_application_needs_a_command(self):
-        done = assize("run", self.scenario("[app]"), "--out", self.folder)
-        self.assertEqual(done.returncode, 65, done.stderr)
-        self.assertIn("assize serve SCENARIO -- COMMAND", done.stderr)
+    def test_run_and_hunt_say_that_an_application_needs_a_command(self):
+        for command in "run", "hunt":
+            done = assize(command, self.scenario("[app]"), "--out", self.folder)
+            self.assertEqual(done.returncode, 65, done.stderr)
+            self.assertIn(f"assize {command.replace('run', 'serve')} SCENARIO -- ", done.stderr)
 
 
 if __name__ == "__main__":

@@ -112,8 +112,12 @@ sim::Result<PlanSource, LoadError> plan_source(const HuntChoice& choice) {
     for (const std::string& path : choice.paths) {
         auto file = read_hunted(path, choice);
         if (!file) return sim::Failure(file.error());
-        if (auto plan = with_bug(plan_with_seed(*file, 1), choice.bug); !plan) {
-            return sim::Failure(plan.error());
+        const auto plan = with_bug(plan_with_seed(*file, 1), choice.bug);
+        if (!plan) return sim::Failure(plan.error());
+        if (plan->app) {
+            return sim::Failure(
+                LoadError{ExitCode::kBadInput, path + " is about an application; name it: "
+                                                      "assize hunt SCENARIO -- COMMAND"});
         }
         files->push_back(std::move(*file));
     }

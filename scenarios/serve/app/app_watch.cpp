@@ -136,7 +136,9 @@ std::optional<Input> AppWatch::look() {
         if (is_quiet_for(position.has_group ? kQuietAfterCommits : kQuietWithoutCommits))
             return Application::input_of({kCaughtUp, true});
     }
-    const sim::Duration stalled = clients_.recorder().activity().progress().stalled_for(now);
+    const sim::Duration stalled =
+        std::min(clients_.recorder().activity().progress().stalled_for(now),
+                 now - clients_.application()->started_at());
     if (clients_.requests() == 0 || stalled < source_.patience()) return std::nullopt;
     if (position.has_fetched && has_more) return std::nullopt;
     if (!until_caught_up || !position.has_fetched || is_unsettled)

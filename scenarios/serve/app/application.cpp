@@ -44,7 +44,10 @@ void Application::on_event(const sim::Event& event) {
     if (!starts && !event.as<model::AppMessage>()) return;
     for (AppCopy& copy : copies_) {
         if (copy.process->id() != event.emitter->process) continue;
-        if (starts) copy.life = {};
+        if (starts) {
+            copy.life = {};
+            started_at_ = event.at;
+        }
         copy.life.has_sent = !starts;
     }
 }

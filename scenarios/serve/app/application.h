@@ -54,6 +54,8 @@ public:
     const std::deque<AppCopy>& copies() const { return copies_; }
     /// Returns none while the trial of the application goes on.
     const std::optional<model::AppEnded>& end() const { return end_; }
+    /// Returns the time of the last start of any copy.
+    sim::Instant started_at() const { return started_at_; }
     /// Returns the number of outputs that it has reported so far.
     std::int64_t reported() const { return reported_; }
 
@@ -67,6 +69,7 @@ private:
     FaultDriver& faults_;
     std::deque<AppCopy> copies_;
     std::optional<model::AppEnded> end_;
+    sim::Instant started_at_ = world_.simulation().now();
     std::int64_t reported_ = 0;
 };
 

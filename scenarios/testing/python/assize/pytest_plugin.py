@@ -16,7 +16,7 @@ from .cluster import AssizeError, Cluster, Run
 from .server import Server
 
 # The teardown of `kafka`, for a test that has the fixture and has not passed yet.
-TEARDOWNS: dict[pytest.Item, Callable[[], None]] = {}
+TEARDOWNS: dict[pytest.Item, Callable[[], object]] = {}
 
 
 class Clusters:

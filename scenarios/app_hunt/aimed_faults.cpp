@@ -119,10 +119,15 @@ const T& drawn_from(const std::vector<T>& all, sim::Random& random) {
     return all[random.below(all.size())];
 }
 
-std::vector<std::string> errors_for(const AimedKind& kind, const AimedApi& api) {
+std::vector<std::string> errors_for(const AimedKind& kind, const AimedApi& api,
+                                    const checkers::ClientsSummary& seen) {
+    const bool is_to_coordinator =
+        api.broker == AimedBroker::kOfTransaction && !seen.transactions.empty();
     std::vector<std::string> names;
     const fault::ApiErrors* known = fault::find_api_errors(api.name);
     for (const std::string_view name : model::config::Words(kind.errors, ' ')) {
+        // Older clients get this error only from the coordinator of their transaction.
+        if (name == "CONCURRENT_TRANSACTIONS" && !is_to_coordinator) continue;
         if (known && known->find(name)) names.emplace_back(name);
     }
     return names;
@@ -167,7 +172,7 @@ std::vector<AimedMoment> moments_for(AimedFamily family, const checkers::Clients
 bool is_possible(AimedFamily family, const AimedKind& kind, const AimedApi& api,
                  const checkers::ClientsSummary& seen) {
     if (family == AimedFamily::kBroker) return !brokers_for(api, seen).empty();
-    if (kind.fate == fault::Message::Fate::kError) return !errors_for(kind, api).empty();
+    if (kind.fate == fault::Message::Fate::kError) return !errors_for(kind, api, seen).empty();
     // A late request can end or join the next transaction, unless the client follows KIP-890.
     const bool is_late =
         kind.act == AimedAct::kRequests && kind.fate == fault::Message::Fate::kHold;
@@ -212,7 +217,8 @@ std::optional<AimedChoice> choice_for(AimedFamily family, const FaultAims& aims,
     return often[(seldom.empty() ? turn : turn - turn / 4) % often.size()];
 }
 
-fault::Message message_for(const AimedChoice& choice, sim::Random& random) {
+fault::Message message_for(const AimedChoice& choice, const checkers::ClientsSummary& seen,
+                           sim::Random& random) {
     const AimedKind& kind = *choice.kind;
     fault::Message message{.api = std::string(choice.moment.api->name), .fate = kind.fate};
     const bool is_request = kind.act == AimedAct::kRequests;
@@ -221,12 +227,13 @@ fault::Message message_for(const AimedChoice& choice, sim::Random& random) {
     if (kind.span == AimedSpan::kOnce) message.count = 1;
     if (kind.fate == fault::Message::Fate::kDelay) message.by = choice.length / 4;
     if (kind.fate == fault::Message::Fate::kError) {
-        message.error = drawn_from(errors_for(kind, *choice.moment.api), random);
+        message.error = drawn_from(errors_for(kind, *choice.moment.api, seen), random);
     }
     return message;
 }
 
-FaultAction action_for(const AimedChoice& choice, const Target& target, sim::Random& random) {
+FaultAction action_for(const AimedChoice& choice, const Target& target,
+                       const checkers::ClientsSummary& seen, sim::Random& random) {
     switch (choice.kind->act) {
         case AimedAct::kCrash: return fault::Crash{target};
         case AimedAct::kShutDown: return fault::ShutDown{target};
@@ -236,7 +243,7 @@ FaultAction action_for(const AimedChoice& choice, const Target& target, sim::Ran
         case AimedAct::kRequests:
         case AimedAct::kResponses: break;
     }
-    return message_for(choice, random);
+    return message_for(choice, seen, random);
 }
 
 bool is_of_copy(const Target& target) {
@@ -276,7 +283,7 @@ Plan with_aimed_faults(Plan plan, const FaultAims& aims) {
         EventPattern when = choice->moment.when;
         const std::int64_t times = std::max<std::int64_t>(choice->moment.times, 1);
         when.nth = static_cast<std::uint64_t>(random.between(1, times - times / 8));
-        plan.faults.push_back({.action = action_for(*choice, target, random),
+        plan.faults.push_back({.action = action_for(*choice, target, aims.seen, random),
                                .begins = AtEvent{.when = std::move(when)},
                                .lasts = choice->length,
                                .optional = true});

@@ -33,6 +33,7 @@ TEST(AimedFaults, AreValidPlansThatAimOnlyAtRequestsThatWereSeen) {
         Plan plan = with_aimed_faults(plan_with_app(seed), aims);
         EXPECT_EQ(plan, with_aimed_faults(plan_with_app(seed), aims));
         plan.producers.clear();
+        EXPECT_EQ(to_toml(plan).find("CONCURRENT_TRANSACTIONS"), std::string::npos);
         const auto read = read_plan(to_toml(plan), "plan.toml");
         ASSERT_TRUE(read) << to_string(read.error());
         EXPECT_FALSE(plan.faults.empty());

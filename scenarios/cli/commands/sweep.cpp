@@ -148,6 +148,7 @@ Command add_sweep(CLI::App& line, const CommonOptions& common) {
     parser->add_option("--vary", options->varied, "A key as for --set, and its values; repeatable")
         ->type_name("KEY=A,B,C")
         ->expected(1)
+        ->allow_extra_args(false)
         ->multi_option_policy(CLI::MultiOptionPolicy::TakeAll)
         ->required();
     add_plan_options(*parser, *options);

@@ -14,6 +14,7 @@ void add_set(CLI::App& parser, std::vector<std::string>& settings) {
                     "Override a value, such as cluster.brokers=5; may be repeated")
         ->type_name("KEY=VALUE")
         ->expected(1)
+        ->allow_extra_args(false)
         ->multi_option_policy(CLI::MultiOptionPolicy::TakeAll);
 }
 

@@ -20,7 +20,7 @@ ROOT = Path(__file__).resolve().parents[3]
 README = ROOT / "README.md"
 EXAMPLES = ROOT / "docs/examples.md"
 PAGES = {"acks_one_loses": README, "auto_commit_repeats": EXAMPLES, "late_end_txn_v1": EXAMPLES}
-FENCED = re.compile(r"^```\w*\n(.*?)^```$", re.MULTILINE | re.DOTALL)
+FENCED = re.compile(r"^```(\w*)\n(.*?)^```$", re.MULTILINE | re.DOTALL)
 
 
 def block_of(command: str) -> re.Pattern:
@@ -32,7 +32,9 @@ def commands_of(page: Path) -> list[list[str]]:
     """Returns the commands in the code blocks of a page, in order, and then those in its text."""
     text = page.read_text(encoding="utf-8")
     lines = []
-    for block in FENCED.findall(text):
+    for language, block in FENCED.findall(text):
+        if language == "python":
+            continue
         if block.startswith("$ "):  # The other lines are output.
             lines += re.findall(r"^\$ (.*)", block, re.MULTILINE)
         else:
@@ -81,7 +83,7 @@ class ReadmeRun(unittest.TestCase):
                 # These need the build tree or the git repository.
                 if command[0] != "./assize" or command[1] == "test" or "commit" in command:
                     self.assertTrue(is_run_by_ci(command))
-                elif command[1] != "audit":  # That has its own test.
+                elif command[1] not in ("audit", "package"):  # These have their own tests.
                     self.assize(*shortened(command[1:]))
 
     def test_each_line_of_the_audit_that_is_shown_is_a_real_one(self):
@@ -89,6 +91,10 @@ class ReadmeRun(unittest.TestCase):
         shown = block_of(shlex.join(command[1:])).search(README.read_text(encoding="utf-8"))[0]
         said = self.assize(*command[1:]).splitlines()
         self.assertEqual([line for line in shown.splitlines() if line not in said], [])
+
+    def test_the_python_of_the_readme_is_the_example_that_is_tested(self):
+        example = (ROOT / "docs/examples/test_orders.py").read_text(encoding="utf-8")
+        self.assertIn(("python", example), FENCED.findall(README.read_text(encoding="utf-8")))
 
     def test_the_planted_bug_of_the_examples_is_found(self):
         [command] = [command for command in commands_of(EXAMPLES) if "--bug" in command]
@@ -105,6 +111,8 @@ class ReadmeRun(unittest.TestCase):
         command = f"run {scenario}"
         picture = ROOT / "docs" / "pictures" / f"{scenario}.svg"
         said = self.assize(*command.split())
+        if page == README:
+            said = re.sub(r"^Timeline .*?\n\n", "", said, flags=re.MULTILINE | re.DOTALL)
         self.assize("timeline", "out/latest", "-o", picture.name)
         drawn = (Path(self.folder.name) / picture.name).read_text(encoding="utf-8")
         text = page.read_text(encoding="utf-8")

@@ -15,8 +15,20 @@ consumer = Consumer({
     "enable.auto.commit": False, "auto.offset.reset": "earliest",
     "session.timeout.ms": 3000, "heartbeat.interval.ms": 300, "max.poll.interval.ms": 6000,
     "socket.timeout.ms": 2000, "socket.connection.setup.timeout.ms": 2000,
-    "reconnect.backoff.max.ms": 500, "fetch.wait.max.ms": 100, "log_level": 2})
+    "reconnect.backoff.max.ms": 500, "topic.metadata.refresh.interval.ms": 5000,
+    "fetch.wait.max.ms": 100, "log_level": 2})
 orders = []
+
+
+def subscribe():
+    consumer.subscribe(["orders"], on_assign=assigned, on_revoke=lambda *_: orders.clear())
+
+
+def assigned(_, partitions):
+    # librdkafka assigns nothing if the topic's metadata had an error, and does not try again.
+    if not partitions:
+        consumer.unsubscribe()
+        subscribe()
 
 
 def poll_orders():
@@ -41,7 +53,7 @@ def commit():
 
 
 try:
-    consumer.subscribe(["orders"], on_revoke=lambda *_: orders.clear())
+    subscribe()
     while True:
         poll_orders()
         if orders:

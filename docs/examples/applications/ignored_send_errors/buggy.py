@@ -13,7 +13,7 @@ producer = Producer({
     "bootstrap.servers": os.environ["KAFKA_BOOTSTRAP_SERVERS"], "client.id": "shop",
     "enable.idempotence": True, "delivery.timeout.ms": 1000, "linger.ms": 0,
     "socket.timeout.ms": 2000, "socket.connection.setup.timeout.ms": 2000,
-    "reconnect.backoff.max.ms": 500, "log_level": 2})
+    "reconnect.backoff.max.ms": 500, "topic.metadata.refresh.interval.ms": 5000, "log_level": 2})
 
 
 def confirm(order):

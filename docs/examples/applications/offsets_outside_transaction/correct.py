@@ -13,7 +13,7 @@ TIMEOUT = 3
 
 common = {"bootstrap.servers": os.environ["KAFKA_BOOTSTRAP_SERVERS"], "client.id": "invoicing",
           "socket.connection.setup.timeout.ms": 2000, "reconnect.backoff.max.ms": 500,
-          "log_level": 2}
+          "topic.metadata.refresh.interval.ms": 5000, "log_level": 2}
 producer = Producer({**common, "transactional.id": NAME, "transaction.timeout.ms": 6000,
                      "socket.timeout.ms": 6000})
 consumer = Consumer({
@@ -22,6 +22,17 @@ consumer = Consumer({
     "session.timeout.ms": 3000, "heartbeat.interval.ms": 300, "max.poll.interval.ms": 6000,
     "socket.timeout.ms": 2000, "fetch.wait.max.ms": 100})
 orders = []
+
+
+def subscribe():
+    consumer.subscribe(["orders"], on_assign=assigned, on_revoke=lambda *_: orders.clear())
+
+
+def assigned(_, partitions):
+    # librdkafka assigns nothing if the topic's metadata had an error, and does not try again.
+    if not partitions:
+        consumer.unsubscribe()
+        subscribe()
 
 
 def poll_orders():
@@ -47,7 +58,7 @@ def write_invoices():
 try:
     producer.list_topics("invoices", TIMEOUT)
     producer.init_transactions(TIMEOUT)
-    consumer.subscribe(["orders"], on_revoke=lambda *_: orders.clear())
+    subscribe()
     while True:
         poll_orders()
         if orders:

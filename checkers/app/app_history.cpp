@@ -9,7 +9,7 @@
 namespace assize::checkers::app {
 
 void AppHistory::on_event(const Events& event) {
-    const Moment now{event.id, event.at};
+    const Moment now{event.at, event.id};
     if (const auto* identified = event.as<model::RecordIdentified>()) {
         on_identified(*identified);
     } else if (const auto* accepted = event.as<model::AppAccepted>()) {
@@ -51,7 +51,7 @@ void AppHistory::on_process(const Events& event) {
     if (!name.starts_with("app-")) return;
     const bool has_exited = text_in(event, "death") == "returned";
     const char* what = is_paused ? " was paused" : has_exited ? " exited" : " crashed";
-    stops_.push_back({{event.id, event.at}, name + what});
+    stops_.push_back({{event.at, event.id}, name + what});
 }
 
 std::uint32_t AppHistory::identity_of(std::string_view producer, std::uint32_t send) const {

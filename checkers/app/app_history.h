@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "checkers/app/moment.h"
 #include "checkers/core/event_of.h"
 #include "checkers/state/clients/names.h"
 #include "model/facts.h"
@@ -23,10 +24,6 @@ public:
     using Events = EventOf<model::RecordIdentified, model::AppAccepted, model::AppProcessed,
                            model::AppLineDamaged, model::AppEnded, model::FaultBegan,
                            model::TransactionStateChanged, WorldFacts>;
-    struct Moment {
-        sim::EventId event;
-        sim::Instant at;
-    };
     struct Accepted {
         std::uint32_t identity;
         Moment line;

@@ -131,7 +131,7 @@ private:
         const sim::Instant at =
             std::ranges::find(history.accepted(), input_.identity, &AppHistory::Accepted::identity)
                 ->line.at;
-        const auto is_near = [&](const AppHistory::Moment& moment) {
+        const auto is_near = [&](const Moment& moment) {
             return moment.at + kMoment / 10 >= at && moment.at <= at + kMoment;
         };
         verdict_.observed = "no request to a broker had it";
@@ -146,7 +146,7 @@ private:
                 is_stop ? stop->what : "the application ended");
         }
         const auto later =
-            std::ranges::upper_bound(history.faults(), at + kMoment, {}, &AppHistory::Moment::at);
+            std::ranges::upper_bound(history.faults(), at + kMoment, {}, &Moment::at);
         if (later != history.faults().begin())
             step(std::prev(later)->event, "the last fault before it");
         return "its send failed or stayed inside the client: look at the result of each send, and "

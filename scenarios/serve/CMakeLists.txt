@@ -2,11 +2,11 @@
 assize_sources(
   scenarios
   HEADERS
-  app_evidence.h
+  app/app_evidence.h
   app/app_processes.h
   app/app_watch.h
   app/application.h
-  client_progress.h
+  app/record_identity.h
   gateway.h
   input_source.h
   live/client_socket.h
@@ -19,7 +19,6 @@ assize_sources(
   live/tls.h
   live_report.h
   real_clients.h
-  record_identity.h
   recorder.h
   recorder/client_activity.h
   recorder/client_processes.h
@@ -28,6 +27,7 @@ assize_sources(
   recorder/observed_producer.h
   recorder/observed_transactions.h
   recorder/offset_ranges.h
+  recorder/progress_types.h
   recorder/reading_account.h
   recorder/record_names.h
   recorder/send_numbers.h
@@ -40,11 +40,11 @@ assize_sources(
   steering/steering.h
   steering/wait.h
   SOURCES
-  app_evidence.cpp
+  app/app_evidence.cpp
   app/app_processes.cpp
   app/app_watch.cpp
   app/application.cpp
-  client_progress.cpp
+  app/record_identity.cpp
   gateway.cpp
   input_source.cpp
   live/client_socket.cpp
@@ -57,7 +57,6 @@ assize_sources(
   live/tls.cpp
   live_report.cpp
   real_clients.cpp
-  record_identity.cpp
   recorder.cpp
   recorder/client_activity.cpp
   recorder/client_processes.cpp

@@ -10,8 +10,8 @@
 #include "scenarios/plan/scenario.h"
 #include "scenarios/plan/topic_plan.h"
 #include "scenarios/run/fault_driver.h"
+#include "scenarios/serve/app/app_evidence.h"
 #include "scenarios/serve/app/application.h"
-#include "scenarios/serve/app_evidence.h"
 #include "scenarios/serve/input_source.h"
 #include "scenarios/target/external_clients.h"
 

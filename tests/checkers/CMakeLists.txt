@@ -121,6 +121,7 @@ assize_test(
   LABEL checkers
   SOURCES
   app/app_verdict_test.cpp
+  app/client_progress_test.cpp
   state/script.cpp
   properties/transaction/atomicity_test.cpp
   properties/transaction/pipeline_script.cpp

@@ -11,7 +11,6 @@
 #include "checkers/verdict.h"
 #include "model/wire/error_code.h"
 #include "model/wire/frame.h"
-#include "scenarios/serve/client_progress.h"
 #include "scenarios/serve/recorder/reading_account.h"
 #include "scenarios/serve/recorder/transaction_account.h"
 

@@ -11,8 +11,8 @@
 
 #include "checkers/core/clients_summary.h"
 #include "scenarios/monitor/cluster_status.h"
-#include "scenarios/serve/client_progress.h"
 #include "scenarios/serve/recorder/offset_ranges.h"
+#include "scenarios/serve/recorder/progress_types.h"
 
 namespace assize::scenarios::serve {
 

@@ -10,7 +10,7 @@
 #include "checkers/core/advice.h"
 #include "checkers/core/clients_summary.h"
 #include "model/facts/transaction.h"
-#include "scenarios/serve/client_progress.h"
+#include "scenarios/serve/recorder/progress_types.h"
 
 namespace assize::scenarios::serve {
 

@@ -1,4 +1,4 @@
-#include "scenarios/serve/client_progress.h"
+#include "checkers/app/client_progress.h"
 
 #include <fmt/format.h>
 
@@ -7,7 +7,7 @@
 
 #include "checkers/core/witness.h"
 
-namespace assize::scenarios::serve {
+namespace assize::checkers::app {
 
 namespace {
 
@@ -107,10 +107,10 @@ void ClientProgress::stop(sim::Instant now, sim::Duration patience, Command comm
     }
 }
 
-void ClientProgress::describe(const Waiting& waiting, checkers::PropertyVerdict& verdict) const {
+void ClientProgress::describe(const Waiting& waiting, PropertyVerdict& verdict) const {
     const UnfinishedWork& work = waiting.work;
     verdict.summary = fmt::format("{} {}", work.origin.client, work.what);
-    const bool has_app = verdict.promise == checkers::Promise::kPromised;
+    const bool has_app = verdict.promise == Promise::kPromised;
     verdict.expected = fmt::format("progress within {} on a healthy cluster",
                                    has_app ? "its timeout" : whole_seconds(*patience_));
     verdict.observed =
@@ -118,22 +118,21 @@ void ClientProgress::describe(const Waiting& waiting, checkers::PropertyVerdict&
                     whole_seconds(waiting.idle), whole_seconds(waiting.idle_while_healthy));
     verdict.witness = work.witness;
     verdict.witness.push_back({work.advanced.event, "its last step"});
-    checkers::keep_few(verdict.witness);
+    keep_few(verdict.witness);
     // Timelines mark the last step as the violation, which the end of a fault is not.
     if (healed_by_ < work.advanced.event || verdict.witness.empty() ||
         healed_by_ >= verdict.witness.back().event) {
         return;
     }
     verdict.witness.push_back({healed_by_, "the last fault"});
-    checkers::keep_few(verdict.witness);
+    keep_few(verdict.witness);
 }
 
-checkers::PropertyVerdict ClientProgress::verdict(checkers::Promise promise) const {
-    using checkers::Status;
-    checkers::PropertyVerdict verdict{
-        .name = std::string(to_string(checkers::Property::kAppProgress)),
+PropertyVerdict ClientProgress::verdict(Promise promise) const {
+    PropertyVerdict verdict{
+        .name = std::string(to_string(Property::kAppProgress)),
         .promise = promise,
-        .reason = promise == checkers::Promise::kPromised
+        .reason = promise == Promise::kPromised
                       ? "[app] timeout limits the time without progress"
                       : "the scenario has no table [app]; with --strict the exit code is 1",
         .status = progress_.empty() ? Status::kVacuous : Status::kHeld,
@@ -153,4 +152,4 @@ checkers::PropertyVerdict ClientProgress::verdict(checkers::Promise promise) con
     return verdict;
 }
 
-}  // namespace assize::scenarios::serve
+}  // namespace assize::checkers::app

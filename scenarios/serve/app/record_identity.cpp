@@ -1,4 +1,4 @@
-#include "scenarios/serve/record_identity.h"
+#include "scenarios/serve/app/record_identity.h"
 
 #include <fmt/format.h>
 #include <simdjson.h>

@@ -1,15 +1,11 @@
-#include "scenarios/serve/client_progress.h"
+#include "checkers/app/client_progress.h"
 
 #include <gtest/gtest.h>
 
-#include "scenarios/serve/recorder/offset_ranges.h"
-#include "scenarios/serve/recorder/transaction_account.h"
-
-namespace assize::scenarios::serve {
+namespace assize::checkers::app {
 namespace {
 
 using namespace sim::literals;
-using checkers::Status;
 
 /// A session in which one client has made a step at its begin, and has work left.
 struct ProgressHistory {
@@ -32,7 +28,7 @@ struct ProgressHistory {
     }
     Status stop(ClientProgress::Command command = ClientProgress::Command::kRuns) {
         progress.stop(now, 60_s, command);
-        return progress.verdict(checkers::Promise::kNone).status;
+        return progress.verdict(Promise::kNone).status;
     }
 
     sim::Instant now = sim::Instant::origin() + 1_s;
@@ -45,7 +41,7 @@ TEST(ClientProgress, work_that_waits_for_the_timeout_on_a_healthy_cluster_is_stu
     history.pass(60_s);
     EXPECT_EQ(history.progress.stalled_for(history.now), 60_s);
     EXPECT_EQ(history.stop(), Status::kViolated);
-    EXPECT_EQ(history.progress.verdict(checkers::Promise::kNone).summary, "shop waits");
+    EXPECT_EQ(history.progress.verdict(Promise::kNone).summary, "shop waits");
 }
 
 TEST(ClientProgress, work_that_waits_for_less_is_undecided) {
@@ -101,7 +97,7 @@ TEST(ClientProgress, a_client_that_has_closed_or_ended_is_not_stuck) {
     for (ProgressHistory* each : {&closed, &crashed, &exited}) each->pass(600_s);
     EXPECT_EQ(closed.stop(), Status::kHeld);
     EXPECT_EQ(crashed.stop(), Status::kHeld);
-    EXPECT_EQ(exited.progress.verdict(checkers::Promise::kNone).status, Status::kHeld);
+    EXPECT_EQ(exited.progress.verdict(Promise::kNone).status, Status::kHeld);
 }
 
 TEST(ClientProgress, a_client_that_lost_its_connection_is_stuck_only_in_a_command_that_hangs) {
@@ -135,52 +131,10 @@ TEST(ClientProgress, work_that_a_correct_client_may_leave_is_undecided) {
 TEST(ClientProgress, an_application_that_never_catches_up_is_stuck_without_any_request) {
     ClientProgress progress;
     progress.give_up("it has not read orders-0");
-    const checkers::PropertyVerdict verdict = progress.verdict(checkers::Promise::kPromised);
+    const PropertyVerdict verdict = progress.verdict(Promise::kPromised);
     EXPECT_EQ(verdict.status, Status::kViolated);
     EXPECT_EQ(verdict.summary, "it has not read orders-0");
 }
 
-/// Reports the states that a coordinator writes for one transaction with two records.
-void tell_transaction(TransactionAccount& account, std::int64_t epoch,
-                      const std::vector<std::string_view>& states, std::string_view reason) {
-    for (const std::string_view state : states) {
-        account.on_changed({"t", 1, epoch, 0, "", state, "", 5000, reason, 0}, {});
-        if (state == "Ongoing") account.on_acknowledged(2, {});
-    }
-}
-
-TEST(TransactionAccount, a_decision_that_a_new_coordinator_replaces_does_not_count) {
-    TransactionAccount account;
-    tell_transaction(account, 0, {"Ongoing", "PrepareCommit", "PrepareAbort", "CompleteAbort"},
-                     model::kTransactionTimeoutReason);
-    tell_transaction(account, 0, {"CompleteAbort"}, "");
-    const auto outcomes = account.summary("t").outcomes;
-    ASSERT_EQ(outcomes.size(), 1U);
-    EXPECT_EQ(outcomes.at("timed_out").transactions, 1);
-    EXPECT_TRUE(account.unfinished("t"));
-}
-
-TEST(TransactionAccount, the_refused_commit_of_a_fenced_producer_is_not_that_of_its_successor) {
-    TransactionAccount account;
-    tell_transaction(account, 0, {"Ongoing", "PrepareAbort", "CompleteAbort"}, "started again");
-    EXPECT_FALSE(account.unfinished("t"));
-    tell_transaction(account, 2, {"Ongoing", "Ongoing"}, "");
-    account.on_commit_refused(0, {});
-    const auto outcomes = account.summary("t").outcomes;
-    EXPECT_EQ(outcomes.at("commit_refused").records, 2);
-    EXPECT_EQ(outcomes.at("open").records, 4);
-    EXPECT_TRUE(account.unfinished("t"));
-}
-
-TEST(OffsetRanges, ranges_that_touch_are_joined_and_a_difference_keeps_the_gaps) {
-    OffsetRanges all, some;
-    all.add(0, 20);
-    for (const std::int64_t begin : {6, 2, 4, 12, 19}) some.add(begin, begin + 2);
-    using Ranges = std::map<std::int64_t, std::int64_t>;
-    EXPECT_EQ(some.ranges(), (Ranges{{2, 8}, {12, 14}, {19, 21}}));
-    EXPECT_EQ(all.without(some).ranges(), (Ranges{{0, 2}, {8, 12}, {14, 19}}));
-    EXPECT_EQ(some.without(all).count(), 1);
-}
-
 }  // namespace
-}  // namespace assize::scenarios::serve
+}  // namespace assize::checkers::app

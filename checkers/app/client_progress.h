@@ -7,17 +7,12 @@
 #include <string>
 #include <vector>
 
+#include "checkers/app/moment.h"
 #include "checkers/verdict.h"
 #include "sim/time.h"
 #include "sim/trace.h"
 
-namespace assize::scenarios::serve {
-
-/// An instant of a session, and its last event so far.
-struct Moment {
-    sim::Instant at = sim::Instant::origin();
-    sim::EventId event{0};
-};
+namespace assize::checkers::app {
 
 /// The sender of a request.
 struct RequestOrigin {
@@ -32,7 +27,7 @@ struct UnfinishedWork {
     std::string key;       // The same as long as the work lasts.
     RequestOrigin origin;  // Of its last request.
     Moment advanced;       // For the last time.
-    std::vector<checkers::WitnessStep> witness = {};
+    std::vector<WitnessStep> witness = {};
     bool is_certain = true;  // False if a correct client may leave it at that.
 };
 
@@ -72,7 +67,7 @@ public:
     /// Notes that the application as a whole is stuck. `lacks` says what it has not done.
     void give_up(std::string lacks) { lacks_ = std::move(lacks); }
 
-    checkers::PropertyVerdict verdict(checkers::Promise promise) const;
+    PropertyVerdict verdict(Promise promise) const;
 
 private:
     struct Waiting {
@@ -88,7 +83,7 @@ private:
     sim::Instant progress_of(std::int32_t copy) const;
     sim::Duration healthy_for(sim::Instant now) const;
     bool still_runs(const UnfinishedWork& work, Command command) const;
-    void describe(const Waiting& waiting, checkers::PropertyVerdict& verdict) const;
+    void describe(const Waiting& waiting, PropertyVerdict& verdict) const;
 
     std::set<std::int64_t> faults_;  // That last.
     sim::EventId last_fault_end_{0};
@@ -105,4 +100,4 @@ private:
     std::optional<std::string> lacks_;
 };
 
-}  // namespace assize::scenarios::serve
+}  // namespace assize::checkers::app

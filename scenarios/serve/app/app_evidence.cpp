@@ -1,4 +1,4 @@
-#include "scenarios/serve/app_evidence.h"
+#include "scenarios/serve/app/app_evidence.h"
 
 #include <fmt/format.h>
 
@@ -9,7 +9,7 @@
 #include "checkers/app/app_verdict.h"
 #include "model/metadata/topic_name.h"
 #include "model/wire/record_reader.h"
-#include "scenarios/serve/record_identity.h"
+#include "scenarios/serve/app/record_identity.h"
 #include "sim/simulation.h"
 
 namespace assize::scenarios::serve {

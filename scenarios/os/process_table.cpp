@@ -1,17 +1,23 @@
 #include "scenarios/os/process_table.h"
 
 #include <fmt/format.h>
+#include <linux/inet_diag.h>
+#include <linux/netlink.h>
+#include <linux/sock_diag.h>
 #include <netinet/in.h>
 #include <sys/socket.h>
 
 #include <cinttypes>
 #include <cstdio>
 #include <cstdlib>
+#include <cstring>
 #include <filesystem>
 #include <fstream>
 #include <map>
 #include <string>
 #include <system_error>
+
+#include "scenarios/os/owned_descriptor.h"
 
 namespace assize::scenarios {
 
@@ -28,12 +34,40 @@ std::vector<std::filesystem::path> entries_in_proc(const std::string& folder) {
     return entries;
 }
 
-/// `get` is getsockname() or getpeername(). Returns 0 if it fails.
-unsigned port_by(int (*get)(int, sockaddr*, socklen_t*), int descriptor) {
-    sockaddr_in6 address{};  // IPv4 has its port at the same place.
-    socklen_t size = sizeof address;
-    get(descriptor, reinterpret_cast<sockaddr*>(&address), &size);
-    return ntohs(address.sin6_port);
+/// Returns a request for the socket at the other end of a connection.
+inet_diag_req_v2 request_for_peer_of(int descriptor) {
+    inet_diag_req_v2 request{};
+    const auto copy_end = [&](int (*get)(int, sockaddr*, socklen_t*), __be16& port, __be32* host) {
+        sockaddr_in6 address{};  // IPv4 has its port at the same place, and then its host.
+        socklen_t size = sizeof address;
+        get(descriptor, reinterpret_cast<sockaddr*>(&address), &size);
+        request.sdiag_family = static_cast<std::uint8_t>(address.sin6_family);
+        port = address.sin6_port;
+        host[0] = address.sin6_flowinfo;
+        if (address.sin6_family == AF_INET6) std::memcpy(host, &address.sin6_addr, 16);
+    };
+    copy_end(getpeername, request.id.idiag_sport, request.id.idiag_src);
+    copy_end(getsockname, request.id.idiag_dport, request.id.idiag_dst);
+    request.sdiag_protocol = IPPROTO_TCP;
+    request.id.idiag_cookie[0] = request.id.idiag_cookie[1] = INET_DIAG_NOCOOKIE;
+    return request;
+}
+
+/// Returns 0 for a closed socket, and none if the kernel does not know it or lacks sock_diag(7).
+std::optional<std::uint64_t> inode_by_sock_diag(const inet_diag_req_v2& request) {
+    const struct {
+        nlmsghdr header;
+        inet_diag_req_v2 body;
+    } asked{{sizeof(nlmsghdr) + sizeof request, SOCK_DIAG_BY_FAMILY, NLM_F_REQUEST, 0, 0}, request};
+    struct {
+        nlmsghdr header;
+        inet_diag_msg body;
+    } answer{};
+    const OwnedDescriptor kernel(socket(AF_NETLINK, SOCK_DGRAM | SOCK_CLOEXEC, NETLINK_SOCK_DIAG));
+    const bool is_answered = send(kernel.get(), &asked, sizeof asked, 0) > 0 &&
+                             recv(kernel.get(), &answer, sizeof answer, MSG_DONTWAIT) > 0;
+    if (!is_answered || answer.header.nlmsg_type != SOCK_DIAG_BY_FAMILY) return std::nullopt;
+    return answer.body.idiag_inode;
 }
 
 }  // namespace
@@ -59,8 +93,12 @@ std::vector<pid_t> descendants_of(pid_t ancestor) {
 }
 
 std::optional<std::uint64_t> peer_socket_of(int descriptor) {
-    const unsigned own = port_by(getsockname, descriptor);
-    const unsigned peer = port_by(getpeername, descriptor);
+    // Reading the tables takes milliseconds. On a busy machine, clients then time out and connect
+    // again faster than they are accepted.
+    const inet_diag_req_v2 request = request_for_peer_of(descriptor);
+    if (const auto inode = inode_by_sock_diag(request)) return *inode != 0 ? inode : std::nullopt;
+    const unsigned own = ntohs(request.id.idiag_dport);
+    const unsigned peer = ntohs(request.id.idiag_sport);
     // Java reaches IPv4 addresses with sockets of IPv6.
     for (const char* path : {"/proc/net/tcp", "/proc/net/tcp6"}) {
         std::ifstream table(path);

@@ -90,12 +90,17 @@ std::vector<Input> AppProcesses::take_exits(const Application& app, sim::Duratio
     return exits;
 }
 
-std::uint8_t AppProcesses::copy_at(int descriptor) const {
+std::uint8_t AppProcesses::copy_at(int descriptor) {
     const auto socket = peer_socket_of(descriptor);
+    for (std::size_t i = 0; socket && i < copies_.size(); ++i) {
+        if (has_socket(copies_[i].last_client, *socket)) return static_cast<std::uint8_t>(i + 1);
+    }
     for (std::size_t i = 0; socket && i < copies_.size(); ++i) {
         if (!copies_[i].child) continue;
         for (const pid_t process : copies_[i].child->processes()) {
-            if (has_socket(process, *socket)) return static_cast<std::uint8_t>(i + 1);
+            if (!has_socket(process, *socket)) continue;
+            copies_[i].last_client = process;
+            return static_cast<std::uint8_t>(i + 1);
         }
     }
     return 0;

@@ -18,7 +18,7 @@ inline constexpr EventWords kProcessWords[] = {
     {"app_message", "", "is about to get the response to {api}", "", Mark::kDelivery},
     {"app_signalled", "", "gets SIGTERM", "SIGTERM", Mark::kStop, kHigh, kAlways},
     {"app_exited", "", "exits with code {status}", "exit {status}", Mark::kStop, kHigh, kAlways},
-    {"app_ended", "", "the trial of the application is over: {reason:words}",
+    {"app_ended", "", "the application has reached its end: {reason:words}",
      "application: {reason:words}", Mark::kPhase, kHigh, kAlways},
     {"work_delayed", "", "{work} waits for {by_ns:time}", "late: {point:words}", Mark::kPause, kLow,
      kAlways, "{work} waits"},

@@ -73,8 +73,7 @@ struct HuntResult {
     std::uint64_t seed = 0;     // Of the first run.
     std::int64_t runs = 0;      // With fresh seeds.
     std::int64_t replayed = 0;  // Plans of the corpus.
-    std::int64_t repeated =
-        0;  // Runs that were run again to compare traces, or sessions to shrink.
+    std::int64_t repeated = 0;  // Runs to compare traces, or sessions to shrink.
     std::map<std::string, std::int64_t> endings = {};  // Number of runs: "held", "violated" ...
     std::map<std::string, std::int64_t> corpus = {};   // Number of its plans: "still fails" ...
     std::map<std::string, std::int64_t> probes = {};   // Number of runs that reached each.

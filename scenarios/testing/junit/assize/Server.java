@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /** {@code assize serve} as a child process on free ports. It ends with stop(), or with the JVM. */
 final class Server {
-    private static final int PATIENCE_S = 60;  // For the start, and for the end.
+    private static final int TIMEOUT_S = 60;  // For the start, and for the end.
     private static final Pattern VARIABLE = Pattern.compile("(?m)^([A-Z_]+)=(.*)\n");
 
     private final Path out;
@@ -43,7 +43,7 @@ final class Server {
         }
         long began = System.nanoTime();
         while (!variables().containsKey("ASSIZE_TOKEN")) {
-            boolean isLate = System.nanoTime() - began > TimeUnit.SECONDS.toNanos(PATIENCE_S);
+            boolean isLate = System.nanoTime() - began > TimeUnit.SECONDS.toNanos(TIMEOUT_S);
             if (process.waitFor(1, TimeUnit.MILLISECONDS) || isLate) throw ended("did not start");
         }
         environment = variables();
@@ -80,7 +80,7 @@ final class Server {
 
     private int end() throws InterruptedException {
         process.destroy();
-        if (!process.waitFor(PATIENCE_S, TimeUnit.SECONDS)) process.destroyForcibly();
+        if (!process.waitFor(TIMEOUT_S, TimeUnit.SECONDS)) process.destroyForcibly();
         return process.waitFor();
     }
 

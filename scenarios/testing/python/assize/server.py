@@ -14,7 +14,7 @@ from typing import Any
 from .cluster import AssizeError, Cluster, Json
 
 BUNDLED_PROGRAM = Path(__file__).resolve().parent / "bin" / "assize"  # Only a wheel has it.
-PATIENCE_S = 60  # For the start, and for the end.
+TIMEOUT_S = 60  # For the start, and for the end.
 
 
 def find_program() -> str:
@@ -50,7 +50,7 @@ class Server(Cluster):
         assert self._process.stdin
         # The pipe must close with this process, also if multiprocessing has forked it.
         os.register_at_fork(after_in_child=self._process.stdin.close)
-        deadline = time.monotonic() + PATIENCE_S
+        deadline = time.monotonic() + TIMEOUT_S
         while not re.search(r"^ASSIZE_TOKEN=\w+\n", self.output(), re.MULTILINE):
             if not self.is_running() or time.monotonic() > deadline:
                 raise self._ended("did not start")
@@ -78,7 +78,7 @@ class Server(Cluster):
         with self._process:
             self._process.terminate()
             try:
-                self._process.wait(PATIENCE_S)
+                self._process.wait(TIMEOUT_S)
             except subprocess.TimeoutExpired:
                 self._process.kill()
         self._last_output = self.output()

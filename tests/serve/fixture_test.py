@@ -94,7 +94,7 @@ class Fixture(ServeTest):
         session = [PROGRAM, "serve", "small.toml", "--port", "0", "--out", "served", "--"]
         self.assertEqual(self.pytest(SUITE, "-k", "in_a_session", before=session), 0, self.said)
         self.assertIn("left a Kafka client open", self.said)
-        self.assertEqual(len(list(self.folder.glob("served/small-*"))), 1)
+        self.assertEqual(len(list(self.folder.glob("served/small-*"))), 2)  # The first and last.
 
     def test_no_server_outlives_a_pytest_that_is_killed_although_its_fork_does(self):
         self.assertEqual(self.pytest(SUITE, "-k", "is_killed"), -signal.SIGKILL, self.said)

@@ -114,6 +114,8 @@ def test_has_a_keyword(kafka):
 @pytest.mark.parametrize("_", range(2))
 def test_in_a_session(_, kafka):
     assert kafka.bootstrap_servers == os.environ["KAFKA_BOOTSTRAP_SERVERS"]
+    assert Path(os.environ["ASSIZE_APP_DIR"]).is_dir()
+    assert Path(os.environ["ASSIZE_REPORT"]).exists()
     seen["client"] = Client(ports_of(kafka)[0])
     assert write_to_leader(ports_of(kafka), batch(b"first")) == 0
 

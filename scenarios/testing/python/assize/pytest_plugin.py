@@ -71,7 +71,9 @@ class Clusters:
 
 
 def remove_if_held(run: Run) -> None:
-    if run.exit_code == 0:
+    # The first folder of a session also has the ASSIZE_APP_DIR and ASSIZE_REPORT of its COMMAND.
+    is_in_use = run.folder == Path(os.environ.get("ASSIZE_APP_DIR", "")).parent
+    if run.exit_code == 0 and not is_in_use:
         shutil.rmtree(run.folder)
 
 

@@ -81,7 +81,8 @@ std::optional<model::broker::BrokerListener> external_listener(
     return std::nullopt;
 }
 
-sim::Duration boot_time_of(const Plan& plan) {
+sim::Duration boot_time_of(Plan plan) {
+    plan.app.reset();  // Otherwise run() refuses it without real clients.
     struct FirstPhase final : sim::TraceSubscriber {
         explicit FirstPhase(std::optional<sim::Duration>& found) : began(found) {}
         void on_event(const sim::Event& event) override {

@@ -27,7 +27,7 @@ std::optional<model::broker::BrokerListener> external_listener(
 
 /// Returns the virtual time from the start of a run until its cluster is ready for clients, by
 /// running it that far; zero if it never is. Requires: no other simulation exists in this thread.
-sim::Duration boot_time_of(const Plan& plan);
+sim::Duration boot_time_of(Plan plan);
 
 /// Returns "host:port", with brackets around an IPv6 address.
 std::string host_and_port(const std::string& host, std::uint16_t port);

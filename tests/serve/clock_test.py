@@ -36,6 +36,12 @@ class Clock(ServeTest):
             self.assertLess(ahead, 0.05)
         self.assertRegex(str(server.stop()), r"the cluster fell \d+ s behind real time")
 
+    def test_the_clock_is_not_ahead_with_an_application(self):
+        server = self.serve(self.scenario("[app]"), "--set", APPEND_TIME, "--", "sleep", 1000)
+        write_to_leader(server.ports, batch(b"first"))
+        with Client(server.ports[0]) as client:
+            self.assertLess(seconds_ahead(client), 0.05)
+
 
 if __name__ == "__main__":
     unittest.main()

@@ -435,6 +435,8 @@ static void members(JsonMembers& json, RunSummary& run) {
     json.optional("version", run.version);
     json.optional("cluster", run.cluster);
     json.optional("faults", run.faults);
+    if (json.is_reading() || !run.faults_fired.empty())
+        json.optional("faults_fired", run.faults_fired);
     json.optional("variant", run.bug);
     bool is_checked = run.determinism == Determinism::kChecked;
     json.optional("determinism_checked", is_checked);

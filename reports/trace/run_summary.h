@@ -45,6 +45,8 @@ struct RunSummary {
     Determinism determinism = Determinism::kNotChecked;
     bool stopped_early = false;  // By a limit: the trace is only the first part of the run.
     checkers::Verdict verdict;
+    /// Only with [app]: the numbers, from 1, of the faults that began and had an effect.
+    std::vector<std::int64_t> faults_fired = {};
 };
 
 /// "9c1f04e2a77b0d15"

@@ -61,9 +61,9 @@ private:
     std::int64_t first_ns_ = 0;    // The length of the first session.
     std::int64_t longest_ns_ = 0;  // That of the longest one.
     std::uint64_t next_ = 0;
-    std::int64_t seeds_ = 0;               // Up to the highest one whose session has ended.
-    std::deque<std::uint64_t> postponed_;  // Jobs that were cancelled for a shrinking.
-    std::map<std::size_t, std::shared_ptr<HuntedSession>> examples_;  // By kind.
+    std::int64_t seeds_ = 0;                 // Up to the highest one whose session has ended.
+    std::deque<std::uint64_t> postponed_;    // Jobs that were cancelled for a shrinking.
+    std::map<std::size_t, TriedPlan> kept_;  // By kind.
 };
 
 ApplicationHunt::ApplicationHunt(const AppHuntOptions& options) : options_(options) {
@@ -79,6 +79,12 @@ sim::Result<HuntResult, NoHunt> ApplicationHunt::go() {
     if (auto refusal = learn()) return sim::Failure(std::move(*refusal));
     if (aims_) search();
     pool_.cancel();
+    for (const auto& [kind, tried] : kept_) {
+        if (tried.held_alone == 0) continue;
+        result().sessions->notes.insert(
+            fmt::format("{}: no fault of the plan caused it alone; sessions with each: {}",
+                        result().kinds[kind].failure.property, tried.held_alone));
+    }
     result().wall_ns = stopwatch_.elapsed_ns();
     result().parts.front().has_ended = true;
     return std::move(result());
@@ -187,7 +193,7 @@ void ApplicationHunt::add(const std::shared_ptr<HuntedSession>& session) {
     }
     const TriedPlan found{.plan = session->plan, .example = session};
     std::vector<FailureKind>& kinds = result().kinds;
-    if (examples_.size() < kinds.size()) describe(kinds.size() - 1, found);
+    if (kept_.size() < kinds.size()) describe(kinds.size() - 1, found);
     const FailureKind* kind =
         outcome.failures.empty() ? nullptr : find_kind(kinds, outcome.failures.front());
     if (!hunt_.shrink || !kind || kind->was_known) return;
@@ -200,8 +206,8 @@ void ApplicationHunt::add(const std::shared_ptr<HuntedSession>& session) {
 
 void ApplicationHunt::describe(std::size_t kind, const TriedPlan& tried) {
     FailureKind& described = result().kinds[kind];
-    if (examples_[kind]) examples_[kind]->is_kept = false;
-    examples_[kind] = tried.example;
+    if (kept_[kind].example) kept_[kind].example->is_kept = false;
+    kept_[kind] = tried;
     tried.example->is_kept = true;
     described.run_folder = tried.example->run.string();
     described.trace_hash = tried.example->summary ? tried.example->summary->trace_hash : 0;

@@ -2,7 +2,6 @@
 
 #include <fmt/format.h>
 
-#include <algorithm>
 #include <csignal>
 
 #include "reports/terminal/headline.h"
@@ -81,14 +80,11 @@ Outcome outcome_of(const HuntedSession& session, const AttemptLimits& limits) {
 std::vector<std::string> fired_in(const HuntedSession& session) {
     std::vector<std::string> kinds;
     if (!session.summary) return kinds;
-    for (std::size_t i = 0; i < session.plan.faults.size(); ++i) {
-        const FaultAction& action = session.plan.faults[i].action;
-        // These are the words of FaultDriver::idle() and FaultDriver::errors().
-        const std::string fault = fmt::format("fault {} ({})", i + 1, name_of(action));
-        const bool is_idle = std::ranges::any_of(session.summary->notes, [&](const auto& note) {
-            return note.starts_with(fault + ", ") || note.find(fault + " never") != note.npos;
-        });
-        if (!is_idle) kinds.push_back(kind_in_words(action));
+    for (const std::int64_t number : session.summary->faults_fired) {
+        const auto index = static_cast<std::size_t>(number - 1);
+        // COMMAND can add faults through the API.
+        if (index >= session.plan.faults.size()) continue;
+        kinds.push_back(kind_in_words(session.plan.faults[index].action));
     }
     return kinds;
 }

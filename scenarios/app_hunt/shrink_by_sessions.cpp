@@ -49,7 +49,7 @@ enum class FailsIn : bool { kOneSession, kAllSessions };
 
 /// Replaces `best` by the first of the candidates that failed most often. Returns false if none
 /// failed often enough.
-bool improve_by(std::vector<TriedPlan> candidates, FailsIn needed, TriedPlan& best,
+bool improve_by(std::vector<TriedPlan>& candidates, FailsIn needed, TriedPlan& best,
                 const SessionTrials& trials) {
     const int tries = std::clamp(trials.at_once / static_cast<int>(candidates.size()), 2, 3);
     trials.run(candidates, tries);
@@ -64,19 +64,27 @@ bool improve_by(std::vector<TriedPlan> candidates, FailsIn needed, TriedPlan& be
 TriedPlan shrink_by_sessions(TriedPlan found, const SessionTrials& trials) {
     TriedPlan best = std::move(found);
     const auto& faults = best.plan.faults;
-    if (faults.size() > 1) {
-        improve_by(with_single_faults(best.plan), FailsIn::kOneSession, best, trials);
-    }
+    std::vector<TriedPlan> singles = with_single_faults(best.plan);
+    if (faults.size() > 1) improve_by(singles, FailsIn::kOneSession, best, trials);
     // Each further step leaves time for the confirmation.
+    if (faults.size() > 1 && trials.has_time(best, 3)) {
+        improve_by(singles, FailsIn::kOneSession, best, trials);
+    }
     while (faults.size() > 2 && trials.has_time(best, 2)) {
-        if (!improve_by(with_one_fault_less(best.plan), FailsIn::kOneSession, best, trials)) break;
+        std::vector<TriedPlan> fewer = with_one_fault_less(best.plan);
+        if (!improve_by(fewer, FailsIn::kOneSession, best, trials)) break;
     }
     if (!faults.empty() && trials.has_time(best, 2)) {
-        improve_by(with_shorter_faults(best.plan), FailsIn::kAllSessions, best, trials);
+        std::vector<TriedPlan> shorter = with_shorter_faults(best.plan);
+        improve_by(shorter, FailsIn::kAllSessions, best, trials);
     }
     std::vector<TriedPlan> last{{.plan = best.plan, .example = best.example}};
     trials.run(last, kConfirmingSessions);
-    return last.front().sessions > 0 ? last.front() : best;
+    if (last.front().sessions > 0) best = std::move(last.front());
+    if (faults.size() > 1) {
+        best.held_alone = std::ranges::min_element(singles, {}, &TriedPlan::sessions)->sessions;
+    }
+    return best;
 }
 
 }  // namespace assize::scenarios

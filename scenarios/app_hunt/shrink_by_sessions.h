@@ -16,6 +16,8 @@ struct TriedPlan {
     std::int64_t sessions = 0;
     std::int64_t failed = 0;                      // With the failure that is shrunk.
     std::shared_ptr<HuntedSession> example = {};  // One of these.
+    /// If it has several faults: the sessions in which each of them alone did not fail.
+    std::int64_t held_alone = 0;
 };
 
 struct SessionTrials {
@@ -33,7 +35,8 @@ inline constexpr int kConfirmingSessions = 10;
 /// kConfirmingSessions further sessions, or of the latest step if the time was over before them.
 ///
 /// A real application is not deterministic, so each candidate has several sessions. Fewer faults
-/// are accepted if one of them fails, shorter faults only if all do.
+/// are accepted if one of them fails, shorter faults only if all do. Single faults get a
+/// second round of sessions if there is time.
 TriedPlan shrink_by_sessions(TriedPlan found, const SessionTrials& trials);
 
 }  // namespace assize::scenarios

@@ -85,6 +85,11 @@ bool has_session(const std::string& plan_path) {
            std::filesystem::exists(beside_plan(plan_path, kSessionFile), ignored);
 }
 
+LoadError needs_command(const std::string& path) {
+    return {ExitCode::kBadInput,
+            path + " is about an application; name it: assize hunt SCENARIO -- COMMAND"};
+}
+
 LoadError needs_standalone_plan(const std::string& plan_path) {
     return {ExitCode::kBadInput,
             fmt::format("this run had real clients; first make a plan without them: "

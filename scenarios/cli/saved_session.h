@@ -12,6 +12,8 @@ bool has_session(const std::string& plan_path);
 
 /// Returns the error of commands that change a plan, which a session does not survive.
 LoadError needs_standalone_plan(const std::string& plan_path);
+/// Returns the error of a command that cannot run a plan with [app].
+LoadError needs_command(const std::string& path);
 
 /// Runs a plan with the session beside it. If `as_plan` is not empty, also writes a plan that
 /// needs no session to that file, and prints whether it fails in the same way.

@@ -223,6 +223,10 @@ sim::Result<ExitCode, ExitCode> ServedSession::report(RunFolder& folder, LiveRun
     }
     requests_ += clients_->requests();
     reports::RunSummary summary = summary_of(plan_, path_, result, reproduce_);
+    const std::vector<FaultStatus> faults = clients_->faults();
+    for (std::size_t i = 0; plan_.app && i < faults.size(); ++i) {
+        if (faults[i].hits > 0) summary.faults_fired.push_back(static_cast<std::int64_t>(i + 1));
+    }
     written = write_reports(folder, summary, live_run, plan_text_, phases);
     if (!written) return sim::Failure(print_error(ExitCode::kCannotWrite, written.error()));
     const ExitCode judged = exit_code_of(plan_, result, strictness_of(options_.strict));
@@ -257,8 +261,10 @@ ExitCode ServedSession::with_command(ExitCode judged) const {
     return print_error(
         ExitCode::kNothingRan,
         fmt::format("nothing ran: {} sent no request to a broker; {}", options_.command.front(),
-                    session_.has_refused() ? "its connections were refused"
-                                           : "does it use KAFKA_BOOTSTRAP_SERVERS?"));
+                    session_.has_refused()
+                        ? "its connections were refused"
+                        : "does it use KAFKA_BOOTSTRAP_SERVERS? It also has to stay in the "
+                          "foreground, since its descendants end with it"));
 }
 
 }  // namespace

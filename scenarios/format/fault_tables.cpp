@@ -204,6 +204,20 @@ struct KafkaApiWords {
     }
 };
 
+/// Kafka has too many requests to list them in a message.
+struct KafkaApiCodec : WordCodec<KafkaApiWords> {
+    static std::optional<type> read(ParseContext& context, const Value& value) {
+        const std::string* text = value.text();
+        if (text && std::ranges::count(words(), *text) > 0) return *text;
+        context.refuse(
+            value.location,
+            fmt::format("unknown request {}{}; expected one of Kafka's, such as Produce, "
+                        "Fetch, OffsetCommit or EndTxn",
+                        describe(value), text ? did_you_mean(*text, words()) : ""));
+        return std::nullopt;
+    }
+};
+
 void validate_message_of_app(ParseContext& context, const Value& value) {
     const auto has = [&](std::string_view key) { return value.table()->find(key) != nullptr; };
     const int subjects = has("event") + has("request") + has("response");
@@ -237,11 +251,11 @@ const std::vector<Field<EventPattern>>& fields() {
     using E = EventPattern;
     static const std::vector<Field<E>> kFields{
         field<&E::event, EventNameCodec>("event", "the type of the event: see assize list events"),
-        field<&E::request, WordCodec<KafkaApiWords>>(
+        field<&E::request, KafkaApiCodec>(
             "request", "instead of 'event': a request of the application, before a broker gets it"),
-        field<&E::response, WordCodec<KafkaApiWords>>(
+        field<&E::response, KafkaApiCodec>(
             "response", "instead of 'event': a response to the application, before it gets it"),
-        field<&E::after, WordCodec<KafkaApiWords>>(
+        field<&E::after, KafkaApiCodec>(
             "after", "only the first such message after each request of this type by that copy"),
         field<&E::by, TargetCodec>("by", "the process of the event; default: any"),
         field<&E::partition, TextCodec>("partition", "a partition such as orders-0; default: any"),

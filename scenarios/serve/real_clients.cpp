@@ -94,6 +94,13 @@ void RealClients::run_until(sim::Instant limit) {
     faults_ = nullptr;
 }
 
+void RealClients::close() {
+    source_.on_end();
+    // A limit can end the run before the session, and the driver does not outlive the run.
+    last_faults_ = faults();
+    faults_ = nullptr;
+}
+
 // --- The application.
 
 bool RealClients::has_fed_all() const {

@@ -32,7 +32,7 @@ public:
     std::int64_t requests() const override { return gateway_->requests(); }
     bool is_open() const override { return gateway_ && !gateway_->has_ended(); }
     void run_until(sim::Instant limit) override;
-    void close() override { source_.on_end(); }
+    void close() override;
     model::wire::Record labelled(const model::TopicPartition& partition,
                                  const model::wire::Record& record) const override {
         return recorder_->names().labelled(partition, record);

@@ -2,6 +2,7 @@
 """`assize hunt -- COMMAND`, with a program that sends again when it is in doubt or restarted."""
 
 import json
+import re
 import shlex
 import signal
 import subprocess
@@ -60,6 +61,9 @@ class AppHuntTest(ServeTest):
 
         _, result = self.hunt(1, "exactly-once", "--runs", "0", "--", *SENDER, *"abcdef")
         self.assertEqual(result["corpus"], {"still fails": 1})
+        done = assize("corpus", "verify", "--corpus", self.folder / "out/corpus")
+        self.assertEqual(done.returncode, 65)
+        self.assertIn("assize hunt SCENARIO -- COMMAND", done.stderr)
 
     def test_a_hunt_that_holds_says_what_it_tried_and_keeps_no_session(self):
         done, result = self.hunt(0, "at-least-once", "--runs", "4", "--", *SENDER, *"abcdef")
@@ -87,6 +91,11 @@ class AppHuntTest(ServeTest):
             done = assize("hunt", *arguments)
             self.assertEqual(done.returncode, 64)
             self.assertIn(words, done.stderr)
+
+    def test_the_setting_that_the_help_suggests_needs_no_scenario(self):
+        (setting,) = re.findall(r"--set .* such as (\S+);", assize("hunt", "--help").stdout)
+        done = assize("hunt", "--set", setting, "--runs", 1, "--seed", 1, "--out", self.folder)
+        self.assertEqual(done.returncode, 0, done.stderr)
 
     def test_no_process_outlives_a_hunt_that_is_interrupted_or_killed(self):
         for number, code in (signal.SIGINT, 130), (signal.SIGKILL, -signal.SIGKILL):

@@ -147,7 +147,8 @@ class Application(ServeTest):
         path = self.scenario('[app]\ntimeout = "1s"')
         for code, text, *command in [(127, "cannot start no-such-program", "no-such-program"),
                                      (4, "true sent no request", "true"),
-                                     (4, "sleep sent no request", "sleep", 1000), (64, "COMMAND",)]:
+                                     (4, "sleep sent no request", "sleep", 1000), (64, "COMMAND",),
+                                     (4, "in the foreground", "sh", "-c", "sleep 1000 &")]:
             done = assize("serve", path, "--port", 0, "--out", self.folder,
                           *(["--", *command] if command else []))
             self.assertEqual(done.returncode, code, done.stderr)
@@ -168,7 +169,9 @@ class Application(ServeTest):
                             "--set", "app.copies=1")
         server.wait_for("up\n")
         server.api("POST", "/api/faults", {"crash": "random app", "for": "10ms"})
-        self.assert_replays(server, server.verdict())
+        verdict = server.verdict()
+        self.assert_replays(server, verdict)
+        self.assertEqual(verdict["faults_fired"], [1])
         self.assertEqual((server.run / "app/1").read_text().split(), ["start", "0", "start", "1"])
 
     def test_a_wrong_scenario_is_refused_at_its_line(self):
@@ -184,7 +187,8 @@ class Application(ServeTest):
                 (delivery + 'to = "a"', 3, 'identity = { "a" = "value" }'),
                 ('[[fault]]\nat = "0s"\nwipe = "app"', 3, "'wipe' cannot affect the application"),
                 ('[[fault]]\nat = "0s"\ncrash = "app-2"', 3, "there are app-1"),
-                (fault('crash = "app"', 'request = "EndTx"'), 3, "did you mean EndTxn"),
+                (fault('crash = "app"', 'request = "EndTx"'), 3, "'EndTx' (did you mean EndTxn"),
+                (fault('crash = "app"', 'response = "Zab"'), 3, "OffsetCommit or EndTxn\n"),
                 (fault('crash = "app"', 'event = "app_exited", after = "Fetch"'), 3, "'after'"),
                 ('[[random_faults]]\nkinds = ["disk"]\ntargets = "random app"', 2, "'disk'")]:
             path.write_text(text)
@@ -193,11 +197,12 @@ class Application(ServeTest):
             self.assertIn(f"wrong.toml:{line}:", done.stderr)
             self.assertIn(message, done.stderr)
 
-    def test_run_and_hunt_say_that_an_application_needs_a_command(self):
-        for command in "run", "hunt":
-            done = assize(command, self.scenario("[app]"), "--out", self.folder)
+    def test_commands_without_one_say_that_an_application_needs_a_command(self):
+        for command, named, *more in [("run", "serve"), ("hunt", "hunt"),
+                                      ("sweep", "hunt", "--vary", "seed=1,2")]:
+            done = assize(command, self.scenario("[app]"), "--out", self.folder, *more)
             self.assertEqual(done.returncode, 65, done.stderr)
-            self.assertIn(f"assize {command.replace('run', 'serve')} SCENARIO -- ", done.stderr)
+            self.assertIn(f"assize {named} SCENARIO -- ", done.stderr)
 
 
 if __name__ == "__main__":

@@ -18,6 +18,7 @@
 #include "scenarios/cli/interrupt.h"
 #include "scenarios/cli/output/print_error.h"
 #include "scenarios/cli/output/progress.h"
+#include "scenarios/cli/saved_session.h"
 #include "scenarios/format/plan_file.h"
 #include "scenarios/hunt/results/plan_comment.h"
 #include "scenarios/hunt/workers/run_plans.h"
@@ -159,6 +160,7 @@ void print_statuses(const std::vector<CorpusEntry>& corpus,
             fmt::print("{:<20}  {}\n", corpus_status, corpus[i].path);
         }
         if (!corpus[i].error.empty()) print_error_lines(ExitCode::kBadInput, corpus[i].error);
+        if (corpus[i].plan.app) print_error(ExitCode::kBadInput, needs_command(corpus[i].path).why);
     }
     if (common.json)
         fmt::print("{}", reports::json_text({{"corpus", all}}, reports::JsonLayout::kDocument));

@@ -42,13 +42,14 @@ void print_head(const HuntSettings& settings, const HuntOptions& options,
                 const CommonOptions& common) {
     if (common.quiet) return;
     const bool has_command = !settings.command.empty();
+    const char* sessions = options.workers == 1 ? "session at a time" : "sessions at a time";
     fmt::print(common.json ? stderr : stdout, "{}  hunt  {}  seed {}{}  {} {}{}\n\n",
                version_line(),
                settings.paths.empty() ? (has_command ? "default cluster" : "default swarm")
                                       : fmt::format("{}", fmt::join(settings.paths, " ")),
                seed_text(options.seed),
                options.shard.count == 1 ? "" : "  shard " + to_string(options.shard),
-               options.workers, has_command ? "sessions at a time" : "workers",
+               options.workers, has_command ? sessions : "workers",
                options.ranks ? fmt::format(" on each of {} ranks", options.ranks->count()) : "");
     std::fflush(stdout);
 }
@@ -173,7 +174,7 @@ Command add_hunt(CLI::App& line, const CommonOptions& common) {
         "hunt", "Run random clusters, workloads and faults until a guarantee breaks");
     parser->footer(
         "After the options: -- COMMAND [ARG...] is an application that runs as with assize serve,\n"
-        "in many sessions whose faults aim at its requests.");
+        "in many sessions whose faults begin at its requests.");
     const auto settings = std::make_shared<HuntSettings>();
     add_hunt_settings(*parser, *settings);
     return Command{.parser = parser,

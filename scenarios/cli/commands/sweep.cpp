@@ -14,6 +14,7 @@
 #include "scenarios/cli/options/plan_options.h"
 #include "scenarios/cli/output/print_error.h"
 #include "scenarios/cli/output/progress.h"
+#include "scenarios/cli/saved_session.h"
 #include "scenarios/format/units.h"
 #include "scenarios/hunt/workers/run_plans.h"
 #include "scenarios/os/cores.h"
@@ -51,6 +52,7 @@ sim::Result<std::vector<Plan>, LoadError> load_swept_plans(Sweep& sweep, const P
             why += fmt::format("in the run with {}", fmt::join(varied, " "));
             return sim::Failure(plan.error());
         }
+        if (plan->app) return sim::Failure(needs_command(base.path));
         run.reproduce = command_for(choice, plan->seed);
         plans.push_back(std::move(*plan));
     }

@@ -114,11 +114,7 @@ sim::Result<PlanSource, LoadError> plan_source(const HuntChoice& choice) {
         if (!file) return sim::Failure(file.error());
         const auto plan = with_bug(plan_with_seed(*file, 1), choice.bug);
         if (!plan) return sim::Failure(plan.error());
-        if (plan->app) {
-            return sim::Failure(
-                LoadError{ExitCode::kBadInput, path + " is about an application; name it: "
-                                                      "assize hunt SCENARIO -- COMMAND"});
-        }
+        if (plan->app) return sim::Failure(needs_command(path));
         files->push_back(std::move(*file));
     }
     const auto file_of = [paths = choice.paths](std::uint64_t seed) {

@@ -210,6 +210,9 @@ void add_hunt_settings(CLI::App& parser, HuntSettings& settings) {
     add("--bug,--variant", settings.bug, "Plant a historical bug: assize list variants", "NAME");
     add("--speed", settings.speed, "With COMMAND: virtual seconds in a real one; default: 1", "N");
     add_set(parser, settings.settings);
+    // The default swarm takes only a few keys.
+    parser.get_option("--set")->description(
+        "Override a value, such as phases.faults=20s; may be repeated");
     add_broker_config(parser, settings.broker_config);
     parser.add_flag("--no-shrink", settings.no_shrink, "Keep plans as they were found");
     add_strict(parser, settings.strict);

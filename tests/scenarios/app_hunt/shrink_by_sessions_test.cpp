@@ -41,6 +41,16 @@ TEST(ShrinkBySessions, KeepsTheFaultsAndTheLengthThatAFailureNeeds) {
     ASSERT_EQ(best.plan.faults.size(), 2U);
     EXPECT_TRUE(has_fault_for(best.plan, "pause", 12) && !has_fault_for(best.plan, "pause", 13));
     EXPECT_EQ(best.failed, 10);
+    EXPECT_EQ(best.held_alone, 4);
+}
+
+TEST(ShrinkBySessions, FindsASingleFaultWhoseFirstSessionsHeldByChance) {
+    int sessions = 0;
+    const TriedPlan best = shrunk_with([&](const Plan& plan, int) {
+        return has_fault_for(plan, "pause", 0) && (plan.faults.size() > 1 || ++sessions > 2);
+    });
+    EXPECT_EQ(best.plan.faults.size(), 1U);
+    EXPECT_EQ(best.held_alone, 0);
 }
 
 TEST(ShrinkBySessions, CountsHowOftenAFailureByChanceHappens) {

@@ -90,7 +90,7 @@ std::vector<Input> AppProcesses::take_exits(const Application& app, sim::Duratio
     return exits;
 }
 
-std::uint8_t AppProcesses::copy_at(int descriptor) {
+std::uint8_t AppProcesses::copy_at(int descriptor) const {
     const auto socket = peer_socket_of(descriptor);
     for (std::size_t i = 0; socket && i < copies_.size(); ++i) {
         if (has_socket(copies_[i].last_client, *socket)) return static_cast<std::uint8_t>(i + 1);

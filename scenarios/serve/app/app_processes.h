@@ -41,7 +41,7 @@ public:
     /// Returns the exits since the last call. Kills a copy that has ignored SIGTERM for `grace`.
     std::vector<Input> take_exits(const Application& app, sim::Duration grace);
     /// Returns the number of the copy at the other end of a connection, or 0.
-    std::uint8_t copy_at(int descriptor);
+    std::uint8_t copy_at(int descriptor) const;
 
     /// Returns the last exit with an error that no signal had asked for, or a stop by SIGKILL at
     /// the end. See Application::end() for whether it has ended the trial.
@@ -56,7 +56,8 @@ private:
         bool runs = false;
         bool is_stopped = false;  // By SIGSTOP.
         std::optional<Stopwatch> since_signal;
-        pid_t last_client = 0;  // Had its last connection. Spares a search of all processes.
+        /// The process that had its last connection, which spares a search of all processes.
+        mutable pid_t last_client = 0;
     };
     void start(RealCopy& real, const AppCopy& copy);
 

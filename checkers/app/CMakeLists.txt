@@ -1,4 +1,4 @@
-# The deliveries and the progress of a real application: see docs/applications.md. Only sessions call this code.
+# The deliveries and the progress of a real application, in sessions: see docs/applications.md.
 assize_sources(
   checkers
   HEADERS

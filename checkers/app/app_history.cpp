@@ -26,12 +26,15 @@ void AppHistory::on_event(const Events& event) {
         damaged_lines_ += 1;
     } else if (const auto* ended = event.as<model::AppEnded>()) {
         if (ended->is_complete) completed_ = now;
+        using enum model::AppEnd;
+        was_stopped_idle_ =
+            ended->reason == kCaughtUp || ended->reason == kIdle || ended->reason == kNoProgress;
     } else if (event.as<model::FaultBegan>()) {
         faults_.push_back(now);
     } else if (const auto* state = event.as<model::TransactionStateChanged>()) {
         if (state->reason == model::kTransactionTimeoutReason)
             timeouts_.emplace(state->producer_id, event.id);
-    } else if (event.name().starts_with("process_")) {
+    } else if (event.name().starts_with("process_") || event.as<model::AppSignalled>()) {
         on_process(event);
     }
 }
@@ -45,13 +48,14 @@ void AppHistory::on_identified(const model::RecordIdentified& fact) {
 }
 
 void AppHistory::on_process(const Events& event) {
-    const bool is_paused = event.name() == "process_paused";
-    if (!event.emitter || completed_ || (!is_paused && event.name() != "process_died")) return;
+    const char* what = event.as<model::AppSignalled>()         ? " was shut down"
+                       : event.name() == "process_paused"      ? " was paused"
+                       : event.name() != "process_died"        ? nullptr
+                       : text_in(event, "death") == "returned" ? " exited"
+                                                               : " crashed";
+    if (!what || !event.emitter || completed_) return;
     const std::string name(trace_.name(event.emitter->process));
-    if (!name.starts_with("app-")) return;
-    const bool has_exited = text_in(event, "death") == "returned";
-    const char* what = is_paused ? " was paused" : has_exited ? " exited" : " crashed";
-    stops_.push_back({{event.at, event.id}, name + what});
+    if (name.starts_with("app-")) stops_.push_back({{event.at, event.id}, name + what});
 }
 
 std::uint32_t AppHistory::identity_of(std::string_view producer, std::uint32_t send) const {

@@ -22,8 +22,8 @@ namespace assize::checkers::app {
 class AppHistory {
 public:
     using Events = EventOf<model::RecordIdentified, model::AppAccepted, model::AppProcessed,
-                           model::AppLineDamaged, model::AppEnded, model::FaultBegan,
-                           model::TransactionStateChanged, WorldFacts>;
+                           model::AppLineDamaged, model::AppSignalled, model::AppEnded,
+                           model::FaultBegan, model::TransactionStateChanged, WorldFacts>;
     struct Accepted {
         std::uint32_t identity;
         Moment line;
@@ -61,6 +61,8 @@ public:
     const std::multimap<std::int64_t, sim::EventId>& timeouts() const { return timeouts_; }
     /// Returns the end of the application if it had done all its work then.
     const std::optional<Moment>& completed() const { return completed_; }
+    /// Returns true if Assize has stopped the application because it did nothing any more.
+    bool was_stopped_idle() const { return was_stopped_idle_; }
 
 private:
     void on_identified(const model::RecordIdentified& fact);
@@ -77,6 +79,7 @@ private:
     std::vector<Moment> faults_;
     std::multimap<std::int64_t, sim::EventId> timeouts_;
     std::optional<Moment> completed_;
+    bool was_stopped_idle_ = false;
 };
 
 }  // namespace assize::checkers::app

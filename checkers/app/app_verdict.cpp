@@ -144,11 +144,11 @@ void withdraw_unknown(const Traffic& traffic, Verdict& verdict) {
 
 // --- The two properties.
 
-/// The parts in which the properties differ.
+/// One way to break a property.
 struct Side {
     Property property;
     bool Delivery::*is_promised;
-    std::int64_t DeliverySummary::*cases;
+    std::int64_t (*cases)(const Comparison&);
     std::optional<Case> Comparison::*first;
     std::string Comparison::*doubt;
     decltype(&tell_loss) tell;
@@ -158,12 +158,18 @@ struct Side {
     std::string_view what_in_group;
 };
 constexpr Side kSides[] = {
-    {Property::kAppAtLeastOnce, &Delivery::at_least_once, &DeliverySummary::lost,
-     &Comparison::first_lost, &Comparison::doubt_of_loss, &tell_loss, Impact::kLost,
-     "never reached {}", Impact::kSkipped, "were never processed by group {}"},
-    {Property::kAppAtMostOnce, &Delivery::at_most_once, &DeliverySummary::repeated,
-     &Comparison::first_repeated, &Comparison::doubt_of_repeat, &tell_repeat, Impact::kRepeated,
-     "reached {} more than once", Impact::kRepeated, "were processed more than once by group {}"},
+    {Property::kAppAtLeastOnce, &Delivery::at_least_once,
+     [](const Comparison& each) { return each.summary.lost; }, &Comparison::first_lost,
+     &Comparison::doubt_of_loss, &tell_loss, Impact::kLost, "never reached {}", Impact::kSkipped,
+     "were never processed by group {}"},
+    {Property::kAppAtMostOnce, &Delivery::at_most_once,
+     [](const Comparison& each) { return each.summary.repeated; }, &Comparison::first_repeated,
+     &Comparison::doubt_of_repeat, &tell_repeat, Impact::kRepeated, "reached {} more than once",
+     Impact::kRepeated, "were processed more than once by group {}"},
+    {Property::kAppAtMostOnce, &Delivery::at_most_once,
+     [](const Comparison& each) { return each.aborted; }, &Comparison::first_aborted,
+     &Comparison::doubt_of_repeat, &tell_aborted, Impact::kWrong, "were aborted, and reached {}",
+     Impact::kWrong, "were aborted, and processed by group {}"},
 };
 
 /// The verdict of one side on one delivery.
@@ -185,7 +191,7 @@ Answer answer_for(const Side& side, const Delivery& delivery, Comparison& found,
                                delivery.is_default ? "the report implies" : "the scenario asks for",
                                sum.guarantee, target),
          .status = Status::kHeld,
-         .cases = sum.*side.cases,
+         .cases = side.cases(found),
          .exposure = {{"records", sum.records}}}};
     PropertyVerdict& property = answer.property;
     answer.urgency = is_asked ? 2 : 1;
@@ -205,7 +211,7 @@ Answer answer_for(const Side& side, const Delivery& delivery, Comparison& found,
             has_more ? fmt::format(" ({} extra copies)", sum.extra_copies) : "";
         answer.impact = {.impact = delivery.to.empty() ? side.in_group : side.in_topic,
                          .records = property.cases,
-                         .of = sum.records,
+                         .of = sum.records + (side.in_topic == Impact::kWrong ? found.aborted : 0),
                          .what = records + " " + what + copies,
                          .property = {},
                          .sentence = property.summary};
@@ -220,13 +226,15 @@ Answer answer_for(const Side& side, const Delivery& delivery, Comparison& found,
     return answer;
 }
 
-void add_property(const Side& side, const std::vector<Delivery>& all,
+void add_property(Property property, const std::vector<Delivery>& all,
                   std::vector<Comparison>& found, const Traffic& traffic, Verdict& verdict) {
     std::vector<Answer> answers;
-    for (std::size_t i = 0; i < all.size(); ++i)
-        answers.push_back(answer_for(side, all[i], found[i], traffic));
+    for (const Side& side : kSides) {
+        for (std::size_t i = 0; side.property == property && i < all.size(); ++i)
+            answers.push_back(answer_for(side, all[i], found[i], traffic));
+    }
     answers.push_back(
-        {.property = {.name = std::string(to_string(side.property)),
+        {.property = {.name = std::string(to_string(property)),
                       .reason = "the scenario has no [[app.delivery]]",
                       .status = Status::kUndecided,
                       .summary = "requests do not show it: see docs/applications.md"}});
@@ -248,7 +256,8 @@ void add_app_verdict(const AppSetup& setup, const AppHistory& history, const Run
     const std::vector<Delivery> all = with_defaults(traffic);
     std::vector<Comparison> found;
     for (const Delivery& each : all) found.push_back(compare(each, all, traffic));
-    for (const Side& side : kSides) add_property(side, all, found, traffic, verdict);
+    for (const Property each : {Property::kAppAtLeastOnce, Property::kAppAtMostOnce})
+        add_property(each, all, found, traffic, verdict);
     for (Comparison& each : found) verdict.deliveries.push_back(std::move(each.summary));
     if (auto check = missing_check(traffic, all))
         verdict.missing_checks.push_back(std::move(*check));

@@ -9,7 +9,6 @@
 
 #include "checkers/app/moment.h"
 #include "checkers/verdict.h"
-#include "sim/time.h"
 #include "sim/trace.h"
 
 namespace assize::checkers::app {

@@ -45,19 +45,18 @@ bool leads_to(const std::string& from, const std::string& to, const std::vector<
 /// Decides whether an input of a delivery must have its output by the end of the run.
 class Deadline {
 public:
-    Deadline(const Delivery& delivery, const Traffic& traffic, Items inputs, Items outputs)
+    Deadline(const Delivery& delivery, const Traffic& traffic, Items inputs)
         : delivery_(delivery), traffic_(traffic), groups_(traffic.groups_of(delivery)) {
         const auto& completed = traffic.history.completed();
         const auto is_late = [&](const Item& each) { return each.event > completed->event; };
         could_read_all_ =
             completed && traffic.history.faults().empty() && std::ranges::none_of(inputs, is_late);
-        if (delivery.from.empty()) find_passed_lines(outputs);
     }
 
     bool is_due(const Item& input) const {
         if (input.presence != Presence::kPresent) return false;
         const bool is_complete = traffic_.history.completed().has_value();
-        if (delivery_.from.empty()) return is_complete || input.event < passed_;
+        if (delivery_.from.empty()) return is_complete;
         if (traffic_.is_committed(input, groups_)) return true;
         // A test may read a few records and exit, unless its scenario says otherwise.
         if (!is_complete || delivery_.is_default) return false;
@@ -65,32 +64,10 @@ public:
     }
 
 private:
-    /// A producer keeps its order, so an ID is overdue if later ones have reached each partition.
-    void find_passed_lines(Items outputs) {
-        constexpr sim::Duration kTimeToResend = sim::Duration::seconds(10);
-        const TopicSetup* topic = traffic_.run.setup().topic(delivery_.to);
-        std::map<std::int64_t, sim::EventId> lines;
-        for (const AppHistory::Accepted& each : traffic_.history.accepted()) {
-            lines.emplace(each.identity, each.line.event);
-            if (each.line.at + kTimeToResend > traffic_.run.healing().began_at) continue;
-            passed_ = sim::EventId(each.line.event.value() + 1);
-        }
-        std::map<std::uint32_t, sim::EventId> latest;  // By partition.
-        for (const Item& each : outputs) {
-            const auto line = lines.find(each.identity);
-            if (!was_readable(each) || line == lines.end()) continue;
-            sim::EventId& known = latest.emplace(each.partition, line->second).first->second;
-            known = std::max(known, line->second);
-        }
-        if (!topic || std::ssize(latest) < topic->partitions) passed_ = ledger::kNoEvent;
-        for (const auto& [partition, line] : latest) passed_ = std::min(passed_, line);
-    }
-
     const Delivery& delivery_;
     const Traffic& traffic_;
     const std::vector<std::uint32_t> groups_;
     bool could_read_all_ = false;
-    sim::EventId passed_ = ledger::kNoEvent;  // The lines before it are overdue.
 };
 
 /// The inputs with one identity, in numbers.
@@ -122,7 +99,7 @@ public:
           traffic_(traffic),
           inputs_(traffic.inputs_of(delivery)),
           outputs_(traffic.outputs_of(delivery)),
-          deadline_(delivery, traffic, inputs_, outputs_) {}
+          deadline_(delivery, traffic, inputs_) {}
 
     Comparison compare(const std::vector<Delivery>& all) {
         if (delivery_.is_default && !delivery_.group.empty()) drop_before_start();
@@ -174,7 +151,7 @@ private:
                                  !leads_to(delivery_.from, other.from, all);
         const bool is_first = &other < &delivery_ && other.at_least_once && !delivery_.from.empty();
         const std::vector<Item> inputs = traffic_.inputs_of(other);
-        const Deadline deadline(other, traffic_, inputs, outputs_);
+        const Deadline deadline(other, traffic_, inputs);
         for (Items rest = inputs; !rest.empty();) {
             Share& share = shares_[rest.front().identity];
             const Demand demand = demand_of(take_front(rest, rest.front().identity), deadline);
@@ -209,6 +186,7 @@ private:
             if (arrived == 0 || shared != shares_.end()) return;
             sum_.without_input += arrived;
             if (!first_stranger_) first_stranger_ = &outputs.front();
+            if (demand.copies == 0) add_if_aborted(inputs, outputs);
             return;
         }
         const auto at_most = [](std::int64_t most, std::int64_t number) {
@@ -235,6 +213,15 @@ private:
         if (!first || one.outputs[1].event < first->outputs[1].event) first = std::move(one);
     }
 
+    /// Requires: an output was readable, and no input.
+    void add_if_aborted(Items inputs, Items outputs) {
+        const auto input = std::ranges::find(inputs, Presence::kAborted, &Item::presence);
+        if (input == inputs.end()) return;
+        found_.aborted += 1;
+        if (found_.first_aborted && found_.first_aborted->input.event < input->event) return;
+        found_.first_aborted = Case{*input, {*std::ranges::find_if(outputs, was_readable)}};
+    }
+
     void add_loss(Case one, std::int64_t records) {
         const auto rank = [&](const Case& each) {
             return std::pair(lost_by_cluster(each, traffic_) != nullptr, each.input.event);
@@ -255,6 +242,7 @@ private:
         sum_.lost_by_cluster = std::min(sum_.lost_by_cluster, sum_.lost);
         sum_.unchecked += explained + blind_inputs;
         if (compares_nothing) sum_.unchecked += std::exchange(sum_.behind, 0);
+        if (found_.aborted <= blind_inputs) found_.aborted = 0;
         if (sum_.extra_copies > blind_inputs) return;
         sum_.unchecked += std::exchange(sum_.repeated, 0);
         sum_.extra_copies = 0;
@@ -301,17 +289,28 @@ private:
         std::string& of_repeat = found_.doubt_of_repeat;
         of_loss = of_repeat = common_doubt();
         if (!of_loss.empty()) return;
+        const bool is_complete = traffic_.history.completed().has_value();
+        const bool lacks_input = !is_complete && traffic_.setup.partly_fed.contains(delivery_.from);
+        const std::string_view end = traffic_.history.was_stopped_idle()
+                                         ? "Assize stopped the idle application (see app.timeout)"
+                                         : "the application ended";
         if (lacks_report()) {
             of_loss =
                 "the application reported nothing: for each record that it is responsible for, it "
                 "has to append `accepted ID` to the file ASSIZE_REPORT";
+        } else if (lacks_input) {
+            of_loss = fmt::format("{} after {} of the feed's records, with more to come", end,
+                                  sum_.records - sum_.behind);
         } else if (sum_.behind > 0) {
-            of_loss = fmt::format("the application ended before it had come to {} of {} records",
-                                  sum_.behind, sum_.records);
+            of_loss = fmt::format("{} before it had come to {} of {} records", end, sum_.behind,
+                                  sum_.records);
         } else if (sum_.unchecked > 0) {
             of_loss = fmt::format("{} of {} records were deleted, or unreadable at the end",
                                   sum_.unchecked, sum_.records);
         }
+        // A trial that was cut short must not hold, even if it allows losses.
+        const bool is_cut_short = lacks_input || (sum_.behind > 0 && !is_complete);
+        if (is_cut_short && !delivery_.at_least_once) of_repeat = of_loss;
         if (may_repeat_)
             of_repeat = fmt::format("the final read missed a part of {}", delivery_.to);
         if (sum_.once == 0) of_repeat = "the application delivered no record";

@@ -1,6 +1,5 @@
 #pragma once
 
-#include "sim/time.h"
 #include "sim/trace.h"
 
 namespace assize::checkers::app {

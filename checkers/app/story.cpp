@@ -44,6 +44,8 @@ public:
                                                               : why_passed(commit);
         add_final_read();
         keep_few(verdict_.witness);
+        if (!of_cluster && commit == kNoEvent && traffic_.history.was_stopped_idle())
+            cause += ". Assize stopped the idle application: raise app.timeout if it needs longer";
         const bool lacks_topic = !to.empty() && !traffic_.run.setup().topic(to);
         return lacks_topic && case_.outputs.empty() ? "the topic " + to + " never existed" : cause;
     }
@@ -68,6 +70,23 @@ public:
                                                                       : why_redone(first, second);
         keep_few(verdict_.witness);
         return cause;
+    }
+
+    std::string tell_aborted() {
+        const Item& output = case_.outputs.front();
+        verdict_.summary =
+            fmt::format("{} has a result, but its transaction was not committed", name_of_input());
+        verdict_.expected = output_in_words() + " only for a committed input";
+        verdict_.observed =
+            delivery_.to.empty() ? "such a line" : "it is at " + traffic_.name_of(output);
+        const ledger::WrittenBatch& batch = batch_of(input_);
+        step(batch.written, "the input");
+        if (batch.closed_by != kNoNumber)
+            step(book_.logs().written()[batch.closed_by].written, "the input is aborted");
+        if (!fetches_.empty()) step(fetches_.front().event, "the application gets it");
+        step(output.event, "its result");
+        keep_few(verdict_.witness);
+        return "the application worked on aborted records: set isolation.level=read_committed";
     }
 
 private:
@@ -153,10 +172,10 @@ private:
                "accept a record only after its acknowledgement";
     }
 
-    /// `commit` is the first one behind the input, or kNoEvent.
+    /// `commit` is the first one past the input, or kNoEvent.
     std::string why_passed(sim::EventId commit) {
-        verdict_.observed = commit == kNoEvent ? "none, and the application has ended"
-                                               : "none, and an offset behind it is committed";
+        verdict_.observed = commit == kNoEvent ? "none until the end of the application"
+                                               : "none, and an offset past it is committed";
         if (std::ranges::count(fetches_, input_.send, &Fetch::send) == 0) {
             step(input_.event, "the input");
             if (!fetches_.empty())
@@ -166,20 +185,30 @@ private:
             return "the application never fetched it: begin with auto.offset.reset=earliest, and "
                    "commit only the offsets of records that were processed";
         }
-        if (commit == kNoEvent) return "the application fetched it, and ended without a result";
+        const sim::EventId fetch = fetches_.back().event;
         const AppHistory::Stop* stop = first_stop_between(commit, next_commit_);
-        if (!stop) {
-            return "the application fetched it and went on without a result: it may have ignored "
-                   "an error, or filtered the record";
-        }
+        const bool follows_commit = stop && commit != kNoEvent;
+        if (!follows_commit) stop = first_stop_between(fetch, sim::EventId(UINT64_MAX));
         add_stop(stop);
-        add_resumption(stop->moment.event, "goes on behind it");
+        if (commit == kNoEvent) {
+            return fmt::format("the application fetched it, and {} without a result",
+                               stop ? "then " + stop->what : "stayed");
+        }
+        constexpr std::string_view kGuess = "it may have ignored an error, or filtered the record";
+        if (!stop) return fmt::format("the application went on without a result: {}", kGuess);
+        add_resumption(stop->moment.event, "goes on past it");
+        const std::string advice =
+            fmt::format("commit only after {}",
+                        delivery_.to.empty() ? "the processing" : "the outputs are acknowledged");
+        if (follows_commit)
+            return fmt::format("its offset was committed first, and then {}: {}", stop->what,
+                               advice);
         return fmt::format(
-            "its offset was committed first, and then {}: commit only after {}", stop->what,
-            delivery_.to.empty() ? "the processing" : "the outputs are acknowledged");
+            "{} after the fetch, and the offset was committed without a result: {}. Or else {}",
+            stop->what, advice, kGuess);
     }
 
-    /// Returns the first commit behind the input, and notes the next one with another offset.
+    /// Returns the first commit past the input, and notes the next one with another offset.
     sim::EventId add_commit() {
         const std::vector<std::uint32_t> groups = traffic_.groups_of(delivery_);
         if (input_.partition == kNoNumber || !traffic_.is_committed(input_, groups))
@@ -192,7 +221,7 @@ private:
             return each.offset != first->offset;
         });
         if (next != all.end()) next_commit_ = next->written;
-        step(first->written, "commits an offset behind it");
+        step(first->written, "commits an offset past it");
         return first->written;
     }
 
@@ -234,6 +263,12 @@ private:
             const ledger::SentBatch* batch =
                 first.send.known() ? book_.sends().batch_of(first.send) : nullptr;
             if (!batch) return "the application processed one fetched record twice";
+            const ledger::Send send = book_.sends().at(first.send);
+            if (batch->retried == kNoEvent && send.ok() && send.ended < second.event) {
+                step(send.ended, "the first copy is acknowledged");
+                return "the application sent it again itself, although the first send had "
+                       "succeeded";
+            }
             step(batch->retried, "no acknowledgement yet");
             return "the application sent it again itself: a send that timed out may still be "
                    "written, so leave retries to the idempotent producer";
@@ -335,6 +370,11 @@ std::string tell_loss(const Case& lost, const Delivery& delivery, const Traffic&
 std::string tell_repeat(const Case& repeated, const Delivery& delivery, const Traffic& traffic,
                         PropertyVerdict& verdict) {
     return Story(repeated, delivery, traffic, verdict).tell_repeat();
+}
+
+std::string tell_aborted(const Case& aborted, const Delivery& delivery, const Traffic& traffic,
+                         PropertyVerdict& verdict) {
+    return Story(aborted, delivery, traffic, verdict).tell_aborted();
 }
 
 }  // namespace assize::checkers::app

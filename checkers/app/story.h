@@ -13,5 +13,7 @@ std::string tell_loss(const Case& lost, const Delivery& delivery, const Traffic&
                       PropertyVerdict& verdict);
 std::string tell_repeat(const Case& repeated, const Delivery& delivery, const Traffic& traffic,
                         PropertyVerdict& verdict);
+std::string tell_aborted(const Case& aborted, const Delivery& delivery, const Traffic& traffic,
+                         PropertyVerdict& verdict);
 
 }  // namespace assize::checkers::app

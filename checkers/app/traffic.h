@@ -30,6 +30,8 @@ struct AppSetup {
     /// The consumers and groups that are simulated, and so no part of the application.
     std::set<std::string> simulated_consumers = {};
     std::set<std::string> simulated_groups = {};
+    /// The topics for which the scenario's producers had more records than they came to send.
+    std::set<std::string> partly_fed = {};
 };
 
 /// The state of a record at the end of the run, for a reader with read_committed.
@@ -79,7 +81,7 @@ public:
     }
     /// Returns the group of a delivery; else the real groups with offsets in its input topic.
     std::vector<std::uint32_t> groups_of(const Delivery& delivery) const;
-    /// Returns true if the last offset of each of these groups is behind the input.
+    /// Returns true if the last offset of each of these groups is past the input.
     bool is_committed(const Item& input, const std::vector<std::uint32_t>& groups) const;
 
     /// Return the topics of real clients, in the order of their first use.

@@ -208,7 +208,8 @@ sim::Result<ExitCode, ExitCode> ServedSession::report(RunFolder& folder, LiveRun
     }
     if (const auto behind = source_.behind_most(); behind >= sim::Duration::seconds(1)) {
         result.notes.push_back(fmt::format(
-            "the cluster fell {} s behind real time, so its clocks and faults were late",
+            "the cluster fell {} s behind real time, so its faults were late, and clients "
+            "may have timed out",
             behind / sim::Duration::seconds(1)));
     }
     if (session_.file_error()) result.file_errors.push_back(*session_.file_error());

@@ -15,6 +15,7 @@
 #include "scenarios/format/plan_file.h"
 #include "scenarios/run/run.h"
 #include "scenarios/run/run_config.h"
+#include "scenarios/serve/app/app_watch.h"
 #include "scenarios/serve/served_plan.h"
 #include "scenarios/target/world.h"
 #include "scenarios/workloads/workloads.h"
@@ -61,7 +62,7 @@ void RealClients::open(World& world, checkers::RunConfig& setup) {
     }
     sim::Process& process = world.add_external_clients(*this);
     recorder_ = std::make_unique<Recorder>(process.host(), setup, std::move(names), list_);
-    evidence_ = std::make_unique<AppEvidence>(world.plan().app, setup, process);
+    evidence_ = std::make_unique<AppEvidence>(world.plan(), setup, process);
     recorder_->on_batch(std::bind_front(&AppEvidence::on_sent, evidence_.get()));
     gateway_ = std::make_unique<Gateway>(world, process, std::move(listeners), *recorder_);
     world.simulation().trace().subscribe(*this);
@@ -122,10 +123,7 @@ void RealClients::obey(const Input& command) {
         if (application_) application_->apply(command);
         if (!application_ || !application_->end()) return;
         if (application_->end()->reason != model::AppEnd::kNoProgress) return;
-        return recorder_->activity().progress().give_up(
-            ends_when_caught_up(world_->plan())
-                ? "the application stopped making progress before it had caught up"
-                : "the application stopped making progress, and did not exit");
+        return recorder_->activity().progress().give_up(lack_of_app(*this));
     }
     if (command.kind == Input::Kind::kReport) {
         if (!command.frame.empty()) recorder_->activity().progress().on_progress(command.at);

@@ -96,7 +96,7 @@ class Activity(ServeTest):
         server.stop()
         self.assertRegex(assize("log", server.run).stdout, "message fault ended: .*EndTxn")
 
-    def test_a_commit_behind_records_that_were_not_fetched_skips_them_but_a_late_begin_not(self):
+    def test_a_commit_past_records_that_were_not_fetched_skips_them_but_a_late_begin_not(self):
         server = self.run_cases("seeks_and_commits begins_late", "--strict")
         clients = server.stop(1)["clients"]
         self.assertEqual([(each["kind"], each["group"], each["records"])

@@ -68,6 +68,7 @@ class Application(ServeTest):
     def test_a_copy_does_not_get_the_response_at_which_it_crashes(self):
         self.assertEqual(self.notes(fault('crash = "app"', 'response = "Produce", nth = 2'),
                                     "write(); write()"), [["start", "0", "start", "2", "3"]])
+        self.assertIn("the client ended or gave up", json.dumps(self.verdict))
 
     def test_after_takes_the_first_message_after_another_request(self):
         program = ("from own_client import request\nwrite(); write()\n"
@@ -142,6 +143,16 @@ class Application(ServeTest):
         self.assertEqual(property_of(server.verdict(1), "app.progress")["status"], "violated")
         self.assertIn("has made no progress", server.said)
         self.assertIn("still ran 5s after SIGTERM, and was killed", server.said)
+
+    def test_an_application_that_does_not_read_is_told_which_input_it_lacks(self):
+        promise = '[[app.delivery]]\nfrom = "orders"\ngroup = "g"\nguarantee = "exactly-once"\n'
+        scenario, program = FEED + '[app]\ntimeout = "5s"\n', "write(); signal.pause()"
+        servers = [(self.start(scenario + promise, program), "never fetched orders-0"),
+                   (self.start(scenario, program), "never fetched from a topic of the producers")]
+        for server, lack in servers:
+            verdict = server.verdict(1)
+            self.assertIn(lack, property_of(verdict, "app.progress")["summary"])
+            self.assert_replays(server, verdict)
 
     def test_a_command_that_cannot_start_ends_at_once_or_never_connects_is_named(self):
         path = self.scenario('[app]\ntimeout = "1s"')

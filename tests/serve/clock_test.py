@@ -34,7 +34,7 @@ class Clock(ServeTest):
             while (ahead := seconds_ahead(client)) < -1.5:
                 time.sleep(0.1)
             self.assertLess(ahead, 0.05)
-        self.assertRegex(str(server.stop()), r"the cluster fell \d+ s behind real time")
+        self.assertRegex(str(server.stop()), r"the cluster fell \d+ s behind real time.*timed out")
 
     def test_the_clock_is_not_ahead_with_an_application(self):
         server = self.serve(self.scenario("[app]"), "--set", APPEND_TIME, "--", "sleep", 1000)

@@ -12,6 +12,8 @@ from serving import DEBIAN_PYTHON, PROGRAMS, ServeTest, assize, property_of
 
 INVOICES = '[[topic]]\nname = "invoices"\n'
 TWO_ORDERS = ["send orders 1 a", "send orders 2 b"]
+FEED = '[[producer]]\ntopic = "orders"\nkey = "{n}"\nevery = "1ms"\nrecords = 2\n'
+BOTH_INVOICES = ["send invoices 0 a", "send invoices 1 b"]
 
 
 def pipeline(orders: str, invoices: str) -> str:
@@ -65,6 +67,33 @@ class Delivery(ServeTest):
         self.assertRegex(property_of(verdict, "app.at-most-once")["summary"],
                          r'^record "(\\xff\\x1b){3}\.\.\.#\w{16}" at orders-0@2 is in invoices 3 ')
         self.assertIn("aborted", (self.folder / "latest/timeline.txt").read_text())
+
+    def test_an_exit_before_the_end_of_the_feed_leaves_each_guarantee_undecided(self):
+        steps = "consume 2", *BOTH_INVOICES
+        self.judge(FEED + pipeline("key", "key"), 0, *steps)
+        for guarantee, more in (("exactly-once", FEED + 'starts = "30m"\n'),
+                                ("at-most-once", '[[producer]]\ntopic = "orders"\nevery = "1s"\n'
+                                                 'starts = "30m"\n')):
+            self.judge(FEED + more + pipeline("key", "key").replace("exactly-once", guarantee), 2,
+                       *steps)
+            self.assertIn("the application ended after 2 of the feed's records", self.words)
+
+    def test_without_a_group_a_missing_output_is_awaited_for_the_whole_timeout(self):
+        tables = FEED + pipeline("key", "key").replace("exactly-once", "at-least-once")
+        first = "fetch 2", BOTH_INVOICES[0], BOTH_INVOICES[0]
+        self.judge(tables, 0, *first, "sleep 8", BOTH_INVOICES[1])
+        self.assertIn("although the first send had succeeded", self.words)
+        self.judge(tables.replace("[app]", '[app]\ntimeout = "5s"'), 1, *first, "sleep 1000")
+        self.assertIn("LOST 1 of 2", self.words)
+        self.assertIn("Assize stopped the idle application: raise app.timeout", self.words)
+
+    def test_an_output_of_an_aborted_input_breaks_at_most_once(self):
+        verdict = self.judge(pipeline("key", "key"), 1, "send orders 0 a", "abort orders 1",
+                             *BOTH_INVOICES)
+        self.assertEqual(status_of(verdict, "app.at-least-once", "app.at-most-once"),
+                         ["held", "violated"])
+        self.assertIn("1 of 2 records of orders were aborted, and reached invoices", self.words)
+        self.assertIn("set isolation.level=read_committed", self.words)
 
     def test_processed_lines_need_no_scenario(self):
         self.judge("", 1, *TWO_ORDERS, "consume 2", "report processed billing orders 0 1|")

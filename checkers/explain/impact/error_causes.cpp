@@ -64,6 +64,11 @@ bool exceeds_buffer(const ErrorCase& one) {
            std::atoll(bytes.c_str()) < producer->max_request_size;
 }
 
+bool is_of_real_producer(const ErrorCase& one) {
+    const ProducerSetup* producer = one.setup.producer(one.error.client);
+    return producer && producer->is_real;
+}
+
 bool is_for_compacted_topic(const ErrorCase& one) {
     const TopicSetup* topic = one.setup.topic(one.error.topic);
     return topic && topic->compacts;
@@ -113,6 +118,15 @@ constexpr auto kErrorTable = std::to_array<ErrorRow>({
      "INVALID_RECORD INVALID_REQUIRED_ACKS INVALID_TOPIC_EXCEPTION UNSUPPORTED_VERSION "
      "UNSUPPORTED_FOR_MESSAGE_FORMAT",
      ErrorRow::kRefusal, ""},
+    // Requests do not show the settings of a real producer.
+    {"send", "NOT_ENOUGH_REPLICAS NOT_ENOUGH_REPLICAS_AFTER_APPEND", ErrorRow::kFault,
+     "fewer replicas were in sync than {topic min.insync.replicas}, and the client ended or gave "
+     "up",
+     is_of_real_producer},
+    {"send",
+     "NOT_LEADER_OR_FOLLOWER LEADER_NOT_AVAILABLE NETWORK_EXCEPTION KAFKA_STORAGE_ERROR "
+     "CORRUPT_MESSAGE REQUEST_TIMED_OUT",
+     ErrorRow::kFault, "the client ended or gave up before a retry succeeded", is_of_real_producer},
     {"send", "NOT_ENOUGH_REPLICAS NOT_ENOUGH_REPLICAS_AFTER_APPEND", ErrorRow::kFault,
      "fewer replicas were in sync than {topic min.insync.replicas}, and {producer retries} allowed "
      "no further attempt"},

@@ -118,7 +118,7 @@ private:
              .of = exposure_of(verdict_, Property::kAtLeastOnce, "for_consumers"),
              .what = "records that consumers had to read",
              .property = explained_by({Property::kNoSkip, Property::kAtLeastOnce}),
-             .sentence = "consumers went on behind them"});
+             .sentence = "consumers went on past them"});
         add({.impact = Impact::kSkipped,
              .records = exposure_of(verdict_, Property::kAtLeastOnce, "expired_for_consumers"),
              .of = run_impact_.acknowledged,

@@ -156,12 +156,12 @@ std::string skip_in_words(const Incident& incident, const Words& words) {
                                words.records);
         case CauseKind::kTornTransaction:
             return fmt::format(
-                "{} was torn: the offset behind {} is committed, and its result "
+                "{} was torn: the offset past {} is committed, and its result "
                 "is not",
                 words.transaction, words.records);
         case CauseKind::kResultAborted:
             return fmt::format(
-                "{} with the result of {} was aborted, and the offset behind it "
+                "{} with the result of {} was aborted, and the offset past it "
                 "was committed all the same",
                 words.transaction, words.records);
         case CauseKind::kResultLost:
@@ -189,15 +189,14 @@ std::vector<WitnessStep> witness_of(const Incident& incident) {
     add(incident.processed, repeated ? "the first time" : "delivered");
     if (const ledger::CommitRequest* request = incident.request) {
         const bool is_passed = request->offset > incident.first;
-        add(request->began,
-            is_passed ? "a commit behind the record" : "a commit before the record");
+        add(request->began, is_passed ? "a commit past the record" : "a commit before the record");
         add(request->ended, request->ok()        ? "in force from here on"
                             : request->refused() ? "refused"
                                                  : "no answer in time");
     }
     if (incident.written) add(incident.written->removed, "the committed offset is gone");
     if (incident.one) add(incident.one->over, role_of_end(incident.kind));
-    if (incident.other) add(incident.began, repeated ? "begins before it" : "begins behind it");
+    if (incident.other) add(incident.began, repeated ? "begins before it" : "begins past it");
     add(incident.again, repeated ? "again" : "a later record");
     keep_few(steps);
     return steps;

@@ -9,6 +9,7 @@
 #include "checkers/app/app_verdict.h"
 #include "model/metadata/topic_name.h"
 #include "model/wire/record_reader.h"
+#include "scenarios/plan/send_stream.h"
 #include "scenarios/serve/app/record_identity.h"
 #include "sim/simulation.h"
 
@@ -50,11 +51,33 @@ model::wire::Record owned_record(const model::wire::RecordView& view) {
     return record;
 }
 
+std::string target_of(const DeliveryPlan& delivery) {
+    return delivery.to ? *delivery.to : *delivery.group + " " + *delivery.from;
+}
+
+/// Adds the topics for which a producer had more records than it has begun to send.
+void add_partly_fed(const ProducerPlan& producer, const checkers::ledger::Sends& sends,
+                    std::set<std::string>& topics) {
+    using checkers::ledger::kNoNumber;
+    SendStream rest(producer);
+    if (const std::uint32_t number = sends.find_producer(producer.name); number != kNoNumber) {
+        for (const checkers::ledger::Send& send : sends.of(number)) {
+            if (send.repeats == kNoNumber && rest.peek()) rest.pop();
+        }
+    }
+    for (; rest.peek(); rest.pop()) {
+        topics.insert(rest.peek()->topic);
+        if (producer.rule) break;  // It has one topic, and can be long.
+    }
+}
+
 }  // namespace
 
-AppEvidence::AppEvidence(const std::optional<AppPlan>& plan, const checkers::RunConfig& setup,
-                         sim::Process& process)
-    : plan_(plan), process_(process), history_(process.simulation().trace()) {
+AppEvidence::AppEvidence(const Plan& plan, const checkers::RunConfig& setup, sim::Process& process)
+    : plan_(plan.app),
+      feed_(plan.producers),
+      process_(process),
+      history_(process.simulation().trace()) {
     for (const auto& each : setup.producers) simulated_producers_.insert(each.name);
     for (const auto& each : setup.consumers) {
         setup_.simulated_consumers.insert(each.name);
@@ -62,10 +85,11 @@ AppEvidence::AppEvidence(const std::optional<AppPlan>& plan, const checkers::Run
     }
     router_.add(history_);
     process.simulation().trace().subscribe(*this);
-    if (!plan) return;
-    for (const auto& [topic, part] : plan->identity)
+    if (!plan_) return;
+    for (const auto& [topic, part] : plan_->identity)
         setup_.identities[topic] = identity_in_words(part);
-    for (const DeliveryPlan& each : plan->deliveries) {
+    for (const DeliveryPlan& each : plan_->deliveries) {
+        results_.try_emplace(target_of(each));
         setup_.deliveries.push_back(
             {.from = each.from.value_or(""),
              .to = each.to.value_or(""),
@@ -76,7 +100,19 @@ AppEvidence::AppEvidence(const std::optional<AppPlan>& plan, const checkers::Run
 }
 
 void AppEvidence::judge(const checkers::RunState& run, checkers::Verdict& verdict) const {
-    checkers::app::add_app_verdict(setup_, history_, run, verdict);
+    checkers::app::AppSetup setup = setup_;
+    for (const ProducerPlan& each : feed_) {
+        if (plan_) add_partly_fed(each, run.ledger().sends(), setup.partly_fed);
+    }
+    checkers::app::add_app_verdict(setup, history_, run, verdict);
+}
+
+std::int64_t AppEvidence::results_of(const DeliveryPlan& delivery) const {
+    return results_.at(target_of(delivery)).size();
+}
+
+void AppEvidence::note_result(const std::string& target, std::string_view result) {
+    if (const auto found = results_.find(target); found != results_.end()) found->second.of(result);
 }
 
 // --- Identities.
@@ -86,8 +122,9 @@ void AppEvidence::on_sent(const ObservedBatch& batch, const model::wire::RecordB
     if (!plan || batch.attempts > 1) return;
     auto reader = model::wire::RecordReader::open(view);
     for (std::size_t i = 0; const auto record = reader->next(); ++i) {
-        identify(fmt::format("{}/{}", batch.producer, batch.sends[i]),
-                 identity_in(owned_record(*record), *plan));
+        auto identity = identity_in(owned_record(*record), *plan);
+        if (identity) note_result(batch.partition.topic, *identity);
+        identify(fmt::format("{}/{}", batch.producer, batch.sends[i]), std::move(identity));
     }
 }
 
@@ -155,11 +192,12 @@ std::optional<std::string_view> AppEvidence::on_line(std::string_view line) {
     const auto index = number_in_report<std::int32_t>(take_last_word(rest));
     const std::string_view topic = take_last_word(rest);
     const auto is_control = [](unsigned char each) { return each < ' ' || each == 0x7f; };
-    // The last test finds a line that a crash has cut, with the next one behind it.
+    // The last test finds a line that a crash has cut, with the next one after it.
     if (offset < 0 || index < 0 || !model::metadata::is_valid_topic_name(topic) || rest.empty() ||
         std::ranges::any_of(rest, is_control) || rest.find("processed ") != rest.npos)
         return "`processed GROUP TOPIC PARTITION OFFSET`";
     const std::string partition = fmt::format("{}-{}", topic, index);
+    note_result(fmt::format("{} {}", rest, topic), line);
     const sim::NameId name = process_.simulation().trace().intern(partition);
     process_.incarnation().emit(
         model::AppProcessed{rest, partition, offset},

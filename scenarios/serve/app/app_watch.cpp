@@ -1,8 +1,13 @@
 #include "scenarios/serve/app/app_watch.h"
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
 #include <algorithm>
+#include <map>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "scenarios/monitor/cluster_status.h"
 #include "scenarios/target/recovery_check.h"
@@ -21,7 +26,10 @@ struct AppPosition {
     bool has_input = false;
     bool has_fetched = true;    // All records.
     bool has_committed = true;  // All that its groups read.
-    bool has_group = true;      // For each input.
+    /// Partitions, by the work that is missing there.
+    std::map<std::string_view, std::vector<std::string>> lacks;
+    /// The offsets in each input without a group, which are at least as many as its records.
+    std::map<std::string, std::int64_t> ungrouped;
 };
 
 bool is_read_by(const monitor::GroupStatus& group, const std::string& topic) {
@@ -54,18 +62,27 @@ void add_partition(AppPosition& position, const RealClients& clients,
     // Markers and aborted records can follow the last record, and no client commits these.
     model::Offset enough = end;
     bool is_fetched = false;
+    bool has_begun = false;
     for (const ObservedConsumer& consumer : clients.recorder().consumers()) {
         const auto read = consumer.read_up_to(name, end);
         if (read) enough = is_fetched ? std::max(enough, *read) : *read;
         is_fetched = is_fetched || read;
+        has_begun = has_begun || consumer.read_up_to(name, model::Offset(0));
     }
     bool is_committed = true;
     for (const monitor::GroupStatus* group : groups) {
         const auto own = std::ranges::find(group->offsets, name, &monitor::GroupOffset::partition);
         if (own == group->offsets.end() || own->committed < enough) is_committed = false;
     }
+    if (groups.empty() && partition.high_watermark) position.ungrouped[name.topic] += end.value();
     if (!is_committed) position.has_committed = false;
-    if (!is_fetched && (groups.empty() || !is_committed)) position.has_fetched = false;
+    if (!is_fetched && (groups.empty() || !is_committed)) {
+        position.has_fetched = false;
+        position.lacks[has_begun ? "did not fetch all of" : "never fetched"].push_back(
+            to_string(name));
+    } else if (!is_committed) {
+        position.lacks["did not commit all of"].push_back(to_string(name));
+    }
 }
 
 /// The inputs are the topics of its groups, and those of the scenario's producers that it reads.
@@ -81,7 +98,7 @@ AppPosition position_of_app(const RealClients& clients, const monitor::ClusterSt
         if (groups.empty() && !(is_wanted(clients, topic.name) && is_fed(plan, topic.name)))
             continue;
         position.has_input = true;
-        if (groups.empty()) position.has_group = false;
+        if (groups.empty()) position.ungrouped.try_emplace(topic.name);
         for (const monitor::PartitionStatus& partition : topic.partitions) {
             add_partition(position, clients, groups, {topic.name, partition.index}, partition);
         }
@@ -90,7 +107,44 @@ AppPosition position_of_app(const RealClients& clients, const monitor::ClusterSt
     return position;
 }
 
+/// Returns true if a delivery that allows no loss has fewer results than inputs, and no commit of
+/// a group says that the application is done with these.
+bool owes_results(const RealClients& clients, const AppPosition& position) {
+    const auto inputs_of = [&](const DeliveryPlan& each) -> std::int64_t {
+        if (each.guarantee == DeliveryGuarantee::kAtMostOnce) return 0;
+        if (!each.from) return clients.evidence().accepted();
+        return position.ungrouped.contains(*each.from) ? position.ungrouped.at(*each.from) : 0;
+    };
+    const std::vector<DeliveryPlan>& all = clients.world().plan().app->deliveries;
+    return std::ranges::any_of(all, [&](const DeliveryPlan& one) {
+        std::int64_t inputs = inputs_of(one);
+        for (const DeliveryPlan& other : all) {
+            if (one.to && other.to == one.to && one.from && other.from && other.from != one.from)
+                inputs += inputs_of(other);
+        }
+        return clients.evidence().results_of(one) < inputs;
+    });
+}
+
 }  // namespace
+
+std::string lack_of_app(const RealClients& clients) {
+    constexpr std::size_t kNamedMost = 3;
+    const Plan& plan = clients.world().plan();
+    AppPosition position = position_of_app(clients, monitor::read_status(clients.world()));
+    std::vector<std::string> parts;
+    for (auto& [what, partitions] : position.lacks) {
+        const std::size_t more = partitions.size() - std::min(partitions.size(), kNamedMost);
+        partitions.resize(partitions.size() - more);
+        parts.push_back(fmt::format("{} {}{}", what, fmt::join(partitions, ", "),
+                                    more > 0 ? fmt::format(" and {} more", more) : ""));
+    }
+    if (!plan.producers.empty() && !position.has_input)
+        parts.emplace_back("never fetched from a topic of the producers");
+    if (!ends_when_caught_up(plan)) parts.emplace_back("did not exit");
+    if (parts.empty()) parts.emplace_back("did not catch up");
+    return fmt::format("the application stopped making progress: it {}", fmt::join(parts, "; it "));
+}
 
 std::optional<Input> AppWatch::look() {
     using enum model::AppEnd;
@@ -133,7 +187,8 @@ std::optional<Input> AppWatch::look() {
     const bool has_more = !has_all_input || faults.has_timed_step();
     if (until_caught_up && is_done && !has_more) {
         if (faults.has_active_fault()) return Input{Input::Kind::kHeal};
-        if (is_quiet_for(position.has_group ? kQuietAfterCommits : kQuietWithoutCommits))
+        const auto least = position.ungrouped.empty() ? kQuietAfterCommits : kQuietWithoutCommits;
+        if (is_quiet_for(least) && !owes_results(clients_, position))
             return Application::input_of({kCaughtUp, true});
     }
     const sim::Duration stalled =

@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <string>
 
 #include "scenarios/serve/live/live_source.h"
 #include "scenarios/serve/real_clients.h"
@@ -35,5 +36,8 @@ private:
     std::optional<sim::Instant> output_at_;                // None after a disturbance.
     sim::Duration longest_pause_ = sim::Duration::zero();  // Between two outputs.
 };
+
+/// Returns a sentence with the work that an application without progress has not done.
+std::string lack_of_app(const RealClients& clients);
 
 }  // namespace assize::scenarios::serve

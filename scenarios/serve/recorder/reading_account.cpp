@@ -276,7 +276,7 @@ std::vector<checkers::ClientWarning> ReadingAccount::warnings() const {
         }
         if (records > 0) {
             all.push_back({"commit_unfetched", name, records,
-                           fmt::format("group {} committed offsets behind {} record{} that it "
+                           fmt::format("group {} committed offsets past {} record{} that it "
                                        "never fetched, from {} on",
                                        name, records, records == 1 ? "" : "s", first)});
         }

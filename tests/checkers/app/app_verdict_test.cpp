@@ -278,15 +278,47 @@ TEST(AppVerdict, a_repetition_breaks_only_a_guarantee_that_was_asked_for) {
     }
 }
 
-TEST(AppVerdict, accepted_ids_are_lost_at_the_end_or_when_later_ones_have_long_arrived) {
-    for (const int seconds : {1, 60}) {
+TEST(AppVerdict, accepted_ids_are_lost_only_if_the_application_has_done_all_its_work) {
+    for (const bool is_complete : {false, true}) {
         AppScript script({kOfAccepted});
         for (const char* id : {"a", "a", "b", "c", "d"}) script.accept(id);
         script.add("invoices", {"a", "c"});
-        script.wait(sim::Duration::seconds(seconds));
-        EXPECT_EQ(script.judge(), seconds == 1 ? "undecided held, 2 once, 2 behind"
-                                               : "violated held, 2 once, 1 lost, 1 behind");
+        script.wait(sim::Duration::seconds(60));
+        if (is_complete) script.complete();
+        EXPECT_EQ(script.judge(), is_complete ? "violated held, 2 once, 2 lost"
+                                              : "undecided held, 2 once, 2 behind");
     }
+}
+
+TEST(AppVerdict, an_output_of_an_input_that_was_only_aborted_is_one_too_many) {
+    for (const bool is_sent_again : {false, true}) {
+        AppScript script({kPipeline});
+        script.add("orders", {"a"});
+        script.producer("producer-1").begin(1);
+        script.add("orders", {"b"});
+        script.marker(script.next_offset("orders", std::nullopt), false);
+        if (is_sent_again) {
+            script.producer("producer-1").begin(2);
+            script.add("orders", {"b"});
+            script.marker(script.next_offset("orders", std::nullopt), true);
+        }
+        script.add("invoices", {"a", "b"});
+        script.complete();
+        EXPECT_EQ(script.judge(),
+                  is_sent_again ? "held held, 2 once" : "held violated, 1 once, 1 strangers");
+    }
+}
+
+TEST(AppVerdict, a_shutdown_after_the_fetch_is_a_cause_even_if_more_commits_came_between) {
+    AppScript script({kOfGroup});
+    script.add("orders", {"a", "b", "c"});
+    script.fetch(0, 3);
+    script.process({0});
+    script.commit(2);
+    script.commit(3);
+    script.tell("app-1", model::AppSignalled{}, {});
+    EXPECT_EQ(script.judge(), "violated held, 1 once, 2 lost");
+    EXPECT_THAT(script.cause(), HasSubstr("app-1 was shut down after the fetch"));
 }
 
 TEST(AppVerdict, without_a_report_only_repetitions_are_decided) {

@@ -192,7 +192,7 @@ TEST(SplitBatches, HaveARowBesideTheBatchThatIsSentAtOnce) {
                         {sends});
         },
         {.subjects = {{"send", "producer-1", 0, 1}}});
-    EXPECT_EQ(rows, (Rows{"splits batch 1; too large: 9 records", "will retry; TIMEOUT"}));
+    EXPECT_EQ(rows, (Rows{"splits batch 1; too large: 9 records", "try failed; TIMEOUT"}));
 }
 
 }  // namespace

@@ -4,6 +4,8 @@
     report TEXT                     appends it to ASSIZE_REPORT; "|" ends a line
     truncate                        waits until Assize has read the report, and empties it
     consume COUNT                   fetches so many records of "orders" in group billing, commits
+    fetch COUNT                     the same without a commit
+    sleep SECONDS
     abort TOPIC KEY                 writes a record in a transaction, and aborts it
 """
 
@@ -36,12 +38,21 @@ def truncate():
     REPORT.write_text("")
 
 
-def consume(count):
+def consume(count, commits=True):
     consumer = Consumer({**COMMON, "group.id": "billing", "enable.auto.commit": False})
     consumer.assign([TopicPartition("orders", 0, 0)])
     consumer.consume(int(count))
-    consumer.commit(asynchronous=False)
+    if commits:
+        consumer.commit(asynchronous=False)
     consumer.close()
+
+
+def fetch(count):
+    consume(count, commits=False)
+
+
+def sleep(seconds):
+    time.sleep(float(seconds))
 
 
 def abort(topic, key):

@@ -37,7 +37,8 @@ class Clock(ServeTest):
         self.assertRegex(str(server.stop()), r"the cluster fell \d+ s behind real time.*timed out")
 
     def test_the_clock_is_not_ahead_with_an_application(self):
-        server = self.serve(self.scenario("[app]"), "--set", APPEND_TIME, "--", "sleep", 1000)
+        server = self.serve(self.scenario("[app]"), "--set", APPEND_TIME,
+                            "--set", "cluster.controllers=3", "--", "sleep", 1000)  # A long start.
         write_to_leader(server.ports, batch(b"first"))
         with Client(server.ports[0]) as client:
             self.assertLess(seconds_ahead(client), 0.05)

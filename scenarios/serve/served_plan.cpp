@@ -84,17 +84,19 @@ std::optional<model::broker::BrokerListener> external_listener(
 sim::Duration boot_time_of(Plan plan) {
     plan.app.reset();  // Otherwise run() refuses it without real clients.
     struct FirstPhase final : sim::TraceSubscriber {
-        explicit FirstPhase(std::optional<sim::Duration>& found) : began(found) {}
+        FirstPhase(sim::Trace& of, std::optional<sim::Duration>& found) : trace(of), began(found) {
+            trace.subscribe(*this);
+        }
+        ~FirstPhase() override { trace.unsubscribe(*this); }
         void on_event(const sim::Event& event) override {
             if (!began && event.as<model::PhaseBegan>()) began = event.at.since_origin();
         }
+        sim::Trace& trace;
         std::optional<sim::Duration>& began;
     };
     std::optional<sim::Duration> began;
     const auto observe = [&](sim::Trace& trace) {
-        auto observer = std::make_unique<FirstPhase>(began);
-        trace.subscribe(*observer);
-        return observer;
+        return std::make_unique<FirstPhase>(trace, began);
     };
     run(plan, {.observers = {observe}, .interrupted = [&] { return began.has_value(); }});
     return began.value_or(sim::Duration::zero());

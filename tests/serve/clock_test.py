@@ -36,6 +36,10 @@ class Clock(ServeTest):
             self.assertLess(ahead, 0.05)
         self.assertRegex(str(server.stop()), r"the cluster fell \d+ s behind real time.*timed out")
 
+    def test_the_run_that_measures_the_start_ends_cleanly_with_a_fault_of_responses(self):
+        fault = 'message = { api = "Produce", side = "response", fate = "drop" }'
+        self.serve(self.scenario(f'[[fault]]\nat = "1s"\n{fault}')).stop()
+
     def test_the_clock_is_not_ahead_with_an_application(self):
         server = self.serve(self.scenario("[app]"), "--set", APPEND_TIME,
                             "--set", "cluster.controllers=3", "--", "sleep", 1000)  # A long start.

@@ -294,6 +294,7 @@ TEST(AppVerdict, an_output_of_an_input_that_was_only_aborted_is_one_too_many) {
     for (const bool is_sent_again : {false, true}) {
         AppScript script({kPipeline});
         script.add("orders", {"a"});
+        script.add("invoices", {"a", "b"});
         script.producer("producer-1").begin(1);
         script.add("orders", {"b"});
         script.marker(script.next_offset("orders", std::nullopt), false);
@@ -302,7 +303,6 @@ TEST(AppVerdict, an_output_of_an_input_that_was_only_aborted_is_one_too_many) {
             script.add("orders", {"b"});
             script.marker(script.next_offset("orders", std::nullopt), true);
         }
-        script.add("invoices", {"a", "b"});
         script.complete();
         EXPECT_EQ(script.judge(),
                   is_sent_again ? "held held, 2 once" : "held violated, 1 once, 1 strangers");

@@ -123,7 +123,8 @@ int run_command_line(int argc, const char* const* argv, const std::vector<AddCom
     try {
         code = parse_and_run(argc, argv, table);
     } catch (const std::exception& error) {
-        code = print_error(ExitCode::kInternal, error.what());
+        // fmt throws at an error of the stream, which is told below.
+        if (std::ferror(stdout) == 0) code = print_error(ExitCode::kInternal, error.what());
     }
     if (!standard_output_arrived()) {
         code = print_error(ExitCode::kCannotWrite, "standard output could not be written");

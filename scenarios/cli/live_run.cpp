@@ -186,6 +186,7 @@ LiveRun run_live(const Plan& plan, const LiveOptions& options, const CommonOptio
     const auto limit = live_run.result.livelock ? live_run.result.livelock : limit_guard.reached();
     if (limit && (live_run.result.stopped_early || options.ends_itself)) {
         note_limit(live_run.result, *limit);
+        live_run.is_at_limit = true;
     }
     outline->events = live_run.result.stats.events;  // The file ends before the teardown.
     if (is_long(*outline, options.limits)) origin->outline = outline;

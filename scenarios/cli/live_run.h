@@ -18,8 +18,9 @@ namespace assize::scenarios {
 /// A run with all data for its reports.
 struct LiveRun {
     RunResult result;
-    reports::EventLog log;  // Read from the trace file; of a long run only an excerpt.
-    bool is_brief = false;  // The log was not read, so the run gets no pictures and no page.
+    reports::EventLog log;     // Read from the trace file; of a long run only an excerpt.
+    bool is_brief = false;     // The log was not read, so the run gets no pictures and no page.
+    bool is_at_limit = false;  // The first note of the result names it.
 };
 
 struct LiveOptions {

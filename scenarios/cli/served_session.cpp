@@ -213,9 +213,9 @@ sim::Result<ExitCode, ExitCode> ServedSession::report(RunFolder& folder, LiveRun
             behind / sim::Duration::seconds(1)));
     }
     if (session_.file_error()) result.file_errors.push_back(*session_.file_error());
-    // The page has room only for the first notes.
+    // The page has room only for the first notes. That of a limit stays in front.
     if (const auto& failure = session_.command_failure()) {
-        result.notes.insert(result.notes.begin(), failure->what);
+        result.notes.insert(result.notes.begin() + (live_run.is_at_limit ? 1 : 0), failure->what);
     }
     auto written = folder.become_latest();
     if (!written) result.file_errors.push_back(written.error());

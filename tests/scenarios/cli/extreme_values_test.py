@@ -150,14 +150,19 @@ def run(program, scenario):
         file = Path(folder) / "tiny.toml"
         file.write_text("".join(f"{key} = {toml(each)}\n" for key, each in scenario.items()),
                         encoding="utf-8")
+        words = [program, "run", file, "--json", "--out", folder, *LIMITS]
+        if "app" in scenario:
+            words = [program, "serve", *words[2:], "--port", "0", "--", "true"]
         try:
-            answer = subprocess.run([program, "run", file, "--json", "--out", folder, *LIMITS],
-                                    capture_output=True, text=True, timeout=PATIENCE, check=False)
+            answer = subprocess.run(words, capture_output=True, text=True, timeout=PATIENCE,
+                                    check=False)
         except subprocess.TimeoutExpired:
             return "it hangs", ""
     if answer.returncode in (BAD_INPUT, NOTHING_RAN) and re.search(REFUSAL, answer.stderr):
         return "refused", answer.stderr
-    if answer.returncode in (0, 1, 2) and '"result"' in answer.stdout:
+    # The application `true` sends no request.
+    codes = (2, NOTHING_RAN) if "app" in scenario else (0, 1, 2)
+    if answer.returncode in codes and '"result"' in answer.stdout:
         return "verdict", answer.stderr
     return f"exit code {answer.returncode}", answer.stderr
 

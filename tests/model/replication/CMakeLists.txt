@@ -21,3 +21,4 @@ assize_test(
   planted_bugs_test.cpp
   DEPENDS
   assize::model)
+assize_script_test(new_leader SCRIPT new_leader_test.py LABEL model ARGUMENTS $<TARGET_FILE:assize>)

@@ -1,18 +1,14 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A program of Kafka Streams is judged by the identity of its records alone.
 
     streams_test.py PROGRAM
 """
 
 import subprocess
-import sys
 import unittest
 
 from kafka_jars import HERE, jars, java, need
-from serving import ROOT, ServeTest, property_of
-
-sys.path.append(str(ROOT / "docs/examples/applications"))
-from count import count
+from serving import ServeTest, own_count, property_of
 
 
 class Streams(ServeTest):
@@ -33,7 +29,7 @@ class Streams(ServeTest):
         server = self.session("exactly_once_v2", 'request = "EndTxn"',
                               'response = "EndTxn", nth = 2')
         verdict = server.verdict()
-        self.assertEqual(count(server.run), {"orders": 600, "missing": 0, "repeated": 0})
+        self.assertEqual(own_count(server.run), {"orders": 600, "missing": 0, "repeated": 0})
         self.assertEqual((verdict["stats"]["faults"], verdict["deliveries"][0]["once"]), (4, 600))
         for name in "app.at-least-once", "app.at-most-once":
             self.assertEqual(property_of(verdict, name)["status"], "held")
@@ -42,7 +38,7 @@ class Streams(ServeTest):
     def test_at_least_once_is_reported_as_duplicating(self):
         server = self.session("at_least_once", 'request = "OffsetCommit"')
         verdict = server.verdict(exit_code=1)
-        own = count(server.run)
+        own = own_count(server.run)
         self.assertGreater(own["repeated"], 0)
         self.assertEqual(property_of(verdict, "app.at-most-once")["cases"], own["repeated"])
         self.assertEqual(own["missing"], 0)

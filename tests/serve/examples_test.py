@@ -1,17 +1,12 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """One fault shows the bug of each program in docs/examples/applications, and spares its twin.
 
     examples_test.py PROGRAM
 """
 
-import sys
 import unittest
 
-from serving import DEBIAN_PYTHON, ROOT, ServeTest, property_of
-
-EXAMPLES = ROOT / "docs/examples/applications"
-sys.path.append(str(EXAMPLES))
-from count import count
+from serving import DEBIAN_PYTHON, EXAMPLES, ServeTest, own_count, property_of
 
 CRASH = 'crash = "app"\nfor = "200ms"\n'
 # The broker never sees these requests, and the client waits for its timeouts.
@@ -40,7 +35,7 @@ class Examples(ServeTest):
         self.assertEqual(property_of(verdict, broken)["status"], "held")
 
     def assert_same_count(self, server, verdict: dict) -> dict:
-        own, delivery = count(server.run), verdict["deliveries"][0]
+        own, delivery = own_count(server.run), verdict["deliveries"][0]
         self.assertEqual(verdict["stats"]["faults"], 1)
         self.assertEqual(own, {"orders": delivery["records"], "missing": delivery["lost"],
                                "repeated": delivery["repeated"]})

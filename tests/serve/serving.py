@@ -15,6 +15,7 @@ PROGRAM = Path(sys.argv.pop(1)).resolve()
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parents[1]
 PROGRAMS = HERE / "programs"
+EXAMPLES = ROOT / "docs/examples/applications"
 DEBIAN_PYTHON = "/usr/bin/python3"  # Only this Python has Debian's packages.
 # Go with Debian's packages. The tests share a cache beside Assize.
 DEBIAN_GO = {"PATH": os.defpath, "GO111MODULE": "off", "GOPATH": "/usr/share/gocode",
@@ -49,6 +50,12 @@ def go_program(source: Path, folder: Path) -> Path:
     """Builds a program with Debian's packages."""
     subprocess.run(["go", "build", "-o", folder / source.stem, source], env=DEBIAN_GO, check=True)
     return folder / source.stem
+
+
+def own_count(run: Path) -> dict[str, int]:
+    """Returns the numbers that the examples of applications count without the checkers."""
+    said = subprocess.check_output([DEBIAN_PYTHON, "-B", EXAMPLES / "count.py", run], text=True)
+    return dict(zip(("missing", "repeated", "orders"), map(int, re.findall(r"\d+", said))))
 
 
 def violated(verdict: dict) -> set[str]:

@@ -55,10 +55,7 @@ std::string real_group_in_words(const checkers::RealGroup& group) {
     words += group.committed.size() == 1
                  ? fmt::format("committed {}@{}", first.first, first.second)
                  : "committed in " + so_many(std::ssize(group.committed), "partition");
-    words += ", lag " + grouped(group.lag);
-    if (group.before_start == 0) return words;
-    return fmt::format("{}; it never fetched {} from before it began (auto.offset.reset)", words,
-                       so_many(group.before_start, "record"));
+    return words + ", lag " + grouped(group.lag);
 }
 
 }  // namespace

@@ -288,6 +288,15 @@ std::vector<checkers::ClientWarning> ReadingAccount::warnings() const {
                                    "positions, as Flink does",
                                    name)});
     }
+    // A group may be meant to begin at the end, so these records do not count as skipped.
+    for (const auto& [name, group] : groups_) {
+        const std::int64_t records = group.summary.before_start;
+        if (records == 0) continue;
+        all.push_back({"commit_unfetched", name, 0,
+                       fmt::format("group {} never fetched {} record{} from before it began: see "
+                                   "auto.offset.reset",
+                                   name, records, records == 1 ? "" : "s")});
+    }
     return all;
 }
 

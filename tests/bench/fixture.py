@@ -90,14 +90,16 @@ def kafka_start_ms(jars: Path, folder: Path) -> float:
                         folder / f"{node}.properties"], stdout=subprocess.PIPE,
                        stderr=subprocess.STDOUT, text=True, check=True)
     with contextlib.ExitStack() as stack:
+        log = stack.enter_context(open(folder / "kafka.log", "a"))
         began, nodes = time.perf_counter(), []
         for node in NODES:
             nodes.append(stack.enter_context(subprocess.Popen(
-                [*java, "kafka.Kafka", folder / f"{node}.properties"], stdout=sys.stderr)))
+                [*java, "kafka.Kafka", folder / f"{node}.properties"], stdout=log, stderr=log)))
             stack.callback(nodes[-1].kill)
         while not all(map(is_listening, ports[:3])):
             if any(each.poll() is not None for each in nodes) or time.perf_counter() > began + 300:
-                sys.exit(f"the Kafka of {jars} did not start")
+                said = Path(log.name).read_text(errors="replace")[-2000:]
+                sys.exit(f"{said}the Kafka of {jars} did not start")
             time.sleep(0.02)
         return (time.perf_counter() - began) * 1000
 

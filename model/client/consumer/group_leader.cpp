@@ -14,10 +14,10 @@ group::Subscriptions subscriptions_in(const wire::JoinGroupResponse& generation)
     for (const auto& member : generation.members) {
         // A member with invalid metadata gets no partitions.
         const auto message = group::decode_subscription(member.metadata);
-        subscriptions.emplace(
-            member.member_id,
-            group::to_subscription(message.value_or(wire::ConsumerProtocolSubscription()),
-                                   member.group_instance_id, *generation.protocol_name));
+        subscriptions.emplace(member.member_id,
+                              group::to_subscription(
+                                  message.value_or(wire::ConsumerProtocolSubscription()),
+                                  member.group_instance_id, generation.protocol_name.value_or("")));
     }
     return subscriptions;
 }
@@ -52,7 +52,11 @@ GroupLeader::Assignments GroupLeader::assign(sim::Fiber& fiber,
     assigned_ = partition_counts();
     Assignments assignments;
     if (generation.skip_assignment) return assignments;
-    const group::ClientAssignor* assignor = group::find_client_assignor(*generation.protocol_name);
+    const group::ClientAssignor* assignor =
+        group::find_client_assignor(generation.protocol_name.value_or(""));
+    // Only a damaged response names another protocol, and the coordinator will refuse its
+    // SyncGroup.
+    if (!assignor) return assignments;
     group::ClientAssignment assignment = assignor->assign(*assigned_, subscriptions);
     if (bug_ == PlantedBug::kOwnedPartitionsWithoutGeneration) {
         keep_old_claims(assignment, subscriptions);

@@ -54,8 +54,7 @@ GroupLeader::Assignments GroupLeader::assign(sim::Fiber& fiber,
     if (generation.skip_assignment) return assignments;
     const group::ClientAssignor* assignor =
         group::find_client_assignor(generation.protocol_name.value_or(""));
-    // Only a damaged response names another protocol, and the coordinator will refuse its
-    // SyncGroup.
+    // Only a damaged response names another protocol. The coordinator refuses that SyncGroup.
     if (!assignor) return assignments;
     group::ClientAssignment assignment = assignor->assign(*assigned_, subscriptions);
     if (bug_ == PlantedBug::kOwnedPartitionsWithoutGeneration) {

@@ -272,7 +272,7 @@ Plan with_aimed_faults(Plan plan, const FaultAims& aims) {
         if (family == AimedFamily::kBroker && !has_broker_fault) continue;
         const auto choice = choice_for(family, aims, plan.seed);
         if (!choice || left_out == static_cast<std::uint64_t>(family)) continue;
-        // As the target of a process fault, `app` is the copy of the message.
+        // A process fault of `app` hits only the copy of the message.
         Target target(kAppTarget);
         if (family == AimedFamily::kBroker) {
             target = drawn_from(brokers_for(*choice->moment.api, aims.seen), random);

@@ -163,7 +163,7 @@ sim::Result<PlanSource, LoadError> application_source(const HuntChoice& choice) 
         plan.expect.clear();
         plan.expected_caveats.clear();
         if (plan.app) return plan;
-        // As in `assize serve`, the application takes the place of the clients.
+        // The application takes the place of the clients, as in `assize serve`.
         plan.producers.clear();
         plan.consumers.clear();
         plan.pipelines.clear();

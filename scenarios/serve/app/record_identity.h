@@ -14,7 +14,7 @@ namespace assize::scenarios::serve {
 std::string printable_identity(std::string_view bytes);
 
 /// Returns the printable identity of a record; none if it lacks that part, or the part is null.
-/// Of several headers with the name, the last counts. A JSON field is a string, a number or a
+/// The last of several headers with the name counts. A JSON field is a string, a number or a
 /// boolean, and is compared by its text: "41" equals 41, but not 41.0.
 std::optional<std::string> identity_in(const model::wire::Record& record, const IdentityPlan& plan);
 

@@ -64,7 +64,8 @@ LAYERS = {
     "reports": ["trace", "words", "outline", "timeline", "drawing", "terminal", "json", "html",
                 "live"],
     "scenarios": ["os", "plan", "generate", "format", "target", "workloads", "faults", "run",
-                  "hunt", "audit", "sweep", "monitor", "serve", "app_hunt", "testing", "cli"],
+                  "hunt", "audit", "sweep", "monitor", "serve", "app_hunt", "real", "confirm",
+                  "testing", "cli"],
 }
 
 # Exceptions: the rule, the path or folder, and the reason.

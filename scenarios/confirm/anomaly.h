@@ -1,0 +1,44 @@
+#pragma once
+
+#include <compare>
+#include <set>
+#include <string>
+#include <string_view>
+
+#include "checkers/verdict.h"
+#include "sim/result.h"
+
+namespace assize::scenarios::confirm {
+
+/// One way in which a run violates one guarantee.
+struct Symptom {
+    std::string property;  // "delivery.at-most-once"
+    std::string kind;      // As in PropertyVerdict::anomalies: "duplicate-write".
+    checkers::Promise promise;
+    auto operator<=>(const Symptom&) const = default;
+};
+
+/// A finding of a simulated run, as clients can see it.
+struct Anomaly {
+    /// Not empty. Either all are of liveness or none is: a slow machine can cause those, too.
+    std::set<Symptom> symptoms;
+    /// The liveness properties that the run violates, also for other reasons.
+    std::set<std::string> stalled = {};
+};
+
+/// Returns the finding of a run: the violations that `caveat` causes; without one, those of
+/// promises that have no known cause, else those of any promise, else all. `whole` is the ordinary
+/// verdict, and `of_clients` that of the same run without RunOptions::sees_nodes.
+/// Fails: with the reason, if the run has no such violation, or only nodes show it.
+sim::Result<Anomaly, std::string> anomaly_of(const checkers::Verdict& whole,
+                                             const checkers::Verdict& of_clients,
+                                             std::string_view caveat);
+
+/// Returns true if a verdict that was decided without nodes has one of the symptoms. A symptom of
+/// liveness counts only if the run violates no liveness property besides Anomaly::stalled.
+bool shows(const Anomaly& anomaly, const checkers::Verdict& verdict);
+
+/// Returns "duplicate-write (delivery.at-most-once, delivery.exactly-once)".
+std::string to_words(const Anomaly& anomaly);
+
+}  // namespace assize::scenarios::confirm

@@ -1,0 +1,54 @@
+#pragma once
+
+#include <filesystem>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "scenarios/os/subprocess.h"
+#include "sim/result.h"
+
+namespace assize::scenarios::real {
+
+/// The JVM of one node, over all its restarts. No function waits for the JVM. A signal to a JVM
+/// that does not run has no effect. The JVM is killed with this object, and when this process ends
+/// in any way.
+class NodeProcess {
+public:
+    struct Setup {
+        std::vector<std::string> command;
+        std::filesystem::path folder;  // The working directory.
+        std::filesystem::path log;     // Each start appends to it.
+        std::filesystem::path data;    // Made by the first start, and by the first after a wipe.
+        std::filesystem::path blank;   // The content of `data` on a new, formatted disk.
+    };
+    explicit NodeProcess(Setup setup) : setup_(std::move(setup)) {}
+
+    /// Starts a JVM, which listens some seconds later. Requires: !is_running().
+    /// Fails: with the error of the system.
+    sim::Result<void, std::string> start();
+    /// Returns true from start() until the JVM has ended, which is some milliseconds after kill().
+    bool is_running();
+    /// Returns the status of the last JVM as in a shell, or none if it runs or was never started.
+    std::optional<int> exit_status();
+
+    void kill();       // SIGKILL
+    void pause();      // SIGSTOP
+    void resume();     // SIGCONT
+    void terminate();  // SIGTERM: an orderly shutdown.
+    /// Kills the JVM. The next one starts with an empty disk that is formatted for the cluster.
+    void wipe();
+
+    const std::filesystem::path& log() const { return setup_.log; }
+    /// Returns the last lines of the log, for the message about a node that ended by itself.
+    std::string end_of_log() const;
+
+private:
+    Setup setup_;
+    std::unique_ptr<ChildProcess> jvm_;  // Null before the first start.
+    bool needs_blank_disk_ = true;
+    int replaced_disks_ = 0;
+};
+
+}  // namespace assize::scenarios::real

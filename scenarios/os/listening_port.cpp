@@ -36,6 +36,11 @@ void set_socket_option(const OwnedDescriptor& socket, int level, int option, int
     setsockopt(socket.get(), level, option, &value, sizeof value);
 }
 
+OwnedDescriptor socket_for(const SocketAddress& address) {
+    return OwnedDescriptor(
+        socket(address.any.sa_family, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0));
+}
+
 }  // namespace
 
 AddressKind kind_of_address(const std::string& address) {
@@ -46,6 +51,26 @@ AddressKind kind_of_address(const std::string& address) {
                                                            : AddressKind::kOther;
 }
 
+bool is_listened_on(const std::string& address, std::uint16_t port) {
+    const SocketAddress local = socket_address(address, port);
+    const OwnedDescriptor probe = socket_for(local);
+    set_socket_option(probe, SOL_SOCKET, SO_REUSEADDR, 1);
+    return bind(probe.get(), &local.any, sizeof local) != 0 && errno == EADDRINUSE;
+}
+
+OwnedDescriptor begin_connecting(const std::string& address, std::uint16_t port) {
+    const SocketAddress remote = socket_address(address, port);
+    OwnedDescriptor connecting = socket_for(remote);
+    set_socket_option(connecting, IPPROTO_TCP, TCP_NODELAY, 1);
+    static_cast<void>(connect(connecting.get(), &remote.any, sizeof remote));
+    return connecting;
+}
+
+void reset_on_close(const OwnedDescriptor& socket) {
+    const linger at_once{.l_onoff = 1, .l_linger = 0};
+    setsockopt(socket.get(), SOL_SOCKET, SO_LINGER, &at_once, sizeof at_once);
+}
+
 sim::Result<ListeningPort, std::string> ListeningPort::open(const std::string& address,
                                                             std::uint16_t port) {
     const auto failure = [&] {
@@ -54,8 +79,7 @@ sim::Result<ListeningPort, std::string> ListeningPort::open(const std::string& a
     };
     SocketAddress local = socket_address(address, port);
     socklen_t size = sizeof local;
-    OwnedDescriptor bound(
-        socket(local.any.sa_family, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0));
+    OwnedDescriptor bound = socket_for(local);
     if (bound.get() < 0) return failure();
     set_socket_option(bound, SOL_SOCKET, SO_REUSEADDR, 1);
     if (bind(bound.get(), &local.any, size) != 0) return failure();

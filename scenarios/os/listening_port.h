@@ -14,6 +14,14 @@ enum class AddressKind : std::uint8_t { kInvalid, kLoopback, kAllInterfaces, kOt
 /// Classifies a numeric IPv4 or IPv6 address.
 AddressKind kind_of_address(const std::string& address);
 
+/// Returns true if a program of this machine listens on the port. That program notices nothing, if
+/// it binds its ports with SO_REUSEADDR as servers do.
+bool is_listened_on(const std::string& address, std::uint16_t port);
+/// Returns a socket that does not block. If it cannot connect, its first use fails.
+OwnedDescriptor begin_connecting(const std::string& address, std::uint16_t port);
+/// Makes closing the socket reset its connection.
+void reset_on_close(const OwnedDescriptor& socket);
+
 /// The real TCP port of one broker. No function waits.
 class ListeningPort {
 public:

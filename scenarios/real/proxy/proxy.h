@@ -1,12 +1,12 @@
 #pragma once
 
 #include <array>
-#include <list>
 #include <map>
 #include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "model/facts/rpc.h"
 #include "model/zookeeper/jute.h"
@@ -26,7 +26,7 @@ inline constexpr std::array<std::string_view, 2> kFactsOfProxy = {model::Message
 /// simulated network. See relay.h for one connection.
 ///
 /// Departs: a node's own attempt to connect succeeds at once. It then gets a reset in place of a
-/// refusal, and silence in place of a timeout.
+/// refusal, and after Kafka's default of 10 s in place of a timeout.
 class Proxy {
 public:
     /// Listens on the real ports by which the nodes reach each other.
@@ -53,6 +53,7 @@ private:
         std::string target;
         Service service;
         serve::ListeningPort port;
+        std::unique_ptr<RealTimeLoop::Watch> watch;  // For all incarnations.
     };
 
     Proxy(RealTimeLoop& loop, const Addresses& addresses) : loop_(loop), addresses_(addresses) {}
@@ -62,7 +63,7 @@ private:
 
     RealTimeLoop& loop_;
     const Addresses& addresses_;
-    std::list<Exit> exits_;
+    std::vector<Exit> exits_;
     std::map<std::string, model::zookeeper::ConnectResponse> sessions_;  // By broker.
 };
 

@@ -2,6 +2,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <span>
 #include <string>
@@ -68,7 +69,8 @@ private:
 
     OwnedDescriptor socket_;
     RealTimeLoop::Watch watch_;
-    Bytes received_;  // Not yet returned.
+    std::unique_ptr<std::byte[]> buffer_;  // For recv(): the stack of a fiber is too small.
+    Bytes received_;                       // Not yet returned.
     bool has_frames_ = true;
     std::optional<sim::NetworkError> end_;  // The system reports a reset only once.
     std::int32_t calls_ = 0;

@@ -10,10 +10,9 @@ namespace assize::scenarios::real {
 /// Runs a simulation in step with the wall clock, and lets its fibers wait for real descriptors.
 /// The thread sleeps until the next event of either kind.
 ///
-/// Invariant: virtual time is never ahead of real time, and at most kLagMax behind it when an event
-/// runs. If this thread was kept from running for longer, that time is left out: catching up would
-/// fire timeouts that gave a real process no time to answer. Fibers get the data that is waiting
-/// for them before virtual time goes on.
+/// Invariant: virtual time is never ahead of real time. If this thread was kept from running,
+/// fibers get the data that is waiting for them before virtual time goes on. A delay of more than
+/// kLagMax is left out: catching up would fire timeouts that gave a real process no time to answer.
 class RealTimeLoop {
 public:
     static constexpr sim::Duration kLagMax = sim::Duration::milliseconds(50);
@@ -26,8 +25,8 @@ public:
     /// Returns the sum of the real time that was left out.
     sim::Duration left_out() const { return left_out_; }
 
-    /// The readiness of a descriptor that does not block. The loop sets the flags and notifies; the
-    /// user clears a flag when a call has found nothing more to read, or no more room.
+    /// The readiness of a descriptor that does not block. The loop sets the flags, and notifies
+    /// also when there is new room to write. The user clears `is_readable` when it has read all.
     class Watch {
     public:
         /// Requires: the descriptor outlives this object, and has no other Watch.
@@ -37,7 +36,6 @@ public:
         Watch& operator=(const Watch&) = delete;
 
         bool is_readable = true;
-        bool is_writable = true;
         bool has_ended = false;  // The other side has ended sending, or there is an error.
         sim::Condition changed;
 

@@ -9,6 +9,7 @@
 
 #include "model/wire/big_endian.h"
 #include "model/wire/frame.h"
+#include "scenarios/os/listening_port.h"
 
 namespace assize::scenarios::serve {
 
@@ -88,8 +89,7 @@ void ClientSocket::flush() {
 }
 
 void ClientSocket::reset_on_close() {
-    const linger at_once{.l_onoff = 1, .l_linger = 0};
-    setsockopt(socket_.get(), SOL_SOCKET, SO_LINGER, &at_once, sizeof at_once);
+    serve::reset_on_close(socket_);
 }
 
 std::size_t ClientSocket::buffered() const {

@@ -1,0 +1,84 @@
+#include "scenarios/real/proxy/real_time_loop.h"
+
+#include <poll.h>
+#include <sys/epoll.h>
+
+#include <algorithm>
+#include <array>
+#include <span>
+
+namespace assize::scenarios::real {
+
+namespace {
+
+/// Events that follow a poll so closely need no other one. No timeout is that short.
+constexpr sim::Duration kPollIsFresh = sim::Duration::microseconds(100);
+/// Going to sleep and waking up takes longer than this.
+constexpr sim::Duration kShortestSleep = sim::Duration::microseconds(20);
+
+}  // namespace
+
+RealTimeLoop::RealTimeLoop(sim::Simulation& simulation)
+    : simulation_(simulation),
+      epoll_(epoll_create1(EPOLL_CLOEXEC)),
+      origin_(simulation.now()),
+      polled_at_(origin_) {
+    INVARIANT(epoll_.get() >= 0, "the system has a descriptor for epoll");
+}
+
+void RealTimeLoop::run_until(sim::Instant limit) {
+    for (;;) {
+        simulation_.run_until(simulation_.now());  // The fibers that were notified.
+        if (simulation_.now() >= limit) return;
+        const sim::Instant next = std::min(simulation_.scheduler().next_time(), limit);
+        if (next > polled_at_ + kPollIsFresh || next > due()) {
+            poll_until(next);
+        } else {
+            simulation_.run_until(next);
+        }
+    }
+}
+
+sim::Instant RealTimeLoop::due() const {
+    return origin_ + sim::Duration::nanoseconds(clock_.elapsed_ns()) - left_out_;
+}
+
+void RealTimeLoop::poll_until(sim::Instant next) {
+    if (const sim::Duration left = next - due(); left > kShortestSleep) {
+        // The timeout of epoll_wait() has only milliseconds.
+        constexpr std::int64_t kSecond = 1'000'000'000;
+        const timespec timeout{left.nanoseconds() / kSecond, left.nanoseconds() % kSecond};
+        pollfd any{.fd = epoll_.get(), .events = POLLIN, .revents = 0};
+        ppoll(&any, 1, &timeout, nullptr);
+    }
+    polled_at_ = due();
+    if (const sim::Duration lag = polled_at_ - next; lag > kLagMax) {
+        left_out_ = left_out_ + lag;
+        polled_at_ = next;
+    }
+    // If an event is overdue, the data comes before it, at the current virtual time.
+    if (polled_at_ < next) simulation_.run_until(polled_at_);
+
+    std::array<epoll_event, 64> events;
+    for (int count = events.size(); count == std::ssize(events);) {
+        count = std::max(epoll_wait(epoll_.get(), events.data(), events.size(), 0), 0);
+        for (const epoll_event& event : std::span(events.data(), static_cast<std::size_t>(count))) {
+            Watch& watch = *static_cast<Watch*>(event.data.ptr);
+            watch.has_ended |= (event.events & (EPOLLRDHUP | EPOLLHUP | EPOLLERR)) != 0;
+            watch.is_readable |= (event.events & EPOLLIN) != 0;
+            watch.changed.notify_all();
+        }
+    }
+}
+
+RealTimeLoop::Watch::Watch(RealTimeLoop& loop, int descriptor)
+    : epoll_(loop.epoll_.get()), descriptor_(descriptor) {
+    epoll_event event{.events = EPOLLIN | EPOLLOUT | EPOLLRDHUP | EPOLLET, .data = {.ptr = this}};
+    has_ended = epoll_ctl(epoll_, EPOLL_CTL_ADD, descriptor_, &event) != 0;
+}
+
+RealTimeLoop::Watch::~Watch() {
+    epoll_ctl(epoll_, EPOLL_CTL_DEL, descriptor_, nullptr);
+}
+
+}  // namespace assize::scenarios::real

@@ -5,3 +5,4 @@ assize_sources(
   real_cluster.h
   SOURCES
   real_cluster.cpp)
+add_subdirectory(proxy)

@@ -15,6 +15,7 @@ assize_program(
   kernel_report.cpp
   main.cpp
   medians.cpp
+  proxy_report.cpp
   resident.cpp
   rounds.cpp
   serve_report.cpp

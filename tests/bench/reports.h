@@ -29,6 +29,9 @@ void print_serve(const Figures& figures);
 std::optional<Figures> measure_audit();
 void print_audit(const Figures& figures);
 
+std::optional<Figures> measure_proxy();
+void print_proxy(const Figures& figures);
+
 /// Returns the path of `assize`: beside this program in a build tree, and in bin/ after an
 /// installation.
 std::string assize_program();

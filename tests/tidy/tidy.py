@@ -79,6 +79,7 @@ PLACES = [
       for rule in ("thread", "wall clock")
       for place in ("scenarios/serve/http/", "scenarios/serve/live/mailbox.cpp")),
     ("thread", "tests/bench/serve_report.cpp", "a page polls while a producer writes"),
+    ("thread", "tests/bench/proxy_report.cpp", "a caller stands for a JVM beside the loop"),
     ("random", "scenarios/serve/http/access.cpp", "the token must not follow from the seed"),
     ("floating point", "model/wire/float64.h", "Kafka sends quotas so; they become integers"),
     ("wall clock", "sim/kernel/boost_algorithm.", "Boost asks for the type; it is not read"),

@@ -19,8 +19,8 @@ namespace {
 
 namespace fs = std::filesystem;
 
-const std::vector<std::string> kBenchmarks{"kernel", "cluster", "checkers", "timeline",
-                                           "hunt",   "serve",   "audit",    "scale"};
+const std::vector<std::string> kBenchmarks{"kernel", "cluster", "checkers", "timeline", "hunt",
+                                           "serve",  "audit",   "scale",    "proxy"};
 
 struct BenchOptions {
     std::string benchmark = kBenchmarks.front();
@@ -88,7 +88,7 @@ Command add_bench(CLI::App& line, const CommonOptions& common) {
     const auto options = std::make_shared<BenchOptions>();
     parser->add_option(
         "benchmark", options->benchmark,
-        "What to measure: kernel, cluster, checkers, timeline, hunt, serve, audit or scale");
+        "What to measure: kernel, cluster, checkers, timeline, hunt, serve, audit, scale or proxy");
     parser->add_option("--out", options->out, "Write to FILE instead of standard output")
         ->type_name("FILE");
     std::string group = "Options of hunt and scale";

@@ -82,7 +82,8 @@ class CommandLine(unittest.TestCase):
         self.assert_refused(
             ["bench", "krenel"],
             "unknown benchmark 'krenel' (did you mean kernel?); "
-            "the benchmarks are kernel, cluster, checkers, timeline, hunt, serve, audit, scale")
+            "the benchmarks are kernel, cluster, checkers, timeline, hunt, serve, audit, scale, "
+            "proxy")
 
     def test_a_word_unlike_any_other_is_refused(self):
         self.assert_refused(["launch"],
@@ -92,7 +93,8 @@ class CommandLine(unittest.TestCase):
         self.assert_refused(
             ["bench", "x"],
             "unknown benchmark 'x'; "
-            "the benchmarks are kernel, cluster, checkers, timeline, hunt, serve, audit, scale")
+            "the benchmarks are kernel, cluster, checkers, timeline, hunt, serve, audit, scale, "
+            "proxy")
 
     def test_too_little_or_too_much_is_refused(self):
         self.assert_refused(

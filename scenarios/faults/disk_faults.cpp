@@ -73,7 +73,7 @@ std::optional<LastByte> last_byte(const World& world, const std::string& name,
                                   const std::string& partition) {
     const sim::Disk& disk = world.host(name).disk();
     std::optional<LastByte> last;
-    for (const std::string& directory : world.cluster().config_of(name).log_dirs) {
+    for (const std::string& directory : world.model_cluster().config_of(name).log_dirs) {
         for (const std::string& path : disk.paths_below(directory + "/" + partition)) {
             const auto status = disk.stat(path);
             if (!path.ends_with(".log") || !status || status->size == 0) continue;

@@ -60,8 +60,7 @@ void DownCounts::start(const std::string& name) {
 void DownCounts::supervise(const std::string& name, sim::Duration pause) {
     sim::Simulation& simulation = world_.simulation();
     simulation.at(simulation.now() + pause, [this, name, pause] {
-        const auto* view = world_.cluster().view(name);
-        const bool runs = view && view->broker_state() == model::BrokerState::kRunning;
+        const bool runs = world_.cluster().broker_state(name) == model::BrokerState::kRunning;
         if (runs || !should_be_running(name)) return static_cast<void>(supervised_.erase(name));
         revive_if_dead(name);
         supervise(name, std::min(pause * 3 / 2, kLongestRestartAfter));

@@ -52,12 +52,8 @@ std::optional<std::string> MessageChoice::partition_of(const RequestItem& item) 
 
 std::optional<std::string> MessageChoice::topic_of(const RequestItem& item) const {
     if (!item.topic_id) return item.topic;
-    for (const std::string& node : world_.nodes()) {
-        const auto* view = world_.cluster().view(node);
-        const auto* topic = view ? view->image().topics.find(*item.topic_id) : nullptr;
-        if (topic) return topic->name;
-    }
-    return to_string(*item.topic_id);
+    const auto* topic = world_.cluster().find_topic(*item.topic_id);
+    return topic ? topic->name : to_string(*item.topic_id);
 }
 
 }  // namespace assize::scenarios

@@ -24,11 +24,12 @@ bool has_offline_replica(const model::metadata::MetadataImage& image, model::Bro
 
 /// Returns true if a broker runs without some of its log directories.
 bool has_given_up_a_disk(const World& world, const std::string& name) {
-    const auto* view = world.cluster().view(name);
-    const auto* image = world.cluster().image();
+    if (!world.cluster().model_cluster()) return false;  // The disks of real nodes have no faults.
+    const auto* view = world.model_cluster().view(name);
+    const auto* image = world.model_cluster().image();
     if (!view || !image || view->broker_state() != model::BrokerState::kRunning) return false;
-    const auto& config = world.cluster().config_of(name);
-    if (world.cluster().has_zookeeper()) {
+    const auto& config = world.model_cluster().config_of(name);
+    if (world.model_cluster().has_zookeeper()) {
         // The replicas of a broker without a registration are offline, too.
         return view->image().broker(config.node_id) &&
                has_offline_replica(view->image(), config.node_id);

@@ -159,7 +159,7 @@ void try_to_administer(sim::Fiber& fiber, Admin& admin, const fault::LogIn& logi
 
 EffectResult make_effect(const fault::LogIn& login, const FaultTools& tools) {
     model::config::AdminConfig config;
-    config.release = tools.world.cluster().release();
+    config.release = tools.world.plan().cluster.release();
     config.request_timeout = config.default_api_timeout = 1_s;
     config.security = tools.world.logins().security_of(login.user);
     config.security.sends_bare_tokens = login.way == fault::LogIn::Way::kBareTokens;

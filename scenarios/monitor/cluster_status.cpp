@@ -24,13 +24,13 @@ std::string_view state_of_process(const World& world, const std::string& name) {
     if (!process.alive()) return "down";
     if (process.paused()) return "paused";
     if (!world.is_broker(name)) return "up";
-    const model::broker::NodeView* node = world.cluster().view(name);
+    const model::broker::NodeView* node = world.model_cluster().view(name);
     if (!node || node->broker_state() < model::BrokerState::kRunning) return "starting";
     return node->broker_state() == model::BrokerState::kRunning ? "up" : "stopping";
 }
 
 NodeStatus status_of_node(const World& world, const ClusterView& view, const std::string& name) {
-    const model::Cluster& cluster = world.cluster();
+    const model::Cluster& cluster = world.model_cluster();
     NodeStatus node{{name, state_of_process(world, name)}};
     node.rack = world.rack_of(name);
     if (world.external_clients()) node.address = world.external_clients()->address_of(name);

@@ -28,7 +28,7 @@ std::optional<std::string> node_with_newest_metadata(const model::Cluster& clust
 }  // namespace
 
 ClusterView::ClusterView(const World& world, Viewpoint viewpoint) : viewpoint_(viewpoint) {
-    const model::Cluster& cluster = world.cluster();
+    const model::Cluster& cluster = world.model_cluster();
     const bool is_client = viewpoint == Viewpoint::kClient;
     for (const std::string& name : world.brokers()) {
         const model::broker::NodeView* node = cluster.view(name);

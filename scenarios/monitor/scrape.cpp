@@ -55,7 +55,7 @@ NodeReport report_of_node(const World& world, const NodeStatus& status, NodeCoun
         sum.records += appended.records;
         sum.bytes += appended.bytes;
     }
-    const model::broker::NodeView& node = *world.cluster().view(status.name);
+    const model::broker::NodeView& node = *world.model_cluster().view(status.name);
     if (const model::broker::Broker* broker = node.running_broker()) {
         report.replicas.emplace();
         for (const auto& each : broker->replicas().partitions()) {
@@ -65,7 +65,7 @@ NodeReport report_of_node(const World& world, const NodeStatus& status, NodeCoun
     }
     if (node.is_active_controller() || std::ranges::count(status.roles, "controller") > 0) {
         report.controller = report_of_controller(node);
-    } else if (world.cluster().has_zookeeper()) {
+    } else if (world.model_cluster().has_zookeeper()) {
         report.controller.emplace();
     }
     return report;
@@ -76,7 +76,7 @@ NodeReport report_of_node(const World& world, const NodeStatus& status, NodeCoun
 Scrape read_scrape(const World& world, const NodeCounters& counters) {
     Scrape scrape{.cluster = read_status(world, Viewpoint::kClient), .reports = {}};
     for (const NodeStatus& node : scrape.cluster.nodes) {
-        if (!answers_scrapes(node) || !world.cluster().view(node.name)) continue;
+        if (!answers_scrapes(node) || !world.model_cluster().view(node.name)) continue;
         scrape.reports.push_back(
             report_of_node(world, node, counters.of(world.process(node.name).id())));
     }

@@ -72,13 +72,6 @@ sim::Duration longest_transaction(const checkers::RunConfig& setup) {
     return longest;
 }
 
-sim::Duration longest_start_up(const model::ClusterConfig& cluster) {
-    sim::Duration longest = sim::Duration::zero();
-    for (const auto& node : cluster.nodes) longest = std::max(longest, node.start_up);
-    for (const auto& node : cluster.ensemble.nodes) longest = std::max(longest, node.start_up);
-    return longest;
-}
-
 /// Returns a note if a broker that crashed may still wait for the end of its old session after
 /// `within`. ZooKeeper expires sessions only at its ticks.
 std::optional<std::string> note_on_short_healing(const Plan& plan,
@@ -96,6 +89,7 @@ std::optional<std::string> note_on_short_healing(const Plan& plan,
 }
 
 sim::Duration date_shift_of(const RunOptions& options) {
+    if (options.real_nodes) return options.real_nodes->date_shift;
     return options.external_clients ? options.external_clients->date_shift() : 0_s;
 }
 
@@ -232,17 +226,19 @@ bool Run::boot() {
             "assize hunt SCENARIO -- COMMAND");
         return false;
     }
-    auto world = World::make(simulation_, plan_, date_shift_of(options_));
-    if (!world) {
-        give_up(world.error());
+    ClusterResult made = options_.real_nodes ? options_.real_nodes->make(simulation_)
+                                             : make_model_cluster(simulation_, plan_);
+    if (!made) {
+        give_up(made.error());
         return false;
     }
-    world_ = std::move(*world);
-    world_->cluster().start();
+    world_ = std::make_unique<World>(simulation_, plan_, std::move(*made), date_shift_of(options_));
+    ClusterUnderTest& cluster = world_->cluster();
+    const sim::Duration boot_limit = kBootLimit + cluster.start();
     operator_ = std::make_unique<Operator>(*world_);
-    const sim::Duration boot_limit = kBootLimit + longest_start_up(plan_.cluster);
-    if (!await(boot_limit, [&] { return world_->cluster().is_up(); })) {
-        if (!result_.stopped_early) give_up("the cluster did not start");
+    const auto has_ended = [&] { return cluster.is_up() || cluster.has_failed_to_start(); };
+    if (!await(boot_limit, has_ended) || !cluster.is_up()) {
+        if (!result_.stopped_early) give_up(cluster.why_not_up());
         return false;
     }
     topics_ = std::make_unique<Topics>(*world_, *operator_);
@@ -438,7 +434,7 @@ bool Run::go_on(sim::Duration duration) {
         if (is_serving()) {
             options_.external_clients->run_until(next);
         } else {
-            simulation_.run_until(next);
+            world_->cluster().run_until(next);
         }
         if (options_.after_step) options_.after_step(*world_);
     }

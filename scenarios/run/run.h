@@ -12,11 +12,17 @@
 
 #include "checkers/verdict.h"
 #include "scenarios/plan/plan.h"
+#include "sim/result.h"
 #include "sim/time.h"
 #include "sim/trace.h"
 
+namespace assize::sim {
+class Simulation;
+}
+
 namespace assize::scenarios {
 
+class ClusterUnderTest;
 class ExternalClients;
 class World;
 struct RunResult;
@@ -36,8 +42,15 @@ protected:
     ~RunSoFar() = default;
 };
 
-/// Options of a run. Except for `external_clients` they do not change its events, only when it is
-/// stopped.
+/// Real nodes that take the place of the model: see scenarios/real/.
+struct RealNodes {
+    sim::Duration date_shift;  // From sim::kWallEpoch to the date at which the run starts.
+    /// Adds their hosts. Fails: with a description.
+    std::function<sim::Result<std::unique_ptr<ClusterUnderTest>, std::string>(sim::Simulation&)> make;
+};
+
+/// Options of a run. Except for `external_clients` and `real_nodes` they do not change its events,
+/// only when it is stopped.
 struct RunOptions {
     std::string reproduce = {};   // The command that repeats this run, for messages.
     std::string trace_file = {};  // File for all facts, zstd-compressed. Empty: no file.
@@ -63,6 +76,7 @@ struct RunOptions {
     checkers::CaveatPolicy caveats = {};
     /// Called before the first event, after the observers were made.
     std::function<void(RunSoFar&)> on_begin = {};
+    std::optional<RealNodes> real_nodes = std::nullopt;  // Set by real::run_on().
 };
 
 struct RunStats {
@@ -115,7 +129,7 @@ struct RunResult {
 
 /// Runs a plan from its first to its last event: starts the cluster and the clients, lets them warm
 /// up, injects the faults, heals, and reads all records again.
-/// The plan determines all events: equal plans have equal trace hashes.
+/// With the model the plan determines all events: equal plans have equal trace hashes.
 /// Requires: no other simulation exists in this thread.
 RunResult run(const Plan& plan, const RunOptions& options = {});
 

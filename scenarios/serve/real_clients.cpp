@@ -42,7 +42,7 @@ void RealClients::open(World& world, checkers::RunConfig& setup) {
 
     std::vector<ServedListener> listeners;
     for (const std::string& name : world.brokers()) {
-        const model::config::BrokerConfig& config = world.cluster().config_of(name);
+        const model::config::BrokerConfig& config = world.model_cluster().config_of(name);
         const auto external = external_listener(config);
         INVARIANT(external.has_value(), "each served broker has an external listener");
         listeners.push_back(
@@ -53,11 +53,11 @@ void RealClients::open(World& world, checkers::RunConfig& setup) {
             listeners.back().tls_issuers = config.credentials->trusted_issuers;
         }
     }
-    for (const sim::Address& address : world.cluster().zookeeper_addresses()) {
+    for (const sim::Address& address : world.model_cluster().zookeeper_addresses()) {
         listeners.push_back({std::nullopt, address, model::zookeeper::kFrameBytesMax});
     }
     TopicNames names;
-    if (const auto* image = world.cluster().image()) {
+    if (const auto* image = world.model_cluster().image()) {
         for (const auto& [name, id] : image->topics.ids_by_name()) names.add(to_string(id), name);
     }
     sim::Process& process = world.add_external_clients(*this);
@@ -191,7 +191,7 @@ const TopicPlan* RealClients::topic_as_created(const std::string& name) const {
 
 /// Adds the topics and partitions that clients have created to the setup of the checkers.
 void RealClients::note_topics() {
-    const auto* image = world_->cluster().image();
+    const auto* image = world_->model_cluster().image();
     if (!image || image->end_offset() == metadata_end_) return;
     metadata_end_ = image->end_offset();
     for (const auto& [name, id] : image->topics.ids_by_name()) {

@@ -2,6 +2,7 @@
 assize_sources(
   scenarios
   HEADERS
+  cluster_under_test.h
   external_clients.h
   fault_targets.h
   logins.h
@@ -10,6 +11,7 @@ assize_sources(
   workload.h
   world.h
   SOURCES
+  cluster_under_test.cpp
   fault_targets.cpp
   logins.cpp
   operator.cpp

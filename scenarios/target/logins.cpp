@@ -7,7 +7,7 @@
 
 namespace assize::scenarios {
 
-Logins::Logins(const Plan& plan, model::Cluster& cluster, sim::WallInstant start)
+Logins::Logins(const Plan& plan, model::Cluster* cluster, sim::WallInstant start)
     : security_(completed(plan.security, plan.cluster)), cluster_(cluster), start_(start) {
     if (!scenarios::is_secure(security_)) return;
     for (const UserPlan& user : all_users(security_)) {
@@ -32,7 +32,7 @@ void Logins::issue(const CertificatePlan& certificate, sim::Duration issued) {
     if (certificate.issuer) made.issuer = *certificate.issuer;
     if (!certificate.hosts.empty()) made.host_names = certificate.hosts;
     const auto user = users_.find(certificate.of);
-    (user == users_.end() ? cluster_.credentials(certificate.of) : *user->second.held).certificate =
+    (user == users_.end() ? cluster_->credentials(certificate.of) : *user->second.held).certificate =
         std::move(made);
     reissued_.insert(certificate.of);
 }

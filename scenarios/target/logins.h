@@ -19,8 +19,9 @@ namespace assize::scenarios {
 class Logins {
 public:
     /// Gives out the first certificates of the plan. `start`: the date at which the run begins.
-    /// Requires: `cluster` is secured_cluster() of the plan, and outlives this object.
-    Logins(const Plan& plan, model::Cluster& cluster, sim::WallInstant start);
+    /// Requires: `cluster` is secured_cluster() of the plan, and outlives this object. It may be null
+    /// if the plan is not secure.
+    Logins(const Plan& plan, model::Cluster* cluster, sim::WallInstant start);
 
     /// Returns true if a listener has TLS or SASL.
     bool is_secure() const { return !users_.empty(); }
@@ -68,7 +69,7 @@ private:
     model::config::Settings settings_of(std::string_view user) const;
 
     const SecurityPlan security_;
-    model::Cluster& cluster_;
+    model::Cluster* const cluster_;
     const sim::WallInstant start_;
     std::map<std::string, User, std::less<>> users_;
     std::set<std::string> reissued_;

@@ -29,7 +29,9 @@ std::vector<model::TopicPartition> all_partitions(const World& world) {
 /// With ZooKeeper a controller that has lost its session stays active until it can reconnect, and
 /// its image has leaders that were replaced. Requires: there is an active controller.
 bool has_dead_successor(const World& world) {
-    const model::Cluster& cluster = world.cluster();
+    // Real brokers count as running only if they name the active controller.
+    if (!world.cluster().model_cluster()) return false;
+    const model::Cluster& cluster = world.model_cluster();
     const auto* active = cluster.view(cluster.name_of(*cluster.active_controller()));
     return std::ranges::any_of(world.brokers(), [&](const std::string& broker) {
         const auto* view = cluster.view(broker);
@@ -122,11 +124,11 @@ model::HealingEnded RecoveryCheck::result() const {
 std::string RecoveryCheck::missing_in(const std::string& broker,
                                       const model::metadata::MetadataImage& image) const {
     if (!living_.contains(broker)) return "";
-    const auto* view = world_.cluster().view(broker);
-    if (!view) return broker + " is down";
-    const bool serves = view->broker_state() == model::BrokerState::kRunning &&
-                        image.is_active(world_.cluster().config_of(broker).node_id);
-    return serves ? "" : fmt::format("{} is {}", broker, to_string(view->broker_state()));
+    const auto state = world_.cluster().broker_state(broker);
+    if (!state) return broker + " is down";
+    const bool serves =
+        state == model::BrokerState::kRunning && image.is_active(world_.id_of(broker));
+    return serves ? "" : fmt::format("{} is {}", broker, to_string(*state));
 }
 
 std::string RecoveryCheck::missing_in(const model::TopicPartition& partition,

@@ -16,35 +16,41 @@
 
 namespace assize::scenarios {
 
-sim::Result<std::unique_ptr<World>, std::string> World::make(sim::Simulation& simulation,
-                                                             const Plan& plan,
-                                                             sim::Duration date_shift) {
-    auto cluster = model::Cluster::make(simulation, secured_cluster(plan));
-    if (!cluster) return sim::Failure(cluster.error().message);
-    std::unique_ptr<World> world(new World(simulation, plan));
-    world->cluster_ = std::move(*cluster);
-    world->logins_ = std::make_unique<Logins>(plan, *world->cluster_, sim::kWallEpoch + date_shift);
+World::World(sim::Simulation& simulation, const Plan& plan,
+             std::unique_ptr<ClusterUnderTest> cluster, sim::Duration date_shift)
+    : simulation_(simulation),
+      plan_(plan),
+      cluster_(std::move(cluster)),
+      logins_(std::make_unique<Logins>(plan, cluster_->model_cluster(), sim::kWallEpoch + date_shift)) {
     for (const model::NodeConfig& node : plan.cluster.nodes) {
         using model::config::ProcessRoles;
-        const std::string& name = world->cluster_->name_of(node.id);
-        if (node.roles != ProcessRoles::kController) world->brokers_.push_back(name);
-        if (node.roles != ProcessRoles::kBroker) world->controllers_.push_back(name);
+        const std::string& name = names_[node.id] = node.name();
+        if (node.roles != ProcessRoles::kController) brokers_.push_back(name);
+        if (node.roles != ProcessRoles::kBroker) controllers_.push_back(name);
     }
-    world->zookeepers_ = file::names_of_zookeepers(plan.cluster.zookeepers);
-    world->nodes_ = file::names_of_nodes(plan.cluster);
-    world->copies_ = names_of_copies(plan.app);
-    world->racks_ = file::racks_by_host(plan);
-    for (const std::string& node : world->nodes_) world->link_racks(node);
+    zookeepers_ = file::names_of_zookeepers(plan.cluster.zookeepers);
+    nodes_ = file::names_of_nodes(plan.cluster);
+    copies_ = names_of_copies(plan.app);
+    racks_ = file::racks_by_host(plan);
+    for (const std::string& node : nodes_) link_racks(node);
     for (const FaultPlan& fault : plan.faults) {
         auto topic = topic_changed_by(fault.action);
-        if (topic) world->changed_topics_.insert(std::move(*topic));
+        if (topic) changed_topics_.insert(std::move(*topic));
     }
     for (const TopicPlan& topic : plan.topics) {
-        if (world->changed_topics_.contains(topic.name)) continue;
-        std::ranges::move(world->partitions_ever(topic.name),
-                          std::back_inserter(world->fixed_partitions_));
+        if (changed_topics_.contains(topic.name)) continue;
+        std::ranges::move(partitions_ever(topic.name),
+                          std::back_inserter(fixed_partitions_));
     }
-    return world;
+}
+
+model::Cluster& World::model_cluster() const {
+    INVARIANT(cluster_->model_cluster(), "only the model shows the inside of its nodes");
+    return *cluster_->model_cluster();
+}
+
+model::BrokerId World::id_of(std::string_view node) const {
+    return std::ranges::find(names_, node, &decltype(names_)::value_type::second)->first;
 }
 
 std::vector<sim::Address> World::bootstrap() const {
@@ -59,7 +65,7 @@ std::vector<sim::Address> World::bootstrap() const {
 
 sim::Address World::address_of(const std::string& broker) const {
     const auto all =
-        *model::broker::listeners_of(cluster_->config_of(broker).settings_of_file(), broker);
+        *model::broker::listeners_of(model_cluster().config_of(broker).settings_of_file(), broker);
     const auto found = std::ranges::find(all, client_listener(plan_),
                                          [](const auto& each) { return each.advertised.name; });
     return {host(broker).id(), (found == all.end() ? all.front() : *found).port};
@@ -203,7 +209,6 @@ sim::ClockOptions World::clock_of(std::string_view name) const {
 void World::revive(std::string_view name) {
     sim::Process& one = process(name);
     if (one.alive() || has_finished(name)) return;
-    if (is_node(name)) return cluster_->restart(name);
     one.host().restore_power();
     one.start();
 }

@@ -11,12 +11,12 @@
 #include "model/cluster.h"
 #include "model/types.h"
 #include "scenarios/plan/plan.h"
+#include "scenarios/target/cluster_under_test.h"
 #include "scenarios/target/logins.h"
 #include "scenarios/target/workload.h"
 #include "sim/host.h"
 #include "sim/network/host_set.h"
 #include "sim/process.h"
-#include "sim/result.h"
 #include "sim/simulation.h"
 
 namespace assize::scenarios {
@@ -28,15 +28,15 @@ class ExternalClients;
 class World {
 public:
     /// `date_shift`: that of the simulation.
-    /// Fails: with a description, if the plan has no valid cluster.
-    static sim::Result<std::unique_ptr<World>, std::string> make(sim::Simulation& simulation,
-                                                                 const Plan& plan,
-                                                                 sim::Duration date_shift);
+    World(sim::Simulation& simulation, const Plan& plan, std::unique_ptr<ClusterUnderTest> cluster,
+          sim::Duration date_shift);
     World(const World&) = delete;
     World& operator=(const World&) = delete;
 
     sim::Simulation& simulation() const { return simulation_; }
-    model::Cluster& cluster() const { return *cluster_; }
+    ClusterUnderTest& cluster() const { return *cluster_; }
+    /// Requires: the nodes are not real.
+    model::Cluster& model_cluster() const;
     const Plan& plan() const { return plan_; }
     Logins& logins() const { return *logins_; }
     /// Returns the addresses of all brokers for simulated clients.
@@ -63,7 +63,9 @@ public:
     bool is_node(std::string_view name) const;
     bool is_broker(std::string_view name) const;
     bool is_client(std::string_view name) const;
-    std::string name_of(model::BrokerId broker) const { return cluster_->name_of(broker); }
+    std::string name_of(model::BrokerId broker) const { return names_.at(broker); }
+    /// Requires: a broker or controller has that name.
+    model::BrokerId id_of(std::string_view node) const;
 
     /// Adds a host with one process, and starts it. Helpers such as "operator" are not clients of
     /// the plan. Requires: `user` outlives the last run of the simulation.
@@ -132,8 +134,6 @@ public:
     std::vector<model::TopicPartition> partitions_ever(std::string_view topic) const;
 
 private:
-    World(sim::Simulation& simulation, const Plan& plan) : simulation_(simulation), plan_(plan) {}
-
     /// Sets the links between a new host and those in other racks.
     void link_racks(const std::string& name);
     std::vector<model::TopicPartition> partitions_now(std::string_view topic) const;
@@ -141,8 +141,9 @@ private:
     sim::Simulation& simulation_;
     const Plan& plan_;
     const ExternalClients* external_clients_ = nullptr;
-    std::unique_ptr<model::Cluster> cluster_;
+    std::unique_ptr<ClusterUnderTest> cluster_;
     std::unique_ptr<Logins> logins_;
+    std::map<model::BrokerId, std::string> names_;
     std::vector<std::string> brokers_;
     std::vector<std::string> controllers_;
     std::vector<std::string> zookeepers_;

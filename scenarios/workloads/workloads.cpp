@@ -21,7 +21,7 @@ sim::Result<Config, std::string> config_of(const World& world, const std::string
                                            const model::config::Settings& settings) {
     auto config = world.logins().config_of<Config>(user, settings);
     if (!config) return sim::Failure(fmt::format("{}: {}", client, config.error().message));
-    config->release = world.cluster().release();
+    config->release = world.plan().cluster.release();
     if constexpr (requires { config->interceptor; }) config->interceptor = world.external_clients();
     return *config;
 }

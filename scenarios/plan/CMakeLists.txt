@@ -20,7 +20,6 @@ assize_sources(
   faults/process_faults.h
   faults/security_faults.h
   gateway_facts.h
-  view_facts.h
   membership.h
   plan.h
   property_names.h

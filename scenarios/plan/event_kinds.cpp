@@ -5,7 +5,6 @@
 
 #include "model/legend.h"
 #include "scenarios/plan/gateway_facts.h"
-#include "scenarios/plan/view_facts.h"
 
 namespace assize::scenarios {
 
@@ -14,8 +13,6 @@ const std::vector<sim::LegendEntry>& event_kinds() {
         std::vector<sim::LegendEntry> kinds = sim::legend();
         std::ranges::move(model::legend(), std::back_inserter(kinds));
         kinds.push_back(sim::legend_entry<serve::ClientDropped>());
-        kinds.push_back(sim::legend_entry<real::PartitionObserved>());
-        kinds.push_back(sim::legend_entry<real::RoleObserved>());
         return kinds;
     }();
     return kKinds;

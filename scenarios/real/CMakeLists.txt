@@ -2,7 +2,11 @@
 assize_sources(
   scenarios
   HEADERS
+  polled_view.h
   real_cluster.h
+  view_facts.h
   SOURCES
-  real_cluster.cpp)
+  polled_view.cpp
+  real_cluster.cpp
+  view_facts.cpp)
 add_subdirectory(proxy)

@@ -83,6 +83,7 @@ struct RunStats {
     std::uint64_t events = 0;
     sim::Duration virtual_time = sim::Duration::zero();
     std::int64_t wall_ns = 0;
+    std::int64_t nodes_cpu_ns = 0;  // Processor time of real nodes.
     std::int64_t records_acked = 0;      // Sends that the producer reported as written.
     std::int64_t records_delivered = 0;  // Without those of the final check.
     std::int64_t faults = 0;             // That began.

@@ -1,0 +1,276 @@
+#include "scenarios/real/real_cluster.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <utility>
+
+#include "model/zookeeper/scope_exit.h"
+#include "scenarios/plan/quantity_text.h"
+#include "scenarios/real/nodes/nodes.h"
+#include "scenarios/real/polled_view.h"
+#include "scenarios/real/proxy/proxy.h"
+#include "scenarios/real/view_facts.h"
+#include "scenarios/serve/live/live_source.h"
+#include "scenarios/target/cluster_under_test.h"
+#include "sim/facts.h"
+#include "sim/network/network.h"
+
+namespace assize::scenarios::real {
+
+namespace {
+
+/// A JVM needs some seconds of a core to start, and all start at once on a machine that may be busy.
+constexpr sim::Duration kStartOfJvms = sim::Duration::seconds(240);
+constexpr sim::Duration kLookAtJvmAfter = sim::Duration::milliseconds(20);
+
+/// The simulated hosts and processes of real nodes. Each JVM follows its process.
+class RealCluster final : public ClusterUnderTest, private sim::TraceSubscriber {
+public:
+    /// `notes` gets sentences for the user when this object is destroyed.
+    RealCluster(sim::Simulation& simulation, const Plan& plan,
+                const Distribution& distribution, Nodes& nodes, std::vector<std::string>& notes);
+    ~RealCluster() override;
+
+    sim::Result<void, std::string> open_proxy();
+
+    model::Cluster* model_cluster() override { return nullptr; }
+    void run_until(sim::Instant limit) override;
+
+    sim::Duration start() override;
+    bool is_up() const override { return image() && view_.are_all_serving(); }
+    bool has_failed_to_start() const override { return !ended_by_itself_.empty(); }
+    std::string why_not_up() const override;
+
+    sim::Host& host(std::string_view node) const override { return *hosts_.find(node)->second; }
+    sim::Process& process(std::string_view node) const override {
+        return *host(node).processes().front();
+    }
+    std::vector<sim::Address> bootstrap() const override { return all_with(Service::kBroker); }
+    std::vector<sim::Address> zookeeper_addresses() const override {
+        return all_with(Service::kZooKeeperClient);
+    }
+    void shut_down(std::string_view node) override;
+    bool expire_session(std::string_view broker) override;
+
+    std::optional<model::BrokerId> active_controller() const override {
+        return view_.active_controller();
+    }
+    std::optional<std::string> zookeeper_leader() const override { return view_.zookeeper_leader(); }
+    const model::metadata::MetadataImage* image() const override {
+        return active_controller() ? &view_.image() : nullptr;
+    }
+    std::optional<model::BrokerState> broker_state(std::string_view broker) const override;
+    const model::metadata::TopicImage* find_topic(const model::Uuid& id) const override {
+        return view_.image().topics.find(id);
+    }
+
+private:
+    void run_node(sim::Fiber& fiber, const NodeServices& node);
+    void on_event(const sim::Event& event) override;
+    bool takes_run(const sim::Event&) override { return true; }
+    std::vector<sim::Address> all_with(Service service) const;
+
+    sim::Simulation& simulation_;
+    const model::ClusterConfig& config_;
+    Nodes& nodes_;
+    std::vector<std::string>& notes_;
+    RealTimeLoop loop_;
+    PolledView view_;
+    ViewFacts facts_;
+    std::unique_ptr<Proxy> proxy_;
+    std::map<std::string, sim::Host*, std::less<>> hosts_;
+    std::set<std::string, std::less<>> shutting_down_;
+    std::map<std::string, std::string> ended_by_itself_;  // By node: how, the last time.
+    bool has_had_zookeeper_ = false;
+};
+
+RealCluster::RealCluster(sim::Simulation& simulation, const Plan& plan,
+                         const Distribution& distribution, Nodes& nodes,
+                         std::vector<std::string>& notes)
+    : simulation_(simulation),
+      config_(plan.cluster),
+      nodes_(nodes),
+      notes_(notes),
+      loop_(simulation),
+      view_(loop_, config_, distribution, nodes.addresses()), facts_(plan, *this) {
+    for (const NodeServices& node : nodes.addresses().nodes()) {
+        hosts_[node.name] = &simulation.add_host({.name = node.name});
+    }
+    const auto limit = [&](const std::string& node, std::optional<std::int64_t> bandwidth) {
+        if (bandwidth && hosts_.contains(node)) simulation.network().limit_host(host(node).id(), *bandwidth);
+    };
+    for (const model::NodeConfig& node : config_.nodes) limit(node.name(), node.bandwidth);
+    std::int32_t server = 0;
+    for (const auto& node : config_.ensemble.nodes) limit(model::zookeeper_name(++server), node.bandwidth);
+    simulation.trace().subscribe(*this);
+}
+
+RealCluster::~RealCluster() {
+    simulation_.trace().unsubscribe(*this);
+    for (const auto& [node, how] : ended_by_itself_) {
+        notes_.push_back(fmt::format("{} {}: see {}", node, how, nodes_.node(node).log().string()));
+    }
+    if (loop_.left_out() < sim::Duration::seconds(1)) return;
+    notes_.push_back(fmt::format(
+        "the machine was busy: the clock of the run left out {} in which the nodes went on",
+        to_words(sim::Duration::seconds(loop_.left_out() / sim::Duration::seconds(1)))));
+}
+
+sim::Result<void, std::string> RealCluster::open_proxy() {
+    auto proxy = Proxy::open(loop_, nodes_.addresses());
+    if (!proxy) return sim::Failure(proxy.error());
+    proxy_ = std::move(*proxy);
+    return {};
+}
+
+void RealCluster::run_until(sim::Instant limit) {
+    loop_.run_until(limit);
+    if (view_.update()) facts_.emit();
+    has_had_zookeeper_ = has_had_zookeeper_ || zookeeper_leader();
+}
+
+sim::Duration RealCluster::start() {
+    for (const NodeServices& node : nodes_.addresses().nodes()) {
+        host(node.name).start(node.name, [this, &node](sim::Fiber& fiber) { run_node(fiber, node); });
+    }
+    return kStartOfJvms;
+}
+
+void RealCluster::run_node(sim::Fiber& fiber, const NodeServices& node) {
+    NodeProcess& jvm = nodes_.node(node.name);
+    const model::zookeeper::ScopeExit at_death([&] {
+        jvm.kill();
+        shutting_down_.erase(node.name);
+    });
+    // A broker gives up after zookeeper.connection.timeout.ms, which an ensemble may need to start.
+    const bool needs_zookeeper = config_.zookeepers > 0 && node.services[0] == Service::kBroker;
+    while (jvm.is_running() || (needs_zookeeper && !has_had_zookeeper_)) fiber.sleep(kLookAtJvmAfter);
+    if (shutting_down_.contains(node.name)) return;
+    proxy_->serve(fiber, node.name);
+    if (const auto started = jvm.start(); !started) {
+        ended_by_itself_[node.name] = fmt::format("could not be started ({})", started.error());
+        return;
+    }
+    for (const Service service : node.services) {
+        if (service == Service::kZooKeeperQuorum || service == Service::kZooKeeperElection) continue;
+        fiber.spawn([this, &node, service](sim::Fiber& own) { view_.poll(own, node.name, service); });
+    }
+    while (jvm.is_running()) fiber.sleep(kLookAtJvmAfter);
+    if (shutting_down_.contains(node.name)) return;
+    ended_by_itself_[node.name] = fmt::format("ended by itself with status {}", *jvm.exit_status());
+}
+
+void RealCluster::on_event(const sim::Event& event) {
+    const auto* wiped = event.as<sim::HostWiped>();
+    const bool is_paused = event.as<sim::ProcessPaused>() != nullptr;
+    if (!wiped && !is_paused && !event.as<sim::ProcessResumed>()) return;
+    const std::string& name = wiped ? simulation_.host(wiped->host).name()
+                                    : simulation_.process(event.emitter->process).name();
+    if (!hosts_.contains(name)) return;
+    NodeProcess& jvm = nodes_.node(name);
+    if (wiped) return jvm.wipe();
+    return is_paused ? jvm.pause() : jvm.resume();
+}
+
+void RealCluster::shut_down(std::string_view node) {
+    if (!process(node).alive()) return;
+    shutting_down_.emplace(node);
+    nodes_.node(node).terminate();
+}
+
+// ZooKeeper has no command for this. But it ends a session for any client that has its password.
+bool RealCluster::expire_session(std::string_view broker) {
+    namespace zookeeper = model::zookeeper;
+    const auto leader = zookeeper_leader();
+    const auto session = proxy_->session_of(std::string(broker));
+    if (!leader || !session || !process(broker).alive()) return false;
+    const Addresses& addresses = nodes_.addresses();
+    const RealAddress to{addresses.own_address(*leader), addresses.port(Service::kZooKeeperClient)};
+    const zookeeper::ConnectRequest take_over{.timeout_ms = session->timeout_ms,
+                                              .session = session->session,
+                                              .password = session->password};
+    process(*leader).spawn([this, to, take_over](sim::Fiber& fiber) {
+        RealSocket socket(loop_, to);
+        const zookeeper::Request end{.op = zookeeper::OpCode::kCloseSession};
+        for (const zookeeper::Frame& frame : {encode(take_over), encode(1, end)}) {
+            if (!socket.send(fiber, frame) || !socket.receive_frame(fiber)) return;
+        }
+    });
+    return true;
+}
+
+std::optional<model::BrokerState> RealCluster::broker_state(std::string_view broker) const {
+    if (!process(broker).alive()) return std::nullopt;
+    if (shutting_down_.contains(broker)) return model::BrokerState::kShuttingDown;
+    return view_.is_serving(broker) ? model::BrokerState::kRunning : model::BrokerState::kStarting;
+}
+
+std::string RealCluster::why_not_up() const {
+    const auto with_log = [&](const std::string& node, std::string_view what) {
+        const NodeProcess& jvm = nodes_.node(node);
+        return fmt::format("the cluster did not start: {} {}. The end of {}:\n{}", node, what,
+                           jvm.log().string(), jvm.end_of_log());
+    };
+    if (has_failed_to_start()) {
+        return with_log(ended_by_itself_.begin()->first, ended_by_itself_.begin()->second);
+    }
+    if (config_.zookeepers > 0 && !has_had_zookeeper_) {
+        return with_log(model::zookeeper_name(1), "and the other servers have no leader");
+    }
+    for (const model::NodeConfig& node : config_.nodes) {
+        if (node.is_controller() && !active_controller()) {
+            return with_log(node.name(), "and the other controllers have no leader");
+        }
+    }
+    const auto late = std::ranges::find_if(config_.nodes, [&](const model::NodeConfig& node) {
+        return node.is_broker() && !view_.is_serving(node.name());
+    });
+    return late == config_.nodes.end() ? "the brokers have not learned of each other"
+                                       : with_log(late->name(), "does not serve clients");
+}
+
+std::vector<sim::Address> RealCluster::all_with(Service service) const {
+    std::vector<sim::Address> all;
+    for (const NodeServices& node : nodes_.addresses().nodes()) {
+        if (std::ranges::count(node.services, service) == 0) continue;
+        all.push_back({host(node.name).id(), proxy_->simulated_port(service)});
+    }
+    return all;
+}
+
+/// Returns the plan without those delays and orders of the model that a real machine has by itself.
+Plan without_simulated_machine(Plan plan) {
+    if (plan.link.latency == sim::LinkProfile().latency) {
+        plan.link.latency = sim::LatencyDistribution::fixed(sim::Duration::zero());
+    }
+    plan.schedule = {};
+    return plan;
+}
+
+}  // namespace
+
+RunResult run_on(const Plan& plan, const Distribution& distribution,
+                 const std::filesystem::path& folder, RunOptions options) {
+    const auto nodes = Nodes::prepare(distribution, plan.cluster, folder);
+    std::vector<std::string> notes;
+    const auto make = [&](sim::Simulation& simulation) -> ClusterResult {
+        if (!nodes) return sim::Failure(nodes.error());
+        auto made = std::make_unique<RealCluster>(simulation, plan, distribution, **nodes, notes);
+        if (const auto opened = made->open_proxy(); !opened) return sim::Failure(opened.error());
+        return made;
+    };
+    options.sees_nodes = false;
+    options.real_nodes = RealNodes{serve::date_shift_of_now(), make};
+    RunResult result = run(without_simulated_machine(plan), options);
+    result.notes.insert(result.notes.end(), notes.begin(), notes.end());
+    if (nodes) {
+        (*nodes)->stop();
+        result.stats.nodes_cpu_ns = (*nodes)->cpu_time().nanoseconds();
+    }
+    return result;
+}
+
+}  // namespace assize::scenarios::real

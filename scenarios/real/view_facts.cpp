@@ -1,0 +1,112 @@
+#include "scenarios/real/view_facts.h"
+
+#include <algorithm>
+#include <cstdlib>
+
+#include "model/metadata/topic_name.h"
+
+namespace assize::scenarios::real {
+
+namespace {
+
+constexpr std::string_view kPolled = "polled";
+constexpr int kNotSeen = -1;
+
+}  // namespace
+
+void ViewFacts::emit() {
+    emit_controller();
+    if (!controller_) return;
+    const model::metadata::MetadataImage& image = *cluster_.image();
+    const std::int32_t controller = controller_->id.value();
+    for (const model::NodeConfig& node : plan_.cluster.nodes) {
+        if (image.is_active(node.id) == before_.is_active(node.id)) continue;
+        by_->emit(model::BrokerFencingChanged{.controller = controller,
+                                              .epoch = epoch_,
+                                              .offset = kNotSeen,
+                                              .broker = node.id.value(),
+                                              .broker_epoch = kNotSeen,
+                                              .fenced = !image.is_active(node.id),
+                                              .in_controlled_shutdown = false,
+                                              .reason = kPolled,
+                                              .metadata_offset = std::nullopt},
+                  {.changed = sim::Changed::kYes});
+    }
+    for (const auto& [name, id] : before_.topics.ids_by_name()) {
+        if (image.topics.find(id)) continue;
+        by_->emit(model::TopicDeleted{controller, epoch_, kNotSeen, name, to_string(id)},
+                  {.changed = sim::Changed::kYes});
+    }
+    for (const auto& [name, id] : image.topics.ids_by_name()) {
+        const model::metadata::TopicImage& topic = *image.topics.find(id);
+        for (std::int32_t i = 0; i < std::ssize(topic.partitions); ++i) emit_partition(topic, i);
+    }
+    before_ = image;
+}
+
+void ViewFacts::emit_controller() {
+    const model::NodeConfig* active = nullptr;
+    for (const model::NodeConfig& node : plan_.cluster.nodes) {
+        if (node.id == cluster_.active_controller()) active = &node;
+    }
+    if (active == controller_) return;
+    const sim::About about{.changed = sim::Changed::kYes};
+    if (controller_) {
+        by_->emit(model::ControllerResigned{controller_->id.value(), epoch_, kNotSeen, kNotSeen}, about);
+    }
+    controller_ = active;
+    if (!active) return;
+    by_ = cluster_.process(active->name()).incarnation();
+    by_->emit(model::ControllerActivated{active->id.value(), ++epoch_, kNotSeen, 0}, about);
+}
+
+void ViewFacts::emit_partition(const model::metadata::TopicImage& topic, std::int32_t index) {
+    using model::metadata::contains;
+    using model::metadata::to_wire;
+    const model::metadata::PartitionRegistration& now = *topic.partition(index);
+    const auto* old = before_.topics.find(topic.id, index);
+    if (old && *old == now) return;
+    const bool is_elected = now.leader && (!old || old->leader != now.leader);
+    // A replica can join the ISR and be elected within one round, but it is not alone in it then.
+    const bool is_unclean = is_elected && old && now.isr.size() == 1 &&
+                            !contains(old->isr, *now.leader) && !contains(old->elr, *now.leader) && !old->is_reassigning();
+    const std::int32_t epoch = now.leader_epoch.value();
+    const sim::NameId name = by_->process().simulation().trace().intern(
+        to_string(model::TopicPartition{topic.name, index}));
+    by_->emit(
+        model::PartitionChanged{
+            .controller = controller_->id.value(),
+            .epoch = epoch_,
+            .offset = kNotSeen,
+            .topic = topic.name,
+            .topic_id = to_string(topic.id),
+            .partition = index,
+            .reason = kPolled,
+            .leader = now.leader ? std::optional(now.leader->value()) : std::nullopt,
+            .leader_epoch = epoch,
+            .partition_epoch = kNotSeen,
+            .replicas = to_wire(now.replicas),
+            .isr = to_wire(now.isr),
+            .isr_broker_epochs = std::vector<std::int64_t>(now.isr.size(), kNotSeen),
+            .elr = to_wire(now.elr),
+            .last_known_elr = {},
+            .adding = to_wire(now.adding),
+            .removing = to_wire(now.removing),
+            .min_isr = min_isr_of(topic.name),
+            .leader_elected = is_elected,
+            .unclean = is_unclean,
+            .recovering = false},
+        {.changed = sim::Changed::kYes, .subjects = {{"leader_epoch", name, epoch, epoch + 1}}});
+}
+
+std::int32_t ViewFacts::min_isr_of(const std::string& topic) const {
+    for (const TopicPlan& each : topics_ever(plan_.topics, plan_.faults)) {
+        const auto own = each.config.find("min.insync.replicas");
+        if (each.name == topic && own != each.config.end()) return std::atoi(own->second.c_str());
+    }
+    const model::config::BrokerConfig config = *model::config_of(plan_.cluster, *controller_);
+    return topic == model::metadata::kTransactionsTopic ? config.transaction_state_log_min_isr
+                                                        : config.min_insync_replicas;
+}
+
+}  // namespace assize::scenarios::real

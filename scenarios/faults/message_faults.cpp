@@ -109,7 +109,9 @@ Effect of_answers(Effect effect, const std::shared_ptr<MessageChoice>& choice, c
     const auto interceptor = std::make_shared<const model::rpc::Interceptor>(
         InventedAnswers(world, choice, *fault::find_api_errors(message.api)->find(*message.error),
                         world.hosts(names_clients ? Names() : world.nodes())));
-    effect.act = [&world, interceptor] { world.model_cluster().interceptors().push_back(interceptor); };
+    effect.act = [&world, interceptor] {
+        world.model_cluster().interceptors().push_back(interceptor);
+    };
     effect.revert = [&world, interceptor, choice] {
         std::erase(world.model_cluster().interceptors(), interceptor);
         choice->end();

@@ -42,7 +42,8 @@ void PolledView::poll(sim::Fiber& fiber, const std::string& node, Service servic
                                                        : &PolledView::ask_zookeeper;
     const model::zookeeper::ScopeExit at_death([&] { forget(node, service); });
     while (true) {
-        RealSocket socket(loop_, RealAddress{addresses_.own_address(node), addresses_.port(service)});
+        RealSocket socket(loop_,
+                          RealAddress{addresses_.own_address(node), addresses_.port(service)});
         while ((this->*ask)(fiber, socket, node)) fiber.sleep(kRoundOfPolling);
         if (service != Service::kZooKeeperClient) forget(node, service);
         fiber.sleep(kRoundOfPolling);
@@ -56,7 +57,8 @@ bool PolledView::ask_broker(sim::Fiber& fiber, RealSocket& socket, const std::st
     if (!metadata) return false;
     BrokerAnswer answer{std::move(*metadata)};
     if (has_elr_ && has_replica_out_of_sync(answer.metadata)) {
-        const auto described = answer_to(fiber, socket, model::wire::DescribeTopicPartitionsRequest());
+        const auto described =
+            answer_to(fiber, socket, model::wire::DescribeTopicPartitionsRequest());
         if (!described) return false;
         for (const auto& topic : described->topics) {
             for (const auto& each : topic.partitions) {
@@ -120,7 +122,8 @@ bool PolledView::ask_zookeeper(sim::Fiber& fiber, RealSocket& socket, const std:
     forget(node, Service::kZooKeeperClient);
     const auto has = [&](std::string_view part) { return text.find(part) != std::string::npos; };
     if (has(kZxid) && (has("Mode: leader") || has("Mode: standalone"))) {
-        zookeeper_leaders_[node] = std::strtoll(&text[text.find(kZxid) + kZxid.size()], nullptr, 16);
+        zookeeper_leaders_[node] =
+            std::strtoll(&text[text.find(kZxid) + kZxid.size()], nullptr, 16);
     }
     return false;
 }
@@ -135,7 +138,8 @@ void PolledView::forget(const std::string& node, Service service) {
 // --- Roles.
 
 const model::NodeConfig* PolledView::find_node(std::optional<model::BrokerId> id) const {
-    const auto found = std::ranges::find_if(cluster_.nodes, [&](auto& each) { return each.id == id; });
+    const auto found =
+        std::ranges::find_if(cluster_.nodes, [&](auto& each) { return each.id == id; });
     return found == cluster_.nodes.end() ? nullptr : &*found;
 }
 
@@ -179,9 +183,10 @@ bool PolledView::is_serving(std::string_view broker) const {
 
 bool PolledView::are_all_serving() const {
     const auto all = std::ranges::count_if(cluster_.nodes, &model::NodeConfig::is_broker);
-    return all == std::ssize(*image_.brokers) && all == std::ranges::count_if(brokers_, [&](const auto& each) {
-        return is_serving(each.first) && std::ssize(each.second.metadata.brokers) == all;
-    });
+    return all == std::ssize(*image_.brokers) &&
+           all == std::ranges::count_if(brokers_, [&](const auto& each) {
+               return is_serving(each.first) && std::ssize(each.second.metadata.brokers) == all;
+           });
 }
 
 // --- The image.
@@ -205,7 +210,8 @@ const PolledView::BrokerAnswer* PolledView::choose_source() {
         return std::ranges::any_of(leader->quorum.observers, has_log) ||
                std::ranges::any_of(leader->quorum.current_voters, has_log);
     };
-    // Brokers are asked at different moments, so a needless change of the source can go back in time.
+    // Brokers are asked at different moments, so a needless change of the source can go back in
+    // time.
     for (const auto& each : brokers_) {
         if (!is_current(source_)) source_ = each.first;
     }
@@ -217,14 +223,16 @@ model::metadata::MetadataImage PolledView::image_of(const BrokerAnswer& answer) 
     for (const auto& broker : answer.metadata.brokers) {
         const model::BrokerId id(broker.node_id);
         image.brokers.edit().emplace(
-            id, model::metadata::BrokerRegistration{
-                    .id = id, .epoch = model::BrokerEpoch(-1), .incarnation_id = {}, .fenced = false});
+            id,
+            model::metadata::BrokerRegistration{
+                .id = id, .epoch = model::BrokerEpoch(-1), .incarnation_id = {}, .fenced = false});
     }
     for (const auto& topic : answer.metadata.topics) {
         if (!topic.name || topic.partitions.empty()) continue;
         // With ZooKeeper a topic can be without an id, but the image needs one.
         const model::Uuid spare(1, image.topics.size());
-        model::metadata::TopicImage made{*topic.name, topic.topic_id.is_zero() ? spare : topic.topic_id};
+        model::metadata::TopicImage made{*topic.name,
+                                         topic.topic_id.is_zero() ? spare : topic.topic_id};
         for (const auto& each : topic.partitions) {
             const auto index = static_cast<std::size_t>(each.partition_index);
             made.partitions.resize(std::max(made.partitions.size(), index + 1));

@@ -28,10 +28,13 @@ public:
     /// Requires: the arguments and this object outlive the fibers.
     PolledView(RealTimeLoop& loop, const model::ClusterConfig& cluster,
                const Distribution& distribution, const Addresses& addresses)
-        : loop_(loop), cluster_(cluster), addresses_(addresses), has_elr_(distribution.is_at_least(4, 0)) {}
+        : loop_(loop),
+          cluster_(cluster),
+          addresses_(addresses),
+          has_elr_(distribution.is_at_least(4, 0)) {}
 
-    /// Asks a service of a node again and again. Its answers are forgotten when the connection fails
-    /// or the fiber is killed. Requires: the fiber belongs to the process of the node.
+    /// Asks a service of a node again and again. Its answers are forgotten when the connection
+    /// fails or the fiber is killed. Requires: the fiber belongs to the process of the node.
     void poll(sim::Fiber& fiber, const std::string& node, Service service);
     /// Takes new answers into the image. Returns false if there were none.
     bool update();
@@ -39,8 +42,8 @@ public:
     const model::metadata::MetadataImage& image() const { return image_; }
     std::optional<model::BrokerId> active_controller() const;
     std::optional<std::string> zookeeper_leader() const;
-    /// Returns true if a broker answers and knows itself as active. With ZooKeeper it must also name
-    /// the active controller.
+    /// Returns true if a broker answers and knows itself as active. With ZooKeeper it must also
+    /// name the active controller.
     bool is_serving(std::string_view broker) const;
     /// Returns true if each broker serves, and knows all others.
     bool are_all_serving() const;
@@ -87,8 +90,8 @@ private:
     ByNode<BrokerAnswer> brokers_;
     ByNode<LeaderAnswer> quorum_leaders_;     // The controllers that answer as the leader.
     ByNode<std::int64_t> zookeeper_leaders_;  // The servers that do, with their last zxid.
-    /// With ZooKeeper: the controller in the answer that changed last. Only a controller causes such
-    /// a change, whereas a former one that is cut off goes on naming itself.
+    /// With ZooKeeper: the controller in the answer that changed last. Only a controller causes
+    /// such a change, whereas a former one that is cut off goes on naming itself.
     std::optional<model::BrokerId> named_last_;
     ByPartition<Move> moves_;
     bool has_news_ = false;  // Since update().

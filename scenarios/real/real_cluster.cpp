@@ -22,7 +22,8 @@ namespace assize::scenarios::real {
 
 namespace {
 
-/// A JVM needs some seconds of a core to start, and all start at once on a machine that may be busy.
+/// A JVM needs some seconds of a core to start, and all start at once on a machine that may be
+/// busy.
 constexpr sim::Duration kStartOfJvms = sim::Duration::seconds(240);
 constexpr sim::Duration kLookAtJvmAfter = sim::Duration::milliseconds(20);
 
@@ -30,8 +31,8 @@ constexpr sim::Duration kLookAtJvmAfter = sim::Duration::milliseconds(20);
 class RealCluster final : public ClusterUnderTest, private sim::TraceSubscriber {
 public:
     /// `notes` gets sentences for the user when this object is destroyed.
-    RealCluster(sim::Simulation& simulation, const Plan& plan,
-                const Distribution& distribution, Nodes& nodes, std::vector<std::string>& notes);
+    RealCluster(sim::Simulation& simulation, const Plan& plan, const Distribution& distribution,
+                Nodes& nodes, std::vector<std::string>& notes);
     ~RealCluster() override;
 
     sim::Result<void, std::string> open_proxy();
@@ -58,7 +59,9 @@ public:
     std::optional<model::BrokerId> active_controller() const override {
         return view_.active_controller();
     }
-    std::optional<std::string> zookeeper_leader() const override { return view_.zookeeper_leader(); }
+    std::optional<std::string> zookeeper_leader() const override {
+        return view_.zookeeper_leader();
+    }
     const model::metadata::MetadataImage* image() const override {
         return active_controller() ? &view_.image() : nullptr;
     }
@@ -95,16 +98,19 @@ RealCluster::RealCluster(sim::Simulation& simulation, const Plan& plan,
       nodes_(nodes),
       notes_(notes),
       loop_(simulation),
-      view_(loop_, config_, distribution, nodes.addresses()), facts_(plan, *this) {
+      view_(loop_, config_, distribution, nodes.addresses()),
+      facts_(plan, *this) {
     for (const NodeServices& node : nodes.addresses().nodes()) {
         hosts_[node.name] = &simulation.add_host({.name = node.name});
     }
     const auto limit = [&](const std::string& node, std::optional<std::int64_t> bandwidth) {
-        if (bandwidth && hosts_.contains(node)) simulation.network().limit_host(host(node).id(), *bandwidth);
+        if (bandwidth && hosts_.contains(node))
+            simulation.network().limit_host(host(node).id(), *bandwidth);
     };
     for (const model::NodeConfig& node : config_.nodes) limit(node.name(), node.bandwidth);
     std::int32_t server = 0;
-    for (const auto& node : config_.ensemble.nodes) limit(model::zookeeper_name(++server), node.bandwidth);
+    for (const auto& node : config_.ensemble.nodes)
+        limit(model::zookeeper_name(++server), node.bandwidth);
     simulation.trace().subscribe(*this);
 }
 
@@ -134,7 +140,8 @@ void RealCluster::run_until(sim::Instant limit) {
 
 sim::Duration RealCluster::start() {
     for (const NodeServices& node : nodes_.addresses().nodes()) {
-        host(node.name).start(node.name, [this, &node](sim::Fiber& fiber) { run_node(fiber, node); });
+        host(node.name).start(node.name,
+                              [this, &node](sim::Fiber& fiber) { run_node(fiber, node); });
     }
     return kStartOfJvms;
 }
@@ -147,7 +154,8 @@ void RealCluster::run_node(sim::Fiber& fiber, const NodeServices& node) {
     });
     // A broker gives up after zookeeper.connection.timeout.ms, which an ensemble may need to start.
     const bool needs_zookeeper = config_.zookeepers > 0 && node.services[0] == Service::kBroker;
-    while (jvm.is_running() || (needs_zookeeper && !has_had_zookeeper_)) fiber.sleep(kLookAtJvmAfter);
+    while (jvm.is_running() || (needs_zookeeper && !has_had_zookeeper_))
+        fiber.sleep(kLookAtJvmAfter);
     if (shutting_down_.contains(node.name)) return;
     proxy_->serve(fiber, node.name);
     if (const auto started = jvm.start(); !started) {
@@ -155,8 +163,10 @@ void RealCluster::run_node(sim::Fiber& fiber, const NodeServices& node) {
         return;
     }
     for (const Service service : node.services) {
-        if (service == Service::kZooKeeperQuorum || service == Service::kZooKeeperElection) continue;
-        fiber.spawn([this, &node, service](sim::Fiber& own) { view_.poll(own, node.name, service); });
+        if (service == Service::kZooKeeperQuorum || service == Service::kZooKeeperElection)
+            continue;
+        fiber.spawn(
+            [this, &node, service](sim::Fiber& own) { view_.poll(own, node.name, service); });
     }
     while (jvm.is_running()) fiber.sleep(kLookAtJvmAfter);
     if (shutting_down_.contains(node.name)) return;

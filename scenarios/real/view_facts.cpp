@@ -52,7 +52,8 @@ void ViewFacts::emit_controller() {
     if (active == controller_) return;
     const sim::About about{.changed = sim::Changed::kYes};
     if (controller_) {
-        by_->emit(model::ControllerResigned{controller_->id.value(), epoch_, kNotSeen, kNotSeen}, about);
+        by_->emit(model::ControllerResigned{controller_->id.value(), epoch_, kNotSeen, kNotSeen},
+                  about);
     }
     controller_ = active;
     if (!active) return;
@@ -69,7 +70,8 @@ void ViewFacts::emit_partition(const model::metadata::TopicImage& topic, std::in
     const bool is_elected = now.leader && (!old || old->leader != now.leader);
     // A replica can join the ISR and be elected within one round, but it is not alone in it then.
     const bool is_unclean = is_elected && old && now.isr.size() == 1 &&
-                            !contains(old->isr, *now.leader) && !contains(old->elr, *now.leader) && !old->is_reassigning();
+                            !contains(old->isr, *now.leader) && !contains(old->elr, *now.leader) &&
+                            !old->is_reassigning();
     const std::int32_t epoch = now.leader_epoch.value();
     const sim::NameId name = by_->process().simulation().trace().intern(
         to_string(model::TopicPartition{topic.name, index}));

@@ -46,7 +46,8 @@ protected:
 struct RealNodes {
     sim::Duration date_shift;  // From sim::kWallEpoch to the date at which the run starts.
     /// Adds their hosts. Fails: with a description.
-    std::function<sim::Result<std::unique_ptr<ClusterUnderTest>, std::string>(sim::Simulation&)> make;
+    std::function<sim::Result<std::unique_ptr<ClusterUnderTest>, std::string>(sim::Simulation&)>
+        make;
 };
 
 /// Options of a run. Except for `external_clients` and `real_nodes` they do not change its events,
@@ -83,7 +84,7 @@ struct RunStats {
     std::uint64_t events = 0;
     sim::Duration virtual_time = sim::Duration::zero();
     std::int64_t wall_ns = 0;
-    std::int64_t nodes_cpu_ns = 0;  // Processor time of real nodes.
+    std::int64_t nodes_cpu_ns = 0;       // Processor time of real nodes.
     std::int64_t records_acked = 0;      // Sends that the producer reported as written.
     std::int64_t records_delivered = 0;  // Without those of the final check.
     std::int64_t faults = 0;             // That began.

@@ -59,8 +59,8 @@ public:
 
 using ClusterResult = sim::Result<std::unique_ptr<ClusterUnderTest>, std::string>;
 
-/// Adds the hosts of the model's nodes. Fails: with a description, if the plan has no valid cluster.
-/// Requires: the arguments outlive the result.
+/// Adds the hosts of the model's nodes. Fails: with a description, if the plan has no valid
+/// cluster. Requires: the arguments outlive the result.
 ClusterResult make_model_cluster(sim::Simulation& simulation, const Plan& plan);
 
 }  // namespace assize::scenarios

@@ -19,8 +19,8 @@ namespace assize::scenarios {
 class Logins {
 public:
     /// Gives out the first certificates of the plan. `start`: the date at which the run begins.
-    /// Requires: `cluster` is secured_cluster() of the plan, and outlives this object. It may be null
-    /// if the plan is not secure.
+    /// Requires: `cluster` is secured_cluster() of the plan, and outlives this object. It may be
+    /// null if the plan is not secure.
     Logins(const Plan& plan, model::Cluster* cluster, sim::WallInstant start);
 
     /// Returns true if a listener has TLS or SASL.

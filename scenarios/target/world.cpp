@@ -21,7 +21,8 @@ World::World(sim::Simulation& simulation, const Plan& plan,
     : simulation_(simulation),
       plan_(plan),
       cluster_(std::move(cluster)),
-      logins_(std::make_unique<Logins>(plan, cluster_->model_cluster(), sim::kWallEpoch + date_shift)) {
+      logins_(
+          std::make_unique<Logins>(plan, cluster_->model_cluster(), sim::kWallEpoch + date_shift)) {
     for (const model::NodeConfig& node : plan.cluster.nodes) {
         using model::config::ProcessRoles;
         const std::string& name = names_[node.id] = node.name();
@@ -39,8 +40,7 @@ World::World(sim::Simulation& simulation, const Plan& plan,
     }
     for (const TopicPlan& topic : plan.topics) {
         if (changed_topics_.contains(topic.name)) continue;
-        std::ranges::move(partitions_ever(topic.name),
-                          std::back_inserter(fixed_partitions_));
+        std::ranges::move(partitions_ever(topic.name), std::back_inserter(fixed_partitions_));
     }
 }
 

@@ -1,7 +1,9 @@
 #include "checkers/decision.h"
 
 #include <algorithm>
+#include <array>
 #include <optional>
+#include <set>
 #include <utility>
 
 #include "checkers/core/witness.h"
@@ -12,6 +14,29 @@ namespace {
 
 bool is_within_limits(const CaveatInfo& caveat) {
     return !caveat.is_open() && caveat.kind != CaveatKind::kKafkaBug;
+}
+
+// clang-format off
+constexpr auto kAnomalyNames = std::to_array<std::string_view>({
+    "lost-write", "duplicate-write", "reordered-write", "misplaced-write", "inconsistent-offsets",
+    "unexpected-read", "poll-skip", "nonmonotonic-poll", "torn-transaction", "aborted-read",
+    "uncommitted-read", "unstable-read", "repeated-processing", "skipped-processing",
+    "wrong-result", "commit-regression", "stale-offset-fetch", "two-owners", "late-send",
+    "no-recovery", "consumer-behind", "unstable-group", "open-transaction", "broken-quota",
+    "wrong-access", "stale-access", "lost-metadata", "local-invariant", "role-invariant",
+    "replica-invariant", "transaction-invariant", "unverified-write"});
+// clang-format on
+static_assert(kAnomalyNames.size() == static_cast<std::size_t>(Anomaly::kUnverifiedWrite) + 1);
+
+/// Returns an element of PropertyVerdict::anomalies.
+std::string anomaly_in_words(Property property, const Violation& violation) {
+    const std::string name(kAnomalyNames.at(static_cast<std::size_t>(violation.anomaly)));
+    if (category_of(property) != PropertyCategory::kLiveness) return name;
+    const Scope& scope = violation.scope;
+    for (const std::string& subject : {scope.partition, scope.group, scope.node, scope.client}) {
+        if (!subject.empty()) return name + " of " + subject;
+    }
+    return name;
 }
 
 }  // namespace
@@ -53,19 +78,24 @@ PropertyVerdict Decision::verdict_on(const Findings& findings) const {
                             .status = findings.was_tested ? Status::kHeld : Status::kVacuous,
                             .exposure = findings.exposure};
     std::optional<Judged> worst;
+    std::set<std::string> anomalies;
     findings.for_each_violation([&](const Violation& violation) {
         Judged judged = judge(findings.property, violation);
         verdict.cases += violation.cases;
         if (judged.cause && std::ranges::count(verdict.caveats, judged.cause->caveat) == 0) {
             verdict.caveats.push_back(judged.cause->caveat);
         }
-        if (worst && judged.severity <= worst->severity) return;
+        if (worst && judged.severity < worst->severity) return;
+        if (worst && judged.severity > worst->severity) anomalies.clear();
+        anomalies.insert(anomaly_in_words(findings.property, violation));
+        if (worst && judged.severity == worst->severity) return;
         worst = std::move(judged);
         worst->describe = violation.describe;
     });
     std::ranges::sort(verdict.caveats, {}, &CaveatInfo::id);
     if (worst && (worst->guarantee.is_promised() || !findings.reports_doubts_first)) {
         report(*worst, verdict);
+        verdict.anomalies.assign(anomalies.begin(), anomalies.end());
     } else if (!findings.doubts.empty()) {
         report_doubts(findings, verdict);
     }

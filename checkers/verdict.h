@@ -70,6 +70,9 @@ struct PropertyVerdict {
     const CaveatInfo* caveat = nullptr;
     CaveatChoice choice = CaveatChoice::kNone;    // For that caveat.
     std::vector<const CaveatInfo*> caveats = {};  // The known causes of all cases, sorted by id.
+    /// The kinds of all cases that are as serious as the first one, sorted: "lost-write". A lack of
+    /// progress also has its subject: "consumer-behind of orders-0".
+    std::vector<std::string> anomalies = {};
 
     /// Returns true if the run has a violation, even if an open caveat leaves that undecided.
     bool has_violation() const { return status == Status::kViolated || caveat; }

@@ -108,6 +108,8 @@ static void members(JsonMembers& json, checkers::PropertyVerdict& property) {
     json.required("subjects", property.subjects);
     json.optional("cases", property.cases);
     json.optional("exposure", property.exposure);
+    if (json.is_reading() || !property.anomalies.empty())
+        json.optional("anomalies", property.anomalies);
 }
 
 static void members(JsonMembers& json, checkers::Expectation& expectation) {

@@ -7,14 +7,12 @@
 #include <vector>
 
 #include "scenarios/confirm/anomaly.h"
+#include "scenarios/confirm/rehearsal.h"
 #include "scenarios/format/file_error.h"
 #include "scenarios/plan/plan.h"
 #include "sim/result.h"
 
 namespace assize::scenarios::confirm {
-
-/// The number of seeds with which the model tries a plan at the pace of JVMs.
-inline constexpr int kRehearsals = 8;
 
 /// The plan without its decisive fault, in which the model never shows the anomaly.
 struct Control {
@@ -41,7 +39,7 @@ struct Obstacle {
 };
 
 /// Finds the anomaly of a plan, makes its triggers visible, stretches its times for JVMs, and finds
-/// the control plan. Runs the model some 50 to 200 times; the result depends only on the arguments.
+/// the control plan. Runs the model some 20 to 300 times; the result depends only on the arguments.
 /// `path` is the file of the plan. An empty `caveat` stands for the first that the plan expects.
 /// Requires: no other simulation exists in this thread.
 sim::Result<Adaptation, Obstacle> adapt(const Plan& plan, std::string_view path,

@@ -22,7 +22,7 @@ struct Symptom {
 struct Anomaly {
     /// Not empty. Either all are of liveness or none is: a slow machine can cause those, too.
     std::set<Symptom> symptoms;
-    /// The liveness properties that the run violates, also for other reasons.
+    /// With symptoms of liveness: all such properties that the run violates. Otherwise empty.
     std::set<std::string> stalled = {};
 };
 

@@ -7,7 +7,7 @@
 
 namespace assize::scenarios::confirm {
 
-/// A plan that was derived from another one. It has the same faults, in the same order.
+/// A plan that was derived from another one.
 struct ChangedPlan {
     Plan plan;
     std::vector<std::string> changes = {};  // A sentence for each.
@@ -20,7 +20,7 @@ enum class Substitute : bool {
 };
 
 /// Returns the plan with only such triggers as real::is_visible() accepts. Runs the model once if
-/// it has others. A fault that never began in that run is put at the end of the faults phase.
+/// it has others. A fault that never began in that run is left out.
 /// Requires: no other simulation exists in this thread.
 ChangedPlan with_visible_triggers(const Plan& plan, Substitute substitute = Substitute::kMessage);
 

@@ -4,9 +4,11 @@ assize_sources(
   HEADERS
   polled_view.h
   real_cluster.h
+  refusals.h
   view_facts.h
   SOURCES
   polled_view.cpp
   real_cluster.cpp
+  refusals.cpp
   view_facts.cpp)
 add_subdirectory(proxy)

@@ -19,7 +19,10 @@ std::vector<FileError> refusals_of(const Plan& plan, std::string_view path);
 /// Returns a note for each setting of the plan that only the model's scheduling or hardware has.
 std::vector<std::string> notes_on_ignored_settings(const Plan& plan);
 
+/// Returns true if the target can select no node. Clients are simulated on both targets.
+bool selects_only_clients(const Target& target);
+
 /// Returns true if a run on real processes has each event that the pattern matches in the model.
-bool is_visible(const EventPattern& pattern, const Plan& plan);
+bool is_visible(const EventPattern& pattern);
 
 }  // namespace assize::scenarios::real

@@ -1,0 +1,109 @@
+#include "scenarios/confirm/anomaly.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <functional>
+#include <map>
+#include <vector>
+
+namespace assize::scenarios::confirm {
+
+namespace {
+
+using checkers::PropertyVerdict;
+
+bool is_of_liveness(std::string_view property) {
+    const checkers::PropertyRow* row = checkers::find_property(property);
+    return row && row->category == checkers::PropertyCategory::kLiveness;
+}
+
+std::set<Symptom> symptoms_in(const checkers::Verdict& verdict) {
+    std::set<Symptom> symptoms;
+    for (const PropertyVerdict& property : verdict.properties) {
+        for (const std::string& kind : property.anomalies)
+            symptoms.insert({property.name, kind, property.promise});
+    }
+    return symptoms;
+}
+
+std::set<std::string> stalled_in(const checkers::Verdict& verdict) {
+    std::set<std::string> properties;
+    for (const Symptom& symptom : symptoms_in(verdict)) {
+        if (is_of_liveness(symptom.property)) properties.insert(symptom.property);
+    }
+    return properties;
+}
+
+/// Returns the kinds of violations that a run is about, by property.
+std::map<std::string, std::vector<std::string>> finding_in(const checkers::Verdict& whole,
+                                                           std::string_view caveat) {
+    const auto is_promised = [](const PropertyVerdict& each) {
+        return each.promise == checkers::Promise::kPromised;
+    };
+    std::vector<std::function<bool(const PropertyVerdict&)>> ranks{
+        [&](const PropertyVerdict& each) { return is_promised(each) && !each.caveat; }, is_promised,
+        [](const PropertyVerdict&) { return true; }};
+    if (!caveat.empty()) {
+        ranks = {[caveat](const PropertyVerdict& each) {
+            return each.caveat && each.caveat->id == caveat;
+        }};
+    }
+    std::map<std::string, std::vector<std::string>> finding;
+    for (const auto& belongs : ranks) {
+        for (const PropertyVerdict& each : whole.properties) {
+            if (each.has_violation() && belongs(each)) finding[each.name] = each.anomalies;
+        }
+        if (!finding.empty()) break;
+    }
+    return finding;
+}
+
+}  // namespace
+
+sim::Result<Anomaly, std::string> anomaly_of(const checkers::Verdict& whole,
+                                             const checkers::Verdict& of_clients,
+                                             std::string_view caveat) {
+    const auto finding = finding_in(whole, caveat);
+    if (finding.empty()) {
+        return sim::Failure(
+            fmt::format("the model violates no guarantee{}{}, so there is nothing to confirm",
+                        caveat.empty() ? "" : " because of ", caveat));
+    }
+    std::set<Symptom> of_safety;
+    std::set<Symptom> of_liveness;
+    for (const Symptom& symptom : symptoms_in(of_clients)) {
+        const auto kinds = finding.find(symptom.property);
+        if (kinds == finding.end() || std::ranges::count(kinds->second, symptom.kind) == 0)
+            continue;
+        (is_of_liveness(symptom.property) ? of_liveness : of_safety).insert(symptom);
+    }
+    if (!of_safety.empty()) return Anomaly{of_safety};
+    if (!of_liveness.empty()) return Anomaly{of_liveness, stalled_in(of_clients)};
+    std::vector<std::string> names;
+    for (const auto& each : finding) names.push_back(each.first);
+    return sim::Failure(fmt::format(
+        "the model violates {}, but only the events inside its nodes show that, so the clients of "
+        "a real Kafka would see nothing",
+        fmt::join(names, " and ")));
+}
+
+bool shows(const Anomaly& anomaly, const checkers::Verdict& verdict) {
+    if (!anomaly.stalled.empty() && !std::ranges::includes(anomaly.stalled, stalled_in(verdict)))
+        return false;
+    return std::ranges::any_of(symptoms_in(verdict), [&](const Symptom& symptom) {
+        return anomaly.symptoms.contains(symptom);
+    });
+}
+
+std::string to_words(const Anomaly& anomaly) {
+    std::map<std::string, std::vector<std::string>> by_kind;
+    for (const Symptom& each : anomaly.symptoms) by_kind[each.kind].push_back(each.property);
+    std::vector<std::string> parts;
+    for (const auto& [kind, properties] : by_kind)
+        parts.push_back(fmt::format("{} ({})", kind, fmt::join(properties, ", ")));
+    return fmt::format("{}", fmt::join(parts, " or "));
+}
+
+}  // namespace assize::scenarios::confirm

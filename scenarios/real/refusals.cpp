@@ -1,0 +1,181 @@
+#include "scenarios/real/refusals.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <type_traits>
+#include <utility>
+#include <variant>
+
+#include "model/facts.h"
+#include "scenarios/plan/secured_cluster.h"
+#include "scenarios/plan/target_text.h"
+#include "scenarios/plan/topology.h"
+#include "scenarios/real/nodes/settings.h"
+#include "scenarios/real/proxy/proxy.h"
+#include "sim/facts.h"
+#include "sim/legend.h"
+#include "sim/network/facts.h"
+
+namespace assize::scenarios::real {
+
+namespace {
+
+constexpr std::string_view kNoPageCache = "a process cannot be made to lose its unsynced writes";
+constexpr std::string_view kSharedDisk = "the nodes use the disk of this machine";
+constexpr std::string_view kSharedClock = "the nodes use the clock of this machine";
+constexpr std::string_view kNoLogins = "the nodes run without TLS, SASL and an authorizer";
+
+struct ActionRow {
+    std::string_view action;
+    std::string_view refusal = {};  // Empty if real processes can be given the action.
+    bool suits_clients = false;     // True if the refusal is only about nodes.
+};
+
+// clang-format off
+constexpr auto kActionRows = std::to_array<ActionRow>({
+    {"crash"}, {"power_loss", kNoPageCache, true}, {"wipe"}, {"pause"}, {"shut_down"},
+    {"expire_session"},
+    {"cut"}, {"partition"}, {"ring"}, {"slow_link"}, {"stall"}, {"refuse"}, {"reset"}, {"corrupt"},
+    {"message"},
+    {"disk", kSharedDisk}, {"disk_full", kSharedDisk}, {"rot_log", kSharedDisk},
+    {"clock_jump", kSharedClock, true}, {"clock_drift", kSharedClock, true},
+    {"delay", "the proxy cannot delay work inside a node"},
+    {"reassign"}, {"elect_leader"}, {"create_topic"}, {"delete_topic"}, {"add_partitions"},
+    {"alter_topic"}, {"alter_brokers"}, {"delete_records"},
+    {"slow_processing"}, {"read_offsets"},
+    {"grant", kNoLogins}, {"revoke", kNoLogins}, {"set_quota"}, {"rotate_password", kNoLogins},
+    {"rotate_certificate", kNoLogins}, {"log_in", kNoLogins},
+});
+// clang-format on
+
+template <class... Actions>
+constexpr bool has_row_for_each(std::type_identity<std::variant<Actions...>>) {
+    return std::ranges::equal(kActionRows, std::array{Actions::kKind.name...}, {},
+                              &ActionRow::action);
+}
+static_assert(has_row_for_each(std::type_identity<FaultAction>()),
+              "each fault needs a row, in the order of FaultAction");
+
+/// Returns an empty text if real processes can be given the action.
+std::string_view refusal_of_action(FaultAction action) {
+    if (const auto* message = std::get_if<fault::Message>(&action)) {
+        if (message->fate == fault::Message::Fate::kError)
+            return "an invented answer would not be Kafka's";
+        if (message->api.starts_with(fault::kZabApi))
+            return "the proxy does not read the messages between ZooKeeper's servers";
+    }
+    const ActionRow& row = kActionRows[action.index()];
+    const auto of_clients = [](const Target* target) { return selects_only_clients(*target); };
+    if (row.suits_clients && std::ranges::all_of(references_of(action).all_targets(), of_clients))
+        return {};
+    return row.refusal;
+}
+
+/// Returns true if the configuration of any host of the cluster has the property.
+bool any_node_has(const Plan& plan, auto property) {
+    return std::ranges::any_of(plan.cluster.nodes, property) ||
+           (plan.cluster.zookeepers > 0 &&
+            std::ranges::any_of(plan.cluster.ensemble.nodes, property));
+}
+
+struct SettingRow {
+    bool is_set;
+    std::string_view name;
+    std::string_view reason = {};
+};
+
+std::vector<SettingRow> impossible_settings(const Plan& plan) {
+    const SecurityPlan security = completed(plan.security, plan.cluster);
+    const auto own_clock = [](const auto& node) { return node.clock != sim::ClockOptions{}; };
+    const auto own_capacity = [](const auto& node) {
+        return node.disk.capacity_bytes != sim::DiskProfile{}.capacity_bytes;
+    };
+    return {
+        {plan.cluster.bug.has_value(), "a planted bug (variant)", "only the model has these"},
+        {is_secure(security), "TLS or SASL", kNoLogins},
+        {security.authorizer, "an authorizer", kNoLogins},
+        {plan.cluster.first_producer_epoch != 0, "cluster.first_producer_epoch",
+         "a new cluster begins with the epoch 0"},
+        {any_node_has(plan, own_clock), "the clock of a node", kSharedClock},
+        {any_node_has(plan, own_capacity), "the capacity of a disk", kSharedDisk},
+        {plan.app.has_value(), "[app]", "only the clients of the plan can drive it"},
+    };
+}
+
+template <class... Tuples>
+bool is_fact_in(std::string_view event) {
+    const auto has_it = [event](const std::vector<sim::LegendEntry>& kinds) {
+        return std::ranges::count(kinds, event, &sim::LegendEntry::name) > 0;
+    };
+    return (has_it(sim::legend_of(std::type_identity<Tuples>())) || ...);
+}
+
+}  // namespace
+
+std::vector<FileError> refusals_of(const Plan& plan, std::string_view path) {
+    std::vector<FileError> refusals;
+    const auto refuse = [&](int line, std::string_view name, std::string_view reason) {
+        refusals.push_back({std::string(path), line, line > 0 ? 1 : 0,
+                            fmt::format("{} cannot be given to a real Kafka: {}", name, reason)});
+    };
+    for (const SettingRow& row : impossible_settings(plan)) {
+        if (row.is_set) refuse(0, row.name, row.reason);
+    }
+    for (const std::string& why : refused_settings(plan.cluster)) refuse(0, "a setting", why);
+    for (std::size_t i = 0; i < plan.faults.size(); ++i) {
+        const FaultPlan& fault = plan.faults[i];
+        const std::string name = fmt::format("fault {} ({})", i + 1, name_of(fault.action));
+        if (const std::string_view why = refusal_of_action(fault.action); !why.empty())
+            refuse(fault.line, name, why);
+        const auto* trigger = std::get_if<AtEvent>(&fault.begins);
+        if (!trigger) continue;
+        for (const auto& pattern : {std::optional(trigger->when), trigger->before}) {
+            if (!pattern || is_visible(*pattern)) continue;
+            refuse(fault.line, "the trigger of " + name,
+                   fmt::format("the proxy cannot see {}; assize confirm replaces such a trigger",
+                               pattern->event));
+        }
+    }
+    return refusals;
+}
+
+std::vector<std::string> notes_on_ignored_settings(const Plan& plan) {
+    const auto own_disk = [](const auto& node) { return node.disk != sim::DiskProfile{}; };
+    const auto own_start = [](const auto& node) { return node.start_up > sim::Duration::zero(); };
+    const auto own_cpu = [](const auto& node) { return node.cpu != model::broker::CpuProfile{}; };
+    const SettingRow rows[]{
+        {plan.cluster.refuses_early_fetches, "cluster.refuses_early_fetches"},
+        {plan.schedule != SchedulePlan{}, "[schedule]"},
+        {any_node_has(plan, own_disk), "the profile of a disk"},
+        {std::ranges::any_of(plan.cluster.nodes, own_cpu), "the profile of a CPU"},
+        {any_node_has(plan, own_start), "start_up"},
+    };
+    std::vector<std::string> notes;
+    for (const SettingRow& row : rows) {
+        if (row.is_set) notes.push_back(fmt::format("real nodes ignore {}", row.name));
+    }
+    return notes;
+}
+
+bool selects_only_clients(const Target& target) {
+    return std::ranges::all_of(parts_of(target), [](const Target& part) {
+        using enum file::TargetText::Kind;
+        const auto parsed = file::parse_target(part);
+        if (!parsed) return false;
+        if (parsed->kind == kName)
+            return !file::parse_node_name(part) && !file::parse_zookeeper_name(part);
+        return parsed->kind == kClients || parsed->kind == kMember || parsed->kind == kClientId;
+    });
+}
+
+bool is_visible(const EventPattern& pattern) {
+    return pattern.is_of_app() || (pattern.by && selects_only_clients(*pattern.by)) ||
+           std::ranges::count(kFactsOfProxy, pattern.event) > 0 ||
+           is_fact_in<sim::ProcessAndHostFacts, sim::NetworkFacts, model::TrialFacts,
+                      model::ClientFacts, model::GroupClientFacts, model::TransactionClientFacts>(
+               pattern.event);
+}
+
+}  // namespace assize::scenarios::real

@@ -1,0 +1,79 @@
+#include "scenarios/confirm/anomaly.h"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "checkers/caveat_list.h"
+
+namespace assize::scenarios::confirm {
+namespace {
+
+using checkers::Promise;
+using checkers::PropertyVerdict;
+
+PropertyVerdict violated_by(std::string name, std::string kind,
+                            Promise promise = Promise::kPromised) {
+    return {.name = std::move(name),
+            .promise = promise,
+            .reason = "",
+            .status = checkers::Status::kViolated,
+            .anomalies = {std::move(kind)}};
+}
+
+checkers::Verdict verdict_with(std::vector<PropertyVerdict> properties) {
+    return {.properties = std::move(properties)};
+}
+
+const PropertyVerdict kDuplicate = violated_by("delivery.at-most-once", "duplicate-write");
+const PropertyVerdict kBehind =
+    violated_by("liveness.consumers-catch-up", "consumer-behind of orders-0");
+const PropertyVerdict kNoRecovery =
+    violated_by("liveness.cluster-recovers", "no-recovery of broker-1");
+
+Anomaly anomaly_with(const std::vector<PropertyVerdict>& properties) {
+    return anomaly_of(verdict_with(properties), verdict_with(properties), "").value();
+}
+
+TEST(ConfirmedAnomaly, NeedsTheSameKindAndTheSamePromise) {
+    const Anomaly anomaly = anomaly_with({kDuplicate});
+    EXPECT_EQ(to_words(anomaly), "duplicate-write (delivery.at-most-once)");
+    EXPECT_TRUE(shows(anomaly, verdict_with({kDuplicate, kNoRecovery})));
+    EXPECT_FALSE(
+        shows(anomaly, verdict_with({violated_by(kDuplicate.name, "repeated-processing")})));
+    EXPECT_FALSE(shows(
+        anomaly, verdict_with({violated_by(kDuplicate.name, "duplicate-write", Promise::kNone)})));
+}
+
+TEST(ConfirmedAnomaly, IsNoLackOfProgressIfTheModelShowsMore) {
+    EXPECT_FALSE(shows(anomaly_with({kDuplicate, kBehind}), verdict_with({kBehind})));
+}
+
+TEST(ConfirmedAnomaly, OfLivenessNeedsTheSameSubjectAndNoOtherStall) {
+    const Anomaly anomaly = anomaly_with({kBehind});
+    EXPECT_TRUE(shows(anomaly, verdict_with({kBehind})));
+    EXPECT_FALSE(shows(anomaly, verdict_with({kBehind, kNoRecovery})));
+    EXPECT_FALSE(
+        shows(anomaly, verdict_with({violated_by(kBehind.name, "consumer-behind of totals-0")})));
+}
+
+TEST(ConfirmedAnomaly, IsOnlyThatOfTheCaveatIfOneIsNamed) {
+    PropertyVerdict loss = violated_by("durability.acked-survives", "lost-write");
+    loss.caveat = checkers::find_caveat("stale-min-isr");
+    const checkers::Verdict run = verdict_with({kDuplicate, loss});
+    EXPECT_EQ(to_words(anomaly_of(run, run, "stale-min-isr").value()),
+              "lost-write (durability.acked-survives)");
+    EXPECT_EQ(to_words(anomaly_of(run, run, "").value()),
+              "duplicate-write (delivery.at-most-once)");
+    EXPECT_THAT(anomaly_of(run, run, "late-end-txn").error(),
+                testing::HasSubstr("no guarantee because of late-end-txn"));
+}
+
+TEST(ConfirmedAnomaly, IsMissingIfOnlyNodesShowTheFinding) {
+    const PropertyVerdict allowed = violated_by(kDuplicate.name, "duplicate-write", Promise::kNone);
+    const PropertyVerdict inside = violated_by("log.integrity", "local-invariant");
+    EXPECT_THAT(anomaly_of(verdict_with({allowed, inside}), verdict_with({allowed}), "").error(),
+                testing::HasSubstr("log.integrity, but only the events inside its nodes"));
+}
+
+}  // namespace
+}  // namespace assize::scenarios::confirm

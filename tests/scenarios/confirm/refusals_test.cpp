@@ -1,0 +1,79 @@
+#include "scenarios/real/refusals.h"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "scenarios/generate/plan_of.h"
+#include "tests/scenarios/library/library_file.h"
+
+namespace assize::scenarios::real {
+namespace {
+
+using namespace sim::literals;
+using testing::AllOf;
+using testing::ElementsAre;
+using testing::HasSubstr;
+
+Plan plan_in_library(const std::string& name) {
+    return plan_of(read_library_file(name), 1);
+}
+
+std::string refusals_with(FaultAction action, std::variant<AtTime, AtEvent> begins = AtTime{1_s}) {
+    Plan plan = plan_in_library("stale_min_isr");
+    plan.faults.push_back({.action = std::move(action), .begins = std::move(begins), .line = 70});
+    return to_string(refusals_of(plan, "x.toml"));
+}
+
+TEST(RealRefusals, NameTheFaultItsLineAndTheReason) {
+    EXPECT_THAT(refusals_with(fault::PowerLoss{"broker-1"}),
+                HasSubstr("x.toml:70:1: fault 5 (power_loss) cannot be given to a real Kafka: a "
+                          "process cannot be made to lose its unsynced writes"));
+    EXPECT_EQ(refusals_with(fault::Wipe{"broker-1"}), "");
+}
+
+TEST(RealRefusals, AllowAFaultOfClocksOnlyIfItCanHitNoNode) {
+    for (const Target target : {"producer-1", "clients", "member(billing, 0)"})
+        EXPECT_EQ(refusals_with(fault::ClockJump{target, 1_s}), "") << target;
+    for (const Target& target : std::vector<Target>{"zookeeper-1", "leader(orders-0)", "rack(a)",
+                                                    list_of({"producer-1", "broker-2"})})
+        EXPECT_THAT(refusals_with(fault::ClockJump{target, 1_s}), HasSubstr("clock")) << target;
+}
+
+TEST(RealRefusals, IncludeInventedAnswersAndMessagesBetweenZooKeepersServers) {
+    EXPECT_THAT(
+        refusals_with(fault::Message{.api = "Produce", .fate = fault::Message::Fate::kError}),
+        HasSubstr("invented"));
+    EXPECT_THAT(refusals_with(fault::Message{.api = "Zab.PROPOSAL"}), HasSubstr("servers"));
+    EXPECT_EQ(refusals_with(fault::Message{.api = "ZooKeeper.multi"}), "");
+}
+
+TEST(RealRefusals, IncludeTriggersInsideNodes) {
+    const fault::Crash crash{"broker-1"};
+    const EventPattern hidden{.event = "batch_appended"};
+    const EventPattern message{.event = "message_sent", .by = "broker-1"};
+    EXPECT_THAT(refusals_with(crash, AtEvent{hidden}), HasSubstr("cannot see batch_appended"));
+    EXPECT_THAT(refusals_with(crash, AtEvent{message, hidden}), HasSubstr("batch_appended"));
+    EXPECT_EQ(refusals_with(crash, AtEvent{message, EventPattern{.event = "send_ended"}}), "");
+    EXPECT_TRUE(is_visible({.event = "request_timed_out", .by = "producer-1"}));
+    EXPECT_FALSE(is_visible({.event = "request_timed_out"}));
+}
+
+TEST(RealRefusals, ListAllSettingsAtOnce) {
+    Plan plan = plan_in_library("stale_min_isr");
+    plan.security.protocol = SecurityProtocol::kSsl;
+    plan.cluster.first_producer_epoch = 7;
+    plan.cluster.nodes.back().clock.wall_drift = sim::Drift::parts_per_billion(5);
+    EXPECT_THAT(to_string(refusals_of(plan, "x.toml")),
+                AllOf(HasSubstr("TLS"), HasSubstr("first_producer_epoch"), HasSubstr("clock")));
+}
+
+TEST(RealRefusals, LeaveTheModelsSchedulingToANote) {
+    Plan plan = plan_in_library("stale_min_isr");
+    EXPECT_THAT(notes_on_ignored_settings(plan), ElementsAre());
+    plan.cluster.refuses_early_fetches = true;
+    EXPECT_THAT(notes_on_ignored_settings(plan), ElementsAre(HasSubstr("refuses_early_fetches")));
+    EXPECT_THAT(refusals_of(plan, "x.toml"), ElementsAre());
+}
+
+}  // namespace
+}  // namespace assize::scenarios::real

@@ -5,7 +5,6 @@ assize_test(
   ../library/library_file.cpp
   adaptation_test.cpp
   anomaly_test.cpp
-  refusals_test.cpp
   DEPENDS
   assize::scenarios
   GTest::gmock)

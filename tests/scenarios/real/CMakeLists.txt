@@ -1,2 +1,11 @@
-assize_test(scenarios_real_test LABEL scenarios SOURCES proxy/proxy_test.cpp DEPENDS
-            assize::scenarios)
+assize_test(
+  scenarios_real_test
+  LABEL scenarios
+  SOURCES
+  ../library/library_file.cpp
+  proxy/proxy_test.cpp
+  refusals_test.cpp
+  DEPENDS
+  assize::scenarios
+  GTest::gmock)
+target_compile_definitions(scenarios_real_test PRIVATE ASSIZE_SCENARIO_FOLDER="${scenario_library}")

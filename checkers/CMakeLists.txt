@@ -6,10 +6,12 @@ assize_library(
   decision.h
   history.h
   verdict.h
+  without_nodes.h
   SOURCES
   check.cpp
   decision.cpp
   verdict.cpp
+  without_nodes.cpp
   DEPENDS
   PUBLIC
   assize::model

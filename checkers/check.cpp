@@ -25,6 +25,7 @@
 #include "checkers/properties/security/acls_survive.h"
 #include "checkers/properties/security/authenticated.h"
 #include "checkers/properties/security/authorized.h"
+#include "checkers/without_nodes.h"
 
 namespace assize::checkers {
 
@@ -71,7 +72,7 @@ CheckerSet::CheckerSet(RunConfig setup, sim::Trace& trace, CheckerSetOptions opt
                                   violation_of(violation, white_box_));
                  }),
       ledger_(trace),
-      attribution_(caveat_catalogue(), run_, groups_, offsets_survive_) {
+      attribution_(setup_.sees_nodes ? caveat_catalogue() : caveats_seen_from_outside(), run_, groups_, offsets_survive_) {
     white_box_.set_unclean_rule(
         [this](std::string_view partition) { return run_.may_elect_uncleanly(partition); });
     if (setup_.has_zookeeper()) {
@@ -92,6 +93,8 @@ CheckerSet::CheckerSet(RunConfig setup, sim::Trace& trace, CheckerSetOptions opt
         return clock_.now() - sent >= run_.delete_retention(partition);
     });
     if (!setup_.sees_nodes) {
+        trace_.unsubscribe(white_box_);
+        router_.add<&WhiteBox::on_view>(white_box_);
         ledger_.decide_from_clients([this](std::string_view reader) {
             const ConsumerSetup* consumer = setup_.consumer(reader);
             return consumer ? consumer->from_earliest : reader == setup_.reader;
@@ -154,7 +157,8 @@ void CheckerSet::add_checkers() {
 }
 
 void CheckerSet::on_event(const sim::Event& event) {
-    if (!white_box_.is_superseded(event)) router_.on_event(event);
+    if (setup_.sees_nodes ? white_box_.is_superseded(event) : is_inside_node(event, run_)) return;
+    router_.on_event(event);
 }
 
 void CheckerSet::on_violation(Property property, const Violation& violation) {
@@ -208,11 +212,15 @@ PromiseOfIncident CheckerSet::promise_of_incident(const Decision& decision) cons
 Verdict CheckerSet::finish(const std::vector<Expectation>& expectations, CaveatPolicy policy) {
     for (const auto& checker : checkers_) findings_.push_back(checker->finish(run_));
     findings_.push_back(offsets_survive_.finish(run_));
-    for (Findings& each : findings_) name_refusals(each, run_);
+    WithoutNodes without_nodes(run_, contract_, attribution_);
+    for (Findings& each : findings_) {
+        if (!setup_.sees_nodes) without_nodes.discard_unfounded(each);
+        name_refusals(each, run_);
+    }
     observe_causes(findings_);
     policy = with_expected(std::move(policy), expectations);
     const Decision decision(contract_, attribution_, policy);
-    Verdict verdict = sum_up(decide(findings_, decision), expectations);
+    Verdict verdict = sum_up(decide(findings_, decision), setup_.sees_nodes ? expectations : without_nodes.decidable(expectations, findings_));
     verdict.has_unscoped_caveat =
         std::ranges::count(attribution_.occurrences(), Scope(), &Occurrence::scope) > 0;
     const PromiseOfIncident promise_of = promise_of_incident(decision);
@@ -225,6 +233,7 @@ Verdict CheckerSet::finish(const std::vector<Expectation>& expectations, CaveatP
         verdict.advice = advise(verdict, run_, find_affected_sends(ledger_, groups_.parts(run_)));
     }
     add_advice_for_outages(verdict.advice, verdict.run_impact, setup_);
+    if (!setup_.sees_nodes) without_nodes.complete(verdict);
     return verdict;
 }
 

@@ -182,6 +182,8 @@ struct Verdict {
     std::vector<DeliverySummary> deliveries = {};  // Of a real application.
     std::vector<MissingCheck> missing_checks = {};
     std::optional<ClientsSummary> clients = std::nullopt;  // Only of a session.
+    /// The properties that the run has no facts for, by name. They are not in `properties`.
+    std::vector<std::string> not_checked = {};
 
     /// Returns true if the status of a property is the expected one, or its caveat is allowed.
     bool is_accepted(const PropertyVerdict& property) const;

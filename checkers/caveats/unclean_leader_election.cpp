@@ -5,8 +5,32 @@ namespace assize::checkers {
 
 namespace {
 
+/// Without the logs of nodes, the election explains the offsets of the records that were sent
+/// before it and are gone.
+void add_unclean_election_in_view(Observation& seen, const std::string& partition,
+                                  const LossOracle::PartitionState& state) {
+    const ledger::Ledger& ledger = seen.ledger();
+    const Cause cause{state.decided_at, seen.setup().node_name(*state.leader) + " became leader of " +
+                                            partition + " in an unclean election"};
+    for (std::uint32_t producer = 0; producer < ledger.sends().producers(); ++producer) {
+        for (ledger::SendRef send{producer, 0}; send.number < ledger.sends().of(producer).size();
+             ++send.number) {
+            if (ledger.sends().at(send).invoked > state.decided_at) continue;
+            for (const ledger::RecordLocation& each : ledger.record_index().locations_of(send)) {
+                if (each.survives || ledger.partition_name(each.partition) != partition) continue;
+                seen.add({Anomaly::kLostWrite, Anomaly::kInconsistentOffsets, Anomaly::kPollSkip},
+                         {.partition = partition, .offsets = Range::of(each.offset)}, cause);
+            }
+        }
+    }
+}
+
 void observe_unclean_leader_election(Observation& seen) {
     add_losses(seen, Loss::Cause::kUncleanElection);
+    if (!seen.wants({Anomaly::kLostWrite, Anomaly::kInconsistentOffsets, Anomaly::kPollSkip}))
+        return;
+    for (const auto& [partition, state] : seen.losses().unclean_in_view())
+        add_unclean_election_in_view(seen, partition, state);
 }
 
 }  // namespace

@@ -27,7 +27,7 @@ struct DeliverySummary {
     std::vector<std::string> causes = {};  // Sentences with the likely causes and their remedies.
 };
 
-/// A check that a session did not ask for, or not completely.
+/// A check that a session did not ask for, or that a run has no facts for.
 struct MissingCheck {
     std::string sentence;                 // "whether each record of orders reached invoices ..."
     std::vector<std::string> lines = {};  // Of TOML, for the scenario.

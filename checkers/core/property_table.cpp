@@ -110,6 +110,14 @@ PropertyCategory category_of(Property property) {
     return kPropertyTable.at(static_cast<std::size_t>(property)).category;
 }
 
+bool needs_nodes(Property property) {
+    using enum PropertyCategory;
+    constexpr std::array kOfNodes{kControl, kLog,         kProducer, kQuota,
+                                  kReplication, kSecurity, kTransaction};
+    return std::ranges::count(kOfNodes, category_of(property)) > 0 ||
+           property == Property::kGroupProtocol || property == Property::kTimeoutsEnforced;
+}
+
 const PropertyRow* find_property(std::string_view name) {
     const auto row = std::ranges::find(kPropertyTable, name, &PropertyRow::name);
     return row == kPropertyTable.end() ? nullptr : &*row;

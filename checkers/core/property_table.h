@@ -49,6 +49,8 @@ std::span<const PropertyRow> all_properties();
 /// Returns the name, such as "durability.acked-survives". Names are a contract (docs/reports.md).
 std::string_view to_string(Property property);
 PropertyCategory category_of(Property property);
+/// Returns true if only the inner facts of nodes can decide a property.
+bool needs_nodes(Property property);
 /// Returns null if no property has that name.
 const PropertyRow* find_property(std::string_view name);
 

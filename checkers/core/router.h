@@ -42,6 +42,8 @@ public:
     }
     /// Returns true if any checker gets facts of this kind.
     bool has_routes(const sim::FactKind& kind) { return !routes_for(kind).empty(); }
+    /// Returns true if WorldFacts stands for this kind.
+    static bool is_of_world(const sim::FactKind& kind);
 
 private:
     using Wants = bool (*)(const sim::FactKind&);
@@ -72,7 +74,6 @@ private:
             return &kind == &sim::kFactKind<Fact>;
         }
     }
-    static bool is_of_world(const sim::FactKind& kind);
 
     const std::vector<Route>& routes_for(const sim::FactKind& kind) {
         for (const RoutesOfKind& known : by_kind_[kind.name_hash % by_kind_.size()]) {

@@ -193,7 +193,7 @@ struct RunConfig {
     std::string reader = std::string(kFinalReader);    // The consumer of the final check.
     sim::Duration date_shift = sim::Duration::zero();  // From 1 January 2026 to the start.
     bool has_real_clients = false;                     // They emit no facts about their groups.
-    /// False if brokers and controllers emit no facts. Then clients and the final read decide.
+    /// False if only the facts count that real nodes show: see without_nodes.h.
     bool sees_nodes = true;
     /// Empty with KRaft. Otherwise the brokers are those of Kafka 3.9, and none is a voter.
     std::vector<ZooKeeperSetup> zookeepers = {};

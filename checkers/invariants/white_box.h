@@ -52,6 +52,9 @@ public:
     void on_event(const sim::Event& event) override;
     bool takes_run(const sim::Event& run) override { return !router_.has_routes(run.kind); }
 
+    /// Takes the place of on_event() if nodes are not seen. It checks nothing.
+    void on_view(const LossOracle::ViewEvents& event) { losses_.on_view(event); }
+
     /// Returns all violations, ordered by time.
     const std::vector<InvariantViolation>& violations() const { return violations_.all(); }
     /// Returns null if all invariants held.

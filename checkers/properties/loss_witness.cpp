@@ -79,6 +79,33 @@ std::string words_of(const PartitionEvents::Lead& lead, const RunState& run) {
                        lead.leader_epoch);
 }
 
+/// Without the facts of logs: the end of the broker that answered, and the next other leader.
+std::vector<WitnessStep> witness_from_outside(const LostRecord& lost, const PartitionEvents& events,
+                                              const RunState& run) {
+    const EventsOfPartition& of_partition = events.find(lost.partition);
+    const auto& elections = of_partition.elections;
+    auto next = std::ranges::upper_bound(elections, lost.acked_at, {}, &PartitionEvents::Lead::event);
+    // A leader that was replaced may still answer.
+    const bool was_replaced = next != elections.begin() && lost.acked_by >= 0 &&
+                              std::prev(next)->broker != lost.acked_by;
+    if (was_replaced) --next;
+    const sim::EventId until = next == elections.end() ? lost.missed_at : next->event;
+    std::vector<WitnessStep> steps{{lost.acked_at, std::string(kThePromise)}};
+    if (const auto isr = shrunken_isr(of_partition, until)) steps.push_back(*isr);
+    const std::string leader = run.setup().node_name(lost.acked_by);
+    const auto death = std::ranges::find_if(events.deaths(), [&](const auto& each) {
+        return each.process == leader && lost.acked_at < each.event && each.event < until;
+    });
+    if (death != events.deaths().end()) steps.push_back({death->event, "it had acknowledged it"});
+    if (until < lost.missed_at) {
+        steps.push_back({until, fmt::format("{} leads in epoch {}",
+                                            run.setup().node_name(next->broker), next->leader_epoch)});
+    }
+    steps.push_back({lost.missed_at, "violated here"});
+    keep_few(steps);
+    return steps;
+}
+
 }  // namespace
 
 std::string in_ms(sim::Instant at) {
@@ -89,6 +116,7 @@ std::string in_ms(sim::Instant at) {
 std::vector<WitnessStep> witness_of_loss(const LostRecord& lost,
                                          const PartitionEvents& partition_events,
                                          const RunState& run) {
+    if (!run.setup().sees_nodes) return witness_from_outside(lost, partition_events, run);
     const EventsOfPartition& of_partition = partition_events.find(lost.partition);
     std::vector<WitnessStep> steps;
     const auto* lead = fatal_lead(of_partition, lost, run);

@@ -20,6 +20,7 @@ struct LostRecord {
     std::optional<PartitionEvents::Append> append;  // The append that was acknowledged, if known.
     sim::EventId acked_at;
     sim::EventId missed_at;  // The event that shows the loss.
+    std::int32_t acked_by = -1;  // The broker that answered, if known.
 };
 
 /// Returns the events that led to the loss, at most seven: the ISR, the append, the

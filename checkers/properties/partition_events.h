@@ -60,6 +60,7 @@ public:
         std::vector<Lead> leads = {};
         std::vector<Drop> drops = {};
         std::vector<IsrChange> isr_changes = {};
+        std::vector<Lead> elections = {};  // As the controller decided them; without `log_end`.
         std::map<std::int32_t, std::int64_t> log_ends = {};  // By broker.
         std::vector<std::int32_t> isr = {};
         bool was_deleted = false;  // The events are those of a later topic with the same name.

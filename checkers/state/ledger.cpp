@@ -7,6 +7,8 @@
 #include <utility>
 #include <vector>
 
+#include "checkers/core/witness.h"
+
 namespace assize::checkers::ledger {
 namespace {
 
@@ -31,6 +33,7 @@ void Ledger::on_event(const Events& event) {
     if (hand_over(FactsOfCommits(event), commits_)) return;
     if (const auto* deleted = event.as<model::TopicDeleted>()) {
         logs_.on(*deleted, event);
+        deleted_topics_.insert_or_assign(deleted->topic, event.id);
     } else if (const auto* awaited = event.as<model::ConsumersAwaited>()) {
         have_readers_caught_up_ = awaited->caught_up;
     } else if (event.name() == "process_died") {
@@ -46,6 +49,8 @@ const RecordIndex& Ledger::record_index() const {
         read.emplace(sends_, transactions_, read_spans_, partitions(), have_readers_caught_up_);
         for (std::uint32_t partition = 0; partition < partitions(); ++partition) {
             logs_.assume(partition, log_start_seen(partition), read->stable_end(partition));
+            const auto deleted = deleted_topics_.find(topic_of(partitions_[partition]));
+            if (deleted != deleted_topics_.end()) logs_.assume_deleted(partition, deleted->second);
         }
     }
     record_index_ = std::make_unique<RecordIndex>(compaction(), sends_, logs_, read_spans_,

@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <memory>
 #include <string>
 #include <string_view>
@@ -86,6 +87,9 @@ public:
     /// Returns the highest log start that a reader was told. Requires: not sees_nodes().
     std::int64_t log_start_seen(std::uint32_t partition) const;
 
+    /// Returns the last deletion of each topic that had one.
+    const auto& deleted_topics() const { return deleted_topics_; }
+
     /// Calls Commits::set_epoch_lookup().
     void set_epoch_lookup(Commits::EpochLookup lookup) {
         commits_.set_epoch_lookup(std::move(lookup));
@@ -147,6 +151,7 @@ private:
     CompactionRule may_compact_;
     TombstoneRule has_expired_;
     EarliestRule resets_to_earliest_;
+    std::map<std::string, sim::EventId, std::less<>> deleted_topics_;
     bool have_readers_caught_up_ = false;
     bool is_provisional_ = false;
     mutable std::unique_ptr<RecordIndex> record_index_;

@@ -237,7 +237,7 @@ private:
         const bool is_of_group = kind == Kind::kNoGroupCoordinator;
         const ReplicationKeys& keys = is_of_group ? kKeysOfGroups : kKeysOfTransactions;
         const TopicSetup* topic = setup_.topic(keys.topic);
-        if (!topic || !setup_.sees_nodes) return;
+        if (!topic) return;
         const std::string who = is_of_group ? "group " + subject : subject;
         const std::string_view noun = is_of_group ? "coordinator" : "transaction coordinator";
         const Outages::Partition* partition = outages.find(name);

@@ -44,15 +44,17 @@ void Outages::on_event(const Events& event) {
     if (event.as<model::BatchAppended>() || event.as<model::HighWatermarkMoved>()) {
         on_log(event);
     } else if (const auto* leads = event.as<model::BecameLeader>()) {
-        on(*leads, event);
+        on(*leads, event, event.emitter->process);
     } else if (event.as<model::IsrCommitted>() || event.as<model::MinIsrChanged>()) {
         on_isr(event);
     } else if (event.as<model::BecameFollower>() || event.as<model::ReplicaStopped>()) {
         on_end_of_lead(event);
     } else if (const auto* changed = event.as<model::PartitionChanged>()) {
-        if (!changed->leader_elected || !changed->unclean) return;
-        unclean_.emplace(fmt::format("{}-{}", changed->topic_id, changed->partition),
-                         changed->leader_epoch);
+        if (changed->leader_elected && changed->unclean) {
+            unclean_.emplace(fmt::format("{}-{}", changed->topic_id, changed->partition),
+                             changed->leader_epoch);
+        }
+        if (!run_.setup().sees_nodes) on_view(*changed, event);
     } else if (const auto* fencing = event.as<model::BrokerFencingChanged>()) {
         const bool is_timeout = fencing->fenced && !fencing->in_controlled_shutdown;
         if (is_timeout && faults_.is_before_faults(event.id)) is_unstable_ = true;
@@ -82,7 +84,30 @@ const Outages::Partition* Outages::find(std::string_view name) const {
     return found == partitions_.end() ? nullptr : &found->second;
 }
 
-void Outages::on(const model::BecameLeader& fact, const sim::Event& event) {
+void Outages::on_view(const model::PartitionChanged& fact, const sim::Event& event) {
+    const auto leader = running_.find(fact.leader ? run_.setup().node_name(*fact.leader) : "");
+    if (leader != running_.end()) {
+        on({.broker = model::BrokerId(*fact.leader),
+            .topic_id = fact.topic_id,
+            .leader_epoch = model::LeaderEpoch(fact.leader_epoch),
+            .partition_epoch = model::PartitionEpoch(fact.partition_epoch),
+            .start_offset = model::Offset(0),
+            .replicas = {},
+            .isr = {},
+            .min_isr = 0},
+           event, leader->second);
+    }
+    Partition* partition = find(event, fact.topic_id);
+    if (!partition) return;
+    partition->leaders.clear();
+    if (leader != running_.end()) {
+        partition->leaders.insert(leader->second);
+        partition->states.push_back({event.at, *fact.leader, fact.replicas, fact.isr, fact.min_isr});
+    }
+    update(*partition);
+}
+
+void Outages::on(const model::BecameLeader& fact, const sim::Event& event, sim::ProcessId process) {
     Partition* partition = find(event, fact.topic_id);
     if (!partition) {
         const auto name = partition_of(event);
@@ -96,7 +121,6 @@ void Outages::on(const model::BecameLeader& fact, const sim::Event& event) {
         partition->leader_epoch = -1;
     }
     const std::int32_t epoch = fact.leader_epoch.value();
-    const sim::ProcessId process = event.emitter->process;
     if (epoch > partition->leader_epoch) {
         const std::string_view label = partition->name;
         const bool is_replaced = partition->last_leader != process || !runs_any(partition->leaders);
@@ -167,12 +191,13 @@ void Outages::on_controller(const Events& event) {
         zab->phase == model::ZabPhase::kBroadcast) {
         ensemble_leaders_.insert(process);
     } else if (event.as<model::ControllerActivated>()) {
+        if (!run_.setup().sees_nodes) controllers_.clear();  // No resignation is seen.
         controllers_.insert(process);
         activations_[event.at] = run_.trace().name(process);
     }
     if (activations_.empty()) return;
-    const bool can_decide =
-        run_.has_quorum() && (!run_.setup().has_zookeeper() || runs_any(ensemble_leaders_));
+    const bool sees_ensemble = run_.setup().has_zookeeper() && run_.setup().sees_nodes;
+    const bool can_decide = run_.has_quorum() && (!sees_ensemble || runs_any(ensemble_leaders_));
     without_controller_.set(!can_decide || !runs_any(controllers_), event.at);
 }
 
@@ -191,6 +216,8 @@ void Outages::on_process(const Events& event) {
     const sim::ProcessId process = event.emitter->process;
     const std::string_view name = event.name();
     const bool has_died = name == "process_died";
+    if (name == "process_started") running_.emplace(run_.trace().name(process), process);
+    if (has_died) running_.erase(std::string(run_.trace().name(process)));
     if (name == "process_paused") {
         paused_.insert(process);
     } else if (has_died || name == "process_resumed") {

@@ -27,7 +27,8 @@ inline constexpr sim::Duration kHandover = sim::Duration::milliseconds(100);
 /// A partition has a leader while a process that runs leads it, in its own view: from a crash on
 /// it has none, although the controller may take seconds to notice. The same goes for controllers,
 /// which also need a majority of the voters, or a leader of the ZooKeeper ensemble. Nothing counts
-/// before the first leader or controller, nor after the deletion of a topic.
+/// before the first leader or controller, nor after the deletion of a topic. If nodes are not
+/// seen, the view of the controller takes the place of that of a leader.
 class Outages {
 public:
     using Events =
@@ -113,7 +114,8 @@ public:
 
 private:
     Partition* find(const sim::Event& event, std::string_view topic_id);
-    void on(const model::BecameLeader& fact, const sim::Event& event);
+    void on(const model::BecameLeader& fact, const sim::Event& event, sim::ProcessId process);
+    void on_view(const model::PartitionChanged& fact, const sim::Event& event);
     void on_isr(const Events& event);
     void on_log(const Events& event);
     void on_end_of_lead(const Events& event);
@@ -127,6 +129,7 @@ private:
     const RunState& run_;
     const FaultTimes& faults_;
     std::map<sim::NameId, Partition> partitions_;
+    std::map<std::string, sim::ProcessId, std::less<>> running_;  // By name.
     std::set<sim::ProcessId> paused_;
     std::set<sim::ProcessId> controllers_;
     std::set<sim::ProcessId> ensemble_leaders_;

@@ -91,6 +91,9 @@ public:
 
     /// Requires: the shadows do not show the event yet, and LogDamage has seen it.
     void on_event(const Events& event);
+    /// Takes the place of all other calls if nodes are not seen: the last state is in force.
+    using ViewEvents = EventOf<model::PartitionChanged, model::TopicDeleted>;
+    void on_view(const ViewEvents& event);
     void on_in_force(PartitionShadow& partition, PartitionState state);
     /// A leader asks the controller for an ISR. The controller elects from it if the same change
     /// ends a reassignment.
@@ -146,6 +149,8 @@ public:
     std::optional<sim::EventId> isr_dropped_at(std::string_view partition) const;
     /// Returns the offset of the first damaged record on the disk of a replica.
     std::optional<std::int64_t> damaged_at(std::string_view partition, std::int32_t broker) const;
+    /// Returns the permitted unclean elections that on_view() got, by partition.
+    const auto& unclean_in_view() const { return unclean_in_view_; }
     /// In order of time.
     const std::vector<Loss>& losses() const { return losses_; }
 
@@ -232,6 +237,8 @@ private:
     std::vector<Loss> losses_;
     std::map<std::string, sim::EventId, std::less<>> deleted_;  // By topic: its last deletion.
     std::optional<sim::EventId> metadata_lost_;
+    std::map<std::string, PartitionState, std::less<>> view_;  // By partition.
+    std::multimap<std::string, PartitionState> unclean_in_view_;
 };
 
 }  // namespace assize::checkers

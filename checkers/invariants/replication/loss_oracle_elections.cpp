@@ -161,12 +161,33 @@ void LossOracle::on_in_force(PartitionShadow& partition, PartitionState state) {
     note_whether_all_lost(partition, ghost);
 }
 
+void LossOracle::on_view(const ViewEvents& event) {
+    if (const auto* deleted = event.as<model::TopicDeleted>()) {
+        std::erase_if(view_,
+                      [&](const auto& each) { return topic_of(each.first) == deleted->topic; });
+        return;
+    }
+    const model::PartitionChanged& fact = *event.as<model::PartitionChanged>();
+    const std::string name = fact.topic + "-" + std::to_string(fact.partition);
+    const PartitionState state{.leader_epoch = fact.leader_epoch,
+                               .leader = fact.leader,
+                               .replicas = {fact.replicas.begin(), fact.replicas.end()},
+                               .isr = {fact.isr.begin(), fact.isr.end()},
+                               .elr = {fact.elr.begin(), fact.elr.end()},
+                               .min_isr = fact.min_isr,
+                               .decided_at = event.id};
+    view_.insert_or_assign(name, state);
+    if (fact.unclean && fact.leader && may_elect_uncleanly_(name))
+        unclean_in_view_.emplace(name, state);
+}
+
 const LossOracle::PartitionState* LossOracle::in_force(const PartitionShadow& partition) {
     const Ghost& ghost = ghost_of(partition);
     return ghost.in_force ? &*ghost.in_force : nullptr;
 }
 
 const LossOracle::PartitionState* LossOracle::in_force(std::string_view partition) const {
+    if (const auto seen = view_.find(partition); seen != view_.end()) return &seen->second;
     const Ghost* ghost = latest_ghost(partition);
     if (!ghost) return nullptr;
     // A topic that is created again may have fewer partitions.

@@ -15,7 +15,10 @@ namespace assize::checkers {
 
 namespace {
 
-constexpr PartitionEvents::Append kUnknownAppend{0, 0, -1, -1, ledger::kNoEvent};
+/// `broker` has answered the producer, or is -1.
+PartitionEvents::Append unknown_append(std::int32_t broker) {
+    return {0, 0, broker, -1, ledger::kNoEvent};
+}
 
 std::string acks_in_words(std::int32_t acks) {
     return acks < 0 ? "acks=all" : fmt::format("acks={}", acks);
@@ -96,7 +99,7 @@ void AckedSurvives::on(const model::SendEnded& fact, const sim::Event& event) {
                           .send = fact.send + i,
                           .event = sim::EventId(event.id.value() + i),
                           .at = event.at,
-                          .append = append ? *append : kUnknownAppend,
+                          .append = append ? *append : unknown_append(is_told ? told.broker : -1),
                           .value = {first.text, ref.number},
                           .ref = send.invoked_at_all() ? ref : ledger::SendRef(),
                           .producer = producer,
@@ -383,7 +386,7 @@ void AckedSurvives::explain(const Lost& lost, const RunState& run, PropertyVerdi
                                        .offset = acked.offset,
                                        .append = append,
                                        .acked_at = acked.event,
-                                       .missed_at = lost.read->event},
+                                       .missed_at = lost.read->event, .acked_by = acked.append.broker},
                                       partition_events_, run);
 }
 

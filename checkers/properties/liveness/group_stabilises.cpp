@@ -63,11 +63,11 @@ void GroupStabilises::on(const model::GroupStateChanged& fact, const sim::Event&
     Group& group = groups_[std::string(fact.group)];
     // The changes of a broker that was paused may not take effect: its records are rejected.
     if (fact.coordinator_epoch < states_.of(fact.group).coordinator_epoch) return;
-    const bool is_stable = fact.to == "Stable";
-    if (!is_stable && !group.unstable_since) {
+    const bool has_settled = fact.to == "Stable";
+    if (!has_settled && !group.unstable_since) {
         group.unstable_since = event.at;
         group.rebalances += 1;
-    } else if (is_stable && group.unstable_since) {
+    } else if (has_settled && group.unstable_since) {
         group.longest = std::max(group.longest, event.at - *group.unstable_since);
         group.unstable_since.reset();
     }
@@ -111,11 +111,16 @@ std::vector<std::string> GroupStabilises::unowned(const Group& group, sim::Insta
     return all;
 }
 
+bool GroupStabilises::is_stable(const std::string& id, const Group& group) const {
+    return setup_.sees_nodes ? states_.of(id).name == "Stable"
+                             : unowned(group, clock_.now()).empty();
+}
+
 /// Stores the time at which a group is stable and complete for the first time after the faults.
 void GroupStabilises::look_at_groups(const sim::Event& event) {
     if (!healed_at_) return;
     for (auto& [id, group] : groups_) {
-        if (group.stable_at || states_.of(id).name != "Stable") continue;
+        if (group.stable_at || !is_stable(id, group)) continue;
         if (unowned(group, event.at).empty()) group.stable_at = event.at;
     }
 }
@@ -123,8 +128,7 @@ void GroupStabilises::look_at_groups(const sim::Event& event) {
 bool GroupStabilises::is_pending(const RunState& run) const {
     return !run.healing().has_failed() && std::ranges::any_of(groups_, [&](const auto& group) {
         // It can lose members again, whose JoinGroup waits for a dead coordinator.
-        const bool is_stable = group.second.stable_at && states_.of(group.first).name == "Stable";
-        return !is_stable && run.has_running_member(group.first);
+        return !(group.second.stable_at && is_stable(group.first, group.second)) && run.has_running_member(group.first);
     });
 }
 
@@ -164,6 +168,7 @@ void GroupStabilises::explain(const std::string& id, const Group& group,
     const GroupStates::State& state = states_.of(id);
     verdict.observed = state.name.empty() ? "no coordinator has the group"
                                           : fmt::format("it is {} ({})", state.name, state.reason);
+    if (!setup_.sees_nodes) verdict.observed = "its members have no complete assignment";
     if (count > 0) {
         verdict.observed += fmt::format("; no consumer reads {}{}", fmt::join(missing, " "),
                                         count > 3 ? fmt::format(" and {} more", count - 3) : "");

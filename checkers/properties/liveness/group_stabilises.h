@@ -54,6 +54,8 @@ private:
     void on(const model::GroupStateChanged& fact, const sim::Event& event);
     void on_process_died(const sim::Event& event);
     void look_at_groups(const sim::Event& event);
+    /// Asks the coordinator, or the members if nodes are not seen.
+    bool is_stable(const std::string& id, const Group& group) const;
     void add_partition(const model::PartitionChanged& fact, sim::Instant at);
     /// Returns the partitions that the group should read at that time, but that no member owns.
     std::vector<std::string> unowned(const Group& group, sim::Instant at) const;

@@ -78,6 +78,7 @@ std::optional<TransactionsClose::Hanging> TransactionsClose::judge(
 
 Findings TransactionsClose::finish(const RunState& run) {
     static_cast<void>(ledger_.record_index());
+    if (!ledger_.sees_nodes()) return seen_by_reader(run);
     forget_truncated();
     Findings findings{.property = Property::kTransactionsClose};
     std::int64_t opened = 0, open = 0;
@@ -108,6 +109,48 @@ Findings TransactionsClose::finish(const RunState& run) {
     }
     findings.was_tested = opened > 0;
     findings.exposure = {{"opened_in_partitions", opened}, {"open_at_the_end", open}};
+    return findings;
+}
+
+/// A transaction is open if the final read with read_committed stays before a committed record.
+Findings TransactionsClose::seen_by_reader(const RunState& run) const {
+    Findings findings{.property = Property::kTransactionsClose,
+                      .was_tested = !ledger_.transactions().all().empty()};
+    if (!findings.was_tested || !run.healing().consumers_awaited) return findings;
+    Known longest{.id = ""};
+    for (const ProducerSetup& each : run.setup().producers) {
+        if (!each.transactional_id.empty())
+            longest.timeout = std::max(longest.timeout, each.transaction_timeout);
+    }
+    for (std::uint32_t i = 0; i < ledger_.record_index().partitions(); ++i) {
+        const std::int64_t first = ledger_.logs().partitions()[i].stable_end;
+        sim::EventId waiting = ledger::kNoEvent;
+        ledger_.record_index().offsets(i).for_each_in(
+            first, INT64_MAX, [&](std::int64_t, const ledger::OffsetRow& row) {
+                const ledger::TransactionFate fate = ledger_.fate_of(row);
+                const bool is_due = fate == ledger::TransactionFate::kCommitted ||
+                                    fate == ledger::TransactionFate::kNone;
+                if (is_due && row.fate == ledger::OffsetFate::kRead)
+                    waiting = std::min(waiting, ledger_.sends().at(row.send).invoked);
+            });
+        if (waiting == ledger::kNoEvent) continue;
+        const std::string& name = ledger_.partition_name(i);
+        const auto describe = [name, first, waiting, &run](PropertyVerdict& verdict) {
+            verdict.summary = fmt::format(
+                "a transaction never ends in {}: no consumer with read_committed gets offset {}",
+                name, first);
+            verdict.expected = "an end within transaction.timeout.ms";
+            verdict.observed = fmt::format("{} still waits there", kCommittedReader);
+            verdict.subjects = {{"records", name, first, first + 1}};
+            verdict.witness = {{waiting, "it waits for this record"},
+                               {*run.healing().consumers_awaited, "violated here"}};
+        };
+        (is_overdue(longest) ? findings.violations : findings.doubts)
+            .push_back({Anomaly::kOpenTransaction,
+                        {.partition = name, .offsets = Range::of(first)},
+                        run.last_event(),
+                        describe});
+    }
     return findings;
 }
 

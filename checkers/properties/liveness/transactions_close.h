@@ -65,6 +65,7 @@ private:
     bool is_overdue(const Known& known) const;
     std::optional<Hanging> judge(std::uint32_t partition,
                                  const ledger::Logs::OpenedTransaction& open) const;
+    Findings seen_by_reader(const RunState& run) const;
     void tell(PropertyVerdict& verdict, const Hanging& hanging) const;
 
     const TransactionChecker& coordinators_;

@@ -242,6 +242,10 @@ void Logs::assume(std::uint32_t number, std::int64_t log_start, std::int64_t sta
     log.stable_end = stable_end;
 }
 
+void Logs::assume_deleted(std::uint32_t number, sim::EventId event) {
+    partition(number).deletions.push_back({kEverything, event, DeletedBy::kTopicDeletion});
+}
+
 /// A marker ends the transaction that its producer has open in the log.
 void Logs::close_transactions(Partition& partition, const Replica& replica) {
     struct Open {

@@ -139,6 +139,8 @@ public:
     /// Stands in for the facts of a partition that no broker gave: all deletions were due and came
     /// before any read, and so did compaction.
     void assume(std::uint32_t number, std::int64_t log_start, std::int64_t stable_end);
+    /// The same for the deletion of its topic. It also covers a later topic of that name.
+    void assume_deleted(std::uint32_t number, sim::EventId event);
 
     const std::vector<WrittenBatch>& written() const { return written_; }
     /// Returns true if the leader that wrote `batch` lacked an older one when it was elected.

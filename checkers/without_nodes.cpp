@@ -1,0 +1,111 @@
+#include "checkers/without_nodes.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "checkers/caveats/catalogue.h"
+#include "checkers/core/witness.h"
+
+namespace assize::checkers {
+
+bool is_inside_node(const sim::Event& event, const RunState& run) {
+    const bool is_shown = event.as<model::MessageSent>() || event.as<model::MessageReceived>() ||
+                          event.as<model::PartitionChanged>() || event.as<model::TopicDeleted>() ||
+                          event.as<model::ControllerActivated>();
+    return !is_shown && event.emitter &&
+           run.setup().is_node(run.trace().name(event.emitter->process)) &&
+           !Router::is_of_world(event.kind);
+}
+
+void WithoutNodes::discard_unfounded(Findings& findings) const {
+    if (needs_nodes(findings.property)) findings = {.property = findings.property};
+    const auto& deleted = run_.ledger().deleted_topics();
+    if (deleted.empty() || category_of(findings.property) == PropertyCategory::kLiveness) return;
+    std::vector<Violation> founded;
+    findings.for_each_violation([&](const Violation& each) {
+        if (!deleted.contains(topic_of(each.scope.partition))) founded.push_back(each);
+    });
+    findings.violations = std::move(founded);
+    findings.long_searches.clear();
+}
+
+Anomalies WithoutNodes::unexplained_in(const Findings& findings) const {
+    Anomalies found;
+    findings.for_each_violation([&](const Violation& each) {
+        if (found.contains(each.anomaly) || attribution_.cause_of(each)) return;
+        if (contract_.of(findings.property, each).is_promised())
+            found = found | Anomalies{each.anomaly};
+    });
+    return found;
+}
+
+std::vector<Expectation> WithoutNodes::decidable(const std::vector<Expectation>& expectations,
+                                                 const std::vector<Findings>& all) {
+    std::vector<Expectation> kept;
+    for (const Expectation& each : expectations) {
+        const PropertyRow* row = find_property(each.property);
+        if (each.caveat.empty() && !(row && needs_nodes(row->property))) {
+            kept.push_back(each);
+        } else if (row && each.expected == Status::kViolated) {
+            expects_unseen_ = true;
+            open_.push_back({fmt::format(
+                "whether {} is violated, as expected: only nodes show that", each.property)});
+        }
+    }
+    std::vector<Expectation> of_caveats;
+    for (const Caveat* caveat : caveat_catalogue()) {
+        const auto expected =
+            std::ranges::find(expectations, caveat->info.id, &Expectation::caveat);
+        if (expected == expectations.end()) continue;
+        bool has_effect = false;
+        for (const Findings& findings : all) {
+            const Anomalies found = unexplained_in(findings);
+            if (found.empty() || !found.without(caveat->explains).empty()) continue;
+            has_effect = true;
+            const std::string name(to_string(findings.property));
+            if (std::ranges::count(kept, name, &Expectation::property) == 0)
+                kept.push_back({name, Status::kViolated});
+        }
+        if (has_effect) {
+            open_.push_back({fmt::format(
+                "whether the cause is {}, as expected: only nodes show that", caveat->info.id)});
+        } else {
+            of_caveats.push_back(*expected);
+        }
+    }
+    if (std::ranges::count(kept, Status::kViolated, &Expectation::expected) > 0)
+        expects_unseen_ = false;
+    if (!expects_unseen_) kept.insert(kept.end(), of_caveats.begin(), of_caveats.end());
+    return kept;
+}
+
+void WithoutNodes::complete(Verdict& verdict) {
+    bool is_open = expects_unseen_;
+    for (const auto& [topic, event] : run_.ledger().deleted_topics()) {
+        if (!run_.losses().in_force(topic + "-0")) continue;
+        is_open = true;
+        open_.push_back({fmt::format(
+            "whether {} kept its records: it was created again, and clients cannot tell the new "
+            "topic from the old one",
+            topic)});
+    }
+    if (is_open && verdict.result == Result::kHeld) verdict.result = Result::kUndecided;
+    const auto is_unexplained = [&](const PropertyVerdict& each) {
+        return each.status == Status::kViolated && each.promise == Promise::kPromised &&
+               !each.caveat && !verdict.is_accepted(each);
+    };
+    if (std::ranges::any_of(verdict.properties, is_unexplained)) {
+        open_.push_back({"whether the cause is a known one: only nodes show most caveats"});
+    }
+    verdict.missing_checks = std::move(open_);
+    for (const PropertyRow& row : all_properties()) {
+        if (!needs_nodes(row.property)) continue;
+        verdict.not_checked.emplace_back(row.name);
+        std::erase_if(verdict.properties,
+                      [&](const PropertyVerdict& each) { return each.name == row.name; });
+    }
+}
+
+}  // namespace assize::checkers

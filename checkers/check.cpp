@@ -72,7 +72,8 @@ CheckerSet::CheckerSet(RunConfig setup, sim::Trace& trace, CheckerSetOptions opt
                                   violation_of(violation, white_box_));
                  }),
       ledger_(trace),
-      attribution_(setup_.sees_nodes ? caveat_catalogue() : caveats_seen_from_outside(), run_, groups_, offsets_survive_) {
+      attribution_(setup_.sees_nodes ? caveat_catalogue() : caveats_seen_from_outside(), run_,
+                   groups_, offsets_survive_) {
     white_box_.set_unclean_rule(
         [this](std::string_view partition) { return run_.may_elect_uncleanly(partition); });
     if (setup_.has_zookeeper()) {
@@ -220,7 +221,9 @@ Verdict CheckerSet::finish(const std::vector<Expectation>& expectations, CaveatP
     observe_causes(findings_);
     policy = with_expected(std::move(policy), expectations);
     const Decision decision(contract_, attribution_, policy);
-    Verdict verdict = sum_up(decide(findings_, decision), setup_.sees_nodes ? expectations : without_nodes.decidable(expectations, findings_));
+    Verdict verdict =
+        sum_up(decide(findings_, decision),
+               setup_.sees_nodes ? expectations : without_nodes.decidable(expectations, findings_));
     verdict.has_unscoped_caveat =
         std::ranges::count(attribution_.occurrences(), Scope(), &Occurrence::scope) > 0;
     const PromiseOfIncident promise_of = promise_of_incident(decision);

@@ -13,7 +13,8 @@ namespace assize::checkers {
 bool is_inside_node(const sim::Event& event, const RunState& run) {
     const bool is_shown = event.as<model::MessageSent>() || event.as<model::MessageReceived>() ||
                           event.as<model::PartitionChanged>() || event.as<model::TopicDeleted>() ||
-                          event.as<model::ControllerActivated>();
+                          event.as<model::ControllerActivated>() ||
+                          event.as<model::ControllerResigned>();
     return !is_shown && event.emitter &&
            run.setup().is_node(run.trace().name(event.emitter->process)) &&
            !Router::is_of_world(event.kind);

@@ -10,8 +10,9 @@ namespace {
 void add_unclean_election_in_view(Observation& seen, const std::string& partition,
                                   const LossOracle::PartitionState& state) {
     const ledger::Ledger& ledger = seen.ledger();
-    const Cause cause{state.decided_at, seen.setup().node_name(*state.leader) + " became leader of " +
-                                            partition + " in an unclean election"};
+    const Cause cause{state.decided_at, seen.setup().node_name(*state.leader) +
+                                            " became leader of " + partition +
+                                            " in an unclean election"};
     for (std::uint32_t producer = 0; producer < ledger.sends().producers(); ++producer) {
         for (ledger::SendRef send{producer, 0}; send.number < ledger.sends().of(producer).size();
              ++send.number) {

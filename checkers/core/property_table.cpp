@@ -112,7 +112,7 @@ PropertyCategory category_of(Property property) {
 
 bool needs_nodes(Property property) {
     using enum PropertyCategory;
-    constexpr std::array kOfNodes{kControl, kLog,         kProducer, kQuota,
+    constexpr std::array kOfNodes{kControl,     kLog,      kProducer,   kQuota,
                                   kReplication, kSecurity, kTransaction};
     return std::ranges::count(kOfNodes, category_of(property)) > 0 ||
            property == Property::kGroupProtocol || property == Property::kTimeoutsEnforced;

@@ -84,10 +84,11 @@ std::vector<WitnessStep> witness_from_outside(const LostRecord& lost, const Part
                                               const RunState& run) {
     const EventsOfPartition& of_partition = events.find(lost.partition);
     const auto& elections = of_partition.elections;
-    auto next = std::ranges::upper_bound(elections, lost.acked_at, {}, &PartitionEvents::Lead::event);
+    auto next =
+        std::ranges::upper_bound(elections, lost.acked_at, {}, &PartitionEvents::Lead::event);
     // A leader that was replaced may still answer.
-    const bool was_replaced = next != elections.begin() && lost.acked_by >= 0 &&
-                              std::prev(next)->broker != lost.acked_by;
+    const bool was_replaced =
+        next != elections.begin() && lost.acked_by >= 0 && std::prev(next)->broker != lost.acked_by;
     if (was_replaced) --next;
     const sim::EventId until = next == elections.end() ? lost.missed_at : next->event;
     std::vector<WitnessStep> steps{{lost.acked_at, std::string(kThePromise)}};
@@ -98,8 +99,9 @@ std::vector<WitnessStep> witness_from_outside(const LostRecord& lost, const Part
     });
     if (death != events.deaths().end()) steps.push_back({death->event, "it had acknowledged it"});
     if (until < lost.missed_at) {
-        steps.push_back({until, fmt::format("{} leads in epoch {}",
-                                            run.setup().node_name(next->broker), next->leader_epoch)});
+        steps.push_back(
+            {until, fmt::format("{} leads in epoch {}", run.setup().node_name(next->broker),
+                                next->leader_epoch)});
     }
     steps.push_back({lost.missed_at, "violated here"});
     keep_few(steps);

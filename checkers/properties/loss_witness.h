@@ -19,7 +19,7 @@ struct LostRecord {
     std::int64_t offset;
     std::optional<PartitionEvents::Append> append;  // The append that was acknowledged, if known.
     sim::EventId acked_at;
-    sim::EventId missed_at;  // The event that shows the loss.
+    sim::EventId missed_at;      // The event that shows the loss.
     std::int32_t acked_by = -1;  // The broker that answered, if known.
 };
 

@@ -98,7 +98,8 @@ void PartitionEvents::on_event(const Events& event) {
         }
         of_partition.isr = changed->isr;
         if (changed->leader_elected && changed->leader)
-            of_partition.elections.push_back({*changed->leader, changed->leader_epoch, -1, event.id});
+            of_partition.elections.push_back(
+                {*changed->leader, changed->leader_epoch, -1, event.id});
     } else if (event.name() == "process_died" && event.emitter) {
         std::string how = text_in(event, "death").value_or("");
         std::ranges::replace(how, '_', ' ');

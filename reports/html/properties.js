@@ -14,6 +14,12 @@ function propertiesTable(run, goTo) {
     element("td", {}, ...whatCameOut(each, goTo)),
     element("td", {}, each.exposure.map(([name, count]) =>
       element("div", {}, `${grouped(count)} ${name.replaceAll("_", " ")}`)))));
+  for (const name of run.not_checked) {
+    rows.push(element("tr", {class: "off"},
+      element("td", {}, element("span", {class: "name"}, name)),
+      element("td", {}, element("span", {class: "status vacuous"}, "not checked")),
+      element("td", {colspan: 3}, "It needs the facts from inside the nodes.")));
+  }
   return element("div", {class: "scroll"}, element("table", {},
     element("thead", {}, element("tr", {},
       ["Guarantee", "Status", "Promise", "Result", "Tested with"].map((text) =>
@@ -50,10 +56,13 @@ function showConfiguration(run) {
 }
 
 function showReproduction(run) {
-  const commands = [["Run the scenario again, with the same seed", run.reproduce]];
+  const commands = [[run.target ? "Make another attempt; real nodes never repeat a run exactly"
+                                : "Run the scenario again, with the same seed", run.reproduce]];
+  if (run.folder && !run.target) {
+    commands.push(["Replay exactly this plan, and verify the trace", `assize replay ${run.folder}`]);
+  }
   if (run.folder) {
-    commands.push(["Replay exactly this plan, and verify the trace", `assize replay ${run.folder}`],
-                  ["See one event", `assize show ${run.folder} ${run.story[0]?.id ?? 1}`],
+    commands.push(["See one event", `assize show ${run.folder} ${run.story[0]?.id ?? 1}`],
                   ["Draw the timeline", `assize timeline ${run.folder} -o timeline.svg`]);
   }
   const section = byId("reproduction");

@@ -149,6 +149,8 @@ Json summary_data(const RunSummary& run, const EventLog& log, const Describer& d
         {"seed", std::to_string(run.seed)},  // A text: JavaScript's numbers are too short.
         {"version", run.version},
         {"git", run.git},
+        {"target", run.target_name()},
+        {"not_checked", run.verdict.not_checked},
         {"cluster", run.cluster},
         {"faults", run.faults},
         {"variant", run.bug},

@@ -12,8 +12,9 @@ function showAccounts(run, goTo) {
     run.deliveries.flatMap((each) => each.causes.map((cause) =>
       element("p", {}, `${each.to || each.group}: ${cause}.`))));
   for (const {sentence, lines} of run.missing_checks) {
-    byId("deliveries").hidden = byId("deliveries-link").hidden = false;
-    byId("deliveries").append(element("p", {}, `Undecided: ${sentence}`),
+    const section = run.not_checked.length ? "story" : "deliveries";
+    if (section === "deliveries") byId(section).hidden = byId("deliveries-link").hidden = false;
+    byId(section).append(element("p", {}, `Undecided: ${sentence}`),
       ...(lines.length ? [element("pre", {}, lines.join("\n"))] : []));
   }
   fillSection("groups", run.groups,

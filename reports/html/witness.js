@@ -5,7 +5,8 @@ function showHead(run) {
   document.title = `${run.headline.label} · ${run.scenario}`;
   byId("badge").textContent = run.headline.label;
   byId("badge").classList.add(run.headline.tone);
-  byId("what").textContent = `${run.scenario} · seed ${run.seed}`;
+  byId("what").textContent = `${run.scenario} · seed ${run.seed}` +
+    (run.target ? ` · on a ${run.target} · not replayable` : "");
 }
 
 function showStory(run, select) {
@@ -93,7 +94,8 @@ function faultsInWords(stats) {
 function numbers(run) {
   const {stats} = run;
   const all = [
-    [grouped(stats.events), "events"], [lasting(stats.virtual_ns), "of virtual time"],
+    [grouped(stats.events), "events"],
+    [lasting(stats.virtual_ns), run.target ? "of real time" : "of virtual time"],
     [grouped(stats.records_acked), "records acknowledged"],
     [grouped(stats.records_delivered), "delivered"], [grouped(stats.faults), faultsInWords(stats)]];
   return element("ul", {class: "numbers"},

@@ -424,6 +424,17 @@ static void members(JsonMembers& json, RunStats& stats) {
     json.optional("faults_idle", stats.faults_idle);
 }
 
+static void members(JsonMembers& json, RealTarget& target) {
+    std::string name = "kafka";
+    bool is_replayable = false;
+    json.required("name", name);
+    json.required("version", target.version);
+    json.required("java", target.java);
+    json.required("replayable", is_replayable);
+    json.required("nodes_cpu_ns", target.nodes_cpu_ns);
+    json.required("assize_cpu_ns", target.assize_cpu_ns);
+}
+
 static void members(JsonMembers& json, RunSummary& run) {
     using enum checkers::Result;
     schema_member(json);
@@ -435,6 +446,7 @@ static void members(JsonMembers& json, RunSummary& run) {
     json.optional("path", run.path);
     json.optional("title", run.title);
     json.optional("version", run.version);
+    json.if_any("target", run.target);
     json.optional("cluster", run.cluster);
     json.optional("faults", run.faults);
     if (json.is_reading() || !run.faults_fired.empty())
@@ -445,11 +457,13 @@ static void members(JsonMembers& json, RunSummary& run) {
     run.determinism = is_checked ? Determinism::kChecked : Determinism::kNotChecked;
     json.optional("expectations", run.verdict.expectations);
     json.required("properties", run.verdict.properties);
+    const bool is_partial = !run.verdict.not_checked.empty();
+    if (json.is_reading() || is_partial) json.optional("not_checked", run.verdict.not_checked);
     json.optional("has_unscoped_caveat", run.verdict.has_unscoped_caveat);
     impact_members(json, run.verdict.run_impact, run.verdict.advice);
     json.optional("groups", run.verdict.groups);
     json.optional("pipelines", run.verdict.pipelines);
-    if (json.is_reading() || run.verdict.find(checkers::Property::kAppAtLeastOnce)) {
+    if (json.is_reading() || is_partial || run.verdict.find(checkers::Property::kAppAtLeastOnce)) {
         json.optional("deliveries", run.verdict.deliveries);
         json.optional("missing_checks", run.verdict.missing_checks);
     }

@@ -131,6 +131,10 @@ Headline undecided(const Lead& lead) {
 
 Headline held(const Verdict& verdict) {
     const std::int64_t held = count(verdict, nullptr, Status::kHeld);
+    if (!verdict.not_checked.empty()) {
+        return {Tone::kGood, "HELD", nullptr,
+                fmt::format("{} promised guarantee{} of clients held", held, held == 1 ? "" : "s")};
+    }
     return {Tone::kGood, "HELD", nullptr,
             held == 1 ? "the one promised guarantee held"
                       : fmt::format("all {} promised guarantees held", held)};
@@ -222,6 +226,8 @@ std::vector<std::string> rest_of(const Verdict& verdict, const PropertyVerdict* 
     if (const std::int64_t vacuous = count(verdict, about, Status::kVacuous)) {
         phrases.push_back(fmt::format("{} never at risk", vacuous));
     }
+    if (!verdict.not_checked.empty())
+        phrases.push_back(fmt::format("{} about nodes not checked", verdict.not_checked.size()));
     const auto name = [&](std::string_view words, Promise promise, Status status) {
         constexpr std::size_t kNamed = 2;
         const auto found = names(verdict, about, promise, status);

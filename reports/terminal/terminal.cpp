@@ -74,6 +74,7 @@ private:
     void write_head() {
         std::vector<std::string> phrases{run_.path.empty() ? run_.scenario : run_.path,
                                          fmt::format("seed {}", run_.seed)};
+        if (run_.target) phrases.push_back("on a " + run_.target_name());
         if (!headline_.needs_no_explanation() && !run_.cluster.empty())
             phrases.push_back(run_.cluster);
         phrases.push_back(fmt::format("faults: {}", run_.faults.empty() ? "none" : run_.faults));
@@ -128,6 +129,7 @@ private:
         std::vector<std::string> phrases{headline_.sentence};
         std::ranges::copy(rest_of(run_.verdict, nullptr), std::back_inserter(phrases));
         phrases.push_back(run_in_numbers());
+        if (run_.target) phrases.push_back(trace_in_words());
         wrapper_.phrases(padded(headline_.label + " ", kIndent.size()), phrases, "   ",
                          kIndent.size());
         color(first, 0, headline_.label.size(), color_of(headline_.tone));
@@ -296,7 +298,8 @@ private:
             wrapper_.phrases("", phrases, "   ", kIndent.size());
         }
         write_some("note", run_.notes, kNotes, kFootMargin);
-        const std::string reproduce = "reproduce  " + run_.reproduce;
+        const std::string reproduce =
+            (run_.target ? "try again  " : "reproduce  ") + run_.reproduce;
         if (!run_.folder.empty()) {
             const std::string wrote = fmt::format("wrote      {}/", run_.folder);
             if (headline_.needs_no_explanation() &&
@@ -340,6 +343,7 @@ private:
     }
 
     std::string trace_in_words() const {
+        if (run_.target) return "not replayable";
         return fmt::format("{}trace {}",
                            run_.determinism == Determinism::kChecked ? "determinism checked, " : "",
                            hash_text(run_.trace_hash));

@@ -126,9 +126,12 @@ private:
         const auto replicas = log_.numbers(index, "replicas");
         const auto isr = log_.numbers(index, "isr");
         if (!replicas || !isr) return;
+        const bool is_polled = log_.text(index, "reason") == "polled";  // No broker says it leads.
+        const std::string leader = describer_.node_name(log_.number(index, "leader").value_or(-1));
         for (std::size_t lane = 0; lane < lanes_.size(); ++lane) {
             if (lanes_[lane].role == Timeline::Role::kZooKeeper) continue;
             statuses_[lane].is_replica = statuses_[lane].in_sync = false;
+            if (is_polled) statuses_[lane].leads = lanes_[lane].process == leader;
         }
         for (const std::int64_t id : *replicas) {
             if (LaneStatus* status = of(describer_.node_name(id))) status->is_replica = true;

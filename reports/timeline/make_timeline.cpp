@@ -71,6 +71,7 @@ std::vector<Timeline> make_timelines(const EventLog& log, const checkers::Verdic
     Timeline timeline = assembly.assemble();
     timeline.title =
         options.title.empty() ? title_of(as_asked ? nullptr : property, focus) : options.title;
+    if (!options.target.empty()) timeline.title = options.target + ": " + timeline.title;
     return split_into_pages(std::move(timeline), std::max<std::size_t>(options.rows_most, 2));
 }
 

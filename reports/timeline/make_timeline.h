@@ -26,6 +26,7 @@ struct TimelineOptions {
     std::size_t lanes_most = 12;  // The lanes with the fewest rows are left out.
     std::string title = {};       // Empty: made from the verdict.
     std::string command = {};     // Shows the events that were left out; for the footer.
+    std::string target = {};      // Precedes the title: RunSummary::target_name().
 };
 
 /// Returns the pages of a run's timeline, at least one.

@@ -25,7 +25,8 @@ Messages::Messages(const EventLog& log, const Describer& describer)
     const auto started = log.name_of("process_started");
     const auto died = log.name_of("process_died");
     const std::array leaders{log.name_of("became_leader"), log.name_of("fetcher_started"),
-                             log.name_of("became_follower"), log.name_of("controller_activated")};
+                             log.name_of("became_follower"), log.name_of("controller_activated"),
+                             log.name_of("partition_changed")};
     // In a long run a message may arrive among the events that are missing: it was not lost.
     std::set<std::uint64_t> known_ends;
     if (log.outline()) known_ends = log.outline()->lost_messages;
@@ -119,7 +120,11 @@ void Messages::learn_leader(std::size_t index) {
     const auto leader = log_.number(index, "leader");
     const auto node = describer_.nodes().find(leader.value_or(-1));
     if (node == describer_.nodes().end()) return;
-    leaders_[{std::string(process), partition}].push_back({index, node->second});
+    if (log_.kind_of(index) != "partition_changed") {
+        leaders_[{std::string(process), partition}].push_back({index, node->second});
+    } else if (log_.text(index, "reason") == "polled") {
+        leaders_[{"", partition}].push_back({index, node->second});
+    }
 }
 
 // --- Asking.

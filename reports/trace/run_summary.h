@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -23,6 +24,14 @@ struct RunStats {
 
 /// Whether the run was repeated with the same result.
 enum class Determinism : std::uint8_t { kNotChecked, kChecked };
+
+/// The real Kafka on which a run took place. Such a run cannot be replayed.
+struct RealTarget {
+    std::string version = {};        // "4.4.0"
+    std::string java = {};           // "17.0.15"
+    std::int64_t nodes_cpu_ns = 0;   // Of all JVMs.
+    std::int64_t assize_cpu_ns = 0;  // Of the proxy, the clients and the checkers.
+};
 
 /// All that reports need of a run beside its events. It is the same whether the run has just ended
 /// or is read from its folder.
@@ -47,6 +56,10 @@ struct RunSummary {
     checkers::Verdict verdict;
     /// Only with [app]: the numbers, from 1, of the faults that began and had an effect.
     std::vector<std::int64_t> faults_fired = {};
+    std::optional<RealTarget> target = std::nullopt;  // None: the model.
+
+    /// Returns "real Kafka 4.4.0", or nothing for the model.
+    std::string target_name() const { return target ? "real Kafka " + target->version : ""; }
 };
 
 /// "9c1f04e2a77b0d15"

@@ -83,6 +83,7 @@ add_library(
   output/timeline_output.cpp
   output/why_report.cpp
   passing_run.cpp
+  real_run.cpp
   saved_run.cpp
   saved_session.cpp
   second_run.cpp

@@ -53,7 +53,8 @@ sim::Result<ExaminedRun, LoadError> examine(const std::string& path, const Commo
     if (has_session(plan_path)) return sim::Failure(needs_standalone_plan(plan_path));
     auto plan = load_plan({.path = plan_path});
     if (!plan) return sim::Failure(std::move(plan.error()));
-    if (!fs::exists(fs::path(path) / kTraceFile, ignored)) return examine(*plan, plan_path, common);
+    if (!fs::exists(fs::path(path) / kTraceFile, ignored) && !refuse_real_run(path))
+        return examine(*plan, plan_path, common);
     auto saved = read_saved_run(path);
     if (!saved) return sim::Failure(LoadError{ExitCode::kBadInput, std::move(saved.error())});
     return ExaminedRun{.path = path,

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "scenarios/cli/interrupt.h"
+#include "scenarios/cli/saved_run.h"
 #include "scenarios/cli/saved_session.h"
 #include "scenarios/format/plan_file.h"
 #include "scenarios/hunt/workers/run_plans.h"
@@ -72,6 +73,7 @@ std::string plan_path_of(const std::string& run_or_plan) {
 sim::Result<FailingPlan, LoadError> find_failing_plan(const std::string& run_or_plan,
                                                       const std::string& property,
                                                       const AttemptLimits& limits) {
+    if (auto real = refuse_real_run(run_or_plan)) return sim::Failure(std::move(*real));
     const std::string path = plan_path_of(run_or_plan);
     auto plan = read_only_plan(path);
     if (!plan) return sim::Failure(plan.error());

@@ -148,7 +148,8 @@ LiveRun run_live(const Plan& plan, const LiveOptions& options, const CommonOptio
                            .trace_file = origin->file.string(),
                            .external_clients = options.external_clients,
                            .caveats = options.caveats,
-                           .on_begin = options.on_begin};
+                           .on_begin = options.on_begin,
+                           .sees_nodes = options.sees_nodes};
     const auto outline = std::make_shared<reports::RunOutline>();
     run_options.observers.push_back([&](sim::Trace& trace) {
         auto recorder = std::make_unique<reports::OutlineRecorder>(trace, *outline);
@@ -160,8 +161,9 @@ LiveRun run_live(const Plan& plan, const LiveOptions& options, const CommonOptio
     run_options.interrupted = [&] {
         if (options.ends_itself) return false;
         progress.show([&] {
-            return fmt::format("{} events, {} s of virtual time", outline->events,
-                               outline->last_ns / sim::Duration::seconds(1).nanoseconds());
+            return fmt::format("{} events, {} s of {} time", outline->events,
+                               outline->last_ns / sim::Duration::seconds(1).nanoseconds(),
+                               options.run_on_nodes ? "real" : "virtual");
         });
         return InterruptGuard::is_interrupt_requested();
     };
@@ -178,7 +180,8 @@ LiveRun run_live(const Plan& plan, const LiveOptions& options, const CommonOptio
         return limit_guard.step(events) && !options.ends_itself;
     };
     run_options.on_last_event = [&] { limit_guard.stop_timer(); };
-    live_run.result = run(plan, run_options);
+    live_run.result =
+        options.run_on_nodes ? options.run_on_nodes(plan, run_options) : run(plan, run_options);
     for (const std::string& note : of_files.notes) live_run.result.notes.push_back(note);
     for (const std::string& error : of_files.file_errors)
         live_run.result.file_errors.push_back(error);

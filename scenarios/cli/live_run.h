@@ -39,6 +39,9 @@ struct LiveOptions {
     std::string metrics_file = {};  // File for metrics over time. Empty: none are collected.
     /// Called after the run. Returns true if it needs no log, unless it is long.
     std::function<bool(const RunResult&)> is_brief = {};
+    bool sees_nodes = true;  // See RunOptions.
+    /// Runs the plan on real nodes. Empty: run() does it on the model.
+    std::function<RunResult(const Plan&, const RunOptions&)> run_on_nodes = {};
 };
 
 /// Runs a plan for a user: Ctrl-C stops it, progress is shown, and after a crash of the code under

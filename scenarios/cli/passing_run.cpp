@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "scenarios/cli/output/fault_list.h"
+#include "scenarios/cli/saved_run.h"
 #include "scenarios/hunt/why/plan_variations.h"
 
 namespace assize::scenarios {
@@ -21,6 +22,7 @@ bool breaks(const checkers::Verdict& verdict, const std::string& property) {
 
 sim::Result<ExaminedRun, LoadError> nearest_passing_run(const ExaminedRun& failed,
                                                         const CommonOptions& common) {
+    if (auto real = refuse_real_run(failed.path)) return sim::Failure(std::move(*real));
     const checkers::PropertyVerdict* leading = failed.summary.verdict.leading();
     if (!leading || !leading->has_violation()) {
         return sim::Failure(

@@ -12,6 +12,7 @@
 #include "reports/json/verdict_json.h"
 #include "reports/trace/trace_reader.h"
 #include "scenarios/os/input_file.h"
+#include "scenarios/os/subprocess.h"
 #include "scenarios/run/run_folder.h"
 
 namespace assize::scenarios {
@@ -65,6 +66,18 @@ sim::Result<reports::Excerpt, std::string> read_events_in(const fs::path& folder
         origin.outline = std::make_shared<const reports::RunOutline>(std::move(*outline));
     }
     return read_events(origin, verdict, interest);
+}
+
+std::optional<LoadError> refuse_real_run(const fs::path& folder) {
+    std::error_code ignored;
+    const fs::path plan = folder / kPlanFile;
+    if (!fs::is_directory(folder / kNodesFolder, ignored) || !fs::exists(plan, ignored))
+        return std::nullopt;
+    return LoadError{
+        ExitCode::kBadInput,
+        fmt::format("{} is a run on a real Kafka, which cannot be run again exactly; timeline, log "
+                    "and show read its trace. For its plan on the model: assize run {}",
+                    folder.string(), for_shell(plan.string()))};
 }
 
 sim::Result<SavedRun, std::string> read_saved_run(const std::string& folder,

@@ -1,11 +1,13 @@
 #pragma once
 
 #include <filesystem>
+#include <optional>
 #include <string>
 
 #include "reports/outline/excerpt.h"
 #include "reports/trace/event_log.h"
 #include "reports/trace/run_summary.h"
+#include "scenarios/cli/options/load_plan.h"
 #include "sim/result.h"
 
 namespace assize::scenarios {
@@ -23,6 +25,10 @@ struct SavedRun {
 /// Fails: with a message that has the file, the error, and a solution.
 sim::Result<SavedRun, std::string> read_saved_run(const std::string& folder,
                                                   const reports::Interest& interest = {});
+
+/// Returns an error for the folder of a run on a real Kafka. Commands that run its plan again ask
+/// this, since the model would show another run.
+std::optional<LoadError> refuse_real_run(const std::filesystem::path& folder);
 
 /// Reads only the events: of a run folder, or of a trace that was read before. Fails: the same.
 sim::Result<reports::Excerpt, std::string> read_events_in(const std::filesystem::path& folder,

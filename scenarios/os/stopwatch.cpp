@@ -1,6 +1,7 @@
 #include "scenarios/os/stopwatch.h"
 
 #include <chrono>
+#include <ctime>
 
 #include "sim/random.h"
 
@@ -19,6 +20,10 @@ Stopwatch::Stopwatch() : begun_ns_(now_ns()) {}
 
 std::int64_t Stopwatch::elapsed_ns() const {
     return now_ns() - begun_ns_;
+}
+
+std::int64_t own_cpu_ns() {
+    return std::clock() * (1'000'000'000 / CLOCKS_PER_SEC);
 }
 
 std::uint64_t seed_of_now() {

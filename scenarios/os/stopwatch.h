@@ -14,6 +14,9 @@ private:
     std::int64_t begun_ns_;
 };
 
+/// Returns the CPU time that this process has used, without its children.
+std::int64_t own_cpu_ns();
+
 /// Returns another number each time, for the seeds of hunts. The seed is printed.
 std::uint64_t seed_of_now();
 

@@ -40,6 +40,9 @@ constexpr sim::Duration kOperatorLimit = 40_s;
 /// Time between the recovery of the cluster and the final check, in which followers and consumers
 /// can fetch the last high watermarks.
 constexpr sim::Duration kSettling = 1_s;
+/// Limit for the abort of a transaction after its timeout. Without the facts of nodes, only this
+/// wait tells a transaction that hangs from one that is still open.
+constexpr sim::Duration kAbortLimit = 30_s;
 constexpr sim::Duration kStep = 10_ms;
 
 std::vector<checkers::Expectation> expectations(const Plan& plan) {
@@ -105,7 +108,8 @@ public:
                        .link = plan.link,
                        .reproduce = options.reproduce,
                        .date_shift = date_shift_of(options)}),
-          checkers_(run_config(plan), simulation_.trace(),
+          checkers_(options.sees_nodes ? run_config(plan) : run_config_without_nodes(plan),
+                    simulation_.trace(),
                     {.on_violation = [this](checkers::Property) { violated_ = true; }}) {}
     /// Ends the fibers first: in a run that was stopped, they still use the objects below.
     ~Run() { simulation_.end(); }
@@ -358,9 +362,10 @@ bool Run::final_check() {
     }
     await(plan_.phases.healing.within + longest_join(checkers_.setup()),
           [&] { return !checkers_.is_pending(); });
-    const sim::Duration for_late_input =
-        has_late_input ? longest_transaction(checkers_.setup()) : 0_s;
-    const bool caught_up = await(plan_.phases.healing.within + for_late_input, [&] {
+    sim::Duration for_transactions = has_late_input ? longest_transaction(checkers_.setup()) : 0_s;
+    if (committed_read_ && !options_.sees_nodes)
+        for_transactions = longest_transaction(checkers_.setup()) + kAbortLimit;
+    const bool caught_up = await(plan_.phases.healing.within + for_transactions, [&] {
         return workload_->consumers_have_read(final_read_->ends()) &&
                (!committed_read_ || committed_read_->is_done(final_read_->ends()));
     });

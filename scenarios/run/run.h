@@ -50,8 +50,8 @@ struct RealNodes {
         make;
 };
 
-/// Options of a run. Except for `external_clients` and `real_nodes` they do not change its events,
-/// only when it is stopped.
+/// Options of a run. Except for `external_clients`, `sees_nodes` and `real_nodes` they do not
+/// change its events, only when it is stopped.
 struct RunOptions {
     std::string reproduce = {};   // The command that repeats this run, for messages.
     std::string trace_file = {};  // File for all facts, zstd-compressed. Empty: no file.
@@ -77,6 +77,8 @@ struct RunOptions {
     checkers::CaveatPolicy caveats = {};
     /// Called before the first event, after the observers were made.
     std::function<void(RunSoFar&)> on_begin = {};
+    /// False: only the facts are checked that real nodes would show (checkers/without_nodes.h).
+    bool sees_nodes = true;
     std::optional<RealNodes> real_nodes = std::nullopt;  // Set by real::run_on().
 };
 

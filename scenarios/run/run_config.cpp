@@ -3,11 +3,13 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cstdlib>
 #include <limits>
 #include <map>
 #include <string>
 #include <utility>
 
+#include "checkers/core/witness.h"
 #include "model/config/described_keys.h"
 #include "model/config/parse.h"
 #include "model/config/release.h"
@@ -348,6 +350,21 @@ private:
     std::map<std::pair<checkers::KeyOwner, std::string>, model::config::Settings> own_;
 };
 
+/// `changed` has keys of a topic or of brokers, whose names end alike.
+void permit_changes(checkers::TopicSetup& topic, const model::config::Settings& changed) {
+    for (const auto& [key, value] : changed) {
+        if (key == "unclean.leader.election.enable" && value == "true")
+            topic.unclean_leader_election = true;
+        if (key.ends_with("cleanup.policy") && value.find("compact") != std::string::npos)
+            topic.compacts = true;
+        if (key.ends_with("delete.retention.ms")) {
+            const auto ms = std::min(std::atoll(value.c_str()), 86'400'000LL);  // Or it overflows.
+            topic.delete_retention =
+                std::min(topic.delete_retention, sim::Duration::milliseconds(ms));
+        }
+    }
+}
+
 }  // namespace
 
 checkers::RunConfig run_config(const Plan& plan) {
@@ -384,6 +401,24 @@ checkers::RunConfig run_config(const Plan& plan) {
         const auto own = node.settings.empty() ? broker : broker_config(plan, node.settings);
         setup.nodes.back().timeouts = timeouts_of(node, own);
         if (!node.settings.empty()) setup.nodes.back().topics = topic_setups(plan, own);
+    }
+    return setup;
+}
+
+checkers::RunConfig run_config_without_nodes(const Plan& plan) {
+    checkers::RunConfig setup = run_config(plan);
+    setup.sees_nodes = false;
+    for (checkers::TopicSetup& topic : setup.topics) {
+        for (const FaultPlan& fault : plan.faults) {
+            const auto* own = std::get_if<fault::AlterTopic>(&fault.action);
+            if (own && own->topic == topic.name) permit_changes(topic, own->config);
+            if (const auto* all = std::get_if<fault::AlterBrokers>(&fault.action))
+                permit_changes(topic, all->config);
+            const auto* election = std::get_if<fault::ElectLeader>(&fault.action);
+            if (election && election->unclean &&
+                checkers::topic_of(election->partition) == topic.name)
+                topic.unclean_leader_election = true;
+        }
     }
     return setup;
 }

@@ -15,7 +15,7 @@ namespace {
 
 constexpr std::string_view kAllFiles[] = {
     kPlanFile,   kVerdictFile, kHistoryFile, kTraceFile,   kTimelineSvgFile, kTimelineTextFile,
-    kReportFile, kSessionFile, kOutlineFile, kMetricsFile, kAppReportFile,
+    kReportFile, kSessionFile, kOutlineFile, kMetricsFile, kAppReportFile,   kNodesFolder,
 };
 
 sim::Result<void, std::string> outcome(const fs::path& path, std::string_view what,
@@ -35,8 +35,10 @@ sim::Result<RunFolder, std::string> RunFolder::create(const fs::path& out,
         return sim::Failure(std::move(made.error()));
     }
     for (const std::string_view file : kAllFiles) {
-        fs::remove(folder.path_of(file), error);
-        if (auto gone = outcome(folder.path_of(file), "replace", error); !gone) {
+        const fs::path old = folder.path_of(file);
+        if (file == kNodesFolder) fs::remove_all(old, error);
+        if (!error) fs::remove(old, error);
+        if (auto gone = outcome(old, "replace", error); !gone) {
             return sim::Failure(std::move(gone.error()));
         }
     }

@@ -44,6 +44,7 @@ inline constexpr std::string_view kOutlineFile = "outline.json";      // Only of
 inline constexpr std::string_view kSessionFile = "session.bin";       // Only with real clients.
 inline constexpr std::string_view kAppReportFile = "app_report.txt";  // ASSIZE_REPORT, if used.
 inline constexpr std::string_view kMetricsFile = "metrics.txt";       // Only with --metrics.
+inline constexpr std::string_view kNodesFolder = "nodes";  // Only of a real Kafka: logs, settings.
 
 /// Returns a name such as "leader_crash-5eed41".
 std::string run_name(std::string_view scenario, std::uint64_t seed);

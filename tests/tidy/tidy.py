@@ -60,7 +60,7 @@ MODEL_ROOMS = {
 LAYERS = {
     "checkers": ["core+verdict+caveat_list", "history", "jepsen", "state", "invariants",
                  "properties", "contract", "attribution", "caveats", "explain", "decision",
-                 "check", "app"],
+                 "without_nodes", "check", "app"],
     "reports": ["trace", "words", "outline", "timeline", "drawing", "terminal", "json", "html",
                 "live"],
     "scenarios": ["os", "plan", "generate", "format", "target", "workloads", "faults", "run",

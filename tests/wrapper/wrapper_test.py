@@ -131,6 +131,11 @@ class Build(Tree):
         self.assert_ran(self.run_it("hunt", "run"), said=SAYS_BUILDING, arguments="hunt run")
         self.assertEqual(self.targets(), ["assize"])
 
+    def test_a_run_on_a_real_kafka_builds_the_whole_program(self):
+        self.assert_ran(self.run_it("run", "x", "--on", "kafka:4.4.0"), said=SAYS_CONFIGURING,
+                        arguments="run x --on kafka:4.4.0")
+        self.assertEqual(self.targets(), ["assize"])
+
     def test_run_uses_the_whole_program_once_that_exists(self):
         self.run_it("doctor")
         (self.tree / "changed").touch()

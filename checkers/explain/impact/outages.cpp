@@ -102,7 +102,8 @@ void Outages::on_view(const model::PartitionChanged& fact, const sim::Event& eve
     partition->leaders.clear();
     if (leader != running_.end()) {
         partition->leaders.insert(leader->second);
-        partition->states.push_back({event.at, *fact.leader, fact.replicas, fact.isr, fact.min_isr});
+        partition->states.push_back(
+            {event.at, *fact.leader, fact.replicas, fact.isr, fact.min_isr});
     }
     update(*partition);
 }
@@ -191,7 +192,6 @@ void Outages::on_controller(const Events& event) {
         zab->phase == model::ZabPhase::kBroadcast) {
         ensemble_leaders_.insert(process);
     } else if (event.as<model::ControllerActivated>()) {
-        if (!run_.setup().sees_nodes) controllers_.clear();  // No resignation is seen.
         controllers_.insert(process);
         activations_[event.at] = run_.trace().name(process);
     }

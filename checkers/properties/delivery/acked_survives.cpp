@@ -386,7 +386,8 @@ void AckedSurvives::explain(const Lost& lost, const RunState& run, PropertyVerdi
                                        .offset = acked.offset,
                                        .append = append,
                                        .acked_at = acked.event,
-                                       .missed_at = lost.read->event, .acked_by = acked.append.broker},
+                                       .missed_at = lost.read->event,
+                                       .acked_by = acked.append.broker},
                                       partition_events_, run);
 }
 

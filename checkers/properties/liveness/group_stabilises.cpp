@@ -128,7 +128,8 @@ void GroupStabilises::look_at_groups(const sim::Event& event) {
 bool GroupStabilises::is_pending(const RunState& run) const {
     return !run.healing().has_failed() && std::ranges::any_of(groups_, [&](const auto& group) {
         // It can lose members again, whose JoinGroup waits for a dead coordinator.
-        return !(group.second.stable_at && is_stable(group.first, group.second)) && run.has_running_member(group.first);
+        return !(group.second.stable_at && is_stable(group.first, group.second)) &&
+               run.has_running_member(group.first);
     });
 }
 

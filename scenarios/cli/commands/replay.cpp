@@ -66,6 +66,7 @@ sim::Result<SavedPlan, LoadError> find_saved_plan(const std::string& path) {
     const std::string verdict = (saved.folder / kVerdictFile).string();
     // The verdict belongs to plan.toml. A shrunk plan in the same folder has another trace.
     if (fs::path(saved.plan_path).filename() != kPlanFile) return saved;
+    if (auto real = refuse_real_run(saved.folder)) return sim::Failure(std::move(*real));
     if (!fs::exists(verdict, ignored)) return saved;
     const auto text = read_text(verdict);
     if (!text) return sim::Failure(text.error());
@@ -115,12 +116,14 @@ ExitCode run_replay(const ReplayOptions& options, const CommonOptions& common) {
                            fmt::format("--as-plan is for runs of assize serve; {} needs no session",
                                        saved->plan_path));
     }
-    const LiveOptions live{.reproduce = reproduce,
-                           .history_file = options.history,
-                           .history_sends_max = SIZE_MAX,
-                           .limits = options.limits,
-                           .caveats = options.caveats,
-                           .metrics_file = options.metrics.file_in(saved->folder)};
+    const LiveOptions live{
+        .reproduce = reproduce,
+        .history_file = options.history,
+        .history_sends_max = SIZE_MAX,
+        .limits = options.limits,
+        .caveats = options.caveats,
+        .metrics_file = options.metrics.file_in(saved->folder),
+        .sees_nodes = !saved->summary || saved->summary->verdict.not_checked.empty()};
     const auto replayed =
         is_served ? replay_session(*plan, saved->plan_path, options.as_plan, live, common)
                   : run_live(*plan, live, common);

@@ -16,8 +16,10 @@
 #include "scenarios/cli/output/print_error.h"
 #include "scenarios/cli/output/run_output.h"
 #include "scenarios/cli/output/summary.h"
+#include "scenarios/cli/real_run.h"
 #include "scenarios/cli/second_run.h"
 #include "scenarios/format/plan_file.h"
+#include "scenarios/os/subprocess.h"
 #include "scenarios/run/run_folder.h"
 
 namespace assize::scenarios {
@@ -25,16 +27,39 @@ namespace assize::scenarios {
 namespace {
 
 struct RunCommandOptions : PlanOptions {
+    std::optional<std::string> on = std::nullopt;
+    bool clients_only = false;
     bool check_determinism = false;
     Limits limits = {};
     MetricsOption metrics = {};
 };
 
-ExitCode run_plan(const Plan& plan, const PlanChoice& choice, const RunCommandOptions& options,
-                  const CommonOptions& common) {
+LiveOptions live_options_of(const RunCommandOptions& options, const std::string& reproduce,
+                            const RunFolder& folder, const RealRun* kafka) {
+    LiveOptions live{.reproduce = reproduce,
+                     .trace_file = folder.path_of(kTraceFile).string(),
+                     .history_file = folder.path_of(kHistoryFile).string(),
+                     .limits = options.limits,
+                     .caveats = options.caveats,
+                     .metrics_file = options.metrics.file_in(folder.path()),
+                     .sees_nodes = !options.clients_only};
+    if (!kafka) return live;
+    live.run_on_nodes = [kafka, nodes = folder.path_of(kNodesFolder)](const Plan& plan,
+                                                                      const RunOptions& given) {
+        return kafka->run(plan, nodes, given);
+    };
+    return live;
+}
+
+/// `kafka` is null for the model.
+ExitCode run_plan(const Plan& plan, const PlanChoice& choice, const RealRun* kafka,
+                  const RunCommandOptions& options, const CommonOptions& common) {
     StepTimer phases(common.verbose);
-    const std::string reproduce = command_for(choice, plan.seed);
-    auto folder = RunFolder::create(options.out, run_name(plan.scenario, plan.seed));
+    std::string reproduce = command_for(choice, plan.seed);
+    if (kafka) reproduce += " --on " + for_shell(kafka->on);
+    if (options.clients_only) reproduce += " --clients-only";
+    auto folder = RunFolder::create(options.out,
+                                    run_name(plan.scenario, plan.seed) + (kafka ? "-kafka" : ""));
     if (!folder) return print_error(ExitCode::kCannotWrite, folder.error());
     const std::string plan_text = to_toml(plan);
     if (auto written = folder->write(kPlanFile, plan_text); !written) {
@@ -42,14 +67,8 @@ ExitCode run_plan(const Plan& plan, const PlanChoice& choice, const RunCommandOp
     }
     phases.done("the plan");
 
-    const LiveRun live_run = run_live(plan,
-                                      {.reproduce = reproduce,
-                                       .trace_file = folder->path_of(kTraceFile).string(),
-                                       .history_file = folder->path_of(kHistoryFile).string(),
-                                       .limits = options.limits,
-                                       .caveats = options.caveats,
-                                       .metrics_file = options.metrics.file_in(folder->path())},
-                                      common);
+    const LiveRun live_run =
+        run_live(plan, live_options_of(options, reproduce, *folder, kafka), common);
     phases.done("the run");
     if (!live_run.result.file_errors.empty()) {
         return print_run_error(plan, choice.path, live_run.result, reproduce);
@@ -62,10 +81,17 @@ ExitCode run_plan(const Plan& plan, const PlanChoice& choice, const RunCommandOp
     }
 
     reports::RunSummary summary = summary_of(plan, choice.path, live_run.result, reproduce);
+    if (kafka) {
+        summary.target = kafka->target;
+        summary.target->nodes_cpu_ns = live_run.result.stats.nodes_cpu_ns;
+        summary.target->assize_cpu_ns = own_cpu_ns();
+    }
     ExitCode determinism = ExitCode::kHeld;
     if (options.check_determinism && !live_run.result.stopped_early) {
-        const LiveRun second =
-            run_live(plan, {.reproduce = reproduce, .limits = options.limits}, common);
+        const LiveRun second = run_live(
+            plan,
+            {.reproduce = reproduce, .limits = options.limits, .sees_nodes = !options.clients_only},
+            common);
         if (!second.result.file_errors.empty())
             return print_error(ExitCode::kCannotWrite, second.result.file_errors.front());
         determinism = second.result.stopped_early ? ExitCode::kUndecided
@@ -84,17 +110,23 @@ ExitCode run_plan(const Plan& plan, const PlanChoice& choice, const RunCommandOp
     return determinism == ExitCode::kHeld ? judged : determinism;
 }
 
-ExitCode run_run(const RunCommandOptions& options, const CommonOptions& common) {
+ExitCode run_run(const RunCommandOptions& options, PrepareRealRun* prepare,
+                 const CommonOptions& common) {
     const auto choice = choice_of(options);
     if (!choice) return print_error(ExitCode::kUsage, choice.error());
     const auto plan = load_plan(*choice);
     if (!plan) return print_error_lines(plan.error().code, plan.error().why);
-    return run_plan(*plan, *choice, options, common);
+    if (!options.on) return run_plan(*plan, *choice, nullptr, options, common);
+    if (!prepare)
+        return print_error(ExitCode::kUsage, "--on needs the whole program: ./assize run");
+    const auto kafka = prepare(*options.on, *plan, choice->path, common);
+    if (!kafka) return print_error_lines(kafka.error().code, kafka.error().why);
+    return run_plan(*plan, *choice, &*kafka, options, common);
 }
 
 }  // namespace
 
-Command add_run(CLI::App& line, const CommonOptions& common) {
+Command add_run_with(CLI::App& line, const CommonOptions& common, PrepareRealRun* prepare) {
     CLI::App* parser = line.add_subcommand("run", "Run a scenario and check which guarantees held");
     const auto options = std::make_shared<RunCommandOptions>();
     parser
@@ -107,8 +139,20 @@ Command add_run(CLI::App& line, const CommonOptions& common) {
     add_metrics(*parser, options->metrics);
     parser->add_flag("--check-determinism", options->check_determinism,
                      "Run twice, and show the first event that differs, if any");
-    return Command{.parser = parser,
-                   .run = [options, &common] { return run_run(*options, common); }};
+    parser->add_flag("--clients-only", options->clients_only,
+                     "Check only what real nodes would show, as --on does");
+    parser
+        ->add_option("--on", options->on,
+                     "Run on a real Kafka, in real time: kafka:4.4.0, or kafka:FOLDER")
+        ->type_name("TARGET")
+        ->excludes("--check-determinism", "--metrics", "--clients-only");
+    return Command{.parser = parser, .run = [options, prepare, &common] {
+                       return run_run(*options, prepare, common);
+                   }};
+}
+
+Command add_run_on_model(CLI::App& line, const CommonOptions& common) {
+    return add_run_with(line, common, nullptr);
 }
 
 }  // namespace assize::scenarios

@@ -259,6 +259,7 @@ ExitCode run_timeline(const TimelineCommand& command, const CLI::App& parser,
                                 keep_property(command.property, run->summary.verdict)}) {
         if (failure) return print_error(ExitCode::kUsage, *failure);
     }
+    options.target = run->summary.target_name();
     return tell(command, *run, reports::make_timelines(run->log, run->summary.verdict, options),
                 common);
 }

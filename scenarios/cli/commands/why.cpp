@@ -12,6 +12,7 @@
 #include "scenarios/cli/output/print_error.h"
 #include "scenarios/cli/output/progress.h"
 #include "scenarios/cli/output/why_report.h"
+#include "scenarios/cli/saved_run.h"
 #include "scenarios/hunt/why/explanation.h"
 #include "scenarios/os/cores.h"
 
@@ -41,6 +42,7 @@ std::vector<sim::Instant> times_of(const std::vector<checkers::WitnessStep>& wit
 }
 
 ExitCode run_why(const WhyCommand& command, const CommonOptions& common) {
+    if (const auto real = refuse_real_run(command.run)) return print_error(real->code, real->why);
     const auto run = examine(command.run, common);
     if (!run) return print_error_lines(run.error().code, run.error().why);
     const checkers::PropertyVerdict* property = violated_in(*run);

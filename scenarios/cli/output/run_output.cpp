@@ -17,6 +17,7 @@ sim::Result<void, std::string> write_reports(RunFolder& folder, reports::RunSumm
     for (const std::string_view file : {kReportFile, kTimelineSvgFile, kTimelineTextFile}) {
         if (!live_run.is_brief) summary.files.emplace_back(file);
     }
+    if (summary.target) summary.files.push_back(std::string(kNodesFolder) + "/");
     for (const std::string_view file : {kPlanFile, kVerdictFile, kHistoryFile, kTraceFile}) {
         std::error_code ignored;
         if (file == kHistoryFile && !std::filesystem::exists(folder.path_of(file), ignored))

@@ -14,7 +14,8 @@ sim::Result<void, std::string> write_timelines(RunFolder& folder,
                                                const reports::RunSummary& summary,
                                                const reports::EventLog& log) {
     const reports::TimelineOptions options{
-        .command = fmt::format("assize timeline {} --all -o timeline.svg", summary.folder)};
+        .command = fmt::format("assize timeline {} --all -o timeline.svg", summary.folder),
+        .target = summary.target_name()};
     const std::vector<reports::Timeline> pages =
         reports::make_timelines(log, summary.verdict, options);
     const auto picture =

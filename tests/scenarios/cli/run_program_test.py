@@ -46,6 +46,11 @@ class RunProgram(unittest.TestCase):
         for arguments in "", "leader_crash hunt", "leader_crash --sed 1", "leader_crash -- true":
             self.assert_same(f"run {arguments}", USAGE)
 
+    def test_the_small_program_refuses_a_real_kafka(self):
+        answer = effects(SMALL, "run leader_crash --on kafka:4.4.0")
+        self.assertEqual(answer["code"], USAGE)
+        self.assertIn(b"--on needs the whole program", answer["stderr"])
+
     def test_the_small_program_has_no_other_command(self):
         self.assertIn(b"which command? run (", effects(SMALL, "")["stderr"])
 

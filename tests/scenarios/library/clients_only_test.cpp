@@ -3,7 +3,6 @@
 
 #include <gtest/gtest.h>
 
-#include <memory>
 #include <set>
 #include <string>
 #include <vector>
@@ -11,54 +10,17 @@
 #include "checkers/check.h"
 #include "scenarios/generate/plan_of.h"
 #include "scenarios/run/run.h"
-#include "scenarios/run/run_config.h"
 #include "tests/scenarios/library/library_file.h"
 
 namespace assize::scenarios {
 namespace {
-
-using checkers::Property;
-
-/// Checks a run without the events of its nodes.
-class ClientsOnly final : public sim::TraceSubscriber {
-public:
-    ClientsOnly(const Plan& plan, sim::Trace& trace)
-        : trace_(trace), checkers_(without_nodes(run_config(plan)), trace) {
-        trace.unsubscribe(checkers_);
-        trace.unsubscribe(const_cast<checkers::WhiteBox&>(checkers_.white_box()));
-        trace.subscribe(*this);
-    }
-    ~ClientsOnly() override { trace_.unsubscribe(*this); }
-
-    void on_event(const sim::Event& event) override {
-        if (event.emitter && checkers_.setup().is_node(trace_.name(event.emitter->process))) return;
-        checkers_.on_event(event);
-    }
-    checkers::Verdict finish() { return checkers_.finish({}); }
-
-private:
-    static checkers::RunConfig without_nodes(checkers::RunConfig setup) {
-        setup.sees_nodes = false;
-        return setup;
-    }
-
-    sim::Trace& trace_;
-    checkers::CheckerSet checkers_;
-};
-
-bool is_of_clients(const checkers::PropertyRow& row) {
-    using enum checkers::PropertyCategory;
-    const std::set kOfClients{kAtomicity, kDelivery, kDurability, kGroup, kIsolation, kOrder};
-    return kOfClients.contains(checkers::category_of(row.property)) &&
-           row.property != Property::kGroupProtocol;
-}
 
 /// Returns the names of the violated guarantees of clients, and adds their summaries to `log`.
 std::set<std::string> violated_in(const checkers::Verdict& verdict, std::string& log) {
     std::set<std::string> names;
     for (const checkers::PropertyRow& row : checkers::all_properties()) {
         const checkers::PropertyVerdict* found = verdict.find(row.property);
-        if (!is_of_clients(row) || !found || !found->has_violation()) continue;
+        if (checkers::needs_nodes(row.property) || !found || !found->has_violation()) continue;
         names.emplace(row.name);
         log += found->name + ": " + found->summary + "; " + found->observed + "\n";
     }
@@ -74,19 +36,9 @@ struct Comparison {
 Comparison compare(const Scenario& scenario) {
     const Plan plan = plan_of(scenario, scenario.seed);
     Comparison found;
-    ClientsOnly* clients = nullptr;
-    RunOptions options;
-    options.observers.push_back([&](sim::Trace& trace) {
-        auto made = std::make_unique<ClientsOnly>(plan, trace);
-        clients = made.get();
-        return made;
-    });
-    options.on_verdict = [&](const checkers::Verdict& verdict) {
-        found.with_nodes = violated_in(verdict, found.log);
-        found.log += "without nodes:\n";
-        found.without_nodes = violated_in(clients->finish(), found.log);
-    };
-    run(plan, options);
+    found.with_nodes = violated_in(run(plan).verdict, found.log);
+    found.log += "without nodes:\n";
+    found.without_nodes = violated_in(run(plan, {.sees_nodes = false}).verdict, found.log);
     return found;
 }
 

@@ -1,0 +1,95 @@
+#!/usr/bin/env python3
+"""`assize run --on` as far as it needs no Java, and `--clients-only`, which has its checkers.
+
+    run_on_test.py PROGRAM
+"""
+
+import json
+import os
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+PROGRAM = Path(sys.argv.pop(1)).resolve()
+
+HELD, VIOLATED, UNDECIDED, USAGE, BAD_INPUT, MISSING = 0, 1, 2, 64, 65, 70
+
+
+class InFolder(unittest.TestCase):
+    def setUp(self) -> None:
+        self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.env = dict(os.environ)
+
+    def assize(self, arguments: str, code: int) -> str:
+        """Returns all that the program prints, in one line."""
+        done = subprocess.run([PROGRAM, *arguments.split()], cwd=self.folder, env=self.env,
+                              capture_output=True, text=True, check=False)
+        self.assertEqual(done.returncode, code, done.stdout + done.stderr)
+        return " ".join((done.stdout + done.stderr).split())
+
+    def verdict(self) -> dict:
+        return json.loads((self.folder / "out/latest/verdict.json").read_text())
+
+    def property(self, name: str) -> dict:
+        return next(each for each in self.verdict()["properties"] if each["name"] == name)
+
+
+class BeforeAnythingStarts(InFolder):
+    def tearDown(self) -> None:
+        self.assertEqual(list(self.folder.iterdir()), [])
+
+    def test_a_plan_that_real_nodes_cannot_be_given_is_refused_by_name(self):
+        self.assertIn("power_loss", self.assize("run power_loss_all --on kafka:4.4.0", BAD_INPUT))
+
+    def test_a_wrong_target_and_options_of_the_model_are_refused(self):
+        self.assertIn("kafka:", self.assize("run leader_crash --on localhost:9092", USAGE))
+        for option in "--check-determinism", "--metrics", "--clients-only":
+            self.assertIn(option, self.assize(f"run leader_crash --on kafka:4.4.0 {option}", USAGE))
+
+    def test_a_missing_java_is_named(self):
+        self.env = {"PATH": str(self.folder), "HOME": str(self.folder)}
+        self.assertIn("Java", self.assize("run leader_crash --on kafka:4.4.0", MISSING))
+
+
+class ClientsOnly(InFolder):
+    def test_guarantees_of_nodes_are_not_checked_and_never_held(self):
+        page = self.assize("run leader_crash --clients-only", HELD)
+        self.assertIn("about nodes not checked", page)
+        verdict = self.verdict()
+        self.assertIn("replication.log-matching", verdict["not_checked"])
+        self.assertFalse({each["name"] for each in verdict["properties"]} &
+                         set(verdict["not_checked"]))
+        self.assertIn("orders-0 had no leader", verdict["account"]["longest_write_outage"]["cause"])
+        self.assertIn("determinism checked", self.assize("replay out/latest", HELD))
+
+    def test_an_expected_caveat_is_met_by_its_effect_but_not_claimed(self):
+        page = self.assize("run producer_snapshot_keeps_one_batch --clients-only", HELD)
+        self.assertIn("whether the cause is producer-snapshot-keeps-one-batch", page)
+        duplicates = self.property("delivery.at-most-once")
+        self.assertEqual((duplicates["status"], duplicates["caveats"]), ("violated", []))
+
+    def test_an_expected_caveat_without_an_effect_is_not_met(self):
+        self.assertIn("NOT AS EXPECTED", self.assize(
+            'run leader_crash --clients-only --set expect.caveats=["stale-min-isr"]', VIOLATED))
+
+    def test_an_expected_violation_that_only_nodes_show_is_undecided(self):
+        scenario = self.folder / "own.toml"
+        scenario.write_text('[[topic]]\nname = "orders"\n[[producer]]\ntopic = "orders"\n'
+                            'rate = 5\n[expect]\n"log.integrity" = "violated"\n')
+        self.assertIn("whether log.integrity is violated",
+                      self.assize("run own.toml --clients-only", UNDECIDED))
+
+    def test_an_unclean_election_is_recognised_from_outside(self):
+        self.assize("run unclean_election_loses --clients-only", HELD)
+        lost = self.property("durability.acked-survives")
+        self.assertEqual((lost["promised"], lost["caveat"]), (False, "unclean-leader-election"))
+
+    def test_a_topic_that_is_created_again_is_undecided_and_not_lost(self):
+        self.assertIn("created again", self.assize("run topic_recreated --clients-only", UNDECIDED))
+        self.assertEqual(self.verdict()["account"]["lost"], 0)
+
+
+if __name__ == "__main__":
+    unittest.main()

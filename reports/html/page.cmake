@@ -8,6 +8,8 @@ set(page_parts
     audit.html
     audit.css
     audit.js
+    confirm.html
+    confirm.css
     hunt.html
     hunt.css
     hunt.js

@@ -20,6 +20,10 @@ std::span<const std::string_view> audit_after_data();
 std::span<const std::string_view> hunt_before_data();
 std::span<const std::string_view> hunt_after_data();
 
+// The same of confirm.html, whose data are the elements of its body, too.
+std::span<const std::string_view> confirm_before_data();
+std::span<const std::string_view> confirm_after_data();
+
 // The same of sweep.html, whose data are sweep.json.
 std::span<const std::string_view> sweep_before_data();
 std::span<const std::string_view> sweep_after_data();

@@ -27,6 +27,7 @@ add_library(
   commands/audit.cpp
   commands/bench.cpp
   commands/check.cpp
+  commands/confirm.cpp
   commands/corpus.cpp
   commands/ctl.cpp
   commands/diff.cpp
@@ -44,6 +45,12 @@ add_library(
   commands/sweep.cpp
   commands/timeline.cpp
   commands/why.cpp
+  confirm/child_runs.cpp
+  confirm/confirmation.cpp
+  confirm/differences.cpp
+  confirm/story.cpp
+  confirm/story_page.cpp
+  confirm/trial.cpp
   crash_guard.cpp
   examined_run.cpp
   exit_status.cpp
@@ -94,6 +101,7 @@ target_link_libraries(assize_cli PUBLIC assize::checkers assize::sim assize::sce
                                         nlohmann_json::nlohmann_json)
 target_link_libraries(assize_cli PRIVATE tomlplusplus::tomlplusplus)
 assize_unit(assize_cli commands -Og NOT_FOR_RUN)
+assize_unit(assize_cli confirm -Og NOT_FOR_RUN MATCHING "^(commands/)?confirm[./]")
 set(for_run
     "^(build_info|command_line|crash_guard|exit_status|interrupt|limits|live_run).cpp"
     "^(commands/run|saved_run|second_run).cpp"

@@ -18,6 +18,7 @@ using AddCommand = Command(CLI::App& line, const CommonOptions& common);
 AddCommand add_audit;
 AddCommand add_bench;
 AddCommand add_check;
+AddCommand add_confirm;
 AddCommand add_corpus;
 AddCommand add_ctl;
 AddCommand add_diff;

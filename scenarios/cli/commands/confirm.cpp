@@ -1,0 +1,230 @@
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <cstdio>
+#include <filesystem>
+#include <memory>
+#include <string>
+#include <utility>
+
+#include "checkers/caveat_list.h"
+#include "reports/terminal/text_wrapper.h"
+#include "scenarios/cli/command.h"
+#include "scenarios/cli/confirm/child_runs.h"
+#include "scenarios/cli/confirm/confirmation.h"
+#include "scenarios/cli/confirm/story.h"
+#include "scenarios/cli/failing_plan.h"
+#include "scenarios/cli/interrupt.h"
+#include "scenarios/cli/options/plan_options.h"
+#include "scenarios/cli/options/scenario_library.h"
+#include "scenarios/cli/output/print_error.h"
+#include "scenarios/cli/real_run.h"
+#include "scenarios/cli/saved_session.h"
+#include "scenarios/format/plan_file.h"
+#include "scenarios/os/cores.h"
+#include "scenarios/os/input_file.h"
+#include "scenarios/os/output_file.h"
+#include "scenarios/os/subprocess.h"
+#include "scenarios/plan/caveat_names.h"
+#include "scenarios/run/run_folder.h"
+
+namespace assize::scenarios {
+
+namespace {
+
+using confirm::ChildRun;
+using confirm::Confirmation;
+using confirm::Trial;
+
+/// The processor time in which a JVM starts a node.
+constexpr sim::Duration kStartOfJvm = sim::Duration::seconds(4);
+constexpr int kAttemptsMost = 1000;
+
+struct ConfirmOptions : PlanOptions {
+    std::string on = {};  // Empty: the release that the model follows.
+    int attempts = 5;
+    int jobs = 1;
+};
+
+std::string attempt_name(int number) {
+    return fmt::format("attempt-{}", number);
+}
+
+/// Prints a paragraph at once, since the next one can take minutes. With --json it is progress.
+void say(const CommonOptions& common, std::string_view head, std::string_view text) {
+    if (common.quiet) return;
+    reports::TextWrapper wrapper(100);
+    wrapper.text(fmt::format("{:<13} ", head), text);
+    std::FILE* stream = common.json ? stderr : stdout;
+    fmt::print(stream, "{}\n", fmt::join(wrapper.lines(), "\n"));
+    std::fflush(stream);
+}
+
+sim::Result<confirm::Adaptation, LoadError> adapt_chosen(PlanChoice choice) {
+    std::error_code ignored;
+    const bool is_name = !std::filesystem::exists(choice.path, ignored) &&
+                         choice.path.find_first_of("./") == std::string::npos;
+    // The names of scenarios have underscores, and the ids of caveats have hyphens.
+    const std::string caveat = is_name && choice.path.find('-') != std::string::npos ? choice.path : "";
+    if (!caveat.empty()) {
+        if (const auto error = check_caveat_id(caveat))
+            return sim::Failure(LoadError{ExitCode::kBadInput, *error});
+        choice.path = checkers::find_caveat(caveat)->scenario;
+    }
+    choice.path = plan_path_of(choice.path);
+    if (has_session(choice.path)) return sim::Failure(needs_standalone_plan(choice.path));
+    const auto plan = load_plan(choice);
+    if (!plan) return sim::Failure(plan.error());
+    return confirm::adapt(*plan, choice.path, caveat).map_error([](const confirm::Obstacle& why) {
+        const bool is_refused = why.kind == confirm::Obstacle::Kind::kRefused;
+        return LoadError{is_refused ? ExitCode::kBadInput : ExitCode::kNothingRan,
+                         to_string(why.reasons)};
+    });
+}
+
+/// Removes the files of an earlier confirmation, which would look like new ones, but no others.
+sim::Result<void, std::string> write_plans(const Confirmation& all) {
+    std::error_code error;
+    const auto remove = [&](std::string_view name) {
+        if (!error) std::filesystem::remove_all(all.folder / name, error);
+    };
+    for (const char* name : confirm::kStoryFiles) remove(name);
+    for (const char* name : {"model", "control", confirm::kControlPlanFile}) remove(name);
+    for (int number = 1; number <= kAttemptsMost; ++number) remove(attempt_name(number));
+    if (error) {
+        return sim::Failure(
+            fmt::format("cannot replace {}: {}", all.folder.string(), error.message()));
+    }
+    auto written = write_whole_file(all.folder / kPlanFile, to_toml(all.adaptation.plan));
+    if (!written || !all.adaptation.control) return written;
+    return write_whole_file(all.folder / confirm::kControlPlanFile,
+                            to_toml(all.adaptation.control->plan));
+}
+
+sim::Result<void, std::string> run_on_model(Confirmation& all, const CommonOptions& common) {
+    const ChildRun child{all.folder / "model", {all.folder / kPlanFile}};
+    auto ran = confirm::run_children({child}, {}, common, [](const ChildRun&, int) {});
+    if (!ran) return ran;
+    auto run = read_saved_run(confirm::run_folder_in(child.folder).string());
+    if (!run) return sim::Failure(read_whole_file(child.folder / confirm::kOutputFile).value_or(""));
+    all.model = std::move(*run);
+    return {};
+}
+
+sim::Result<void, std::string> run_on_kafka(Confirmation& all, const ConfirmOptions& options,
+                                            const CommonOptions& common) {
+    std::vector<ChildRun> runs;
+    for (int number = 1; number <= options.attempts; ++number) {
+        runs.push_back({all.folder / attempt_name(number),
+                        {all.folder / kPlanFile, "--on", all.on}});
+    }
+    const ChildRun control{all.folder / "control",
+                           {all.folder / confirm::kControlPlanFile, "--on", all.on}};
+    if (all.adaptation.control) runs.push_back(control);
+    const model::ClusterConfig& cluster = all.adaptation.plan.cluster;
+    const std::int64_t jvms = std::ssize(cluster.nodes) + cluster.zookeepers;
+    const confirm::ChildPace pace{options.jobs, kStartOfJvm * jvms / number_of_cores()};
+    bool has_shown_output = false;
+    return confirm::run_children(runs, pace, common, [&](const ChildRun& run, int status) {
+        const bool is_control = run.folder == control.folder;
+        Trial trial = confirm::judge_trial(run.folder, status, all.adaptation.anomaly,
+                                           is_control ? nullptr : &all.model);
+        say(common, trial.name, fmt::format("{}: {}", to_string(trial.ending), trial.summary));
+        for (const std::string& hint : trial.hints) say(common, "", hint);
+        if (!trial.run && !std::exchange(has_shown_output, true))
+            fmt::print(stderr, "{}", read_whole_file(run.folder / confirm::kOutputFile).value_or(""));
+        if (is_control) {
+            all.control = std::move(trial);
+        } else {
+            all.add_attempt(std::move(trial));
+        }
+    });
+}
+
+void say_adaptation(const Confirmation& all, const CommonOptions& common) {
+    const confirm::Adaptation& adaptation = all.adaptation;
+    say(common, "anomaly", to_words(adaptation.anomaly));
+    if (adaptation.changes.empty()) say(common, "plan", "unchanged");
+    for (const std::string& change : adaptation.changes) say(common, "changed", change);
+    say(common, "model",
+        fmt::format("shows it with {} of {} seeds at the pace of JVMs", adaptation.shown,
+                    confirm::kRehearsals));
+    if (const auto& control = adaptation.control)
+        say(common, "decisive", fmt::format("fault {}: {}", control->fault + 1, control->without));
+}
+
+ExitCode say_result(const Confirmation& all, const CommonOptions& common) {
+    say(common, all.result(), all.attempts_in_words());
+    say(common, all.is_control_affected() ? "WARNING" : "", all.control_in_words());
+    say(common, "wrote", fmt::format("{}/  README.md confirm.html ...", all.folder.string()));
+    if (common.json) fmt::print("{}", all.json());
+    if (InterruptGuard::is_interrupt_requested())
+        return print_error(ExitCode::kInterrupted, "interrupted: partial results were written");
+    if (all.count(Trial::Ending::kShown) > 0) return ExitCode::kHeld;
+    return all.result() == "undecided" ? ExitCode::kUndecided : ExitCode::kViolated;
+}
+
+ExitCode run_confirm(const ConfirmOptions& options, const CommonOptions& common) {
+    const auto choice = choice_of(options);
+    if (!choice) return print_error(ExitCode::kUsage, choice.error());
+    auto adaptation = adapt_chosen(*choice);
+    if (!adaptation) return print_error_lines(adaptation.error().code, adaptation.error().why);
+    const Plan& plan = adaptation->plan;
+    const std::string on =
+        options.on.empty() ? to_string(real::default_kafka_for(plan.cluster)) : options.on;
+    auto kafka = find_kafka(on, plan, common);
+    if (!kafka) return print_error_lines(kafka.error().code, kafka.error().why);
+    Confirmation all{
+        .command = fmt::format("assize confirm {}{}{} --on {} --attempts {}", for_shell(options.path),
+                               options.seed.empty() ? "" : " --seed " + options.seed,
+                               set_options(*choice), for_shell(on), options.attempts),
+        .on = on,
+        .folder = std::filesystem::path(options.out) / ("confirm-" + run_name(plan.scenario, plan.seed)),
+        .adaptation = *adaptation,
+        .kafka = std::move(*kafka)};
+    say_adaptation(all, common);
+
+    const InterruptGuard interrupt_guard;
+    auto done = write_plans(all).and_then([&] { return run_on_model(all, common); });
+    if (!done && InterruptGuard::is_interrupt_requested())
+        return print_error(ExitCode::kInterrupted, "interrupted");
+    if (done) done = run_on_kafka(all, options, common);
+    if (done) done = confirm::write_story(all);
+    return done ? say_result(all, common) : print_error_lines(ExitCode::kCannotWrite, done.error());
+}
+
+}  // namespace
+
+Command add_confirm(CLI::App& line, const CommonOptions& common) {
+    CLI::App* parser =
+        line.add_subcommand("confirm", "Try whether a real Kafka shows the anomaly of a run");
+    const auto options = std::make_shared<ConfirmOptions>();
+    parser
+        ->add_option("run", options->path,
+                     "The folder of a run, a plan, a scenario, or the id of a caveat")
+        ->type_name("RUN|PLAN|CAVEAT")
+        ->required();
+    parser->add_option("--attempts", options->attempts, "Runs on the real Kafka; default: 5")
+        ->type_name("N")
+        ->check(CLI::Range(1, kAttemptsMost));
+    parser
+        ->add_option("--on", options->on,
+                     "A release, or the folder of a distribution; default: the model's release")
+        ->type_name("kafka:VERSION|kafka:FOLDER")
+        ->check([](const std::string& on) {
+            const auto parsed = real::parse_kafka_choice(on);
+            return parsed ? std::string() : parsed.error();
+        });
+    parser->add_option("-j,--jobs", options->jobs, "Attempts at a time; default: 1")
+        ->type_name("N")
+        ->check(CLI::Range(1, kWorkersMost));
+    parser->add_option("--seed", options->seed, "Decimal or 0x hex; default: the scenario's own")
+        ->type_name("N");
+    add_set(*parser, options->settings);
+    parser->add_option("--out", options->out, "Parent of the folder that it writes; default: out")
+        ->type_name("DIR");
+    return Command{.parser = parser,
+                   .run = [options, &common] { return run_confirm(*options, common); }};
+}
+
+}  // namespace assize::scenarios

@@ -1,0 +1,186 @@
+#!/usr/bin/python3
+"""Measures how far the model and a real Kafka agree, and writes docs/kafka/fidelity.md.
+
+    fidelity.py scenarios [NAME...]   runs the scenarios of the library on both targets
+    fidelity.py findings [NAME...]    runs `assize confirm` for the bugs of Kafka and the open plans
+    fidelity.py page                  only writes the page, from the results so far
+
+The cheapest come first. Each result is a file in --out, and is not measured again unless --again
+is given: so Ctrl-C loses only the runs in progress. It is a measurement, not a test.
+"""
+
+import argparse
+import json
+import os
+import re
+import signal
+import subprocess
+import sys
+import time
+from dataclasses import dataclass
+from pathlib import Path
+
+import fidelity_page
+
+ROOT = Path(__file__).resolve().parents[2]
+NO_KAFKA, INTERRUPTED = 70, 130
+START_OF_JVM = 4  # Seconds of processor time.
+
+
+@dataclass
+class Job:
+    """One call of the program, whose result becomes `file`."""
+    file: Path
+    arguments: list
+    jvms: int = 0
+
+    def start(self, program: Path):
+        self.file.parent.mkdir(parents=True, exist_ok=True)
+        command = [program, "--json", "--progress=none", *self.arguments,
+                   "--out", self.file.with_suffix("")]
+        with (open(self.file.with_suffix(".out"), "wb") as output,
+              open(self.file.with_suffix(".err"), "wb") as errors):
+            self.process = subprocess.Popen(command, stdout=output, stderr=errors)
+        self.started = time.monotonic()
+
+    def has_ended(self) -> bool:
+        pid, status, usage = os.wait4(self.process.pid, os.WNOHANG)
+        if pid == 0:
+            return False
+        self.process.returncode = code = os.waitstatus_to_exitcode(status)
+        output, errors = (self.file.with_suffix(suffix).read_text("utf-8", "replace")
+                          for suffix in (".out", ".err"))
+        if code in (NO_KAFKA, INTERRUPTED) or code < 0:
+            sys.exit(f"{errors}{self.file.parent.name}: exit code {code}; call this again to go on")
+        result = {"status": code, "output": json.loads(output or "null"),
+                  "errors": re.findall(r"^assize: (.*)", errors, re.MULTILINE),
+                  "cpu_s": usage.ru_utime + usage.ru_stime}
+        part = self.file.with_suffix(".part")
+        part.write_text(json.dumps(result), "utf-8")
+        part.rename(self.file)
+        return True
+
+
+def run_all(jobs: list, options, at_once: int, on_end=lambda job: None):
+    """A job starts when the JVMs of the running ones have had the time to start."""
+    waiting = [job for job in jobs if options.again or not job.file.exists()]
+    running = []
+    cores = len(os.sched_getaffinity(0))
+    try:
+        while waiting or running:
+            is_quiet = all(time.monotonic() - job.started >= job.jvms * START_OF_JVM / cores
+                           for job in running)
+            if waiting and len(running) < at_once and is_quiet:
+                waiting[0].start(options.program)
+                running.append(waiting.pop(0))
+            time.sleep(0.02)
+            for job in [job for job in running if job.has_ended()]:
+                running.remove(job)
+                on_end(job)
+    finally:
+        for job in running:
+            job.process.terminate()
+        for job in running:
+            job.process.wait()
+
+
+def subjects(program: Path) -> dict:
+    """Returns the scenarios and the findings, each by name with the scenario that it runs."""
+    def listed(what: str):
+        return json.loads(subprocess.run([program, "list", what, "--json"], check=True,
+                                         stdout=subprocess.PIPE).stdout)
+    library = listed("scenarios")["scenarios"]
+    bugs = {each["id"]: each["scenario"] for each in listed("caveats")
+            if each["kind"] in ("kafka-bug", "model-gap")}
+    plans = [each["name"] for each in library if Path(each["path"]).parent.name == "open"]
+    return {"scenarios": {each["name"]: each["name"] for each in library},
+            "findings": bugs | {name: name for name in plans}}
+
+
+def cheapest_first(chosen: dict, options) -> list:
+    """Runs the scenarios on the model. Returns (name, verdict) of those that are short enough."""
+    jobs = {scenario: Job(options.out / "scenarios" / scenario / "model.json",
+                          ["run", scenario, "--clients-only"]) for scenario in chosen.values()}
+    run_all(list(jobs.values()), options, options.jobs)
+    verdicts = [(name, json.loads(jobs[scenario].file.read_bytes())["output"])
+                for name, scenario in chosen.items()]
+    return sorted((each for each in verdicts if each[1] and seconds_of(each[1]) <= options.longest),
+                  key=lambda each: cost_of(each[1]))
+
+
+def seconds_of(verdict: dict) -> float:
+    return verdict["stats"]["virtual_ns"] / 1e9
+
+
+def jvms_of(verdict: dict) -> int:
+    return sum(map(int, re.findall(r"\d+", verdict["cluster"])))
+
+
+def cost_of(verdict: dict) -> float:
+    """A guess in seconds: the run itself, a start for each node and fault, and the traffic."""
+    stats = verdict["stats"]
+    starts = jvms_of(verdict) + stats["faults"]
+    return seconds_of(verdict) + START_OF_JVM * starts + stats["events"] / 5000
+
+
+def job_for(name: str, verdict: dict, options) -> Job:
+    release = "3.9.2" if "ZooKeeper" in verdict["cluster"] else "4.4.0"
+    on = ["--on", options.on or f"kafka:{release}"]
+    file = options.out / options.what / name / "kafka.json"
+    if options.what == "scenarios":
+        return Job(file, ["run", name, *on], jvms_of(verdict))
+    return Job(file, ["confirm", name, *on, f"--attempts={options.attempts}", f"-j{options.jobs}"])
+
+
+def parse_options():
+    parser = argparse.ArgumentParser(description=__doc__,
+                                     formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("what", choices=["scenarios", "findings", "page"])
+    parser.add_argument("names", nargs="*", metavar="NAME", help="default: all")
+    parser.add_argument("-j", "--jobs", type=int, default=1, choices=range(1, 65), metavar="N",
+                        help="real clusters at a time")
+    parser.add_argument("--attempts", type=int, default=10, help="for each finding; default: 10")
+    parser.add_argument("--longest", type=float, default=600, metavar="SECONDS",
+                        help="leave out what lasts longer in virtual time; default: 600")
+    parser.add_argument("--again", action="store_true", help="replace the results that exist")
+    parser.add_argument("--on", help="default: the release that the model follows")
+    parser.add_argument("--program", type=Path, default=ROOT / "build/release/bin/assize")
+    parser.add_argument("--out", type=Path, default=ROOT / "out/fidelity")
+    parser.add_argument("--page", type=Path, default=ROOT / "docs/kafka/fidelity.md")
+    parser.add_argument("--explanations", type=Path, default=Path(__file__).with_suffix(".toml"))
+    options = parser.parse_intermixed_args()
+    options.program = options.program.resolve()
+    if not options.program.exists():
+        parser.error(f"{options.program} does not exist; ./assize doctor builds it")
+    return options
+
+
+def main():
+    options = parse_options()
+    known = subjects(options.program)
+
+    def write_page(job=None):
+        options.page.write_text(fidelity_page.page(options.out, known, options.explanations),
+                                "utf-8")
+        if job:
+            print(f"{job.file.parent.name}: exit code {job.process.returncode} after "
+                  f"{time.monotonic() - job.started:.0f} s", flush=True)
+
+    if options.what != "page":
+        everything = known[options.what]
+        if unknown := [name for name in options.names if name not in everything]:
+            sys.exit(f"not among the {options.what}: {', '.join(unknown)}")
+        chosen = {name: everything[name] for name in options.names} or everything
+        jobs = [job_for(*each, options) for each in cheapest_first(chosen, options)]
+        # `assize confirm` runs its attempts side by side itself.
+        run_all(jobs, options, options.jobs if options.what == "scenarios" else 1, write_page)
+    write_page()
+    print(f"wrote {options.page}")
+
+
+if __name__ == "__main__":
+    signal.signal(signal.SIGTERM, signal.default_int_handler)
+    try:
+        main()
+    except KeyboardInterrupt:
+        sys.exit(INTERRUPTED)

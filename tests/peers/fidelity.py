@@ -51,7 +51,8 @@ class Job:
         output, errors = (self.file.with_suffix(suffix).read_text("utf-8", "replace")
                           for suffix in (".out", ".err"))
         if code in (NO_KAFKA, INTERRUPTED) or code < 0:
-            sys.exit(f"{errors}{self.file.parent.name}: exit code {code}; call this again to go on")
+            sys.stderr.write(errors)  # That is no result: the next call tries it again.
+            return True
         result = {"status": code, "output": json.loads(output or "null"),
                   "errors": re.findall(r"^assize: (.*)", errors, re.MULTILINE),
                   "cpu_s": usage.ru_utime + usage.ru_stime}
@@ -103,7 +104,7 @@ def cheapest_first(chosen: dict, options) -> list:
                           ["run", scenario, "--clients-only"]) for scenario in chosen.values()}
     run_all(list(jobs.values()), options, options.jobs)
     verdicts = [(name, json.loads(jobs[scenario].file.read_bytes())["output"])
-                for name, scenario in chosen.items()]
+                for name, scenario in chosen.items() if jobs[scenario].file.exists()]
     return sorted((each for each in verdicts if each[1] and seconds_of(each[1]) <= options.longest),
                   key=lambda each: cost_of(each[1]))
 
@@ -166,6 +167,7 @@ def main():
             print(f"{job.file.parent.name}: exit code {job.process.returncode} after "
                   f"{time.monotonic() - job.started:.0f} s", flush=True)
 
+    jobs = []
     if options.what != "page":
         everything = known[options.what]
         if unknown := [name for name in options.names if name not in everything]:
@@ -176,6 +178,8 @@ def main():
         run_all(jobs, options, options.jobs if options.what == "scenarios" else 1, write_page)
     write_page()
     print(f"wrote {options.page}")
+    if left := [job.file.parent.name for job in jobs if not job.file.exists()]:
+        sys.exit(f"without a result: {', '.join(left)}")
 
 
 if __name__ == "__main__":

@@ -24,7 +24,7 @@ import fidelity_page
 
 ROOT = Path(__file__).resolve().parents[2]
 NO_KAFKA, INTERRUPTED = 70, 130
-START_OF_JVM = 4  # Seconds of processor time.
+START_OF_JVM = 3  # Seconds of processor time.
 
 
 @dataclass

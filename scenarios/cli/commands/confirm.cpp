@@ -37,7 +37,7 @@ using confirm::Confirmation;
 using confirm::Trial;
 
 /// The processor time in which a JVM starts a node.
-constexpr sim::Duration kStartOfJvm = sim::Duration::seconds(4);
+constexpr sim::Duration kStartOfJvm = sim::Duration::seconds(3);
 constexpr int kAttemptsMost = 1000;
 
 struct ConfirmOptions : PlanOptions {

@@ -59,6 +59,8 @@ std::string Confirmation::attempts_in_words() const {
 }
 
 std::string Confirmation::control_in_words() const {
+    if (adaptation.shown == 0)
+        return "There is no control run: at the pace of JVMs the model does not show the anomaly";
     if (!adaptation.control)
         return "There is no control run: the model's anomaly needs no single fault of the plan";
     const std::size_t fault = adaptation.control->fault + 1;

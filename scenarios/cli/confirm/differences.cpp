@@ -35,7 +35,7 @@ std::map<std::string, ValueSequence> sequences_in(const reports::EventLog& log) 
             sequence.times.push_back(log[i].at - start);
         };
         const std::string_view kind = log.kind_of(i);
-        if (kind == "partition_changed" || kind == "partition_observed") {
+        if (kind == "partition_changed") {
             ValueSequence& leaders =
                 sequences[fmt::format("{}{}-{}", kLeadersOf, log.text(i, "topic").value_or(""),
                                       log.number(i, "partition").value_or(0))];

@@ -37,8 +37,8 @@ sim::Result<void, std::string> draw_side(const Confirmation& all, const SavedRun
     return write_whole_file(all.folder / file, picture->bytes);
 }
 
-/// Returns the events of the witness, the faults, and the changes that real nodes reported of the
-/// witness's partitions, each with its role.
+/// Returns the events of the witness, the faults, and the changes of the witness's partitions, each
+/// with its role.
 std::map<std::size_t, std::string> steps_in(const reports::EventLog& log,
                                             const reports::Describer& describer,
                                             const checkers::PropertyVerdict& property) {
@@ -55,7 +55,7 @@ std::map<std::size_t, std::string> steps_in(const reports::EventLog& log,
     const sim::Instant start = start_of_faults(log).value_or(sim::Instant::origin());
     for (std::size_t i = 0; i < last && steps.size() < property.witness.size() + kStepsMost; ++i) {
         const std::string_view kind = log.kind_of(i);
-        const bool is_change = kind == "partition_observed" && log[i].at >= start &&
+        const bool is_change = kind == "partition_changed" && log[i].at >= start &&
                                partitions.contains(describer.partition_of(i));
         if (is_change || kind == "fault_began" || kind == "fault_ended") steps.try_emplace(i);
     }
@@ -94,6 +94,8 @@ void write_runs(StoryPage& page, const Confirmation& all) {
     page.paragraph(
         "The model also sees the inside of its nodes. The real runs do not show that Kafka has the "
         "same cause.");
+    if (!shows(all.adaptation.anomaly, all.model.summary.verdict))
+        page.warning("With the seed of this plan, the model does not show the anomaly.");
     const checkers::Verdict verdict = narrowed(all.model.summary.verdict, all.adaptation.anomaly);
     if (const auto* property = write_steps(page, all.model, verdict); property && property->caveat) {
         page.paragraph(fmt::format("{}. See: {}.", property->caveat->summary,

@@ -43,13 +43,13 @@ std::vector<std::string> idle_faults_of(const std::vector<std::string>& errors, 
         const auto is_same = [&](const std::string& other) {
             return other.starts_with(note.substr(0, end));
         };
-        if (end != std::string::npos && model && std::ranges::none_of(model->summary.notes, is_same))
-            idle.push_back(note);
+        if (end == std::string::npos) continue;
+        if (!model || std::ranges::none_of(model->summary.notes, is_same)) idle.push_back(note);
     }
     return idle;
 }
 
-/// Returns "no guarantee is violated", or "it violates order.key (reordered)".
+/// Returns "no guarantee is violated", or "other violations: order.key (...)".
 std::string violations_in_words(const checkers::Verdict& verdict) {
     std::vector<std::string> violated;
     for (const checkers::PropertyVerdict& each : verdict.properties) {

@@ -5,11 +5,14 @@ assize_test(
   LABEL cli
   SOURCES
   aligned_runs_test.cpp
+  differences_test.cpp
   limit_guard_test.cpp
   second_run_test.cpp
+  "${cli}/confirm/differences.cpp"
   "${cli}/interrupt.cpp"
   "${cli}/limits.cpp"
   "${cli}/output/aligned_runs.cpp"
+  "${cli}/output/fault_list.cpp"
   "${cli}/output/print_error.cpp"
   "${cli}/output/first_difference.cpp"
   "${cli}/second_run.cpp"

@@ -1,0 +1,55 @@
+#include "scenarios/cli/confirm/differences.h"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+namespace assize::scenarios::confirm {
+namespace {
+
+using reports::EventLog;
+using testing::ElementsAre;
+using testing::HasSubstr;
+
+/// Returns a run in which the producer gets the errors, and then orders-0 the leaders; 0 is none.
+EventLog log_with(const std::vector<std::string>& errors, const std::vector<int>& leaders) {
+    EventLog log;
+    const auto add = [&](std::string_view kind, std::string_view field, std::string_view text) {
+        const auto number = static_cast<std::int64_t>(log.size() + 1);
+        log.add({.id = sim::EventId(log.size() + 1),
+                 .at = sim::Instant::origin() + sim::Duration::seconds(number),
+                 .kind = log.intern(kind),
+                 .process = log.intern("producer-1"),
+                 .incarnation = 1,
+                 .changed = true,
+                 .message = std::nullopt});
+        const EventLog::Value value{EventLog::Value::Type::kText, log.intern(text).value()};
+        log.add_field(log.intern(field), value);
+    };
+    for (const std::string& error : errors) add("producer_batch_retried", "error", error);
+    for (const int id : leaders) {
+        add("partition_changed", "topic", "orders");
+        if (id > 0) log.add_field(log.intern("leader"), {EventLog::Value::Type::kNumber, id});
+    }
+    return log;
+}
+
+TEST(Differences, OtherIdsOfLeadersAndRepeatedErrorsAreNoDifference) {
+    EXPECT_THAT(differences(log_with({"A", "B"}, {1, 0, 2, 1}),
+                            log_with({"A", "A", "B", "A"}, {3, 3, 0, 1, 3})),
+                ElementsAre(HasSubstr("are those of the model")));
+}
+
+TEST(Differences, ALeaderThatReturnsIsNotAnotherOne) {
+    EXPECT_THAT(differences(log_with({}, {1, 2, 3, 0, 1}), log_with({}, {1, 2, 3, 0, 3})),
+                ElementsAre("leaders of orders-0: ..., 3, none, 1 on the model; ..., 3, none, 3 on "
+                            "Kafka"));
+}
+
+TEST(Differences, TheEarliestComesFirstAndErrorsOnOneSideCount) {
+    EXPECT_THAT(differences(log_with({}, {1, 2}), log_with({"A"}, {1})),
+                ElementsAre("errors of producer-1: none on the model; A on Kafka",
+                            "leaders of orders-0: 1, 2 on the model; 1 on Kafka"));
+}
+
+}  // namespace
+}  // namespace assize::scenarios::confirm

@@ -65,7 +65,8 @@ sim::Result<confirm::Adaptation, LoadError> adapt_chosen(PlanChoice choice) {
     const bool is_name = !std::filesystem::exists(choice.path, ignored) &&
                          choice.path.find_first_of("./") == std::string::npos;
     // The names of scenarios have underscores, and the ids of caveats have hyphens.
-    const std::string caveat = is_name && choice.path.find('-') != std::string::npos ? choice.path : "";
+    const std::string caveat =
+        is_name && choice.path.find('-') != std::string::npos ? choice.path : "";
     if (!caveat.empty()) {
         if (const auto error = check_caveat_id(caveat))
             return sim::Failure(LoadError{ExitCode::kBadInput, *error});
@@ -106,7 +107,8 @@ sim::Result<void, std::string> run_on_model(Confirmation& all, const CommonOptio
     auto ran = confirm::run_children({child}, {}, common, [](const ChildRun&, int) {});
     if (!ran) return ran;
     auto run = read_saved_run(confirm::run_folder_in(child.folder).string());
-    if (!run) return sim::Failure(read_whole_file(child.folder / confirm::kOutputFile).value_or(""));
+    if (!run)
+        return sim::Failure(read_whole_file(child.folder / confirm::kOutputFile).value_or(""));
     all.model = std::move(*run);
     return {};
 }
@@ -115,8 +117,8 @@ sim::Result<void, std::string> run_on_kafka(Confirmation& all, const ConfirmOpti
                                             const CommonOptions& common) {
     std::vector<ChildRun> runs;
     for (int number = 1; number <= options.attempts; ++number) {
-        runs.push_back({all.folder / attempt_name(number),
-                        {all.folder / kPlanFile, "--on", all.on}});
+        runs.push_back(
+            {all.folder / attempt_name(number), {all.folder / kPlanFile, "--on", all.on}});
     }
     const ChildRun control{all.folder / "control",
                            {all.folder / confirm::kControlPlanFile, "--on", all.on}};
@@ -132,7 +134,8 @@ sim::Result<void, std::string> run_on_kafka(Confirmation& all, const ConfirmOpti
         say(common, trial.name, fmt::format("{}: {}", to_string(trial.ending), trial.summary));
         for (const std::string& hint : trial.hints) say(common, "", hint);
         if (!trial.run && !std::exchange(has_shown_output, true))
-            fmt::print(stderr, "{}", read_whole_file(run.folder / confirm::kOutputFile).value_or(""));
+            fmt::print(stderr, "{}",
+                       read_whole_file(run.folder / confirm::kOutputFile).value_or(""));
         if (is_control) {
             all.control = std::move(trial);
         } else {
@@ -174,14 +177,15 @@ ExitCode run_confirm(const ConfirmOptions& options, const CommonOptions& common)
         options.on.empty() ? to_string(real::default_kafka_for(plan.cluster)) : options.on;
     auto kafka = find_kafka(on, plan, common);
     if (!kafka) return print_error_lines(kafka.error().code, kafka.error().why);
-    Confirmation all{
-        .command = fmt::format("assize confirm {}{}{} --on {} --attempts {}", for_shell(options.path),
-                               options.seed.empty() ? "" : " --seed " + options.seed,
-                               set_options(*choice), for_shell(on), options.attempts),
-        .on = on,
-        .folder = std::filesystem::path(options.out) / ("confirm-" + run_name(plan.scenario, plan.seed)),
-        .adaptation = *adaptation,
-        .kafka = std::move(*kafka)};
+    Confirmation all{.command = fmt::format("assize confirm {}{}{} --on {} --attempts {}",
+                                            for_shell(options.path),
+                                            options.seed.empty() ? "" : " --seed " + options.seed,
+                                            set_options(*choice), for_shell(on), options.attempts),
+                     .on = on,
+                     .folder = std::filesystem::path(options.out) /
+                               ("confirm-" + run_name(plan.scenario, plan.seed)),
+                     .adaptation = *adaptation,
+                     .kafka = std::move(*kafka)};
     say_adaptation(all, common);
 
     const InterruptGuard interrupt_guard;

@@ -66,7 +66,8 @@ sim::Result<void, std::string> run_children(
         }
     }
     for (const auto& each : running) each.second.signal(SIGTERM);
-    for (const Stopwatch asked; !running.empty() && asked.elapsed_ns() < kTimeToEnd.nanoseconds();) {
+    for (const Stopwatch asked;
+         !running.empty() && asked.elapsed_ns() < kTimeToEnd.nanoseconds();) {
         poll(nullptr, 0, kPollMs);
         if (running.begin()->second.exit_status()) running.erase(running.begin());
     }

@@ -27,7 +27,8 @@ nlohmann::ordered_json json_of_trial(const Trial& trial) {
 void Confirmation::add_attempt(Trial attempt) {
     // The events of a run take much memory.
     for (Trial& earlier : attempts) {
-        if (earlier.run && attempt.run) (attempt.ending < earlier.ending ? earlier : attempt).run.reset();
+        if (earlier.run && attempt.run)
+            (attempt.ending < earlier.ending ? earlier : attempt).run.reset();
     }
     attempts.push_back(std::move(attempt));
 }

@@ -93,10 +93,10 @@ std::vector<std::string> differences(const reports::EventLog& model,
         if (title.starts_with(kLeadersOf) && (one.values.empty() || other.values.empty())) continue;
         const std::size_t same = common_length(title, one.values, other.values);
         if (same == std::max(one.values.size(), other.values.size())) continue;
-        by_time.emplace((same < one.times.size() ? one : other).times[same],
-                        fmt::format("{}: {} on the model; {} on Kafka", title,
-                                    values_around(one.values, same),
-                                    values_around(other.values, same)));
+        by_time.emplace(
+            (same < one.times.size() ? one : other).times[same],
+            fmt::format("{}: {} on the model; {} on Kafka", title, values_around(one.values, same),
+                        values_around(other.values, same)));
     }
     std::vector<std::string> sentences;
     for (const auto& each : by_time) {

@@ -29,9 +29,9 @@ constexpr std::size_t kStepsMost = 30;  // Besides those of the witness.
 
 sim::Result<void, std::string> draw_side(const Confirmation& all, const SavedRun& run,
                                          const char* file) {
-    const auto pages = reports::make_timelines(
-        run.log, narrowed(run.summary.verdict, all.adaptation.anomaly),
-        {.brief = true, .rows_most = 30});
+    const auto pages =
+        reports::make_timelines(run.log, narrowed(run.summary.verdict, all.adaptation.anomaly),
+                                {.brief = true, .rows_most = 30});
     const auto picture = reports::draw(pages, reports::PictureFormat::kSvg);
     if (!picture) return sim::Failure(fmt::format("cannot draw {}: {}", file, picture.error()));
     return write_whole_file(all.folder / file, picture->bytes);
@@ -97,9 +97,10 @@ void write_runs(StoryPage& page, const Confirmation& all) {
     if (!shows(all.adaptation.anomaly, all.model.summary.verdict))
         page.warning("With the seed of this plan, the model does not show the anomaly.");
     const checkers::Verdict verdict = narrowed(all.model.summary.verdict, all.adaptation.anomaly);
-    if (const auto* property = write_steps(page, all.model, verdict); property && property->caveat) {
-        page.paragraph(fmt::format("{}. See: {}.", property->caveat->summary,
-                                   property->caveat->reference));
+    if (const auto* property = write_steps(page, all.model, verdict);
+        property && property->caveat) {
+        page.paragraph(
+            fmt::format("{}. See: {}.", property->caveat->summary, property->caveat->reference));
     }
     page.heading("Timelines");
     StoryPage::Row sides{{"The model", kModelPicture}};
@@ -169,8 +170,9 @@ StoryPage story_of(const Confirmation& all) {
     const bool is_shown = all.count(Trial::Ending::kShown) > 0;
     std::string label(all.result());
     label.front() = static_cast<char>(label.front() - 'a' + 'A');
-    StoryPage page(label, is_shown && !all.is_control_affected() ? "bad" : "unsure",
-                   adaptation.plan.title.empty() ? adaptation.plan.scenario : adaptation.plan.title);
+    StoryPage page(
+        label, is_shown && !all.is_control_affected() ? "bad" : "unsure",
+        adaptation.plan.title.empty() ? adaptation.plan.scenario : adaptation.plan.title);
     page.paragraph(fmt::format(
         "Assize, a simulator of Kafka, found this anomaly: {}. Its model shows it with {} of {} "
         "seeds. Then the same clients and faults ran on real processes. {}.",

@@ -67,7 +67,8 @@ void StoryPage::table(const std::vector<Row>& rows) {
         }
         markdown_ += "|\n";
         if (is_head) {
-            markdown_ += fmt::format("|{}\n", fmt::join(std::vector(row.size(), "---|"), ""));
+            markdown_ +=
+                fmt::format("|{}\n", fmt::join(std::vector<std::string>(row.size(), "---|"), ""));
         }
         html_.put("</tr>\n");
     }

@@ -39,7 +39,8 @@ std::vector<std::string> idle_faults_of(const std::vector<std::string>& errors, 
         if (end != std::string::npos) idle.push_back(error.substr(error.rfind("fault ", end)));
     }
     for (const std::string& note : run.summary.notes) {
-        const std::size_t end = std::min(note.find(", struck nothing: "), note.find(", never began: "));
+        const std::size_t end =
+            std::min(note.find(", struck nothing: "), note.find(", never began: "));
         const auto is_same = [&](const std::string& other) {
             return other.starts_with(note.substr(0, end));
         };

@@ -1,0 +1,114 @@
+"""Runs plans with `--on`, without Java: see stand_in.py. The first argument is the program."""
+
+import json
+import re
+import signal
+import subprocess
+import sys
+import tempfile
+import time
+import unittest
+from pathlib import Path
+
+import stand_in
+
+PROGRAM = Path(sys.argv.pop(1)).resolve()
+
+
+def is_running(process: str) -> bool:
+    try:
+        return ") Z " not in Path(f"/proc/{process}/stat").read_text()
+    except OSError:
+        return False
+
+
+class RealClusterTest(unittest.TestCase):
+    def setUp(self):
+        self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.on, self.environment = stand_in.make(self.folder / "kafka", PROGRAM)
+
+    def start(self, faults: str, *options: str) -> subprocess.Popen:
+        plan = self.folder / "plan.toml"
+        plan.write_text(stand_in.PLAN + faults)
+        run = self.enterContext(subprocess.Popen(
+            [PROGRAM, "run", plan, "--on", self.on, "--json", "--out", self.folder / "out", *options],
+            env=self.environment, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True))
+        self.addCleanup(run.kill)
+        return run
+
+    def verdict(self, faults: str, exit_code: int) -> dict:
+        run = self.start(faults)
+        text, errors = run.communicate()
+        self.assertEqual(run.returncode, exit_code, errors + text)
+        return json.loads(text)
+
+    def log(self) -> str:
+        return "".join(each.read_text() for each in self.folder.glob("out/plan-*/nodes/*.log"))
+
+    def processes(self) -> list[str]:
+        return re.findall(r"^process (\d+)", self.log(), re.MULTILINE)
+
+    def test_a_cut_stops_the_writes_and_no_record_is_lost(self):
+        verdict = self.verdict('''[[fault]]
+            at = "0s"
+            cut = { from = "leader(orders-0)", to = "producer-1" }
+            for = "2s"''', exit_code=0)
+        self.assertGreater(verdict["account"]["acknowledged"], 0)
+        self.assertEqual(verdict["account"]["lost"], 0)
+        begin, end = verdict["account"]["longest_write_outage"]["span_ms"]
+        self.assertGreaterEqual(end - begin, 1900)
+        self.assertEqual([each for each in self.processes() if is_running(each)], [])
+
+    def test_a_dropped_response_repeats_a_record(self):
+        verdict = self.verdict('''[[fault]]
+            at = "0s"
+            message = { api = "Produce", side = "response", topic = "orders", fate = "drop" }
+            for = "1500ms"''', exit_code=0)
+        self.assertGreater(verdict["account"]["repeated"], 0)
+
+    def test_no_fault_hits_the_polling(self):
+        verdict = self.verdict('''[[fault]]
+            at = "0s"
+            message = { api = "DescribeQuorum", fate = "drop" }
+            optional = true''', exit_code=0)
+        self.assertEqual(verdict["stats"]["faults_idle"], 1)
+
+    def test_a_node_that_loses_its_records_in_a_crash_is_reported(self):
+        verdict = self.verdict('''[[fault]]
+            when = { event = "producer_batch_acknowledged" }
+            crash = "controller"
+            for = "100ms"''', exit_code=1)
+        self.assertGreater(verdict["account"]["lost"], 0)
+        self.assertEqual(re.findall("starts with (.*)", self.log()), ["an empty disk", "its disk"])
+
+    def test_a_wipe_of_a_node_that_is_down_replaces_its_disk(self):
+        self.start('''[[fault]]
+            at = "0s"
+            crash = "broker-1"
+            for = "200ms"
+            [[fault]]
+            at = "100ms"
+            wipe = "broker-1"
+            for = "100ms"''').communicate()
+        self.assertEqual(re.findall("starts with (.*)", self.log()), ["an empty disk"] * 2)
+
+    def test_a_node_that_does_not_start_shows_the_end_of_its_log(self):
+        self.environment["STAND_IN_FAILURE"] = "the heap is too small"
+        run = self.start("")
+        said = "".join(run.communicate())
+        self.assertNotIn(run.returncode, (0, 1))
+        self.assertIn("broker-1 ended by itself with status 1", said)
+        self.assertIn("the heap is too small", said)
+
+    def test_a_paused_node_is_stopped_and_does_not_outlive_a_run_that_is_killed(self):
+        run = self.start('[[fault]]\nat = "0s"\npause = "broker-1"', "--set", "phases.faults=1h")
+        while not any(") T " in Path(f"/proc/{each}/stat").read_text() for each in self.processes()):
+            self.assertIsNone(run.poll())
+            time.sleep(0.05)
+        run.send_signal(signal.SIGKILL)
+        while any(map(is_running, self.processes())):
+            time.sleep(0.05)
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -9,3 +9,5 @@ assize_test(
   assize::scenarios
   GTest::gmock)
 target_compile_definitions(scenarios_real_test PRIVATE ASSIZE_SCENARIO_FOLDER="${scenario_library}")
+assize_script_test(real_cluster SCRIPT real_cluster_test.py LABEL scenarios ARGUMENTS
+                   $<TARGET_FILE:assize>)

@@ -15,11 +15,12 @@ import stand_in
 PROGRAM = Path(sys.argv.pop(1)).resolve()
 
 
-def is_running(process: str) -> bool:
+def state_of(process: str) -> str:
+    """Returns its letter in /proc: T if it is stopped, Z if it has ended."""
     try:
-        return ") Z " not in Path(f"/proc/{process}/stat").read_text()
+        return Path(f"/proc/{process}/stat").read_text().rsplit(") ", 1)[1][0]
     except OSError:
-        return False
+        return "Z"
 
 
 class RealClusterTest(unittest.TestCase):
@@ -31,8 +32,9 @@ class RealClusterTest(unittest.TestCase):
         plan = self.folder / "plan.toml"
         plan.write_text(stand_in.PLAN + faults)
         run = self.enterContext(subprocess.Popen(
-            [PROGRAM, "run", plan, "--on", self.on, "--json", "--out", self.folder / "out", *options],
-            env=self.environment, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True))
+            [PROGRAM, "run", plan, "--on", self.on, "--json", "--out", self.folder / "out",
+             *options], env=self.environment, stdout=subprocess.PIPE, stderr=subprocess.PIPE,
+            text=True))
         self.addCleanup(run.kill)
         return run
 
@@ -45,8 +47,8 @@ class RealClusterTest(unittest.TestCase):
     def log(self) -> str:
         return "".join(each.read_text() for each in self.folder.glob("out/plan-*/nodes/*.log"))
 
-    def processes(self) -> list[str]:
-        return re.findall(r"^process (\d+)", self.log(), re.MULTILINE)
+    def states_of_processes(self) -> set[str]:
+        return set(map(state_of, re.findall(r"^process (\d+)", self.log(), re.MULTILINE)))
 
     def test_a_cut_stops_the_writes_and_no_record_is_lost(self):
         verdict = self.verdict('''[[fault]]
@@ -57,7 +59,7 @@ class RealClusterTest(unittest.TestCase):
         self.assertEqual(verdict["account"]["lost"], 0)
         begin, end = verdict["account"]["longest_write_outage"]["span_ms"]
         self.assertGreaterEqual(end - begin, 1900)
-        self.assertEqual([each for each in self.processes() if is_running(each)], [])
+        self.assertEqual(self.states_of_processes(), {"Z"})
 
     def test_a_dropped_response_repeats_a_record(self):
         verdict = self.verdict('''[[fault]]
@@ -102,11 +104,11 @@ class RealClusterTest(unittest.TestCase):
 
     def test_a_paused_node_is_stopped_and_does_not_outlive_a_run_that_is_killed(self):
         run = self.start('[[fault]]\nat = "0s"\npause = "broker-1"', "--set", "phases.faults=1h")
-        while not any(") T " in Path(f"/proc/{each}/stat").read_text() for each in self.processes()):
+        while "T" not in self.states_of_processes():
             self.assertIsNone(run.poll())
             time.sleep(0.05)
         run.send_signal(signal.SIGKILL)
-        while any(map(is_running, self.processes())):
+        while self.states_of_processes() != {"Z"}:
             time.sleep(0.05)
 
 

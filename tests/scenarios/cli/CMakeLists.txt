@@ -19,10 +19,12 @@ assize_test(
   "${cli}/options/seed.cpp"
   DEPENDS
   assize::scenarios
-  CLI11::CLI11)
+  CLI11::CLI11
+  GTest::gmock)
 
 assize_script_test(caveats SCRIPT caveats_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>)
 assize_script_test(cli SCRIPT cli_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>)
+assize_script_test(confirm SCRIPT confirm_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>)
 assize_script_test(delays SCRIPT delays_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>)
 assize_script_test(documentation SCRIPT documentation_test.py LABEL cli ARGUMENTS
                    $<TARGET_FILE:assize>)

@@ -1,0 +1,39 @@
+#!/usr/bin/env python3
+"""`assize confirm` shows a known bug on a real Kafka, through the command of the measurements.
+
+    confirm_test.py PROGRAM
+"""
+
+import json
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+import kafka_jars
+
+PROGRAM = Path(sys.argv.pop(1)).resolve()
+SCRIPT = Path(__file__).with_name("fidelity.py")
+CAVEAT = "producer-snapshot-keeps-one-batch"
+
+
+class KnownBug(unittest.TestCase):
+    def test_kafka_writes_duplicates_after_a_restart_but_not_in_the_control_run(self):
+        with tempfile.TemporaryDirectory() as scratch:
+            page = Path(scratch, "page")
+            subprocess.run([sys.executable, "-B", SCRIPT, "findings", CAVEAT,
+                            "--attempts=2", "-j2", "--on", f"kafka:{kafka_jars.jars()}",
+                            "--program", PROGRAM, "--out", scratch, "--page", page], check=True)
+            result = json.loads(Path(scratch, "findings", CAVEAT, "kafka.json").read_bytes())
+            self.assertEqual(result["status"], 0, result)
+            found = result["output"]
+            self.assertEqual(found["versions"]["kafka"], kafka_jars.VERSION)
+            self.assertEqual(found["control"]["summary"], "no guarantee is violated")
+            self.assertRegex(page.read_text("utf-8"), rf"`{CAVEAT}` .* [12] of 2 .* holds ")
+            log = Path(found["folder"], found["attempts"][0]["run"], "nodes/broker-1.log")
+            self.assertEqual(log.read_text("utf-8").count("Kafka Server started"), 2)
+
+
+if __name__ == "__main__":
+    unittest.main()

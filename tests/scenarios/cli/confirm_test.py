@@ -1,0 +1,175 @@
+#!/usr/bin/env python3
+"""`assize confirm` and the page of tests/peers/fidelity.py, with a stand-in for Kafka.
+
+    confirm_test.py PROGRAM
+
+The stand-in differs from the model in two ways: a crash loses all its records, and it sends no
+heartbeats.
+"""
+
+import json
+import re
+import shlex
+import signal
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+TESTS = Path(__file__).resolve().parents[2]
+sys.path.append(str(TESTS / "scenarios/real"))
+import stand_in
+
+PROGRAM = Path(sys.argv.pop(1)).resolve()
+SHOWN, NOT_SHOWN, UNDECIDED, NOTHING, USAGE, REFUSED, NO_JAVA = 0, 1, 2, 4, 64, 65, 70
+LOSE_ANSWER = 'message = { api = "Produce", side = "response", fate = "drop", count = 1 }\n'
+DUPLICATE = f'[[fault]]\nat = "0s"\n{LOSE_ANSWER}'
+CRASH = '[[fault]]\nat = "2s"\ncrash = "broker-1"\nfor = "100ms"\n'
+WIPE = '[[fault]]\nat = "2800ms"\nwipe = "broker-1"\nfor = "100ms"\n'
+AT_HEARTBEAT = ('[[fault]]\nwhen = { event = "message_sent", api = "BrokerHeartbeat" }\n'
+                + LOSE_ANSWER)
+
+
+class WithStandIn(unittest.TestCase):
+    def setUp(self):
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        self.folder = Path(folder.name)
+        self.on, self.environment = stand_in.make(self.folder / "kafka", PROGRAM)
+
+    def call(self, *command, code):
+        answer = subprocess.run(command, capture_output=True, text=True, cwd=self.folder,
+                                env=self.environment, check=False)
+        self.assertEqual(answer.returncode, code, answer.stdout + answer.stderr)
+        return answer
+
+    def plan(self, faults: str) -> str:
+        text = 'title = "<b>One</b> | two"\n' + stand_in.PLAN + faults
+        (self.folder / "small.toml").write_text(text, "utf-8")
+        return "small.toml"
+
+    def confirm(self, what: str, *options, code, attempts=1):
+        return self.call(PROGRAM, "confirm", what, "--on", self.on, f"--attempts={attempts}", "-j3",
+                         *options, code=code)
+
+    def written(self, name: str) -> Path:
+        (folder,) = self.folder.glob("out/confirm-*")
+        return folder / name
+
+
+class Confirm(WithStandIn):
+    def test_an_anomaly_of_both_targets_is_confirmed_and_the_folder_is_complete(self):
+        self.call(PROGRAM, "run", self.plan(DUPLICATE), code=0)
+        answer = self.confirm("out/latest", "--json", code=SHOWN, attempts=2)
+        found = json.loads(answer.stdout)
+        self.assertEqual(found, json.loads(self.written("confirm.json").read_bytes()))
+        self.assertEqual((found["result"], found["shown"]), ("confirmed", 2))
+        self.assertIn("delivery.at-most-once", [each["property"] for each in found["anomaly"]])
+        self.assertEqual(found["control"]["outcome"], "missed")
+        self.assertIn('fate = "drop"', found["control"]["without"])
+        self.assertRegex(answer.stderr, r"attempt-2 +shown: record .* was written twice")
+        self.assertEqual(shlex.split(found["reproduce"]),
+                         ["assize", "confirm", "out/latest", "--on", self.on, "--attempts", "2"])
+        for run in (*found["attempts"], found["control"]):
+            log = self.written(run["run"] + "/nodes/broker-1.log")
+            self.assertIn("an empty disk", log.read_text("utf-8"))
+
+        story, page = (self.written(name).read_text("utf-8")
+                       for name in ("README.md", "confirm.html"))
+        for text in (story, page):
+            for part in ("in 2 of 2 attempts", "written twice", *found["versions"].values()):
+                self.assertIn(part, text)
+        self.assertIn(r"# Confirmed: \<b>One\</b> \| two", story)
+        self.assertNotIn("<b>One", page)
+        links = re.findall(r"\]\(<?(.*?)>?\)", story)
+        self.assertLessEqual({"model.svg", "kafka.svg"}, set(links))
+        self.assertEqual(set(links), set(re.findall(r'<a href="(.*?)"', page)))
+        self.assertEqual([link for link in links if not self.written(link).exists()], [])
+
+    def test_an_attempt_with_another_anomaly_is_a_miss(self):
+        answer = self.confirm(self.plan(DUPLICATE + CRASH), code=NOT_SHOWN)
+        self.assertRegex(answer.stdout, r"attempt-1 +missed: other violations: ")
+        self.assertRegex(answer.stdout, r"(leaders of orders-0|errors of \S+): |those of the model")
+        self.assertRegex(answer.stdout, r"not confirmed Kafka 4.4.0 .* in 0 of 1 attempt\n")
+
+    def test_an_attempt_whose_fault_hit_nothing_is_counted_apart(self):
+        answer = self.confirm(self.plan(AT_HEARTBEAT), code=NOT_SHOWN)
+        self.assertRegex(answer.stdout, r"attempt-1 +idle: .*\n +fault 1 \(message\) never fired")
+        self.assertIn("; in 1 a fault hit nothing", answer.stdout)
+
+    def test_a_control_run_with_the_anomaly_is_a_warning(self):
+        answer = self.confirm(self.plan(CRASH + WIPE), code=SHOWN)
+        self.assertRegex(answer.stdout, r"WARNING +THE CONTROL RUN SHOWS THE ANOMALY, TOO")
+        self.assertIn("**THE CONTROL RUN", self.written("README.md").read_text("utf-8"))
+
+    def test_a_node_that_does_not_start_decides_nothing_and_no_earlier_attempt_stays(self):
+        self.environment["STAND_IN_FAILURE"] = "the last words of the node"
+        answer = self.confirm(self.plan(DUPLICATE), code=UNDECIDED, attempts=2)
+        self.assertIn("2 had no verdict", answer.stdout)
+        self.assertIn("the last words of the node", answer.stderr)
+        self.written("notes.txt").touch()
+        self.confirm("small.toml", code=UNDECIDED)
+        self.assertFalse(self.written("attempt-2").exists())
+        self.assertTrue(self.written("notes.txt").exists())
+
+    def test_an_interrupt_keeps_the_attempts_that_have_ended(self):
+        command = [PROGRAM, "confirm", self.plan(DUPLICATE), "--on", self.on, "--attempts=100"]
+        with subprocess.Popen(command, cwd=self.folder, env=self.environment, text=True,
+                              stdout=subprocess.PIPE, stderr=subprocess.DEVNULL) as process:
+            next(line for line in process.stdout if line.startswith("attempt-1"))
+            process.send_signal(signal.SIGINT)
+            self.assertIn("was interrupted", process.stdout.read())
+        self.assertEqual(process.returncode, 130)
+        self.assertGreater(json.loads(self.written("confirm.json").read_bytes())["shown"], 0)
+
+    def test_nothing_starts_for_what_cannot_be_confirmed(self):
+        power_loss = CRASH.replace("crash", "power_loss")
+        self.assertRegex(self.confirm(self.plan(power_loss), code=REFUSED).stderr,
+                         r"small.toml:\d+:1: fault 1 \(power_loss\) cannot be given")
+        self.assertIn("nothing to confirm", self.confirm(self.plan(""), code=NOTHING).stderr)
+        self.assertIn("cannot be given", self.confirm("ignored-sync", code=REFUSED).stderr)
+        self.assertIn("'stale-min-isr'", self.confirm("stale-min-isq", code=REFUSED).stderr)
+        self.call(PROGRAM, "confirm", self.plan(DUPLICATE), "--on", "redpanda", code=USAGE)
+        self.environment.update(JAVA_HOME="", PATH="")
+        self.assertIn("Java", self.confirm("small.toml", code=NO_JAVA).stderr)
+        self.assertFalse((self.folder / "out").exists())
+
+
+class Fidelity(WithStandIn):
+    def fidelity(self, *arguments, explanations="", code=0):
+        (self.folder / "why.toml").write_text(explanations, "utf-8")
+        return self.call(sys.executable, "-B", TESTS / "peers/fidelity.py", *arguments, "--on",
+                         self.on, "--program", PROGRAM, "--out=results", "--page=page",
+                         "--explanations=why.toml", code=code)
+
+    def page(self) -> str:
+        return " ".join((self.folder / "page").read_text("utf-8").split())
+
+    def test_a_refusal_is_listed_by_its_reason_and_not_measured_again(self):
+        self.assertIn("exit code 65", self.fidelity("scenarios", "ignored_sync").stdout)
+        self.assertRegex(self.page(), r"Refused: 1\..*### Refused - The nodes use the disk of this "
+                                      r"machine \(1\): `ignored_sync`")
+        self.assertNotIn("ignored_sync", self.fidelity("scenarios", "ignored_sync").stdout)
+
+    def test_a_difference_is_unexplained_until_it_has_a_sentence(self):
+        # The library has no scenario that the stand-in can run, so this one takes a place there.
+        results = self.folder / "results/scenarios/leader_crash"
+        results.mkdir(parents=True)
+        for name, option, code in ("model", "--clients-only", 0), ("kafka", f"--on={self.on}", 1):
+            answer = self.call(PROGRAM, "run", self.plan(CRASH), "--json", option, code=code)
+            result = {"status": code, "output": json.loads(answer.stdout), "errors": [], "cpu_s": 1}
+            (results / f"{name}.json").write_text(json.dumps(result), "utf-8")
+        self.fidelity("page")
+        self.assertIn("1 ran on both targets. **0 (0.0 %) violate the same", self.page())
+        self.assertRegex(self.page(), r"`leader_crash` \| none \| [^|]*durability.acked-survives"
+                                      r"[^|]* \| \*\*no\*\*: \*\*unexplained\*\* \|")
+        self.fidelity("page", explanations='scenarios.leader_crash = "It has no disk."')
+        self.assertIn("of which unexplained: 0", self.page())
+        self.assertIn("**no**: It has no disk.", self.page())
+        self.assertIn("why.toml: not among the scenarios: crash",
+                      self.fidelity("page", explanations='scenarios.crash = "x"', code=1).stderr)
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -82,14 +82,16 @@ void become_child(const std::vector<std::string>& command, const ChildOptions& o
     prctl(PR_SET_PDEATHSIG, SIGKILL);
     if (options.output == StandardOutput::kToStandardError) dup2(STDERR_FILENO, STDOUT_FILENO);
     if (!options.file.empty()) {
-        const int file = open(options.file.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0666);
+        const int mode = O_WRONLY | O_CREAT | O_CLOEXEC | (options.appends ? O_APPEND : O_TRUNC);
+        const int file = open(options.file.c_str(), mode, 0666);
         if (file < 0) return;
         dup2(file, STDOUT_FILENO);
         dup2(file, STDERR_FILENO);
         dup2(open("/dev/null", O_RDONLY | O_CLOEXEC), STDIN_FILENO);
     }
     for (const auto& [name, value] : options.environment) setenv(name.c_str(), value.c_str(), 1);
-    become(command);
+    for (const std::string& name : options.hidden_variables) unsetenv(name.c_str());
+    if (options.folder.empty() || chdir(options.folder.c_str()) == 0) become(command);
 }
 
 /// Returns the exit status of the child, or that of SIGKILL at kEndOfGuard.

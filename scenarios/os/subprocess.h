@@ -36,7 +36,10 @@ struct ChildOptions {
     StandardOutput output = StandardOutput::kShared;
     /// If not empty, this file gets standard output and error, and there is no standard input.
     std::string file = {};
+    bool appends = false;                                 // To `file`, instead of replacing it.
     std::map<std::string, std::string> environment = {};  // In addition to that of this process.
+    std::vector<std::string> hidden_variables = {};       // Those that it does not inherit.
+    std::string folder = {};                              // Its working directory, if not empty.
 };
 
 /// A program that runs beside this one, in a session of its own. Its parent is a guardian: a

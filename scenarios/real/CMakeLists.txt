@@ -11,4 +11,5 @@ assize_sources(
   real_cluster.cpp
   refusals.cpp
   view_facts.cpp)
+add_subdirectory(nodes)
 add_subdirectory(proxy)

@@ -3,7 +3,8 @@
 
     kafka_jars.py       fetches the jars unless they are there, and prints their folder
 
-Maven fetches a release once, into ~/.cache/assize/kafka-VERSION (or below XDG_CACHE_HOME).
+Maven fetches a release once, into ~/.cache/assize/jars-VERSION (or below XDG_CACHE_HOME).
+`assize run --on` has the same folder, lock and pom.xml: scenarios/real/nodes/distribution.cpp.
 ASSIZE_KAFKA_JARS may name a folder that has the jars already, such as libs/ of a distribution.
 """
 
@@ -17,6 +18,7 @@ from pathlib import Path
 
 VERSION = "4.4.0"
 HERE = Path(__file__).resolve().parent
+POM = HERE.parents[1] / "scenarios/real/nodes/pom.xml"
 
 
 def need(program: str) -> str:
@@ -32,11 +34,10 @@ def jars(version: str = VERSION) -> Path:
         return Path(own)
     cache = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "assize"
     cache.mkdir(parents=True, exist_ok=True)
-    folder = cache / f"kafka-{version}"
-    with open(cache / "lock", "w") as lock:
+    folder = cache / f"jars-{version}"
+    with open(f"{folder}.lock", "w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
-        if not (folder / f"kafka-streams-{version}.jar").exists():
-            shutil.rmtree(folder, ignore_errors=True)  # An earlier pom.xml had fewer jars.
+        if not folder.exists():
             fetch(version, folder)
     return folder
 
@@ -44,7 +45,7 @@ def jars(version: str = VERSION) -> Path:
 def fetch(version: str, folder: Path):
     """The folder appears only when it is complete."""
     with tempfile.TemporaryDirectory(dir=folder.parent) as scratch:
-        shutil.copy(HERE / "pom.xml", scratch)
+        shutil.copy(POM, scratch)
         maven = subprocess.run(
             [need("mvn"), "--batch-mode", "--quiet", f"-Dkafka.version={version}",
              "dependency:copy-dependencies", f"-DoutputDirectory={scratch}/jars"],

@@ -35,6 +35,8 @@ struct Distribution {
     /// A folder in the cache for files that are made once for these jars and this Java.
     std::filesystem::path derived;
 
+    /// Returns the first number of `java_version`.
+    int java_release() const;
     /// Returns true if the version is at least MAJOR.MINOR.
     bool is_at_least(int major, int minor) const;
 };

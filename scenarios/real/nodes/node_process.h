@@ -1,6 +1,7 @@
 #pragma once
 
 #include <filesystem>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -18,10 +19,11 @@ class NodeProcess {
 public:
     struct Setup {
         std::vector<std::string> command;
-        std::filesystem::path folder;  // The working directory.
-        std::filesystem::path log;     // Each start appends to it.
-        std::filesystem::path data;    // Made by the first start, and by the first after a wipe.
-        std::filesystem::path blank;   // The content of `data` on a new, formatted disk.
+        /// Each start appends to it. Its folder is the working directory.
+        std::filesystem::path log;
+        std::filesystem::path data;
+        /// Makes `data` as on a new, formatted disk. Disks are counted from 1.
+        std::function<sim::Result<void, std::string>(int disk)> format;
     };
     explicit NodeProcess(Setup setup) : setup_(std::move(setup)) {}
 
@@ -39,6 +41,8 @@ public:
     void terminate();  // SIGTERM: an orderly shutdown.
     /// Kills the JVM. The next one starts with an empty disk that is formatted for the cluster.
     void wipe();
+    /// Kills the JVM and, unlike all other functions, waits for its end.
+    void stop() { jvm_.reset(); }
 
     const std::filesystem::path& log() const { return setup_.log; }
     /// Returns the last lines of the log, for the message about a node that ended by itself.
@@ -46,9 +50,9 @@ public:
 
 private:
     Setup setup_;
-    std::unique_ptr<ChildProcess> jvm_;  // Null before the first start.
+    std::unique_ptr<ChildProcess> jvm_;  // Null before the first start, and after stop().
     bool needs_blank_disk_ = true;
-    int replaced_disks_ = 0;
+    int disks_ = 0;
 };
 
 }  // namespace assize::scenarios::real

@@ -19,10 +19,10 @@ namespace assize::scenarios::real {
 /// node; its subfolder data/ exists only during the run.
 class Nodes {
 public:
-    /// Reserves addresses, and writes the settings and the formatted disks. Starts no node. The
+    /// Reserves addresses, and writes the settings. Starts no node. The
     /// first call for a release or a set of features runs Java for some seconds, and later calls
     /// use the cache. Files of an earlier run in `folder` are replaced.
-    /// Fails: refused_settings() is not empty; Kafka refuses the features; a file cannot be written.
+    /// Fails: refused_settings() is not empty, Kafka refuses the features, or a write fails.
     static sim::Result<std::unique_ptr<Nodes>, std::string> prepare(
         const Distribution& distribution, const model::ClusterConfig& cluster,
         const std::filesystem::path& folder, const Progress& progress = {});
@@ -42,6 +42,12 @@ public:
 
 private:
     Nodes(Addresses addresses, std::filesystem::path folder);
+    /// Like prepare(), with the option that makes Java read or write an archive of classes.
+    static sim::Result<std::unique_ptr<Nodes>, std::string> make(
+        const Distribution& distribution, const model::ClusterConfig& cluster,
+        const std::filesystem::path& folder, const std::string& archive_option);
+    static sim::Result<void, std::string> archive_classes(const Distribution& distribution,
+                                                          const std::filesystem::path& folder);
 
     Addresses addresses_;
     std::filesystem::path folder_;

@@ -1,8 +1,8 @@
-<!-- The jars that kafka_jars.py fetches. Nothing is built. -->
+<!-- The jars of a release, for real nodes and for tests/peers/kafka_jars.py. Nothing is built. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
   <groupId>assize</groupId>
-  <artifactId>peers</artifactId>
+  <artifactId>kafka-jars</artifactId>
   <version>1</version>
   <dependencies>
     <dependency>
@@ -19,6 +19,12 @@
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-streams</artifactId>
       <version>${kafka.version}</version>
+    </dependency>
+    <!-- Without a binding of SLF4J, a node writes no log. -->
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-reload4j</artifactId>
+      <version>1.7.36</version>
     </dependency>
   </dependencies>
 </project>

@@ -1,0 +1,90 @@
+#include "scenarios/real/nodes/addresses.h"
+
+#include <arpa/inet.h>
+#include <fmt/format.h>
+#include <netinet/in.h>
+#include <sys/socket.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <cerrno>
+#include <cstring>
+
+#include "sim/invariant.h"
+
+namespace assize::scenarios::real {
+
+namespace {
+
+constexpr std::size_t kServices = static_cast<std::size_t>(Service::kZooKeeperElection) + 1;
+constexpr std::size_t kMostNodes = 254;  // The number of a node is one byte of an address.
+constexpr std::uint16_t kFirstPortOfNodes = 21'000;
+constexpr std::uint16_t kFirstEphemeralPort = 32'768;
+
+}  // namespace
+
+sim::Result<Addresses, std::string> Addresses::reserve(const model::ClusterConfig& cluster) {
+    Addresses made;
+    for (const model::NodeConfig& node : cluster.nodes) {
+        made.nodes_.push_back({node.name(), {}});
+        if (node.is_broker()) made.nodes_.back().services.push_back(Service::kBroker);
+        if (node.is_controller()) made.nodes_.back().services.push_back(Service::kController);
+    }
+    for (std::int32_t server = 1; server <= cluster.zookeepers; ++server) {
+        made.nodes_.push_back(
+            {model::zookeeper_name(server),
+             {Service::kZooKeeperClient, Service::kZooKeeperQuorum, Service::kZooKeeperElection}});
+    }
+    if (made.nodes_.size() > kMostNodes) {
+        return sim::Failure(fmt::format("a real cluster can have at most {} nodes", kMostNodes));
+    }
+    // All runs bind the same address, so the kernel gives each port to only one of them.
+    sockaddr_in claimed{};
+    claimed.sin_family = AF_INET;
+    claimed.sin_addr.s_addr = inet_addr("127.1.0.0");
+    for (std::uint16_t port = kFirstPortOfNodes; port < kFirstEphemeralPort; ++port) {
+        OwnedDescriptor claim(socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0));
+        claimed.sin_port = htons(port);
+        if (bind(claim.get(), reinterpret_cast<sockaddr*>(&claimed), sizeof claimed) != 0) continue;
+        made.ports_.push_back(port);
+        made.claims_.push_back(std::move(claim));
+        if (made.ports_.size() == kServices) return made;
+    }
+    return sim::Failure(fmt::format("cannot reserve ports on 127.1.0.0: {}", std::strerror(errno)));
+}
+
+std::uint16_t Addresses::port(Service service) const {
+    return ports_[static_cast<std::size_t>(service)];
+}
+
+std::string Addresses::own_address(std::string_view node) const {
+    return fmt::format("127.2.0.{}", number_of(node));
+}
+
+std::string Addresses::address_for(std::string_view source, std::string_view target) const {
+    return fmt::format("127.1.{}.{}", number_of(source), number_of(target));
+}
+
+std::string Addresses::hosts_file(std::string_view node) const {
+    std::array<char, 256> machine{};  // Log4j and ZooKeeper look up the name of the machine.
+    gethostname(machine.data(), machine.size() - 1);
+    std::string text;
+    for (const NodeServices& target : nodes_) {
+        // A ZooKeeper server listens at the name that it gives to the other servers.
+        const bool binds_name =
+            target.name == node && target.services.front() == Service::kZooKeeperClient;
+        text +=
+            fmt::format("{} {}\n", binds_name ? own_address(node) : address_for(node, target.name),
+                        target.name);
+    }
+    return text + fmt::format("127.0.0.1 localhost {}\n", machine.data());
+}
+
+std::size_t Addresses::number_of(std::string_view node) const {
+    const auto found = std::ranges::find(nodes_, node, &NodeServices::name);
+    INVARIANT(found != nodes_.end(), "there is a node of that name");
+    return static_cast<std::size_t>(found - nodes_.begin()) + 1;
+}
+
+}  // namespace assize::scenarios::real

@@ -1,0 +1,211 @@
+#include "scenarios/real/nodes/distribution.h"
+
+#include <fmt/format.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <cstdio>
+#include <cstdlib>
+#include <optional>
+#include <sstream>
+#include <system_error>
+#include <utility>
+
+#include "model/config/unsupported.h"
+#include "model/config/words.h"
+#include "scenarios/os/output_file.h"
+#include "scenarios/real/nodes/cache.h"
+#include "scenarios/real/nodes/java.h"
+#include "sim/running_hash.h"
+
+namespace assize::scenarios::real {
+
+namespace {
+
+constexpr std::string_view kPomOfKafka =
+#include "scenarios/real/nodes/pom.inc"
+    ;
+constexpr std::string_view kFolderInstead =
+    "unpack a release from kafka.apache.org/downloads, and name it: --on kafka:FOLDER";
+
+/// Returns true for "4.4.0" and "4.5.0-rc1".
+bool is_version_of_kafka(const std::string& text) {
+    int length = 0;
+    std::sscanf(text.c_str(), "%*[0-9].%*[0-9].%*[0-9A-Za-z.-]%n", &length);
+    return length > 0 && length == std::ssize(text);
+}
+
+std::optional<std::filesystem::path> program_in_path(std::string_view name) {
+    const char* path = std::getenv("PATH");
+    for (const std::string_view folder : model::config::Words(path ? path : "", ':')) {
+        const std::filesystem::path program = std::filesystem::path(folder) / name;
+        if (access(program.c_str(), X_OK) == 0) return std::filesystem::absolute(program);
+    }
+    return std::nullopt;
+}
+
+/// Returns a distribution that has only Java.
+sim::Result<Distribution, std::string> find_java() {
+    const char* home = std::getenv("JAVA_HOME");
+    const auto java =
+        home && *home ? std::filesystem::absolute(home) / "bin/java" : program_in_path("java");
+    if (!java) {
+        return sim::Failure(std::string(
+            "Java is missing: there is no java in PATH, and JAVA_HOME is not set. Kafka needs Java "
+            "17 or later; in Debian that is the package default-jre-headless"));
+    }
+    const auto answer = run_and_capture({java->string(), "--version"}, StandardError::kDropped);
+    if (!answer) {
+        return sim::Failure(fmt::format(
+            "Java is missing: {} cannot be started; correct JAVA_HOME or PATH", java->string()));
+    }
+    // The answer begins with "openjdk 17.0.15". Java 8 does not have the option.
+    std::string vendor;
+    std::string version = "8 or earlier";
+    if (answer->exit_status == 0) std::istringstream(answer->standard_output) >> vendor >> version;
+    return Distribution{
+        .version = {}, .java = *java, .java_version = version, .jars = {}, .derived = {}};
+}
+
+sim::Result<void, std::string> check_versions(const Distribution& found,
+                                              const model::ClusterConfig& cluster) {
+    if (cluster.zookeepers > 0 && found.is_at_least(4, 0)) {
+        return sim::Failure(
+            fmt::format("the plan has ZooKeeper, which Kafka {} no longer supports: use --on {}",
+                        found.version, to_string(default_kafka_for(cluster))));
+    }
+    if (cluster.zookeepers == 0 && !found.is_at_least(3, 3)) {
+        return sim::Failure(fmt::format(
+            "the plan has KRaft, which needs Kafka 3.3 or later, not {}", found.version));
+    }
+    const int needed = found.is_at_least(4, 0) ? 17 : 11;
+    if (found.java_release() >= needed) return {};
+    return sim::Failure(fmt::format(
+        "Java is too old: Kafka {} needs Java {} or later, and {} is Java {}. JAVA_HOME can name "
+        "another one",
+        found.version, needed, found.java.string(), found.java_version));
+}
+
+sim::Result<void, std::string> fetch_jars(const std::string& version,
+                                          const std::filesystem::path& folder) {
+    const auto maven = program_in_path("mvn");
+    if (!maven) {
+        return sim::Failure(fmt::format(
+            "Maven is missing: there is no mvn in PATH to fetch Kafka {}. Install it (in Debian, "
+            "the package maven), or {}",
+            version, kFolderInstead));
+    }
+    if (auto written = write_whole_file(folder / "pom.xml", kPomOfKafka); !written) return written;
+    // Unlike a node, Maven inherits the user's options of Java: they may name a proxy server.
+    const auto fetched =
+        run_to_end({maven->string(), "--batch-mode", "--quiet", "-Dkafka.version=" + version,
+                    "dependency:copy-dependencies", "-DoutputDirectory=" + folder.string()},
+                   {.file = (folder / "maven.log").string(), .folder = folder.string()});
+    if (fetched) return {};
+    return sim::Failure(fmt::format(
+        "Maven could not fetch Kafka {}: the network is missing, or Maven Central has no such "
+        "version. Without a network, {}. Maven wrote:\n{}",
+        version, kFolderInstead, fetched.error()));
+}
+
+/// Returns the jars in a folder, or in its libs/, ordered by name.
+std::vector<std::filesystem::path> jars_in(std::filesystem::path folder) {
+    std::error_code error;
+    if (std::filesystem::is_directory(folder / "libs", error)) folder /= "libs";
+    folder = std::filesystem::canonical(folder, error);
+    std::vector<std::filesystem::path> jars;
+    for (const auto& entry : std::filesystem::directory_iterator(folder, error)) {
+        if (entry.path().extension() == ".jar") jars.push_back(entry.path());
+    }
+    std::ranges::sort(jars);
+    return jars;
+}
+
+/// Returns the version in the name of the broker's jar, kafka_2.13-4.4.0.jar.
+std::optional<std::string> version_of_jars(const std::vector<std::filesystem::path>& jars) {
+    // In this order, the jar comes after its -sources.jar and -test.jar.
+    std::optional<std::string> version;
+    for (const std::filesystem::path& jar : jars) {
+        const std::string name = jar.stem().string();
+        if (model::config::matches("kafka_*-*", name)) version = name.substr(name.find('-') + 1);
+    }
+    return version;
+}
+
+/// The name changes with Java, and with the path or date of a jar, as an archive of classes must.
+std::filesystem::path derived_folder_of(const Distribution& found) {
+    sim::RunningHash hash;
+    hash.add(found.java_version);
+    std::vector<std::filesystem::path> files = found.jars;
+    files.push_back(found.java);
+    for (const std::filesystem::path& file : files) {
+        std::error_code error;
+        const auto date = std::filesystem::last_write_time(file, error).time_since_epoch();
+        hash.add(file.string());
+        hash.add(static_cast<std::uint64_t>(date.count()));
+    }
+    return cache_folder() / fmt::format("derived-{}-{:016x}", found.version, hash.value());
+}
+
+}  // namespace
+
+sim::Result<KafkaChoice, std::string> parse_kafka_choice(std::string_view text) {
+    constexpr std::string_view kPrefix = "kafka:";
+    if (!text.starts_with(kPrefix) || text == kPrefix) {
+        return sim::Failure(fmt::format(
+            "expected kafka:VERSION, such as kafka:4.4.0, or kafka:FOLDER, but got `{}`", text));
+    }
+    const std::string rest(text.substr(kPrefix.size()));
+    return is_version_of_kafka(rest) ? KafkaChoice{.version = rest} : KafkaChoice{.folder = rest};
+}
+
+std::string to_string(const KafkaChoice& choice) {
+    return "kafka:" + choice.version + choice.folder.string();
+}
+
+KafkaChoice default_kafka_for(const model::ClusterConfig& cluster) {
+    return {.version = cluster.zookeepers > 0 ? "3.9.2" : "4.4.0"};
+}
+
+int Distribution::java_release() const {
+    return std::atoi(java_version.c_str());
+}
+
+bool Distribution::is_at_least(int major, int minor) const {
+    std::pair<int, int> own;
+    std::sscanf(version.c_str(), "%d.%d", &own.first, &own.second);
+    return own >= std::pair(major, minor);
+}
+
+sim::Result<Distribution, std::string> find_distribution(const KafkaChoice& choice,
+                                                         const model::ClusterConfig& cluster,
+                                                         const Progress& progress) {
+    auto found = find_java();
+    if (!found) return found;
+    std::filesystem::path folder = choice.folder;
+    if (folder.empty()) {
+        found->version = choice.version;
+        folder = cache_folder() / ("jars-" + choice.version);
+        const auto fetched = check_versions(*found, cluster).and_then([&] {
+            return make_once(folder, [&](const std::filesystem::path& part) {
+                if (progress) progress(fmt::format("fetching Kafka {} with Maven", choice.version));
+                return fetch_jars(choice.version, part);
+            });
+        });
+        if (!fetched) return sim::Failure(fetched.error());
+    }
+    found->jars = jars_in(folder);
+    const std::optional<std::string> version = version_of_jars(found->jars);
+    if (!version) {
+        return sim::Failure(fmt::format(
+            "there is no kafka_2.13-VERSION.jar in `{}` or its libs/: expected a version with "
+            "three "
+            "numbers, an unpacked binary distribution of Kafka, or a folder with its jars",
+            folder.string()));
+    }
+    found->version = *version;
+    found->derived = derived_folder_of(*found);
+    return check_versions(*found, cluster).map([&] { return *found; });
+}
+
+}  // namespace assize::scenarios::real

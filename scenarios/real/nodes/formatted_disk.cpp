@@ -1,0 +1,111 @@
+#include "scenarios/real/nodes/formatted_disk.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <system_error>
+
+#include "model/config/words.h"
+#include "model/log/checkpoint_files.h"
+#include "scenarios/os/output_file.h"
+#include "scenarios/real/nodes/cache.h"
+#include "scenarios/real/nodes/java.h"
+#include "scenarios/real/nodes/settings.h"
+#include "sim/running_hash.h"
+
+namespace assize::scenarios::real {
+
+namespace {
+
+/// Formats FOLDER/disk. The tool opens no socket.
+sim::Result<void, std::string> run_storage_tool(const Distribution& distribution,
+                                                const model::config::Settings& settings,
+                                                const std::vector<std::string>& features,
+                                                const std::filesystem::path& folder) {
+    std::vector<std::string> arguments = {"kafka.tools.StorageTool", "format",   "--cluster-id",
+                                          "AAAAAAAAAAAAAAAAAAAAAQ",  "--config", "node.properties"};
+    arguments.insert(arguments.end(), features.begin(), features.end());
+    auto done = write_whole_file(folder / "node.properties", properties_text(settings));
+    if (done) done = write_whole_file(folder / "log4j.properties", "log4j.rootLogger=OFF\n");
+    if (!done) return done;
+    done = run_to_end(java_command(distribution, arguments), logging_to(folder / "format.log"));
+    if (done) return done;
+    return sim::Failure(fmt::format("Kafka {} cannot format a disk with `{}`:\n{}",
+                                    distribution.version, fmt::join(features, " "), done.error()));
+}
+
+}  // namespace
+
+std::vector<std::string> feature_arguments(const model::ClusterConfig& cluster,
+                                           const Distribution& distribution) {
+    model::metadata::FeatureLevels levels = cluster.features;
+    // Kafka derives the other levels from metadata.version. The model does not.
+    if (levels.contains(model::metadata::kMetadataVersion)) {
+        levels.merge(model::metadata::initial_levels(cluster.features));
+    }
+    if (distribution.is_at_least(4, 1)) {
+        levels.insert({{"share.version", 0}, {"streams.version", 0}});
+    }
+    std::vector<std::string> arguments;
+    for (const auto& [name, level] : levels) {
+        if (level == 0 && !distribution.is_at_least(4, 0)) continue;  // The name is unknown there.
+        arguments.insert(arguments.end(), {"--feature", fmt::format("{}={}", name, level)});
+    }
+    return arguments;
+}
+
+sim::Result<FormattedDisk, std::string> FormattedDisk::prepare(
+    const Distribution& distribution, const model::ClusterConfig& cluster,
+    const model::NodeConfig& node, const model::config::Settings& settings,
+    const std::filesystem::path& folder) {
+    const std::string role = node.is_controller() ? "controller" : "broker";
+    const model::config::Settings of_tool = {
+        {"process.roles", role},
+        {"node.id", node.is_controller() ? "1" : "2"},
+        {"controller.quorum.voters", "1@localhost:9093"},
+        {"controller.listener.names", "CONTROLLER"},
+        {"listeners",
+         node.is_controller() ? "CONTROLLER://localhost:9093" : "PLAINTEXT://localhost:9092"},
+        {"log.dirs", "disk"}};
+    const std::vector<std::string> features = feature_arguments(cluster, distribution);
+    const std::uint64_t hash = sim::hash_with_seed(fmt::to_string(fmt::join(features, " ")), 0);
+    const auto cached = distribution.derived / fmt::format("{}-{:016x}", role, hash);
+    const auto made = make_once(cached, [&](const std::filesystem::path& part) {
+        return run_storage_tool(distribution, of_tool, features, part);
+    });
+    if (!made) return sim::Failure(made.error());
+
+    FormattedDisk disk(cluster.cluster_id, node.id);
+    disk.original_ = cached / "disk";
+    for (const char* key : {"metadata.log.dir", "log.dirs"}) {
+        if (!settings.contains(key)) continue;
+        for (const std::string_view each : model::config::Words(settings.at(key), ',')) {
+            const std::filesystem::path path = folder / each;
+            if (std::ranges::count(disk.folders_, path) == 0) disk.folders_.push_back(path);
+        }
+    }
+    return disk;
+}
+
+sim::Result<void, std::string> FormattedDisk::write(int disk) const {
+    std::error_code error;
+    std::filesystem::create_directories(folders_.front(), error);
+    std::filesystem::copy(original_, folders_.front(), std::filesystem::copy_options::recursive,
+                          error);
+    if (error) {
+        return sim::Failure(fmt::format("cannot copy {} to {}: {}", original_.string(),
+                                        folders_.front().string(), error.message()));
+    }
+    std::uint64_t number = static_cast<std::uint64_t>(disk) << 32;
+    for (const std::filesystem::path& folder : folders_) {
+        // Kafka reserves ids whose first half is 0.
+        const model::Uuid id(static_cast<std::uint64_t>(node_.value()) + 1, ++number);
+        auto written =
+            write_whole_file(folder / "meta.properties",
+                             model::log::write_meta_properties({cluster_id_, node_, id}));
+        if (!written) return written;
+    }
+    return {};
+}
+
+}  // namespace assize::scenarios::real

@@ -1,0 +1,84 @@
+#include "scenarios/real/nodes/java.h"
+
+#include <fmt/format.h>
+#include <poll.h>
+
+#include <algorithm>
+#include <fstream>
+#include <iterator>
+
+#include "scenarios/os/output_file.h"
+
+namespace assize::scenarios::real {
+
+std::vector<std::string> java_command(const Distribution& distribution,
+                                      const std::vector<std::string>& arguments) {
+    std::string class_path;
+    for (const std::filesystem::path& jar : distribution.jars) {
+        class_path += (class_path.empty() ? "" : ":") + jar.string();
+    }
+    std::vector<std::string> command = {
+        distribution.java.string(), "-cp", class_path, "-XX:+IgnoreUnrecognizedVMOptions",
+        // A node runs for a minute: the second compiler and a parallel collector only cost time.
+        "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xms128m", "-Xmn64m", "-Xmx1g",
+        "-XX:MetaspaceSize=128m",
+        // A JVM that is killed would leave that file in /tmp.
+        "-XX:-UsePerfData", "-Djava.net.preferIPv4Stack=true", "-Duser.timezone=UTC",
+        "-Dlog4j.configuration=file:log4j.properties",
+        "-Dlog4j2.configurationFile=log4j2.properties"};
+    command.insert(command.end(), arguments.begin(), arguments.end());
+    return command;
+}
+
+ChildOptions logging_to(const std::filesystem::path& log) {
+    return {.file = log.string(),
+            .appends = true,
+            // These could open a port for JMX or a debugger.
+            .hidden_variables = {"JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"},
+            .folder = log.parent_path().string()};
+}
+
+sim::Result<void, std::string> write_logging_settings(const std::filesystem::path& folder) {
+    const std::string pattern = "[%d{yyyy-MM-dd HH:mm:ss,SSS}] %p %m (%c)%n\n";
+    // The distributions of Kafka 4 have Log4j 2. All others, and our pom.xml, have reload4j.
+    const auto written =
+        write_whole_file(folder / "log4j.properties",
+                         "log4j.rootLogger=INFO,out\n"
+                         "log4j.appender.out=org.apache.log4j.ConsoleAppender\n"
+                         "log4j.appender.out.layout=org.apache.log4j.PatternLayout\n"
+                         "log4j.appender.out.layout.ConversionPattern=" +
+                             pattern);
+    if (!written) return written;
+    return write_whole_file(folder / "log4j2.properties",
+                            "rootLogger.level=INFO\n"
+                            "rootLogger.appenderRef.out.ref=out\n"
+                            "appender.out.type=Console\n"
+                            "appender.out.name=out\n"
+                            "appender.out.layout.type=PatternLayout\n"
+                            "appender.out.layout.pattern=" +
+                                pattern);
+}
+
+sim::Result<void, std::string> run_to_end(const std::vector<std::string>& command,
+                                          const ChildOptions& options) {
+    ChildProcess program;
+    if (auto started = program.start(command, options); !started) return started;
+    while (!program.exit_status()) poll(nullptr, 0, 10);
+    if (program.exit_status() == 0) return {};
+    return sim::Failure(last_lines_of(options.file));
+}
+
+std::string last_lines_of(const std::filesystem::path& file) {
+    constexpr std::streamoff kBytes = 8192;
+    constexpr int kLines = 30;
+    std::ifstream stream(file, std::ios::ate);
+    stream.seekg(std::max<std::streamoff>(stream.tellg() - kBytes, 0));
+    std::string text(std::istreambuf_iterator<char>(stream), {});
+    if (text.ends_with('\n')) text.pop_back();
+    int lines = 0;
+    const auto begin = std::find_if(text.rbegin(), text.rend(),
+                                    [&](char c) { return c == '\n' && ++lines == kLines; });
+    return {begin.base(), text.end()};
+}
+
+}  // namespace assize::scenarios::real

@@ -1,0 +1,159 @@
+#include "scenarios/real/nodes/nodes.h"
+
+#include <fmt/format.h>
+#include <poll.h>
+#include <sys/resource.h>
+
+#include <csignal>
+#include <functional>
+#include <system_error>
+#include <tuple>
+#include <utility>
+
+#include "scenarios/os/input_file.h"
+#include "scenarios/os/output_file.h"
+#include "scenarios/real/nodes/cache.h"
+#include "scenarios/real/nodes/formatted_disk.h"
+#include "scenarios/real/nodes/java.h"
+#include "scenarios/real/nodes/settings.h"
+#include "sim/invariant.h"
+
+namespace assize::scenarios::real {
+
+namespace {
+
+constexpr std::string_view kArchiveOfClasses = "classes.jsa";
+
+sim::Duration cpu_time_of_ended_children() {
+    rusage usage{};
+    getrusage(RUSAGE_CHILDREN, &usage);
+    return sim::Duration::seconds(usage.ru_utime.tv_sec + usage.ru_stime.tv_sec) +
+           sim::Duration::microseconds(usage.ru_utime.tv_usec + usage.ru_stime.tv_usec);
+}
+
+/// Waits until the JVM has ended or `is_done` returns true, for two minutes at most.
+void await_jvm(NodeProcess& jvm, const std::function<bool()>& is_done) {
+    for (int i = 0; i < 1200 && jvm.is_running() && !is_done(); ++i) poll(nullptr, 0, 100);
+}
+
+}  // namespace
+
+Nodes::Nodes(Addresses addresses, std::filesystem::path folder)
+    : addresses_(std::move(addresses)), folder_(std::move(folder)) {}
+
+sim::Result<std::unique_ptr<Nodes>, std::string> Nodes::prepare(const Distribution& distribution,
+                                                                const model::ClusterConfig& cluster,
+                                                                const std::filesystem::path& folder,
+                                                                const Progress& progress) {
+    if (const auto error = model::check(cluster)) return sim::Failure(error->message);
+    if (const auto refused = refused_settings(cluster); !refused.empty()) {
+        return sim::Failure(fmt::to_string(fmt::join(refused, "\n")));
+    }
+    // The archive halves the time of a start. Java ignores one that is missing or does not fit, so
+    // a failure here is none of the run.
+    const std::filesystem::path archive = distribution.derived / "archive";
+    if (distribution.java_release() >= 13 && distribution.is_at_least(3, 3)) {
+        std::ignore = make_once(archive, [&](const std::filesystem::path& part) {
+            if (progress) progress("archiving the classes of Kafka once, for faster starts");
+            return archive_classes(distribution, part);
+        });
+    }
+    std::error_code error;
+    const bool has_archive = std::filesystem::exists(archive / kArchiveOfClasses, error);
+    return make(distribution, cluster, std::filesystem::absolute(folder),
+                has_archive ? "-XX:SharedArchiveFile=" + (archive / kArchiveOfClasses).string()
+                            : "-Xshare:auto");
+}
+
+sim::Result<std::unique_ptr<Nodes>, std::string> Nodes::make(const Distribution& distribution,
+                                                             const model::ClusterConfig& cluster,
+                                                             const std::filesystem::path& folder,
+                                                             const std::string& archive_option) {
+    auto reserved = Addresses::reserve(cluster);
+    if (!reserved) return sim::Failure(reserved.error());
+    std::unique_ptr<Nodes> nodes(new Nodes(std::move(*reserved), folder));
+    const Addresses& addresses = nodes->addresses_;
+    nodes->stop();  // Removes the data of a run that was killed.
+
+    auto done = write_logging_settings(folder);
+    const auto add = [&](const std::string& name, const char* main_class,
+                         const model::config::Settings& settings, const auto& format) {
+        if (done)
+            done = write_whole_file(folder / (name + ".properties"), properties_text(settings));
+        if (done) done = write_whole_file(folder / (name + ".hosts"), addresses.hosts_file(name));
+        if (done) done = write_whole_file(folder / (name + ".log"), "");
+        const auto command =
+            java_command(distribution, {archive_option, "-Djdk.net.hosts.file=" + name + ".hosts",
+                                        main_class, "./" + name + ".properties"});
+        nodes->processes_.emplace(name, NodeProcess::Setup{.command = command,
+                                                           .log = folder / (name + ".log"),
+                                                           .data = folder / data_folder_of(name),
+                                                           .format = format});
+    };
+    for (const model::NodeConfig& node : cluster.nodes) {
+        const auto settings = kafka_settings(cluster, node, addresses, distribution);
+        if (cluster.zookeepers > 0) {
+            // Such a broker formats its folders itself.
+            add(node.name(), "kafka.Kafka", settings,
+                [](int) { return sim::Result<void, std::string>(); });
+            continue;
+        }
+        const auto disk = FormattedDisk::prepare(distribution, cluster, node, settings, folder);
+        if (!disk) return sim::Failure(disk.error());
+        add(node.name(), "kafka.Kafka", settings, std::bind_front(&FormattedDisk::write, *disk));
+    }
+    for (std::int32_t server = 1; server <= cluster.zookeepers; ++server) {
+        const std::string name = model::zookeeper_name(server);
+        const std::filesystem::path id_file = folder / data_folder_of(name) / "myid";
+        add(name, "org.apache.zookeeper.server.quorum.QuorumPeerMain",
+            zookeeper_settings(cluster, server, addresses),
+            [=](int) { return write_whole_file(id_file, std::to_string(server)); });
+    }
+    if (!done) return sim::Failure(done.error());
+    nodes->cpu_time_before_ = cpu_time_of_ended_children();
+    return nodes;
+}
+
+// Starts a cluster of one node and shuts it down. Java then writes the classes that it has loaded.
+sim::Result<void, std::string> Nodes::archive_classes(const Distribution& distribution,
+                                                      const std::filesystem::path& folder) {
+    const auto nodes = make(distribution, model::ClusterConfig::combined(1), folder,
+                            fmt::format("-XX:ArchiveClassesAtExit={}", kArchiveOfClasses));
+    if (!nodes) return sim::Failure(nodes.error());
+    NodeProcess& jvm = (*nodes)->node("broker-1");
+    // There is no proxy, so the node must reach itself directly.
+    const std::string hosts = (*nodes)->addresses().own_address("broker-1") + " broker-1\n";
+    auto done = write_whole_file(folder / "broker-1.hosts", hosts);
+    if (done) done = jvm.start();
+    if (!done) return done;
+    await_jvm(jvm, [&] {
+        return read_whole_file(jvm.log()).value_or("").find("Kafka Server started") !=
+               std::string::npos;
+    });
+    jvm.terminate();
+    await_jvm(jvm, [] { return false; });
+    if (jvm.is_running() || jvm.exit_status() == 128 + SIGKILL) {
+        return sim::Failure(std::string("the archive may be incomplete"));
+    }
+    return {};
+}
+
+NodeProcess& Nodes::node(std::string_view name) {
+    const auto found = processes_.find(name);
+    INVARIANT(found != processes_.end(), "there is a node of that name");
+    return found->second;
+}
+
+void Nodes::stop() {
+    // No node may log errors about the end of the others.
+    for (auto& [name, process] : processes_) process.kill();
+    for (auto& [name, process] : processes_) process.stop();
+    std::error_code ignored;
+    std::filesystem::remove_all(folder_ / data_folder_of(""), ignored);
+}
+
+sim::Duration Nodes::cpu_time() const {
+    return cpu_time_of_ended_children() - cpu_time_before_;
+}
+
+}  // namespace assize::scenarios::real

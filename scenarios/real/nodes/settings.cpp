@@ -1,0 +1,170 @@
+#include "scenarios/real/nodes/settings.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "model/broker/listeners.h"
+#include "model/config/key_facts.h"
+#include "model/config/unsupported.h"
+#include "model/config/words.h"
+
+namespace assize::scenarios::real {
+
+namespace {
+
+/// Patterns as in model::config::matches(). The proxy makes all connections from one address, so
+/// limits for each address are withheld too.
+constexpr std::string_view kWithheldKeys =
+    "*listener* controller.quorum.voters controller.quorum.bootstrap.servers "
+    "controller.quorum.auto.join.enable zookeeper.connect zookeeper.ssl.* zookeeper.set.acl "
+    "zookeeper.clientCnxnSocket zookeeper.metadata.migration.enable broker.id max.connections* "
+    "log.dir *log.dirs metadata.log.dir remote.* kafka.metrics.* metric.reporters config.providers "
+    "ssl.* sasl.* security.* delegation.token.* *.class *.class.name *.assignors";
+/// The model accepts only classes of Kafka for these.
+constexpr std::string_view kKeysWithKnownClasses = "authorizer.class.name replica.selector.class";
+
+/// Kafka's defaults are for a large machine. Each thread wakes several times in a second.
+const model::config::Settings kCheaperDefaults = {{"background.threads", "4"},
+                                                  {"log.cleaner.dedupe.buffer.size", "8388608"},
+                                                  {"metric.reporters", ""},
+                                                  {"num.io.threads", "4"},
+                                                  {"num.network.threads", "2"}};
+
+bool matches_any_key(std::string_view patterns, std::string_view key) {
+    for (const std::string_view pattern : model::config::Words(patterns)) {
+        if (model::config::matches(pattern, key)) return true;
+    }
+    return false;
+}
+
+void append_to_list(std::string& list, const std::string& item) {
+    list += (list.empty() ? "" : ",") + item;
+}
+
+void set_folders(model::config::Settings& file, const model::config::BrokerConfig& config,
+                 const std::string& node) {
+    const std::string data = data_folder_of(node);
+    if (config.metadata_log_dir) file["metadata.log.dir"] = data + "/metadata";
+    for (std::size_t i = 0; i < config.log_dirs.size(); ++i) {
+        const std::string folder = fmt::format("{}/logs-{}", data, i + 1);
+        append_to_list(file["log.dirs"], folder);
+        if (config.metadata_log_dir == config.log_dirs[i]) file["metadata.log.dir"] = folder;
+    }
+}
+
+void set_listeners(model::config::Settings& file, const model::NodeConfig& node,
+                   const Addresses& addresses, const Distribution& distribution) {
+    const auto add = [&](std::string_view name, Service service) {
+        const auto at = [&](const std::string& host) {
+            return fmt::format("{}://{}:{}", name, host, addresses.port(service));
+        };
+        append_to_list(file["listeners"], at(addresses.own_address(node.name())));
+        // Earlier controllers know each other only from controller.quorum.voters.
+        if (service == Service::kBroker || distribution.is_at_least(3, 9)) {
+            append_to_list(file["advertised.listeners"], at(node.name()));
+        }
+    };
+    if (node.is_broker()) add("PLAINTEXT", Service::kBroker);
+    if (node.is_controller()) add("CONTROLLER", Service::kController);
+}
+
+std::string escaped_for_properties(std::string_view text, std::string_view special) {
+    std::string escaped;
+    for (const char c : text) {
+        if (c == '\\' || special.find(c) != special.npos) escaped += '\\';
+        escaped += static_cast<unsigned char>(c) < 32 ? fmt::format("\\u{:04x}", int{c})
+                                                      : std::string(1, c);
+    }
+    return escaped;
+}
+
+}  // namespace
+
+bool is_withheld_from_nodes(std::string_view key) {
+    if (!model::config::find_key(model::config::Scope::kBroker, key)) return true;
+    return matches_any_key(kWithheldKeys, key) && !matches_any_key(kKeysWithKnownClasses, key);
+}
+
+std::vector<std::string> refused_settings(const model::ClusterConfig& cluster) {
+    std::vector<std::string> refused;
+    for (const model::NodeConfig& node : cluster.nodes) {
+        for (const char* key : model::broker::kListenerKeys) {
+            if (!node.is_broker() || !node.settings.contains(key)) continue;
+            refused.push_back(fmt::format(
+                "`{}` of {} cannot be set: a real broker has one listener, behind the proxy", key,
+                node.name()));
+        }
+    }
+    return refused;
+}
+
+std::string data_folder_of(std::string_view node) {
+    return fmt::format("./data/{}", node);
+}
+
+model::config::Settings kafka_settings(const model::ClusterConfig& cluster,
+                                       const model::NodeConfig& node, const Addresses& addresses,
+                                       const Distribution& distribution) {
+    const model::config::BrokerConfig config = model::config_of(cluster, node).value();
+    model::config::Settings file = config.settings_of_file();
+    std::erase_if(file, [](const auto& each) { return is_withheld_from_nodes(each.first); });
+    // Kafka would look for a class with an empty name.
+    if (config.replica_selector_class == model::config::ReplicaSelector::kLeader) {
+        file.erase("replica.selector.class");
+    }
+    file.insert(kCheaperDefaults.begin(), kCheaperDefaults.end());
+    set_folders(file, config, node.name());
+    set_listeners(file, node, addresses, distribution);
+
+    for (const model::NodeConfig& voter : cluster.nodes) {
+        if (!voter.is_controller()) continue;
+        file["controller.listener.names"] = "CONTROLLER";
+        append_to_list(file["controller.quorum.voters"],
+                       fmt::format("{}@{}:{}", voter.id.value(), voter.name(),
+                                   addresses.port(Service::kController)));
+    }
+    for (std::int32_t server = 1; server <= cluster.zookeepers; ++server) {
+        file["broker.id"] = file["node.id"];
+        file["broker.id.generation.enable"] = "false";  // Allows ids above 1000.
+        append_to_list(file["zookeeper.connect"],
+                       fmt::format("{}:{}", model::zookeeper_name(server),
+                                   addresses.port(Service::kZooKeeperClient)));
+    }
+    return file;
+}
+
+model::config::Settings zookeeper_settings(const model::ClusterConfig& cluster, std::int32_t server,
+                                           const Addresses& addresses) {
+    const model::EnsembleConfig& ensemble = cluster.ensemble;
+    const std::string name = model::zookeeper_name(server);
+    model::config::Settings file = {
+        {"tickTime", std::to_string(ensemble.tick_time / sim::Duration::milliseconds(1))},
+        {"initLimit", std::to_string(ensemble.init_limit)},
+        {"syncLimit", std::to_string(ensemble.sync_limit)},
+        {"snapCount", std::to_string(ensemble.snap_count)},
+        {"commitLogCount", std::to_string(ensemble.commit_log_count)},
+        {"dataDir", data_folder_of(name)},
+        {"clientPortAddress", addresses.own_address(name)},
+        {"clientPort", std::to_string(addresses.port(Service::kZooKeeperClient))},
+        {"maxClientCnxns", "0"},
+        {"admin.enableServer", "false"},  // It would listen at all interfaces.
+        {"standaloneEnabled", "false"}};  // A single server is a leader too, as in the model.
+    for (std::int32_t other = 1; other <= cluster.zookeepers; ++other) {
+        file[fmt::format("server.{}", other)] = fmt::format(
+            "{}:{}:{}", model::zookeeper_name(other), addresses.port(Service::kZooKeeperQuorum),
+            addresses.port(Service::kZooKeeperElection));
+    }
+    return file;
+}
+
+std::string properties_text(const model::config::Settings& settings) {
+    std::string text;
+    for (const auto& [key, value] : settings) {
+        text +=
+            escaped_for_properties(key, " =:#!") + "=" + escaped_for_properties(value, " ") + "\n";
+    }
+    return text;
+}
+
+}  // namespace assize::scenarios::real

@@ -1,0 +1,290 @@
+#include "scenarios/real/nodes/nodes.h"
+
+#include <fmt/format.h>
+#include <gtest/gtest.h>
+#include <poll.h>
+
+#include <csignal>
+#include <cstdlib>
+#include <set>
+
+#include "scenarios/os/input_file.h"
+#include "scenarios/os/output_file.h"
+#include "scenarios/os/private_folder.h"
+#include "scenarios/real/nodes/formatted_disk.h"
+#include "scenarios/real/nodes/settings.h"
+
+namespace assize::scenarios::real {
+namespace {
+
+namespace fs = std::filesystem;
+using model::ClusterConfig;
+using model::config::Settings;
+
+/// Answers for its version, formats a disk, or runs as a node until it gets a signal.
+constexpr std::string_view kFakeJava = R"(#!/bin/sh
+PATH=/usr/bin:/bin
+echo "$*" >>"$XDG_CACHE_HOME/calls"
+case "$*" in
+    --version) echo "openjdk $FAKE_JAVA 2025-04-15" ;;
+    *group.version=0*) echo "no such feature"; exit 1 ;;
+    *StorageTool*) mkdir disk; echo records >disk/bootstrap.checkpoint; echo >disk/meta.properties ;;
+    *) echo "Kafka Server started: pid $$ options [$JAVA_TOOL_OPTIONS]"; exec sleep 600 ;;
+esac
+)";
+
+/// A machine whose PATH has only the fake Java, and whose cache is empty.
+class RealNodes : public testing::Test {
+protected:
+    RealNodes() {
+        add_program("java", kFakeJava);
+        for (const char* name : {"kafka_2.13-4.4.0-test.jar", "kafka_2.13-4.4.0.jar", "NOTICE"}) {
+            EXPECT_TRUE(write_whole_file(root_ / "kafka/libs" / name, ""));
+        }
+        set("PATH", root_ / "bin");
+        set("XDG_CACHE_HOME", root_);
+        set("JAVA_HOME", "");
+        set("FAKE_JAVA", "17.0.15");
+    }
+    ~RealNodes() override {
+        for (const auto& [name, value] : before_) {
+            value ? setenv(name.c_str(), value->c_str(), 1) : unsetenv(name.c_str());
+        }
+    }
+
+    void set(const char* name, const std::string& value) {
+        const char* old = std::getenv(name);
+        before_.emplace(name, old ? std::optional<std::string>(old) : std::nullopt);
+        setenv(name, value.c_str(), 1);
+    }
+    void add_program(const char* name, std::string_view text) {
+        EXPECT_TRUE(write_whole_file(root_ / "bin" / name, text));
+        fs::permissions(root_ / "bin" / name, fs::perms::owner_all);
+    }
+    std::string error_of(const KafkaChoice& choice, const ClusterConfig& cluster = one_node()) {
+        const auto found = find_distribution(choice, cluster);
+        return found ? "" : found.error();
+    }
+    auto prepare(const ClusterConfig& cluster) {
+        return Nodes::prepare(find_distribution({.folder = root_ / "kafka"}, cluster).value(),
+                              cluster, root_ / "run");
+    }
+    /// Starts the node, and returns the process id that it has logged.
+    static pid_t start(NodeProcess& node) {
+        const std::string before = node.end_of_log();
+        EXPECT_TRUE(node.start());
+        while (node.end_of_log() == before && node.is_running()) poll(nullptr, 0, 2);
+        const std::string log = node.end_of_log();
+        return std::stoi(log.substr(log.rfind("pid ") + 4));
+    }
+    static void await_end(NodeProcess& node) {
+        while (node.is_running()) poll(nullptr, 0, 2);
+    }
+    std::string text_of(const fs::path& file) { return read_whole_file(root_ / file).value(); }
+    static ClusterConfig one_node() { return ClusterConfig::combined(1); }
+
+    const PrivateFolder folder_ = make_private_folder().value();
+    const fs::path root_ = *folder_;
+    std::map<std::string, std::optional<std::string>> before_;
+};
+
+testing::AssertionResult mentions(const std::string& text, std::string_view part) {
+    return testing::AssertionResult(text.find(part) != text.npos) << part << " in: " << text;
+}
+
+Distribution release(std::string version) {
+    return {
+        .version = std::move(version), .java = {}, .java_version = {}, .jars = {}, .derived = {}};
+}
+
+TEST(KafkaChoice, IsAVersionWithThreeNumbersOrElseAFolder) {
+    EXPECT_EQ(parse_kafka_choice("kafka:4.4.0"), KafkaChoice{.version = "4.4.0"});
+    EXPECT_EQ(parse_kafka_choice("kafka:4.5.0-rc1"), KafkaChoice{.version = "4.5.0-rc1"});
+    EXPECT_EQ(parse_kafka_choice("kafka:4.4.0/libs"), KafkaChoice{.folder = "4.4.0/libs"});
+    EXPECT_EQ(parse_kafka_choice("kafka:4.4"), KafkaChoice{.folder = "4.4"});
+    for (const char* text : {"", "kafka:", "4.4.0", "localhost:9092"}) {
+        EXPECT_FALSE(parse_kafka_choice(text)) << text;
+    }
+}
+
+TEST_F(RealNodes, ADistributionHasTheVersionOfItsBrokerJar) {
+    for (const char* folder : {"kafka", "kafka/libs"}) {
+        const Distribution found =
+            find_distribution({.folder = root_ / folder}, one_node()).value();
+        EXPECT_EQ(found.version, "4.4.0");
+        EXPECT_EQ(found.java_version, "17.0.15");
+        EXPECT_EQ(found.jars.size(), 2U);
+    }
+}
+
+TEST_F(RealNodes, AnErrorNamesThePartThatIsMissing) {
+    const KafkaChoice version{.version = "4.4.0"};
+    EXPECT_TRUE(mentions(error_of({.folder = root_ / "none"}), "no kafka_2.13-VERSION.jar"));
+    EXPECT_TRUE(mentions(error_of(version, ClusterConfig::with_zookeeper(1, 1)), "kafka:3.9.2"));
+    EXPECT_TRUE(mentions(error_of(version), "Maven is missing"));
+    EXPECT_TRUE(mentions(error_of(version), "--on kafka:FOLDER"));
+    add_program("mvn", "#!/bin/sh\necho Unknown host; exit 1\n");
+    EXPECT_TRUE(mentions(error_of(version), "the network is missing"));
+    EXPECT_TRUE(mentions(error_of(version), "Unknown host"));
+    set("FAKE_JAVA", "11.0.2");
+    EXPECT_TRUE(mentions(error_of(version), "needs Java 17"));
+    set("JAVA_HOME", root_ / "none");
+    EXPECT_TRUE(mentions(error_of(version), "correct JAVA_HOME"));
+    set("JAVA_HOME", "");
+    set("PATH", root_);
+    EXPECT_TRUE(mentions(error_of(version), "Java is missing"));
+}
+
+TEST_F(RealNodes, OnlyACompleteDownloadIsKeptAndItNeedsMavenOnlyOnce) {
+    add_program("mvn", "#!/bin/sh\n: >kafka_2.13-4.4.0.jar; exit 1\n");
+    EXPECT_NE(error_of({.version = "4.4.0"}), "");
+    EXPECT_NE(error_of({.version = "4.4.0"}), "");
+    add_program("mvn", "#!/bin/sh\n: >kafka_2.13-4.4.0.jar\n");
+    EXPECT_EQ(error_of({.version = "4.4.0"}), "");
+    EXPECT_TRUE(mentions(text_of("assize/jars-4.4.0/pom.xml"), "${kafka.version}"));
+    fs::remove(root_ / "bin/mvn");
+    EXPECT_EQ(error_of({.version = "4.4.0"}), "");
+}
+
+TEST(RealAddresses, TwoRunsShareNoPortAndEachPairOfNodesHasItsOwnAddress) {
+    const ClusterConfig cluster = ClusterConfig::with_zookeeper(1, 2);
+    const Addresses first = Addresses::reserve(cluster).value();
+    const Addresses second = Addresses::reserve(cluster).value();
+    std::set<int> ports;
+    for (int i = 0; i < 5; ++i) ports.insert({first.port(Service(i)), second.port(Service(i))});
+    EXPECT_EQ(ports.size(), 10U);
+    EXPECT_TRUE(
+        first.hosts_file("broker-1")
+            .starts_with("127.1.1.1 broker-1\n127.1.1.2 zookeeper-1\n127.1.1.3 zookeeper-2\n"));
+    EXPECT_TRUE(
+        first.hosts_file("zookeeper-1")
+            .starts_with("127.1.2.1 broker-1\n127.2.0.2 zookeeper-1\n127.1.2.3 zookeeper-2\n"));
+}
+
+TEST(RealSettings, ANodeHasThoseOfTheClusterOverriddenByItsOwn) {
+    ClusterConfig cluster = ClusterConfig::combined(2);
+    cluster.settings = {{"min.insync.replicas", "2"}, {"num.io.threads", "9"}};
+    cluster.nodes[1].settings = {
+        {"min.insync.replicas", "1"}, {"log.dirs", "/a,/b"}, {"metadata.log.dir", "/b"}};
+    cluster.nodes[1].rack = "east";
+    const Addresses addresses = Addresses::reserve(cluster).value();
+    Settings file = kafka_settings(cluster, cluster.nodes[1], addresses, release("4.4.0"));
+    EXPECT_EQ(file["min.insync.replicas"], "1");
+    EXPECT_EQ(file["num.io.threads"], "9");
+    EXPECT_EQ(file["broker.rack"], "east");
+    EXPECT_EQ(file["process.roles"], "broker,controller");
+    EXPECT_EQ(file["log.dirs"], "./data/broker-2/logs-1,./data/broker-2/logs-2");
+    EXPECT_EQ(file["metadata.log.dir"], "./data/broker-2/logs-2");
+    EXPECT_EQ(file["controller.quorum.voters"],
+              fmt::format("1@broker-1:{0},2@broker-2:{0}", addresses.port(Service::kController)));
+}
+
+TEST(RealSettings, APlanCannotAimANodeAtAnotherClusterFolderOrClass) {
+    for (ClusterConfig cluster :
+         {ClusterConfig::separate(1, 1), ClusterConfig::with_zookeeper(1, 1)}) {
+        cluster.settings = {{"listeners", "PLAINTEXT://foreign:9092"},
+                            {"advertised.listeners", "PLAINTEXT://foreign:9092"},
+                            {"controller.quorum.voters", "1@foreign:9093"},
+                            {"controller.quorum.bootstrap.servers", "foreign:9093"},
+                            {"zookeeper.connect", "foreign:2181"},
+                            {"host.name", "foreign"},
+                            {"log.dir", "/foreign"},
+                            {"metadata.log.dir", "/foreign/metadata"},
+                            {"kafka.csv.metrics.dir", "/foreign"},
+                            {"metric.reporters", "foreign.Reporter"},
+                            {"config.providers", "foreign"},
+                            {"principal.builder.class", "foreign.Builder"},
+                            {"create.topic.policy.class.name", "foreign.Policy"},
+                            {"remote.log.storage.manager.class.path", "/foreign"},
+                            {"x\nlog.dirs", "/foreign"}};
+        const Addresses addresses = Addresses::reserve(cluster).value();
+        for (const model::NodeConfig& node : cluster.nodes) {
+            const Settings file = kafka_settings(cluster, node, addresses, release("3.9.2"));
+            EXPECT_FALSE(mentions(properties_text(file), "foreign"));
+            EXPECT_TRUE(mentions(file.at("listeners"), "://127.2.0."));
+        }
+        EXPECT_TRUE(refused_settings(cluster).empty());
+        cluster.nodes[0].settings = {{"advertised.listeners", "PLAINTEXT://foreign:9092"}};
+        EXPECT_TRUE(
+            mentions(refused_settings(cluster).at(0), "`advertised.listeners` of broker-1"));
+    }
+}
+
+TEST(RealSettings, AValueCannotBeginAnotherLine) {
+    EXPECT_EQ(properties_text({{"a", "x\nlog.dirs=/\\"}, {"b=", " y"}}),
+              "a=x\\u000alog.dirs=/\\\\\nb\\==\\ y\n");
+}
+
+TEST(RealSettings, FeaturesAreThoseOfTheModelAsFarAsTheReleaseHasThem) {
+    ClusterConfig cluster = ClusterConfig::combined(1);
+    cluster.features = {{"transaction.version", 0}};
+    EXPECT_EQ(fmt::to_string(fmt::join(feature_arguments(cluster, release("4.4.0")), " ")),
+              "--feature share.version=0 --feature streams.version=0 "
+              "--feature transaction.version=0");
+    EXPECT_TRUE(feature_arguments(cluster, release("3.9.2")).empty());
+}
+
+TEST_F(RealNodes, ANodeFollowsSignalsAndItsLogGoesOnAfterARestart) {
+    set("JAVA_TOOL_OPTIONS", "-Dcom.sun.management.jmxremote.port=9999");
+    const auto nodes = prepare(one_node()).value();
+    NodeProcess& node = nodes->node("broker-1");
+    const pid_t first = start(node);
+    node.pause();
+    while (!mentions(text_of(fmt::format("/proc/{}/stat", first)), ") T ")) poll(nullptr, 0, 2);
+    node.terminate();
+    node.resume();
+    await_end(node);
+    EXPECT_EQ(node.exit_status(), 128 + SIGTERM);
+
+    const pid_t second = start(node);
+    node.kill();
+    await_end(node);
+    EXPECT_EQ(node.exit_status(), 128 + SIGKILL);
+    EXPECT_EQ(node.end_of_log(), fmt::format("Kafka Server started: pid {} options []\n"
+                                             "Kafka Server started: pid {} options []",
+                                             first, second));
+}
+
+TEST_F(RealNodes, DataSurvivesACrashAndAWipeGivesAFormattedDiskWithANewId) {
+    const auto nodes = prepare(one_node()).value();
+    NodeProcess& node = nodes->node("broker-1");
+    const fs::path logs = root_ / "run/data/broker-1/logs-1";
+    start(node);
+    const std::string ids = text_of(logs / "meta.properties");
+    EXPECT_TRUE(mentions(ids, "node.id=1\n"));
+    EXPECT_TRUE(write_whole_file(logs / "orders-0/segment", "records"));
+    node.kill();
+    await_end(node);
+    start(node);
+    EXPECT_TRUE(fs::exists(logs / "orders-0"));
+    node.wipe();
+    await_end(node);
+    start(node);
+    EXPECT_FALSE(fs::exists(logs / "orders-0"));
+    EXPECT_TRUE(fs::exists(logs / "bootstrap.checkpoint"));
+    EXPECT_NE(text_of(logs / "meta.properties"), ids);
+}
+
+TEST_F(RealNodes, TheEndLeavesLogsAndSettingsButNoDataAndNoPausedProcess) {
+    auto nodes = prepare(one_node()).value();
+    const pid_t process = start(nodes->node("broker-1"));
+    nodes->node("broker-1").pause();
+    nodes.reset();
+    EXPECT_NE(kill(process, 0), 0);
+    EXPECT_FALSE(fs::exists(root_ / "run/data"));
+    EXPECT_TRUE(mentions(text_of("run/broker-1.log"), "started"));
+    EXPECT_TRUE(mentions(text_of("run/broker-1.properties"), "node.id=1\n"));
+}
+
+TEST_F(RealNodes, ALaterRunStartsNoJavaToPrepareItsNodes) {
+    ClusterConfig cluster = ClusterConfig::separate(2, 1);
+    EXPECT_TRUE(prepare(cluster));
+    fs::remove(root_ / "calls");
+    EXPECT_TRUE(prepare(ClusterConfig::separate(3, 3)));
+    EXPECT_EQ(text_of("calls"), "--version\n");
+    cluster.features = {{"group.version", 0}};
+    EXPECT_TRUE(mentions(prepare(cluster).error(), "no such feature"));
+}
+
+}  // namespace
+}  // namespace assize::scenarios::real

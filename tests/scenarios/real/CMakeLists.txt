@@ -3,6 +3,7 @@ assize_test(
   LABEL scenarios
   SOURCES
   ../library/library_file.cpp
+  nodes/nodes_test.cpp
   proxy/proxy_test.cpp
   refusals_test.cpp
   DEPENDS

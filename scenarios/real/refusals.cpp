@@ -66,6 +66,12 @@ std::string_view refusal_of_action(FaultAction action) {
         if (message->api.starts_with(fault::kZabApi))
             return "the proxy does not read the messages between ZooKeeper's servers";
     }
+    if (const auto* altered = std::get_if<fault::AlterBrokers>(&action)) {
+        for (const auto& [key, value] : altered->config) {
+            if (is_withheld_from_nodes(key))
+                return "it sets a listener, a file, a class or a login";
+        }
+    }
     const ActionRow& row = kActionRows[action.index()];
     const auto of_clients = [](const Target* target) { return selects_only_clients(*target); };
     if (row.suits_clients && std::ranges::all_of(references_of(action).all_targets(), of_clients))

@@ -26,7 +26,7 @@ sim::Result<void, std::string> run_storage_tool(const Distribution& distribution
                                           "AAAAAAAAAAAAAAAAAAAAAQ",  "--config", "node.properties"};
     arguments.insert(arguments.end(), features.begin(), features.end());
     auto done = write_whole_file(folder / "node.properties", properties_text(settings));
-    if (done) done = write_whole_file(folder / "log4j.properties", "log4j.rootLogger=OFF\n");
+    if (done) done = write_logging_settings(folder);
     if (!done) return done;
     done = run_to_end(java_command(distribution, arguments), logging_to(folder / "format.log"));
     if (done) return done;

@@ -47,6 +47,12 @@ TEST(RealRefusals, IncludeInventedAnswersAndMessagesBetweenZooKeepersServers) {
     EXPECT_EQ(refusals_with(fault::Message{.api = "ZooKeeper.multi"}), "");
 }
 
+TEST(RealRefusals, IncludeAListenerThatTheOperatorWouldOpen) {
+    EXPECT_THAT(refusals_with(fault::AlterBrokers{1, {{"listeners", "PLAINTEXT://:9092"}}}),
+                HasSubstr("listener"));
+    EXPECT_EQ(refusals_with(fault::AlterBrokers{1, {{"min.insync.replicas", "1"}}}), "");
+}
+
 TEST(RealRefusals, IncludeTriggersInsideNodes) {
     const fault::Crash crash{"broker-1"};
     const EventPattern hidden{.event = "batch_appended"};

@@ -28,15 +28,15 @@ echo "$*" >>"$XDG_CACHE_HOME/calls"
 case "$*" in
     --version) echo "openjdk $FAKE_JAVA 2025-04-15" ;;
     *group.version=0*) echo "no such feature"; exit 1 ;;
-    *StorageTool*) mkdir disk; echo records >disk/bootstrap.checkpoint; echo >disk/meta.properties ;;
+    *StorageTool*) mkdir disk; touch disk/bootstrap.checkpoint disk/meta.properties ;;
     *) echo "Kafka Server started: pid $$ options [$JAVA_TOOL_OPTIONS]"; exec sleep 600 ;;
 esac
 )";
 
 /// A machine whose PATH has only the fake Java, and whose cache is empty.
-class RealNodes : public testing::Test {
+class NodesWithFakeJava : public testing::Test {
 protected:
-    RealNodes() {
+    NodesWithFakeJava() {
         add_program("java", kFakeJava);
         for (const char* name : {"kafka_2.13-4.4.0-test.jar", "kafka_2.13-4.4.0.jar", "NOTICE"}) {
             EXPECT_TRUE(write_whole_file(root_ / "kafka/libs" / name, ""));
@@ -46,7 +46,7 @@ protected:
         set("JAVA_HOME", "");
         set("FAKE_JAVA", "17.0.15");
     }
-    ~RealNodes() override {
+    ~NodesWithFakeJava() override {
         for (const auto& [name, value] : before_) {
             value ? setenv(name.c_str(), value->c_str(), 1) : unsetenv(name.c_str());
         }
@@ -107,7 +107,7 @@ TEST(KafkaChoice, IsAVersionWithThreeNumbersOrElseAFolder) {
     }
 }
 
-TEST_F(RealNodes, ADistributionHasTheVersionOfItsBrokerJar) {
+TEST_F(NodesWithFakeJava, ADistributionHasTheVersionOfItsBrokerJar) {
     for (const char* folder : {"kafka", "kafka/libs"}) {
         const Distribution found =
             find_distribution({.folder = root_ / folder}, one_node()).value();
@@ -117,7 +117,7 @@ TEST_F(RealNodes, ADistributionHasTheVersionOfItsBrokerJar) {
     }
 }
 
-TEST_F(RealNodes, AnErrorNamesThePartThatIsMissing) {
+TEST_F(NodesWithFakeJava, AnErrorNamesThePartThatIsMissing) {
     const KafkaChoice version{.version = "4.4.0"};
     EXPECT_TRUE(mentions(error_of({.folder = root_ / "none"}), "no kafka_2.13-VERSION.jar"));
     EXPECT_TRUE(mentions(error_of(version, ClusterConfig::with_zookeeper(1, 1)), "kafka:3.9.2"));
@@ -135,7 +135,7 @@ TEST_F(RealNodes, AnErrorNamesThePartThatIsMissing) {
     EXPECT_TRUE(mentions(error_of(version), "Java is missing"));
 }
 
-TEST_F(RealNodes, OnlyACompleteDownloadIsKeptAndItNeedsMavenOnlyOnce) {
+TEST_F(NodesWithFakeJava, OnlyACompleteDownloadIsKeptAndItNeedsMavenOnlyOnce) {
     add_program("mvn", "#!/bin/sh\n: >kafka_2.13-4.4.0.jar; exit 1\n");
     EXPECT_NE(error_of({.version = "4.4.0"}), "");
     EXPECT_NE(error_of({.version = "4.4.0"}), "");
@@ -224,7 +224,7 @@ TEST(RealSettings, FeaturesAreThoseOfTheModelAsFarAsTheReleaseHasThem) {
     EXPECT_TRUE(feature_arguments(cluster, release("3.9.2")).empty());
 }
 
-TEST_F(RealNodes, ANodeFollowsSignalsAndItsLogGoesOnAfterARestart) {
+TEST_F(NodesWithFakeJava, ANodeFollowsSignalsAndItsLogGoesOnAfterARestart) {
     set("JAVA_TOOL_OPTIONS", "-Dcom.sun.management.jmxremote.port=9999");
     const auto nodes = prepare(one_node()).value();
     NodeProcess& node = nodes->node("broker-1");
@@ -245,7 +245,7 @@ TEST_F(RealNodes, ANodeFollowsSignalsAndItsLogGoesOnAfterARestart) {
                                              first, second));
 }
 
-TEST_F(RealNodes, DataSurvivesACrashAndAWipeGivesAFormattedDiskWithANewId) {
+TEST_F(NodesWithFakeJava, DataSurvivesACrashAndAWipeGivesAFormattedDiskWithANewId) {
     const auto nodes = prepare(one_node()).value();
     NodeProcess& node = nodes->node("broker-1");
     const fs::path logs = root_ / "run/data/broker-1/logs-1";
@@ -265,7 +265,7 @@ TEST_F(RealNodes, DataSurvivesACrashAndAWipeGivesAFormattedDiskWithANewId) {
     EXPECT_NE(text_of(logs / "meta.properties"), ids);
 }
 
-TEST_F(RealNodes, TheEndLeavesLogsAndSettingsButNoDataAndNoPausedProcess) {
+TEST_F(NodesWithFakeJava, TheEndLeavesLogsAndSettingsButNoDataAndNoPausedProcess) {
     auto nodes = prepare(one_node()).value();
     const pid_t process = start(nodes->node("broker-1"));
     nodes->node("broker-1").pause();
@@ -276,7 +276,7 @@ TEST_F(RealNodes, TheEndLeavesLogsAndSettingsButNoDataAndNoPausedProcess) {
     EXPECT_TRUE(mentions(text_of("run/broker-1.properties"), "node.id=1\n"));
 }
 
-TEST_F(RealNodes, ALaterRunStartsNoJavaToPrepareItsNodes) {
+TEST_F(NodesWithFakeJava, ALaterRunStartsNoJavaToPrepareItsNodes) {
     ClusterConfig cluster = ClusterConfig::separate(2, 1);
     EXPECT_TRUE(prepare(cluster));
     fs::remove(root_ / "calls");

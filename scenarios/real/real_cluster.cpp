@@ -9,6 +9,7 @@
 
 #include "model/zookeeper/scope_exit.h"
 #include "scenarios/plan/quantity_text.h"
+#include "scenarios/real/cold_start.h"
 #include "scenarios/real/nodes/nodes.h"
 #include "scenarios/real/polled_view.h"
 #include "scenarios/real/proxy/proxy.h"
@@ -41,7 +42,7 @@ public:
     void run_until(sim::Instant limit) override;
 
     sim::Duration start() override;
-    bool is_up() const override { return image() && view_.are_all_serving(); }
+    bool is_up() const override { return is_warm_ && serves(); }
     bool has_failed_to_start() const override { return !ended_by_itself_.empty(); }
     std::string why_not_up() const override;
 
@@ -71,12 +72,14 @@ public:
     }
 
 private:
+    bool serves() const { return image() && view_.are_all_serving(); }
     void run_node(sim::Fiber& fiber, const NodeServices& node);
     void on_event(const sim::Event& event) override;
     bool takes_run(const sim::Event&) override { return true; }
     std::vector<sim::Address> all_with(Service service) const;
 
     sim::Simulation& simulation_;
+    const Plan& plan_;
     const model::ClusterConfig& config_;
     Nodes& nodes_;
     std::vector<std::string>& notes_;
@@ -88,12 +91,14 @@ private:
     std::set<std::string, std::less<>> shutting_down_;
     std::map<std::string, std::string> ended_by_itself_;  // By node: how, the last time.
     bool has_had_zookeeper_ = false;
+    bool is_warm_ = false;  // finish_cold_start() has returned.
 };
 
 RealCluster::RealCluster(sim::Simulation& simulation, const Plan& plan,
                          const Distribution& distribution, Nodes& nodes,
                          std::vector<std::string>& notes)
     : simulation_(simulation),
+      plan_(plan),
       config_(plan.cluster),
       nodes_(nodes),
       notes_(notes),
@@ -134,7 +139,7 @@ sim::Result<void, std::string> RealCluster::open_proxy() {
 
 void RealCluster::run_until(sim::Instant limit) {
     loop_.run_until(limit);
-    if (view_.update()) facts_.emit();
+    if (view_.update() && is_warm_) facts_.emit();
     has_had_zookeeper_ = has_had_zookeeper_ || zookeeper_leader();
 }
 
@@ -143,6 +148,11 @@ sim::Duration RealCluster::start() {
         host(node.name).start(node.name,
                               [this, &node](sim::Fiber& fiber) { run_node(fiber, node); });
     }
+    simulation_.add_host({.name = "cold-start"}).start("cold-start", [this](sim::Fiber& fiber) {
+        while (!serves()) fiber.sleep(kLookAtJvmAfter);
+        finish_cold_start(fiber, plan_, *this, loop_, nodes_.addresses());
+        is_warm_ = true;
+    });
     return kStartOfJvms;
 }
 
@@ -238,7 +248,7 @@ std::string RealCluster::why_not_up() const {
     const auto late = std::ranges::find_if(config_.nodes, [&](const model::NodeConfig& node) {
         return node.is_broker() && !view_.is_serving(node.name());
     });
-    return late == config_.nodes.end() ? "the brokers have not learned of each other"
+    return late == config_.nodes.end() ? "the cluster did not start: its brokers are too slow"
                                        : with_log(late->name(), "does not serve clients");
 }
 

@@ -90,7 +90,8 @@ sim::Result<void, std::string> write_plans(const Confirmation& all) {
         if (!error) std::filesystem::remove_all(all.folder / name, error);
     };
     for (const char* name : confirm::kStoryFiles) remove(name);
-    for (const char* name : {"model", "control", confirm::kControlPlanFile}) remove(name);
+    for (const char* name : {"model", confirm::kControlName, confirm::kControlPlanFile})
+        remove(name);
     for (int number = 1; number <= kAttemptsMost; ++number) remove(attempt_name(number));
     if (error) {
         return sim::Failure(
@@ -120,7 +121,7 @@ sim::Result<void, std::string> run_on_kafka(Confirmation& all, const ConfirmOpti
         runs.push_back(
             {all.folder / attempt_name(number), {all.folder / kPlanFile, "--on", all.on}});
     }
-    const ChildRun control{all.folder / "control",
+    const ChildRun control{all.folder / confirm::kControlName,
                            {all.folder / confirm::kControlPlanFile, "--on", all.on}};
     if (all.adaptation.control) runs.push_back(control);
     const model::ClusterConfig& cluster = all.adaptation.plan.cluster;
@@ -131,8 +132,10 @@ sim::Result<void, std::string> run_on_kafka(Confirmation& all, const ConfirmOpti
         const bool is_control = run.folder == control.folder;
         Trial trial = confirm::judge_trial(run.folder, status, all.adaptation.anomaly,
                                            is_control ? nullptr : &all.model);
-        say(common, trial.name, fmt::format("{}: {}", to_string(trial.ending), trial.summary));
-        for (const std::string& hint : trial.hints) say(common, "", hint);
+        say(common, trial.name, fmt::format("{}: {}", trial.outcome(), trial.summary));
+        if (trial.ending != Trial::Ending::kShown) {
+            for (const std::string& hint : trial.hints) say(common, "", hint);
+        }
         if (!trial.run && !std::exchange(has_shown_output, true))
             fmt::print(stderr, "{}",
                        read_whole_file(run.folder / confirm::kOutputFile).value_or(""));

@@ -16,7 +16,7 @@ namespace {
 
 nlohmann::ordered_json json_of_trial(const Trial& trial) {
     return {{"name", trial.name},
-            {"outcome", to_string(trial.ending)},
+            {"outcome", trial.outcome()},
             {"summary", trial.summary},
             {"hints", trial.hints},
             {"run", trial.folder}};

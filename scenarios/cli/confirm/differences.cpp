@@ -43,9 +43,8 @@ std::map<std::string, ValueSequence> sequences_in(const reports::EventLog& log) 
             const std::string leader = id ? std::to_string(*id) : "none";
             if (leaders.values.empty() ? id.has_value() : leaders.values.back() != leader)
                 add(leaders, leader);
-        } else if (std::ranges::count(kKindsWithErrors, kind) > 0 && log[i].at >= start) {
-            const std::string error(log.text(i, "error").value_or(""));
-            if (error.empty()) continue;
+        } else if (const std::string error(client_error_in(log, i));
+                   !error.empty() && log[i].at >= start) {
             ValueSequence& errors = sequences[fmt::format("errors of {}", log.process_of(i))];
             if (std::ranges::count(errors.values, error) == 0) add(errors, error);
         }
@@ -80,6 +79,11 @@ std::string values_around(const std::vector<std::string>& values, std::size_t pl
 }
 
 }  // namespace
+
+std::string_view client_error_in(const reports::EventLog& log, std::size_t index) {
+    if (std::ranges::count(kKindsWithErrors, log.kind_of(index)) == 0) return {};
+    return log.text(index, "error").value_or("");
+}
 
 std::vector<std::string> differences(const reports::EventLog& model,
                                      const reports::EventLog& real) {

@@ -13,6 +13,7 @@
 #include "reports/words/describe.h"
 #include "scenarios/cli/build_info.h"
 #include "scenarios/cli/confirm/child_runs.h"
+#include "scenarios/cli/confirm/differences.h"
 #include "scenarios/cli/confirm/story_page.h"
 #include "scenarios/cli/machine_info.h"
 #include "scenarios/cli/output/fault_list.h"
@@ -37,8 +38,8 @@ sim::Result<void, std::string> draw_side(const Confirmation& all, const SavedRun
     return write_whole_file(all.folder / file, picture->bytes);
 }
 
-/// Returns the events of the witness, the faults, and the changes of the witness's partitions, each
-/// with its role.
+/// Returns the events of the witness, each with its role, and before its last one the faults,
+/// the changes of its partitions, and the first error of each kind that a client got.
 std::map<std::size_t, std::string> steps_in(const reports::EventLog& log,
                                             const reports::Describer& describer,
                                             const checkers::PropertyVerdict& property) {
@@ -53,11 +54,15 @@ std::map<std::size_t, std::string> steps_in(const reports::EventLog& log,
     if (steps.empty()) return steps;
     const std::size_t last = steps.rbegin()->first;
     const sim::Instant start = start_of_faults(log).value_or(sim::Instant::origin());
+    std::set<std::string_view> errors{""};
     for (std::size_t i = 0; i < last && steps.size() < property.witness.size() + kStepsMost; ++i) {
+        if (log[i].at < start) continue;
         const std::string_view kind = log.kind_of(i);
-        const bool is_change = kind == "partition_changed" && log[i].at >= start &&
-                               partitions.contains(describer.partition_of(i));
-        if (is_change || kind == "fault_began" || kind == "fault_ended") steps.try_emplace(i);
+        if (errors.insert(client_error_in(log, i)).second || kind == "fault_began" ||
+            kind == "fault_ended" ||
+            (kind == "partition_changed" && partitions.contains(describer.partition_of(i)))) {
+            steps.try_emplace(i);
+        }
     }
     return steps;
 }
@@ -70,11 +75,13 @@ const checkers::PropertyVerdict* write_steps(StoryPage& page, const SavedRun& ru
     page.paragraph(fmt::format("{} is violated: {}. Expected: {}. Observed: {}.", property->name,
                                property->summary, property->expected, property->observed));
     const reports::Describer describer(run.log);
-    std::vector<StoryPage::Row> rows{{{"ms"}, {"who"}, {"event"}, {"meaning"}}};
+    const sim::Instant start = start_of_faults(run.log).value_or(sim::Instant::origin());
+    std::vector<StoryPage::Row> rows{{{"s"}, {"who"}, {"event"}, {"meaning"}}};
     for (const auto& [place, role] : steps_in(run.log, describer, *property)) {
         const std::string who = describer.who(place);
         const std::string line = describer.line(place);
-        rows.push_back({{reports::milliseconds(run.log[place].at)},
+        const auto ns = static_cast<double>((run.log[place].at - start).nanoseconds());
+        rows.push_back({{fmt::format("{:.3f}", ns / 1e9)},
                         {who},
                         {line},
                         {reports::role_beside(role, who, line)}});
@@ -85,6 +92,17 @@ const checkers::PropertyVerdict* write_steps(StoryPage& page, const SavedRun& ru
 
 void write_runs(StoryPage& page, const Confirmation& all) {
     const Trial* example = all.example();
+    page.heading("Timelines");
+    StoryPage::Row sides{{"The model", kModelPicture}};
+    if (example) {
+        sides.push_back(
+            {fmt::format("Kafka {}, {}: {}", all.kafka.version, example->name, example->outcome()),
+             kKafkaPicture});
+    }
+    page.pictures(sides);
+    page.paragraph(
+        "A name such as orders-0@5 is offset 5 of a partition, and producer-1/5 is record 5 of a "
+        "producer. The tables below count seconds from the start of the faults.");
     if (example && example->ending == Trial::Ending::kShown) {
         page.heading(fmt::format("On Kafka {}, in {}", all.kafka.version, example->name));
         write_steps(page, *example->run,
@@ -92,8 +110,8 @@ void write_runs(StoryPage& page, const Confirmation& all) {
     }
     page.heading("On the model");
     page.paragraph(
-        "The model also sees the inside of its nodes. The real runs do not show that Kafka has the "
-        "same cause.");
+        "The model also shows the inside of its nodes, and so a cause. The real runs are judged "
+        "only by what clients saw.");
     if (!shows(all.adaptation.anomaly, all.model.summary.verdict))
         page.warning("With the seed of this plan, the model does not show the anomaly.");
     const checkers::Verdict verdict = narrowed(all.model.summary.verdict, all.adaptation.anomaly);
@@ -102,21 +120,13 @@ void write_runs(StoryPage& page, const Confirmation& all) {
         page.paragraph(
             fmt::format("{}. See: {}.", property->caveat->summary, property->caveat->reference));
     }
-    page.heading("Timelines");
-    StoryPage::Row sides{{"The model", kModelPicture}};
-    if (example) {
-        sides.push_back({fmt::format("Kafka {}, {}: {}", all.kafka.version, example->name,
-                                     to_string(example->ending)),
-                         kKafkaPicture});
-    }
-    page.pictures(sides);
 }
 
 StoryPage::Row row_of_trial(const Trial& trial) {
     const bool has_run = !trial.folder.empty();
     return {{trial.name, has_run ? fmt::format("{}/{}", trial.folder, kReportFile)
                                  : fmt::format("{}/{}", trial.name, kOutputFile)},
-            {std::string(to_string(trial.ending))},
+            {std::string(trial.outcome())},
             {fmt::format("{}{}{}", trial.summary, trial.hints.empty() ? "" : ". ",
                          fmt::join(trial.hints, ". "))},
             has_run ? StoryPage::Linked{"nodes", trial.folder + "/nodes/"} : StoryPage::Linked{}};
@@ -149,8 +159,9 @@ void write_setup(StoryPage& page, const Confirmation& all) {
         "The nodes are unchanged Kafka processes on one machine. A crash is SIGKILL and a pause is "
         "SIGSTOP; a proxy on each link cuts, delays and drops. The clients are those of Assize, "
         "which follow the Java clients and have their defaults. The folder nodes of each run has "
-        "the log and all settings of each node. In the plan, faults count from 1, and their times "
-        "from the end of the warm-up.");
+        "the log and the settings of each node. In the plan, the times of faults count from the "
+        "end of the warm-up. A send is: microseconds since the start of the warm-up, topic, "
+        "partition, key, bytes.");
     page.code(short_plan(all.adaptation.plan));
     for (const std::string& change : all.adaptation.changes)
         page.paragraph(fmt::format("Changed for real processes: {}.", change));

@@ -50,6 +50,15 @@ std::vector<std::string> idle_faults_of(const std::vector<std::string>& errors, 
     return idle;
 }
 
+/// Also adds the notes that only the real run has, such as that the machine was overloaded.
+void add_comparison(std::vector<std::string>& hints, const SavedRun& model, const SavedRun& run) {
+    for (std::string& each : differences(model.log, run.log)) hints.push_back(std::move(each));
+    for (const std::string& note : run.summary.notes) {
+        if (std::ranges::count(model.summary.notes, note) + std::ranges::count(hints, note) == 0)
+            hints.push_back(note);
+    }
+}
+
 /// Returns "no guarantee is violated", or "other violations: order.key (...)".
 std::string violations_in_words(const checkers::Verdict& verdict) {
     std::vector<std::string> violated;
@@ -63,7 +72,8 @@ std::string violations_in_words(const checkers::Verdict& verdict) {
 
 }  // namespace
 
-std::string_view to_string(Trial::Ending ending) {
+std::string_view Trial::outcome() const {
+    if (name == kControlName && ending == Ending::kMissed) return "held";
     constexpr std::string_view kNames[] = {"shown", "missed", "idle", "no-verdict"};
     return kNames[static_cast<std::size_t>(ending)];
 }
@@ -113,10 +123,7 @@ Trial judge_trial(const std::filesystem::path& out, int status, const Anomaly& a
         trial.ending = trial.hints.empty() ? Trial::Ending::kMissed : Trial::Ending::kIdle;
         trial.summary = violations_in_words(verdict);
     }
-    if (model && trial.ending != Trial::Ending::kShown) {
-        for (std::string& each : differences(model->log, run->log))
-            trial.hints.push_back(std::move(each));
-    }
+    if (model) add_comparison(trial.hints, *model, *run);
     trial.run = std::move(*run);
     return trial;
 }

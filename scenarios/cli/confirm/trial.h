@@ -27,10 +27,12 @@ struct Trial {
     std::vector<std::string> hints = {};  // The ways in which it differs from the model's run.
     std::string folder = {};              // Of the run, from the folder of the confirmation.
     std::optional<SavedRun> run = {};     // None if it wrote no verdict.
+
+    /// Returns "shown", "missed", "idle" or "no-verdict"; "held" for a control run that missed.
+    std::string_view outcome() const;
 };
 
-/// Returns "shown", "missed", "idle" or "no-verdict".
-std::string_view to_string(Trial::Ending ending);
+inline constexpr const char* kControlName = "control";
 
 /// Returns the folder of the run that `assize run --out OUT` has written; empty if there is none.
 std::filesystem::path run_folder_in(const std::filesystem::path& out);

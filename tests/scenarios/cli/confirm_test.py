@@ -27,7 +27,7 @@ LOSE_ANSWER = 'message = { api = "Produce", side = "response", fate = "drop", co
 DUPLICATE = f'[[fault]]\nat = "0s"\n{LOSE_ANSWER}'
 CRASH = '[[fault]]\nat = "2s"\ncrash = "broker-1"\nfor = "100ms"\n'
 WIPE = '[[fault]]\nat = "2800ms"\nwipe = "broker-1"\nfor = "100ms"\n'
-AT_HEARTBEAT = ('[[fault]]\nwhen = { event = "message_sent", api = "BrokerHeartbeat" }\n'
+AT_HEARTBEAT = ('[[fault]]\nwhen = { event = "message_sent", fields.api = "BrokerHeartbeat" }\n'
                 + LOSE_ANSWER)
 
 
@@ -66,7 +66,7 @@ class Confirm(WithStandIn):
         self.assertEqual(found, json.loads(self.written("confirm.json").read_bytes()))
         self.assertEqual((found["result"], found["shown"]), ("confirmed", 2))
         self.assertIn("delivery.at-most-once", [each["property"] for each in found["anomaly"]])
-        self.assertEqual(found["control"]["outcome"], "missed")
+        self.assertEqual(found["control"]["outcome"], "held")
         self.assertIn('fate = "drop"', found["control"]["without"])
         self.assertRegex(answer.stderr, r"attempt-2 +shown: record .* was written twice")
         self.assertEqual(shlex.split(found["reproduce"]),
@@ -129,7 +129,7 @@ class Confirm(WithStandIn):
                          r"small.toml:\d+:1: fault 1 \(power_loss\) cannot be given")
         self.assertIn("nothing to confirm", self.confirm(self.plan(""), code=NOTHING).stderr)
         self.assertIn("cannot be given", self.confirm("ignored-sync", code=REFUSED).stderr)
-        self.assertIn("'stale-min-isr'", self.confirm("stale-min-isq", code=REFUSED).stderr)
+        self.assertIn("mean stale-min-isr", self.confirm("stale-min-isq", code=REFUSED).stderr)
         self.call(PROGRAM, "confirm", self.plan(DUPLICATE), "--on", "redpanda", code=USAGE)
         self.environment.update(JAVA_HOME="", PATH="")
         self.assertIn("Java", self.confirm("small.toml", code=NO_JAVA).stderr)

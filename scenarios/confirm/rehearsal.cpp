@@ -20,16 +20,19 @@ using namespace sim::literals;
 /// Stands for the loading of classes, the collection of garbage, and a busy machine.
 class JvmDelays final : public sim::Rule {
 public:
+    explicit JvmDelays(int slowness) : slowness_(slowness) {}
+
     sim::Verdict on_frame(const sim::FrameInTransit& frame, sim::Random& random) override {
         const std::optional<Asked> asked = asked_by(frame);
         if (asked && known_.emplace(frame.to.host, asked->api).second)
-            return sim::Verdict::delayed(random.between(20_ms, 300_ms));
+            return sim::Verdict::delayed(random.between(20_ms, 80_ms) * slowness_);
         if (!random.happens(sim::Chance::percent(10))) return sim::Verdict::pass();
-        return sim::Verdict::delayed(random.exponential(20_ms));
+        return sim::Verdict::delayed(random.exponential(8_ms) * slowness_);
     }
     std::string describe() const override { return "delay messages like JVMs"; }
 
 private:
+    int slowness_;
     std::set<std::pair<sim::HostId, std::string_view>> known_;
 };
 
@@ -56,8 +59,8 @@ RunResult rehearse(Plan plan, int number) {
     slow_down_nodes(plan);
     std::optional<sim::RuleGuard> delays;
     options.after_step = [&](const World& world) {
-        if (!delays)
-            delays.emplace(world.simulation().network().install(std::make_unique<JvmDelays>()));
+        if (delays) return;
+        delays.emplace(world.simulation().network().install(std::make_unique<JvmDelays>(number)));
     };
     options.on_last_event = [&] { delays.reset(); };
     return run(plan, options);

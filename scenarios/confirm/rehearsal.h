@@ -17,7 +17,8 @@ inline constexpr sim::Duration kJvmStartMost = sim::Duration::seconds(8);
 
 /// Runs a plan in the model, and checks it without the events inside its nodes. Rehearsal 0 has
 /// the events of an ordinary run. Each other one has its own seed, and nodes that are slow like
-/// JVMs: to start, at the first request of each API, and now and then at any message.
+/// JVMs: to start, at the first request of each API, and now and then at any message. The higher
+/// the number, the busier is their machine.
 /// Requires: no other simulation exists in this thread.
 RunResult rehearse(Plan plan, int number);
 

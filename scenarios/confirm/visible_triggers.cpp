@@ -24,6 +24,10 @@ using namespace sim::literals;
 /// An older message is hardly the cause of an event.
 constexpr sim::Duration kMessageAgeMost = 100_ms;
 
+sim::Duration rounded_up(sim::Duration time, sim::Duration unit) {
+    return (time + unit - 1_ns) / unit * unit;
+}
+
 /// Two ways to name the moment at which a fault began.
 struct FaultMoment {
     sim::Duration at = 0_s;  // Since the start of the faults phase.
@@ -73,12 +77,12 @@ private:
 
     void on_fault(const sim::Event& event, const model::FaultBegan& fault) {
         FaultMoment& moment = moments_[static_cast<std::size_t>(fault.fault)];
-        moment.at = event.at - *phase_began_;
+        moment.at = rounded_up(event.at - *phase_began_, 1_ms);
         if (event.about.causes.empty()) return;
         const auto before = messages_before_.find(event.about.causes.front());
         if (before == messages_before_.end()) return;
         moment.after_message = {.when = before->second.pattern,
-                                .then = event.at - before->second.at};
+                                .then = rounded_up(event.at - before->second.at, 10_us)};
     }
 
     sim::Trace& trace_;

@@ -29,8 +29,8 @@ namespace {
 namespace real = scenarios::real;
 using namespace sim::literals;
 
-constexpr int kTurnsToWarmUp = 300;  // For the compiler of the JVM.
-constexpr int kTurnsMeasured = 300;
+constexpr int kTurnsToWarmUp = 100;  // For the compiler of the JVM.
+constexpr int kTurnsMeasured = 150;
 constexpr int kTripsInTurn = 20;
 constexpr char kProxiedNode[] = "broker-1";
 

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <algorithm>
 #include <utility>
 #include <vector>
 
@@ -50,6 +51,14 @@ sim::Result<RealRun, LoadError> prepare_real_run(const std::string& on, const Pl
                    .run = run_on_kafka};
 }
 
+bool commits_offsets_by_topic_id(const Plan& plan) {
+    const auto level = plan.cluster.features.find(model::metadata::kTransactionVersion);
+    return plan.cluster.zookeepers == 0 &&
+           (level == plan.cluster.features.end() || level->second >= 2) &&
+           std::ranges::count(plan.pipelines, PipelineOffsets::kInTransaction,
+                              &PipelinePlan::offsets) > 0;
+}
+
 }  // namespace
 
 sim::Result<real::Distribution, LoadError> find_kafka(const std::string& on, const Plan& plan,
@@ -59,6 +68,12 @@ sim::Result<real::Distribution, LoadError> find_kafka(const std::string& on, con
     auto found = real::find_distribution(*choice, plan.cluster,
                                          [&](const std::string& step) { say_step(common, step); });
     if (!found) return sim::Failure(LoadError{ExitCode::kInternal, found.error()});
+    if (!found->is_at_least(4, 4) && commits_offsets_by_topic_id(plan)) {
+        return sim::Failure(LoadError{
+            ExitCode::kBadInput,
+            "a pipeline sends TxnOffsetCommit in version 6, which needs Kafka 4.4: use that, or "
+            "set \"transaction.version\" = 1 in [cluster.features]"});
+    }
     return std::move(*found);
 }
 

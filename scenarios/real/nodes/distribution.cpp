@@ -74,9 +74,12 @@ sim::Result<void, std::string> check_versions(const Distribution& found,
             fmt::format("the plan has ZooKeeper, which Kafka {} no longer supports: use --on {}",
                         found.version, to_string(default_kafka_for(cluster))));
     }
-    if (cluster.zookeepers == 0 && !found.is_at_least(3, 3)) {
-        return sim::Failure(fmt::format(
-            "the plan has KRaft, which needs Kafka 3.3 or later, not {}", found.version));
+    // The simulated clients do not negotiate the versions of requests: see client::versions.
+    if (cluster.zookeepers > 0 ? !found.is_at_least(3, 9) : !found.is_at_least(4, 1)) {
+        return sim::Failure(
+            fmt::format("Kafka {} does not have the versions of requests that our clients send: a "
+                        "plan with ZooKeeper needs 3.9, and a plan with KRaft 4.1 or later",
+                        found.version));
     }
     const int needed = found.is_at_least(4, 0) ? 17 : 11;
     if (found.java_release() >= needed) return {};

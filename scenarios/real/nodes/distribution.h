@@ -47,7 +47,8 @@ using Progress = std::function<void(const std::string&)>;
 /// Finds Java (JAVA_HOME, then PATH) and the jars. Maven fetches those of a version once, into
 /// $XDG_CACHE_HOME/assize or ~/.cache/assize; several processes can do this at the same time.
 /// Fails: with what is missing (Java, a newer Java, Maven, the network, the jars in a folder) and
-/// what to do instead; or if `cluster` needs ZooKeeper and the release has none.
+/// what to do instead; or if the release does not suit `cluster`: 3.9 for ZooKeeper, 4.1 or
+/// later for KRaft.
 sim::Result<Distribution, std::string> find_distribution(const KafkaChoice& choice,
                                                          const model::ClusterConfig& cluster,
                                                          const Progress& progress = {});

@@ -48,7 +48,6 @@ std::vector<std::string> feature_arguments(const model::ClusterConfig& cluster,
     }
     std::vector<std::string> arguments;
     for (const auto& [name, level] : levels) {
-        if (level == 0 && !distribution.is_at_least(4, 0)) continue;  // The name is unknown there.
         arguments.insert(arguments.end(), {"--feature", fmt::format("{}={}", name, level)});
     }
     return arguments;

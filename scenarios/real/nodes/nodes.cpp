@@ -52,7 +52,7 @@ sim::Result<std::unique_ptr<Nodes>, std::string> Nodes::prepare(const Distributi
     // The archive halves the time of a start. Java ignores one that is missing or does not fit, so
     // a failure here is none of the run.
     const std::filesystem::path archive = distribution.derived / "archive";
-    if (distribution.java_release() >= 13 && distribution.is_at_least(3, 3)) {
+    if (distribution.java_release() >= 13) {
         std::ignore = make_once(archive, [&](const std::filesystem::path& part) {
             if (progress) progress("archiving the classes of Kafka once, for faster starts");
             return archive_classes(distribution, part);
@@ -91,7 +91,7 @@ sim::Result<std::unique_ptr<Nodes>, std::string> Nodes::make(const Distribution&
                                                            .format = format});
     };
     for (const model::NodeConfig& node : cluster.nodes) {
-        const auto settings = kafka_settings(cluster, node, addresses, distribution);
+        const auto settings = kafka_settings(cluster, node, addresses);
         if (cluster.zookeepers > 0) {
             // Such a broker formats its folders itself.
             add(node.name(), "kafka.Kafka", settings,

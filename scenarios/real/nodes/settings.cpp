@@ -54,16 +54,13 @@ void set_folders(model::config::Settings& file, const model::config::BrokerConfi
 }
 
 void set_listeners(model::config::Settings& file, const model::NodeConfig& node,
-                   const Addresses& addresses, const Distribution& distribution) {
+                   const Addresses& addresses) {
     const auto add = [&](std::string_view name, Service service) {
         const auto at = [&](const std::string& host) {
             return fmt::format("{}://{}:{}", name, host, addresses.port(service));
         };
         append_to_list(file["listeners"], at(addresses.own_address(node.name())));
-        // Earlier controllers know each other only from controller.quorum.voters.
-        if (service == Service::kBroker || distribution.is_at_least(3, 9)) {
-            append_to_list(file["advertised.listeners"], at(node.name()));
-        }
+        append_to_list(file["advertised.listeners"], at(node.name()));
     };
     if (node.is_broker()) add("PLAINTEXT", Service::kBroker);
     if (node.is_controller()) add("CONTROLLER", Service::kController);
@@ -104,8 +101,7 @@ std::string data_folder_of(std::string_view node) {
 }
 
 model::config::Settings kafka_settings(const model::ClusterConfig& cluster,
-                                       const model::NodeConfig& node, const Addresses& addresses,
-                                       const Distribution& distribution) {
+                                       const model::NodeConfig& node, const Addresses& addresses) {
     const model::config::BrokerConfig config = model::config_of(cluster, node).value();
     model::config::Settings file = config.settings_of_file();
     std::erase_if(file, [](const auto& each) { return is_withheld_from_nodes(each.first); });
@@ -115,7 +111,7 @@ model::config::Settings kafka_settings(const model::ClusterConfig& cluster,
     }
     file.insert(kCheaperDefaults.begin(), kCheaperDefaults.end());
     set_folders(file, config, node.name());
-    set_listeners(file, node, addresses, distribution);
+    set_listeners(file, node, addresses);
 
     for (const model::NodeConfig& voter : cluster.nodes) {
         if (!voter.is_controller()) continue;

@@ -7,7 +7,6 @@
 
 #include "model/cluster.h"
 #include "scenarios/real/nodes/addresses.h"
-#include "scenarios/real/nodes/distribution.h"
 
 namespace assize::scenarios::real {
 
@@ -28,8 +27,7 @@ std::string data_folder_of(std::string_view node);
 /// are lower than Kafka's defaults, unless the plan sets them.
 /// Requires: model::check() accepts the cluster.
 model::config::Settings kafka_settings(const model::ClusterConfig& cluster,
-                                       const model::NodeConfig& node, const Addresses& addresses,
-                                       const Distribution& distribution);
+                                       const model::NodeConfig& node, const Addresses& addresses);
 /// Returns the zoo.cfg of a ZooKeeper server, counted from 1.
 model::config::Settings zookeeper_settings(const model::ClusterConfig& cluster, std::int32_t server,
                                            const Addresses& addresses);

@@ -121,6 +121,7 @@ TEST_F(NodesWithFakeJava, AnErrorNamesThePartThatIsMissing) {
     const KafkaChoice version{.version = "4.4.0"};
     EXPECT_TRUE(mentions(error_of({.folder = root_ / "none"}), "no kafka_2.13-VERSION.jar"));
     EXPECT_TRUE(mentions(error_of(version, ClusterConfig::with_zookeeper(1, 1)), "kafka:3.9.2"));
+    EXPECT_TRUE(mentions(error_of({.version = "4.0.0"}), "KRaft 4.1 or later"));
     EXPECT_TRUE(mentions(error_of(version), "Maven is missing"));
     EXPECT_TRUE(mentions(error_of(version), "--on kafka:FOLDER"));
     add_program("mvn", "#!/bin/sh\necho Unknown host; exit 1\n");
@@ -168,7 +169,7 @@ TEST(RealSettings, ANodeHasThoseOfTheClusterOverriddenByItsOwn) {
         {"min.insync.replicas", "1"}, {"log.dirs", "/a,/b"}, {"metadata.log.dir", "/b"}};
     cluster.nodes[1].rack = "east";
     const Addresses addresses = Addresses::reserve(cluster).value();
-    Settings file = kafka_settings(cluster, cluster.nodes[1], addresses, release("4.4.0"));
+    Settings file = kafka_settings(cluster, cluster.nodes[1], addresses);
     EXPECT_EQ(file["min.insync.replicas"], "1");
     EXPECT_EQ(file["num.io.threads"], "9");
     EXPECT_EQ(file["broker.rack"], "east");
@@ -199,7 +200,7 @@ TEST(RealSettings, APlanCannotAimANodeAtAnotherClusterFolderOrClass) {
                             {"x\nlog.dirs", "/foreign"}};
         const Addresses addresses = Addresses::reserve(cluster).value();
         for (const model::NodeConfig& node : cluster.nodes) {
-            const Settings file = kafka_settings(cluster, node, addresses, release("3.9.2"));
+            const Settings file = kafka_settings(cluster, node, addresses);
             EXPECT_FALSE(mentions(properties_text(file), "foreign"));
             EXPECT_TRUE(mentions(file.at("listeners"), "://127.2.0."));
         }
@@ -221,7 +222,7 @@ TEST(RealSettings, FeaturesAreThoseOfTheModelAsFarAsTheReleaseHasThem) {
     EXPECT_EQ(fmt::to_string(fmt::join(feature_arguments(cluster, release("4.4.0")), " ")),
               "--feature share.version=0 --feature streams.version=0 "
               "--feature transaction.version=0");
-    EXPECT_TRUE(feature_arguments(cluster, release("3.9.2")).empty());
+    EXPECT_TRUE(feature_arguments(ClusterConfig::combined(1), release("3.9.2")).empty());
 }
 
 TEST_F(NodesWithFakeJava, ANodeFollowsSignalsAndItsLogGoesOnAfterARestart) {

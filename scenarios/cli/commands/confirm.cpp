@@ -162,8 +162,11 @@ void say_adaptation(const Confirmation& all, const CommonOptions& common) {
 ExitCode say_result(const Confirmation& all, const CommonOptions& common) {
     say(common, all.result(), all.attempts_in_words());
     say(common, all.is_control_affected() ? "WARNING" : "", all.control_in_words());
-    say(common, "wrote", fmt::format("{}/  README.md confirm.html ...", all.folder.string()));
-    if (common.json) fmt::print("{}", all.json());
+    if (common.json) {
+        fmt::print("{}", all.json());
+    } else if (!common.quiet) {
+        fmt::print("wrote         {}/  README.md confirm.html ...\n", all.folder.string());
+    }
     if (InterruptGuard::is_interrupt_requested())
         return print_error(ExitCode::kInterrupted, "interrupted: partial results were written");
     if (all.count(Trial::Ending::kShown) > 0) return ExitCode::kHeld;

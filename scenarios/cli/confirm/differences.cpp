@@ -39,6 +39,7 @@ std::map<std::string, ValueSequence> sequences_in(const reports::EventLog& log) 
             ValueSequence& leaders =
                 sequences[fmt::format("{}{}-{}", kLeadersOf, log.text(i, "topic").value_or(""),
                                       log.number(i, "partition").value_or(0))];
+            if (log[i].at < start) leaders = {};
             const auto id = log.number(i, "leader");
             const std::string leader = id ? std::to_string(*id) : "none";
             if (leaders.values.empty() ? id.has_value() : leaders.values.back() != leader)
@@ -71,7 +72,7 @@ std::size_t common_length(const std::string& title, const std::vector<std::strin
 /// Returns the values around a place: "..., 1, none, 2".
 std::string values_around(const std::vector<std::string>& values, std::size_t place) {
     if (values.empty()) return "none";
-    const std::size_t begin = place - std::min<std::size_t>(place, 2);
+    const std::size_t begin = place - std::min<std::size_t>(place, 4);
     const std::size_t end = std::min(place + 3, values.size());
     return fmt::format("{}{}{}", begin > 0 ? "..., " : "",
                        fmt::join(std::span(values).subspan(begin, end - begin), ", "),

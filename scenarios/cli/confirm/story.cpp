@@ -59,7 +59,7 @@ std::map<std::size_t, std::string> steps_in(const reports::EventLog& log,
         if (log[i].at < start) continue;
         const std::string_view kind = log.kind_of(i);
         if (errors.insert(client_error_in(log, i)).second || kind == "fault_began" ||
-            kind == "fault_ended" ||
+            (kind == "fault_ended" && log.text(i, "area") != "operator") ||
             (kind == "partition_changed" && partitions.contains(describer.partition_of(i)))) {
             steps.try_emplace(i);
         }

@@ -40,9 +40,9 @@ TEST(Differences, OtherIdsOfLeadersAndRepeatedErrorsAreNoDifference) {
 }
 
 TEST(Differences, ALeaderThatReturnsIsNotAnotherOne) {
-    EXPECT_THAT(differences(log_with({}, {1, 2, 3, 0, 1}), log_with({}, {1, 2, 3, 0, 3})),
-                ElementsAre("leaders of orders-0: ..., 3, none, 1 on the model; ..., 3, none, 3 on "
-                            "Kafka"));
+    EXPECT_THAT(differences(log_with({}, {2, 1, 2, 3, 0, 1}), log_with({}, {2, 1, 2, 3, 0, 3})),
+                ElementsAre("leaders of orders-0: ..., 1, 2, 3, none, 1 on the model; "
+                            "..., 1, 2, 3, none, 3 on Kafka"));
 }
 
 TEST(Differences, TheEarliestComesFirstAndErrorsOnOneSideCount) {

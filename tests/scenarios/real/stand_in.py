@@ -76,10 +76,8 @@ def run_node(assize: str, properties: Path):
     plan = Path(settings["log.dirs"]) / "plan.toml"
     print(f"process {os.getpid()} starts with", "its disk" if plan.exists() else "an empty disk",
           flush=True)
-    # After a restart the topic is there again, but not its records.
-    started = properties.with_suffix(".started")
-    plan.write_text(CLUSTER + (TOPIC if started.exists() else "") + '[phases]\nfaults = "1h"\n')
-    started.touch()
+    # After each start the topic is there with the same id, but without records.
+    plan.write_text(CLUSTER + TOPIC + '[phases]\nfaults = "1h"\n')
     if os.fork() == 0:
         print(f"process {os.getpid()} forwards", flush=True)
         forward(controller, broker)

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstdlib>
 
+#include "model/facts/controller.h"
 #include "model/metadata/topic_name.h"
 
 namespace assize::scenarios::real {

@@ -1,21 +1,16 @@
 #pragma once
 
-#include <array>
 #include <cstdint>
 #include <optional>
-#include <string_view>
+#include <string>
 
-#include "model/facts/controller.h"
 #include "scenarios/target/cluster_under_test.h"
 
 namespace assize::scenarios::real {
 
-inline constexpr std::array<std::string_view, 5> kFactsOfView = {
-    model::ControllerActivated::kName, model::ControllerResigned::kName,
-    model::BrokerFencingChanged::kName, model::PartitionChanged::kName, model::TopicDeleted::kName};
-
-/// Turns the changes of a real cluster into the facts that a controller of the model emits. They
-/// come up to a round of polling late, and a state that lasts less than that may be missing.
+/// Turns the changes of a real cluster into the facts that a controller of the model emits: about
+/// itself, the fencing of brokers, partitions and deleted topics. They come up to a round of
+/// polling late, and a state that lasts less than that may be missing.
 ///
 /// Departs: the reason is always "polled". Offsets, and epochs other than the leader's, are -1,
 /// except that `epoch` counts the controllers seen. `min_isr` is that of the topic's creation. A

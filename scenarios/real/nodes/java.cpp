@@ -44,6 +44,8 @@ sim::Result<void, std::string> write_logging_settings(const std::filesystem::pat
     const auto written =
         write_whole_file(folder / "log4j.properties",
                          "log4j.rootLogger=INFO,out\n"
+                         // It would write a line for each round of polling.
+                         "log4j.logger.org.apache.zookeeper.server.NIOServerCnxn=WARN\n"
                          "log4j.appender.out=org.apache.log4j.ConsoleAppender\n"
                          "log4j.appender.out.layout=org.apache.log4j.PatternLayout\n"
                          "log4j.appender.out.layout.ConversionPattern=" +

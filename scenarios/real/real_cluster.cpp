@@ -7,6 +7,7 @@
 #include <set>
 #include <utility>
 
+#include "model/facts/trial.h"
 #include "model/zookeeper/scope_exit.h"
 #include "scenarios/plan/quantity_text.h"
 #include "scenarios/real/cold_start.h"
@@ -184,6 +185,9 @@ void RealCluster::run_node(sim::Fiber& fiber, const NodeServices& node) {
 }
 
 void RealCluster::on_event(const sim::Event& event) {
+    if (const auto* began = event.as<model::FaultBegan>()) {
+        return facts_.on_fault(plan_.faults[static_cast<std::size_t>(began->fault)]);
+    }
     const auto* wiped = event.as<sim::HostWiped>();
     const bool is_paused = event.as<sim::ProcessPaused>() != nullptr;
     if (!wiped && !is_paused && !event.as<sim::ProcessResumed>()) return;

@@ -33,16 +33,27 @@ void ViewFacts::emit() {
                                               .metadata_offset = std::nullopt},
                   {.changed = sim::Changed::kYes});
     }
-    for (const auto& [name, id] : before_.topics.ids_by_name()) {
-        if (image.topics.find(id)) continue;
-        by_->emit(model::TopicDeleted{controller, epoch_, kNotSeen, name, to_string(id)},
+    for (auto it = topics_.begin(); it != topics_.end();) {
+        const auto& [name, topic] = *it;
+        if (image.topics.find(topic.id) || being_deleted_.erase(name) == 0) {
+            ++it;
+            continue;
+        }
+        by_->emit(model::TopicDeleted{controller, epoch_, kNotSeen, name, to_string(topic.id)},
                   {.changed = sim::Changed::kYes});
+        it = topics_.erase(it);
     }
     for (const auto& [name, id] : image.topics.ids_by_name()) {
         const model::metadata::TopicImage& topic = *image.topics.find(id);
         for (std::int32_t i = 0; i < std::ssize(topic.partitions); ++i) emit_partition(topic, i);
+        topics_.insert_or_assign(name, topic);
     }
     before_ = image;
+}
+
+void ViewFacts::on_fault(const FaultPlan& planned) {
+    const auto* deletion = std::get_if<fault::DeleteTopic>(&planned.action);
+    if (deletion) being_deleted_.insert(deletion->topic);
 }
 
 void ViewFacts::emit_controller() {
@@ -66,8 +77,9 @@ void ViewFacts::emit_partition(const model::metadata::TopicImage& topic, std::in
     using model::metadata::contains;
     using model::metadata::to_wire;
     const model::metadata::PartitionRegistration& now = *topic.partition(index);
-    const auto* old = before_.topics.find(topic.id, index);
-    if (old && *old == now) return;
+    const auto known = topics_.find(topic.name);
+    const auto* old = known == topics_.end() ? nullptr : known->second.partition(index);
+    if (old && *old == now && known->second.id == topic.id) return;
     const bool is_elected = now.leader && (!old || old->leader != now.leader);
     // A replica can join the ISR and be elected within one round, but it is not alone in it then.
     const bool is_unclean = is_elected && old && now.isr.size() == 1 &&

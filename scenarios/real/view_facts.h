@@ -1,7 +1,9 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
+#include <set>
 #include <string>
 
 #include "scenarios/target/cluster_under_test.h"
@@ -22,6 +24,9 @@ public:
 
     /// Emits the differences to the last call, on behalf of the controller's process.
     void emit();
+    /// Called when a fault of the plan begins. A topic counts as deleted only if one has asked for
+    /// that: the records of a topic that the cluster has lost must be reported as lost.
+    void on_fault(const FaultPlan& planned);
 
 private:
     void emit_controller();
@@ -34,6 +39,8 @@ private:
     std::optional<sim::Incarnation> by_;  // Of controller_.
     std::int32_t epoch_ = 0;
     model::metadata::MetadataImage before_;
+    std::map<std::string, model::metadata::TopicImage> topics_;  // As last seen, unless deleted.
+    std::set<std::string> being_deleted_;
 };
 
 }  // namespace assize::scenarios::real

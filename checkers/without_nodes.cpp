@@ -76,9 +76,17 @@ std::vector<Expectation> WithoutNodes::decidable(const std::vector<Expectation>&
             of_caveats.push_back(*expected);
         }
     }
+    if (!of_caveats.empty() && !run_.ledger().deleted_topics().empty()) expects_unseen_ = true;
     if (std::ranges::count(kept, Status::kViolated, &Expectation::expected) > 0)
         expects_unseen_ = false;
-    if (!expects_unseen_) kept.insert(kept.end(), of_caveats.begin(), of_caveats.end());
+    for (const Expectation& each : of_caveats) {
+        if (!expects_unseen_) {
+            kept.push_back(each);
+            continue;
+        }
+        open_.push_back(
+            {fmt::format("whether {} occurred, as expected: only nodes show that", each.caveat)});
+    }
     return kept;
 }
 

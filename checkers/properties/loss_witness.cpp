@@ -97,12 +97,9 @@ std::vector<WitnessStep> witness_from_outside(const LostRecord& lost, const Part
     const auto death = std::ranges::find_if(events.deaths(), [&](const auto& each) {
         return each.process == leader && lost.acked_at < each.event && each.event < until;
     });
-    if (death != events.deaths().end()) steps.push_back({death->event, "it had acknowledged it"});
-    if (until < lost.missed_at) {
-        steps.push_back(
-            {until, fmt::format("{} leads in epoch {}", run.setup().node_name(next->broker),
-                                next->leader_epoch)});
-    }
+    if (death != events.deaths().end())
+        steps.push_back({death->event, "the leader that acknowledged it"});
+    if (until < lost.missed_at) steps.push_back({until, "another leader"});
     steps.push_back({lost.missed_at, "violated here"});
     keep_few(steps);
     return steps;

@@ -361,6 +361,9 @@ void RecordIndex::settle_locations() {
         location.deleted = row && row->fate == OffsetFate::kDeleted && !is_displaced &&
                            (location.delivered != kNoEvent || seen_by_all || location.told);
         location.survives = location.final_read != kNoEvent;
+        // A later topic of that name can have another record at the offset.
+        if (!sees_nodes_ && logs_.partitions()[location.partition].topic_deletion())
+            location.deleted = !location.survives;
         if (!last || location.offset >= last->final_end) {
             const bool is_in_log = batch && batch->survives && !location.deleted &&
                                    !logs_.partitions()[batch->partition].topic_deletion();

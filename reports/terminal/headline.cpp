@@ -82,11 +82,12 @@ std::string_view choice_in_words(const Lead& lead, const Verdict& verdict) {
 
 // --- A headline for each kind of lead.
 
-Headline not_as_expected(const Lead& lead) {
+Headline not_as_expected(const Lead& lead, const Verdict& verdict) {
     if (!lead.expectation->caveat.empty()) {
         return {Tone::kBad, "NOT AS EXPECTED", nullptr,
-                fmt::format("the scenario expects a violation caused by {}, and the run has none",
-                            lead.expectation->caveat)};
+                fmt::format("the scenario expects a violation caused by {}, and {} none",
+                            lead.expectation->caveat,
+                            verdict.not_checked.empty() ? "the run has" : "clients saw")};
     }
     if (!lead.property) {
         return {Tone::kBad, "NOT AS EXPECTED", nullptr,
@@ -144,7 +145,7 @@ Headline headline_for(const Lead& lead, const Verdict& verdict) {
     switch (lead.kind) {
         case Lead::Kind::kBroken:
         case Lead::Kind::kExpected: return violated(lead, verdict);
-        case Lead::Kind::kNotAsExpected: return not_as_expected(lead);
+        case Lead::Kind::kNotAsExpected: return not_as_expected(lead, verdict);
         case Lead::Kind::kRecords:
         case Lead::Kind::kImpact: return affected(lead, verdict);
         case Lead::Kind::kUndecided: return undecided(lead);

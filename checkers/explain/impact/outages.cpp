@@ -20,6 +20,12 @@ Outages::Brokers numbers_of_brokers(const std::vector<model::BrokerId>& ids) {
     return numbers;
 }
 
+/// The first subject of a decision can be its record in the metadata log.
+std::optional<sim::NameId> led_partition_of(const sim::Event& event) {
+    const bool is_decision = event.as<model::PartitionChanged>() && !event.about.subjects.empty();
+    return is_decision ? event.about.subjects.back().name : partition_of(event);
+}
+
 }  // namespace
 
 void Outages::Stopwatch::set(bool is_on, sim::Instant now) {
@@ -72,7 +78,7 @@ void Outages::on_event(const Events& event) {
 }
 
 Outages::Partition* Outages::find(const sim::Event& event, std::string_view topic_id) {
-    const auto name = partition_of(event);
+    const auto name = led_partition_of(event);
     const auto found = name ? partitions_.find(*name) : partitions_.end();
     const bool is_known = found != partitions_.end() && found->second.topic_id == topic_id;
     return is_known ? &found->second : nullptr;
@@ -111,7 +117,7 @@ void Outages::on_view(const model::PartitionChanged& fact, const sim::Event& eve
 void Outages::on(const model::BecameLeader& fact, const sim::Event& event, sim::ProcessId process) {
     Partition* partition = find(event, fact.topic_id);
     if (!partition) {
-        const auto name = partition_of(event);
+        const auto name = led_partition_of(event);
         if (!name) return;
         // Another topic of that name, or the first one.
         partition = &partitions_[*name];

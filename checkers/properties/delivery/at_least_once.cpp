@@ -107,7 +107,12 @@ private:
             }
             return;
         }
-        if (row.fate == SendFate::kOpen && !ledger_.sees_nodes()) return;
+        if (row.fate == SendFate::kOpen && !ledger_.sees_nodes()) {
+            found_.unchecked += 1;
+            if (found_.why_unchecked.empty())
+                found_.why_unchecked = "they have no offset, and may have been deleted";
+            return;
+        }
         if (survives && run_.is_too_late_to_check(ledger_.sends().at(send).ended)) {
             found_.unchecked += 1;
             if (found_.why_unchecked.empty())

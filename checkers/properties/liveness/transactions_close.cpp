@@ -130,8 +130,8 @@ Findings TransactionsClose::seen_by_reader(const RunState& run) const {
                 const ledger::TransactionFate fate = ledger_.fate_of(row);
                 const bool is_due = fate == ledger::TransactionFate::kCommitted ||
                                     fate == ledger::TransactionFate::kNone;
-                if (is_due && row.fate == ledger::OffsetFate::kRead)
-                    waiting = std::min(waiting, ledger_.sends().at(row.send).invoked);
+                if (is_due && row.fate == ledger::OffsetFate::kRead && waiting == ledger::kNoEvent)
+                    waiting = ledger_.sends().at(row.send).invoked;
             });
         if (waiting == ledger::kNoEvent) continue;
         const std::string& name = ledger_.partition_name(i);

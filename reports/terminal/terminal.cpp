@@ -197,8 +197,9 @@ private:
     std::vector<std::string> timeline_within(std::size_t room, std::size_t steps) const {
         const std::size_t wished = std::clamp(room * 2 / 3, steps, std::max(steps, kTimelineRows));
         for (const std::size_t rows : {wished, steps}) {
-            auto pages = make_timelines(log_, run_.verdict,
-                                        {.brief = true, .rows_most = rows, .lanes_most = 8});
+            auto pages = make_timelines(
+                log_, run_.verdict,
+                {.brief = true, .rows_most = rows, .lanes_most = 8, .target = run_.target_name()});
             if (pages.size() != 1) continue;
             Timeline& page = pages.front();
             // What each step is about stands above already.

@@ -20,6 +20,7 @@ constexpr sim::Duration kShortAttempt = sim::Duration::seconds(1);
 FailedStarts::FailedStarts(const EventLog& log) : log_(log) {
     const auto started = log.name_of("process_started");
     const auto state = log.name_of("broker_state_changed");
+    const auto sent = log.name_of("message_sent");
     const auto died = log.name_of("process_died");
     std::map<std::uint32_t, Incarnation> incarnations;  // By the Name of the process.
     for (std::size_t i = 0; i < log.size(); ++i) {
@@ -30,6 +31,9 @@ FailedStarts::FailedStarts(const EventLog& log) : log_(log) {
         const auto incarnation = incarnations.find(process);
         if (incarnation == incarnations.end()) continue;
         if (event.kind == state && log.text(i, "to") == "running")
+            incarnation->second.was_running = true;
+        // A real broker does not tell its state.
+        if (!state && event.kind == sent && log.text(i, "side") == "response")
             incarnation->second.was_running = true;
         if (event.kind != died) continue;
         incarnation->second.ended = i;

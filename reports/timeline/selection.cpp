@@ -14,6 +14,9 @@ bool is_of_the_world(std::string_view kind) {
     return kind.starts_with("rule_") || kind.starts_with("disk_fault_");
 }
 
+/// The sender, the receiver and the API of messages, and whether they are requests.
+using MessageFlow = std::tuple<std::string_view, std::string_view, std::string_view, bool>;
+
 }  // namespace
 
 Selector::Selector(const Known& known, const TimelineOptions& options)
@@ -211,10 +214,21 @@ void Selector::choose_struck_messages(Selection& selection) const {
         shown.weight = std::max(shown.weight, Weight::kHigh);
         told.insert(cause->id);
     }
+    // A real node may repeat a lost request many times a second. Index in the selection.
+    std::map<MessageFlow, std::size_t> losing;
     for (const Message& message : known_.messages.all()) {
+        const MessageFlow flow{message.from, message.to, message.api, message.is_request};
+        if (message.received) losing.erase(flow);
         if (!known_.messages.was_struck(message) || told.contains(message.id)) continue;
         const std::size_t index = message.received.value_or(message.sent);
         if (index < selection.begin || index >= selection.end || steps_.contains(index)) continue;
+        if (!message.received && !options_.target.empty()) {
+            const auto [first, is_new] = losing.emplace(flow, selection.events.size());
+            if (!is_new) {
+                selection.events[first->second].alike += 1;
+                continue;
+            }
+        }
         selection.events.push_back({.index = index,
                                     .weight = Weight::kHigh,
                                     .cause = message.received ? &message : nullptr,
@@ -231,15 +245,14 @@ void Selector::choose_lost_messages(Selection& selection) const {
             participants.insert(known_.log.process_of(shown.index));
     }
     participants.erase("");
-    using Flow = std::tuple<std::string_view, std::string_view, std::string_view, bool>;
-    std::map<Flow, std::size_t> losing;  // Index in `lost`.
+    std::map<MessageFlow, std::size_t> losing;  // Index in `lost`.
     std::vector<Shown> lost;
     for (const Message& message : known_.messages.all()) {
         if (message.sent < selection.begin || message.sent >= selection.end) continue;
         if (!participants.contains(message.from) || !participants.contains(message.to)) continue;
         if (known_.messages.was_struck(message)) continue;
         if (is_group_api(message.api) && !known_.focus.names_groups()) continue;
-        const Flow flow{message.from, message.to, message.api, message.is_request};
+        const MessageFlow flow{message.from, message.to, message.api, message.is_request};
         if (message.received) {
             losing.erase(flow);
         } else if (const auto before = losing.find(flow); before != losing.end()) {

@@ -135,7 +135,11 @@ private:
             fmt::format("{}{} is {}", name, where ? " at " + builder_.location(*where) : "", fate));
         builder_.about(send);
         if (!where) return describe_loss(send);
-        builder_.written(send, *where);
+        if (ledger_.sees_nodes() || where->final_read == kNoEvent) {
+            builder_.written(send, *where);
+        } else {
+            builder_.step(where->final_read, fmt::format("{} is in the log, {}", name, fate));
+        }
         builder_.about(where->partition, where->offset);
         if (where->written == kNoNumber) return;
         const WrittenBatch& batch = ledger_.logs().written()[where->written];

@@ -38,8 +38,9 @@ std::string result_in_words(const ExaminedRun& run, const ExaminedRun& first) {
     const checkers::PropertyVerdict* leading = first.summary.verdict.leading();
     const checkers::PropertyVerdict* found =
         leading ? run.summary.verdict.find(leading->name) : nullptr;
-    if (found) return fmt::format("{} {}", found->name, to_string(found->status));
-    return reports::headline_of(run.summary.verdict).sentence;
+    const std::string on = run.summary.target ? " on a " + run.summary.target_name() : "";
+    if (found) return fmt::format("{} {}{}", found->name, to_string(found->status), on);
+    return reports::headline_of(run.summary.verdict).sentence + on;
 }
 
 /// Returns "orders-0@418, producer-1/222".

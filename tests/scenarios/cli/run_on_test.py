@@ -45,6 +45,8 @@ class BeforeAnythingStarts(InFolder):
 
     def test_a_wrong_target_and_options_of_the_model_are_refused(self):
         self.assertIn("kafka:", self.assize("run leader_crash --on localhost:9092", USAGE))
+        self.assize("run leader_crash --on kafka:no/such/folder", USAGE)
+        self.assize("run zk_leader_crash --on kafka:4.4.0", USAGE)
         for option in "--check-determinism", "--metrics", "--clients-only":
             self.assertIn(option, self.assize(f"run leader_crash --on kafka:4.4.0 {option}", USAGE))
 

@@ -67,6 +67,16 @@ class RealClusterTest(unittest.TestCase):
             message = { api = "Produce", side = "response", topic = "orders", fate = "drop" }
             for = "1500ms"''', exit_code=0)
         self.assertGreater(verdict["account"]["repeated"], 0)
+        self.assert_is_never_run_again(verdict)
+
+    def assert_is_never_run_again(self, verdict: dict):
+        self.assertFalse(verdict["target"]["replayable"])
+        self.assertIn(f"--on {self.on}", verdict["reproduce"])
+        for command in "replay", "shrink", "why", "diff", "timeline":
+            done = subprocess.run([PROGRAM, command, verdict["folder"]], capture_output=True,
+                                  text=True, check=False)
+            self.assertEqual(done.returncode, 0 if command == "timeline" else 65, done.stderr)
+            self.assertIn("real Kafka", done.stdout + done.stderr)
 
     def test_no_fault_hits_the_polling(self):
         verdict = self.verdict('''[[fault]]

@@ -84,8 +84,8 @@ sim::Result<Anomaly, std::string> anomaly_of(const checkers::Verdict& whole,
     std::vector<std::string> names;
     for (const auto& each : finding) names.push_back(each.first);
     return sim::Failure(fmt::format(
-        "the model violates {}, but only the events inside its nodes show that, so the clients of "
-        "a real Kafka would see nothing",
+        "the model violates {}, but only the events inside its nodes show that to the checkers, "
+        "and a real Kafka has no such events",
         fmt::join(names, " and ")));
 }
 

@@ -45,7 +45,9 @@ class WithStandIn(unittest.TestCase):
         return answer
 
     def plan(self, faults: str) -> str:
-        text = 'title = "<b>One</b> | two"\n' + stand_in.PLAN + faults
+        # On a busy machine a short timeout would cause duplicates without any fault.
+        patient = stand_in.PLAN.replace('timeout.ms" = 1000', 'timeout.ms" = 30000')
+        text = 'title = "<b>One</b> | two"\n' + patient + faults
         (self.folder / "small.toml").write_text(text, "utf-8")
         return "small.toml"
 

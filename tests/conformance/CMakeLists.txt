@@ -36,6 +36,8 @@ add_executable(conformance conformance.cpp)
 assize_hold_to_house_rules(conformance)
 target_link_libraries(conformance PRIVATE assize_conformance)
 
+add_subdirectory(real)
+
 assize_test(
   conformance_test
   LABEL conformance
@@ -55,4 +57,4 @@ assize_test(conformance_scripts_test LABEL conformance SOURCES every_api_test.cp
             DEPENDS assize_conformance)
 target_compile_definitions(conformance_scripts_test
                            PRIVATE "ASSIZE_CONFORMANCE_FOLDER=\"${CMAKE_CURRENT_SOURCE_DIR}\"")
-add_dependencies(conformance_tests conformance)
+add_dependencies(conformance_tests conformance conformance_real)

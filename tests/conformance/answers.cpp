@@ -1,5 +1,7 @@
 #include "tests/conformance/answers.h"
 
+#include <fnmatch.h>
+
 #include <algorithm>
 #include <array>
 #include <cstddef>
@@ -28,7 +30,7 @@ constexpr std::array<std::string_view, 11> kDifferEachTime{"throttleTimeMs",
                                                            "usableBytes"};
 constexpr std::string_view kSessionId = "sessionId";
 constexpr std::array<std::string_view, 3> kIds{"producerId", "ongoingTxnProducerId", kSessionId};
-constexpr std::array<std::string_view, 15> kWithoutOrder{"members",
+constexpr std::array<std::string_view, 24> kWithoutOrder{"members",
                                                          "groups",
                                                          "brokers",
                                                          "configs",
@@ -42,7 +44,16 @@ constexpr std::array<std::string_view, 15> kWithoutOrder{"members",
                                                          "transactionStates",
                                                          "activeProducers",
                                                          "isrNodes",
-                                                         "offlineReplicas"};
+                                                         "offlineReplicas",
+                                                         "resultsByTopicV3AndBelow",
+                                                         "resultsByTransaction",
+                                                         "topicResults",
+                                                         "entries",
+                                                         "entity",
+                                                         "configResources",
+                                                         "markers",
+                                                         "replicaElectionResults",
+                                                         "subscribedTopicNames"};
 constexpr std::int64_t kTodayFrom = 1'000'000'000'000;  // In milliseconds since 1970.
 constexpr std::int64_t kTodayTo = 10'000'000'000'000;
 constexpr std::size_t kShortText = 8;  // Texts of at most this size are not replaced by a name.
@@ -70,6 +81,10 @@ bool differs_each_time(std::string_view field, const Json& value) {
     if (value.is_number_integer()) {
         const auto number = value.get<std::int64_t>();
         if (kTodayFrom < number && number < kTodayTo) return true;
+    }
+    // A coordinator ends the id of a classic member with a random UUID.
+    if ((field == "memberId" || field == "leader") && value.is_string()) {
+        return fnmatch(R"(*-????????-????-????-????-????????????)", as_text(value).c_str(), 0) == 0;
     }
     const bool is_no_topic = value == to_string(model::Uuid());
     return is_one_of(field, kDifferEachTime) && !is_no_topic;

@@ -126,16 +126,19 @@ std::optional<std::string> check_request(const Step& step, const char* verb) {
     return check_version("answer_v");
 }
 
-std::optional<std::string> check_step(const Step& step) {
+std::optional<std::string> check_step(const Step& step, Answers answers) {
     if (auto wrong = check_keys(step.keys)) return wrong;
     for (const char* verb : {"ask", "send"}) {
         if (!step.has(verb)) continue;
         if (auto wrong = check_request(step, verb)) return wrong;
     }
     if (step.has("send") && !step.has("as")) return std::string("send: expected a name in \"as\"");
-    const bool waits =
-        step.has("ask") || step.has("answer_to") || step.has("bytes") || step.has("znode");
-    if (waits && !step.has("answer")) {
+    const int waits =
+        step.has("ask") + step.has("answer_to") + step.has("bytes") + step.has("znode");
+    if (waits > 1 || (step.has("send") && waits > step.has("answer_to"))) {
+        return std::string("expected one request and one answer in a step");
+    }
+    if (waits > 0 && answers == Answers::kRequired && !step.has("answer")) {
         return std::string("expected the answer of a real Kafka (a .transcript, not a .jsonl)");
     }
     return std::nullopt;
@@ -188,7 +191,7 @@ std::int64_t Step::number(const char* key, std::int64_t otherwise) const {
     return found == keys.end() ? otherwise : found->get<std::int64_t>();
 }
 
-sim::Result<Script, ScriptError> parse_script(std::string_view text) {
+sim::Result<Script, ScriptError> parse_script(std::string_view text, Answers answers) {
     Script script;
     for (std::size_t number = 1; !text.empty(); ++number) {
         const std::size_t end = std::min(text.find('\n'), text.size());
@@ -206,7 +209,8 @@ sim::Result<Script, ScriptError> parse_script(std::string_view text) {
         if (!step.keys.is_object()) {
             return sim::Failure(ScriptError{number, "expected a JSON object, or # and a comment"});
         }
-        if (auto wrong = check_step(step)) return sim::Failure(ScriptError{number, *wrong});
+        if (auto wrong = check_step(step, answers))
+            return sim::Failure(ScriptError{number, *wrong});
         script.steps.push_back(std::move(step));
     }
     return script;

@@ -49,6 +49,10 @@ struct ScriptError {
     std::string message;  // The error, and the expected value.
 };
 
-sim::Result<Script, ScriptError> parse_script(std::string_view text);
+/// Whether the steps that wait for an answer must have that of a real Kafka.
+enum class Answers : std::uint8_t { kRequired, kOptional };
+
+sim::Result<Script, ScriptError> parse_script(std::string_view text,
+                                              Answers answers = Answers::kRequired);
 
 }  // namespace assize::conformance

@@ -27,8 +27,20 @@ constexpr sim::Duration kStep = 1_ms;
 constexpr sim::Duration kStartsWithin = 60_s;
 constexpr sim::Duration kConnectsWithin = 1_s;
 
-/// Returns the settings, beside Kafka's defaults, of the nodes that gave the answers of the
-/// scripts.
+std::size_t node_of(std::string_view connection) {
+    const std::size_t at = connection.find('@');
+    if (at == std::string_view::npos) return 1;
+    std::size_t node = 0;
+    std::from_chars(connection.data() + at + 1, connection.data() + connection.size(), node);
+    return node;
+}
+
+std::string name_of(std::size_t node) {
+    return fmt::format("broker-{}", node);
+}
+
+}  // namespace
+
 model::config::Settings usual_settings(std::int32_t nodes) {
     const std::string replicas = std::to_string(std::min(nodes, 3));
     return {{"offsets.topic.replication.factor", replicas},
@@ -43,19 +55,9 @@ model::config::Settings usual_settings(std::int32_t nodes) {
             {"auto.create.topics.enable", "false"}};
 }
 
-std::size_t node_of(std::string_view connection) {
-    const std::size_t at = connection.find('@');
-    if (at == std::string_view::npos) return 1;
-    std::size_t node = 0;
-    std::from_chars(connection.data() + at + 1, connection.data() + connection.size(), node);
-    return node;
+model::metadata::FeatureLevels usual_features() {
+    return {{"share.version", 2}, {"streams.version", 1}};
 }
-
-std::string name_of(std::size_t node) {
-    return fmt::format("broker-{}", node);
-}
-
-}  // namespace
 
 TestCluster::TestCluster(const WantedCluster& wanted)
     : simulation_({.seed = 1}), nodes_(static_cast<std::size_t>(wanted.nodes)) {}
@@ -74,8 +76,7 @@ sim::Result<std::unique_ptr<TestCluster>, std::string> TestCluster::make(
         }
         for (model::NodeConfig& node : config.nodes) node.rack = value;
     }
-    // The recorded Kafka had these levels; the model's default is 0.
-    if (!wanted.has_zookeeper) config.features = {{"share.version", 2}, {"streams.version", 1}};
+    if (!wanted.has_zookeeper) config.features = usual_features();
     for (const auto& [name, level] : wanted.features) {
         const auto possible = model::metadata::check_feature_level(name, level);
         if (possible) {

@@ -16,21 +16,19 @@
 #include "sim/result.h"
 #include "sim/simulation.h"
 #include "tests/conformance/script.h"
+#include "tests/conformance/script_cluster.h"
 
 namespace assize::conformance {
 
-/// The reason why no frame was received.
-enum class NoFrame : std::uint8_t {
-    kNone,    // No frame arrived in time.
-    kClosed,  // The other side ended the connection.
-};
+/// Returns the settings, beside Kafka's defaults, of the nodes that gave the answers of the
+/// scripts.
+model::config::Settings usual_settings(std::int32_t nodes);
+/// Returns the levels of those nodes for the features whose default in the model is 0.
+model::metadata::FeatureLevels usual_features();
 
-/// The simulated cluster of a script, and the connections to it. Functions that take virtual time
-/// run the simulation until they are done.
-///
-/// Connections have names: "c1" leads to node 1, "c1@2" to node 2, "c1@2:controller" to its
-/// controller. They are opened at the first use.
-class TestCluster {
+/// The simulated cluster of a script. Functions that take virtual time run the simulation until
+/// they are done.
+class TestCluster final : public ScriptCluster {
 public:
     /// Builds and starts the cluster. Fails: if it cannot be built or does not start, with a
     /// message.
@@ -42,28 +40,17 @@ public:
     const model::Cluster& nodes() const { return *cluster_; }
     sim::Trace& trace() { return simulation_.trace(); }
 
-    void pass(sim::Duration duration) { simulation_.run_for(duration); }
+    void pass(sim::Duration duration) override { simulation_.run_for(duration); }
     sim::Instant now() const { return simulation_.now(); }
-    /// Returns the wall-clock time of the hosts in milliseconds since 1970.
-    std::int64_t now_ms() const;
-
-    /// Executes "kill 2", "term 2", "stop 2", "cont 2" or "up 2"; "zk" is the ZooKeeper server.
-    /// Returns false if there is no such node.
-    bool command_node(std::string_view command);
-
-    /// Sends a request to ZooKeeper in a session of its own. Returns none without a connection.
-    /// Requires: the cluster has ZooKeeper.
-    std::optional<model::zookeeper::Reply> ask_zookeeper(const model::zookeeper::Request& request);
-
-    /// Returns true if the name leads to a node of the cluster.
-    bool is_connection(std::string_view name) const;
-    /// Sends bytes without a change. Does nothing if the other side closed the connection.
-    void send(const std::string& connection, std::vector<std::byte> bytes);
-    /// Receives the next frame, without its size prefix.
+    std::int64_t now_ms() const override;
+    bool command_node(std::string_view command) override;
+    std::optional<model::zookeeper::Reply> ask_zookeeper(
+        const model::zookeeper::Request& request) override;
+    bool is_connection(std::string_view name) const override;
+    void send(const std::string& connection, std::vector<std::byte> bytes) override;
     sim::Result<std::vector<std::byte>, NoFrame> receive(const std::string& connection,
-                                                         sim::Duration patience);
-    /// Closes the connection. The next use of the name opens a new one.
-    void close(const std::string& connection) { connections_.erase(connection); }
+                                                         sim::Duration patience) override;
+    void close(const std::string& connection) override { connections_.erase(connection); }
 
 private:
     explicit TestCluster(const WantedCluster& wanted);

@@ -1,0 +1,16 @@
+# The program that plays scripts to a real Kafka: see ../README.md.
+add_executable(conformance_real comparison.cpp conformance_real.cpp random_request.cpp
+                                random_script.cpp real_node.cpp socket_cluster.cpp)
+assize_hold_to_house_rules(conformance_real)
+target_link_libraries(conformance_real PRIVATE assize_conformance assize::scenarios CLI11::CLI11)
+target_compile_definitions(conformance_real
+                           PRIVATE "ASSIZE_CONFORMANCE_REAL_FOLDER=\"${CMAKE_CURRENT_SOURCE_DIR}\"")
+
+set(programs $<TARGET_FILE:assize> $<TARGET_FILE:conformance_real> $<TARGET_FILE:conformance>)
+assize_script_test(conformance_random SCRIPT conformance_real_test.py LABEL conformance ARGUMENTS
+                   ${programs} WithServe)
+assize_script_test(peers_conformance SCRIPT conformance_real_test.py LABEL peers ARGUMENTS
+                   ${programs} WithKafka)
+set_tests_properties(conformance_random peers_conformance
+                     PROPERTIES ENVIRONMENT "PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/serve")
+set_tests_properties(peers_conformance PROPERTIES FIXTURES_REQUIRED kafka_jars TIMEOUT 900)

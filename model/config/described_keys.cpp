@@ -113,8 +113,11 @@ std::vector<DescribedKey> describe_all(Scope scope, const Settings& own, Source 
                                        const BrokerSettings& broker) {
     std::vector<DescribedKey> keys;
     for (const KeyFacts& facts : facts_of(scope)) {
-        if (facts.is_internal && !own.contains(facts.name)) continue;
-        keys.push_back(describe(facts, own, source, broker));
+        DescribedKey key = describe(facts, own, source, broker);
+        // An internal key is listed if it is set: for a group, also by the broker.
+        const bool is_set =
+            scope == Scope::kGroup ? key.source != Source::kDefault : own.contains(facts.name);
+        if (!facts.is_internal || is_set) keys.push_back(std::move(key));
     }
     return keys;
 }
@@ -186,7 +189,11 @@ void inherit_setting(DescribedKey& key, const BrokerSettings& broker) {
 std::vector<DescribedKey> describe_new_topic(const Settings& own, const BrokerSettings& broker) {
     std::vector<DescribedKey> keys = describe_topic(own, broker);
     for (DescribedKey& key : keys) {
-        if (key.source != Source::kTopic) inherit_setting(key, broker);
+        if (key.source != Source::kTopic) {
+            inherit_setting(key, broker);
+        } else if (broker.release == Release::k4_4) {
+            key.value = text_of(own, key.name);  // The controller repeats the text of the request.
+        }
     }
     return keys;
 }

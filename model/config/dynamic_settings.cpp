@@ -77,6 +77,8 @@ bool apply(Scope scope, Operation operation, const std::string& key, const std::
             parts.push_back(std::move(each));
         }
     }
+    // Java splits an empty text into one empty part.
+    if (value.empty() && operation == Operation::kAppend) parts.emplace_back();
     settings.insert_or_assign(key, fmt::format("{}", fmt::join(parts, ",")));
     return true;
 }

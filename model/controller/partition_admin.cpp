@@ -147,6 +147,7 @@ Decision<OptionalChange> reassign(const ClusterView& view, const PartitionRef& p
 ControllerResult<wire::AlterPartitionReassignmentsResponse> alter_partition_reassignments(
     const ClusterView& view, const wire::AlterPartitionReassignmentsRequest& request) {
     ControllerResult<wire::AlterPartitionReassignmentsResponse> result;
+    if (request.topics.empty()) return result;
     result.response.allow_replication_factor_change = request.allow_replication_factor_change;
     result.response.error_message.reset();
     for (const auto& topic : request.topics) {

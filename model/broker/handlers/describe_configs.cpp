@@ -27,6 +27,13 @@ void refuse(Result& result, wire::ErrorCode error, std::string_view message) {
     result.error_message.emplace(message);
 }
 
+bool has_known_type(const wire::DescribeConfigsRequest::Resource& asked) {
+    using enum ConfigResourceType;
+    const auto type = ConfigResourceType(asked.resource_type);
+    return type == kTopic || type == kBroker || type == kBrokerLogger || type == kClientMetrics ||
+           type == kGroup;
+}
+
 wire::ErrorCode denial_of_description(const Rights& rights,
                                       const wire::DescribeConfigsRequest::Resource& asked) {
     constexpr AclOperation kOperation = AclOperation::kDescribeConfigs;
@@ -175,9 +182,13 @@ Result describe_resource(const BrokerServices& broker, const metadata::MetadataI
 wire::DescribeConfigsResponse on_describe_configs(sim::Fiber&, BrokerServices& broker,
                                                   const rpc::RequestContext& context,
                                                   const wire::DescribeConfigsRequest& request) {
+    // One resource of an unknown type fails the whole request.
+    const bool is_invalid = !std::ranges::all_of(request.resources, has_known_type);
     wire::DescribeConfigsResponse response;
     for (const auto& asked : request.resources) {
-        const wire::ErrorCode denial = denial_of_description(broker.rights(context), asked);
+        const wire::ErrorCode denial = is_invalid
+                                           ? wire::ErrorCode::kInvalidRequest
+                                           : denial_of_description(broker.rights(context), asked);
         if (denial == wire::ErrorCode::kNone) {
             response.results.push_back(describe_resource(broker, broker.image(), request, asked));
             continue;

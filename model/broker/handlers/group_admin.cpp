@@ -96,7 +96,9 @@ wire::DeleteGroupsResponse on_delete_groups(sim::Fiber& fiber, BrokerServices& b
                                             const rpc::RequestContext& context,
                                             const wire::DeleteGroupsRequest& request) {
     wire::DeleteGroupsResponse response;
+    std::set<std::string_view> named;
     for (const std::string& group : request.groups_names) {
+        if (!named.insert(group).second) continue;
         response.results.push_back(
             {.group_id = group,
              .error_code = denial_of(broker.rights(context), AclOperation::kDelete,

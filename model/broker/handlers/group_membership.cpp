@@ -52,6 +52,9 @@ wire::JoinGroupResponse on_join_group(sim::Fiber& fiber, BrokerServices& broker,
         response = broker.groups.join(fiber, request, origin_of(context));
     }
     if (version < kJoinWithNullProtocol && !response.protocol_name) response.protocol_name = "";
+    if (version >= kJoinWithNullProtocol && response.protocol_name == "") {
+        response.protocol_name.reset();
+    }
     return response;
 }
 

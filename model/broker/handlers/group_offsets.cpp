@@ -25,10 +25,27 @@ constexpr std::int16_t kFirstThatMayWaitForLoading = 2;  // TxnOffsetCommit.
 using FetchedGroup = wire::OffsetFetchResponse::Group;
 using GroupToFetch = wire::OffsetFetchRequest::Group;
 
-/// Moves all partitions of `topic` to `refused` if `of_topic` is an error, else the missing ones.
-template <class Topic, class Answers>
+/// Adds the results of a topic to those that it already has, if any.
+template <class Topic>
+void merge_topic(Topic topic, std::vector<Topic>& topics) {
+    const auto same = std::ranges::find_if(topics, [&](const Topic& each) {
+        if constexpr (requires { each.topic_id; }) {
+            if (each.topic_id != topic.topic_id) return false;
+        }
+        return each.name == topic.name;
+    });
+    if (same == topics.end()) {
+        topics.push_back(std::move(topic));
+    } else {
+        std::ranges::move(topic.partitions, std::back_inserter(same->partitions));
+    }
+}
+
+/// Moves all partitions of `topic` to `answers` if `of_topic` is an error, else the missing ones.
+/// `refused` is the empty result for the topic.
+template <class Topic, class Answer>
 void move_refused(const metadata::TopicImage* known, ErrorCode of_topic, Topic& topic,
-                  Answers& refused) {
+                  Answer refused, std::vector<Answer>& answers) {
     const bool is_allowed = of_topic == ErrorCode::kNone;
     std::erase_if(topic.partitions, [&](const auto& partition) {
         if (is_allowed && known && known->partition(partition.partition_index)) return false;
@@ -37,24 +54,17 @@ void move_refused(const metadata::TopicImage* known, ErrorCode of_topic, Topic& 
              .error_code = is_allowed ? ErrorCode::kUnknownTopicOrPartition : of_topic});
         return true;
     });
+    if (!is_allowed || !known || !refused.partitions.empty()) {
+        merge_topic(std::move(refused), answers);
+    }
 }
 
 /// Merges the results of the coordinator with those that this broker determined itself.
+/// Source: OffsetCommitResponse.Builder.
 template <class Topic>
 void merge_topics(std::vector<Topic> more, std::vector<Topic>& topics) {
-    for (Topic& topic : more) {
-        const auto same = std::ranges::find_if(topics, [&](const Topic& each) {
-            if constexpr (requires { each.topic_id; }) {
-                if (each.topic_id != topic.topic_id) return false;
-            }
-            return each.name == topic.name;
-        });
-        if (same == topics.end()) {
-            topics.push_back(std::move(topic));
-        } else {
-            std::ranges::move(topic.partitions, std::back_inserter(same->partitions));
-        }
-    }
+    if (topics.empty()) return topics.swap(more);
+    for (Topic& topic : more) merge_topic(std::move(topic), topics);
 }
 
 }  // namespace
@@ -82,8 +92,7 @@ typename Request::Response refuse_partitions(const metadata::MetadataImage& imag
                      !known && has_ids
                          ? ErrorCode::kUnknownTopicId
                          : denial_of(rights, AclOperation::kRead, ResourceType::kTopic, topic.name),
-                     topic, refused);
-        if (!refused.partitions.empty()) response.topics.push_back(std::move(refused));
+                     topic, std::move(refused), response.topics);
         if (!topic.partitions.empty()) request.topics.push_back(std::move(topic));
     }
     return response;
@@ -256,8 +265,7 @@ wire::OffsetDeleteResponse on_offset_delete(sim::Fiber& fiber, BrokerServices& b
         move_refused(image,
                      denial_of(broker.rights(context), AclOperation::kRead, ResourceType::kTopic,
                                topic.name),
-                     topic, refused);
-        if (!refused.partitions.empty()) response.topics.push_back(std::move(refused));
+                     topic, std::move(refused), response.topics);
     }
     std::erase_if(known.topics, [](const auto& topic) { return topic.partitions.empty(); });
     wire::OffsetDeleteResponse deleted = broker.groups.delete_offsets(fiber, known);

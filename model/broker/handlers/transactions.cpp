@@ -89,6 +89,19 @@ AddResult result_of(const AddRequest::Transaction& transaction, ErrorOf error_of
     return result;
 }
 
+/// Returns the result of a transaction with one error for all, in the form of the request.
+AddResult result_for_all(const AddRequest::Transaction& transaction, ErrorCode error) {
+    AddResult result{.transactional_id = transaction.transactional_id};
+    for (const auto& topic : transaction.topics) {
+        result.topic_results.push_back({.name = topic.name});
+        for (const std::int32_t partition : topic.partitions) {
+            result.topic_results.back().results_by_partition.push_back(
+                {.partition_index = partition, .partition_error_code = error});
+        }
+    }
+    return result;
+}
+
 /// If one partition does not exist, or its topic is one of `denied`, the others are not added.
 AddResult add_partitions(sim::Fiber& fiber, BrokerServices& broker,
                          const AddRequest::Transaction& transaction, std::int16_t version,
@@ -119,7 +132,7 @@ AddResult add_partitions(sim::Fiber& fiber, BrokerServices& broker,
     const ErrorCode error =
         error_for(version, kOthersWithFencedError,
                   broker.transactions.add_partitions(fiber, named, partitions, client));
-    return result_of(transaction, [&](const TopicPartition&) { return error; });
+    return result_for_all(transaction, error);
 }
 
 /// A client can never add an internal topic.
@@ -127,9 +140,7 @@ AddResult add_if_authorized(sim::Fiber& fiber, BrokerServices& broker, const Rig
                             const AddRequest::Transaction& transaction, std::int16_t version) {
     const ErrorCode denial = denial_of(rights, AclOperation::kWrite, ResourceType::kTransactionalId,
                                        transaction.transactional_id);
-    if (denial != ErrorCode::kNone) {
-        return result_of(transaction, [&](const TopicPartition&) { return denial; });
-    }
+    if (denial != ErrorCode::kNone) return result_for_all(transaction, denial);
     std::set<std::string> denied;
     for (const auto& topic : transaction.topics) {
         if (topic.partitions.empty()) continue;

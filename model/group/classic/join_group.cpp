@@ -156,7 +156,7 @@ void ClassicGroups::join_as_member(const Join& join, ClassicGroup& group) {
     }
     if (group.is_pending(id)) {
         // Only members without an instance id are assigned an id.
-        if (request.group_instance_id) return refuse(join, ErrorCode::kUnknownServerError, id);
+        if (request.group_instance_id) return refuse(join, ErrorCode::kUnknownServerError);
         return add_member(join, group, id);
     }
     const ErrorCode error = group.check_member(id, request.group_instance_id);

@@ -198,7 +198,7 @@ ConsumerGroups::Outcome<wire::LeaveGroupResponse> ConsumerGroups::leave(
             erase_member(draft, member);
             some_left = true;
         }
-        response.members.push_back({.member_id = member,
+        response.members.push_back({.member_id = leaving.member_id,
                                     .group_instance_id = leaving.group_instance_id,
                                     .error_code = error});
     }

@@ -64,10 +64,12 @@ ErrorCode ConsumerGroups::check_commit(const wire::OffsetCommitRequest& request,
 
 ErrorCode ConsumerGroups::check_fetch(const wire::OffsetFetchRequest::Group& request) const {
     if (!request.member_id && request.member_epoch < 0) return ErrorCode::kNone;
-    const ConsumerMember* member = find(request.group_id)->find(request.member_id.value_or(""));
+    if (!request.member_id) return ErrorCode::kUnknownServerError;  // Kafka looks up a null id.
+    const ConsumerMember* member = find(request.group_id)->find(*request.member_id);
     if (!member) return ErrorCode::kUnknownMemberId;
-    const bool is_current = request.member_epoch == member->assignment.epoch;
-    return is_current ? ErrorCode::kNone : ErrorCode::kStaleMemberEpoch;
+    if (request.member_epoch == member->assignment.epoch) return ErrorCode::kNone;
+    return member->metadata.classic_member_metadata ? ErrorCode::kIllegalGeneration
+                                                    : ErrorCode::kStaleMemberEpoch;
 }
 
 // --- Time.

@@ -75,6 +75,12 @@ ConsumerGroups::Outcome<Response> ConsumerGroups::heartbeat(const Request& reque
     const auto change = update_subscription(draft, request, member, origin);
     if (!change) return refuse(change.error());
     if (is_new && !classic) write_first_epoch(draft);
+    if (classic && !change->needs_assignment) {  // The assignment of the classic group stays.
+        draft.write(wire::ConsumerGroupMetadataKey{.group_id = draft.id()},
+                    wire::ConsumerGroupMetadataValue{
+                        .epoch = draft.group().epoch(),
+                        .metadata_hash = hash_of_topics(draft.group(), topics_)});
+    }
     advance_member(draft, member, *change, owned_partitions(request), now);
     maybe_resolve_expressions(draft.group(), member, origin, now);
     if (classic) start_sessions(draft.group(), now);

@@ -51,12 +51,11 @@ AssignmentSplit divide(const MemberAssignment& member, const Reconciliation& nex
     return division;
 }
 
-/// `epoch`: the epoch of the member if it must revoke partitions first.
-MemberAssignment take_step(const MemberAssignment& member, std::int32_t epoch,
-                           const Reconciliation& next) {
+/// A member keeps its epoch while it must revoke partitions, even if it has just revoked others.
+MemberAssignment take_step(const MemberAssignment& member, const Reconciliation& next) {
     AssignmentSplit division = divide(member, next);
     if (!division.revoked.empty() && may_own_any(next.owned, division.revoked)) {
-        return {.epoch = epoch,
+        return {.epoch = member.epoch,
                 .previous_epoch = member.epoch,
                 .state = MemberState::kUnrevokedPartitions,
                 .assigned = std::move(division.kept),
@@ -100,12 +99,7 @@ MemberAssignment reconcile(const MemberAssignment& member, const Reconciliation&
     if (member.is_reconciled_to(next.target_epoch) || must_revoke) {
         return next.subscription_changed ? drop_unsubscribed(member, next) : member;
     }
-    // A member that revoked partitions since its subscription changed may already have the newest
-    // epoch.
-    const std::int32_t epoch = member.state == MemberState::kUnrevokedPartitions
-                                   ? std::min(member.epoch + 1, next.target_epoch)
-                                   : member.epoch;
-    return take_step(member, epoch, next);
+    return take_step(member, next);
 }
 
 }  // namespace assize::model::group

@@ -114,7 +114,9 @@ ErrorCode admit(GroupDraft& draft, const Request& request, const std::string& me
     if (!request.instance_id) return ErrorCode::kNone;
     const std::string* holder = draft.group().member_of(*request.instance_id);
     if (!holder) return ErrorCode::kNone;
-    if (draft.group().find(*holder)->assignment.epoch != kLeaveStaticEpoch) {
+    // A member of the classic protocol cannot release its instance id.
+    const ConsumerMember& held = *draft.group().find(*holder);
+    if (held.assignment.epoch != kLeaveStaticEpoch && !held.metadata.classic_member_metadata) {
         return ErrorCode::kUnreleasedInstanceId;
     }
     replace_member(draft, std::string(*holder), member);
@@ -144,12 +146,14 @@ sim::Result<SubscriptionChange, ErrorCode> store_metadata(GroupDraft& draft,
     if (!is_resolved && !is_valid_expression(*expression)) {
         return sim::Failure(ErrorCode::kInvalidRegularExpression);
     }
+    const std::string_view assignor_before = draft.group().assignor().name;
     draft.write(wire::ConsumerGroupMemberMetadataKey{.group_id = draft.id(), .member_id = member},
                 metadata);
     if (has_other_expression) erase_unused_expressions(draft);
-    return SubscriptionChange{
-        .is_changed = has_other_topics || has_other_expression,
-        .needs_assignment = has_other_topics || (has_other_expression && is_resolved)};
+    return SubscriptionChange{.is_changed = has_other_topics || has_other_expression,
+                              .needs_assignment = has_other_topics ||
+                                                  (has_other_expression && is_resolved) ||
+                                                  draft.group().assignor().name != assignor_before};
 }
 
 sim::Result<SubscriptionChange, ErrorCode> update_subscription(GroupDraft& draft,

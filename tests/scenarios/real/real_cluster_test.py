@@ -93,6 +93,17 @@ class RealClusterTest(unittest.TestCase):
         self.assertGreater(verdict["account"]["lost"], 0)
         self.assertEqual(re.findall("starts with (.*)", self.log()), ["an empty disk", "its disk"])
 
+    def test_a_topic_that_the_cluster_loses_does_not_count_as_deleted(self):
+        self.environment["STAND_IN_LOSES_TOPIC"] = "yes"
+        run = self.start('''[[fault]]
+            at = "0s"
+            crash = "broker-1"
+            for = "100ms"''', "--set", "phases.within=4s")
+        folder = json.loads(run.communicate()[0])["folder"]
+        self.assertEqual(run.returncode, 1)
+        self.assertNotIn(b'"topic_deleted"',
+                         subprocess.check_output([PROGRAM, "log", folder, "--json"]))
+
     def test_a_wipe_of_a_node_that_is_down_replaces_its_disk(self):
         self.start('''[[fault]]
             at = "0s"

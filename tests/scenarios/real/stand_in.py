@@ -77,7 +77,8 @@ def run_node(assize: str, properties: Path):
     print(f"process {os.getpid()} starts with", "its disk" if plan.exists() else "an empty disk",
           flush=True)
     # After each start the topic is there with the same id, but without records.
-    plan.write_text(CLUSTER + TOPIC + '[phases]\nfaults = "1h"\n')
+    loses_topic = plan.exists() and "STAND_IN_LOSES_TOPIC" in os.environ
+    plan.write_text(CLUSTER + ("" if loses_topic else TOPIC) + '[phases]\nfaults = "1h"\n')
     if os.fork() == 0:
         print(f"process {os.getpid()} forwards", flush=True)
         forward(controller, broker)

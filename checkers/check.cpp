@@ -136,7 +136,12 @@ void CheckerSet::add_checkers() {
     add(std::make_unique<TransactionsClose>(white_box_.transactions(), ledger_, clock_));
     add(std::make_unique<ConsumersCatchUp>(trace_, ledger_, groups_));
     add(std::make_unique<GroupStabilises>(trace_, setup_, clock_, white_box_.losses()));
-    add(std::make_unique<SingleOwner>(trace_, white_box_));
+    auto single_owner = std::make_unique<SingleOwner>(trace_, setup_, white_box_);
+    if (!setup_.sees_nodes) {
+        router_.add<&SingleOwner::on_view>(*single_owner);
+        router_.add(offsets_of_operator_);
+    }
+    add(std::move(single_owner));
     router_.add(offsets_survive_);
     add(std::make_unique<KeyOrder>(ledger_));
     add(std::make_unique<QuotaRespected>());
@@ -213,6 +218,7 @@ PromiseOfIncident CheckerSet::promise_of_incident(const Decision& decision) cons
 Verdict CheckerSet::finish(const std::vector<Expectation>& expectations, CaveatPolicy policy) {
     for (const auto& checker : checkers_) findings_.push_back(checker->finish(run_));
     findings_.push_back(offsets_survive_.finish(run_));
+    offsets_of_operator_.add_stale(findings_.back(), run_);
     WithoutNodes without_nodes(run_, contract_, attribution_);
     for (Findings& each : findings_) {
         if (!setup_.sees_nodes) without_nodes.discard_unfounded(each);

@@ -21,6 +21,7 @@
 #include "checkers/invariants/log/retention_settings.h"
 #include "checkers/invariants/white_box.h"
 #include "checkers/properties/group/delivery.h"
+#include "checkers/properties/group/offsets_seen.h"
 #include "checkers/properties/group/offsets_survive.h"
 #include "checkers/properties/property.h"
 #include "checkers/properties/white_box_property.h"
@@ -97,6 +98,7 @@ private:
     Causes causes_{trace_, run_.processes(), white_box_.shadows(), ledger_};
     GroupDelivery groups_{ledger_};
     OffsetsSurvive offsets_survive_{trace_, ledger_, white_box_};
+    OffsetsOfOperator offsets_of_operator_;
     Attribution attribution_;
     ImpactCollector impact_collector_{run_, groups_};
     WhiteBoxExposure exposure_{setup_};

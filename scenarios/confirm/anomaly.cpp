@@ -60,6 +60,17 @@ std::map<std::string, std::vector<std::string>> finding_in(const checkers::Verdi
     return finding;
 }
 
+/// Returns true if clients see a finding as that symptom. A consumer that waits for a transaction
+/// which is open only at the leader looks the same to them as one that waits for any other.
+bool is_symptom_of(const Symptom& symptom,
+                   const std::map<std::string, std::vector<std::string>>& finding) {
+    if (symptom.property == to_string(checkers::Property::kTransactionsClose) &&
+        finding.contains(std::string(to_string(checkers::Property::kConsumersCatchUp))))
+        return true;
+    const auto kinds = finding.find(symptom.property);
+    return kinds != finding.end() && std::ranges::count(kinds->second, symptom.kind) > 0;
+}
+
 }  // namespace
 
 sim::Result<Anomaly, std::string> anomaly_of(const checkers::Verdict& whole,
@@ -74,9 +85,7 @@ sim::Result<Anomaly, std::string> anomaly_of(const checkers::Verdict& whole,
     std::set<Symptom> of_safety;
     std::set<Symptom> of_liveness;
     for (const Symptom& symptom : symptoms_in(of_clients)) {
-        const auto kinds = finding.find(symptom.property);
-        if (kinds == finding.end() || std::ranges::count(kinds->second, symptom.kind) == 0)
-            continue;
+        if (!is_symptom_of(symptom, finding)) continue;
         (is_of_liveness(symptom.property) ? of_liveness : of_safety).insert(symptom);
     }
     if (!of_safety.empty()) return Anomaly{of_safety};

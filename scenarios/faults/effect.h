@@ -23,6 +23,7 @@ struct FaultTools {
     DownCounts& down_counts;
     Operator& by_operator;
     const ResponseWatch* answers;  // Null if no fault of the plan needs it.
+    bool sees_nodes = true;        // See RunOptions.
 };
 
 /// A fault with known targets, ready to begin.

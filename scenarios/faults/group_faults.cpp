@@ -4,7 +4,9 @@
 
 #include <cstdint>
 #include <memory>
+#include <set>
 
+#include "model/facts.h"
 #include "scenarios/faults/effect.h"
 #include "scenarios/plan/quantity_text.h"
 
@@ -16,7 +18,24 @@ namespace {
 struct OffsetReader {
     bool stopped = false;
     std::uint64_t answers = 0;
+    std::set<model::TopicPartition> seen = {};  // They had an offset in some answer.
 };
+
+/// States the fact of a coordinator that the checkers do not see. Its epoch is unknown.
+void state_offsets(sim::Fiber& fiber, const fault::ReadOffsets& read, OffsetReader& reader,
+                   const model::client::Offsets& offsets) {
+    for (const auto& each : offsets) reader.seen.insert(each.first);
+    for (const model::TopicPartition& partition : reader.seen) {
+        const std::string name = to_string(partition);
+        model::CommittedOffsetFetched fact{.group = read.group,
+                                           .partition = name,
+                                           .offset = std::nullopt,
+                                           .coordinator_epoch = -1,
+                                           .require_stable = read.require_stable};
+        if (offsets.contains(partition)) fact.offset = offsets.at(partition).offset.value();
+        fiber.incarnation().emit(fact, {.changed = sim::Changed::kNo});
+    }
+}
 
 EffectResult make_effect(const fault::SlowProcessing& slow, const FaultTools& tools) {
     const auto names = resolve_such(tools.world, slow.target, "processes no records of a group",
@@ -39,10 +58,13 @@ EffectResult make_effect(const fault::ReadOffsets& read, const FaultTools& tools
     const auto stable = read.require_stable ? model::client::RequireStable::kYes
                                             : model::client::RequireStable::kNo;
     const auto reader = std::make_shared<OffsetReader>();
-    const auto go_on_reading = [reader, read, stable](sim::Fiber& fiber,
-                                                      model::client::Admin& admin) {
+    const auto go_on_reading = [reader, read, stable, sees_nodes = tools.sees_nodes](
+                                   sim::Fiber& fiber, model::client::Admin& admin) {
         while (!reader->stopped) {
-            if (admin.group_offsets(fiber, read.group, stable)) reader->answers += 1;
+            if (const auto offsets = admin.group_offsets(fiber, read.group, stable)) {
+                reader->answers += 1;
+                if (!sees_nodes) state_offsets(fiber, read, *reader, *offsets);
+            }
             fiber.sleep(read.every);
         }
     };

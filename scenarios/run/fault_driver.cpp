@@ -42,12 +42,12 @@ FaultAction aimed_at_copy(FaultAction action, std::string_view copy) {
 
 }  // namespace
 
-FaultDriver::FaultDriver(World& world, Operator& by)
+FaultDriver::FaultDriver(World& world, Operator& by, bool sees_nodes)
     : world_(world),
       operator_(by),
       down_counts_(world),
       node_restarts_(world, down_counts_),
-      tools_{world, down_counts_, by, nullptr} {
+      tools_{world, down_counts_, by, nullptr, sees_nodes} {
     if (watches_answers(world.plan())) watch_answers();
 }
 

@@ -54,7 +54,7 @@ constexpr std::string_view to_string(FaultStatus::State state) {
 class FaultDriver final : public sim::TraceSubscriber {
 public:
     /// Requires: the arguments outlive this object, which outlives the last run of the simulation.
-    FaultDriver(World& world, Operator& by);
+    FaultDriver(World& world, Operator& by, bool sees_nodes);
     ~FaultDriver() override;
     FaultDriver(const FaultDriver&) = delete;
     FaultDriver& operator=(const FaultDriver&) = delete;

@@ -277,7 +277,7 @@ bool Run::warm_up() {
 }
 
 void Run::prepare_faults() {
-    faults_ = std::make_unique<FaultDriver>(*world_, *operator_);
+    faults_ = std::make_unique<FaultDriver>(*world_, *operator_, options_.sees_nodes);
     if (!options_.external_clients) return;
     faults_->load(plan_.faults);
     options_.external_clients->begin(*faults_);

@@ -40,40 +40,46 @@ public:
         }
         for (const ReadSpan& each : run_.ledger().read_spans().all()) {
             const bool is_own = each.group == group_ && each.partition == partition_;
-            if (is_own && !each.turns.empty()) check_begin(each.assigned, each.turns.front());
+            if (!is_own || each.turns.empty()) continue;
+            const ReadSpan::Turn& turn = each.turns.front();
+            if (turn.reason == PositionReason::kReset) {
+                check_answer({each.assigned, std::nullopt, turn.event, turn.at});
+            } else if (turn.reason == PositionReason::kCommitted) {
+                check_answer({each.assigned, turn.position, turn.event, turn.at});
+            }
         }
+    }
+
+    void check_answer(const OffsetsOfOperator::Answer& answer) {
+        const CommitRequest* acknowledged = nullptr;
+        for (const CommitRequest& each : requests_) {
+            // A transaction is reported as committed before its offsets take effect.
+            if (each.ok() && each.ended < answer.asked && each.transaction == ledger::kNoNumber)
+                acknowledged = &each;
+        }
+        if (!acknowledged) return;
+        if (!answer.offset) {
+            const sim::Duration age = answer.at - acknowledged->began_at;
+            if (age >= run_.setup().cluster.offsets_retention) return;
+            return add(Property::kOffsetsSurvive, *acknowledged, "none", answer.event);
+        }
+        const CommitRequest* source = nullptr;
+        for (const CommitRequest& each : requests_) {
+            if (each.began < answer.event && each.offset == answer.offset && !each.refused())
+                source = &each;
+        }
+        if (source && source->began >= acknowledged->began) return;
+        // A commit without an answer may take effect at any later time.
+        if (source && !(source->ok() && source->ended < acknowledged->began)) {
+            return check_decrease(*acknowledged, *source, answer.event);
+        }
+        add(Property::kOffsetsSurvive, *acknowledged, std::to_string(*answer.offset), answer.event);
     }
 
 private:
     void check_decrease(const CommitRequest& before, const CommitRequest& after, sim::EventId at) {
         if (after.offset >= before.offset) return;
         add(Property::kCommitMonotonic, before, std::to_string(after.offset), at);
-    }
-
-    void check_begin(sim::EventId assigned, const ReadSpan::Turn& turn) {
-        const CommitRequest* acknowledged = nullptr;
-        for (const CommitRequest& each : requests_) {
-            // A transaction is reported as committed before its offsets take effect.
-            if (each.ok() && each.ended < assigned && each.transaction == ledger::kNoNumber)
-                acknowledged = &each;
-        }
-        if (!acknowledged) return;
-        if (turn.reason == PositionReason::kReset) {
-            if (turn.at - acknowledged->began_at >= run_.setup().cluster.offsets_retention) return;
-            return add(Property::kOffsetsSurvive, *acknowledged, "none", turn.event);
-        }
-        if (turn.reason != PositionReason::kCommitted) return;
-        const CommitRequest* source = nullptr;
-        for (const CommitRequest& each : requests_) {
-            if (each.began < turn.event && each.offset == turn.position && !each.refused())
-                source = &each;
-        }
-        if (source && source->began >= acknowledged->began) return;
-        // A commit without an answer may take effect at any later time.
-        if (source && !(source->ok() && source->ended < acknowledged->began)) {
-            return check_decrease(*acknowledged, *source, turn.event);
-        }
-        add(Property::kOffsetsSurvive, *acknowledged, std::to_string(turn.position), turn.event);
     }
 
     void add(Property property, const CommitRequest& before, const std::string& after,
@@ -113,6 +119,36 @@ void add_offsets_seen_by_members(Findings& findings, const RunState& run) {
     run.ledger().commits().for_each([&](std::uint32_t group, std::uint32_t partition, const auto&) {
         SeenCommits(findings, run, group, partition).check();
     });
+}
+
+void OffsetsOfOperator::on_event(const Events& event) {
+    if (!event.emitter) return;
+    if (const auto* sent = event.as<model::MessageSent>()) {
+        if (sent->api != "OffsetFetch" || sent->side != model::MessageSide::kRequest) return;
+        // Concurrent readers can have the same correlation id. The earlier request asks for less.
+        callers_[event.emitter->process].open.try_emplace({sent->peer, sent->correlation_id},
+                                                          event.id);
+    } else if (const auto* got = event.as<model::MessageReceived>()) {
+        if (got->api != "OffsetFetch" || got->side != model::MessageSide::kResponse) return;
+        Caller& caller = callers_[event.emitter->process];
+        const auto request = caller.open.extract({got->peer, got->correlation_id});
+        caller.answered = request ? request.mapped() : sim::EventId(0);
+    } else if (const auto* fetched = event.as<model::CommittedOffsetFetched>()) {
+        auto& answers = answers_[{std::string(fetched->group), std::string(fetched->partition)}];
+        if (!answers.empty() && answers.back().offset == fetched->offset) answers.pop_back();
+        answers.push_back(
+            {callers_[event.emitter->process].answered, fetched->offset, event.id, event.at});
+    }
+}
+
+void OffsetsOfOperator::add_stale(Findings& findings, const RunState& run) const {
+    for (const auto& [names, answers] : answers_) {
+        const std::uint32_t group = run.ledger().find_group(names.first);
+        const std::uint32_t partition = run.ledger().find_partition(names.second);
+        if (group == ledger::kNoNumber || partition == ledger::kNoNumber) continue;
+        SeenCommits commits(findings, run, group, partition);
+        for (const Answer& each : answers) commits.check_answer(each);
+    }
 }
 
 }  // namespace assize::checkers

@@ -40,6 +40,32 @@ void SingleOwner::on_event(const Events& event) {
     }
 }
 
+void SingleOwner::on_view(const EventOf<WorldFacts, model::MessageSent>& event) {
+    if (const auto* sent = event.as<model::MessageSent>()) {
+        if (sent->error == "FENCED_INSTANCE_ID") was_instance_fenced_ = true;
+        if (sent->api == "ConsumerGroupHeartbeat") of_consumer_protocol_.insert(process_of(event));
+    } else if (event.name() == "process_started") {
+        started_.insert_or_assign(process_of(event), event.at);
+        of_consumer_protocol_.erase(process_of(event));
+    }
+}
+
+/// The timers of a member begin after its process. A later heartbeat would prove nothing: a
+/// replaced coordinator may have answered it.
+bool SingleOwner::are_within_timeouts(const std::string& one, const std::string& other,
+                                      sim::Instant at) const {
+    if (!of_consumer_protocol_.contains(one) && !of_consumer_protocol_.contains(other))
+        return false;
+    const auto is_within = [&](const std::string& name) {
+        const ConsumerSetup* consumer = setup_.consumer(name);
+        const auto started = started_.find(name);
+        if (!consumer || !consumer->membership || started == started_.end()) return false;
+        const MembershipSetup& member = *consumer->membership;
+        return at - started->second < std::min(member.session_timeout, member.max_poll_interval);
+    };
+    return is_within(one) && is_within(other);
+}
+
 std::string SingleOwner::process_of(const sim::Event& event) const {
     return event.emitter ? std::string(trace_.name(event.emitter->process)) : std::string();
 }
@@ -56,7 +82,7 @@ void SingleOwner::on(const model::PartitionAssigned& fact, const sim::Event& eve
                         .generation = fact.generation,
                         .assigned_at = event.id,
                         .assigned_before = std::exchange(last, event.id)});
-    check(group, partition, consumer, event.id);
+    check(group, partition, consumer, event);
 }
 
 void SingleOwner::on(const model::PartitionRevoked& fact, const sim::Event& event) {
@@ -114,23 +140,26 @@ void SingleOwner::on_process_died(const sim::Event& event) {
 }
 
 void SingleOwner::check(const std::string& group_id, const std::string& partition,
-                        const std::string& consumer, sim::EventId event) {
+                        const std::string& consumer, const sim::Event& event) {
     const Group& group = groups_[group_id];
     const Owners& owners = group.partitions.at(partition);
     const Owner& newest = owners.at(consumer);
     for (const auto& [other, owner] : owners) {
         if (other == consumer) continue;
-        if (group.removed.contains(owner.member) || group.removed.contains(newest.member) ||
-            (group.is_classic && owner.generation != newest.generation)) {
+        const bool has_zombie = group.removed.contains(owner.member) ||
+                                group.removed.contains(newest.member) ||
+                                (group.is_classic && owner.generation != newest.generation);
+        if (has_zombie && !are_within_timeouts(other, consumer, event.at)) {
             zombies_ += 1;
             continue;
         }
-        cases_.push_back({group_id, partition, {other, owner}, {consumer, newest}, event});
+        cases_.push_back(
+            {group_id, partition, {other, owner}, {consumer, newest}, event.id, has_zombie});
     }
 }
 
 void SingleOwner::tell(PropertyVerdict& verdict, const Case& found) {
-    const auto& [group, partition, one, other, event] = found;
+    const auto& [group, partition, one, other, event, is_by_timeouts] = found;
     verdict.summary =
         fmt::format("{} and {} both had {} for group {}", one.first, other.first, partition, group);
     verdict.expected = fmt::format("one member of group {} that has {}", group, partition);
@@ -153,6 +182,8 @@ Findings SingleOwner::finish(const RunState&) {
                       .was_tested = assigned_ > 0,
                       .exposure = {{"partitions_assigned", assigned_}, {"zombies", zombies_}}};
     for (const Case& each : cases_) {
+        // A static member can be replaced at any time.
+        if (each.is_by_timeouts && was_instance_fenced_) continue;
         findings.violations.push_back(
             {.anomaly = Anomaly::kTwoOwners,
              .scope = {.partition = each.partition,

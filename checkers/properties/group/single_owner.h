@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "checkers/core/event_of.h"
+#include "checkers/core/run_config.h"
 #include "checkers/invariants/white_box.h"
 #include "checkers/properties/property.h"
 #include "model/facts.h"
@@ -21,6 +22,10 @@ namespace assize::checkers {
 /// A consumer is no longer a current member after its coordinator has removed it, and in a classic
 /// group after it missed a generation. It may not have noticed yet, but its commits are rejected.
 /// Such zombies are counted, and are no violation. Source: G2 and G6.
+///
+/// Without the facts of coordinators, two owners are current members if they have the same
+/// generation, or if one uses the protocol of KIP-848 and both started so recently that none of
+/// their timeouts can have expired.
 class SingleOwner final : public PropertyChecker {
 public:
     using Events = EventOf<WorldFacts, model::PartitionAssigned, model::PartitionRevoked,
@@ -29,9 +34,12 @@ public:
                            model::CoordinatorLoaded, model::MemberAssigned, model::TopicCreated>;
 
     /// Requires: the arguments outlive this object; `box` handles each event before it does.
-    SingleOwner(const sim::Trace& trace, const WhiteBox& box) : trace_(trace), box_(box) {}
+    SingleOwner(const sim::Trace& trace, const RunConfig& setup, const WhiteBox& box)
+        : trace_(trace), setup_(setup), box_(box) {}
 
     void on_event(const Events& event);
+    /// Takes the facts that stand in for those of coordinators. Only for runs without nodes.
+    void on_view(const EventOf<WorldFacts, model::MessageSent>& event);
     Findings finish(const RunState& run) override;
     Answers answers() const override { return Answers::kAtOnce; }
 
@@ -61,6 +69,7 @@ private:
         std::pair<std::string, Owner> one;
         std::pair<std::string, Owner> other;
         sim::EventId event;
+        bool is_by_timeouts = false;  // Only they show that both are members.
     };
 
     void on(const model::PartitionAssigned& fact, const sim::Event& event);
@@ -72,15 +81,22 @@ private:
     static void tell(PropertyVerdict& verdict, const Case& found);
     void on_process_died(const sim::Event& event);
     void check(const std::string& group, const std::string& partition, const std::string& consumer,
-               sim::EventId event);
+               const sim::Event& event);
+    bool are_within_timeouts(const std::string& one, const std::string& other,
+                             sim::Instant at) const;
     std::string process_of(const sim::Event& event) const;
 
     const sim::Trace& trace_;
+    const RunConfig& setup_;
     const WhiteBox& box_;
     std::map<std::string, Group, std::less<>> groups_;
     std::vector<Case> cases_;
     std::int64_t assigned_ = 0;
     std::int64_t zombies_ = 0;
+    // From on_view():
+    std::map<std::string, sim::Instant> started_;  // By process.
+    std::set<std::string> of_consumer_protocol_;   // Processes.
+    bool was_instance_fenced_ = false;
 };
 
 }  // namespace assize::checkers

@@ -85,11 +85,11 @@ public:
         }
         if (ledger.sees_nodes()) return;
         // Only a commit that its producer asked for has a time that a client knows.
+        const std::int64_t log_start = ledger.log_start_seen(partition);
         ledger.record_index().offsets(partition).for_each(
             [&](std::int64_t offset, const OffsetRow& row) {
-                if (row.seen_fate != TransactionFate::kCommitted ||
-                    row.fate != ledger::OffsetFate::kRead)
-                    return;
+                const bool was_in_log = row.fate == ledger::OffsetFate::kRead || offset < log_start;
+                if (row.seen_fate != TransactionFate::kCommitted || !was_in_log) return;
                 const Transaction& transaction =
                     ledger.transactions().all()[ledger.sends().at(row.send).transaction];
                 if (transaction.asked == Transaction::End::kCommit)

@@ -84,7 +84,10 @@ void GroupHistory::take(Kind kind, std::size_t index) {
         case Kind::kOfMember:
             members_[log_.process_of(index)] = log_.text(index, "group").value_or("");
             return;
-        case Kind::kOfCoordinator: return on_served(log_.text(index, "group").value_or(""), index);
+        case Kind::kOfCoordinator:
+            // Without the facts of nodes, the operator states the offsets that it got.
+            if (log_.number(index, "coordinator_epoch").value_or(0) < 0) return;
+            return on_served(log_.text(index, "group").value_or(""), index);
     }
 }
 

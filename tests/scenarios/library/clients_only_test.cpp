@@ -49,6 +49,7 @@ constexpr const char* kCompared[]{
     "acks_zero_loses",
     "acl_revoked_in_transaction",
     "application_resends",
+    "assignment_taken_late",
     "at_least_once",
     "at_most_once",
     "auto_commit_behind",
@@ -59,6 +60,8 @@ constexpr const char* kCompared[]{
     "cooperative_rolling_upgrade",
     "coordinator_crash",
     "coordinator_loses_decision",
+    "coordinator_moves_offset_goes_back",
+    "downgrade_stores_target_assignment",
     "exactly_once_pipeline",
     "exactly_once_under_fire",
     "hanging_transaction_v0",
@@ -70,14 +73,17 @@ constexpr const char* kCompared[]{
     "late_commit",
     "late_end_txn_v1",
     "late_end_txn_v2",
+    "late_join_heartbeat",
     "late_marker",
     "log_truncated_under_consumer",
+    "markers_skipped_at_failover",
     "min_isr_lowered_too_late",
     "more_members_than_partitions",
     "offset_expiry",
     "offsets_topic_one_replica",
     "offsets_topic_power_loss",
     "old_timestamps",
+    "open_transaction_start_deleted",
     "pipeline_without_group_metadata",
     "pipeline_without_offsets_in_transaction",
     "power_loss_all",
@@ -112,6 +118,13 @@ TEST(ClientsAlone, TakeAbortedRecordsInTheFinalReadForABrokenTransaction) {
         compare(read_library_file("read_committed_never_sees_aborted", settings));
     EXPECT_TRUE(found.with_nodes.contains("isolation.read-committed")) << found.log;
     EXPECT_TRUE(found.without_nodes.contains("atomicity.transaction")) << found.log;
+}
+
+TEST(ClientsAlone, TakeAMarkerThatTheLeaderLacksForATransactionThatNeverEnds) {
+    const Comparison found = compare(read_library_file("marker_compacted_before_copy"));
+    using Names = std::set<std::string>;
+    EXPECT_EQ(found.with_nodes, Names{"liveness.consumers-catch-up"}) << found.log;
+    EXPECT_EQ(found.without_nodes, Names{"liveness.transactions-close"}) << found.log;
 }
 
 }  // namespace

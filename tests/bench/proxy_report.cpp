@@ -12,6 +12,7 @@
 #include <thread>
 
 #include "model/wire/big_endian.h"
+#include "model/wire/messages/api_versions.h"
 #include "model/wire/messages/create_topics.h"
 #include "model/wire/messages/metadata.h"
 #include "model/wire/messages/produce.h"
@@ -179,6 +180,8 @@ Figures measure_with(real::Nodes& nodes) {
         for (RoundTrips trips :
              {RoundTrips{"produce", encode_request({wire::ApiKey::kProduce, 9, 1, "b"},
                                                    produce_of_one_record())},
+              RoundTrips{"versions", encode_request({wire::ApiKey::kApiVersions, 0, 1, "b"},
+                                                    wire::ApiVersionsRequest())},
               RoundTrips{"metadata", encode_request({wire::ApiKey::kMetadata, 12, 1, "b"},
                                                     wire::MetadataRequest())}}) {
             measure_paths(fiber, addresses, *client, trips);
@@ -212,7 +215,7 @@ void print_proxy(const Figures& figures) {
     fmt::print("Round trips to a real Kafka node, medians in microseconds\n");
     fmt::print("{:<10}{:>8}{:>18}{:>7}{:>14}{:>7}\n", "", "direct", "simulated client", "ratio",
                "node to node", "ratio");
-    for (const char* name : {"produce", "metadata"}) {
+    for (const char* name : {"produce", "versions", "metadata"}) {
         const auto of = [&](const char* key) { return figures[name][key].get<double>(); };
         fmt::print("{:<10}{:>8.1f}{:>18.1f}{:>7.2f}{:>14.1f}{:>7.2f}\n", name, of("direct_us"),
                    of("client_us"), of("client_ratio"), of("node_us"), of("node_ratio"));

@@ -86,16 +86,18 @@ def run_all(jobs: list, options, at_once: int, on_end=lambda job: None):
 
 
 def subjects(program: Path) -> dict:
-    """Returns the scenarios and the findings, each by name with the scenario that it runs."""
+    """Returns the scenarios and the findings, each by name with the scenario that it runs, and
+    the caveats by id."""
     def listed(what: str):
         return json.loads(subprocess.run([program, "list", what, "--json"], check=True,
                                          stdout=subprocess.PIPE).stdout)
     library = listed("scenarios")["scenarios"]
-    bugs = {each["id"]: each["scenario"] for each in listed("caveats")
-            if each["kind"] in ("kafka-bug", "model-gap")}
+    caveats = {each["id"]: each for each in listed("caveats")
+               if each["kind"] in ("kafka-bug", "model-gap")}
+    bugs = {name: each["scenario"] for name, each in caveats.items()}
     plans = [each["name"] for each in library if Path(each["path"]).parent.name == "open"]
     return {"scenarios": {each["name"]: each["name"] for each in library},
-            "findings": bugs | {name: name for name in plans}}
+            "findings": bugs | {name: name for name in plans}, "caveats": caveats}
 
 
 def cheapest_first(chosen: dict, options) -> list:

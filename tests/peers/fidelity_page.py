@@ -21,6 +21,9 @@ tests/peers/fidelity.py findings -j 3
 ```
 
 These commands write this page. `docs/confirm.md` explains how a plan runs on real processes.
+
+**The nodes are real, but the clients are our models of the Java clients on both targets.** So this
+page compares the nodes. It does not say whether the Java clients behave like those models.
 """
 
 
@@ -145,10 +148,10 @@ def scenarios_section(folder: Path, names: list, explanations: dict) -> str:
                "read outage", "CPU"], rows) + left_out.lists()])
 
 
-def finding_row(name: str, found: dict, explanations: dict) -> list:
+def finding_row(name: str, found: dict, caveat: dict, explanations: dict) -> list:
     outcomes = Counter(each["outcome"] for each in found["attempts"])
     control = found["control"]["outcome"] if found["control"] else None
-    return [f"`{name}`", found["versions"]["kafka"],
+    return [f"`{name}`", caveat.get("cause_in", "not known"), found["versions"]["kafka"],
             ", ".join(sorted({each["kind"] for each in found["anomaly"]})),
             f"{found['model']['shown']} of {found['model']['seeds']}",
             f"{found['shown']} of {len(found['attempts'])}", outcomes["idle"],
@@ -157,12 +160,12 @@ def finding_row(name: str, found: dict, explanations: dict) -> list:
             explanations.get(name, "" if found["shown"] else UNEXPLAINED)]
 
 
-def findings_section(folder: Path, names: list, explanations: dict) -> str:
+def findings_section(folder: Path, names: list, caveats: dict, explanations: dict) -> str:
     left_out = LeftOut()
     results = {name: result_of(folder / name, "kafka") for name in names}
     tried = {name: result["output"] for name, result in results.items()
              if not left_out.takes(name, result)}
-    rows = [finding_row(name, tried[name], explanations)
+    rows = [finding_row(name, tried[name], caveats.get(name, {}), explanations)
             for name in sorted(tried, key=lambda name: (not tried[name]["shown"], name))]
     return "\n".join([
         "\n## Findings\n",
@@ -172,20 +175,23 @@ def findings_section(folder: Path, names: list, explanations: dict) -> str:
                   f"{left_out.totals()}"),
         paragraph("The model's figure is of its seeds, with the plan adapted to the pace of JVMs. "
                   "An attempt is idle if a fault hit nothing. The control run has the plan without "
-                  "its decisive fault, and holds if it does not show the anomaly."),
-        table(["finding", "Kafka", "anomaly", "shown by the model", "shown by Kafka", "idle",
-               "no verdict", "control", "explanation"], rows) + left_out.lists()])
+                  "its decisive fault, and holds if it does not show the anomaly. Of a cause in "
+                  "the client, Kafka shows only the answers of the nodes that lead there."),
+        table(["finding", "cause in", "Kafka", "anomaly", "shown by the model", "shown by Kafka",
+               "idle", "no verdict", "control", "explanation"], rows) + left_out.lists()])
 
 
 def page(out: Path, known: dict, explanations_file: Path) -> str:
-    """`known` has the names of the scenarios and of the findings."""
+    """`known` has the names of the scenarios and of the findings, and the caveats."""
     try:
         explanations = tomllib.loads(explanations_file.read_text("utf-8"))
     except (OSError, tomllib.TOMLDecodeError) as error:
         sys.exit(f"{explanations_file}: {error}")
-    text = HEAD
-    for what, section in (("scenarios", scenarios_section), ("findings", findings_section)):
+    for what in "scenarios", "findings":
         if unknown := set(explanations.get(what, {})) - set(known[what]):
             sys.exit(f"{explanations_file}: not among the {what}: {', '.join(sorted(unknown))}")
-        text += section(out / what, sorted(known[what]), explanations.get(what, {}))
+    text = (HEAD + scenarios_section(out / "scenarios", sorted(known["scenarios"]),
+                                     explanations.get("scenarios", {}))
+            + findings_section(out / "findings", sorted(known["findings"]), known["caveats"],
+                               explanations.get("findings", {})))
     return re.sub(r"\n{3,}", "\n\n", text)

@@ -162,6 +162,7 @@ void say_adaptation(const Confirmation& all, const CommonOptions& common) {
 ExitCode say_result(const Confirmation& all, const CommonOptions& common) {
     say(common, all.result(), all.attempts_in_words());
     say(common, all.is_control_affected() ? "WARNING" : "", all.control_in_words());
+    say(common, all.needs_java_client() ? "WARNING" : "", all.clients_in_words());
     if (common.json) {
         fmt::print("{}", all.json());
     } else if (!common.quiet) {

@@ -80,6 +80,26 @@ std::string Confirmation::control_in_words() const {
                        control->summary);
 }
 
+const CauseOfBug* Confirmation::cause() const {
+    const checkers::Verdict verdict = narrowed(model.summary.verdict, adaptation.anomaly);
+    const checkers::PropertyVerdict* property = verdict.leading();
+    return property && property->caveat ? cause_of_bug(property->caveat->id) : nullptr;
+}
+
+std::string Confirmation::clients_in_words() const {
+    const std::string words =
+        "The nodes were real, but the clients were models of the Java clients";
+    const CauseOfBug* bug = cause();
+    if (!bug) return words + ", so a cause in a client is not confirmed";
+    if (bug->place == CauseOfBug::Place::kNodes)
+        return fmt::format("{}. The cause of {} is in the nodes", words, bug->caveat);
+    return fmt::format(
+        "{}. The cause of {} is {}IN THE CLIENT: these runs can show the answers of the nodes, but "
+        "not that the Java client {}",
+        words, bug->caveat, bug->place == CauseOfBug::Place::kBoth ? "PARTLY " : "",
+        bug->client_does);
+}
+
 std::string Confirmation::json() const {
     using Json = nlohmann::ordered_json;
     Json symptoms = Json::array();
@@ -93,6 +113,7 @@ std::string Confirmation::json() const {
                         {"scenario", adaptation.plan.scenario},
                         {"result", result()},
                         {"anomaly", symptoms},
+                        {"cause_in", cause() ? Json(to_string(cause()->place)) : Json()},
                         {"changes", adaptation.changes},
                         {"model", {{"seeds", kRehearsals}, {"shown", adaptation.shown}}},
                         {"shown", count(Trial::Ending::kShown)},

@@ -188,11 +188,11 @@ StoryPage story_of(const Confirmation& all) {
         "Assize, a simulator of Kafka, found this anomaly: {}. Its model shows it with {} of {} "
         "seeds. Then the same clients and faults ran on real processes. {}.",
         to_words(adaptation.anomaly), adaptation.shown, kRehearsals, all.attempts_in_words()));
-    if (all.is_control_affected()) {
-        page.warning(all.control_in_words() + ".");
-    } else {
-        page.paragraph(all.control_in_words() + ".");
-    }
+    const auto tell = [&](bool is_warning, const std::string& sentence) {
+        is_warning ? page.warning(sentence + ".") : page.paragraph(sentence + ".");
+    };
+    tell(all.needs_java_client(), all.clients_in_words());
+    tell(all.is_control_affected(), all.control_in_words());
     if (const auto& control = adaptation.control)
         page.paragraph(fmt::format("Fault {} is: {}", control->fault + 1, control->without));
     write_runs(page, all);

@@ -79,8 +79,11 @@ class Catalogue(WithProgram):
 
     def test_the_list_has_all_members_and_begins_with_the_bugs_of_kafka(self):
         for each in self.catalogue.values():
-            self.assertEqual(list(each), ["id", "kind", "evidence", "summary", "reference",
-                                          "versions", "workaround", "scenario"])
+            members = ["id", "kind", "evidence", "summary", "reference", "versions", "workaround",
+                       "scenario"]
+            if each["kind"] == "kafka-bug":
+                members += ["cause_in"] + ["client_does"] * (each.get("cause_in") != "nodes")
+            self.assertEqual(list(each), members, each["id"])
             # Without evidence from Kafka there are no versions.
             optional = {"versions"} if each["evidence"] == "model-only" else set()
             self.assertLessEqual({key for key in each if not each[key]}, optional, each["id"])

@@ -71,6 +71,7 @@ class Confirm(WithStandIn):
         self.assertEqual(found["control"]["outcome"], "held")
         self.assertIn('fate = "drop"', found["control"]["without"])
         self.assertRegex(answer.stderr, r"attempt-2 +shown: record .* was written twice")
+        self.assertIn("the clients were models", answer.stderr)
         self.assertEqual(shlex.split(found["reproduce"]),
                          ["assize", "confirm", "out/latest", "--on", self.on, "--attempts", "2"])
         for run in (*found["attempts"], found["control"]):
@@ -80,7 +81,8 @@ class Confirm(WithStandIn):
         story, page = (self.written(name).read_text("utf-8")
                        for name in ("README.md", "confirm.html"))
         for text in (story, page):
-            for part in ("in 2 of 2 attempts", "written twice", *found["versions"].values()):
+            for part in ("in 2 of 2 attempts", "written twice", "the clients were models",
+                         *found["versions"].values()):
                 self.assertIn(part, text)
         self.assertIn(r"# Confirmed: \<b>One\</b> \| two", story)
         self.assertNotIn("<b>One", page)
@@ -88,6 +90,15 @@ class Confirm(WithStandIn):
         self.assertLessEqual({"model.svg", "kafka.svg"}, set(links))
         self.assertEqual(set(links), set(re.findall(r'<a href="(.*?)"', page)))
         self.assertEqual([link for link in links if not self.written(link).exists()], [])
+
+    def test_a_cause_in_the_client_is_a_warning(self):
+        self.environment["STAND_IN_FAILURE"] = "the warning needs no run"
+        answer = self.confirm("split-batch-overtaken", code=UNDECIDED)
+        for text in (answer.stdout, self.written("README.md").read_text("utf-8")):
+            self.assertRegex(" ".join(text.split()), r"(WARNING |\*\*)The nodes were real, .* is "
+                             r"IN THE CLIENT: .* not that the Java client sends the parts of a")
+        found = json.loads(self.written("confirm.json").read_bytes())
+        self.assertEqual(found["cause_in"], "client")
 
     def test_an_attempt_with_another_anomaly_is_a_miss(self):
         answer = self.confirm(self.plan(DUPLICATE + CRASH), code=NOT_SHOWN)

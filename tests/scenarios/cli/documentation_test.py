@@ -22,6 +22,9 @@ GENERATED = "<!-- The rest is generated from: assize list caveats --json -->\n"
 SECTIONS = {"kafka-bug": "Bugs of Kafka", "open": "Open", "limit": "Limits",
             "outside-fault-model": "Outside the fault model"}
 EVIDENCE = ["reproduced", "documented", "source", "model-only"]
+CAUSES = {None: "", "nodes": "- Cause: in the nodes\n",
+          "client": "- Cause: in the Java client, which {client_does}\n",
+          "both": "- Cause: in the nodes, and in the Java client, which {client_does}\n"}
 
 
 def assize(*arguments: str) -> dict | list:
@@ -53,6 +56,7 @@ def entry(caveat: dict, paths: dict) -> str:
     reference = re.sub(r"docs/([\w/-]+\.md)", r"[\1](\1)", caveat["reference"])
     text = (f"\n### {caveat['id']}\n\n{caveat['summary']}.\n\n"
             f"- Evidence: `{caveat['evidence']}`. {reference}\n"
+            f"{CAUSES[caveat.get('cause_in')].format_map(caveat)}"
             f"- Versions: {caveat['versions'] or 'not known'}\n"
             f"- Workaround: {caveat['workaround']}\n"
             f"- Example: [`{caveat['scenario']}`](../{path})\n")

@@ -1,5 +1,6 @@
 #!/usr/bin/python3
-"""Measures how far the model and a real Kafka agree, and writes docs/kafka/fidelity.md.
+"""Measures how far the model and a real Kafka agree, and writes docs/kafka/fidelity.md, and a
+page in docs/kafka/confirmed for each finding that Kafka showed.
 
     fidelity.py scenarios [NAME...]   runs the scenarios of the library on both targets
     fidelity.py findings [NAME...]    runs `assize confirm` for the bugs of Kafka and the open plans
@@ -20,6 +21,7 @@ import time
 from dataclasses import dataclass
 from pathlib import Path
 
+import confirmed_pages
 import fidelity_page
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -163,8 +165,10 @@ def main():
     known = subjects(options.program)
 
     def write_page(job=None):
-        options.page.write_text(fidelity_page.page(options.out, known, options.explanations),
-                                "utf-8")
+        notes = fidelity_page.explanations_in(options.explanations, known)
+        options.page.write_text(fidelity_page.page(options.out, known, notes), "utf-8")
+        confirmed_pages.write_pages(options.out / "findings", known, notes["causes"],
+                                    options.page.with_name("confirmed"))
         if job:
             print(f"{job.file.parent.name}: exit code {job.process.returncode} after "
                   f"{time.monotonic() - job.started:.0f} s", flush=True)

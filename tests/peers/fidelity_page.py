@@ -148,16 +148,22 @@ def scenarios_section(folder: Path, names: list, explanations: dict) -> str:
                "read outage", "CPU"], rows) + left_out.lists()])
 
 
+def is_confirmed(found) -> bool:
+    """Returns true if Kafka showed the anomaly, and not also in the control run."""
+    return bool(found and found["shown"] and (found["control"] or {}).get("outcome") != "shown")
+
+
 def finding_row(name: str, found: dict, caveat: dict, explanations: dict) -> list:
     outcomes = Counter(each["outcome"] for each in found["attempts"])
     control = found["control"]["outcome"] if found["control"] else None
-    return [f"`{name}`", caveat.get("cause_in", "not known"), found["versions"]["kafka"],
+    return [f"[`{name}`](confirmed/{name}.md)" if is_confirmed(found) else f"`{name}`",
+            caveat.get("cause_in", "not known"), found["versions"]["kafka"],
             ", ".join(sorted({each["kind"] for each in found["anomaly"]})),
             f"{found['model']['shown']} of {found['model']['seeds']}",
             f"{found['shown']} of {len(found['attempts'])}", outcomes["idle"],
             outcomes["no-verdict"],
             CONTROLS.get(control, "holds"),
-            explanations.get(name, "" if found["shown"] else UNEXPLAINED)]
+            explanations.get(name, "" if is_confirmed(found) else UNEXPLAINED)]
 
 
 def findings_section(folder: Path, names: list, caveats: dict, explanations: dict) -> str:
@@ -166,7 +172,7 @@ def findings_section(folder: Path, names: list, caveats: dict, explanations: dic
     tried = {name: result["output"] for name, result in results.items()
              if not left_out.takes(name, result)}
     rows = [finding_row(name, tried[name], caveats.get(name, {}), explanations)
-            for name in sorted(tried, key=lambda name: (not tried[name]["shown"], name))]
+            for name in sorted(tried, key=lambda name: (not is_confirmed(tried[name]), name))]
     return "\n".join([
         "\n## Findings\n",
         paragraph(f"There are {len(names)} caveats of the kinds `kafka-bug` and "
@@ -181,17 +187,21 @@ def findings_section(folder: Path, names: list, caveats: dict, explanations: dic
                "idle", "no verdict", "control", "explanation"], rows) + left_out.lists()])
 
 
-def page(out: Path, known: dict, explanations_file: Path) -> str:
-    """`known` has the names of the scenarios and of the findings, and the caveats."""
+def explanations_in(file: Path, known: dict) -> dict:
+    """`known` has the names of the scenarios and of the findings."""
     try:
-        explanations = tomllib.loads(explanations_file.read_text("utf-8"))
+        tables = tomllib.loads(file.read_text("utf-8"))
     except (OSError, tomllib.TOMLDecodeError) as error:
-        sys.exit(f"{explanations_file}: {error}")
-    for what in "scenarios", "findings":
-        if unknown := set(explanations.get(what, {})) - set(known[what]):
-            sys.exit(f"{explanations_file}: not among the {what}: {', '.join(sorted(unknown))}")
+        sys.exit(f"{file}: {error}")
+    for key, what in ("scenarios", "scenarios"), ("findings", "findings"), ("causes", "findings"):
+        if unknown := set(tables.setdefault(key, {})) - set(known[what]):
+            sys.exit(f"{file}: not among the {what}: {', '.join(sorted(unknown))}")
+    return tables
+
+
+def page(out: Path, known: dict, explanations: dict) -> str:
     text = (HEAD + scenarios_section(out / "scenarios", sorted(known["scenarios"]),
-                                     explanations.get("scenarios", {}))
+                                     explanations["scenarios"])
             + findings_section(out / "findings", sorted(known["findings"]), known["caveats"],
-                               explanations.get("findings", {})))
+                               explanations["findings"]))
     return re.sub(r"\n{3,}", "\n\n", text)

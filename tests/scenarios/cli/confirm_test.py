@@ -165,6 +165,27 @@ class Fidelity(WithStandIn):
                                       r"machine \(1\): `ignored_sync`")
         self.assertNotIn("ignored_sync", self.fidelity("scenarios", "ignored_sync").stdout)
 
+    def test_a_finding_has_a_page_only_while_its_control_holds(self):
+        name = "producer-snapshot-keeps-one-batch"  # A plan for the stand-in takes its place.
+        results = self.folder / "results/findings" / name
+        found = json.loads(self.confirm(self.plan(DUPLICATE), "--json", "--out", results / "kafka",
+                                        code=SHOWN).stdout)
+        own = self.folder / "confirmed" / f"{name}.md"
+        (results / "kafka.json").write_text(json.dumps({"output": found}), "utf-8")
+        self.fidelity("page", explanations=f'causes.{name} = "The log says so."')
+        self.assertIn(f"](confirmed/{name}.md) | both |", self.page())
+        text = " ".join(own.read_text("utf-8").split())
+        for part in (f"assize confirm {name} ", "**1 of 1**", "of the cause is in the client",
+                     "The log says so.", "was written twice"):
+            self.assertIn(part, text)
+        self.assertNotIn(str(self.folder), text)
+
+        found["control"]["outcome"] = "shown"
+        (results / "kafka.json").write_text(json.dumps({"output": found}), "utf-8")
+        self.fidelity("page")
+        self.assertIn("**shows it too** | **unexplained**", self.page())
+        self.assertFalse(own.exists())
+
     def test_a_difference_is_unexplained_until_it_has_a_sentence(self):
         # The library has no scenario that the stand-in can run, so this one takes a place there.
         results = self.folder / "results/scenarios/leader_crash"

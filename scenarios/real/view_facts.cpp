@@ -81,10 +81,11 @@ void ViewFacts::emit_partition(const model::metadata::TopicImage& topic, std::in
     const auto* old = known == topics_.end() ? nullptr : known->second.partition(index);
     if (old && *old == now && known->second.id == topic.id) return;
     const bool is_elected = now.leader && (!old || old->leader != now.leader);
-    // A replica can join the ISR and be elected within one round, but it is not alone in it then.
+    // A replica can join the ISR and be elected within one round, but it is not alone in it then,
+    // unless that ends a reassignment. The controller can report this end before the brokers do.
     const bool is_unclean = is_elected && old && now.isr.size() == 1 &&
                             !contains(old->isr, *now.leader) && !contains(old->elr, *now.leader) &&
-                            !old->is_reassigning();
+                            !old->is_reassigning() && old->replicas == now.replicas;
     const std::int32_t epoch = now.leader_epoch.value();
     const sim::NameId name = by_->process().simulation().trace().intern(
         to_string(model::TopicPartition{topic.name, index}));

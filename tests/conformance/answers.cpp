@@ -30,7 +30,7 @@ constexpr std::array<std::string_view, 11> kDifferEachTime{"throttleTimeMs",
                                                            "usableBytes"};
 constexpr std::string_view kSessionId = "sessionId";
 constexpr std::array<std::string_view, 3> kIds{"producerId", "ongoingTxnProducerId", kSessionId};
-constexpr std::array<std::string_view, 24> kWithoutOrder{"members",
+constexpr std::array<std::string_view, 25> kWithoutOrder{"members",
                                                          "groups",
                                                          "brokers",
                                                          "configs",
@@ -53,7 +53,8 @@ constexpr std::array<std::string_view, 24> kWithoutOrder{"members",
                                                          "configResources",
                                                          "markers",
                                                          "replicaElectionResults",
-                                                         "subscribedTopicNames"};
+                                                         "subscribedTopicNames",
+                                                         "values"};
 constexpr std::int64_t kTodayFrom = 1'000'000'000'000;  // In milliseconds since 1970.
 constexpr std::int64_t kTodayTo = 10'000'000'000'000;
 constexpr std::size_t kShortText = 8;  // Texts of at most this size are not replaced by a name.

@@ -71,10 +71,9 @@ BothTargets::BothTargets(const Json& rules, NodeAddress node, std::uint32_t firs
 
 bool BothTargets::is_ready() const {
     SocketCluster node(node_);
-    const auto told = record(opening(rules_), node);
-    return told && std::ranges::all_of(told->steps, [](const Step& step) {
-               return step.keys["answer"].is_object();
-           });
+    Bindings bindings;
+    const auto told = Player(node, {}, bindings).take({0, {{"ask", "ApiVersions"}, {"v", 0}}});
+    return told && told->is_object();
 }
 
 Script BothTargets::prepared(const Script& script, const std::string& suffix) const {

@@ -32,7 +32,7 @@ public:
     /// not reach the numbers of another program that uses the node.
     BothTargets(const Json& rules, NodeAddress node, std::uint32_t first_name);
 
-    /// Returns false unless the node answers the opening of all scripts as expected.
+    /// Returns true if the node answers a request.
     bool is_ready() const;
     /// Returns none if all answers are the same, or if the script uses a name that nothing binds.
     std::optional<Divergence> compare(const Script& script, Pace pace);

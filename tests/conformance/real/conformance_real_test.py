@@ -14,7 +14,8 @@ TRANSCRIPT = Path(__file__).resolve().parents[1] / "groups/group_named_twice.tra
 
 NODE = """
 [cluster]
-combined = 1
+brokers = 1
+roles = "combined"
 [phases]
 warm_up = "0s"
 faults = "1h"

@@ -20,6 +20,7 @@ ROOT = Path(__file__).resolve().parents[3]
 README = ROOT / "README.md"
 EXAMPLES = ROOT / "docs/examples.md"
 PAGES = {"acks_one_loses": README, "auto_commit_repeats": EXAMPLES, "late_end_txn_v1": EXAMPLES}
+NO_JAVA = 70
 FENCED = re.compile(r"^```(\w*)\n(.*?)^```$", re.MULTILINE | re.DOTALL)
 
 
@@ -65,9 +66,9 @@ class ReadmeRun(unittest.TestCase):
         self.addCleanup(self.folder.cleanup)
         (Path(self.folder.name) / "docs").symlink_to(ROOT / "docs")
 
-    def assize(self, *arguments: str) -> str:
+    def assize(self, *arguments: str, environment=None) -> str:
         done = subprocess.run([PROGRAM, *arguments], cwd=self.folder.name, check=True,
-                              capture_output=True, text=True, encoding="utf-8")
+                              capture_output=True, text=True, encoding="utf-8", env=environment)
         return done.stdout
 
     def test_the_readme_has_at_most_150_lines(self):
@@ -83,6 +84,12 @@ class ReadmeRun(unittest.TestCase):
                 # These need the build tree or the git repository.
                 if command[0] != "./assize" or command[1] == "test" or "commit" in command:
                     self.assertTrue(is_run_by_ci(command))
+                elif command[1] == "confirm" or "--on" in command:
+                    # The program looks for Java only after it has accepted the plan.
+                    with self.assertRaises(subprocess.CalledProcessError) as failure:
+                        self.assize(*command[1:], environment={"PATH": ""})
+                    self.assertEqual(failure.exception.returncode, NO_JAVA)
+                    self.assertIn("Java", failure.exception.stderr)
                 elif command[1] not in ("audit", "package"):  # These have their own tests.
                     self.assize(*shortened(command[1:]))
 
@@ -92,9 +99,10 @@ class ReadmeRun(unittest.TestCase):
         said = self.assize(*command[1:]).splitlines()
         self.assertEqual([line for line in shown.splitlines() if line not in said], [])
 
-    def test_the_python_of_the_readme_is_the_example_that_is_tested(self):
+    def test_the_python_of_the_page_about_testing_is_the_example_that_is_tested(self):
         example = (ROOT / "docs/examples/test_orders.py").read_text(encoding="utf-8")
-        self.assertIn(("python", example), FENCED.findall(README.read_text(encoding="utf-8")))
+        page = (ROOT / "docs/testing.md").read_text(encoding="utf-8")
+        self.assertIn(("python", example), FENCED.findall(page))
 
     def test_the_planted_bug_of_the_examples_is_found(self):
         [command] = [command for command in commands_of(EXAMPLES) if "--bug" in command]

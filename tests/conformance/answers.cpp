@@ -30,7 +30,7 @@ constexpr std::array<std::string_view, 11> kDifferEachTime{"throttleTimeMs",
                                                            "usableBytes"};
 constexpr std::string_view kSessionId = "sessionId";
 constexpr std::array<std::string_view, 3> kIds{"producerId", "ongoingTxnProducerId", kSessionId};
-constexpr std::array<std::string_view, 25> kWithoutOrder{"members",
+constexpr std::array<std::string_view, 26> kWithoutOrder{"members",
                                                          "groups",
                                                          "brokers",
                                                          "configs",
@@ -54,7 +54,8 @@ constexpr std::array<std::string_view, 25> kWithoutOrder{"members",
                                                          "markers",
                                                          "replicaElectionResults",
                                                          "subscribedTopicNames",
-                                                         "values"};
+                                                         "values",
+                                                         "credentialInfos"};
 constexpr std::int64_t kTodayFrom = 1'000'000'000'000;  // In milliseconds since 1970.
 constexpr std::int64_t kTodayTo = 10'000'000'000'000;
 constexpr std::size_t kShortText = 8;  // Texts of at most this size are not replaced by a name.

@@ -123,7 +123,8 @@ Json RandomRequests::value_of(const std::string& term) {
     if (value.is_null())
         value = actors_["config"].contains(name) ? actors_["config"][name] : live(name);
     if (sign == std::string::npos) return value;
-    return value.get<std::int64_t>() + std::stoi(term.substr(sign));
+    // A stale value is never -1, which means none.
+    return std::max<std::int64_t>(0, value.get<std::int64_t>() + std::stoi(term.substr(sign)));
 }
 
 Json& RandomRequests::live(const std::string& name) {

@@ -56,6 +56,13 @@ TEST(ConfirmedAnomaly, OfLivenessNeedsTheSameSubjectAndNoOtherStall) {
         shows(anomaly, verdict_with({violated_by(kBehind.name, "consumer-behind of totals-0")})));
 }
 
+TEST(ConfirmedAnomaly, OfAStuckConsumerCanBeTheTransactionThatItWaitsFor) {
+    const checkers::Verdict of_clients =
+        verdict_with({violated_by("liveness.transactions-close", "open-transaction of orders-0")});
+    EXPECT_TRUE(shows(anomaly_of(verdict_with({kBehind}), of_clients, "").value(), of_clients));
+    EXPECT_FALSE(anomaly_of(verdict_with({kNoRecovery}), of_clients, ""));
+}
+
 TEST(ConfirmedAnomaly, IsOnlyThatOfTheCaveatIfOneIsNamed) {
     PropertyVerdict loss = violated_by("durability.acked-survives", "lost-write");
     loss.caveat = checkers::find_caveat("stale-min-isr");

@@ -106,7 +106,7 @@ ExitCode print_run_error(const Plan& plan, const std::string& path, const RunRes
                                 seed_text(plan.seed), *result.crash, reproduce));
     }
     for (const std::string& error : result.file_errors) print_error(code, error);
-    if (result.interrupted) print_error(code, "interrupted: partial results were written");
+    if (result.interrupted) print_error(code, "interrupted: there is no verdict and no report");
     print_plan_errors(path, result);
     if (code == ExitCode::kNothingRan) {
         print_error(code,

@@ -4,10 +4,10 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <cstdlib>
 #include <utility>
 #include <vector>
 
+#include "scenarios/real/nodes/wrong_choice.h"
 #include "scenarios/real/real_cluster.h"
 #include "scenarios/real/refusals.h"
 
@@ -23,14 +23,6 @@ sim::Result<real::KafkaChoice, LoadError> kafka_choice_of(const std::string& on)
     return real::parse_kafka_choice(on).map_error([](const std::string& why) {
         return LoadError{ExitCode::kUsage, why};
     });
-}
-
-/// Returns true if no installation could help: there is no such folder, or the release has the
-/// other mode of a cluster.
-bool is_wrong_choice(const real::KafkaChoice& choice, const Plan& plan) {
-    std::error_code ignored;
-    if (choice.version.empty()) return !std::filesystem::is_directory(choice.folder, ignored);
-    return (std::atoi(choice.version.c_str()) < 4) != (plan.cluster.zookeepers > 0);
 }
 
 sim::Result<RealRun, LoadError> prepare_real_run(const std::string& on, const Plan& plan,
@@ -78,7 +70,7 @@ sim::Result<real::Distribution, LoadError> find_kafka(const std::string& on, con
                                          [&](const std::string& step) { say_step(common, step); });
     if (!found) {
         const ExitCode code =
-            is_wrong_choice(*choice, plan) ? ExitCode::kUsage : ExitCode::kInternal;
+            real::is_wrong_choice(*choice, plan.cluster) ? ExitCode::kUsage : ExitCode::kInternal;
         return sim::Failure(LoadError{code, found.error()});
     }
     if (!found->is_at_least(4, 4) && commits_offsets_by_topic_id(plan)) {

@@ -24,7 +24,17 @@ std::vector<FileError> lasting_refusals(Plan plan, std::string_view path) {
 sim::Result<Anomaly, std::string> anomaly_in_model(const Plan& plan, std::string_view caveat) {
     const RunResult whole = run(plan);
     if (whole.lacks_verdict()) return sim::Failure(whole.errors.front().what);
-    return anomaly_of(whole.verdict, rehearse(plan, 0).verdict, caveat);
+    auto anomaly = anomaly_of(whole.verdict, rehearse(plan, 0).verdict, caveat);
+    // Some bugs need no fault, so only a lack of progress that nothing promises can be trivial.
+    if (!anomaly || anomaly->stalled.empty() || anomaly->not_promised.empty()) return anomaly;
+    Plan calm = plan;
+    calm.faults.clear();
+    // The plan may lack a topic now that other parts of it name.
+    if (!read_plan(to_toml(calm), "") || !shows(*anomaly, rehearse(calm, 0).verdict))
+        return anomaly;
+    return sim::Failure("the plan itself causes " + to_words(*anomaly) +
+                        ": the model shows it without any fault, so there is nothing to confirm. " +
+                        anomaly->not_promised);
 }
 
 /// Returns the plans to choose from, the shortest first.

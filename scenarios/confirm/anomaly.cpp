@@ -71,6 +71,38 @@ bool is_symptom_of(const Symptom& symptom,
     return kinds != finding.end() && std::ranges::count(kinds->second, symptom.kind) > 0;
 }
 
+/// Adds the facts that only the ordinary verdict has, since it knows the causes.
+Anomaly explained(Anomaly anomaly, const checkers::Verdict& whole,
+                  const checkers::Verdict& of_clients,
+                  const std::map<std::string, std::vector<std::string>>& finding) {
+    const PropertyVerdict* tried = nullptr;
+    std::map<std::string_view, std::vector<std::string>> others;  // By reason.
+    for (const PropertyVerdict& each : whole.properties) {
+        if (!each.has_violation()) continue;
+        const auto is_its = [&](const Symptom& symptom) {
+            return finding.contains(each.name) &&
+                   is_symptom_of(symptom, {{each.name, each.anomalies}});
+        };
+        const PropertyVerdict* seen = of_clients.find(each.name);
+        if (std::ranges::any_of(anomaly.symptoms, is_its)) {
+            if (!tried || each.promise == checkers::Promise::kPromised) tried = &each;
+        } else if (seen && seen->has_violation()) {
+            others["less serious, or with another cause"].push_back(each.name);
+        } else {
+            others["only the events inside the nodes show that"].push_back(each.name);
+        }
+    }
+    for (const auto& [why, names] : others)
+        anomaly.not_tried.push_back(fmt::format("{}: {}", fmt::join(names, ", "), why));
+    if (!tried || tried->promise == checkers::Promise::kPromised) return anomaly;
+    anomaly.not_promised = fmt::format("{} is not promised here: {}", tried->name, tried->reason);
+    if (const checkers::CaveatInfo* known = tried->caveat) {
+        anomaly.not_promised +=
+            fmt::format(" ({} {}; see {})", to_string(known->kind), known->id, known->reference);
+    }
+    return anomaly;
+}
+
 }  // namespace
 
 sim::Result<Anomaly, std::string> anomaly_of(const checkers::Verdict& whole,
@@ -88,8 +120,9 @@ sim::Result<Anomaly, std::string> anomaly_of(const checkers::Verdict& whole,
         if (!is_symptom_of(symptom, finding)) continue;
         (is_of_liveness(symptom.property) ? of_liveness : of_safety).insert(symptom);
     }
-    if (!of_safety.empty()) return Anomaly{of_safety};
-    if (!of_liveness.empty()) return Anomaly{of_liveness, stalled_in(of_clients)};
+    if (!of_safety.empty()) return explained({of_safety}, whole, of_clients, finding);
+    if (!of_liveness.empty())
+        return explained({of_liveness, stalled_in(of_clients)}, whole, of_clients, finding);
     std::vector<std::string> names;
     for (const auto& each : finding) names.push_back(each.first);
     return sim::Failure(fmt::format(

@@ -4,6 +4,7 @@
 #include <set>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "checkers/verdict.h"
 #include "sim/result.h"
@@ -24,6 +25,10 @@ struct Anomaly {
     std::set<Symptom> symptoms;
     /// With symptoms of liveness: all such properties that the run violates. Otherwise empty.
     std::set<std::string> stalled = {};
+    /// The reason why Kafka does not promise the guarantees. Empty if it promises one of them.
+    std::string not_promised = {};
+    /// The other violations of the run: a sentence for each reason to leave some out.
+    std::vector<std::string> not_tried = {};
 };
 
 /// Returns the finding of a run: the violations that `caveat` causes; without one, those of

@@ -4,6 +4,7 @@ assize_sources(
   HEADERS
   browser.h
   cores.h
+  folder_lock.h
   input_file.h
   key_store.h
   listening_port.h

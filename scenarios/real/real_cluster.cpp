@@ -3,7 +3,11 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <chrono>
+#include <ctime>
+#include <fstream>
 #include <map>
+#include <optional>
 #include <set>
 #include <utility>
 
@@ -28,6 +32,36 @@ namespace {
 /// busy.
 constexpr sim::Duration kStartOfJvms = sim::Duration::seconds(240);
 constexpr sim::Duration kLookAtJvmAfter = sim::Duration::milliseconds(20);
+
+/// With less idle time than this, the JVMs often have to wait for a processor.
+constexpr std::int64_t kIdlePercentLeast = 10;
+
+/// The time of all processors of the machine since its start, in the ticks of /proc/stat.
+struct ProcessorTicks {
+    std::int64_t all = 0;
+    std::int64_t idle = 0;
+};
+
+ProcessorTicks processor_ticks() {
+    std::ifstream file("/proc/stat");
+    file.ignore(3);  // "cpu"; then user, nice, system, idle, iowait, irq, softirq and steal.
+    ProcessorTicks sum;
+    for (std::int64_t column = 0, ticks = 0; column < 8 && file >> ticks; ++column) {
+        sum.all += ticks;
+        if (column == 3 || column == 4) sum.idle += ticks;
+    }
+    return sum;
+}
+
+std::string utc_now_in_ms() {
+    const auto now = std::chrono::system_clock::now().time_since_epoch();
+    const auto ms = std::chrono::duration_cast<std::chrono::milliseconds>(now).count();
+    const std::time_t seconds = ms / 1000;
+    std::tm parts{};
+    char text[32] = {};
+    std::strftime(text, sizeof text, "%F %T", gmtime_r(&seconds, &parts));
+    return fmt::format("{}.{:03} UTC", text, ms % 1000);
+}
 
 /// The simulated hosts and processes of real nodes. Each JVM follows its process.
 class RealCluster final : public ClusterUnderTest, private sim::TraceSubscriber {
@@ -73,6 +107,7 @@ public:
     }
 
 private:
+    void write_clock();
     bool serves() const { return image() && view_.are_all_serving(); }
     void run_node(sim::Fiber& fiber, const NodeServices& node);
     void on_event(const sim::Event& event) override;
@@ -93,6 +128,8 @@ private:
     std::map<std::string, std::string> ended_by_itself_;  // By node: how, the last time.
     bool has_had_zookeeper_ = false;
     bool is_warm_ = false;  // finish_cold_start() has returned.
+    ProcessorTicks ticks_when_warm_;
+    sim::Duration left_out_at_last_line_ = sim::Duration::zero();  // Of kClockFile.
 };
 
 RealCluster::RealCluster(sim::Simulation& simulation, const Plan& plan,
@@ -118,12 +155,30 @@ RealCluster::RealCluster(sim::Simulation& simulation, const Plan& plan,
     for (const auto& node : config_.ensemble.nodes)
         limit(model::zookeeper_name(++server), node.bandwidth);
     simulation.trace().subscribe(*this);
+    write_clock();
+}
+
+void RealCluster::write_clock() {
+    left_out_at_last_line_ = loop_.left_out();
+    const std::filesystem::path& log = nodes_.node(hosts_.begin()->first).log();
+    const auto ns = static_cast<double>(simulation_.now().since_origin().nanoseconds());
+    std::ofstream(log.parent_path() / kClockFile, std::ios::app)
+        << fmt::format("{:.3f} ms is {}\n", ns / 1e6, utc_now_in_ms());
 }
 
 RealCluster::~RealCluster() {
     simulation_.trace().unsubscribe(*this);
     for (const auto& [node, how] : ended_by_itself_) {
         notes_.push_back(fmt::format("{} {}: see {}", node, how, nodes_.node(node).log().string()));
+    }
+    const ProcessorTicks ticks = processor_ticks();
+    const std::int64_t all = ticks.all - ticks_when_warm_.all;
+    const std::int64_t idle = ticks.idle - ticks_when_warm_.idle;
+    if (is_warm_ && all > 0 && idle * 100 < all * kIdlePercentLeast) {
+        notes_.push_back(fmt::format(
+            "the machine was overloaded: its processors were idle for {} % of the run, so slow "
+            "nodes may have changed the result",
+            idle * 100 / all));
     }
     if (loop_.left_out() < sim::Duration::seconds(1)) return;
     notes_.push_back(fmt::format(
@@ -140,6 +195,7 @@ sim::Result<void, std::string> RealCluster::open_proxy() {
 
 void RealCluster::run_until(sim::Instant limit) {
     loop_.run_until(limit);
+    if (loop_.left_out() != left_out_at_last_line_) write_clock();
     if (view_.update() && is_warm_) facts_.emit();
     has_had_zookeeper_ = has_had_zookeeper_ || zookeeper_leader();
 }
@@ -153,6 +209,7 @@ sim::Duration RealCluster::start() {
         while (!serves()) fiber.sleep(kLookAtJvmAfter);
         finish_cold_start(fiber, plan_, *this, loop_, nodes_.addresses());
         is_warm_ = true;
+        ticks_when_warm_ = processor_ticks();
     });
     return kStartOfJvms;
 }

@@ -242,18 +242,18 @@ bool Run::boot() {
     operator_ = std::make_unique<Operator>(*world_);
     const auto has_ended = [&] { return cluster.is_up() || cluster.has_failed_to_start(); };
     if (!await(boot_limit, has_ended) || !cluster.is_up()) {
-        if (!result_.stopped_early) give_up(cluster.why_not_up());
+        if (!has_to_stop()) give_up(cluster.why_not_up());
         return false;
     }
     topics_ = std::make_unique<Topics>(*world_, *operator_);
     const bool there = await(
         kBootLimit, [&] { return topics_->are_topics_ready() || !topics_->errors().empty(); });
     for (const std::string& error : topics_->errors()) give_up(error);
-    if (!there && !result_.stopped_early) give_up("the topics were not created in time");
+    if (!there && !has_to_stop()) give_up("the topics were not created in time");
     if (!there || !result_.errors.empty()) return false;
     operator_->set_quotas();
     if (await(kBootLimit, [&] { return operator_->jobs() == 0; })) return true;
-    if (!result_.stopped_early) give_up("the quotas were not set in time");
+    if (!has_to_stop()) give_up("the quotas were not set in time");
     return false;
 }
 

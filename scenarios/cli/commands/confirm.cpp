@@ -1,11 +1,13 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <algorithm>
 #include <cstdio>
 #include <filesystem>
 #include <memory>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "checkers/caveat_list.h"
 #include "reports/terminal/text_wrapper.h"
@@ -21,7 +23,9 @@
 #include "scenarios/cli/real_run.h"
 #include "scenarios/cli/saved_session.h"
 #include "scenarios/format/plan_file.h"
+#include "scenarios/hunt/results/hunt_json.h"
 #include "scenarios/os/cores.h"
+#include "scenarios/os/folder_lock.h"
 #include "scenarios/os/input_file.h"
 #include "scenarios/os/output_file.h"
 #include "scenarios/os/subprocess.h"
@@ -60,8 +64,41 @@ void say(const CommonOptions& common, std::string_view head, std::string_view te
     std::fflush(stream);
 }
 
+LoadError needs_plan_of_hunt(const std::filesystem::path& folder) {
+    std::error_code ignored;
+    std::vector<std::string> commands;
+    for (const auto& each : std::filesystem::recursive_directory_iterator(folder, ignored)) {
+        if (each.path().extension() == ".toml")
+            commands.push_back("\nassize confirm " + for_shell(each.path().string()));
+    }
+    std::ranges::sort(commands);
+    return {ExitCode::kBadInput,
+            fmt::format("{} is the folder of a hunt; name one of the plans of its corpus{}{}",
+                        folder.string(), commands.empty() ? ", if it has found any" : ":",
+                        fmt::join(commands, ""))};
+}
+
+void say_if_real_run(const std::string& folder, const CommonOptions& common) {
+    if (!refuse_real_run(folder)) return;
+    const auto run = read_saved_run(folder);
+    say(common, "real run",
+        fmt::format("Only its plan is used: confirm tries the anomaly of the model, which can be "
+                    "another one. On Kafka, {}",
+                    run ? confirm::violations_in_words(run->summary.verdict, "it violated")
+                        : "it had no verdict"));
+}
+
+/// Returns a value of --on that is valid in any folder. Requires: `on` is valid.
+std::string absolute_target(const std::string& on) {
+    real::KafkaChoice choice = *real::parse_kafka_choice(on);
+    if (choice.version.empty()) choice.folder = std::filesystem::absolute(choice.folder);
+    return to_string(choice);
+}
+
 sim::Result<confirm::Adaptation, LoadError> adapt_chosen(PlanChoice choice) {
     std::error_code ignored;
+    if (std::filesystem::exists(std::filesystem::path(choice.path) / kHuntFile, ignored))
+        return sim::Failure(needs_plan_of_hunt(choice.path));
     const bool is_name = !std::filesystem::exists(choice.path, ignored) &&
                          choice.path.find_first_of("./") == std::string::npos;
     // The names of scenarios have underscores, and the ids of caveats have hyphens.
@@ -150,17 +187,26 @@ sim::Result<void, std::string> run_on_kafka(Confirmation& all, const ConfirmOpti
 void say_adaptation(const Confirmation& all, const CommonOptions& common) {
     const confirm::Adaptation& adaptation = all.adaptation;
     say(common, "anomaly", to_words(adaptation.anomaly));
+    for (const std::string& others : adaptation.anomaly.not_tried) say(common, "not tried", others);
     if (adaptation.changes.empty()) say(common, "plan", "unchanged");
     for (const std::string& change : adaptation.changes) say(common, "changed", change);
     say(common, "model",
         fmt::format("shows it with {} of {} seeds at the pace of JVMs", adaptation.shown,
                     confirm::kRehearsals));
+    if (adaptation.shown * 2 < confirm::kRehearsals) {
+        say(common, "WARNING",
+            "The anomaly depends on exact times, so attempts will probably miss it, and a miss "
+            "says "
+            "little about the model. If this plan was shrunk, confirm the original run instead");
+    }
     if (const auto& control = adaptation.control)
         say(common, "decisive", fmt::format("fault {}: {}", control->fault + 1, control->without));
 }
 
 ExitCode say_result(const Confirmation& all, const CommonOptions& common) {
     say(common, all.result(), all.attempts_in_words());
+    if (const std::string why = all.promise_in_words(); !why.empty())
+        say(common, "NOT PROMISED", why);
     say(common, all.is_control_affected() ? "WARNING" : "", all.control_in_words());
     say(common, all.needs_java_client() ? "WARNING" : "", all.clients_in_words());
     if (common.json) {
@@ -177,6 +223,7 @@ ExitCode say_result(const Confirmation& all, const CommonOptions& common) {
 ExitCode run_confirm(const ConfirmOptions& options, const CommonOptions& common) {
     const auto choice = choice_of(options);
     if (!choice) return print_error(ExitCode::kUsage, choice.error());
+    say_if_real_run(choice->path, common);
     auto adaptation = adapt_chosen(*choice);
     if (!adaptation) return print_error_lines(adaptation.error().code, adaptation.error().why);
     const Plan& plan = adaptation->plan;
@@ -188,11 +235,13 @@ ExitCode run_confirm(const ConfirmOptions& options, const CommonOptions& common)
                                             for_shell(options.path),
                                             options.seed.empty() ? "" : " --seed " + options.seed,
                                             set_options(*choice), for_shell(on), options.attempts),
-                     .on = on,
+                     .on = absolute_target(on),
                      .folder = std::filesystem::path(options.out) /
                                ("confirm-" + run_name(plan.scenario, plan.seed)),
                      .adaptation = *adaptation,
                      .kafka = std::move(*kafka)};
+    const auto lock = lock_folder(all.folder);
+    if (!lock) return print_error(ExitCode::kCannotWrite, lock.error());
     say_adaptation(all, common);
 
     const InterruptGuard interrupt_guard;

@@ -19,6 +19,7 @@
 #include "scenarios/cli/real_run.h"
 #include "scenarios/cli/second_run.h"
 #include "scenarios/format/plan_file.h"
+#include "scenarios/os/folder_lock.h"
 #include "scenarios/os/subprocess.h"
 #include "scenarios/run/run_folder.h"
 
@@ -58,8 +59,12 @@ ExitCode run_plan(const Plan& plan, const PlanChoice& choice, const RealRun* kaf
     std::string reproduce = command_for(choice, plan.seed);
     if (kafka) reproduce += " --on " + for_shell(kafka->on);
     if (options.clients_only) reproduce += " --clients-only";
-    auto folder = RunFolder::create(options.out,
-                                    run_name(plan.scenario, plan.seed) + (kafka ? "-kafka" : ""));
+    const std::string name = run_name(plan.scenario, plan.seed) + (kafka ? "-kafka" : "");
+    // Real nodes keep their data in the folder while they run.
+    sim::Result<OwnedDescriptor, std::string> lock = OwnedDescriptor();
+    if (kafka) lock = lock_folder(std::filesystem::path(options.out) / name);
+    if (!lock) return print_error(ExitCode::kCannotWrite, lock.error());
+    auto folder = RunFolder::create(options.out, name);
     if (!folder) return print_error(ExitCode::kCannotWrite, folder.error());
     const std::string plan_text = to_toml(plan);
     if (auto written = folder->write(kPlanFile, plan_text); !written) {

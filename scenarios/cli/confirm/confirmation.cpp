@@ -59,6 +59,11 @@ std::string Confirmation::attempts_in_words() const {
     return words;
 }
 
+std::string Confirmation::promise_in_words() const {
+    const std::string& why = adaptation.anomaly.not_promised;
+    return why.empty() ? why : "This is NO BUG of Kafka, since " + why;
+}
+
 std::string Confirmation::control_in_words() const {
     if (adaptation.shown == 0)
         return "There is no control run: at the pace of JVMs the model does not show the anomaly";
@@ -82,7 +87,7 @@ std::string Confirmation::control_in_words() const {
 
 const CauseOfBug* Confirmation::cause() const {
     const checkers::Verdict verdict = narrowed(model.summary.verdict, adaptation.anomaly);
-    const checkers::PropertyVerdict* property = verdict.leading();
+    const checkers::PropertyVerdict* property = first_violation(verdict);
     return property && property->caveat ? cause_of_bug(property->caveat->id) : nullptr;
 }
 
@@ -109,10 +114,14 @@ std::string Confirmation::json() const {
     for (const Trial& each : attempts) all.push_back(json_of_trial(each));
     Json of_control = control ? json_of_trial(*control) : Json();
     if (control) of_control["without"] = adaptation.control->without;
+    const std::string& not_promised = adaptation.anomaly.not_promised;
     const Json document{{"schema", 1},
                         {"scenario", adaptation.plan.scenario},
                         {"result", result()},
                         {"anomaly", symptoms},
+                        {"promised", not_promised.empty()},
+                        {"not_promised", not_promised.empty() ? Json() : Json(not_promised)},
+                        {"not_tried", adaptation.anomaly.not_tried},
                         {"cause_in", cause() ? Json(to_string(cause()->place)) : Json()},
                         {"changes", adaptation.changes},
                         {"model", {{"seeds", kRehearsals}, {"shown", adaptation.shown}}},

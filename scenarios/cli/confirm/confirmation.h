@@ -39,6 +39,8 @@ struct Confirmation {
     /// Returns "Kafka 4.4.0 showed the anomaly in 3 of 5 attempts", and the attempts that say
     /// nothing.
     std::string attempts_in_words() const;
+    /// Returns the reason why the anomaly is no bug of Kafka; empty if it breaks a promise.
+    std::string promise_in_words() const;
     /// Returns the result of the control run, or why there is none.
     std::string control_in_words() const;
     /// Returns the cause, if the model's run has a known bug of Kafka; else null.

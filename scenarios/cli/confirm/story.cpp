@@ -18,8 +18,10 @@
 #include "scenarios/cli/machine_info.h"
 #include "scenarios/cli/output/fault_list.h"
 #include "scenarios/format/plan_file.h"
+#include "scenarios/os/input_file.h"
 #include "scenarios/os/output_file.h"
 #include "scenarios/os/subprocess.h"
+#include "scenarios/real/real_cluster.h"
 #include "scenarios/run/run_folder.h"
 
 namespace assize::scenarios::confirm {
@@ -70,18 +72,24 @@ std::map<std::size_t, std::string> steps_in(const reports::EventLog& log,
 /// Returns the property that it has written about; null if the run violates none.
 const checkers::PropertyVerdict* write_steps(StoryPage& page, const SavedRun& run,
                                              const checkers::Verdict& verdict) {
-    const checkers::PropertyVerdict* property = verdict.leading();
+    const checkers::PropertyVerdict* property = first_violation(verdict);
     if (!property) return nullptr;
-    page.paragraph(fmt::format("{} is violated: {}. Expected: {}. Observed: {}.", property->name,
-                               property->summary, property->expected, property->observed));
     const reports::Describer describer(run.log);
     const sim::Instant start = start_of_faults(run.log).value_or(sim::Instant::origin());
-    std::vector<StoryPage::Row> rows{{{"s"}, {"who"}, {"event"}, {"meaning"}}};
+    const auto run_ms = [](sim::Instant at) {
+        return fmt::format("{:.3f}", static_cast<double>(at.since_origin().nanoseconds()) / 1e6);
+    };
+    page.paragraph(fmt::format(
+        "{} is violated: {}. Expected: {}. Observed: {}. Times in ms count from the start of the "
+        "run; the faults start at {} ms.",
+        property->name, property->summary, property->expected, property->observed, run_ms(start)));
+    std::vector<StoryPage::Row> rows{{{"s"}, {"ms of the run"}, {"who"}, {"event"}, {"meaning"}}};
     for (const auto& [place, role] : steps_in(run.log, describer, *property)) {
         const std::string who = describer.who(place);
         const std::string line = describer.line(place);
         const auto ns = static_cast<double>((run.log[place].at - start).nanoseconds());
         rows.push_back({{fmt::format("{:.3f}", ns / 1e9)},
+                        {run_ms(run.log[place].at)},
                         {who},
                         {line},
                         {reports::role_beside(role, who, line)}});
@@ -102,7 +110,16 @@ void write_runs(StoryPage& page, const Confirmation& all) {
     page.pictures(sides);
     page.paragraph(
         "A name such as orders-0@5 is offset 5 of a partition, and producer-1/5 is record 5 of a "
-        "producer. The tables below count seconds from the start of the faults.");
+        "producer. In the tables below, s counts seconds from the start of the faults.");
+    if (example) {
+        const std::string file =
+            fmt::format("{}/{}/{}", example->folder, kNodesFolder, real::kClockFile);
+        const std::string clock = read_whole_file(all.folder / file).value_or("");
+        page.paragraph(fmt::format(
+            "The logs of the nodes are in UTC. In {}, {}. {} has a further line for each time that "
+            "the clock of the run waited for a busy machine.",
+            example->name, clock.substr(0, clock.find('\n')), file));
+    }
     if (example && example->ending == Trial::Ending::kShown) {
         page.heading(fmt::format("On Kafka {}, in {}", all.kafka.version, example->name));
         write_steps(page, *example->run,
@@ -179,15 +196,17 @@ void write_setup(StoryPage& page, const Confirmation& all) {
 StoryPage story_of(const Confirmation& all) {
     const Adaptation& adaptation = all.adaptation;
     const bool is_shown = all.count(Trial::Ending::kShown) > 0;
+    const std::string promise = all.promise_in_words();
     std::string label(all.result());
     label.front() = static_cast<char>(label.front() - 'a' + 'A');
     StoryPage page(
-        label, is_shown && !all.is_control_affected() ? "bad" : "unsure",
+        label, is_shown && promise.empty() && !all.is_control_affected() ? "bad" : "unsure",
         adaptation.plan.title.empty() ? adaptation.plan.scenario : adaptation.plan.title);
     page.paragraph(fmt::format(
         "Assize, a simulator of Kafka, found this anomaly: {}. Its model shows it with {} of {} "
-        "seeds. Then the same clients and faults ran on real processes. {}.",
-        to_words(adaptation.anomaly), adaptation.shown, kRehearsals, all.attempts_in_words()));
+        "seeds. Then the same clients and faults ran on real processes. {}.{}",
+        to_words(adaptation.anomaly), adaptation.shown, kRehearsals, all.attempts_in_words(),
+        promise.empty() ? "" : " " + promise + "."));
     const auto tell = [&](bool is_warning, const std::string& sentence) {
         is_warning ? page.warning(sentence + ".") : page.paragraph(sentence + ".");
     };
@@ -195,6 +214,8 @@ StoryPage story_of(const Confirmation& all) {
     tell(all.is_control_affected(), all.control_in_words());
     if (const auto& control = adaptation.control)
         page.paragraph(fmt::format("Fault {} is: {}", control->fault + 1, control->without));
+    for (const std::string& others : adaptation.anomaly.not_tried)
+        page.paragraph(fmt::format("Also violated on the model, but not tried: {}.", others));
     write_runs(page, all);
     page.heading("Attempts");
     std::vector<StoryPage::Row> rows{{{"run"}, {"outcome"}, {"details"}, {"logs"}}};

@@ -59,18 +59,25 @@ void add_comparison(std::vector<std::string>& hints, const SavedRun& model, cons
     }
 }
 
-/// Returns "no guarantee is violated", or "other violations: order.key (...)".
-std::string violations_in_words(const checkers::Verdict& verdict) {
+}  // namespace
+
+std::string violations_in_words(const checkers::Verdict& verdict, std::string_view head) {
     std::vector<std::string> violated;
     for (const checkers::PropertyVerdict& each : verdict.properties) {
         if (!each.has_violation()) continue;
         violated.push_back(fmt::format("{} ({})", each.name, fmt::join(each.anomalies, ", ")));
     }
     if (violated.empty()) return "no guarantee is violated";
-    return fmt::format("other violations: {}", fmt::join(violated, ", "));
+    return fmt::format("{}: {}", head, fmt::join(violated, ", "));
 }
 
-}  // namespace
+const checkers::PropertyVerdict* first_violation(const checkers::Verdict& verdict) {
+    const checkers::PropertyVerdict* leading = verdict.leading();
+    if (leading && leading->has_violation()) return leading;
+    const auto found =
+        std::ranges::find_if(verdict.properties, &checkers::PropertyVerdict::has_violation);
+    return found == verdict.properties.end() ? nullptr : &*found;
+}
 
 std::string_view Trial::outcome() const {
     if (name == kControlName && ending == Ending::kMissed) return "held";
@@ -115,7 +122,8 @@ Trial judge_trial(const std::filesystem::path& out, int status, const Anomaly& a
     if (shows(anomaly, verdict)) {
         const checkers::Verdict part = narrowed(verdict, anomaly);
         trial.ending = Trial::Ending::kShown;
-        trial.summary = (part.leading() ? *part.leading() : part.properties.front()).summary;
+        trial.summary =
+            (first_violation(part) ? *first_violation(part) : part.properties[0]).summary;
     } else if (run->summary.stopped_early || std::ranges::all_of(anomaly.symptoms, is_undecided)) {
         trial.summary = fmt::format("{} is undecided; {}", anomaly.symptoms.begin()->property,
                                     violations_in_words(verdict));

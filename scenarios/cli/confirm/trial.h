@@ -40,6 +40,13 @@ std::filesystem::path run_folder_in(const std::filesystem::path& out);
 /// Returns the verdict with only the guarantees of the anomaly, if it violates one; else all of it.
 checkers::Verdict narrowed(checkers::Verdict verdict, const Anomaly& anomaly);
 
+/// Returns the violated property that a reader has to see first; null if there is none.
+const checkers::PropertyVerdict* first_violation(const checkers::Verdict& verdict);
+
+/// Returns "no guarantee is violated", or `head` and ": order.key (...)".
+std::string violations_in_words(const checkers::Verdict& verdict,
+                                std::string_view head = "other violations");
+
 /// Reads the folder of a ChildRun that has ended. `model` is the simulated run of the same plan,
 /// for hints; null for the control run.
 Trial judge_trial(const std::filesystem::path& out, int status, const Anomaly& anomaly,

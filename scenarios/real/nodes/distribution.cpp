@@ -16,6 +16,7 @@
 #include "scenarios/os/output_file.h"
 #include "scenarios/real/nodes/cache.h"
 #include "scenarios/real/nodes/java.h"
+#include "scenarios/real/nodes/wrong_choice.h"
 #include "sim/running_hash.h"
 
 namespace assize::scenarios::real {
@@ -67,8 +68,8 @@ sim::Result<Distribution, std::string> find_java() {
         .version = {}, .java = *java, .java_version = version, .jars = {}, .derived = {}};
 }
 
-sim::Result<void, std::string> check_versions(const Distribution& found,
-                                              const model::ClusterConfig& cluster) {
+sim::Result<void, std::string> check_release(const Distribution& found,
+                                             const model::ClusterConfig& cluster) {
     if (cluster.zookeepers > 0 && found.is_at_least(4, 0)) {
         return sim::Failure(
             fmt::format("the plan has ZooKeeper, which Kafka {} no longer supports: use --on {}",
@@ -81,6 +82,12 @@ sim::Result<void, std::string> check_versions(const Distribution& found,
                         "plan with ZooKeeper needs 3.9, and a plan with KRaft 4.1 or later",
                         found.version));
     }
+    return {};
+}
+
+sim::Result<void, std::string> check_versions(const Distribution& found,
+                                              const model::ClusterConfig& cluster) {
+    if (auto suits = check_release(found, cluster); !suits) return suits;
     const int needed = found.is_at_least(4, 0) ? 17 : 11;
     if (found.java_release() >= needed) return {};
     return sim::Failure(fmt::format(
@@ -178,6 +185,17 @@ bool Distribution::is_at_least(int major, int minor) const {
     std::pair<int, int> own;
     std::sscanf(version.c_str(), "%d.%d", &own.first, &own.second);
     return own >= std::pair(major, minor);
+}
+
+bool is_wrong_choice(const KafkaChoice& choice, const model::ClusterConfig& cluster) {
+    Distribution release;
+    release.version = choice.version;
+    if (choice.version.empty()) {
+        std::error_code ignored;
+        if (!std::filesystem::is_directory(choice.folder, ignored)) return true;
+        release.version = version_of_jars(jars_in(choice.folder)).value_or("");
+    }
+    return !release.version.empty() && !check_release(release, cluster);
 }
 
 sim::Result<Distribution, std::string> find_distribution(const KafkaChoice& choice,

@@ -7,7 +7,9 @@ The stand-in differs from the model in two ways: a crash loses all its records, 
 heartbeats.
 """
 
+import fcntl
 import json
+import os
 import re
 import shlex
 import signal
@@ -29,6 +31,14 @@ CRASH = '[[fault]]\nat = "2s"\ncrash = "broker-1"\nfor = "100ms"\n'
 WIPE = '[[fault]]\nat = "2800ms"\nwipe = "broker-1"\nfor = "100ms"\n'
 AT_HEARTBEAT = ('[[fault]]\nwhen = { event = "message_sent", fields.api = "BrokerHeartbeat" }\n'
                 + LOSE_ANSWER)
+NEVER_HEALED = """cluster = { brokers = 1, controllers = 1, timeouts = "short" }
+phases = { faults = "4s", within = "5s", heal = ["controllers"] }
+topic = [{ name = "orders", replication_factor = 1 }]
+[[producer]]
+topic = "orders"
+rate = 20
+config = { "delivery.timeout.ms" = 3000, "request.timeout.ms" = 2000 }
+"""
 
 
 class WithStandIn(unittest.TestCase):
@@ -72,6 +82,8 @@ class Confirm(WithStandIn):
         self.assertIn('fate = "drop"', found["control"]["without"])
         self.assertRegex(answer.stderr, r"attempt-2 +shown: record .* was written twice")
         self.assertIn("the clients were models", answer.stderr)
+        self.assertRegex(answer.stderr, "NOT PROMISED +This is NO BUG of Kafka")
+        self.assertFalse(found["promised"])
         self.assertEqual(shlex.split(found["reproduce"]),
                          ["assize", "confirm", "out/latest", "--on", self.on, "--attempts", "2"])
         for run in (*found["attempts"], found["control"]):
@@ -82,6 +94,7 @@ class Confirm(WithStandIn):
                        for name in ("README.md", "confirm.html"))
         for text in (story, page):
             for part in ("in 2 of 2 attempts", "written twice", "the clients were models",
+                         "NO BUG of Kafka", "the faults start at", "0.000 ms is 2",
                          *found["versions"].values()):
                 self.assertIn(part, text)
         self.assertIn(r"# Confirmed: \<b>One\</b> \| two", story)
@@ -135,6 +148,36 @@ class Confirm(WithStandIn):
             self.assertIn("was interrupted", process.stdout.read())
         self.assertEqual(process.returncode, 130)
         self.assertGreater(json.loads(self.written("confirm.json").read_bytes())["shown"], 0)
+
+    def test_a_folder_that_is_in_use_is_not_replaced(self):
+        for command, name in ("confirm", "confirm-small-1"), ("run", "small-1-kafka"):
+            folder = self.folder / "out" / name
+            folder.mkdir(parents=True)
+            lock = os.open(folder, os.O_RDONLY)
+            self.addCleanup(os.close, lock)
+            fcntl.flock(lock, fcntl.LOCK_EX)
+            answer = self.call(PROGRAM, command, self.plan(DUPLICATE), "--on", self.on, "--seed=1",
+                               code=74)
+            self.assertIn("is in use by another assize", answer.stderr)
+            self.assertEqual(list(folder.iterdir()), [])
+
+    def test_a_broker_that_the_plan_does_not_heal_is_no_finding(self):
+        (self.folder / "down.toml").write_text(NEVER_HEALED + WIPE, "utf-8")
+        self.assertIn("the plan itself causes", self.confirm("down.toml", code=NOTHING).stderr)
+
+    def test_the_folder_of_a_hunt_is_answered_with_its_plans(self):
+        (self.folder / "hunt/corpus").mkdir(parents=True)
+        for name in "hunt.json", "corpus/one.toml":
+            (self.folder / "hunt" / name).touch()
+        self.assertIn("assize confirm hunt/corpus/one.toml",
+                      self.confirm("hunt", code=REFUSED).stderr)
+
+    def test_a_release_that_is_too_old_is_an_error_of_the_command_line(self):
+        libs = self.folder / "kafka/libs"
+        (libs / "kafka_2.13-4.4.0.jar").rename(libs / "kafka_2.13-4.0.0.jar")
+        for on in "kafka:3.8.0", "kafka:4.0.0", self.on:
+            self.assertIn("does not have the versions of requests",
+                          self.call(PROGRAM, "run", self.plan(""), "--on", on, code=USAGE).stderr)
 
     def test_nothing_starts_for_what_cannot_be_confirmed(self):
         power_loss = CRASH.replace("crash", "power_loss")

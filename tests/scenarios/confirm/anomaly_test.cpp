@@ -75,6 +75,24 @@ TEST(ConfirmedAnomaly, IsOnlyThatOfTheCaveatIfOneIsNamed) {
                 testing::HasSubstr("no guarantee because of late-end-txn"));
 }
 
+TEST(ConfirmedAnomaly, HasTheReasonIfItIsNotPromised) {
+    EXPECT_EQ(anomaly_with({kDuplicate}).not_promised, "");
+    PropertyVerdict loss = violated_by("durability.acked-survives", "lost-write", Promise::kNone);
+    loss.reason = "all disks were wiped";
+    loss.caveat = checkers::find_caveat("all-replicas-lose-data");
+    EXPECT_THAT(anomaly_with({loss}).not_promised,
+                testing::ContainsRegex("all disks were wiped .* all-replicas-lose-data; see "));
+}
+
+TEST(ConfirmedAnomaly, NamesTheViolationsThatAreNotTried) {
+    const PropertyVerdict loss = violated_by("durability.acked-survives", "lost-write");
+    const auto anomaly = anomaly_of(verdict_with({kDuplicate, loss, kBehind}),
+                                    verdict_with({kDuplicate, kBehind}), "");
+    EXPECT_THAT(anomaly.value().not_tried,
+                testing::ElementsAre(testing::StartsWith(kBehind.name + ": less serious"),
+                                     testing::StartsWith(loss.name + ": only the events inside")));
+}
+
 TEST(ConfirmedAnomaly, IsMissingIfOnlyNodesShowTheFinding) {
     const PropertyVerdict allowed = violated_by(kDuplicate.name, "duplicate-write", Promise::kNone);
     const PropertyVerdict inside = violated_by("log.integrity", "local-invariant");

@@ -1,0 +1,26 @@
+#pragma once
+
+#include <fcntl.h>
+#include <sys/file.h>
+
+#include <cerrno>
+#include <filesystem>
+#include <string>
+
+#include "scenarios/os/owned_descriptor.h"
+#include "sim/result.h"
+
+namespace assize::scenarios {
+
+/// Creates a folder, and locks it until the descriptor is closed or the process ends.
+/// Fails: only if another process has the lock. The first write reports any other error.
+inline sim::Result<OwnedDescriptor, std::string> lock_folder(const std::filesystem::path& folder) {
+    std::error_code ignored;
+    std::filesystem::create_directories(folder, ignored);
+    OwnedDescriptor lock(::open(folder.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
+    if (::flock(lock.get(), LOCK_EX | LOCK_NB) == 0 || errno != EWOULDBLOCK) return lock;
+    return sim::Failure(folder.string() +
+                        " is in use by another assize: wait for its end, or choose another --out");
+}
+
+}  // namespace assize::scenarios

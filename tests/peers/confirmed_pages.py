@@ -59,7 +59,7 @@ def page(name: str, found: dict, story: str, caveat: dict, logs: str) -> str:
     if logs:
         parts += ["## The cause, in the real runs\n", paragraph(escaped(logs))]
     parts += ["## One attempt\n", paragraph(witness), *(each + "\n" for each in steps),
-              paragraph("The table counts seconds from the start of the faults. `orders-0@5` is an "
+              paragraph("The column s counts from the start of the faults. `orders-0@5` is an "
                         "offset, and `producer-1/5` a record. The command above writes the "
                         "timelines, the settings and the logs of all nodes.")]
     return "\n".join(parts)

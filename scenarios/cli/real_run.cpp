@@ -7,7 +7,6 @@
 #include <utility>
 #include <vector>
 
-#include "scenarios/real/nodes/wrong_choice.h"
 #include "scenarios/real/real_cluster.h"
 #include "scenarios/real/refusals.h"
 

@@ -8,6 +8,7 @@ assize_sources(
   input_file.h
   key_store.h
   listening_port.h
+  machine_state.h
   memory.h
   output_file.h
   owned_descriptor.h
@@ -22,6 +23,7 @@ assize_sources(
   input_file.cpp
   key_store.cpp
   listening_port.cpp
+  machine_state.cpp
   memory.cpp
   output_file.cpp
   private_folder.cpp

@@ -3,8 +3,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <chrono>
-#include <ctime>
 #include <fstream>
 #include <map>
 #include <optional>
@@ -13,6 +11,7 @@
 
 #include "model/facts/trial.h"
 #include "model/zookeeper/scope_exit.h"
+#include "scenarios/os/machine_state.h"
 #include "scenarios/plan/quantity_text.h"
 #include "scenarios/real/cold_start.h"
 #include "scenarios/real/nodes/nodes.h"
@@ -35,33 +34,6 @@ constexpr sim::Duration kLookAtJvmAfter = sim::Duration::milliseconds(20);
 
 /// With less idle time than this, the JVMs often have to wait for a processor.
 constexpr std::int64_t kIdlePercentLeast = 10;
-
-/// The time of all processors of the machine since its start, in the ticks of /proc/stat.
-struct ProcessorTicks {
-    std::int64_t all = 0;
-    std::int64_t idle = 0;
-};
-
-ProcessorTicks processor_ticks() {
-    std::ifstream file("/proc/stat");
-    file.ignore(3);  // "cpu"; then user, nice, system, idle, iowait, irq, softirq and steal.
-    ProcessorTicks sum;
-    for (std::int64_t column = 0, ticks = 0; column < 8 && file >> ticks; ++column) {
-        sum.all += ticks;
-        if (column == 3 || column == 4) sum.idle += ticks;
-    }
-    return sum;
-}
-
-std::string utc_now_in_ms() {
-    const auto now = std::chrono::system_clock::now().time_since_epoch();
-    const auto ms = std::chrono::duration_cast<std::chrono::milliseconds>(now).count();
-    const std::time_t seconds = ms / 1000;
-    std::tm parts{};
-    char text[32] = {};
-    std::strftime(text, sizeof text, "%F %T", gmtime_r(&seconds, &parts));
-    return fmt::format("{}.{:03} UTC", text, ms % 1000);
-}
 
 /// The simulated hosts and processes of real nodes. Each JVM follows its process.
 class RealCluster final : public ClusterUnderTest, private sim::TraceSubscriber {

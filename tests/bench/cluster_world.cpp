@@ -64,7 +64,8 @@ config::ProducerConfig producer_config(config::Release release,
 
 ClusterWorld::ClusterWorld(Writing writing, Mode mode)
     : writing_(writing), simulation_({.seed = 1}), cluster_(make_cluster(simulation_, mode)) {
-    const scenarios::Logins logins(plan_to_measure(mode), *cluster_, sim::WallInstant::origin());
+    const scenarios::Logins logins(plan_to_measure(mode), cluster_.get(),
+                                   sim::WallInstant::origin());
     of_admin_ = logins.security_of(scenarios::kOperatorUser);
     of_clients_ = logins.security_of(scenarios::kDefaultUser);
     bootstrap_ = cluster_->bootstrap(of_clients_.protocol);

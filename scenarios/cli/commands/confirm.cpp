@@ -196,8 +196,7 @@ void say_adaptation(const Confirmation& all, const CommonOptions& common) {
     if (adaptation.shown * 2 < confirm::kRehearsals) {
         say(common, "WARNING",
             "The anomaly depends on exact times, so attempts will probably miss it, and a miss "
-            "says "
-            "little about the model. If this plan was shrunk, confirm the original run instead");
+            "says little about the model. If this plan was shrunk, confirm the original run");
     }
     if (const auto& control = adaptation.control)
         say(common, "decisive", fmt::format("fault {}: {}", control->fault + 1, control->without));

@@ -10,7 +10,6 @@ assize_sources(
   node_process.h
   nodes.h
   settings.h
-  wrong_choice.h
   SOURCES
   addresses.cpp
   cache.cpp

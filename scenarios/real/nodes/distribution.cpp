@@ -16,7 +16,6 @@
 #include "scenarios/os/output_file.h"
 #include "scenarios/real/nodes/cache.h"
 #include "scenarios/real/nodes/java.h"
-#include "scenarios/real/nodes/wrong_choice.h"
 #include "sim/running_hash.h"
 
 namespace assize::scenarios::real {

@@ -53,4 +53,8 @@ sim::Result<Distribution, std::string> find_distribution(const KafkaChoice& choi
                                                          const model::ClusterConfig& cluster,
                                                          const Progress& progress = {});
 
+/// Returns true if find_distribution() fails whatever is installed: there is no such folder, or the
+/// release does not suit the cluster.
+bool is_wrong_choice(const KafkaChoice& choice, const model::ClusterConfig& cluster);
+
 }  // namespace assize::scenarios::real

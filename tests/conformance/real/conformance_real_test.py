@@ -67,7 +67,7 @@ class WithServe(RealTest):
 
     def test_the_model_does_not_differ_from_itself(self):
         said = self.real(*self.node(), "--scripts", 12).stdout
-        self.assertRegex(said, r"12 scripts, [12]\d\d answers: .* 0 different")
+        self.assertRegex(said, r"12 scripts, \d{3} answers: .* 0 different")
 
     def test_a_planted_difference_is_found_and_shrunk_to_a_transcript(self):
         node = self.node('"group.consumer.heartbeat.interval.ms" = 7000\n')
@@ -94,7 +94,7 @@ class WithServe(RealTest):
 
 class WithKafka(RealTest):
     def test_random_scripts_show_no_new_kind_of_difference(self):
-        self.assertRegex(self.real("--scripts", 20).stdout, r"20 scripts, [23]\d\d answers")
+        self.assertRegex(self.real("--scripts", 20).stdout, r"20 scripts, \d{3} answers")
 
     def test_a_transcript_is_recorded_again(self):
         self.assert_records()

@@ -123,11 +123,11 @@ std::optional<Divergence> BothTargets::compare(const Script& script, Pace pace) 
         found->script.steps.resize(at + 1 - first);
         found->transcript.steps.resize(at + 1);
     }
-    delete_topics(suffix);
+    delete_topics();
     return found;
 }
 
-void BothTargets::delete_topics(const std::string& suffix) const {
+void BothTargets::delete_topics() const {
     SocketCluster node(node_);
     Bindings bindings;
     Player player(node, {}, bindings);
@@ -135,7 +135,8 @@ void BothTargets::delete_topics(const std::string& suffix) const {
     if (!listed || !listed->is_object()) return;
     Json body{{"topicNames", Json::array()}, {"timeoutMs", kAnswersWithinMs}};
     for (const Json& topic : listed->at("topics")) {
-        if (as_text(topic["name"]).ends_with(suffix)) body["topicNames"].push_back(topic["name"]);
+        if (as_text(topic["name"]).find(kMark) != std::string::npos)
+            body["topicNames"].push_back(topic["name"]);
     }
     static_cast<void>(player.take({0, {{"ask", "DeleteTopics"}, {"v", 5}, {"body", body}}}));
 }

@@ -29,7 +29,7 @@ enum class Pace : std::uint16_t { kQuick = 15, kAsModel = 100, kSlow = 600 };
 class BothTargets {
 public:
     /// The rules (requests.json) must outlive it. `first_name` counts up for each play, and must
-    /// not reach the numbers of another program that uses the node.
+    /// not reach the numbers of an earlier program. No other program may use the node meanwhile.
     BothTargets(const Json& rules, NodeAddress node, std::uint32_t first_name);
 
     /// Returns true if the node answers a request.
@@ -49,7 +49,8 @@ private:
     bool keeps_kind(const Script& candidate, Divergence& found);
     void shrink_steps(Divergence& found);
     void shrink_value(Divergence& found, std::size_t step, const Json::json_pointer& at);
-    void delete_topics(const std::string& suffix) const;
+    /// Deletes the topics of all plays: the node may not have listed the newest one last time.
+    void delete_topics() const;
 
     const Json& rules_;
     NodeAddress node_;

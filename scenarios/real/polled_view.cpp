@@ -170,14 +170,26 @@ std::optional<std::string> PolledView::zookeeper_leader() const {
     return latest == zookeeper_leaders_.end() ? std::nullopt : std::optional(latest->first);
 }
 
+bool PolledView::follows_quorum(model::BrokerId broker) const {
+    const LeaderAnswer* leader = quorum_leader();
+    if (!leader) return false;
+    const auto has_log = [&](const auto& replica) {
+        return replica.replica_id == broker.value() &&
+               replica.log_end_offset >= leader->earlier_high_watermark;
+    };
+    return std::ranges::any_of(leader->quorum.observers, has_log) ||
+           std::ranges::any_of(leader->quorum.current_voters, has_log);
+}
+
 bool PolledView::is_serving(std::string_view broker) const {
     const auto answer = brokers_.find(broker);
     if (answer == brokers_.end()) return false;
     const model::wire::MetadataResponse& metadata = answer->second.metadata;
-    if (cluster_.zookeepers > 0 && active_controller() != model::BrokerId(metadata.controller_id)) {
-        return false;
-    }
-    return std::ranges::count(metadata.brokers, id_of(broker).value(),
+    const bool has_controller = cluster_.zookeepers > 0
+                                    ? active_controller() == model::BrokerId(metadata.controller_id)
+                                    : follows_quorum(id_of(broker));
+    return has_controller &&
+           std::ranges::count(metadata.brokers, id_of(broker).value(),
                               &model::wire::MetadataResponse::Broker::node_id) > 0;
 }
 
@@ -198,17 +210,10 @@ bool PolledView::update() {
 }
 
 const PolledView::BrokerAnswer* PolledView::choose_source() {
-    const LeaderAnswer* leader = quorum_leader();
     const auto is_current = [&](const std::string& broker) {
         if (!brokers_.contains(broker)) return false;
         const model::BrokerId id = id_of(broker);
-        if (!leader) return id == active_controller();
-        const auto has_log = [&](const auto& replica) {
-            return replica.replica_id == id.value() &&
-                   replica.log_end_offset >= leader->earlier_high_watermark;
-        };
-        return std::ranges::any_of(leader->quorum.observers, has_log) ||
-               std::ranges::any_of(leader->quorum.current_voters, has_log);
+        return cluster_.zookeepers > 0 ? id == active_controller() : follows_quorum(id);
     };
     // Brokers are asked at different moments, so a needless change of the source can go back in
     // time.

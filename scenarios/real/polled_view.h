@@ -42,8 +42,8 @@ public:
     const model::metadata::MetadataImage& image() const { return image_; }
     std::optional<model::BrokerId> active_controller() const;
     std::optional<std::string> zookeeper_leader() const;
-    /// Returns true if a broker answers and knows itself as active. With ZooKeeper it must also
-    /// name the active controller.
+    /// Returns true if a broker answers and knows itself as active. It must also have the log of
+    /// the active controller, or with ZooKeeper name it: old metadata is no sign of a recovery.
     bool is_serving(std::string_view broker) const;
     /// Returns true if each broker serves, and knows all others.
     bool are_all_serving() const;
@@ -78,6 +78,8 @@ private:
     const model::NodeConfig* find_node(std::optional<model::BrokerId> id) const;
     model::BrokerId id_of(std::string_view node) const;
     const LeaderAnswer* quorum_leader() const;
+    /// Returns true if the leader of the quorum reports that a broker has its committed records.
+    bool follows_quorum(model::BrokerId broker) const;
     /// Returns null if no broker has current metadata.
     const BrokerAnswer* choose_source();
     model::metadata::MetadataImage image_of(const BrokerAnswer& answer) const;

@@ -80,7 +80,13 @@ const checkers::PropertyVerdict* first_violation(const checkers::Verdict& verdic
 }
 
 std::string_view Trial::outcome() const {
-    if (name == kControlName && ending == Ending::kMissed) return "held";
+    if (name == kControlName && ending == Ending::kMissed) {
+        const auto is_broken = [](const checkers::PropertyVerdict& each) {
+            return each.has_violation() && each.promise == checkers::Promise::kPromised;
+        };
+        const bool has_other = std::ranges::any_of(run->summary.verdict.properties, is_broken);
+        return has_other ? "other-violation" : "held";
+    }
     constexpr std::string_view kNames[] = {"shown", "missed", "idle", "no-verdict"};
     return kNames[static_cast<std::size_t>(ending)];
 }

@@ -28,7 +28,8 @@ struct Trial {
     std::string folder = {};              // Of the run, from the folder of the confirmation.
     std::optional<SavedRun> run = {};     // None if it wrote no verdict.
 
-    /// Returns "shown", "missed", "idle" or "no-verdict"; "held" for a control run that missed.
+    /// Returns "shown", "missed", "idle" or "no-verdict". A control run that missed has "held", or
+    /// "other-violation" if it breaks another promise.
     std::string_view outcome() const;
 };
 

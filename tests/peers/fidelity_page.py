@@ -129,10 +129,12 @@ def scenarios_section(folder: Path, names: list, explanations: dict) -> str:
                              if name not in differing)
         versions = {f"Kafka {each['target']['version']} on Java {each['target']['java']}"
                     for each in real}
+        overloaded = sum("was overloaded" in " ".join(each["notes"]) for each in real)
         totals += (
             f" **{same} ({100 * same / len(both):.1f} %) violate the same guarantees**: "
             f"{with_violation} violate some, and {same - with_violation} none. Different: "
             f"{len(differing)}, of which unexplained: {len(set(differing) - set(explanations))}. "
+            f"The machine was overloaded in {overloaded} of the real runs. "
             f"CPU time in all: {sum(model['cpu_s'] for model, _ in both.values()):.1f} s on the "
             f"model, {sum(map(cpu_of_kafka, real)):.0f} s on Kafka. Versions: "
             f"{', '.join(sorted(versions))}; Assize {', '.join(sorted({e['git'] for e in real}))}.")

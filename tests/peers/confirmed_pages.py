@@ -23,7 +23,7 @@ def escaped(text: str) -> str:
 def mechanism(caveat: dict) -> list:
     if not caveat:
         return []
-    reference = re.sub(r"docs/kafka/([\w-]+\.md)", r"[\1](../\1)", caveat["reference"])
+    reference = re.sub(r"docs/kafka/([\w-]+\.md)", r"[\g<0>](../\1)", caveat["reference"])
     return [paragraph(f"{caveat['summary']}."),
             paragraph(f"- Caveat: [`{caveat['id']}`]({CATALOGUE}#{caveat['id']})", "  ")
             + paragraph(f"- References: {reference}", "  ")

@@ -219,8 +219,7 @@ sim::Result<Distribution, std::string> find_distribution(const KafkaChoice& choi
     if (!version) {
         return sim::Failure(fmt::format(
             "there is no kafka_2.13-VERSION.jar in `{}` or its libs/: expected a version with "
-            "three "
-            "numbers, an unpacked binary distribution of Kafka, or a folder with its jars",
+            "three numbers, an unpacked binary distribution of Kafka, or a folder with its jars",
             folder.string()));
     }
     found->version = *version;

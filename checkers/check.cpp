@@ -241,7 +241,9 @@ Verdict CheckerSet::finish(const std::vector<Expectation>& expectations, CaveatP
         verdict.advice = advise(verdict, run_, find_affected_sends(ledger_, groups_.parts(run_)));
     }
     add_advice_for_outages(verdict.advice, verdict.run_impact, setup_);
+    verdict.limits = impact_collector_.check_limits(run_);
     if (!setup_.sees_nodes) without_nodes.complete(verdict);
+    settle(verdict);
     return verdict;
 }
 
@@ -278,6 +280,8 @@ VerdictSoFar CheckerSet::so_far(std::vector<Expectation> expectations, CaveatPol
     });
     answer.verdict = sum_up(std::move(known.properties), std::move(expectations));
     count_so_far(answer.verdict, decision, earlier);
+    answer.verdict.limits = earlier ? earlier->limits : impact_collector_.check_limits(run_);
+    settle(answer.verdict);
 
     attribution_.keep_first(occurrences);
     groups_.forget();
@@ -307,23 +311,7 @@ void CheckerSet::count_so_far(Verdict& verdict, const Decision& decision,
 
 Verdict sum_up(std::vector<PropertyVerdict> properties, std::vector<Expectation> expectations) {
     Verdict verdict{.properties = std::move(properties), .expectations = std::move(expectations)};
-    std::ranges::sort(verdict.properties, {}, &PropertyVerdict::name);
-    bool violated = false;
-    bool undecided = false;
-    for (Expectation& expectation : verdict.expectations) {
-        const PropertyVerdict* property = verdict.find(expectation.property);
-        expectation.met =
-            expectation.caveat.empty()
-                ? property && property->status == expectation.expected
-                : std::ranges::count(verdict.caveats(), expectation.caveat, &CaveatInfo::id) > 0;
-        violated = violated || !expectation.met;
-    }
-    for (const PropertyVerdict& property : verdict.properties) {
-        if (property.promise == Promise::kNone || verdict.is_accepted(property)) continue;
-        violated = violated || property.status == Status::kViolated;
-        undecided = undecided || property.status == Status::kUndecided;
-    }
-    verdict.result = violated ? Result::kViolated : undecided ? Result::kUndecided : Result::kHeld;
+    settle(verdict);
     return verdict;
 }
 

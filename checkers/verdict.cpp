@@ -57,6 +57,69 @@ const PropertyVerdict* Verdict::leading() const {
     return lead_of(*this).property;
 }
 
+// --- The result.
+
+std::vector<Objection> objections_to(const Verdict& verdict) {
+    using enum Objection::Kind;
+    std::vector<Objection> all;
+    for (const PropertyVerdict& each : verdict.properties) {
+        if (each.status != Status::kViolated || verdict.is_accepted(each)) continue;
+        const Expectation* expectation = expectation_of(verdict, each);
+        if (expectation || each.promise == Promise::kPromised)
+            all.push_back({kViolated, &each, expectation});
+    }
+    for (const Expectation& each : verdict.expectations) {
+        const PropertyVerdict* property = verdict.find(each.property);
+        const bool is_reported_otherwise =
+            property && (property->status == Status::kViolated || is_open(verdict, *property));
+        if (!each.met && !is_reported_otherwise) all.push_back({kNotAsExpected, property, &each});
+    }
+    for (const LimitVerdict& each : verdict.limits) {
+        if (each.is_exceeded()) all.push_back({.kind = kOverLimit, .limit = &each});
+    }
+    for (const ImpactTotal& each : verdict.run_impact.impacts) {
+        if (!verdict.is_strict || each.impact > Impact::kStuck) continue;
+        const PropertyVerdict* property = verdict.find(each.property);
+        // Unlike --allow, an expectation does not make an impact acceptable.
+        if (property && property->choice == CaveatChoice::kAllowed &&
+            !std::ranges::count(verdict.expectations, property->caveat->id, &Expectation::caveat))
+            continue;
+        all.push_back({.kind = kImpact, .property = property, .impact = &each});
+    }
+    return all;
+}
+
+bool is_open(const Verdict& verdict, const PropertyVerdict& property) {
+    if (property.status != Status::kUndecided || verdict.is_accepted(property)) return false;
+    return property.promise == Promise::kPromised || expectation_of(verdict, property) ||
+           property.name == to_string(Property::kAckedSurvives);
+}
+
+std::string why_undecided(const Verdict& verdict) {
+    if (!verdict.unknowns.empty()) return verdict.unknowns.front();
+    for (const PropertyVerdict& each : verdict.properties) {
+        if (is_open(verdict, each)) return each.name + ": " + each.summary;
+    }
+    for (const LimitVerdict& each : verdict.limits) {
+        if (each.observed) continue;
+        return std::string(to_string(each.limit.measure)) + " was not measured: " + each.detail;
+    }
+    return {};
+}
+
+void settle(Verdict& verdict) {
+    std::ranges::sort(verdict.properties, {}, &PropertyVerdict::name);
+    for (Expectation& each : verdict.expectations) {
+        const PropertyVerdict* property = verdict.find(each.property);
+        each.met = each.caveat.empty()
+                       ? property && property->status == each.expected
+                       : std::ranges::count(verdict.caveats(), each.caveat, &CaveatInfo::id) > 0;
+    }
+    verdict.result = !objections_to(verdict).empty()  ? Result::kViolated
+                     : why_undecided(verdict).empty() ? Result::kHeld
+                                                      : Result::kUndecided;
+}
+
 // --- The lead.
 
 namespace {
@@ -73,7 +136,7 @@ public:
     Lead search() const {
         if (const auto lead = broken(Caveats::kNone)) return *lead;
         if (const auto lead = broken(Caveats::kAny)) return *lead;
-        if (const auto lead = not_as_expected()) return *lead;
+        if (const auto lead = against_scenario()) return *lead;
         const Lead impact = this->impact();
         if (impact.kind == Lead::Kind::kRecords) return cause_of(impact);
         if (const auto lead = undecided()) return cause_of(*lead);
@@ -114,12 +177,13 @@ private:
         return std::nullopt;
     }
 
-    std::optional<Lead> not_as_expected() const {
-        for (const Expectation& each : verdict_.expectations) {
-            if (each.met) continue;
-            const PropertyVerdict* property = verdict_.find(each.property);
-            if (property) return about(Lead::Kind::kNotAsExpected, *property);
-            return Lead{.kind = Lead::Kind::kNotAsExpected, .expectation = &each};
+    /// Returns the first expectation that is not met, or else the first limit that is exceeded.
+    std::optional<Lead> against_scenario() const {
+        for (const Objection& each : objections_to(verdict_)) {
+            if (each.limit) return Lead{.kind = Lead::Kind::kOverLimit, .limit = each.limit};
+            if (!each.expectation) continue;
+            if (each.property) return about(Lead::Kind::kNotAsExpected, *each.property);
+            return Lead{.kind = Lead::Kind::kNotAsExpected, .expectation = each.expectation};
         }
         return std::nullopt;
     }
@@ -127,9 +191,7 @@ private:
     std::optional<Lead> undecided() const {
         if (verdict_.result != Result::kUndecided) return std::nullopt;
         for (const PropertyVerdict& each : verdict_.properties) {
-            const bool is_open =
-                each.status == Status::kUndecided && each.promise == Promise::kPromised;
-            if (is_open && !is_expected(each)) return about(Lead::Kind::kUndecided, each);
+            if (is_open(verdict_, each)) return about(Lead::Kind::kUndecided, each);
         }
         return Lead{.kind = Lead::Kind::kUndecided};
     }
@@ -206,17 +268,10 @@ void mark_incomplete(Verdict& verdict) {
     std::erase_if(verdict.run_impact.impacts, [&](const ImpactTotal& each) {
         return each.impact == Impact::kStuck && !is_violated(each.property);
     });
-    const auto is_unexpected_violation = [&](const PropertyVerdict& each) {
-        if (each.status != Status::kViolated) return false;
-        if (each.choice == CaveatChoice::kDenied) return true;
-        const auto expected =
-            std::ranges::find(verdict.expectations, each.name, &Expectation::property);
-        if (expected != verdict.expectations.end()) return !expected->met;
-        return each.promise != Promise::kNone && !verdict.is_accepted(each);
-    };
-    verdict.result = std::ranges::any_of(verdict.properties, is_unexpected_violation)
-                         ? Result::kViolated
-                         : Result::kUndecided;
+    const std::string reason = "the run was stopped before its end";
+    for (LimitVerdict& each : verdict.limits) each = {.limit = each.limit, .detail = reason};
+    verdict.unknowns.push_back(reason);
+    settle(verdict);
 }
 
 bool has_impact_beyond_refusals(const RunImpact& run_impact) {

@@ -13,6 +13,7 @@
 #include "checkers/core/delivery_summary.h"
 #include "checkers/core/property_table.h"
 #include "checkers/core/run_impact.h"
+#include "checkers/core/service_limit.h"
 #include "sim/trace.h"
 
 namespace assize::checkers {
@@ -165,9 +166,7 @@ enum class Result : std::uint8_t { kHeld, kViolated, kUndecided };
 std::string_view to_string(Result result);
 
 /// The answer about a run.
-/// Invariant: properties are sorted by name. kViolated when a promised property is violated, or an
-/// expectation is not met; else kUndecided when a promised property is undecided; else kHeld.
-/// Properties for which is_accepted() is true do not count.
+/// Invariant: properties are sorted by name, and settle() has decided `result`.
 struct Verdict {
     Result result = Result::kUndecided;
     std::vector<PropertyVerdict> properties;
@@ -184,6 +183,10 @@ struct Verdict {
     std::optional<ClientsSummary> clients = std::nullopt;  // Only of a session.
     /// The properties that the run has no facts for, by name. They are not in `properties`.
     std::vector<std::string> not_checked = {};
+    std::vector<LimitVerdict> limits = {};
+    /// Reasons beside the properties for which the run cannot pass: "fault 1 (crash) never fired".
+    std::vector<std::string> unknowns = {};
+    bool is_strict = false;  // --strict: an impact fails the run even if no guarantee covers it.
 
     /// Returns true if the status of a property is the expected one, or its caveat is allowed.
     bool is_accepted(const PropertyVerdict& property) const;
@@ -197,6 +200,38 @@ struct Verdict {
     /// if there was none, or no property explains it.
     const PropertyVerdict* leading() const;
 };
+
+/// One reason for which a run fails. It refers to the verdict.
+struct Objection {
+    enum class Kind : std::uint8_t {
+        kViolated,       // `property` is violated, and was promised or expected to hold.
+        kNotAsExpected,  // Another `expectation` is not met; `property` is null if it has none.
+        kOverLimit,      // `limit` is exceeded.
+        kImpact,         // Only if the verdict is strict: `impact`, with its `property` if any.
+    };
+    Kind kind;
+    const PropertyVerdict* property = nullptr;
+    const Expectation* expectation = nullptr;
+    const LimitVerdict* limit = nullptr;
+    const ImpactTotal* impact = nullptr;
+};
+
+/// Returns the reasons for which a run fails, in the order of their kinds. This is the only
+/// definition of failure: every command and test fixture derives its result from it.
+std::vector<Objection> objections_to(const Verdict& verdict);
+
+/// Returns true if a property leaves the run undecided. Records that could not be checked do so
+/// whatever was promised.
+bool is_open(const Verdict& verdict, const PropertyVerdict& property);
+
+/// Returns the first reason for which a run cannot pass even without an objection; empty if there
+/// is none.
+std::string why_undecided(const Verdict& verdict);
+
+/// Sorts the properties, marks the expectations that are met, and decides the result: violated if
+/// there is an objection, else undecided if there is a reason for that, else held.
+/// Must be called again after each change of a verdict.
+void settle(Verdict& verdict);
 
 /// The answer about a run that goes on. Nothing that is in flight counts as a violation.
 struct VerdictSoFar {
@@ -213,6 +248,7 @@ struct Lead {
     enum class Kind : std::uint8_t {
         kBroken,         // A promised property is violated, and the scenario did not expect it.
         kNotAsExpected,  // An expectation of the scenario is not met.
+        kOverLimit,      // A limit of the scenario is exceeded.
         kRecords,        // Records were lost, torn, skipped, repeated, wrong or reordered.
         kUndecided,      // The run does not show whether a promised property held.
         kImpact,         // Another impact: something is stuck, refused or unstable.
@@ -223,6 +259,7 @@ struct Lead {
     const PropertyVerdict* property = nullptr;  // With the explanation; null if none has one.
     const ImpactTotal* impact = nullptr;        // Null if it is in no summary.
     const Expectation* expectation = nullptr;   // About the property; null if there is none.
+    const LimitVerdict* limit = nullptr;        // Only with kOverLimit.
 };
 
 /// Requires: the verdict outlives what is returned.
@@ -232,8 +269,8 @@ Lead lead_of(const Verdict& verdict);
 const Expectation* expectation_of(const Verdict& verdict, const PropertyVerdict& property);
 
 /// Corrects the verdict of a run that was stopped early. Such a run cannot show that all promises
-/// hold, or that an expected violation does not happen. The violations that it has seen still
-/// count.
+/// hold, that an expected violation does not happen, or that a limit is met. The violations that it
+/// has seen still count.
 void mark_incomplete(Verdict& verdict);
 
 /// Returns true if records were lost, torn, skipped, repeated, wrong or reordered, or something is

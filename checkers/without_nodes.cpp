@@ -100,7 +100,7 @@ void WithoutNodes::complete(Verdict& verdict) {
             "topic from the old one",
             topic)});
     }
-    if (is_open && verdict.result == Result::kHeld) verdict.result = Result::kUndecided;
+    if (is_open) verdict.unknowns.emplace_back("clients alone do not show the result of this run");
     const auto is_unexplained = [&](const PropertyVerdict& each) {
         return each.status == Status::kViolated && each.promise == Promise::kPromised &&
                !each.caveat && !verdict.is_accepted(each);

@@ -10,7 +10,6 @@
 
 #include "checkers/app/comparison.h"
 #include "checkers/app/story.h"
-#include "checkers/check.h"
 #include "checkers/explain/impact/impact_totals.h"
 
 namespace assize::checkers::app {
@@ -264,11 +263,9 @@ void add_app_verdict(const AppSetup& setup, const AppHistory& history, const Run
     withdraw_unknown(traffic, verdict);
 
     sort_worst_first(verdict.run_impact.impacts);
-    Verdict summed = sum_up(std::move(verdict.properties), std::move(verdict.expectations));
-    const bool is_open = summed.result == Result::kHeld && history.damaged_lines() > 0;
-    verdict.result = is_open ? Result::kUndecided : summed.result;
-    verdict.properties = std::move(summed.properties);
-    verdict.expectations = std::move(summed.expectations);
+    if (history.damaged_lines() > 0)
+        verdict.unknowns.emplace_back("the report of the application has lines that are damaged");
+    settle(verdict);
 }
 
 }  // namespace assize::checkers::app

@@ -28,10 +28,11 @@ std::string struck_in_words(const Loss& loss, const Observation& seen) {
     for (const NodeSetup& node : seen.setup().nodes) {
         if (std::ranges::count(loss.struck, node.id) == 0) continue;
         const Processes::Process& process = seen.processes().find(node.name);
-        by_fault[process.wipes > 0
-                     ? (process.power_losses > 0 ? "lost power or a disk" : "lost a disk")
-                 : process.power_losses > 0 ? "lost power"
-                                            : "had a damaged log"]
+        const bool was_wiped = process.wiped_at && *process.wiped_at < loss.elected_at;
+        const bool lost_power = process.lost_power_at && *process.lost_power_at < loss.elected_at;
+        by_fault[was_wiped    ? (lost_power ? "lost power or a disk" : "lost a disk")
+                 : lost_power ? "lost power"
+                              : "had a damaged log"]
             .push_back(node.name);
         racks.insert(node.rack);
     }

@@ -26,7 +26,7 @@ void observe_wiped_replica_not_elected(Observation& seen) {
             if (seen.run().is_running(broker)) running.push_back(seen.setup().node_name(broker));
         }
         const auto was_wiped = [&](const std::string& name) {
-            return seen.processes().find(name).wipes > 0;
+            return seen.processes().find(name).wiped_at.has_value();
         };
         if (running.empty() || !std::ranges::all_of(running, was_wiped)) continue;
         add_impaired(seen, partition,

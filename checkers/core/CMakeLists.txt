@@ -16,6 +16,7 @@ assize_sources(
   run_clock.h
   run_config.h
   send_value.h
+  service_limit.h
   violation.h
   witness.h
   SOURCES

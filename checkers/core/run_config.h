@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "checkers/core/service_limit.h"
 #include "sim/trace.h"
 
 namespace assize::checkers {
@@ -98,6 +99,7 @@ struct ConsumerSetup {
     /// metadata.recovery.rebootstrap.trigger.ms
     sim::Duration rebootstrap_trigger = sim::Duration::seconds(300);
     bool resets_by_duration = false;  // auto.offset.reset; `from_earliest` is false then.
+    bool is_real = false;             // Its requests show only its isolation level.
 
     bool operator==(const ConsumerSetup&) const = default;
 };
@@ -197,6 +199,7 @@ struct RunConfig {
     bool sees_nodes = true;
     /// Empty with KRaft. Otherwise the brokers are those of Kafka 3.9, and none is a voter.
     std::vector<ZooKeeperSetup> zookeepers = {};
+    std::vector<ServiceLimit> limits = {};
     /// Returns the value of any key as in a file of properties, or an empty text if it has none.
     /// `name` is that of the topic or client. For explanations only: no verdict depends on it.
     std::function<std::string(KeyOwner owner, std::string_view name, std::string_view key)>

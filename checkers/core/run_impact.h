@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -224,11 +225,15 @@ struct RunImpact {
     /// The same from the send until a reader processed the record. Of a producer with more than
     /// 65 536 sends, an even sample is measured: then `sends` and `worst` are estimates.
     std::vector<LatencySummary> end_to_end = {};
+    /// By group: its generations that had members, or its group epochs with KIP-848. The first
+    /// assignment counts. Empty if nodes are not seen.
+    std::map<std::string, std::int64_t> rebalances = {};
     Throughput throughput = {};
     std::vector<ThrottledClient> throttled = {};  // The one that waited longest first.
     std::vector<ImpactTotal> impacts = {};     // The worst first; empty if nothing befell anybody.
     std::vector<AccessRefusal> refusals = {};  // In the order of time.
-    /// One for each client, call, error and topic: refusals first, then in the order of time.
+    /// One for each client, call, error, topic and cause: refusals first, then in the order of
+    /// time.
     std::vector<ClientError> client_errors = {};
 };
 

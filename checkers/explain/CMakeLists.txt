@@ -24,6 +24,7 @@ assize_sources(
   impact/outage_causes.h
   impact/outages.h
   impact/run_times.h
+  impact/service_limits.h
   impact/topic_impacts.h
   impact/refusals.h
   impact/throttling.h
@@ -55,6 +56,7 @@ assize_sources(
   impact/outage_causes.cpp
   impact/outages.cpp
   impact/run_times.cpp
+  impact/service_limits.cpp
   impact/topic_impacts.cpp
   impact/refusals.cpp
   impact/throttling.cpp

@@ -38,6 +38,8 @@ void Ledger::on_event(const Events& event) {
         have_readers_caught_up_ = awaited->caught_up;
     } else if (event.name() == "process_died") {
         read_spans_.on_process_died(event);
+    } else {
+        logs_.on_world(event);
     }
 }
 

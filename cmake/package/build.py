@@ -18,7 +18,7 @@ ROOT = Path(__file__).resolve().parents[2]
 TESTING = ROOT / "scenarios/testing"
 JUNIT = [Path("/usr/share/java", name + ".jar") for name in
          ("junit-jupiter-api", "junit-platform-commons", "opentest4j", "apiguardian-api")]
-INTERNAL = 70  # As in scenarios/cli/exit_code.h.
+INTERNAL = 70  # As in scenarios/run/exit_code.h.
 
 METADATA = """\
 Metadata-Version: 2.1

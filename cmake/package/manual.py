@@ -83,7 +83,7 @@ def manual(version: str, top: Help, commands: dict[str, Help]) -> str:
             # Indented text is a table, whose lines must stay as they are.
             mode = ".nf" if command.footer.startswith(" ") else ".fi"
             lines += [".PP", mode, roff(command.footer), ".fi"]
-    codes = re.findall(r"= (\d+), +// (.*)", (ROOT / "scenarios/cli/exit_code.h").read_text())
+    codes = re.findall(r"= (\d+), +// (.*)", (ROOT / "scenarios/run/exit_code.h").read_text())
     files = [("share/assize/scenarios", "The scenario library, below the install prefix."),
              ("share/doc/assize/examples", "Example programs and configurations.")]
     return "\n".join([*lines, ".SH EXIT STATUS", *roff_list(codes), ".SH FILES", *roff_list(files)])

@@ -57,6 +57,12 @@ public:
         if (is_reading() && json_.contains(name)) value.emplace();
         return value.has_value();
     }
+    /// Like has(), but the member is null if there is no value.
+    template <class T>
+    bool has_value_or_null(const char* name, std::optional<T>& value) {
+        if (!json_[name].is_null() && is_reading()) value.emplace();
+        return value.has_value();
+    }
     /// Writes or reads a member that is missing if there is no value.
     template <class T>
     void if_any(const char* name, std::optional<T>& value) {

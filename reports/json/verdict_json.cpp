@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cmath>
 #include <nlohmann/json.hpp>
 
 #include "reports/json/json_members.h"
@@ -118,6 +119,31 @@ static void members(JsonMembers& json, checkers::Expectation& expectation) {
     json.required("met", expectation.met);
     if (json.is_reading() || !expectation.caveat.empty())
         json.optional("caveat", expectation.caveat);
+}
+
+static void members(JsonMembers& json, checkers::LimitVerdict& verdict) {
+    using enum checkers::Measure;
+    // The names of ServiceLimit::Unit in the file, and their sizes.
+    constexpr std::pair<std::string_view, double> kUnits[] = {
+        {"count", 1}, {"percent", 1e4}, {"ms", 1e6}};
+    json.word("name", verdict.limit.measure,
+              {kFailedSends, kWriteOutage, kReadOutage, kSendLatency, kEndToEnd, kRebalances});
+    std::string name(kUnits[static_cast<std::size_t>(verdict.limit.unit)].first);
+    json.required("unit", name);
+    const auto* unit = std::ranges::find(kUnits, name, [](auto& each) { return each.first; });
+    if (unit == std::end(kUnits)) json.member("unit").reject("count, percent or ms");
+    verdict.limit.unit = static_cast<checkers::ServiceLimit::Unit>(unit - kUnits);
+    const auto figure = [&](const char* key, std::int64_t& value) {
+        if (unit == kUnits) return json.required(key, value);
+        double scaled = static_cast<double>(value) / unit->second;
+        json.required(key, scaled);
+        value = std::llround(scaled * unit->second);
+    };
+    figure("limit", verdict.limit.most);
+    if (json.has_value_or_null("observed", verdict.observed)) figure("observed", *verdict.observed);
+    bool is_met = verdict.is_met();
+    json.required("met", is_met);
+    json.required("detail", verdict.detail);
 }
 
 static void members(JsonMembers& json, checkers::GroupCause& cause) {
@@ -351,6 +377,7 @@ static void members(JsonMembers& json, checkers::RunImpact& run_impact) {
     json.optional("topics", run_impact.topics);
     json.required("latency", run_impact.latency);
     json.optional("end_to_end", run_impact.end_to_end);
+    json.optional("rebalances", run_impact.rebalances);
     json.optional("throughput", run_impact.throughput);
     json.optional("throttled", run_impact.throttled);
     json.optional("refusals", run_impact.refusals);
@@ -442,6 +469,7 @@ static void members(JsonMembers& json, RunSummary& run) {
     json.required("seed", run.seed);
     json.required("git", run.git);
     json.word("result", run.verdict.result, {kHeld, kViolated, kUndecided});
+    json.optional("completed", run.completed);
     json.hash("trace_hash", run.trace_hash);
     json.optional("path", run.path);
     json.optional("title", run.title);
@@ -456,6 +484,9 @@ static void members(JsonMembers& json, RunSummary& run) {
     json.optional("determinism_checked", is_checked);
     run.determinism = is_checked ? Determinism::kChecked : Determinism::kNotChecked;
     json.optional("expectations", run.verdict.expectations);
+    json.optional("limits", run.verdict.limits);
+    json.optional("unknowns", run.verdict.unknowns);
+    json.optional("strict", run.verdict.is_strict);
     json.required("properties", run.verdict.properties);
     const bool is_partial = !run.verdict.not_checked.empty();
     if (json.is_reading() || is_partial) json.optional("not_checked", run.verdict.not_checked);

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "reports/terminal/caveat_text.h"
+#include "reports/terminal/run_impact_text.h"
 #include "reports/trace/timeline.h"
 #include "sim/stable_sort.h"
 
@@ -95,8 +96,9 @@ Headline not_as_expected(const Lead& lead, const Verdict& verdict) {
                             lead.expectation->property)};
     }
     return {Tone::kBad, "NOT AS EXPECTED", lead.property,
-            fmt::format("the scenario expects it {}, and {}", to_string(lead.expectation->expected),
-                        outcome(lead.property->status)),
+            fmt::format("the scenario expects it {}, and {}{}",
+                        to_string(lead.expectation->expected), outcome(lead.property->status),
+                        lead.impact ? ": " + in_capitals(*lead.impact) : ""),
             lead.property->summary};
 }
 
@@ -124,8 +126,8 @@ Headline affected(const Lead& lead, const Verdict& verdict) {
             .has_impact = true};
 }
 
-Headline undecided(const Lead& lead) {
-    if (!lead.property) return {Tone::kUnsure, "UNDECIDED", nullptr, "the run does not show it"};
+Headline undecided(const Lead& lead, const Verdict& verdict) {
+    if (!lead.property) return {Tone::kUnsure, "UNDECIDED", nullptr, why_undecided(verdict)};
     return {Tone::kUnsure, "UNDECIDED", lead.property,
             lead.property->summary.empty() ? lead.property->reason : lead.property->summary};
 }
@@ -146,9 +148,12 @@ Headline headline_for(const Lead& lead, const Verdict& verdict) {
         case Lead::Kind::kBroken:
         case Lead::Kind::kExpected: return violated(lead, verdict);
         case Lead::Kind::kNotAsExpected: return not_as_expected(lead, verdict);
+        case Lead::Kind::kOverLimit:
+            return {Tone::kBad, "LIMIT EXCEEDED", nullptr, in_words(*lead.limit),
+                    lead.limit->detail};
         case Lead::Kind::kRecords:
         case Lead::Kind::kImpact: return affected(lead, verdict);
-        case Lead::Kind::kUndecided: return undecided(lead);
+        case Lead::Kind::kUndecided: return undecided(lead, verdict);
         case Lead::Kind::kNothing: break;
     }
     return held(verdict);
@@ -177,11 +182,19 @@ std::vector<std::string> others(const Lead& lead, const Verdict& verdict) {
         also.push_back(is_alone ? fmt::format("{} ({})", about->summary, caveat_label(*each))
                                 : caveat_label(*each));
     }
-    const bool is_undecided = verdict.result == checkers::Result::kUndecided;
-    if (!is_undecided || lead.kind == Lead::Kind::kUndecided) return also;
+    for (const checkers::LimitVerdict& each : verdict.limits) {
+        if (each.is_exceeded() && &each != lead.limit)
+            also.push_back("EXCEEDED: " + in_words(each));
+    }
+    if (verdict.result != checkers::Result::kUndecided) return also;
+    const bool has_open_property = std::ranges::any_of(
+        verdict.properties, [&](const PropertyVerdict& each) { return is_open(verdict, each); });
+    const bool is_told = lead.kind == Lead::Kind::kUndecided && !lead.property;
+    if (!is_told && (!verdict.unknowns.empty() || !has_open_property))
+        also.push_back("UNDECIDED " + why_undecided(verdict));
+    if (lead.kind == Lead::Kind::kUndecided) return also;
     for (const PropertyVerdict& each : verdict.properties) {
-        if (each.status != Status::kUndecided || !is_promised(each) || verdict.is_accepted(each))
-            continue;
+        if (!is_open(verdict, each)) continue;
         // Without this, records would be called both lost and unchecked.
         const bool is_beside_loss = lead.impact && lead.impact->impact == Impact::kLost &&
                                     !each.caveat && each.name == "durability.acked-survives";

@@ -154,6 +154,15 @@ ImpactLine rates_line(const checkers::Throughput& throughput) {
     return line;
 }
 
+// A group that only got its first assignment is left out.
+ImpactLine rebalances_line(const RunImpact& run_impact) {
+    ImpactLine line{.of = "groups", .phrases = {}};
+    for (const auto& [group, count] : run_impact.rebalances) {
+        if (count > 1) line.phrases.push_back(fmt::format("{} had {} rebalances", group, count));
+    }
+    return line;
+}
+
 // The lines about refusals have the reasons of these errors.
 bool is_about_access(const checkers::ClientError& error) {
     return error.error.ends_with("AUTHORIZATION_FAILED") ||
@@ -183,23 +192,42 @@ std::vector<ImpactLine> in_lines(const RunImpact& run_impact, OutageLines outage
     const bool has_load = outages == OutageLines::kAll && run_impact.acknowledged >= 10'000;
     if (has_load) lines.push_back(rates_line(run_impact.throughput));
     lines.push_back(latency_line(run_impact.latency, "median/99%/worst "));
-    if (has_load) lines.push_back(latency_line(run_impact.end_to_end, "from end to end "));
+    ImpactLine rebalances = rebalances_line(run_impact);
+    if (has_load || (outages == OutageLines::kAll && !rebalances.phrases.empty())) {
+        lines.push_back(latency_line(run_impact.end_to_end, "from end to end "));
+        lines.push_back(std::move(rebalances));
+    }
     lines.push_back(quotas_line(run_impact));
     std::erase_if(lines, [](const ImpactLine& line) { return line.phrases.empty(); });
     return lines;
 }
 
+std::string in_words(const checkers::LimitVerdict& verdict) {
+    const auto figure = [&](std::int64_t value) {
+        using enum checkers::ServiceLimit::Unit;
+        if (verdict.limit.unit == kCount) return grouped(value);
+        const double number = static_cast<double>(value);
+        if (verdict.limit.unit == kPartsPerMillion) return fmt::format("{:.4g}%", number / 1e4);
+        return number < 1e9 ? fmt::format("{:.4g} ms", number / 1e6)
+                            : fmt::format("{:.5g} s", number / 1e9);
+    };
+    return fmt::format("{} was {} (limit: {})", to_string(verdict.limit.measure),
+                       verdict.observed ? figure(*verdict.observed) : "not measured",
+                       figure(verdict.limit.most));
+}
+
 std::vector<std::string> errors_in_words(const RunImpact& run_impact, std::string_view told) {
     std::vector<std::string> words;
-    std::set<std::pair<std::string_view, std::string_view>> kinds;
+    std::set<std::tuple<std::string_view, std::string_view, std::string_view>> kinds;
     for (const checkers::ClientError& first : run_impact.client_errors) {
         const bool is_told = first.cause.empty() ? first.call == "send" || is_about_access(first)
                                                  : told.ends_with(first.cause);
-        if (!kinds.emplace(first.call, first.error).second || is_told) continue;
+        if (!kinds.emplace(first.call, first.error, first.cause).second || is_told) continue;
         std::set<std::string_view> clients;
         std::int64_t times = 0;
         for (const checkers::ClientError& each : run_impact.client_errors) {
-            if (each.call != first.call || each.error != first.error) continue;
+            if (each.call != first.call || each.error != first.error || each.cause != first.cause)
+                continue;
             clients.insert(each.client);
             times += each.times;
         }

@@ -34,4 +34,7 @@ std::vector<std::string> errors_in_words(const checkers::RunImpact& run_impact,
 /// several clients is one.
 std::vector<std::string> in_words(const std::vector<checkers::Advice>& advice);
 
+/// Returns "write_outage was 9.812 s (limit: 5 s)".
+std::string in_words(const checkers::LimitVerdict& verdict);
+
 }  // namespace assize::reports

@@ -242,6 +242,13 @@ private:
         }
     }
 
+    void write_limits() {
+        std::vector<std::string> phrases;
+        for (const auto& each : run_.verdict.limits) phrases.push_back(in_words(each));
+        if (phrases.empty()) return;
+        wrapper_.phrases(padded("limits", kIndent.size()), phrases, ", ", kIndent.size());
+    }
+
     // The most frequent reasons for which logins and requests were refused.
     void write_refusals() {
         std::vector<checkers::AccessRefusal> all = run_.verdict.run_impact.refusals;
@@ -275,6 +282,7 @@ private:
     void write_foot() {
         write_refusals();
         write_run_impact();
+        write_limits();
         write_some("error", errors_in_words(run_.verdict.run_impact, headline_.detail), kErrors,
                    kIndent.size());
         write_some("advice", in_words(advice_to_show()), kAdvice, kIndent.size());

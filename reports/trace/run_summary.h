@@ -57,6 +57,7 @@ struct RunSummary {
     /// Only with [app]: the numbers, from 1, of the faults that began and had an effect.
     std::vector<std::int64_t> faults_fired = {};
     std::optional<RealTarget> target = std::nullopt;  // None: the model.
+    bool completed = true;                            // False if a limit or a signal ended the run.
 
     /// Returns "real Kafka 4.4.0", or nothing for the model.
     std::string target_name() const { return target ? "real Kafka " + target->version : ""; }

@@ -68,7 +68,9 @@ Outcome outcome_of(const HuntedSession& session, const AttemptLimits& limits) {
     if (!outcome.failures.empty()) {
         outcome.ending = kViolated;
     } else if (outcome.why.empty() && verdict.result == checkers::Result::kUndecided) {
-        outcome.why = why_undecided(verdict);
+        outcome.why = checkers::why_undecided(verdict);
+        if (session.exit_status == static_cast<int>(ExitCode::kBadInput))
+            outcome.ending = kIdleFault;
     } else if (outcome.why.empty() && session.exit_status != 0 && outcome.caveats.empty()) {
         outcome.why = fmt::format("exit code {} of the session", session.exit_status.value_or(-1));
     } else if (outcome.why.empty()) {

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "scenarios/cli/command_line.h"
-#include "scenarios/cli/exit_code.h"
+#include "scenarios/run/exit_code.h"
 
 namespace assize::scenarios {
 

@@ -9,7 +9,7 @@
 #include <cstring>
 #include <utility>
 
-#include "scenarios/cli/exit_code.h"
+#include "scenarios/run/exit_code.h"
 
 namespace assize::scenarios {
 

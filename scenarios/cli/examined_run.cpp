@@ -32,9 +32,9 @@ sim::Result<ExaminedRun, LoadError> examine(const Plan& plan, const std::string&
                                             const CommonOptions& common) {
     const std::string reproduce = command_for({.path = path}, plan.seed);
     LiveRun live = run_live(plan, {.reproduce = reproduce}, common);
-    if (!has_verdict(plan, live.result)) {
-        return sim::Failure(LoadError{exit_code_of(plan, live.result, Strictness::kByPromises),
-                                      why_no_verdict(path, live.result)});
+    if (!live.result.has_verdict()) {
+        return sim::Failure(
+            LoadError{exit_code_of(live.result), why_no_verdict(path, live.result)});
     }
     return ExaminedRun{.path = path,
                        .plan = plan,

@@ -2,39 +2,11 @@
 
 #include <fmt/format.h>
 
-#include <algorithm>
-
 #include "scenarios/cli/options/seed.h"
 #include "scenarios/cli/output/print_error.h"
 #include "scenarios/plan/caveat_names.h"
-#include "scenarios/plan/send_stream.h"
 
 namespace assize::scenarios {
-
-namespace {
-
-bool has_work(const Plan& plan, const RunResult& result) {
-    // A plan that was shrunk may break a promise without any record.
-    const auto is_violated = [](const checkers::PropertyVerdict& each) {
-        return each.caveat || (each.status == checkers::Status::kViolated &&
-                               each.promise == checkers::Promise::kPromised);
-    };
-    if (std::ranges::any_of(result.verdict.properties, is_violated)) return true;
-    return result.served || std::ranges::any_of(plan.producers, [](const ProducerPlan& each) {
-               return SendStream(each).peek() != nullptr;
-           });
-}
-
-ExitCode exit_code_of(checkers::Result result) {
-    switch (result) {
-        case checkers::Result::kHeld: return ExitCode::kHeld;
-        case checkers::Result::kViolated: return ExitCode::kViolated;
-        case checkers::Result::kUndecided: return ExitCode::kUndecided;
-    }
-    return ExitCode::kInternal;
-}
-
-}  // namespace
 
 void add_strict(CLI::App& parser, bool& strict) {
     parser.add_flag("--strict", strict,
@@ -57,30 +29,6 @@ void add_caveat_policy(CLI::App& parser, checkers::CaveatPolicy& policy) {
     add("--deny", policy.denied, "Fail on violations with this known cause, even if it is allowed");
 }
 
-bool has_verdict(const Plan& plan, const RunResult& result) {
-    return result.file_errors.empty() && !result.lacks_verdict() && !result.crash &&
-           !result.interrupted && has_work(plan, result);
-}
-
-ExitCode exit_code_of(const checkers::Verdict& verdict, Strictness strictness) {
-    const bool is_affected = checkers::has_impact_beyond_refusals(verdict.run_impact);
-    if (strictness == Strictness::kStrict && is_affected) return ExitCode::kViolated;
-    return exit_code_of(verdict.result);
-}
-
-ExitCode exit_code_of(const Plan& plan, const RunResult& result, Strictness strictness) {
-    if (result.crash) return ExitCode::kCrashed;
-    if (!result.file_errors.empty()) return ExitCode::kCannotWrite;
-    if (result.interrupted) return ExitCode::kInterrupted;
-    if (result.lacks_verdict()) return ExitCode::kBadInput;
-    if (!has_work(plan, result)) return ExitCode::kNothingRan;
-    const ExitCode code = exit_code_of(result.verdict, strictness);
-    const bool has_damaged_report =
-        std::ranges::count(result.errors, RunError::Kind::kDamagedReport, &RunError::kind) > 0;
-    if (has_damaged_report && code != ExitCode::kViolated) return ExitCode::kBadInput;
-    return code == ExitCode::kHeld && !result.errors.empty() ? ExitCode::kBadInput : code;
-}
-
 void print_plan_errors(const std::string& path, const RunResult& result) {
     for (const std::string& error : errors_in_words(path, result)) {
         print_error(ExitCode::kBadInput, error);
@@ -99,7 +47,7 @@ std::vector<std::string> errors_in_words(const std::string& path, const RunResul
 
 ExitCode print_run_error(const Plan& plan, const std::string& path, const RunResult& result,
                          const std::string& reproduce) {
-    const ExitCode code = exit_code_of(plan, result, Strictness::kByPromises);
+    const ExitCode code = exit_code_of(result);
     if (result.crash) {
         print_error(code,
                     fmt::format("the code under test crashed, with seed {}: {}\nreproduce  {}",

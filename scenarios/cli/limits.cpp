@@ -11,10 +11,10 @@
 #include <string_view>
 #include <utility>
 
-#include "scenarios/cli/exit_code.h"
 #include "scenarios/cli/interrupt.h"
 #include "scenarios/format/units.h"
 #include "scenarios/os/memory.h"
+#include "scenarios/run/exit_code.h"
 
 namespace assize::scenarios {
 

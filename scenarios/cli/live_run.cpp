@@ -102,11 +102,7 @@ void note_limit(RunResult& result, const std::string& limit) {
                     result.stopped_early ? "run was stopped at" : "session reached", limit);
     print_error(ExitCode::kUndecided, note);
     result.notes.insert(result.notes.begin(), note);
-    if (result.stopped_early) {
-        checkers::mark_incomplete(result.verdict);
-    } else if (result.verdict.result == checkers::Result::kHeld) {
-        result.verdict.result = checkers::Result::kUndecided;
-    }
+    result.verdict.unknowns.insert(result.verdict.unknowns.begin(), note);
 }
 
 sim::Result<reports::EventLog::Origin, std::string> origin_of(const LiveOptions& options) {
@@ -149,7 +145,8 @@ LiveRun run_live(const Plan& plan, const LiveOptions& options, const CommonOptio
                            .external_clients = options.external_clients,
                            .caveats = options.caveats,
                            .on_begin = options.on_begin,
-                           .sees_nodes = options.sees_nodes};
+                           .sees_nodes = options.sees_nodes,
+                           .strict = options.strict};
     const auto outline = std::make_shared<reports::RunOutline>();
     run_options.observers.push_back([&](sim::Trace& trace) {
         auto recorder = std::make_unique<reports::OutlineRecorder>(trace, *outline);
@@ -191,6 +188,8 @@ LiveRun run_live(const Plan& plan, const LiveOptions& options, const CommonOptio
         note_limit(live_run.result, *limit);
         live_run.is_at_limit = true;
     }
+    if (options.amend) options.amend(live_run.result);
+    checkers::settle(live_run.result.verdict);
     outline->events = live_run.result.stats.events;  // The file ends before the teardown.
     if (is_long(*outline, options.limits)) origin->outline = outline;
     live_run.is_brief = !origin->outline && options.is_brief && options.is_brief(live_run.result);

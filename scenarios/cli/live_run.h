@@ -42,6 +42,9 @@ struct LiveOptions {
     bool sees_nodes = true;  // See RunOptions.
     /// Runs the plan on real nodes. Empty: run() does it on the model.
     std::function<RunResult(const Plan&, const RunOptions&)> run_on_nodes = {};
+    bool strict = false;  // See Verdict::is_strict.
+    /// Called after the run, before `is_brief`. The verdict is settled again afterwards.
+    std::function<void(RunResult&)> amend = {};
 };
 
 /// Runs a plan for a user: Ctrl-C stops it, progress is shown, and after a crash of the code under

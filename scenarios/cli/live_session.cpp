@@ -15,11 +15,11 @@
 
 #include "model/facts/security.h"
 #include "model/facts/trial.h"
-#include "scenarios/cli/exit_code.h"
 #include "scenarios/cli/interrupt.h"
 #include "scenarios/cli/limits.h"
 #include "scenarios/cli/output/print_error.h"
 #include "scenarios/os/browser.h"
+#include "scenarios/run/exit_code.h"
 #include "scenarios/run/run_folder.h"
 
 namespace assize::scenarios {
@@ -227,8 +227,11 @@ bool LiveSession::is_command_over(sim::Duration elapsed) {
 }
 
 void LiveSession::note_interruption() {
-    // A command that a limit of Assize has stopped must not look like a success.
-    const auto code = LimitGuard::is_at_limit() ? ExitCode::kUndecided : ExitCode::kHeld;
+    was_interrupted_ = InterruptGuard::is_interrupt_requested();
+    // A command that a limit or a signal has stopped must not look like a success.
+    const auto code = LimitGuard::is_at_limit() ? ExitCode::kUndecided
+                      : was_interrupted_        ? ExitCode::kInterrupted
+                                                : ExitCode::kHeld;
     command_failure_ = {static_cast<int>(code),
                         options_.command.front() + " was stopped before it had ended"};
 }

@@ -73,6 +73,8 @@ public:
     const std::optional<std::string>& file_error() const { return file_error_; }
 
     const std::optional<serve::CommandFailure>& command_failure() const { return command_failure_; }
+    /// Returns true if a signal ended the session while its command was running.
+    bool was_interrupted() const { return was_interrupted_; }
 
 private:
     void publish_addresses();
@@ -102,6 +104,7 @@ private:
     std::optional<serve::AppProcesses> app_;  // Else its copies.
     std::optional<serve::AppWatch> watch_;
     bool has_warned_ = false;  // That the command has sent no request.
+    bool was_interrupted_ = false;
     std::optional<serve::CommandFailure> command_failure_;
     std::optional<sim::Duration> stopping_since_;
 };

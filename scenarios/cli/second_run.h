@@ -2,9 +2,9 @@
 
 #include <string>
 
-#include "scenarios/cli/exit_code.h"
 #include "scenarios/cli/live_run.h"
 #include "scenarios/plan/plan.h"
+#include "scenarios/run/exit_code.h"
 
 namespace assize::scenarios {
 

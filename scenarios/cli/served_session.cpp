@@ -59,6 +59,9 @@ private:
     sim::Result<ExitCode, ExitCode> report(RunFolder& folder, LiveRun& live_run, StepTimer& phases);
     serve::SocketSecurity with_messages(serve::SocketSecurity security);
     serve::LiveSourceOptions source_options();
+    void amend(RunResult& result);
+    void expect_as_test_states(checkers::Verdict& verdict);
+    bool has_run() const { return options_.traffic || requests_ > 0; }
     ExitCode with_command(ExitCode judged) const;
 
     const Plan& plan_;
@@ -66,7 +69,7 @@ private:
     const ServeOptions& options_;
     const CommonOptions& common_;
     const std::string path_ = options_.path.empty() ? "serve" : options_.path;
-    const std::string plan_text_ = to_toml(plan_);
+    std::string plan_text_;  // Of the current cluster.
     /// Passes in almost no real time, so the clocks have to begin earlier by as much.
     const sim::Duration boot_time_ = serve::boot_time_of(served_);
     serve::SessionHeader header_;
@@ -78,10 +81,7 @@ private:
     serve::LiveSource source_;
     serve::Steering steering_{source_};
     serve::LiveReport live_report_{
-        [this](const RunResult& result) { return summary_of(plan_, path_, result, reproduce_); },
-        [this](const checkers::Verdict& verdict) {
-            return static_cast<int>(exit_code_of(verdict, strictness_of(options_.strict)));
-        }};
+        [this](const RunResult& result) { return summary_of(plan_, path_, result, reproduce_); }};
     std::string reproduce_;                      // Of the current cluster.
     std::optional<serve::RealClients> clients_;  // Of the current cluster.
     std::int64_t requests_ = 0;                  // To all clusters.
@@ -161,7 +161,10 @@ sim::Result<ExitCode, ExitCode> ServedSession::serve_cluster() {
     if (steering_.resets() > 0) name += fmt::format("-{}", steering_.resets() + 1);
     auto folder = RunFolder::create(options_.out, name);
     if (!folder) return sim::Failure(print_error(ExitCode::kCannotWrite, folder.error()));
-    const auto written = folder->write(kPlanFile, plan_text_);
+    plan_text_ = to_toml(plan_);
+    auto written = folder->write(kPlanFile, plan_text_);
+    // If this session is killed, the link must not lead to the verdict of an earlier one.
+    if (written && steering_.resets() == 0) written = folder->become_latest();
     if (!written) return sim::Failure(print_error(ExitCode::kCannotWrite, written.error()));
 
     reproduce_ = "assize replay " + for_shell(folder->path().string()) +
@@ -170,8 +173,8 @@ sim::Result<ExitCode, ExitCode> ServedSession::serve_cluster() {
     session_.open(folder->path_of(kSessionFile), header_);
     clients_.emplace(header_, source_, serve::SendList::kWhileShort);
     const auto is_brief = [this](const RunResult& result) {
-        return source_.is_resetting() && steering_.reset_report() != serve::ResetReport::kAlways &&
-               exit_code_of(result.verdict, strictness_of(options_.strict)) == ExitCode::kHeld &&
+        return source_.is_resetting() && !steering_.reset_request().wants_report &&
+               exit_code_of(result) == ExitCode::kHeld &&
                std::ranges::none_of(result.verdict.properties,
                                     &checkers::PropertyVerdict::has_violation);
     };
@@ -186,7 +189,9 @@ sim::Result<ExitCode, ExitCode> ServedSession::serve_cluster() {
                                  .caveats = options_.caveats,
                                  .on_trace = attach_report,
                                  .on_begin = attach_report,
-                                 .is_brief = is_brief},
+                                 .is_brief = is_brief,
+                                 .strict = options_.strict,
+                                 .amend = [this](RunResult& result) { amend(result); }},
                                 common_);
     if (!source_.is_resetting()) {
         server_.reset();
@@ -195,6 +200,45 @@ sim::Result<ExitCode, ExitCode> ServedSession::serve_cluster() {
     }
     phases.done("the session");
     return report(*folder, live_run, phases);
+}
+
+/// Adds what only the session knows to the verdict of a cluster.
+void ServedSession::amend(RunResult& result) {
+    checkers::Verdict& verdict = result.verdict;
+    requests_ += clients_->requests();
+    const bool is_of_test = steering_.reset_request().loss != serve::ResetRequest::Loss::kNotStated;
+    const bool was_used = options_.traffic || clients_->requests() > 0 || !result.steered.empty();
+    // The clusters before, between and after the tests of a session were not meant to test
+    // anything.
+    if (!is_of_test && !was_used && (source_.is_resetting() || steering_.resets() > 0)) {
+        std::erase_if(result.errors,
+                      [](auto& each) { return each.kind == RunError::Kind::kIdleFault; });
+        verdict.expectations.clear();
+        verdict.limits.clear();
+        verdict.unknowns.clear();
+    }
+    if (is_of_test) expect_as_test_states(verdict);
+    if (source_.is_resetting() || options_.command.empty()) return;
+    if (session_.was_interrupted()) verdict.unknowns.emplace_back("the session was interrupted");
+    if (!has_run()) verdict.unknowns.push_back(options_.command.front() + " sent no request");
+}
+
+/// Adds an expectation about the loss of records, also to the plan, so that a replay agrees.
+void ServedSession::expect_as_test_states(checkers::Verdict& verdict) {
+    const bool expects_loss =
+        steering_.reset_request().loss == serve::ResetRequest::Loss::kExpected;
+    const auto& impacts = verdict.run_impact.impacts;
+    const auto loss =
+        std::ranges::find(impacts, checkers::Impact::kLost, &checkers::ImpactTotal::impact);
+    const checkers::PropertyVerdict* about =
+        loss == impacts.end() ? nullptr : verdict.find(loss->property);
+    if (!about) about = verdict.find(checkers::Property::kAckedSurvives);
+    if (!expects_loss && (loss == impacts.end() || verdict.is_accepted(*about))) return;
+    Plan plan = plan_;
+    plan.expect[about->name] = expects_loss ? checkers::Status::kViolated : checkers::Status::kHeld;
+    plan_text_ = to_toml(plan);
+    std::erase_if(verdict.expectations, [&](auto& each) { return each.property == about->name; });
+    verdict.expectations.push_back({about->name, plan.expect[about->name]});
 }
 
 sim::Result<ExitCode, ExitCode> ServedSession::report(RunFolder& folder, LiveRun& live_run,
@@ -218,20 +262,21 @@ sim::Result<ExitCode, ExitCode> ServedSession::report(RunFolder& folder, LiveRun
     if (const auto& failure = session_.command_failure()) {
         result.notes.insert(result.notes.begin() + (live_run.is_at_limit ? 1 : 0), failure->what);
     }
-    auto written = folder.become_latest();
+    auto written = folder.write(kPlanFile, plan_text_);
+    if (written) written = folder.become_latest();
     if (!written) result.file_errors.push_back(written.error());
-    if (!has_verdict(plan_, result)) {
+    if (!result.has_verdict()) {
         return sim::Failure(print_run_error(plan_, path_, result, reproduce_));
     }
-    requests_ += clients_->requests();
     reports::RunSummary summary = summary_of(plan_, path_, result, reproduce_);
+    if (session_.was_interrupted()) summary.completed = false;
     const std::vector<FaultStatus> faults = clients_->faults();
     for (std::size_t i = 0; plan_.app && i < faults.size(); ++i) {
         if (faults[i].hits > 0) summary.faults_fired.push_back(static_cast<std::int64_t>(i + 1));
     }
     written = write_reports(folder, summary, live_run, plan_text_, phases);
     if (!written) return sim::Failure(print_error(ExitCode::kCannotWrite, written.error()));
-    const ExitCode judged = exit_code_of(plan_, result, strictness_of(options_.strict));
+    const ExitCode judged = exit_code_of(result);
     if (!source_.is_resetting()) {
         print_report(summary, live_run, common_);
         return judged;
@@ -256,10 +301,7 @@ ExitCode ServedSession::with_command(ExitCode judged) const {
         return print_error(judged == ExitCode::kViolated ? judged : status, failure->what);
     }
     // Faults alone do not count: a test whose Kafka client never connected must not pass.
-    const bool has_run = options_.traffic || requests_ > 0;
-    const bool says_nothing =
-        judged == ExitCode::kHeld || (plan_.app && judged == ExitCode::kUndecided);
-    if (!says_nothing || options_.command.empty() || has_run) return judged;
+    if (judged == ExitCode::kViolated || options_.command.empty() || has_run()) return judged;
     return print_error(
         ExitCode::kNothingRan,
         fmt::format("nothing ran: {} sent no request to a broker; {}", options_.command.front(),

@@ -41,6 +41,7 @@ sim::Result<Anomaly, std::string> anomaly_in_model(const Plan& plan, std::string
 std::vector<ChangedPlan> candidates_for(Plan plan) {
     plan.expect.clear();
     plan.expected_caveats.clear();
+    plan.limits.clear();
     const ChangedPlan at_messages = with_visible_triggers(plan, Substitute::kMessage);
     const ChangedPlan at_times = with_visible_triggers(plan, Substitute::kTime);
     std::vector<ChangedPlan> all = stretchings_of(at_messages);

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <cstring>
 #include <utility>
 
@@ -89,6 +90,41 @@ void correct_jaas_errors(const std::string& path, const Value& value, const Secr
     }
 }
 
+/// Lengthens the default faults phase so that all times of a scenario lie within it.
+void fit_faults_phase(Scenario& scenario) {
+    // With Kafka's default timeouts, the cluster notices a failed broker within this time.
+    constexpr sim::Duration kAfterLast = sim::Duration::seconds(10);
+    const sim::Duration usual = scenario.phases.faults;
+    const auto fit = [&](sim::Duration time) {
+        if (time >= usual)
+            scenario.phases.faults = std::max(scenario.phases.faults, time + kAfterLast);
+    };
+    for (const FaultPlan& each : scenario.faults) {
+        const sim::Duration lasts = each.lasts.value_or(sim::Duration::zero());
+        const auto* event = std::get_if<AtEvent>(&each.begins);
+        if (!event) fit(std::get<AtTime>(each.begins).at + lasts);
+        if (event) fit(event->since + event->then + lasts);
+        // Its event may come at any time of the usual phase.
+        if (event && each.lasts)
+            scenario.phases.faults = std::max(scenario.phases.faults, usual + event->then + lasts);
+    }
+    for (const RandomFaults& each : scenario.random_faults) fit(each.lasts.most);
+    for (const ProducerScenario& each : scenario.producers) {
+        if (each.starts) fit(*each.starts);
+    }
+    const auto fit_members = [&](const auto& each) {
+        std::ranges::for_each(each.joins, fit);
+        std::ranges::for_each(each.leaves, fit);
+    };
+    std::ranges::for_each(scenario.consumers, fit_members);
+    std::ranges::for_each(scenario.pipelines, fit_members);
+}
+
+bool sets_faults_phase(const Table& file) {
+    const Entry* phases = file.find("phases");
+    return phases && phases->value.table() && phases->value.table()->find("faults");
+}
+
 }  // namespace
 
 sim::Result<Scenario, std::vector<FileError>> read_file(Language language, std::string_view text,
@@ -116,6 +152,7 @@ sim::Result<Scenario, std::vector<FileError>> read_file(Language language, std::
     Scenario scenario{.name = name_of_file(path)};
     read_onto(context, all, scenario);
     add_implied_app(scenario);
+    if (!context.is_plan() && !sets_faults_phase(*all.table())) fit_faults_phase(scenario);
     context.validate(scenario);
     if (context.names_are_certain()) {
         validate_cluster(context, all, scenario);

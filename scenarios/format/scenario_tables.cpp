@@ -4,6 +4,7 @@
 #include "model/planted_bug.h"
 #include "scenarios/format/plan_file.h"
 #include "scenarios/format/tables.h"
+#include "scenarios/format/units.h"
 #include "scenarios/plan/caveat_names.h"
 #include "scenarios/plan/property_names.h"
 
@@ -39,13 +40,19 @@ struct RealClientsWords {
     }
 };
 
-constexpr const char* kCaveats = "caveats";  // The only key of [expect] that is no property.
+// The keys of [expect] that are no properties.
+constexpr const char* kCaveats = "caveats";
+constexpr const char* kLimits = "limits";
 
 struct PropertyRule {
     static void validate(ParseContext& context, const Entry& entry) {
         std::vector<std::string> known = property_names();
         if (std::ranges::find(known, entry.key) != known.end()) return;
-        known.emplace_back(kCaveats);
+        known.insert(known.end(), {kCaveats, kLimits});
+        if (std::ranges::count(checkers::kMeasureNames, entry.key) > 0) {
+            return context.refuse(entry.location,
+                                  fmt::format("'{}' belongs in [expect.limits]", entry.key));
+        }
         context.refuse(entry.location,
                        fmt::format("there is no property '{}'{}; assize list properties names all",
                                    entry.key, did_you_mean(entry.key, known)));
@@ -64,7 +71,7 @@ struct PropertyRule {
 void add_flat(const Table& table, const std::string& prefix, Table& flat) {
     for (const Entry& each : table.entries) {
         const std::string key = prefix + each.key;
-        if (const Table* below = each.value.table()) {
+        if (const Table* below = each.value.table(); below && key != kLimits) {
             add_flat(*below, key + ".", flat);
         } else {
             flat.entries.push_back({.key = key, .location = each.location, .value = each.value});
@@ -82,7 +89,75 @@ struct CaveatIdCodec : TextCodec {
     }
 };
 
-/// The table [expect]: results by property, and a list of caveats. The quotes of
+/// The table [expect.limits].
+struct LimitsCodec {
+    using type = std::vector<checkers::ServiceLimit>;
+    using Measure = checkers::Measure;
+    using Unit = checkers::ServiceLimit::Unit;
+    using Count = NumberCodec<std::int64_t, 0>;
+
+    static bool is_time(Measure measure) {
+        return measure != Measure::kFailedSends && measure != Measure::kRebalances;
+    }
+    static void add(ParseContext& context, Measure measure, const Value& value, type& limits) {
+        if (is_time(measure)) {
+            const auto time = DurationCodec<0>::read(context, value);
+            if (time) limits.push_back({measure, Unit::kNanoseconds, time->nanoseconds()});
+        } else if (measure == Measure::kFailedSends && !value.number()) {
+            const auto share = value.text() ? read_percent(*value.text()) : std::nullopt;
+            if (!share)
+                return context.expect(value, "a number of sends, or a share such as \"1%\"");
+            limits.push_back({measure, Unit::kPartsPerMillion, share->per_million()});
+        } else if (const auto count = Count::read(context, value)) {
+            limits.push_back({measure, Unit::kCount, *count});
+        }
+    }
+    static type read(ParseContext& context, const Value& value) {
+        const std::vector<std::string> names(checkers::kMeasureNames.begin(),
+                                             checkers::kMeasureNames.end());
+        type limits;
+        if (!value.table()) context.expect(value, "a table");
+        if (!value.table()) return limits;
+        for (const Entry& each : value.table()->entries) {
+            if (std::ranges::count(names, each.key) == 0)
+                context.refuse(each.location, field_detail::unknown_key(each.key, names));
+        }
+        for (std::size_t i = 0; i < names.size(); ++i) {
+            if (const Entry* entry = value.table()->find(names[i]))
+                add(context, static_cast<Measure>(i), entry->value, limits);
+        }
+        return limits;
+    }
+    static Value write(const type& limits) {
+        Table table;
+        for (const auto& [measure, unit, most] : limits) {
+            table.add(std::string(to_string(measure)),
+                      unit == Unit::kCount ? Value::of(most)
+                      : unit == Unit::kNanoseconds
+                          ? write_duration(sim::Duration::nanoseconds(most))
+                          : Value::of(to_text(
+                                sim::Chance::per_million(static_cast<std::uint32_t>(most)))));
+        }
+        return Value::of(std::move(table));
+    }
+    static Table schema(Language language) {
+        Table keys;
+        for (std::size_t i = 0; i < checkers::kMeasureNames.size(); ++i) {
+            const auto measure = static_cast<Measure>(i);
+            keys.add(std::string(to_string(measure)),
+                     Value::of(is_time(measure) ? duration_schema()
+                               : measure == Measure::kRebalances
+                                   ? Count::schema(language)
+                                   : either(Count::schema(language), schema_of_type("string"))));
+        }
+        Table schema = schema_of_type("object");
+        schema.add("properties", Value::of(std::move(keys)));
+        schema.add("additionalProperties", Value::of(false));
+        return schema;
+    }
+};
+
+/// The table [expect]: results by property, a list of caveats, and limits. The quotes of
 /// `durability.acked-survives` are optional: without them TOML and `--set` read it as nested
 /// tables.
 struct ExpectTable {
@@ -97,21 +172,30 @@ struct ExpectTable {
         if (const Entry* caveats = flat.find(kCaveats)) {
             into.expected_caveats =
                 Caveats::read(context, caveats->value).value_or(Caveats::type());
-            std::erase_if(flat.entries, [](const Entry& each) { return each.key == kCaveats; });
         }
+        if (const Entry* limits = flat.find(kLimits))
+            into.limits = LimitsCodec::read(context, limits->value);
+        std::erase_if(flat.entries, [](const Entry& each) {
+            return each.key == kCaveats || each.key == kLimits;
+        });
         into.expect = *Results::read(context, {.is = std::move(flat), .location = value.location});
     }
     static std::optional<Value> write(const Scenario& from, const Scenario*) {
-        if (from.expect.empty() && from.expected_caveats.empty()) return std::nullopt;
+        if (from.expect.empty() && from.expected_caveats.empty() && from.limits.empty())
+            return std::nullopt;
         Value value = Results::write(from.expect);
         if (!from.expected_caveats.empty()) {
             value.table()->add(kCaveats, Caveats::write(from.expected_caveats));
         }
+        if (!from.limits.empty()) value.table()->add(kLimits, LimitsCodec::write(from.limits));
         return value;
     }
     static Table schema(Language language) {
         Table all = Results::schema(language);
         all.find("properties")->value.table()->add(kCaveats, Value::of(Caveats::schema(language)));
+        all.find("properties")
+            ->value.table()
+            ->add(kLimits, Value::of(LimitsCodec::schema(language)));
         return all;
     }
 };
@@ -186,7 +270,9 @@ const std::vector<Field<PhaseScenario>>& fields() {
         field<&P::warm_up, DurationCodec<0>>("warm_up",
                                              "the time before the first fault; default: 2s"),
         field<&P::faults, DurationCodec<1'000'000>>(
-            "faults", "the time in which faults occur and clients send; default: 20s"),
+            "faults",
+            "the time in which faults occur and clients send; default: 20s, or longer if the "
+            "faults of the file need that"),
         field<&P::heal, HealCodec>(
             "heal",
             "what is healed then: \"all\" (the default), an array of the nodes that are to live, "
@@ -264,8 +350,9 @@ const std::vector<Field<Scenario>>& fields() {
             "hunt", "the random parts that a hunt adds to the scenario", Presence::kOptional,
             In::kScenarios),
         Field<S>{.name = "expect",
-                 .documentation = "the expected results of properties, and the caveats that must "
-                                  "cause a violation; all other promises must hold",
+                 .documentation =
+                     "the expected results of properties, the caveats that must cause a violation, "
+                     "and limits on outages and latency; all other promises must hold",
                  .read = ExpectTable::read,
                  .write = ExpectTable::write,
                  .schema = ExpectTable::schema},

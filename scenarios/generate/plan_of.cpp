@@ -157,6 +157,7 @@ Plan plan_of(const Scenario& scenario, std::uint64_t seed) {
         .schedule = scenario.schedule.value_or(SchedulePlan{}),
         .expect = scenario.expect,
         .expected_caveats = scenario.expected_caveats,
+        .limits = scenario.limits,
         .security = scenario.security,
         .real_clients = scenario.real_clients,
         .app = scenario.app,

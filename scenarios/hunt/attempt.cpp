@@ -1,9 +1,13 @@
 #include "scenarios/hunt/attempt.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
+#include <array>
 #include <memory>
 #include <utility>
 
+#include "reports/terminal/run_impact_text.h"
 #include "scenarios/hunt/crash_failure.h"
 #include "scenarios/hunt/probes.h"
 #include "scenarios/hunt/trace_features.h"
@@ -24,63 +28,82 @@ Failure failure_of(const checkers::PropertyVerdict& verdict, const SignatureOf& 
             .caveat = caveat};
 }
 
-bool is_failure(const checkers::Verdict& verdict, const checkers::PropertyVerdict& property,
-                Judged judged, checkers::CaveatPolicy policy) {
+/// Returns true for a violation that a search looks for, whether or not it fails the run.
+bool is_sought(const checkers::PropertyVerdict& property, const AttemptLimits& limits) {
     using enum checkers::CaveatChoice;
-    if (!property.has_violation()) return false;
-    if (judged == Judged::kAll) policy.allows_all = false;
+    if (limits.judged == Judged::kAsRun) return false;
+    checkers::CaveatPolicy policy = limits.caveats;
+    if (limits.judged == Judged::kAll) policy.allows_all = false;
     // Unlike property.choice, this does not include the caveats that the plan expects.
     const auto choice = property.caveat ? policy.choice_for(property.caveat->id) : kNone;
     if (choice != kNone) return choice == kDenied;
-    if (judged == Judged::kAll) return true;
-    if (property.status != checkers::Status::kViolated) return false;
-    if (property.promise != checkers::Promise::kPromised) return false;
-    return judged == Judged::kPromises || !verdict.is_accepted(property);
+    return limits.judged == Judged::kAll || (property.status == checkers::Status::kViolated &&
+                                             property.promise == checkers::Promise::kPromised);
 }
 
-/// Returns the violations that the plan expects, but that did not happen.
-std::vector<Failure> unmet_expectations(const checkers::Verdict& verdict) {
-    std::vector<Failure> failures;
-    for (const checkers::Expectation& each : verdict.expectations) {
-        const checkers::PropertyVerdict* property = verdict.find(each.property);
-        const bool held = !property || property->status == checkers::Status::kHeld ||
-                          property->status == checkers::Status::kVacuous;
-        if (each.met || each.expected != checkers::Status::kViolated || !held) continue;
-        const std::string& name = each.caveat.empty() ? each.property : each.caveat;
-        failures.push_back(
-            {.property = name,
-             .signature = name + std::string(kNotAsExpected),
-             .summary = each.caveat.empty()
-                            ? "it held, but the scenario expects it to be violated"
-                            : "it caused no violation, but the scenario expects one"});
+/// Requires: the objection is not about a violation of a property.
+Failure failure_of(const checkers::Objection& objection) {
+    if (const checkers::LimitVerdict* limit = objection.limit) {
+        const auto name = fmt::format("{}{}", kLimitPrefix, to_string(limit->limit.measure));
+        return {name, name + "-exceeded", reports::in_words(*limit) + "; " + limit->detail};
     }
-    return failures;
+    if (const checkers::ImpactTotal* impact = objection.impact) {
+        const auto name = fmt::format("impact.{}", to_string(impact->impact));
+        return {.property = name,
+                .signature = name + "-strict",
+                .summary = fmt::format(
+                    "{} of {} {}: {}", impact->records, impact->of, impact->what,
+                    objection.property ? objection.property->summary : impact->sentence),
+                .unpromised = "only --strict rejects this"};
+    }
+    const checkers::Expectation& expected = *objection.expectation;
+    const std::string& name = expected.caveat.empty() ? expected.property : expected.caveat;
+    return {name, name + std::string(kNotAsExpected),
+            expected.caveat.empty()
+                ? fmt::format(
+                      "it is {}, but the scenario expects it to be {}",
+                      objection.property ? to_string(objection.property->status) : "not checked",
+                      to_string(expected.expected))
+                : "it caused no violation, but the scenario expects one"};
 }
+
+struct EndingRow {
+    std::string_view name;
+    ExitCode code;
+};
+/// In the order of Outcome::Ending.
+constexpr auto kEndings = std::to_array<EndingRow>({{"held", ExitCode::kHeld},
+                                                    {"violated", ExitCode::kViolated},
+                                                    {"undecided", ExitCode::kUndecided},
+                                                    {"crashed", ExitCode::kCrashed},
+                                                    {"over limit", ExitCode::kUndecided},
+                                                    {"no verdict", ExitCode::kBadInput},
+                                                    {"idle fault", ExitCode::kBadInput},
+                                                    {"nothing ran", ExitCode::kNothingRan}});
 
 void set_ending(Outcome& outcome, const RunResult& result) {
     using enum Outcome::Ending;
-    if (result.crash) {
-        outcome.ending = kCrashed;
-        outcome.failures = {crash_failure(*result.crash)};
-    } else if (result.stopped_early && outcome.failures.empty()) {
-        outcome.ending = kOverLimit;
-        outcome.why =
-            result.livelock.value_or("it took more events or virtual time than a run may");
-    } else if (result.lacks_verdict()) {
-        outcome.ending = kNoVerdict;
-        outcome.why = result.errors.front().what;
-    } else if (!outcome.failures.empty()) {
-        outcome.ending = kViolated;
-    } else if (result.interrupted) {
-        outcome.ending = kOverLimit;
-        outcome.why = "it was interrupted";
-    } else if (result.verdict.result == checkers::Result::kUndecided) {
-        outcome.ending = kUndecided;
-        outcome.why = why_undecided(result.verdict);
-    } else {
-        outcome.ending = kHeld;
-        if (!result.errors.empty()) outcome.why = result.errors.front().what;
+    const auto end = [&](Outcome::Ending ending, std::string why = {}) {
+        outcome.ending = ending;
+        outcome.why = std::move(why);
+    };
+    const ExitCode code = exit_code_of(result);
+    if (result.crash) outcome.failures = {crash_failure(*result.crash)};
+    if (result.crash) return end(kCrashed);
+    if (result.stopped_early && outcome.failures.empty()) {
+        return end(kOverLimit,
+                   result.livelock.value_or("it took more events or virtual time than a run may"));
     }
+    if (result.lacks_verdict()) return end(kNoVerdict, result.errors.front().what);
+    if (code == ExitCode::kNothingRan) {
+        outcome.failures.clear();
+        return end(kNothingRan, "no producer has any records to send");
+    }
+    if (!outcome.failures.empty()) return end(kViolated);
+    if (result.interrupted) return end(kOverLimit, "it was interrupted");
+    // A search ignores a violation that the plan expects, and that is missing.
+    const std::string why = checkers::why_undecided(result.verdict);
+    end(!outcome.idle_faults.empty() ? kIdleFault : why.empty() ? kHeld : kUndecided, why);
 }
 
 /// Adds an observer to a run. `observer` points to it from the start of the run to its verdict.
@@ -97,26 +120,24 @@ void observe_with(const Observer*& observer, RunOptions& options) {
 
 std::vector<Failure> failures_of(const checkers::Verdict& verdict, const AttemptLimits& limits,
                                  const SignatureOf& signature) {
+    const std::vector<checkers::Objection> objections = checkers::objections_to(verdict);
     std::vector<Failure> failures;
     const checkers::PropertyVerdict* leading = verdict.leading();
     for (const checkers::PropertyVerdict& each : verdict.properties) {
-        if (!is_failure(verdict, each, limits.judged, limits.caveats)) continue;
+        const bool fails =
+            std::ranges::count(objections, &each, &checkers::Objection::property) > 0;
+        if (!each.has_violation() || !(fails || is_sought(each, limits))) continue;
         const auto at = &each == leading ? failures.begin() : failures.end();
         failures.insert(at, failure_of(each, signature));
     }
     std::stable_partition(failures.begin(), failures.end(),
                           [](const Failure& each) { return each.caveat.empty(); });
-    return failures;
-}
-
-std::string why_undecided(const checkers::Verdict& verdict) {
-    for (const checkers::PropertyVerdict& each : verdict.properties) {
-        if (each.promise == checkers::Promise::kPromised &&
-            each.status == checkers::Status::kUndecided && !verdict.is_accepted(each)) {
-            return each.name + ": " + each.summary;
-        }
+    for (const checkers::Objection& each : objections) {
+        if (each.property && each.property->has_violation()) continue;
+        if (!each.expectation || limits.judged == Judged::kAsRun)
+            failures.push_back(failure_of(each));
     }
-    return {};
+    return failures;
 }
 
 Outcome attempt(const Plan& plan, const AttemptLimits& limits, RunOptions options) {
@@ -127,6 +148,7 @@ Outcome attempt(const Plan& plan, const AttemptLimits& limits, RunOptions option
     options.over_limit = [&](std::uint64_t events) { return events > limits.max_events; };
     options.max_time = limits.max_time;
     options.caveats = limits.caveats;
+    options.strict = limits.strict;
     if (limits.judged == Judged::kAll) options.caveats.allows_all = false;
     observe_with(shapes, options);
     observe_with(probes, options);
@@ -135,9 +157,6 @@ Outcome attempt(const Plan& plan, const AttemptLimits& limits, RunOptions option
         outcome.failures = failures_of(verdict, limits, [&](const checkers::PropertyVerdict& each) {
             return shapes->signature(each.name, each.witness);
         });
-        if (limits.judged == Judged::kUnexpected && outcome.failures.empty()) {
-            outcome.failures = unmet_expectations(verdict);
-        }
         outcome.probes = probes->reached();
         if (features) outcome.features = features->features();
         for (const auto* each : verdict.caveats()) outcome.caveats.emplace_back(each->id);
@@ -156,15 +175,11 @@ Outcome attempt(const Plan& plan, const AttemptLimits& limits, RunOptions option
 }
 
 std::string_view to_string(Outcome::Ending ending) {
-    switch (ending) {
-        case Outcome::Ending::kHeld: return "held";
-        case Outcome::Ending::kViolated: return "violated";
-        case Outcome::Ending::kUndecided: return "undecided";
-        case Outcome::Ending::kCrashed: return "crashed";
-        case Outcome::Ending::kOverLimit: return "over limit";
-        case Outcome::Ending::kNoVerdict: return "no verdict";
-    }
-    return "";
+    return kEndings.at(static_cast<std::size_t>(ending)).name;
+}
+
+ExitCode exit_code_of(Outcome::Ending ending) {
+    return kEndings.at(static_cast<std::size_t>(ending)).code;
 }
 
 }  // namespace assize::scenarios

@@ -12,15 +12,15 @@
 
 namespace assize::scenarios {
 
-/// The violations that count as failures of a run.
+/// The failures of a run. Searches for a known failure must see it even if the plan expects it.
 enum class Judged : std::uint8_t {
-    kPromises,  // Those of promised guarantees.
-    kAll,       // Also those that no promise covers, such as losses with acks=1.
-    /// Those of promised guarantees that the plan does not expect (Plan::expect), and expectations
-    /// that are not met.
-    kUnexpected,
+    kAsRun,     // Those for which `assize run` fails: see checkers::objections_to().
+    kPromises,  // Also expected violations of promised guarantees, but no missing violation.
+    kAll,       // Also violations that no promise covers, such as losses with acks=1.
 };
 
+/// The start of Failure::property for a limit of the scenario.
+inline constexpr std::string_view kLimitPrefix = "limit.";
 /// The end of the signature of an expectation that is not met.
 inline constexpr std::string_view kNotAsExpected = "-not-as-expected";
 
@@ -32,6 +32,7 @@ struct AttemptLimits {
     /// Its ids take precedence over `judged`, and Judged::kAll over its `allows_all`.
     checkers::CaveatPolicy caveats = {.allows_all = true};
     bool has_features = false;  // True if Outcome::features are recorded.
+    bool strict = false;        // See Verdict::is_strict.
 };
 
 using SignatureOf = std::function<std::string(const checkers::PropertyVerdict&)>;
@@ -40,9 +41,6 @@ using SignatureOf = std::function<std::string(const checkers::PropertyVerdict&)>
 /// and have its signature.
 std::vector<Failure> failures_of(const checkers::Verdict& verdict, const AttemptLimits& limits,
                                  const SignatureOf& signature);
-
-/// Returns "property: reason" for the first promise that is undecided; empty if none is.
-std::string why_undecided(const checkers::Verdict& verdict);
 
 /// Runs a plan in this process and sums up the result. Sets the limits, `caveats` and `on_verdict`
 /// of `options`. Requires: no other simulation exists in this thread.

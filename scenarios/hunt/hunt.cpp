@@ -50,7 +50,12 @@ public:
     Plan plan(std::uint64_t job) const {
         if (!is_replay(job)) return options_.source.plan(seed(job));
         Plan plan = corpus_entry(job).plan;
-        plan.expect.clear();
+        std::erase_if(plan.expect,
+                      [](auto& each) { return each.second != checkers::Status::kHeld; });
+        // A scenario has expected this guarantee to hold, although nothing promises it.
+        const std::string& property = corpus_entry(job).failure.property;
+        if (corpus_entry(job).judged() == Judged::kAll && checkers::find_property(property))
+            plan.expect[property] = checkers::Status::kHeld;
         plan.expected_caveats.clear();
         return plan;
     }

@@ -236,6 +236,10 @@ ClusterStatus read_status(const World& world, Viewpoint viewpoint) {
     return status;
 }
 
+std::vector<BlockedLink> read_blocked_links(const World& world) {
+    return blocked_links_in(world);
+}
+
 std::vector<GroupStatus> read_groups(const World& world) {
     return groups_in(ClusterView(world, Viewpoint::kInside));
 }

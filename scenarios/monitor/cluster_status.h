@@ -121,5 +121,7 @@ struct ClusterStatus {
 ClusterStatus read_status(const World& world, Viewpoint viewpoint = Viewpoint::kInside);
 /// Returns only ClusterStatus::groups.
 std::vector<GroupStatus> read_groups(const World& world);
+/// Returns only ClusterStatus::blocked_links.
+std::vector<BlockedLink> read_blocked_links(const World& world);
 
 }  // namespace assize::scenarios::monitor

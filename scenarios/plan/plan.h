@@ -310,6 +310,7 @@ struct Plan {
     SchedulePlan schedule = {};
     std::map<std::string, checkers::Status> expect = {};  // By property.
     std::vector<std::string> expected_caveats = {};       // Each must cause a violation.
+    std::vector<checkers::ServiceLimit> limits = {};      // In the order of their measures.
     SecurityPlan security = {};
     /// If set, faults may name topics, groups and transactional ids that only real clients make.
     std::optional<RealClientsRole> real_clients = std::nullopt;

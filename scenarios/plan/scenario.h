@@ -200,6 +200,7 @@ struct Scenario {
     std::vector<RandomFaults> random_faults = {};
     std::map<std::string, checkers::Status> expect = {};
     std::vector<std::string> expected_caveats = {};
+    std::vector<checkers::ServiceLimit> limits = {};
     SecurityPlan security = {};
     std::optional<RealClientsRole> real_clients = std::nullopt;  // See Plan.
     std::optional<AppPlan> app = std::nullopt;

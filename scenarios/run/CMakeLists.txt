@@ -5,6 +5,7 @@ assize_sources(
   branch.h
   config_notes.h
   drain.h
+  exit_code.h
   fault_driver.h
   final_read.h
   history_file.h
@@ -20,4 +21,5 @@ assize_sources(
   history_file.cpp
   run.cpp
   run_config.cpp
-  run_folder.cpp)
+  run_folder.cpp
+  run_result.cpp)

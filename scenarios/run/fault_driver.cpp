@@ -146,6 +146,7 @@ void FaultDriver::try_to_begin(FaultProgress& course, std::optional<sim::EventId
     }
     if (effect) {
         course.effect = std::move(*effect);
+        course.why_not.clear();
         return begin(course, cause);
     }
     course.state = FaultProgress::State::kTrying;
@@ -414,11 +415,13 @@ std::string FaultDriver::absent_client(const FaultProgress& course) const {
 
 /// Returns the reason for which a fault had no effect, or nothing if it had one.
 std::optional<std::string> FaultDriver::why_idle(const FaultProgress& course) const {
-    constexpr auto kTooLate = "the phase of faults ended before it could begin";
+    const char* const too_late = world_.external_clients()
+                                     ? "the session or the fault was ended before it could begin"
+                                     : "the phase of faults ended before it could begin";
     const auto* event = std::get_if<AtEvent>(&course.plan->begins);
     switch (course.state) {
         case FaultProgress::State::kToCome: {
-            if (!event) return kTooLate;
+            if (!event) return too_late;
             const auto matches = course.when ? course.when->matches() : 0;
             return fmt::format("no {} occurred in the phase of faults{}", to_words(event->when),
                                matches > 0 ? fmt::format(" (only {})", matches) : "");
@@ -427,7 +430,7 @@ std::optional<std::string> FaultDriver::why_idle(const FaultProgress& course) co
             return fmt::format("{} came before {}", to_words(*event->before),
                                to_words(event->when));
         case FaultProgress::State::kTrying:
-            return course.why_not.empty() ? kTooLate : course.why_not;
+            return course.why_not.empty() ? too_late : course.why_not;
         case FaultProgress::State::kAsked:
         case FaultProgress::State::kBegun:
         case FaultProgress::State::kOver: break;
@@ -441,7 +444,11 @@ std::optional<std::string> FaultDriver::why_idle(const FaultProgress& course) co
 std::vector<RunError> FaultDriver::errors() const {
     std::vector<RunError> errors;
     for (const FaultProgress& course : courses_) {
-        const auto why = may_be_idle(*course.plan) ? std::nullopt : why_idle(course);
+        const bool may_still_fire =
+            !healed_ && course.why_not.empty() &&
+            status(static_cast<std::size_t>(course.number)).state != FaultStatus::State::kOver;
+        const auto why =
+            may_be_idle(*course.plan) || may_still_fire ? std::nullopt : why_idle(course);
         if (!why) continue;
         errors.push_back({.what = fmt::format("fault {} ({}) never fired: {}", course.number + 1,
                                               name_of(course.plan->action), *why),

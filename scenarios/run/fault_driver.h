@@ -98,7 +98,8 @@ public:
 
     /// Returns the number of faults that began.
     std::int64_t begun() const { return begun_; }
-    /// Returns the faults of the plan that never began or had no effect.
+    /// Returns the faults that never began or had no effect. Before heal(), it returns only those
+    /// that are due and have no target, and those that can no longer have an effect.
     std::vector<RunError> errors() const;
     /// Returns the same for random faults, as notes: they are no errors.
     std::vector<std::string> idle() const;

@@ -13,6 +13,7 @@
 #include "model/facts/trial.h"
 #include "scenarios/os/stopwatch.h"
 #include "scenarios/plan/quantity_text.h"
+#include "scenarios/plan/send_stream.h"
 #include "scenarios/run/config_notes.h"
 #include "scenarios/run/drain.h"
 #include "scenarios/run/fault_driver.h"
@@ -91,6 +92,17 @@ std::optional<std::string> note_on_short_healing(const Plan& plan,
         setup.has_zookeeper() ? " and up to a tick_time of " + to_words(tick) : "");
 }
 
+bool is_empty_run(const Plan& plan, const RunResult& result) {
+    // A plan that was shrunk may violate a guarantee without any record.
+    const auto is_violated = [](const checkers::PropertyVerdict& each) {
+        return each.caveat || (each.status == checkers::Status::kViolated &&
+                               each.promise == checkers::Promise::kPromised);
+    };
+    const auto sends = [](const ProducerPlan& each) { return SendStream(each).peek() != nullptr; };
+    return !result.served && std::ranges::none_of(result.verdict.properties, is_violated) &&
+           std::ranges::none_of(plan.producers, sends);
+}
+
 sim::Duration date_shift_of(const RunOptions& options) {
     if (options.real_nodes) return options.real_nodes->date_shift;
     return options.external_clients ? options.external_clients->date_shift() : 0_s;
@@ -123,9 +135,7 @@ public:
         add_figures(result);
         return result;
     }
-    checkers::VerdictSoFar decide(const checkers::Verdict* earlier) override {
-        return checkers_.so_far(expectations(plan_), options_.caveats, earlier);
-    }
+    checkers::VerdictSoFar decide(const checkers::Verdict* earlier) override;
     void lend_trace_file(const std::function<void(const std::filesystem::path&)>& read) override {
         if (trace_file_) trace_file_->lend(read);
     }
@@ -141,8 +151,10 @@ private:
     bool find_living();
     bool heal();
     void drain_pipelines();
+    void await_replication(const RecoveryCheck& recovery_check, sim::Instant healed_at);
     bool final_check();
-    void finish();
+    void finish(bool is_complete);
+    void conclude(checkers::Verdict& verdict, const std::vector<RunError>& errors) const;
     void add_figures(RunResult& result);
 
     void begin(model::Phase phase);
@@ -165,7 +177,8 @@ private:
     const RunOptions& options_;
     RunResult result_;
     bool violated_ = false;
-    std::set<std::string> living_;  // The nodes that run after healing.
+    bool serves_after_plan_ = false;  // A session goes on after the faults phase.
+    std::set<std::string> living_;    // The nodes that run after healing.
     std::optional<sim::Reseeding> reseeding_;
     sim::Simulation simulation_;  // Outlives all objects that use it.
     checkers::CheckerSet checkers_;
@@ -189,9 +202,9 @@ RunResult Run::go() {
         observers_.push_back(make(simulation_.trace()));
     }
     if (options_.on_begin) options_.on_begin(*this);
+    bool is_complete = false;
     try {
-        static_cast<void>(open_files() && boot() && warm_up() && do_faults() && heal() &&
-                          final_check());
+        is_complete = open_files() && boot() && warm_up() && do_faults() && heal() && final_check();
     } catch (const sim::ProcessFailure& failure) {
         result_.crash = failure.what();
     } catch (const sim::Livelock& livelock) {
@@ -200,9 +213,24 @@ RunResult Run::go() {
     }
     if (options_.external_clients) options_.external_clients->close();
     if (options_.on_last_event) options_.on_last_event();
-    finish();
+    finish(is_complete);
     result_.stats.wall_ns = stopwatch.elapsed_ns();
     return std::move(result_);
+}
+
+/// A missing violation, and a limit with nothing to measure, count once the plan has had its time.
+checkers::VerdictSoFar Run::decide(const checkers::Verdict* earlier) {
+    auto so_far = checkers_.so_far(expectations(plan_), options_.caveats, earlier);
+    checkers::Verdict& verdict = so_far.verdict;
+    if (serves_after_plan_) {
+        verdict.expectations = expectations(plan_);
+        std::erase_if(verdict.expectations,
+                      [&](auto& each) { return !verdict.find(each.property); });
+    } else {
+        std::erase_if(verdict.limits, [](const auto& each) { return !each.observed; });
+    }
+    conclude(verdict, faults_ ? faults_->errors() : std::vector<RunError>());
+    return so_far;
 }
 
 /// Called before anything else happens, so that it precedes all events of that time.
@@ -291,6 +319,7 @@ bool Run::do_faults() {
     if (!is_serving()) return true;
     // A session can add faults until it ends, so healing must not begin before that.
     faults_->end_planned();
+    serves_after_plan_ = true;
     while (is_serving() && go_on(kStep)) continue;
     return !has_to_stop();
 }
@@ -313,6 +342,7 @@ bool Run::find_living() {
 
 bool Run::heal() {
     begin(model::Phase::kHealing);
+    const sim::Instant healed_at = simulation_.now();
     workload_->stop_sending();
     if (!find_living()) return false;
     faults_->heal(living_);
@@ -337,10 +367,22 @@ bool Run::heal() {
     if (has_to_stop()) return false;
     state(model::SendsAwaited{.ended = ended});
     if (!plan_.pipelines.empty() && world_->runs_own_clients()) drain_pipelines();
-    if (!go_on(kSettling)) return false;
-    // A late effect of a fault, such as an election, must not make the final read miss partitions.
-    if (whole) await(plan_.phases.healing.within, [&] { return recovery_check.is_whole(); });
+    if (!go_on(kSettling + options_.quiet_period)) return false;
+    if (whole) await_replication(recovery_check, healed_at);
     return !has_to_stop();
+}
+
+/// The final read ends at the high watermarks, so they must first reach the ends of the logs. A
+/// late effect of a fault, such as an election, must not make it miss partitions either.
+void Run::await_replication(const RecoveryCheck& recovery_check, sim::Instant healed_at) {
+    const checkers::RunConfig& setup = checkers_.setup();
+    const auto awaits_no_follower = [](const auto& producer) { return producer.acks >= 0; };
+    // Real nodes do not show their log ends. After this time a follower has caught up, or has left
+    // the ISR.
+    if (options_.real_nodes && std::ranges::any_of(setup.producers, awaits_no_follower))
+        go_on(healed_at + setup.cluster.replica_lag_time_max * 3 / 2 - simulation_.now());
+    await(plan_.phases.healing.within,
+          [&] { return recovery_check.is_whole() && recovery_check.is_all_readable(); });
 }
 
 /// Lets the pipelines transform all their inputs, so that the final read finds the last outputs.
@@ -376,7 +418,7 @@ bool Run::final_check() {
     return true;
 }
 
-void Run::finish() {
+void Run::finish(bool is_complete) {
     if (trace_file_) {
         if (auto written = trace_file_->finish(); !written) {
             result_.file_errors.push_back(written.error().what);
@@ -386,6 +428,9 @@ void Run::finish() {
     result_.verdict = checkers_.finish(expectations(plan_), options_.caveats);
     if (options_.external_clients)
         options_.external_clients->judge(checkers_.run_state(), result_.verdict);
+    conclude(result_.verdict, result_.errors);
+    if (!is_complete) checkers::mark_incomplete(result_.verdict);
+    result_.is_empty = is_empty_run(plan_, result_);
     // A start that fails has no page, which would list the refusals.
     const auto& refusals = result_.verdict.run_impact.refusals;
     if (!workload_ && !result_.errors.empty() && !refusals.empty()) {
@@ -394,6 +439,15 @@ void Run::finish() {
     }
     if (options_.on_verdict) options_.on_verdict(result_.verdict);
     observers_.clear();
+}
+
+/// Adds what the checkers do not know, and decides the result.
+void Run::conclude(checkers::Verdict& verdict, const std::vector<RunError>& errors) const {
+    verdict.is_strict = options_.strict;
+    for (const RunError& each : errors) {
+        if (each.kind == RunError::Kind::kIdleFault) verdict.unknowns.push_back(each.what);
+    }
+    checkers::settle(verdict);
 }
 
 void Run::add_figures(RunResult& result) {
@@ -408,8 +462,9 @@ void Run::add_figures(RunResult& result) {
     if (faults_ && final_read_) {
         result.stats.faults_idle = faults_->begun_idle();
         std::ranges::move(faults_->idle(), std::back_inserter(result.notes));
-        std::ranges::move(faults_->errors(), std::back_inserter(result.errors));
     }
+    if (faults_ && (final_read_ || is_serving()))
+        std::ranges::move(faults_->errors(), std::back_inserter(result.errors));
     if (workload_) {
         result.stats.records_acked = workload_->acknowledged();
         result.stats.records_delivered = workload_->delivered();

@@ -1,6 +1,5 @@
 #pragma once
 
-#include <algorithm>
 #include <cstdint>
 #include <filesystem>
 #include <functional>
@@ -12,6 +11,7 @@
 
 #include "checkers/verdict.h"
 #include "scenarios/plan/plan.h"
+#include "scenarios/run/exit_code.h"
 #include "sim/result.h"
 #include "sim/time.h"
 #include "sim/trace.h"
@@ -50,8 +50,8 @@ struct RealNodes {
         make;
 };
 
-/// Options of a run. Except for `external_clients`, `sees_nodes` and `real_nodes` they do not
-/// change its events, only when it is stopped.
+/// Options of a run. Except for `external_clients`, `sees_nodes`, `real_nodes` and `quiet_period`
+/// they do not change its events, only when it is stopped.
 struct RunOptions {
     std::string reproduce = {};   // The command that repeats this run, for messages.
     std::string trace_file = {};  // File for all facts, zstd-compressed. Empty: no file.
@@ -80,6 +80,9 @@ struct RunOptions {
     /// False: only the facts are checked that real nodes would show (checkers/without_nodes.h).
     bool sees_nodes = true;
     std::optional<RealNodes> real_nodes = std::nullopt;  // Set by real::run_on().
+    bool strict = false;                                 // See Verdict::is_strict.
+    /// More time without faults before the final check. It must not change any result.
+    sim::Duration quiet_period = sim::Duration::zero();
 };
 
 struct RunStats {
@@ -123,13 +126,17 @@ struct RunResult {
     bool served = false;         // It had real clients in place of those of the plan.
     std::optional<std::string> livelock = std::nullopt;  // Its description, if one stopped the run.
     std::vector<std::string_view> steered = {};  // The actions of faults that a session has added.
+    bool is_empty = false;  // No client had a record to send, and no guarantee was violated.
 
     /// Returns true if an error of the plan left nothing to check.
-    bool lacks_verdict() const {
-        return std::ranges::any_of(
-            errors, [](const RunError& error) { return error.kind == RunError::Kind::kNoVerdict; });
-    }
+    bool lacks_verdict() const;
+    /// Returns true if the run has a verdict to report.
+    bool has_verdict() const;
 };
+
+/// Returns the exit code of a run, which follows from its verdict, or from the reason why it has
+/// none. An error of the plan gives kBadInput unless the result is "violated".
+ExitCode exit_code_of(const RunResult& result);
 
 /// Runs a plan from its first to its last event: starts the cluster and the clients, lets them warm
 /// up, injects the faults, heals, and reads all records again.

@@ -380,6 +380,7 @@ checkers::RunConfig run_config(const Plan& plan) {
     if (plan.cluster.zookeepers > 0) add_zookeepers(setup, plan.cluster);
     setup.topics = topic_setups(plan, broker);
     setup.value_of = KeyValues(plan);
+    setup.limits = plan.limits;
     for (const ProducerPlan& producer : plan.producers) {
         setup.producers.push_back(producer_setup(producer.name, settings_of(producer)));
         std::int32_t& largest = setup.producers.back().largest_value;

@@ -33,15 +33,16 @@ std::string LiveReport::verdict(Freshness freshness) {
     return last_.json;
 }
 
-void LiveReport::answer(const RunResult& figures, const checkers::VerdictSoFar& so_far) {
+void LiveReport::answer(RunResult figures, const checkers::VerdictSoFar& so_far) {
     if (auto ids = reports::story_of(so_far.verdict); ids != last_.story_ids) {
         run_->lend_trace_file([&](const std::filesystem::path& file) {
             last_.story = reports::read_story(ids, file, *timeline_);
         });
         last_.story_ids = std::move(ids);
     }
+    figures.verdict = so_far.verdict;
     last_.json = reports::live_verdict_json(summarize_(figures), so_far, last_.searched_at_ns,
-                                            judge_(so_far.verdict), last_.story);
+                                            static_cast<int>(exit_code_of(figures)), last_.story);
 }
 
 std::string LiveReport::timeline(std::uint64_t after) const {

@@ -28,7 +28,6 @@ class LiveReport {
 public:
     using Event = reports::LiveEvent;
     using Summarize = std::function<reports::RunSummary(const RunResult&)>;
-    using Judge = std::function<int(const checkers::Verdict&)>;  // Returns an exit code.
 
     /// A recent verdict is renewed when this many times its cost have passed.
     static constexpr std::int64_t kPauseFactor = 30;
@@ -36,8 +35,7 @@ public:
     /// invariants, so that it never stops the simulation for long.
     static constexpr std::int64_t kRecentRecordsMost = 100'000;
 
-    LiveReport(Summarize summarize, Judge judge)
-        : summarize_(std::move(summarize)), judge_(std::move(judge)) {}
+    explicit LiveReport(Summarize summarize) : summarize_(std::move(summarize)) {}
     LiveReport(const LiveReport&) = delete;
     LiveReport& operator=(const LiveReport&) = delete;
 
@@ -67,10 +65,9 @@ private:
         std::int64_t search_due_ns = 0;
     };
 
-    void answer(const RunResult& figures, const checkers::VerdictSoFar& so_far);
+    void answer(RunResult figures, const checkers::VerdictSoFar& so_far);
 
     Summarize summarize_;
-    Judge judge_;
     Stopwatch stopwatch_;
     RunSoFar* run_ = nullptr;
     const reports::OutlineRecorder* outline_ = nullptr;

@@ -256,14 +256,6 @@ void RealClients::report(RunResult& result) const {
     for (const ObservedConsumer& consumer : recorder_->consumers()) {
         result.stats.records_delivered += consumer.delivered();
     }
-    // Real clients decide what is sent and when the session ends, so the plan is not to blame.
-    const auto is_idle = [](const RunError& each) {
-        return each.kind == RunError::Kind::kIdleFault;
-    };
-    for (const RunError& error : result.errors) {
-        if (is_idle(error)) result.notes.push_back(error.what);
-    }
-    std::erase_if(result.errors, is_idle);
     result.errors.insert(result.errors.end(), evidence_->errors().begin(),
                          evidence_->errors().end());
     if (requests() == 0 && world_->plan().real_clients != RealClientsRole::kBeside)

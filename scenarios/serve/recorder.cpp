@@ -160,8 +160,9 @@ void Recorder::on_fetch(Exchange& exchange, model::wire::Reader& body) {
     if (!known) {
         const sim::Incarnation incarnation =
             processes_.add_consumer(exchange.header->client_id.value_or(""));
-        setup_.consumers.push_back(
-            {.name = incarnation.process().name(), .reads_committed = reads_committed});
+        setup_.consumers.push_back({.name = incarnation.process().name(),
+                                    .reads_committed = reads_committed,
+                                    .is_real = true});
         known = &consumers_.emplace_back(incarnation, setup_.consumers.back(), names_, topics_);
     }
     exchange.client = known->incarnation();

@@ -14,10 +14,6 @@
 namespace assize::scenarios::serve {
 
 Plan without_workload(Plan plan) {
-    if (!plan.producers.empty()) {
-        plan.expect.clear();
-        plan.expected_caveats.clear();
-    }
     if (has_traffic(plan)) return plan;
     for (ProducerPlan& producer : plan.producers) {
         producer.sends.clear();

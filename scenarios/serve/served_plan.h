@@ -10,9 +10,8 @@
 
 namespace assize::scenarios::serve {
 
-/// Returns the plan without the sends of its clients, and without its expectations if they are
-/// about these sends. The clients stay, because faults can name them and their groups. With
-/// has_traffic() the sends stay, too.
+/// Returns the plan without the sends of its clients. The clients stay, because faults can name
+/// them and their groups. With has_traffic() the sends stay, too.
 Plan without_workload(Plan plan);
 
 /// Returns the plan with a listener EXTERNAL on each broker, advertised as in `header`, with the

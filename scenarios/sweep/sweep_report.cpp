@@ -136,8 +136,12 @@ std::string sweep_table(const Sweep& sweep) {
 
 std::string sweep_json(const Sweep& sweep, std::string_view git_revision) {
     using reports::JsonMembers;
-    JsonMembers::Json document{
-        {"schema", 1}, {"scenario", sweep.scenario}, {"git", git_revision}, {"keys", sweep.keys}};
+    const auto has_ended = [](const SweepRun& run) { return run.outcome.has_value(); };
+    JsonMembers::Json document{{"schema", 1},
+                               {"scenario", sweep.scenario},
+                               {"git", git_revision},
+                               {"completed", std::ranges::all_of(sweep.runs, has_ended)},
+                               {"keys", sweep.keys}};
     for (const SweepRun& run : sweep.runs) {
         JsonMembers::Json json{{"values", run.values},
                                {"result", swept_result(run)},

@@ -8,9 +8,15 @@
 #include <map>
 #include <utility>
 
+#include "model/broker/broker.h"
+#include "model/log/partition_log.h"
+
 namespace assize::scenarios {
 
 namespace {
+
+/// A follower that fetches is behind its leader for less than this.
+constexpr sim::Duration kFetchRound = sim::Duration::seconds(1);
 
 using model::metadata::to_wire;
 
@@ -86,6 +92,47 @@ bool RecoveryCheck::is_whole() const {
     return lacking == all.end();
 }
 
+bool RecoveryCheck::is_all_readable() const {
+    if (!world_.cluster().model_cluster()) return true;
+    return std::ranges::all_of(world_.partitions(), [&](const model::TopicPartition& partition) {
+        const auto* leader = leader_of(partition);
+        if (!leader) return false;
+        const auto min_isr =
+            leader->leader_state()->effective_min_isr(leader->min_insync_replicas());
+        return leader->log()->high_watermark() == leader->log()->log_end_offset() ||
+               std::ssize(world_.registration(partition)->isr) < min_isr;
+    });
+}
+
+const model::replication::Partition* RecoveryCheck::leader_of(
+    const model::TopicPartition& partition) const {
+    const auto* state = world_.registration(partition);
+    if (!world_.cluster().model_cluster() || !state || !state->leader) return nullptr;
+    const auto* node = world_.model_cluster().view(world_.name_of(*state->leader));
+    if (!node || !node->running_broker()) return nullptr;
+    const auto found =
+        node->running_broker()->replicas().find(partition.topic, partition.partition);
+    const bool leads = found && (*found)->log() && (*found)->is_leader() &&
+                       (*found)->leader_epoch() == state->leader_epoch;
+    return leads ? found->get() : nullptr;
+}
+
+std::optional<model::BrokerId> RecoveryCheck::stalled_follower(
+    const model::TopicPartition& partition) const {
+    const auto* leader = leader_of(partition);
+    if (!leader || leader->log()->high_watermark() == leader->log()->log_end_offset())
+        return std::nullopt;
+    const auto& state = *world_.registration(partition);
+    const sim::WallInstant now =
+        world_.host(world_.name_of(*state.leader)).clock().wall(world_.simulation().now());
+    for (const model::replication::RemoteReplica& each : leader->leader_state()->remotes()) {
+        if (model::metadata::contains(state.isr, each.id()) &&
+            !each.is_caught_up(leader->log()->log_end_offset(), now, kFetchRound))
+            return each.id();
+    }
+    return std::nullopt;
+}
+
 model::HealingEnded RecoveryCheck::result() const {
     if (is_whole()) return {.whole = true, .lacks = stuck_moves()};
     if (const std::string_view lack = missing_in_control_plane(); !lack.empty()) {
@@ -148,6 +195,10 @@ std::string RecoveryCheck::missing_in(const model::TopicPartition& partition,
     if (!in_sync) {
         return fmt::format("the ISR of {} is {} of {}", name, in_braces(state->isr),
                            in_braces(state->replicas));
+    }
+    if (const auto follower = stalled_follower(partition)) {
+        return fmt::format("{} is in the ISR of {}, but has not caught up",
+                           world_.name_of(*follower), name);
     }
     if (state->is_reassigning() && names_of_dead(state->replicas).empty()) {
         return fmt::format("{} is still being reassigned", name);

@@ -9,6 +9,10 @@
 #include "model/facts.h"
 #include "scenarios/target/world.h"
 
+namespace assize::model::replication {
+class Partition;
+}
+
 namespace assize::scenarios {
 
 /// Checks whether the cluster has recovered after healing.
@@ -18,8 +22,13 @@ public:
     RecoveryCheck(const World& world, std::set<std::string> living);
 
     /// Returns true if there is a controller, all brokers in `living` run, and all partitions on
-    /// them have a leader and are in sync.
+    /// them have a leader and are in sync. A replica that has stopped fetching is not in sync, even
+    /// while it is still in the ISR.
     bool is_whole() const;
+    /// Returns true if the leader of each partition of users knows that it leads, and has a high
+    /// watermark at the end of its log, or too few replicas to raise it. Always true for real
+    /// nodes. Requires: is_whole().
+    bool is_all_readable() const;
     /// Returns the fact that says what has not recovered yet.
     model::HealingEnded result() const;
 
@@ -35,6 +44,10 @@ private:
                            const model::metadata::MetadataImage& image) const;
     /// `name` stands for the partition in the text.
     std::string missing_in(const model::TopicPartition& partition, std::string_view name) const;
+    /// Returns null unless the model has a broker that leads the partition in its current epoch.
+    const model::replication::Partition* leader_of(const model::TopicPartition& partition) const;
+    /// Returns a member of the ISR that has been behind its leader for longer than a fetch takes.
+    std::optional<model::BrokerId> stalled_follower(const model::TopicPartition& partition) const;
     std::vector<std::string> names_of_dead(const model::metadata::BrokerIds& brokers) const;
 
     const World& world_;

@@ -58,8 +58,9 @@ PlanCheck keep_for_test(const Shrunk& shrunk, const std::string& note,
 PlanCheck check_without_failure(const Outcome& outcome) {
     using enum Outcome::Ending;
     if (outcome.ending == kNoVerdict) return failed_check("the plan cannot run: " + outcome.why);
-    const bool is_open = outcome.ending == kUndecided || outcome.ending == kOverLimit;
-    if (!is_open) return {.result = PlanCheck::Result::kHeld};
+    // With one named guarantee, the violations of others do not count.
+    if (outcome.ending == kHeld || outcome.ending == kViolated)
+        return {.result = PlanCheck::Result::kHeld};
     return {.result = PlanCheck::Result::kUndecided, .message = "undecided: " + outcome.why};
 }
 
@@ -75,7 +76,7 @@ PlanCheck check_plan(const Plan& plan, const PlanCheckOptions& options) {
             if (const auto wrong = check_caveat_id(id)) return failed_check(*wrong);
         }
     }
-    const Judged judged = wanted.empty() ? Judged::kUnexpected : Judged::kAll;
+    const Judged judged = wanted.empty() ? Judged::kAsRun : Judged::kAll;
     const AttemptLimits limits{.judged = judged, .caveats = options.caveats};
     const Outcome outcome = run_in_worker(plan, {.limits = limits});
     const auto failure = std::ranges::find_if(outcome.failures, [&](const Failure& each) {

@@ -19,7 +19,7 @@ from pathlib import Path
 
 SEEDS_APART = 1_000_000  # The first seeds of two hunts, so that they share no run.
 RUNS_OF_SPEED = 200
-NOTHING_RAN = 4  # As in scenarios/cli/exit_code.h.
+NOTHING_RAN = 4  # As in scenarios/run/exit_code.h.
 
 TABLE = """\
 | name | bug | ticket | versions | breaks | runs | faults | |

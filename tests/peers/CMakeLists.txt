@@ -3,6 +3,7 @@ assize_script_test(peers_jars SCRIPT kafka_jars.py LABEL peers)
 set_tests_properties(peers_jars PROPERTIES FIXTURES_SETUP kafka_jars TIMEOUT 1800)
 
 set(modules "${PROJECT_SOURCE_DIR}/tests/serve:${PROJECT_SOURCE_DIR}/tests/scenarios/audit/live")
+string(APPEND modules ":${PROJECT_SOURCE_DIR}/tests/scenarios/ordinary")
 foreach(name IN ITEMS audit confirm junit real_nodes real_view security streams)
   assize_script_test(peers_${name} SCRIPT ${name}_test.py LABEL peers ARGUMENTS
                      $<TARGET_FILE:assize>)

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class WithJUnit {
     @RegisterExtension
-    static AssizeExtension kafka = new AssizeExtension("small.toml", "--strict");
+    static AssizeExtension kafka = new AssizeExtension("small.toml");
     static String servers;
     static Socket leftOpen;
 
@@ -72,6 +72,12 @@ class WithJUnit {
     }
 
     @Test
+    void losesAsItExpects() throws Exception {
+        kafka.expectLoss();
+        violates();
+    }
+
+    @Test
     void failsByItself() {
         throw new ArithmeticException("its own mistake");
     }
@@ -82,6 +88,22 @@ class WithJUnit {
 
         @Test
         void namesNoScenario() {}
+    }
+
+    /** Runs one case of result_cases.py, whose arguments and end are system properties. */
+    static class WithCase {
+        @RegisterExtension
+        AssizeExtension kafka = new AssizeExtension(System.getProperty("arguments").split(" "));
+
+        @Test
+        void waitsForTheEndOfThePlan() throws Exception {
+            while (now() < Long.getLong("end")) Thread.sleep(50);
+        }
+
+        long now() {
+            String clock = kafka.request("GET", "/api/clock", "");
+            return Long.parseLong(clock.replaceAll("(?s).*\"now_ns\": *(\\d+).*", "$1"));
+        }
     }
 
     static class WithOwnServer {

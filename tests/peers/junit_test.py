@@ -12,6 +12,7 @@ from pathlib import Path
 from xml.etree import ElementTree
 
 from kafka_jars import HERE, jars, need
+from result_cases import CASES, END_OF_PLAN_NS, SERVED
 from serving import PROGRAM, ROOT, ServeTest
 
 API = ["junit-jupiter-api", "junit-platform-commons", "opentest4j", "apiguardian-api"]
@@ -25,20 +26,36 @@ def debian_jars(names: list[str]) -> str:
 
 
 class Extension(ServeTest):
-    def test_only_tests_with_a_violation_or_a_mistake_fail_and_keep_their_runs(self):
-        self.scenario()
-        everything = f"{self.folder}:{debian_jars(API + RUNNER)}:{jars()}/*"
+    def setUp(self):
+        super().setUp()
+        self.everything = f"{self.folder}:{debian_jars(API + RUNNER)}:{jars()}/*"
         own = ROOT.glob("scenarios/testing/junit/assize/*.java")
-        for path, sources in (debian_jars(API), own), (everything, [HERE / "WithJUnit.java"]):
+        for path, sources in (debian_jars(API), own), (self.everything, [HERE / "WithJUnit.java"]):
             subprocess.run([need("javac"), "--release", "17", "-proc:none", "-cp", path,
                             "-d", self.folder, *sources], check=True)
-        said = subprocess.run(
-            [need("java"), "-XX:TieredStopAtLevel=1", "-cp", everything, "-Dassize.out=runs",
-             "org.junit.platform.console.ConsoleLauncher", "--reports-dir", ".", "-c", "WithJUnit",
-             "-c", "WithJUnit$WithoutScenario", "-c", "WithJUnit$WithOwnServer"],
+
+    def junit(self, classes: list[str], *properties: str) -> str:
+        return subprocess.run(
+            [need("java"), "-XX:TieredStopAtLevel=1", "-cp", self.everything, "-Dassize.out=runs",
+             *properties, "org.junit.platform.console.ConsoleLauncher", "--reports-dir", ".",
+             *(f"--select-class={each}" for each in classes)],
             cwd=self.folder, env=os.environ | {"ASSIZE_PROGRAM": PROGRAM},
             stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False).stdout
-        self.assertIn(" 5 tests successful", said)
+
+    def test_each_case_has_the_result_that_it_has_in_the_commands(self):
+        for name, case in CASES.items():
+            with self.subTest(name):
+                case.write(self.folder / "case.toml")
+                arguments = " ".join(["case.toml", *SERVED, *case.options])
+                said = self.junit(["WithJUnit$WithCase"], f"-Darguments={arguments}",
+                                  f"-Dend={END_OF_PLAN_NS}")
+                fails = case.exit_code or case.fails_in_fixtures
+                self.assertIn("AssertionError" if fails else " 1 tests successful", said)
+
+    def test_only_tests_with_a_violation_or_a_mistake_fail_and_keep_their_runs(self):
+        self.scenario()
+        said = self.junit(["WithJUnit", "WithJUnit$WithoutScenario", "WithJUnit$WithOwnServer"])
+        self.assertIn(" 6 tests successful", said)
         cases = ElementTree.parse(self.folder / "TEST-junit-jupiter.xml").iter("testcase")
         problems = {(case.get("name"), each.tag): each.text for case in cases for each in case
                     if each.tag != "system-out"}

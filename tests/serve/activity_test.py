@@ -8,7 +8,7 @@ import time
 import unittest
 
 from own_client import Client, batch, fetch, produce, request, write_to_leader
-from serving import DEBIAN_PYTHON, PROGRAMS, Server, ServeTest, assize, property_of
+from serving import DEBIAN_PYTHON, INTERRUPTED, PROGRAMS, ServeTest, Server, assize, property_of
 
 PROGRESS = "app.progress"
 SPEED = 4
@@ -40,7 +40,7 @@ class Activity(ServeTest):
 
     def test_each_end_of_a_transaction_is_counted_and_none_of_them_is_stuck(self):
         server = self.run_cases("ends_transactions waits_at_open_transaction", "--strict")
-        verdict = server.stop()
+        verdict = server.stop(INTERRUPTED)
         self.assertEqual(property_of(verdict, PROGRESS)["status"], "held")
         page = in_one_line(page_of(server))
         self.assertIn("3 committed (7 records), 1 aborted by the client (2 records), 1 timed out "
@@ -57,7 +57,7 @@ class Activity(ServeTest):
 
     def test_a_member_that_stops_reading_is_stuck_which_is_not_promised(self):
         server = self.run_cases("stops_reading")
-        progress = property_of(server.stop(), PROGRESS)
+        progress = property_of(server.stop(INTERRUPTED), PROGRESS)
         self.assertEqual((progress["status"], progress["promised"]), ("violated", False))
         self.assertRegex(page_of(server), r"STUCK 1 of 2 real clients")
         self.assertIn("billing owns input-0 in group billing", progress["summary"])
@@ -109,7 +109,8 @@ class Activity(ServeTest):
         self.assertLessEqual(len(page.splitlines()), 40)
 
     def test_offsets_beside_a_transaction_get_a_warning_that_fails_no_session(self):
-        clients = self.run_cases("commits_within commits_beside", "--strict").stop()["clients"]
+        server = self.run_cases("commits_within commits_beside", "--strict")
+        clients = server.stop(INTERRUPTED)["clients"]
         self.assertEqual([(each["kind"], each["group"]) for each in clients["warnings"]],
                          [("commit_beside_transaction", "beside")])
         self.assertEqual([each["committed"] for each in clients["groups"]],

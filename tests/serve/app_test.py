@@ -10,7 +10,8 @@ import sys
 import unittest
 from pathlib import Path
 
-from serving import DEBIAN_PYTHON, HERE, Server, ServeTest, assize, property_of, violated
+from serving import (DEBIAN_PYTHON, HERE, INTERRUPTED, ServeTest, Server, assize, property_of,
+                     violated)
 
 # The start of a program with a client that does exactly what it is told.
 OWN_CLIENT = f"""
@@ -125,7 +126,7 @@ class Application(ServeTest):
         server = self.serve(path, "--", "sh", "-c",
                             "echo x | kcat -P -b $KAFKA_BOOTSTRAP_SERVERS -t made")
         server.wait_for("fault: pause broker-")
-        self.assert_replays(server, server.stop())
+        self.assert_replays(server, server.stop(INTERRUPTED))
 
     def test_a_slow_application_has_caught_up_only_after_its_last_output(self):
         promise = '[[app.delivery]]\nfrom = "orders"\ngroup = "g"\nguarantee = "exactly-once"\n'

@@ -10,7 +10,7 @@ import time
 import unittest
 
 from own_client import ORDERS_0, Client, batch, produce, write_to_leader
-from serving import ServeTest
+from serving import IDLE_FAULT, ServeTest
 
 APPEND_TIME = "cluster.config.log.message.timestamp.type=LogAppendTime"
 
@@ -38,7 +38,7 @@ class Clock(ServeTest):
 
     def test_the_run_that_measures_the_start_ends_cleanly_with_a_fault_of_responses(self):
         fault = 'message = { api = "Produce", side = "response", fate = "drop" }'
-        self.serve(self.scenario(f'[[fault]]\nat = "1s"\n{fault}')).stop()
+        self.serve(self.scenario(f'[[fault]]\nat = "1s"\n{fault}')).stop(IDLE_FAULT)
 
     def test_the_clock_is_not_ahead_with_an_application(self):
         server = self.serve(self.scenario("[app]"), "--set", APPEND_TIME,

@@ -10,7 +10,7 @@ import time
 import unittest
 
 from own_client import Client, batch, request, write_to_leader
-from serving import Server, ServeTest, assize
+from serving import IDLE_FAULT, INTERRUPTED, ServeTest, Server, assize
 
 FILES = {"plan.toml", "session.bin", "verdict.json", "history.jsonl", "trace.jsonl.zst",
          "timeline.svg", "timeline.txt", "report.html"}
@@ -47,7 +47,7 @@ class Command(ServeTest):
             server.wait_for("pid")
             write_to_leader(server.ports, batch(b"x"))
             server.process.send_signal(number)
-            self.assert_whole(server, server.verdict())
+            self.assert_whole(server, server.verdict(INTERRUPTED))
 
     def test_a_second_signal_ends_a_command_that_ignores_the_first(self):
         server = self.serve("--", "sh", "-c", "trap '' TERM; sleep 1000 & trap 'echo stays' TERM; "
@@ -72,10 +72,10 @@ class Command(ServeTest):
         self.assert_refused(127, "cannot start no-such-program", *serve, "no-such-program")
         self.assert_refused(4, "KAFKA_BOOTSTRAP_SERVERS", *serve, "true")
 
-    def test_a_session_ends_by_time_and_notes_the_faults_that_it_missed(self):
+    def test_a_session_that_ends_by_time_fails_for_the_faults_that_it_missed(self):
         server = self.serve(self.scenario('[[fault]]\nat = "30m"\ncrash = "broker-1"'),
                             "--for", "50ms")
-        self.assertIn("fault 1 (crash) never fired", str(server.verdict()["notes"]))
+        self.assertIn("fault 1 (crash) never fired", str(server.verdict(IDLE_FAULT)["notes"]))
 
     def test_brokers_advertise_what_they_are_told_to(self):
         server = self.serve("--advertise", "kafka.invalid", "--set", "cluster.brokers=1")

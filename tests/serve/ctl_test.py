@@ -10,7 +10,7 @@ import unittest
 from unittest import mock
 
 from own_client import batch, write_to_leader
-from serving import PROGRAM, ServeTest, assize
+from serving import IDLE_FAULT, PROGRAM, ServeTest, assize
 
 
 class CtlTest(ServeTest):
@@ -37,8 +37,9 @@ class CtlTest(ServeTest):
         self.ctl("pause", "broker-3", "--for", "10ms", "--when", '{ event = "fault_ended" }')
         self.assertEqual(self.ctl("heal"), "All faults are over.\n")
         self.ctl("wait")
-        self.assertIn("HELD", self.ctl("verdict"))
-        self.assertIn("HELD", self.ctl("reset"))
+        # The pause was still waiting for its event, so the session has not tested it.
+        self.assertIn("UNDECIDED", self.ctl("verdict", code=IDLE_FAULT))
+        self.assertIn("UNDECIDED", self.ctl("reset", code=IDLE_FAULT))
         self.assertEqual(json.loads(self.ctl("crash", "broker-2", "--json"))["id"], 1)
 
     def test_a_delay_inside_a_follower_takes_it_out_of_the_isr_until_it_is_healed(self):

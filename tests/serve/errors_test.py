@@ -10,7 +10,7 @@ import unittest
 
 from own_client import (API_VERSIONS, ORDERS_0, Client, batch, fetch, produce, request,
                         write_to_leader)
-from serving import DEBIAN_PYTHON, PROGRAMS, ServeTest, assize, violated
+from serving import DEBIAN_PYTHON, IDLE_FAULT, PROGRAMS, ServeTest, assize, violated
 
 NOT_LEADER_OR_FOLLOWER, FETCH_SESSION_ID_NOT_FOUND = 6, 70
 
@@ -69,7 +69,7 @@ class Errors(ServeTest):
                 client.wait_for_end()
             self.assertEqual(server.api("GET", drop)["hits"], 1)
             server.api("DELETE", drop)
-        self.assert_replays(server, server.stop())
+        self.assert_replays(server, server.stop(IDLE_FAULT))  # There was no ninth response.
         self.assertEqual(assize("log", server.run).stdout.count("match responses to their"), 2)
 
     def test_an_error_reaches_a_partition_that_only_the_fetch_session_names(self):
@@ -115,8 +115,8 @@ class Errors(ServeTest):
         self.assertEqual([each["hits"] for each in server.api("GET", "/api/faults")], [1, 0])
         self.assertEqual(server.api("GET", "/api/cluster")["blocked_links"],
                          [{"from": name, "to": "broker-1", "state": "cut"} for name in names])
-        self.assertEqual([each for each in server.stop()["notes"] if "never fired" in each],
-                         ["fault 2 (cut) never fired: no request has come from client(typo)"])
+        [idle] = [each for each in server.stop(IDLE_FAULT)["notes"] if "never fired" in each]
+        self.assertIn("fault 2 (cut) never fired: no request has come from client(typo)", idle)
 
     def test_a_fault_of_the_network_hits_old_and_new_connections_of_one_client_id(self):
         server = self.serve(self.scenario())

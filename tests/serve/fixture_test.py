@@ -13,7 +13,7 @@ import unittest
 from pathlib import Path
 from xml.etree import ElementTree
 
-from serving import DEBIAN_GO, DEBIAN_PYTHON, HERE, PROGRAM, PROGRAMS, ROOT, ServeTest
+from serving import DEBIAN_GO, DEBIAN_PYTHON, HERE, PROGRAM, PROGRAMS, ROOT, ServeTest, assize
 
 PACKAGE = ROOT / "scenarios/testing/python"
 SUITE = PROGRAMS / "with_pytest.py"
@@ -65,7 +65,7 @@ class Fixture(ServeTest):
         return {each.parent.resolve() for each in self.folder.glob("runs/**/plan.toml")}
 
     def test_only_tests_with_a_violation_or_a_mistake_fail_and_keep_their_runs(self):
-        self.pytest(SUITE, "-k", "not in_a_session and not is_killed")
+        self.pytest(SUITE, "-k", "not (in_a_session or is_killed or in_vain or misspells)")
         problems = self.problems()
         self.assertEqual({name: kind for name, (kind, _) in problems.items()}, {
             "test_violates": "failure", "test_fails_by_itself": "failure",
@@ -82,6 +82,17 @@ class Fixture(ServeTest):
         self.assertTrue(all(each.exists() for each in shown))
         # The server that ended by itself has kept its last run, too.
         self.assertEqual(len(self.kept() - {shown[0].parent, shown[1].parent, shown[2]}), 1)
+
+    def test_a_fault_that_never_starts_and_a_missing_loss_fail_the_test(self):
+        self.pytest(SUITE, "-k", "in_vain or misspells")
+        problems = self.problems()
+        self.assertIn("expects it violated", problems["test_expects_a_loss_in_vain"][1])
+        self.assertRegex(problems["test_misspells_its_fault"][1], "UNDECIDED.*never fired.*order-0")
+
+    def test_the_run_of_a_test_that_lost_a_record_also_fails_in_a_replay(self):
+        self.pytest(SUITE, "-k", "violates")
+        self.assertIn("kafka.expect_loss()", self.problems()["test_violates"][1])
+        self.assertEqual([assize("replay", each).returncode for each in self.kept()], [1])
 
     def test_each_worker_of_xdist_has_its_own_cluster_also_inside_a_session(self):
         self.pytest(SUITE, "-n", "2", "-k", "is_clean or violates",

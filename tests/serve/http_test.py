@@ -14,7 +14,7 @@ import urllib.parse
 from pathlib import Path
 from unittest import mock
 
-from serving import ServeTest, assize
+from serving import IDLE_FAULT, ServeTest, assize
 
 # A request that succeeds for each route that needs more than its path.
 EXAMPLES = {"getRecords": ("?topic=orders&partition=0&last=3", None),
@@ -178,7 +178,7 @@ class HostileTest(ServeTest):
         server.api("DELETE", "/api/faults")
         server.process.terminate()
         text, _ = server.process.communicate()
-        self.assertIn(server.process.returncode, (0, 1, 2))
+        self.assertIn(server.process.returncode, (0, 1, 2, IDLE_FAULT))
         server.run = self.folder / "latest"  # There may have been a reset.
         self.assert_replays(server, json.loads(text))
         files = [each for each in self.folder.rglob("*") if each.is_file()]

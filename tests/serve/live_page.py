@@ -8,7 +8,7 @@ sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "reports" / "html")
 from chromium import By, Keys, open_browser
 
 # The cluster and the clients of acks_one_loses, without its faults.
-ACKS_ONE = ["acks_one_loses", "--traffic", "--set", "fault=[]"]
+ACKS_ONE = ["acks_one_loses", "--traffic", "--set", "fault=[]", "--set", "expect={}"]
 
 
 class LivePage:

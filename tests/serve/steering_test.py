@@ -10,7 +10,8 @@ import unittest
 from pathlib import Path
 
 from own_client import Client, batch, fetch, write_to_leader
-from serving import DEBIAN_PYTHON, PROGRAMS, Server, ServeTest, assize, property_of, violated
+from serving import (DEBIAN_PYTHON, IDLE_FAULT, PROGRAMS, ServeTest, Server, assize, property_of,
+                     violated)
 
 SURVIVES = "durability.acked-survives"
 NO_DELAY = "cluster.config.group.initial.rebalance.delay.ms=0"
@@ -105,8 +106,9 @@ class Faults(ServeTest):
                 # The partition has a leader, so Kafka refuses the unclean election.
                 self.assertEqual(fault["error"] is not None, name == "elect_leader", fault)
                 self.assertIn(name, fault["fault"])
-        for server in secure, with_zookeeper:
-            self.assert_replays(server, server.stop())
+        # Some of the examples, such as a fault of the disk, meet nothing in so short a time.
+        self.assert_replays(secure, secure.stop(IDLE_FAULT))
+        self.assert_replays(with_zookeeper, with_zookeeper.stop())
 
     def test_a_fault_waits_for_its_target_its_time_or_its_event(self):
         server = self.serve(self.scenario('[[fault]]\nat = "0s"\npause = "leader(later-0)"\n'),
@@ -130,7 +132,7 @@ class Faults(ServeTest):
         begin(server, create_topic={"name": "later", "assignment": [[2, 3]]})
         wait(server, {"fault": 1})
         self.assertEqual(server.api("GET", "/api/faults/1")["what"], "pause broker-2")
-        self.assert_replays(server, server.stop())
+        self.assert_replays(server, server.stop(IDLE_FAULT))
 
     def test_errors_name_the_field_and_change_nothing(self):
         server = self.serve(self.scenario())
@@ -181,7 +183,7 @@ class Faults(ServeTest):
         fault = begin(server, at="1h", alter_brokers={
             "broker": 1, "config": {"listener.name.external.ssl.key.password": "opensesame"}})
         self.assertIn("[hidden", str(fault))
-        self.assert_replays(server, server.stop())
+        self.assert_replays(server, server.stop(IDLE_FAULT))
         for file in server.run.iterdir():
             self.assertNotIn(b"opensesame", file.read_bytes(), file)
 

@@ -16,7 +16,7 @@ import unittest
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
-USAGE, INTERNAL, CANNOT_WRITE = 64, 70, 74  # As in scenarios/cli/exit_code.h.
+USAGE, INTERNAL, CANNOT_WRITE = 64, 70, 74  # As in scenarios/run/exit_code.h.
 
 # Replacements for the tools. They log to $TREE/calls and read files that tests create: `absent`
 # (packages that are not installed), `broken` (the build fails), `changed` (the build has work),

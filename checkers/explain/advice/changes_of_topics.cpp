@@ -24,7 +24,7 @@ bool is_by_power_loss(const Situation& run, const Loss& loss) {
            std::ranges::all_of(loss.struck, [&](std::int32_t broker) {
                const Processes::Process& process =
                    run.state.processes().find(run.setup.node_name(broker));
-               return process.power_losses > 0 && process.wipes == 0 && !process.has_false_syncs;
+               return process.lost_power_at && !process.wiped_at && !process.has_false_syncs;
            });
 }
 

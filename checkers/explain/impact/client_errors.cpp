@@ -1,17 +1,24 @@
 #include "checkers/explain/impact/client_errors.h"
 
 #include <algorithm>
+#include <array>
+#include <optional>
 
 #include "checkers/core/witness.h"
 #include "sim/stable_sort.h"
 
 namespace assize::checkers {
 
-void ClientErrors::count(Errors& errors, ClientError error, Circumstance circumstance) {
-    Key key{error.client, error.call, error.error, error.topic};
-    errors.try_emplace(std::move(key), Counted{std::move(error), circumstance})
-        .first->second.error.times += 1;
+namespace {
+
+/// Returns the start of the time of a stopwatch that includes an instant, if there is one.
+std::optional<sim::Instant> running_since(const Outages::Stopwatch& watch, sim::Instant at) {
+    if (watch.since && *watch.since <= at) return watch.since;
+    const auto span = std::ranges::lower_bound(watch.ended, at, {}, &TimeSpan::to);
+    return span != watch.ended.end() && span->from <= at ? std::optional(span->from) : std::nullopt;
 }
+
+}  // namespace
 
 void ClientErrors::on_event(const Events& event) {
     if (!event.emitter) return;
@@ -19,14 +26,13 @@ void ClientErrors::on_event(const Events& event) {
     const auto add = [&](std::string_view call, std::string_view error,
                          std::string_view partition = {}) {
         if (error.empty()) return;
-        count(
-            errors_,
-            {.client = client,
-             .call = std::string(call),
-             .error = std::string(error),
-             .topic = std::string(partition.empty() ? partition : topic_of(partition)),
-             .first = event.id},
-            polled_too_late_.contains(client) ? Circumstance::kPolledTooLate : Circumstance::kNone);
+        if (call == "commit") failed_commits_[client].push_back(told_.size());
+        told_.push_back({{.client = client,
+                          .call = std::string(call),
+                          .error = std::string(error),
+                          .topic = std::string(partition.empty() ? partition : topic_of(partition)),
+                          .first = event.id},
+                         polled_too_late_.contains(client)});
     };
     if (const auto* call = event.as<model::CallFailed>()) {
         add(call->call, call->error, call->partition);
@@ -43,48 +49,94 @@ void ClientErrors::on_event(const Events& event) {
         if (ended->outcome == model::TransactionOutcome::kUnknown) add("transaction", ended->error);
     } else if (const auto* retried = event.as<model::ProducerBatchRetried>()) {
         if (retried->error.starts_with("NOT_ENOUGH_REPLICAS"))
-            below_min_isr_.emplace(client, topic_of(retried->partition));
+            rejections_[{client, std::string(topic_of(retried->partition))}].push_back(event.at);
     } else if (const auto* rebalance = event.as<model::ConsumerRebalanceBegan>()) {
-        if (rebalance->reason == model::kPollTimeoutReason) polled_too_late_.insert(client);
+        on_rebalance(client, *rebalance);
+    } else if (event.as<model::ConsumerRebalanceEnded>()) {
+        polled_too_late_.erase(client);
+        failed_commits_.erase(client);
     } else if (const auto* invented = event.as<model::AnswerInvented>()) {
-        invented_.emplace(invented->peer.value(), invented->error);
+        invented_.try_emplace({invented->peer.value(), std::string(invented->error)}, event.id);
     }
 }
 
-std::vector<ClientError> ClientErrors::summarize(const RunState& run) const {
+/// A member learns of its late poll() from a commit, before it begins to join again.
+void ClientErrors::on_rebalance(const std::string& client,
+                                const model::ConsumerRebalanceBegan& fact) {
+    if (fact.reason != model::kPollTimeoutReason) return;
+    polled_too_late_.insert(client);
+    for (const std::size_t each : failed_commits_[client]) told_[each].has_polled_too_late = true;
+}
+
+/// If the producer had not chosen a partition, all partitions of the topic must be in one state.
+Circumstance ClientErrors::circumstance_of_timeout(const std::string& client,
+                                                   const ledger::Send& send,
+                                                   const OutageEvidence& evidence) const {
+    const ledger::Ledger& ledger = evidence.run.ledger();
+    const std::string& topic = ledger.word(send.topic);
+    const sim::Instant at = evidence.times.of(send.ended);
+    const auto state_of = [&](const std::string& name) {
+        const Outages::Partition* partition = evidence.outages.find(name);
+        if (!partition) return Circumstance::kNone;
+        if (running_since(partition->without_leader, at)) return Circumstance::kNoLeader;
+        if (send.acks >= 0) return Circumstance::kNone;
+        if (running_since(partition->uncommitted, at)) return Circumstance::kStalledIsr;
+        const auto since = running_since(partition->below_min_isr, at);
+        const auto times = rejections_.find({client, topic});
+        if (!since || times == rejections_.end()) return Circumstance::kNone;
+        const auto first = std::ranges::lower_bound(times->second, *since);
+        const bool was_rejected = first != times->second.end() && *first <= at;
+        return was_rejected ? Circumstance::kBelowMinIsr : Circumstance::kNone;
+    };
+    if (send.partition != ledger::kNoNumber) return state_of(ledger.partition_name(send.partition));
+    std::set<Circumstance> all;
+    for (const std::string& each : evidence.run.setup().partitions_of(topic))
+        all.insert(state_of(each));
+    return all.size() == 1 ? *all.begin() : Circumstance::kNone;
+}
+
+std::vector<ClientError> ClientErrors::summarize(const OutageEvidence& evidence) const {
+    const RunState& run = evidence.run;
+    // By client, call, error, topic and cause.
+    std::map<std::array<std::string, 5>, ClientError> by_cause;
+    std::map<std::pair<std::array<std::string, 4>, Circumstance>, ClientError*> known;
+    const auto count = [&](ClientError error, Circumstance circumstance) {
+        const auto fault = invented_.find({run.processes().find(error.client).host, error.error});
+        if (fault != invented_.end() && fault->second < error.first)
+            circumstance = Circumstance::kInvented;
+        ClientError*& same =
+            known[{{error.client, error.call, error.error, error.topic}, circumstance}];
+        if (!same) {
+            add_cause(error, circumstance, run.setup());
+            const std::array key{error.client, error.call, error.error, error.topic, error.cause};
+            same = &by_cause.try_emplace(key, error).first->second;
+        }
+        same->times += 1;
+    };
+    for (const auto& [error, has_polled_too_late] : told_)
+        count(error, has_polled_too_late ? Circumstance::kPolledTooLate : Circumstance::kNone);
     const ledger::Ledger& ledger = run.ledger();
-    Errors errors = errors_;
     for (std::uint32_t producer = 0; producer < ledger.sends().producers(); ++producer) {
         const std::string& name = ledger.sends().producer_name(producer);
         for (const ledger::Send& send : ledger.sends().of(producer)) {
             if (send.ok() || send.error == ledger::kNoNumber) continue;
             const std::string &error = ledger.word(send.error), &topic = ledger.word(send.topic);
             if (error.empty() || error == "CLIENT_CRASHED") continue;  // Nobody was told.
-            const bool was_below =
-                error == "REQUEST_TIMED_OUT" && below_min_isr_.contains({name, topic});
-            count(errors,
-                  {.client = name,
+            Circumstance circumstance = error == "REQUEST_TIMED_OUT"
+                                            ? circumstance_of_timeout(name, send, evidence)
+                                            : Circumstance::kNone;
+            if (circumstance == Circumstance::kNone && send.batch == ledger::kNoNumber)
+                circumstance = Circumstance::kNeverSent;
+            count({.client = name,
                    .call = "send",
                    .error = error,
                    .topic = topic,
                    .first = send.ended},
-                  was_below                         ? Circumstance::kBelowMinIsr
-                  : send.batch == ledger::kNoNumber ? Circumstance::kNeverSent
-                                                    : Circumstance::kNone);
+                  circumstance);
         }
     }
     std::vector<ClientError> all;
-    for (auto& [key, each] : errors) {
-        // A member learns of its late poll() from the commit, before it begins to join again.
-        if (each.error.call == "commit" && polled_too_late_.contains(each.error.client))
-            each.circumstance = Circumstance::kPolledTooLate;
-        if (invented_.contains({run.processes().find(each.error.client).host, each.error.error})) {
-            each.error.cause = "a fault invented that error";
-        } else {
-            add_cause(each.error, each.circumstance, run.setup());
-        }
-        all.push_back(std::move(each.error));
-    }
+    for (auto& [key, each] : by_cause) all.push_back(std::move(each));
     sim::stable_sort(
         all, {}, [](const ClientError& each) { return std::pair(!each.is_refusal, each.first); });
     return all;

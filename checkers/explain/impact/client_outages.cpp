@@ -19,6 +19,10 @@ namespace {
 
 /// The dealings of one client with one partition.
 struct ClientWaits {
+    explicit ClientWaits(Waits counted)
+        : ignores(counted == Waits::kAll ? sim::Duration::zero() : kNoticedWait) {}
+
+    sim::Duration ignores;  // Stalls up to this length.
     std::vector<TimeSpan> waits = {};
     std::vector<sim::Instant> progress = {};
 
@@ -33,11 +37,11 @@ struct ClientWaits {
         const std::size_t size = progress.size();
         const bool is_between =
             size > 1 && progress[size - 2] <= progress.back() && progress.back() <= at;
-        if (is_between && at - progress[size - 2] <= kNoticedWait) progress.pop_back();
+        if (is_between && at - progress[size - 2] <= ignores) progress.pop_back();
         progress.push_back(at);
     }
 
-    /// Returns the times above kNoticedWait in which records waited, and there was no progress.
+    /// Returns the times above `ignores` in which records waited, and there was no progress.
     std::vector<TimeSpan> stalls() {
         std::ranges::sort(waits, {}, &TimeSpan::from);
         std::ranges::sort(progress);
@@ -47,10 +51,10 @@ struct ClientWaits {
             for (; wait != waits.end() && wait->from <= all.to; ++wait) {
                 all.to = std::max(all.to, wait->to);
             }
-            if (all.length() <= kNoticedWait) continue;
+            if (all.length() <= ignores) continue;
             for (auto next = std::ranges::upper_bound(progress, all.from); all.from < all.to;) {
                 const sim::Instant to = next == progress.end() ? all.to : std::min(*next++, all.to);
-                if (to - all.from > kNoticedWait) found.push_back({all.from, to});
+                if (to - all.from > ignores) found.push_back({all.from, to});
                 all.from = to;
             }
         }
@@ -65,13 +69,15 @@ struct WaitingClient {
     std::vector<std::string> processes = {};
     bool reads_committed = false;
     sim::Duration busy_for = sim::Duration::zero();  // Its application, with one poll().
+    bool is_real = false;
 };
 
-/// Keeps the longest of the stalls that have a cause.
+/// Keeps the longest of the stalls that count.
 class LongestStall : OutageEvidence {
 public:
-    LongestStall(const OutageEvidence& evidence, const std::vector<OutageTime>& outage_times)
-        : OutageEvidence(evidence), outage_times_(outage_times) {}
+    LongestStall(const OutageEvidence& evidence, const std::vector<OutageTime>& outage_times,
+                 Waits counted)
+        : OutageEvidence(evidence), outage_times_(outage_times), counted_(counted) {}
 
     /// `partition` is empty if the client has not chosen one.
     void offer(const WaitingClient& client, std::string_view topic, std::string_view partition,
@@ -81,7 +87,11 @@ public:
             ClientOutage outage{span, client.name, std::string(topic),
                                 std::string(partition.empty() ? topic : partition), ""};
             explain(outage, client);
-            if (!outage.cause.empty()) longest = std::move(outage);
+            if (outage.cause.empty() && counted_ == Waits::kNoticed) continue;
+            // A client that only waited for its own application still shows that it was measured.
+            if (outage.cause.empty() && span.length() <= client.busy_for)
+                outage.span.to = span.from;
+            if (!longest || outage.length() > longest->length()) longest = std::move(outage);
         }
     }
 
@@ -145,6 +155,7 @@ private:
     }
 
     const std::vector<OutageTime>& outage_times_;
+    const Waits counted_;
 };
 
 /// Returns the time at which a call ended, or else its producer.
@@ -190,7 +201,7 @@ std::optional<sim::Instant> due_at(ledger::SendRef ref, const WaitingClient& cli
 
 ClientWaits waits_of_reader(const WaitingClient& client, std::uint32_t partition,
                             const std::vector<const ledger::ReadSpan*>& read_spans,
-                            const OutageEvidence& evidence) {
+                            const OutageEvidence& evidence, Waits counted) {
     const RunTimes& times = evidence.times;
     sim::Instant began = evidence.run.now();
     for (const std::string& name : client.processes) began = std::min(began, times.start_of(name));
@@ -198,7 +209,11 @@ ClientWaits waits_of_reader(const WaitingClient& client, std::uint32_t partition
         const sim::Instant joined = times.of(read_spans.front()->assigned);
         if (joined - began <= kOrdinaryWait) began = joined;
     }
-    ClientWaits found;
+    // A real consumer is known only by its fetches, and ends with the session.
+    const Healing& healing = evidence.run.healing();
+    const sim::Instant ended =
+        client.is_real && healing.began ? healing.began_at : evidence.run.now();
+    ClientWaits found(counted);
     const auto add = [&](ledger::SendRef send, sim::Instant until) {
         const std::optional<sim::Instant> due = due_at(send, client, evidence);
         if (due && *due < until) found.add_wait({std::max(*due, began), until});
@@ -221,9 +236,10 @@ ClientWaits waits_of_reader(const WaitingClient& client, std::uint32_t partition
     if (partition >= index.partitions()) return found;
     index.offsets(partition).for_each_in(
         position, INT64_MAX, [&](auto, const ledger::OffsetRow& row) {
-            const bool is_in_log = row.fate == ledger::OffsetFate::kRead ||
-                                   row.fate == ledger::OffsetFate::kNotCommitted;
-            if (is_in_log) add(row.send, evidence.run.now());
+            using enum ledger::OffsetFate;
+            const bool is_in_log = row.fate == kRead || row.fate == kNotCommitted ||
+                                   (row.fate == kUnread && counted == Waits::kAll);
+            if (is_in_log) add(row.send, ended);
         });
     return found;
 }
@@ -231,9 +247,10 @@ ClientWaits waits_of_reader(const WaitingClient& client, std::uint32_t partition
 }  // namespace
 
 std::optional<ClientOutage> longest_write_outage(const OutageEvidence& evidence,
-                                                 const std::vector<OutageTime>& times) {
+                                                 const std::vector<OutageTime>& times,
+                                                 Waits counted) {
     const ledger::Ledger& ledger = evidence.run.ledger();
-    LongestStall stall(evidence, times);
+    LongestStall stall(evidence, times, counted);
     for (std::uint32_t producer = 0; producer < ledger.sends().producers(); ++producer) {
         const std::string& name = ledger.sends().producer_name(producer);
         // By incarnation, topic and partition, with the last send.
@@ -252,14 +269,17 @@ std::optional<ClientOutage> longest_write_outage(const OutageEvidence& evidence,
             if (partition == ledger::kNoNumber && of_key.contains({send.topic, send.key})) {
                 partition = of_key.at({send.topic, send.key});
             }
-            auto& [waits, last] = streams[{send.incarnation, send.topic, partition}];
+            auto& [waits, last] = streams
+                                      .try_emplace({send.incarnation, send.topic, partition},
+                                                   ClientWaits(counted), ledger::Send())
+                                      .first->second;
             add_send(waits, send, std::exchange(last, send), name, evidence);
         }
         // Sends without a known partition come last, and count with all others of their topic.
         std::map<std::uint32_t, ClientWaits> of_topics;
         for (auto& [key, stream] : streams) {
             const auto [incarnation, topic, partition] = key;
-            ClientWaits& all = of_topics[topic];
+            ClientWaits& all = of_topics.try_emplace(topic, counted).first->second;
             std::ranges::copy(stream.first.waits, std::back_inserter(all.waits));
             std::ranges::copy(stream.first.progress, std::back_inserter(all.progress));
             const bool is_placed = partition != ledger::kNoNumber;
@@ -273,11 +293,12 @@ std::optional<ClientOutage> longest_write_outage(const OutageEvidence& evidence,
 }
 
 std::optional<ClientOutage> longest_read_outage(const OutageEvidence& evidence,
-                                                const std::vector<OutageTime>& times) {
+                                                const std::vector<OutageTime>& times,
+                                                Waits counted) {
     const RunConfig& setup = evidence.run.setup();
     const ledger::Ledger& ledger = evidence.run.ledger();
     // Without the facts of their groups, a partition that moved on looks like one that waits.
-    if (setup.has_real_clients) return std::nullopt;
+    if (setup.has_real_clients && counted == Waits::kNoticed) return std::nullopt;
     struct WaitingReader {
         WaitingClient client;
         std::map<std::uint32_t, std::vector<const ledger::ReadSpan*>> partitions = {};
@@ -286,11 +307,14 @@ std::optional<ClientOutage> longest_read_outage(const OutageEvidence& evidence,
     std::map<std::string_view, WaitingReader*> of_process;
     for (const ConsumerSetup& each : setup.consumers) {
         if (each.name == setup.reader || each.name == kCommittedReader) continue;
-        const std::string name = each.membership ? "group " + each.membership->group : each.name;
+        const std::string name = each.is_real      ? "the real consumers"
+                                 : each.membership ? "group " + each.membership->group
+                                                   : each.name;
         WaitingReader& reader = *(of_process[each.name] = &readers[name]);
         reader.client.name = name;
         reader.client.processes.push_back(each.name);
-        reader.client.reads_committed = each.reads_committed;
+        reader.client.reads_committed |= each.reads_committed;
+        reader.client.is_real = each.is_real;
         if (!each.membership) continue;
         reader.client.subject = each.membership->group;
         reader.client.busy_for =
@@ -308,12 +332,13 @@ std::optional<ClientOutage> longest_read_outage(const OutageEvidence& evidence,
         const bool is_input = span.is_of_group() || found->second->client.subject.empty();
         if (is_input) found->second->partitions[span.partition].push_back(&span);
     }
-    LongestStall stall(evidence, times);
+    LongestStall stall(evidence, times, counted);
     for (const auto& [name, reader] : readers) {
         for (const auto& [partition, read_spans] : reader.partitions) {
             if (partition == ledger::kNoNumber) continue;
             const std::string& label = ledger.partition_name(partition);
-            ClientWaits waits = waits_of_reader(reader.client, partition, read_spans, evidence);
+            ClientWaits waits =
+                waits_of_reader(reader.client, partition, read_spans, evidence, counted);
             stall.offer(reader.client, topic_of(label), label, waits);
         }
     }

@@ -135,6 +135,12 @@ constexpr auto kErrorTable = std::to_array<ErrorRow>({
      "delivery.timeout.ms} passed",
      was<Circumstance::kBelowMinIsr>},
     {"send", "REQUEST_TIMED_OUT", ErrorRow::kFault,
+     "their partition had no leader when {producer delivery.timeout.ms} passed",
+     was<Circumstance::kNoLeader>},
+    {"send", "REQUEST_TIMED_OUT", ErrorRow::kFault,
+     "their leader was waiting for an in-sync replica when {producer delivery.timeout.ms} passed",
+     was<Circumstance::kStalledIsr>},
+    {"send", "REQUEST_TIMED_OUT", ErrorRow::kFault,
      "they could not be sent within {producer max.block.ms} or {producer delivery.timeout.ms}",
      was<Circumstance::kNeverSent>},
     {"send", "REQUEST_TIMED_OUT", ErrorRow::kFault,
@@ -212,6 +218,10 @@ std::string setting_in_words(const KeySetting& setting, bool names_owner) {
 }  // namespace
 
 void add_cause(ClientError& error, Circumstance circumstance, const RunConfig& setup) {
+    if (circumstance == Circumstance::kInvented) {
+        error.cause = "a fault invented that error";
+        return;
+    }
     const ErrorCase one{error, circumstance, setup};
     const auto row = std::ranges::find_if(kErrorTable, [&](const ErrorRow& each) {
         return (each.call.empty() || each.call == error.call) &&

@@ -7,11 +7,14 @@
 
 namespace assize::checkers {
 
-/// The earlier events of a client that tell the causes of one error apart.
+/// The state at the time of an error that tells its causes apart.
 enum class Circumstance : std::uint8_t {
     kNone,
+    kInvented,       // A fault had sent this error to the client.
     kNeverSent,      // The records got into no request.
-    kBelowMinIsr,    // A leader had refused an attempt with NOT_ENOUGH_REPLICAS.
+    kNoLeader,       // Their partition had no leader.
+    kBelowMinIsr,    // Its ISR was too small, and the leader had rejected an attempt for that.
+    kStalledIsr,     // Its leader waited for an in-sync replica that did not fetch.
     kPolledTooLate,  // The member had exceeded max.poll.interval.ms.
 };
 

@@ -64,7 +64,8 @@ const Flow::Client& Flow::client_of(sim::ProcessId process) {
     if (!is_new) return found->second;
     const std::string_view name = trace_.name(process);
     if (name == setup_.reader || name == kCommittedReader) return found->second;
-    const ConsumerSetup* consumer = setup_.has_real_clients ? nullptr : setup_.consumer(name);
+    const ConsumerSetup* consumer = setup_.consumer(name);
+    if (consumer && consumer->is_real) consumer = nullptr;
     return found->second = {.reader = consumer ? &reader_of(*consumer) : &readers_[""],
                             .is_member = consumer && consumer->membership};
 }

@@ -32,7 +32,7 @@ public:
     void on_event(const Events& event);
 
     Throughput throughput() const;
-    std::vector<LatencySummary> end_to_end() const { return end_to_end_.summarize(); }
+    const PeriodLatencies& end_to_end() const { return end_to_end_; }
 
 private:
     template <class T>

@@ -14,6 +14,8 @@
 #include "checkers/explain/impact/deletions.h"
 #include "checkers/explain/impact/impact_totals.h"
 #include "checkers/explain/impact/refusals.h"
+#include "checkers/explain/impact/service_limits.h"
+#include "checkers/properties/delivery/missing_batches.h"
 #include "sim/stable_sort.h"
 
 namespace assize::checkers {
@@ -23,7 +25,8 @@ namespace {
 using ledger::Ledger;
 using ledger::Send;
 
-void count_sends(RunImpact& run_impact, const Ledger& ledger) {
+void count_sends(RunImpact& run_impact, const RunState& run) {
+    const Ledger& ledger = run.ledger();
     for (std::uint32_t producer = 0; producer < ledger.sends().producers(); ++producer) {
         const auto& sends = ledger.sends().of(producer);
         for (std::uint32_t number = 0; number < sends.size(); ++number) {
@@ -32,7 +35,8 @@ void count_sends(RunImpact& run_impact, const Ledger& ledger) {
             run_impact.sent += 1;
             run_impact.acknowledged += send.ok() ? 1 : 0;
             run_impact.unanswered += send.has_ended ? 0 : 1;
-            run_impact.lost += ledger.record_index().is_lost({producer, number}) ? 1 : 0;
+            if (ledger.record_index().is_lost({producer, number}))
+                run_impact.lost += may_survive_unread({producer, number}, run) ? 0 : 1;
             run_impact.repeated += ledger.record_index().is_duplicated({producer, number}) ? 1 : 0;
         }
     }
@@ -71,7 +75,7 @@ void ImpactCollector::on_event(const Events& event) {
 
 RunImpact ImpactCollector::add_up(const Verdict& verdict, const RunState& run) const {
     RunImpact run_impact;
-    count_sends(run_impact, ledger_);
+    count_sends(run_impact, run);
     run_impact.failed = failed_sends(verdict.errors);
     run_impact.outages = outages_.summarize();
     run_impact.elections = outages_.elections();
@@ -80,15 +84,16 @@ RunImpact ImpactCollector::add_up(const Verdict& verdict, const RunState& run) c
     run_impact.cluster_outages = longest_outages(outage_times);
     run_impact.longest_write_outage = longest_write_outage(evidence, outage_times);
     run_impact.longest_read_outage = longest_read_outage(evidence, outage_times);
-    run_impact.latency = latencies_.summarize();
-    run_impact.end_to_end = flow_.end_to_end();
+    run_impact.latency = latencies_.acknowledged().summarize();
+    run_impact.end_to_end = flow_.end_to_end().summarize();
+    run_impact.rebalances = outages_.rebalances();
     run_impact.throughput = flow_.throughput();
     run_impact.throttled = throttling_.summarize();
     run_impact.deleted_unread = find_deleted_unread(ledger_);
     count_by_verdict(run_impact, verdict);
     run_impact.impacts = impacts_of(run_impact, verdict);
     std::ranges::move(find_expired(groups_.parts(run)), std::back_inserter(run_impact.impacts));
-    run_impact.client_errors = client_errors_.summarize(run);
+    run_impact.client_errors = client_errors_.summarize(evidence);
     std::ranges::move(find_refusals(ledger_, faults_, run.setup(), run_impact),
                       std::back_inserter(run_impact.impacts));
     if (auto refused = find_refused_producers(run)) {
@@ -101,6 +106,10 @@ RunImpact ImpactCollector::add_up(const Verdict& verdict, const RunState& run) c
     std::ranges::move(find_access_impacts(verdict, run), std::back_inserter(run_impact.impacts));
     sort_worst_first(run_impact.impacts);
     return run_impact;
+}
+
+std::vector<LimitVerdict> ImpactCollector::check_limits(const RunState& run) const {
+    return check_service_limits({{run, times_, faults_, outages_}, latencies_, flow_});
 }
 
 /// Elections before the first fault come from brokers that the controller takes for dead.

@@ -43,6 +43,8 @@ public:
     /// Returns the impact of the run, with its totals. Requires: the verdict has all properties,
     /// groups, pipelines and errors, and no fact comes afterwards.
     RunImpact add_up(const Verdict& verdict, const RunState& run) const;
+    /// Compares the run so far with RunConfig::limits.
+    std::vector<LimitVerdict> check_limits(const RunState& run) const;
 
 private:
     std::optional<ImpactTotal> instability(const RunConfig& setup) const;

@@ -88,6 +88,12 @@ std::vector<LatencySummary> PeriodLatencies::summarize() const {
     return summaries;
 }
 
+DurationCounts PeriodLatencies::all() const {
+    DurationCounts all;
+    for (const DurationCounts& each : periods_) all.add(each);
+    return all;
+}
+
 std::deque<sim::Instant>::iterator Latencies::OpenSends::of(std::int64_t send, std::int64_t count) {
     for (; !times.empty() && times.front() == sim::Instant::never(); ++first) times.pop_front();
     if (times.empty()) first = send;

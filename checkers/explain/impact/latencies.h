@@ -49,6 +49,8 @@ public:
     /// Adds the latency of `sends` records. Requires: `ended` is the present time.
     void add(sim::Instant sent, sim::Instant ended, std::int64_t sends);
     std::vector<LatencySummary> summarize() const;
+    /// Returns the latencies of all periods together.
+    DurationCounts all() const;
 
 private:
     DurationCounts& of(FaultPeriod period) { return periods_[static_cast<std::size_t>(period)]; }
@@ -67,7 +69,7 @@ public:
     explicit Latencies(const FaultTimes& faults) : acknowledged_(faults) {}
 
     void on_event(const Events& event);
-    std::vector<LatencySummary> summarize() const { return acknowledged_.summarize(); }
+    const PeriodLatencies& acknowledged() const { return acknowledged_; }
 
 private:
     /// The times of the sends of a process from its oldest open one on; never() if not open.

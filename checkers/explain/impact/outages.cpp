@@ -210,7 +210,13 @@ void Outages::on_controller(const Events& event) {
 void Outages::on_group(const Events& event) {
     const auto* removed = event.as<model::GroupMemberRemoved>();
     if (const auto* changed = event.as<model::GroupStateChanged>()) {
-        groups_[std::string(changed->group)].is_classic = changed->protocol == "classic";
+        Group& group = groups_[std::string(changed->group)];
+        group.is_classic = changed->protocol == "classic";
+        // A group that was deleted begins again with generation 0.
+        if (changed->from.empty() && changed->generation == 0) group.generation = 0;
+        if (changed->members == 0 || changed->generation <= group.generation) return;
+        group.generation = changed->generation;
+        group.generations += 1;
     } else if (const auto* added = event.as<model::GroupMemberAdded>()) {
         groups_[std::string(added->group)].is_static = !added->instance.empty();
     } else if (removed && removed->reason == model::MemberRemoval::kSessionExpired) {
@@ -289,6 +295,14 @@ std::vector<PartitionOutage> Outages::summarize() const {
                std::tie(b.longest_without_leader, b.longest_below_min_isr, a.partition);
     });
     return outages;
+}
+
+std::map<std::string, std::int64_t> Outages::rebalances() const {
+    std::map<std::string, std::int64_t> counts;
+    for (const auto& [id, group] : groups_) {
+        if (group.generations > 0) counts[id] = group.generations;
+    }
+    return counts;
 }
 
 std::int64_t Outages::elections() const {

@@ -81,6 +81,8 @@ public:
     struct Group {
         bool is_classic = true;
         bool is_static = false;
+        std::int32_t generation = 0;                 // The highest one with members.
+        std::int64_t generations = 0;                // Those with members.
         std::vector<sim::Instant> expirations = {};  // Of the sessions of members.
     };
 
@@ -104,6 +106,8 @@ public:
     Group group(const std::string& id) const {
         return groups_.contains(id) ? groups_.at(id) : Group();
     }
+    /// Returns RunImpact::rebalances.
+    std::map<std::string, std::int64_t> rebalances() const;
     std::vector<TimeSpan> without_controller() const {
         return without_controller_.times(run_.now());
     }

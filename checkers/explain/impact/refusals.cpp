@@ -7,6 +7,7 @@
 #include <set>
 #include <string>
 #include <string_view>
+#include <tuple>
 #include <utility>
 
 #include "checkers/explain/impact/client_errors.h"
@@ -41,10 +42,15 @@ std::vector<ImpactTotal> find_refusals(const Ledger& ledger, const FaultTimes& f
         const auto [known, is_new] = by_error.try_emplace(key, total);
         if (!is_new) known->second.records += total.records;
     };
+    std::set<std::tuple<std::string_view, std::string_view, std::string_view>> counted;
     const auto all_consumers = std::ranges::count_if(
         setup.consumers, [](const ConsumerSetup& each) { return each.name != kCommittedReader; });
     for (const ClientError& error : run_impact.client_errors) {
         if (error.call == "send") {
+            // An error has an entry for each cause, and the earliest one comes first.
+            if (!error.is_refusal &&
+                !counted.emplace(error.client, error.error, error.topic).second)
+                continue;
             const std::int64_t records =
                 error.is_refusal ? error.times : refused_sends(ledger, faults, error);
             if (records == 0) continue;

@@ -331,6 +331,11 @@ std::string_view LogDamage::directory_of(const PartitionShadow& partition,
     return log ? std::string_view(log->directory) : std::string_view();
 }
 
+std::int64_t LogDamage::kept_end(const PartitionShadow& partition, std::int32_t broker) const {
+    const ReplicaShadow* log = partition.find(broker);
+    return log && log->loaded_at.value() >= node_tracker_.node(broker).wiped_at ? log->end : 0;
+}
+
 std::uint64_t LogDamage::struck_at(const PartitionShadow& partition, std::int32_t broker) const {
     const Log* log = find(partition, broker);
     return log ? log->struck_at : 0;

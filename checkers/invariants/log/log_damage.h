@@ -66,6 +66,8 @@ public:
     /// another replica leads.
     std::optional<std::int64_t> damaged_at(const PartitionShadow& partition,
                                            std::int32_t broker) const;
+    /// Returns the end of the records that a replica can still have: none after a wipe.
+    std::int64_t kept_end(const PartitionShadow& partition, std::int32_t broker) const;
     /// Returns the directory of a log on the broker's disk: "/data/orders-0". Empty if unknown.
     std::string_view directory_of(const PartitionShadow& partition, std::int32_t broker) const;
     /// Returns the last event that may have removed records from a log, or 0 if there was none.

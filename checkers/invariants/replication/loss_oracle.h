@@ -219,6 +219,7 @@ private:
     static std::int64_t divergence_offset(const PartitionShadow& partition,
                                           std::optional<std::int32_t> old_leader,
                                           std::int32_t leader);
+    static void blame_faults(Loss& loss, const Taints& all_lost);
     std::optional<Loss> add_loss_by_faults(Loss loss, std::int64_t log_end,
                                            const std::optional<Taints>& all_lost);
 

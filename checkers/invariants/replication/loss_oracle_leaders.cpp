@@ -104,6 +104,12 @@ std::optional<Loss> LossOracle::on_new_leader(const PartitionShadow& partition, 
     if (!missing) loss.end = loss.begin;
     loss.cause = unclean->cause;
     loss.because = {unclean->at};
+    // If faults had already taken the records from all members of E, the election changed nothing.
+    const auto lacks_them = [&](const auto& each) {
+        return damage_.kept_end(partition, each.first) <= *missing;
+    };
+    if (missing && all_lost && !all_lost->empty() && std::ranges::all_of(*all_lost, lacks_them))
+        blame_faults(loss, *all_lost);
     losses_.push_back(std::move(loss));
     return missing ? std::optional(losses_.back()) : std::nullopt;
 }
@@ -167,6 +173,17 @@ bool LossOracle::on_late_commit(const PartitionShadow& partition, std::int64_t o
     return true;
 }
 
+void LossOracle::blame_faults(Loss& loss, const Taints& all_lost) {
+    const auto of_leader = all_lost.find(loss.leader);
+    loss.cause = of_leader == all_lost.end() ? Loss::Cause::kAllLost : of_leader->second.cause;
+    loss.because.clear();
+    for (const auto& [broker, each] : all_lost) {
+        loss.because.push_back(each.since);
+        loss.struck.push_back(broker);
+    }
+    std::ranges::sort(loss.because);
+}
+
 /// Splits a loss at the offset from which faults may have taken the new leader's records.
 std::optional<Loss> LossOracle::add_loss_by_faults(Loss loss, std::int64_t log_end,
                                                    const std::optional<Taints>& all_lost) {
@@ -176,12 +193,7 @@ std::optional<Loss> LossOracle::add_loss_by_faults(Loss loss, std::int64_t log_e
         const bool is_all_allowed = taint->second.from <= loss.begin;
         // The log can end below the first committed record, among deleted or compacted ones.
         allowed.begin = is_all_allowed ? std::min(loss.begin, log_end) : taint->second.from;
-        allowed.cause = taint->second.cause;
-        for (const auto& [broker, each] : *all_lost) {
-            allowed.because.push_back(each.since);
-            allowed.struck.push_back(broker);
-        }
-        std::ranges::sort(allowed.because);
+        blame_faults(allowed, *all_lost);
         losses_.push_back(allowed);
         if (is_all_allowed) return allowed;
         loss.end = allowed.begin;

@@ -230,13 +230,11 @@ std::optional<AckedSurvives::Lost> AckedSurvives::judge(const Acked& acked, cons
         const auto lost = lost_earlier(acked, run);
         return lost ? lost : count_in(tally.deleted);
     }
-    if (!partition.final_read) {
-        if (acked.acks < 0) tally.unread.insert(names_[acked.partition]);
+    if (!partition.final_read || (acked.offset >= partition.final_read->end && acked.ref.known() &&
+                                  may_survive_unread(acked.ref, run))) {
+        tally.unread.insert(names_[acked.partition]);
+        tally.has_unknown_with_all |= acked.acks < 0 && !run.is_too_late_to_check(acked.event);
         return count_in(tally.unknown);
-    }
-    if (acked.offset >= partition.final_read->end && run.is_too_late_to_check(acked.event)) {
-        const auto row = row_at(acked.partition, acked.offset);
-        if (row && row->fate == ledger::OffsetFate::kNotCommitted) return count_in(tally.unknown);
     }
     const auto found = partition.read.find(acked.offset);
     if (found && found->value == acked.value) return count_in(tally.survived);
@@ -275,7 +273,7 @@ Findings AckedSurvives::finish(const RunState& run) {
         }
         return tally;
     });
-    // Nobody can read a partition without a leader, but what no replica has is lost.
+    // A record that no replica has is lost, even if its partition cannot be read.
     if (found.unknown > 0) {
         for (Violation& each : so_far(run).violations) {
             const std::string& name = each.scope.partition;
@@ -283,14 +281,14 @@ Findings AckedSurvives::finish(const RunState& run) {
             const bool is_unchecked = !partition.final_read &&
                                       each.scope.offsets.begin >= partition.deleted_below &&
                                       !partition_events_.find(name).was_deleted;
-            if (!is_unchecked || !has_no_leader(name, run)) continue;
+            if (!is_unchecked) continue;
             found.lost += each.cases;
             found.unknown -= each.cases;
             findings.violations.push_back(std::move(each));
         }
     }
     findings.was_tested = found.acknowledged > 0;
-    findings.reports_doubts_first = found.unknown > 0 && !found.unread.empty();
+    findings.reports_doubts_first = found.unknown > 0 && found.has_unknown_with_all;
     findings.exposure = {{"acknowledged", found.acknowledged},
                          {"with_acks_all", found.with_all},
                          {"survived", found.survived},
@@ -298,9 +296,7 @@ Findings AckedSurvives::finish(const RunState& run) {
                          {"lost", found.lost},
                          {"without_offset", without_offset_}};
     if (found.unknown <= 0) return findings;
-    findings.doubts = {unchecked_records(
-        found.unknown,
-        found.unread.empty() ? "" : why_unread(std::string(*found.unread.begin()), run))};
+    findings.doubts = {unchecked_records(found.unknown, why_unread(*found.unread.begin(), run))};
     findings.doubts.front().acks = found.with_all > 0 ? -1 : 1;
     return findings;
 }

@@ -23,8 +23,9 @@ namespace assize::checkers {
 /// its value. Exceptions are records that were deleted (by retention, DeleteRecords, or with their
 /// topic), or compacted: then a later record has the key, or it is an expired tombstone.
 ///
-/// Undecided if a partition with acknowledged records was not read to its end. While the run
-/// goes on, the logs of the brokers take the place of the final read (missing_batches.h).
+/// A record that the final read could not reach is undecided, unless no replica that can lead has
+/// it. While the run goes on, the logs of the brokers take the place of the final read
+/// (missing_batches.h).
 class AckedSurvives final : public PropertyChecker {
 public:
     using Events =
@@ -99,7 +100,8 @@ private:
         sim::EventId election = ledger::kNoEvent;  // If `read` is null: it lost the record.
     };
     struct Tally {
-        std::set<std::string_view> unread = {};  // Partitions with records of acks=all.
+        std::set<std::string_view> unread = {};  // Partitions with unknown records.
+        bool has_unknown_with_all = false;       // One of those records had acks=all.
         std::int64_t acknowledged = 0;
         std::int64_t with_all = 0;  // Acknowledged with acks=all.
         std::int64_t survived = 0;

@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "checkers/properties/delivery/missing_batches.h"
 #include "checkers/properties/group/delivery.h"
 #include "checkers/properties/unchecked_records.h"
 #include "checkers/properties/witness_builder.h"
@@ -100,7 +101,13 @@ private:
             return;
         }
         const ledger::SendRow row = ledger_.record_index().row_of(send);
-        if (!last && !nobody_has(row.fate)) {
+        if (survives && last && run_.is_too_late_to_check(ledger_.sends().at(send).ended)) {
+            found_.unchecked += 1;
+            if (found_.why_unchecked.empty())
+                found_.why_unchecked = "they came after the final read";
+            return;
+        }
+        if ((!last && !nobody_has(row.fate)) || may_survive_unread(send, run_)) {
             found_.unchecked += 1;
             if (found_.why_unchecked.empty() && partition != kNoNumber) {
                 found_.why_unchecked = why_unread(ledger_.partition_name(partition), run_);
@@ -111,12 +118,6 @@ private:
             found_.unchecked += 1;
             if (found_.why_unchecked.empty())
                 found_.why_unchecked = "they have no offset, and may have been deleted";
-            return;
-        }
-        if (survives && run_.is_too_late_to_check(ledger_.sends().at(send).ended)) {
-            found_.unchecked += 1;
-            if (found_.why_unchecked.empty())
-                found_.why_unchecked = "they came after the final read";
             return;
         }
         const auto locations = ledger_.record_index().locations_of(send);

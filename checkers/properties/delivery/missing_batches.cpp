@@ -14,7 +14,7 @@ public:
     explicit MissingBatchSearch(const RunState& run) : run_(run), logs_(run.ledger().logs()) {}
 
     std::vector<MissingBatch> search() {
-        for (const Log& log : logs_.partitions()) {
+        for (const ledger::Logs::Partition& log : logs_.partitions()) {
             if (!log.replicas.contains(log.leader)) continue;
             // A log has a prefix of each epoch.
             for (const auto& [epoch, batches] : log.by_epoch) {
@@ -27,31 +27,12 @@ public:
         return std::move(found_);
     }
 
-private:
-    using Log = ledger::Logs::Partition;
-
-    /// A retry may have written the same batch at the same offset in a later epoch.
-    bool holds(const ledger::Logs::Replica& replica, const ledger::WrittenBatch& batch) const {
-        const auto end_of = [&](std::uint32_t held) { return logs_.written()[held].end(); };
-        const auto found = std::ranges::upper_bound(replica.held, batch.base, {}, end_of);
-        if (found == replica.held.end()) return false;
-        const ledger::WrittenBatch& there = logs_.written()[*found];
-        const bool is_retry = there.sent == batch.sent && there.sent != ledger::kNoNumber;
-        return there.base == batch.base && (there.leader_epoch == batch.leader_epoch || is_retry);
-    }
-
-    bool is_missing(const Log& log, const ledger::WrittenBatch& batch) const {
-        if (holds(log.replicas.at(log.leader), batch)) return false;
-        const auto* election = log.election_without(batch.base, batch.leader_epoch);
-        if (const auto* deletion = log.deletion_of(batch.base))
-            return election && election->event < deletion->event;
-        return election || batch.base >= log.cleaned_end;
-    }
-
-    std::optional<std::int32_t> keeper_of(const Log& log, const ledger::WrittenBatch& batch) const {
+    /// Returns a broker that has a batch, and leads or can be elected.
+    std::optional<std::int32_t> keeper_of(const ledger::Logs::Partition& log,
+                                          const ledger::WrittenBatch& batch) const {
         const std::string& name = run_.ledger().partition_name(batch.partition);
         const LossOracle::PartitionState* state = run_.losses().in_force(name);
-        if (log.deletion_of(batch.base)) return std::nullopt;
+        if (log.deletion_of(batch.base) || !log.replicas.contains(log.leader)) return std::nullopt;
         const bool any_may_lead = !state || !state->leader ||
                                   !log.replicas.at(log.leader).has_led ||
                                   run_.may_elect_uncleanly(name);
@@ -62,7 +43,26 @@ private:
         return std::nullopt;
     }
 
-    void add(const Log& log, std::uint32_t written) {
+private:
+    /// A retry may have written the same batch at the same offset in a later epoch.
+    bool holds(const ledger::Logs::Replica& replica, const ledger::WrittenBatch& batch) const {
+        const auto end_of = [&](std::uint32_t held) { return logs_.written()[held].end(); };
+        const auto found = std::ranges::upper_bound(replica.held, batch.base, {}, end_of);
+        if (found == replica.held.end()) return false;
+        const ledger::WrittenBatch& there = logs_.written()[*found];
+        const bool is_retry = there.sent == batch.sent && there.sent != ledger::kNoNumber;
+        return there.base == batch.base && (there.leader_epoch == batch.leader_epoch || is_retry);
+    }
+
+    bool is_missing(const ledger::Logs::Partition& log, const ledger::WrittenBatch& batch) const {
+        if (holds(log.replicas.at(log.leader), batch)) return false;
+        const auto* election = log.election_without(batch.base, batch.leader_epoch);
+        if (const auto* deletion = log.deletion_of(batch.base))
+            return election && election->event < deletion->event;
+        return election || batch.base >= log.cleaned_end;
+    }
+
+    void add(const ledger::Logs::Partition& log, std::uint32_t written) {
         const ledger::WrittenBatch& batch = logs_.written()[written];
         if (batch.sent == ledger::kNoNumber) return;
         // A retry has written it at this offset again: it is lost with the copy of the last epoch.
@@ -107,6 +107,25 @@ private:
 
 std::vector<MissingBatch> find_missing_batches(const RunState& run) {
     return MissingBatchSearch(run).search();
+}
+
+bool may_survive_unread(ledger::SendRef send, const RunState& run) {
+    const ledger::Ledger& ledger = run.ledger();
+    const auto may_survive_at = [&](const ledger::RecordLocation& location) {
+        const ledger::ReadSpan* read = ledger.record_index().final_read(location.partition);
+        if (read && location.offset < read->final_end) return false;
+        if (!ledger.sees_nodes()) {
+            // A record with acks=all was below the high watermark when it was acknowledged.
+            const auto* state = run.losses().in_force(ledger.partition_name(location.partition));
+            return ledger.sends().at(send).acks >= 0 && state &&
+                   std::ssize(state->isr) < state->min_isr;
+        }
+        if (location.written == ledger::kNoNumber) return false;
+        const ledger::WrittenBatch& batch = ledger.logs().written()[location.written];
+        const auto& log = ledger.logs().partitions()[batch.partition];
+        return MissingBatchSearch(run).keeper_of(log, batch).has_value();
+    };
+    return std::ranges::any_of(ledger.record_index().locations_of(send), may_survive_at);
 }
 
 }  // namespace assize::checkers

@@ -25,4 +25,9 @@ struct MissingBatch {
 /// Source: KIP-101, KIP-966. Departs: an operator can force an unclean election at any time.
 std::vector<MissingBatch> find_missing_batches(const RunState& run);
 
+/// Returns true if the run does not show that a record is lost, although the final read did not
+/// return it: that read did not reach its offset, and the leader or a replica that can be elected
+/// has it. If nodes are not seen, it is enough that the high watermark cannot pass the record.
+bool may_survive_unread(ledger::SendRef send, const RunState& run);
+
 }  // namespace assize::checkers

@@ -67,11 +67,11 @@ void Processes::on_host(const sim::Event& event) {
             }
         }
         if (event.kind.name == "host_lost_power") {
-            process.power_losses += 1;
+            process.lost_power_at = process.lost_power_at.value_or(event.id);
             process.has_lost_synced_data = process.has_false_syncs;
         }
         if (event.kind.name == "host_wiped") {
-            process.wipes += 1;
+            process.wiped_at = process.wiped_at.value_or(event.id);
             process.corrupt_files.clear();
         }
         if (event.kind.name == "wall_clock_jumped") {

@@ -6,6 +6,7 @@
 #include <string>
 #include <string_view>
 
+#include <optional>
 #include <vector>
 #include "checkers/core/event_of.h"
 #include "sim/trace.h"
@@ -25,8 +26,9 @@ public:
         bool paused = false;
         bool ended_in_order = false;  // True after a normal exit.
         std::int64_t host = -1;
-        std::int64_t power_losses = 0;  // Of its host, even while the process was down.
-        std::int64_t wipes = 0;
+        /// The first such fault of its host, even while the process was down.
+        std::optional<sim::EventId> lost_power_at = std::nullopt;
+        std::optional<sim::EventId> wiped_at = std::nullopt;
         bool has_false_syncs = false;       // Its disk reported syncs that had no effect ...
         bool has_lost_synced_data = false;  // ... and lost power afterwards.
         /// The files with a flipped bit that Kafka does not repair, since the last wipe.

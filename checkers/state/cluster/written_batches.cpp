@@ -40,7 +40,22 @@ bool Logs::was_elected_without(const WrittenBatch& batch, const WrittenBatch& ol
            });
 }
 
+void Logs::on_world(const NodeTracker::Events& event) {
+    const bool is_wipe = event.name() == "host_wiped";
+    if (is_wipe || event.name() == "process_started") nodes_.on_event(event);
+    if (!is_wipe) return;
+    for (const std::int32_t broker : nodes_.wiped_by(event)) {
+        for (Partition& partition : all_) {
+            const auto found = partition.replicas.find(broker);
+            if (found == partition.replicas.end()) continue;
+            found->second = {.log_start = found->second.log_start,
+                             .created = found->second.created};
+        }
+    }
+}
+
 void Logs::on(const model::LogCreated& fact, const sim::Event& event) {
+    nodes_.note(fact.broker, event);
     Partition* partition = partition_of(event, fact.topic_id);
     if (!partition) return;
     Replica& replica = partition->replicas[fact.broker];

@@ -9,6 +9,7 @@
 #include "checkers/state/clients/entries.h"
 #include "checkers/state/clients/names.h"
 #include "checkers/state/clients/sends.h"
+#include "checkers/state/cluster/node_tracker.h"
 #include "model/facts.h"
 #include "sim/trace.h"
 
@@ -130,6 +131,8 @@ public:
     void on(const model::HighWatermarkMoved& fact, const sim::Event& event);
     void on(const model::BecameLeader& fact, const sim::Event& event);
     void on(const model::TopicDeleted& fact, const sim::Event& event);
+    /// Empties the logs on a disk that is wiped. Its broker may never start again to report that.
+    void on_world(const NodeTracker::Events& event);
 
     /// After the last event: marks what is in the log of each partition's last leader, and which
     /// marker ends the transaction of each batch.
@@ -177,6 +180,7 @@ private:
     Names& partitions_;
     Names& words_;
     Sends& sends_;
+    NodeTracker nodes_;
     static constexpr std::uint32_t kInternal = kNoNumber - 1;
 
     std::vector<std::uint32_t> number_of_name_;  // By NameId: a partition, kInternal, or kNoNumber.

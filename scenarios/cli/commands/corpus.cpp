@@ -68,8 +68,9 @@ ExitCode add_to_corpus(const CorpusOptions& options, const CommonOptions& common
     if (options.plan.empty()) {
         return print_error(ExitCode::kUsage, "corpus add: which run or plan? (RUN|PLAN)");
     }
-    const auto failing =
-        find_failing_plan(options.plan, {}, {.judged = options.judged, .caveats = {}});
+    const auto failing = find_failing_plan(
+        options.plan, {},
+        {.judged = options.judged, .caveats = {}, .strict = options.judged == Judged::kAll});
     if (!failing) return print_error_lines(failing.error().code, failing.error().why);
     const auto text = read_text(failing->path);
     const std::string note = text ? note_in(comment_at_top(*text)) : "";

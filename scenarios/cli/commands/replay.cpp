@@ -123,13 +123,19 @@ ExitCode run_replay(const ReplayOptions& options, const CommonOptions& common) {
         .limits = options.limits,
         .caveats = options.caveats,
         .metrics_file = options.metrics.file_in(saved->folder),
-        .sees_nodes = !saved->summary || saved->summary->verdict.not_checked.empty()};
+        .sees_nodes = !saved->summary || saved->summary->verdict.not_checked.empty(),
+        .strict = options.strict,
+        .amend = [&](RunResult& result) {
+            // The recording of a session does not show that a signal ended it.
+            if (saved->summary && !saved->summary->completed && !saved->summary->stopped_early)
+                result.verdict.unknowns.emplace_back("the session was interrupted");
+        }};
     const auto replayed =
         is_served ? replay_session(*plan, saved->plan_path, options.as_plan, live, common)
                   : run_live(*plan, live, common);
     if (!replayed) return print_error_lines(replayed.error().code, replayed.error().why);
     const LiveRun& again = *replayed;
-    if (!has_verdict(*plan, again.result)) {
+    if (!again.result.has_verdict()) {
         return print_run_error(*plan, saved->plan_path, again.result, reproduce);
     }
     reports::RunSummary summary = summary_of(*plan, saved->plan_path, again.result, reproduce);
@@ -143,8 +149,7 @@ ExitCode run_replay(const ReplayOptions& options, const CommonOptions& common) {
     if (!is_same && is_partial) {
         print_error(ExitCode::kUndecided, "the traces were not compared: a limit stopped a run");
     }
-    if (is_same || is_partial)
-        return exit_code_of(*plan, again.result, strictness_of(options.strict));
+    if (is_same || is_partial) return exit_code_of(again.result);
     return print_error(ExitCode::kNonDeterminism, what_differs(*saved, summary, again.log));
 }
 

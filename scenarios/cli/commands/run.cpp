@@ -43,7 +43,8 @@ LiveOptions live_options_of(const RunCommandOptions& options, const std::string&
                      .limits = options.limits,
                      .caveats = options.caveats,
                      .metrics_file = options.metrics.file_in(folder.path()),
-                     .sees_nodes = !options.clients_only};
+                     .sees_nodes = !options.clients_only,
+                     .strict = options.strict};
     if (!kafka) return live;
     live.run_on_nodes = [kafka, nodes = folder.path_of(kNodesFolder)](const Plan& plan,
                                                                       const RunOptions& given) {
@@ -70,6 +71,10 @@ ExitCode run_plan(const Plan& plan, const PlanChoice& choice, const RealRun* kaf
     if (auto written = folder->write(kPlanFile, plan_text); !written) {
         return print_error(ExitCode::kCannotWrite, written.error());
     }
+    // If this run is killed, the link must not lead to the verdict of an earlier one.
+    if (auto written = folder->become_latest(); !written) {
+        return print_error(ExitCode::kCannotWrite, written.error());
+    }
     phases.done("the plan");
 
     const LiveRun live_run =
@@ -78,10 +83,7 @@ ExitCode run_plan(const Plan& plan, const PlanChoice& choice, const RealRun* kaf
     if (!live_run.result.file_errors.empty()) {
         return print_run_error(plan, choice.path, live_run.result, reproduce);
     }
-    if (auto written = folder->become_latest(); !written) {
-        return print_error(ExitCode::kCannotWrite, written.error());
-    }
-    if (!has_verdict(plan, live_run.result)) {
+    if (!live_run.result.has_verdict()) {
         return print_run_error(plan, choice.path, live_run.result, reproduce);
     }
 
@@ -110,7 +112,7 @@ ExitCode run_plan(const Plan& plan, const PlanChoice& choice, const RealRun* kaf
     }
     print_report(summary, live_run, common);
     print_plan_errors(choice.path, live_run.result);
-    const ExitCode judged = exit_code_of(plan, live_run.result, strictness_of(options.strict));
+    const ExitCode judged = exit_code_of(live_run.result);
     if (determinism == ExitCode::kUndecided && judged == ExitCode::kViolated) return judged;
     return determinism == ExitCode::kHeld ? judged : determinism;
 }

@@ -130,8 +130,7 @@ ExitCode run_shrink(const ShrinkCommandOptions& options, const CommonOptions& co
     const Shrunk shrunk = shrink_live(*failing, options, writer, common);
     writer.write(shrunk);
     if (!writer.error().empty()) return print_error(ExitCode::kCannotWrite, writer.error());
-    const std::string policy =
-        policy_options(options.limits.caveats, options.limits.judged == Judged::kAll);
+    const std::string policy = policy_options(options.limits.caveats, options.limits.strict);
     if (common.json) {
         print_shrunk_json(shrunk, failing->plan, out, stopwatch.elapsed_ns());
     } else if (!common.quiet) {
@@ -164,7 +163,11 @@ Command add_shrink(CLI::App& line, const CommonOptions& common) {
         ->type_name("N")
         ->check(CLI::Range(1, 86'400));
     parser->add_flag_callback(
-        "--strict", [options] { options->limits.judged = Judged::kAll; },
+        "--strict",
+        [options] {
+            options->limits.judged = Judged::kAll;
+            options->limits.strict = true;
+        },
         "Also keep a violation that no promise covers");
     add_caveat_policy(*parser, options->limits.caveats);
     return Command{.parser = parser,

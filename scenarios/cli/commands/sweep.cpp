@@ -7,6 +7,7 @@
 #include <filesystem>
 #include <limits>
 #include <memory>
+#include <set>
 
 #include "scenarios/cli/build_info.h"
 #include "scenarios/cli/command.h"
@@ -84,14 +85,12 @@ sim::Result<void, std::string> write_sweep(const std::filesystem::path& folder,
 
 ExitCode exit_code_of_sweep(const Sweep& sweep) {
     if (InterruptGuard::is_interrupt_requested()) return ExitCode::kInterrupted;
-    const auto count = [&](Outcome::Ending ending) {
-        return std::ranges::count_if(
-            sweep.runs, [&](const SweepRun& run) { return run.outcome->ending == ending; });
-    };
-    if (count(Outcome::Ending::kCrashed) > 0) return ExitCode::kCrashed;
-    if (count(Outcome::Ending::kViolated) > 0) return ExitCode::kViolated;
-    const bool all_held = count(Outcome::Ending::kHeld) == std::ssize(sweep.runs);
-    return all_held ? ExitCode::kHeld : ExitCode::kUndecided;
+    std::set<ExitCode> codes;
+    for (const SweepRun& run : sweep.runs) codes.insert(exit_code_of(run.outcome->ending));
+    for (const ExitCode worst : {ExitCode::kCrashed, ExitCode::kViolated}) {
+        if (codes.contains(worst)) return worst;
+    }
+    return *codes.rbegin();
 }
 
 ExitCode run_sweep_command(const SweepOptions& options, const CommonOptions& common) {
@@ -120,8 +119,9 @@ ExitCode run_sweep_command(const SweepOptions& options, const CommonOptions& com
 
     const AttemptLimits limits{.max_events = std::numeric_limits<std::uint64_t>::max(),
                                .max_time = RunOptions().max_time,
-                               .judged = options.strict ? Judged::kAll : Judged::kPromises,
-                               .caveats = options.caveats};
+                               .judged = Judged::kAsRun,
+                               .caveats = options.caveats,
+                               .strict = options.strict};
     run_swept_plans(*sweep, *plans,
                     {.workers = options.workers,
                      .limits = limits,

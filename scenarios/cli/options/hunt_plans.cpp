@@ -160,8 +160,6 @@ sim::Result<PlanSource, LoadError> application_source(const HuntChoice& choice) 
     const auto plan_for = [load, first = *first](std::uint64_t seed) {
         Plan plan = load(seed).value_or(first);  // The file may be gone.
         plan.seed = seed;
-        plan.expect.clear();
-        plan.expected_caveats.clear();
         if (plan.app) return plan;
         // The application takes the place of the clients, as in `assize serve`.
         plan.producers.clear();

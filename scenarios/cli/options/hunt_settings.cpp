@@ -122,8 +122,13 @@ std::string command_without_limits(const HuntSettings& settings, std::uint64_t s
 /// that this one does not have, or of another application. Prints the errors of stale plans.
 void select_from_corpus(const HuntSettings& settings, HuntOptions& options) {
     std::set<std::optional<model::PlantedBug>> bugs{std::nullopt};
+    std::set<std::string> expected_to_hold;
     for (std::uint64_t seed = 0; seed <= settings.paths.size(); ++seed) {
-        bugs.insert(options.source.plan(seed).cluster.bug);
+        const Plan plan = options.source.plan(seed);
+        bugs.insert(plan.cluster.bug);
+        for (const auto& [property, status] : plan.expect) {
+            if (status == checkers::Status::kHeld) expected_to_hold.insert(property);
+        }
     }
     for (const CorpusEntry& corpus_entry : options.corpus) {
         if (!corpus_entry.error.empty()) print_error_lines(ExitCode::kBadInput, corpus_entry.error);
@@ -135,6 +140,7 @@ void select_from_corpus(const HuntSettings& settings, HuntOptions& options) {
             kept.app && kept.scenario == own.scenario && kept.title == own.title;
         if (settings.command.empty() ? kept.app.has_value() : !is_of_same) return true;
         if (!bugs.contains(corpus_entry.plan.cluster.bug)) return true;
+        if (expected_to_hold.contains(corpus_entry.failure.property)) return false;
         const std::string& caveat = corpus_entry.failure.caveat;
         if (caveat.empty()) return corpus_entry.judged() == Judged::kAll && !settings.strict;
         return options.of_run.caveats.choice_for(caveat) == checkers::CaveatChoice::kAllowed;
@@ -239,7 +245,8 @@ sim::Result<HuntOptions, LoadError> hunt_options(const HuntSettings& settings) {
     options.command = command_without_limits(settings, options.seed);
     options.git = build_info().git_revision;
     if (!settings.no_shrink) options.shrink = shrink;
-    options.of_run.judged = settings.strict ? Judged::kAll : Judged::kUnexpected;
+    options.of_run.judged = Judged::kAsRun;
+    options.of_run.strict = settings.strict;
     options.of_run.caveats = settings.caveats;
     options.of_run.caveats.allows_all = !settings.strict;
     if (auto wrong = take_open_plans(choice, options)) return sim::Failure(std::move(*wrong));

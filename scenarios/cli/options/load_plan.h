@@ -7,10 +7,10 @@
 #include <vector>
 
 #include "model/planted_bug.h"
-#include "scenarios/cli/exit_code.h"
 #include "scenarios/format/java_properties.h"
 #include "scenarios/plan/plan.h"
 #include "scenarios/plan/secrets.h"
+#include "scenarios/run/exit_code.h"
 #include "sim/result.h"
 
 namespace assize::scenarios {

@@ -55,8 +55,12 @@ HuntError trouble_of(const HuntResult& result, const HuntRequirements& demands) 
     if (demands.all_probes && !missing.empty()) {
         return {ExitCode::kViolated, fmt::format("no run reached {}", fmt::join(missing, ", "))};
     }
-    if (result.runs > 0 && runs_that_ended(result, kHeld) == 0 && result.kinds.empty()) {
-        return {ExitCode::kUndecided, "no run was decided"};
+    // The runs of other scenarios must not hide one that tests nothing.
+    for (const auto& [scenario, best] : result.best_exit_codes) {
+        const auto code = static_cast<ExitCode>(best);
+        if (code <= ExitCode::kViolated || code == ExitCode::kCrashed) continue;
+        const bool is_only = result.best_exit_codes.size() == 1;
+        return {code, fmt::format("no run{} was decided", is_only ? "" : " of " + scenario)};
     }
     if (runs_that_ended(result, kOverLimit) > 0) {
         return {ExitCode::kUndecided, "a run exceeded its limits"};

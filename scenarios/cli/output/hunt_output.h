@@ -1,9 +1,9 @@
 #pragma once
 
 #include "scenarios/cli/command.h"
-#include "scenarios/cli/exit_code.h"
 #include "scenarios/cli/output/hunt_files.h"
 #include "scenarios/hunt/results/hunt_result.h"
+#include "scenarios/run/exit_code.h"
 
 namespace assize::scenarios {
 

@@ -2,7 +2,7 @@
 
 #include <string_view>
 
-#include "scenarios/cli/exit_code.h"
+#include "scenarios/run/exit_code.h"
 
 namespace assize::scenarios {
 

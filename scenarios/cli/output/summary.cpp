@@ -93,7 +93,8 @@ reports::RunSummary summary_of(const Plan& plan, const std::string& path, const 
             .notes = std::move(notes),
             .reproduce = reproduce,
             .stopped_early = result.stopped_early,
-            .verdict = result.verdict};
+            .verdict = result.verdict,
+            .completed = !result.stopped_early};
 }
 
 reports::TerminalOptions terminal_options(const CommonOptions& common) {

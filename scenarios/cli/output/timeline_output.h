@@ -8,8 +8,8 @@
 
 #include "reports/timeline/text.h"
 #include "reports/trace/timeline.h"
-#include "scenarios/cli/exit_code.h"
 #include "scenarios/cli/saved_run.h"
+#include "scenarios/run/exit_code.h"
 
 namespace assize::scenarios {
 

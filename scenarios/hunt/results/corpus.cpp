@@ -75,7 +75,7 @@ bool CorpusEntry::is_open() const {
 }
 
 AttemptLimits CorpusEntry::limits() const {
-    AttemptLimits of_run{.judged = judged()};
+    AttemptLimits of_run{.judged = judged(), .strict = judged() == Judged::kAll};
     if (!failure.caveat.empty()) of_run.caveats.denied = {failure.caveat};
     return of_run;
 }

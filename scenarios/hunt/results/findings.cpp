@@ -58,9 +58,10 @@ void Findings::add_fresh(std::uint64_t seed, const Outcome& outcome) {
     for (const std::string& id : outcome.caveats) add_caveat_runs(result_, id, 1, seed);
     if (outcome.has_unscoped_caveat) ++result_.runs_with_unscoped_caveat;
     if (outcome.run_impact.lost > 0) add_loss_runs(result_, 1, {seed});
+    add_exit_code(result_, options_.source.file(seed),
+                  static_cast<int>(exit_code_of(outcome.ending)));
     if (outcome.failures.empty()) {
-        if (outcome.ending != Outcome::Ending::kHeld || !outcome.why.empty())
-            add_open(seed, outcome);
+        if (outcome.ending != Outcome::Ending::kHeld) add_open(seed, outcome);
         return;
     }
     const Failure& failure = outcome.failures.front();
@@ -166,7 +167,7 @@ std::string Findings::open_plan_of(const Failure& failure) const {
 
 std::string Findings::replay_command(const CorpusEntry& corpus_entry) const {
     return "assize replay " + corpus_entry.path +
-           policy_options(options_.of_run.caveats, options_.of_run.judged == Judged::kAll);
+           policy_options(options_.of_run.caveats, options_.of_run.strict);
 }
 
 std::string Findings::origin_of(const FailureKind& kind) const {

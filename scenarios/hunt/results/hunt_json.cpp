@@ -7,6 +7,8 @@
 #include "reports/json/json_text.h"
 #include "scenarios/hunt/results/failure_json.h"
 
+#include <algorithm>
+
 namespace assize::scenarios {
 
 namespace {
@@ -89,6 +91,7 @@ static void members(JsonMembers& json, HuntResult& result) {
     json.optional("runs_per_s", runs_per_s);
     json.required("kinds", result.kinds);
     json.required("endings", result.endings);
+    json.optional("best_exit_codes", result.best_exit_codes);
     json.required("open", result.open);
     json.optional("caveats", result.caveats);
     json.optional("caveat_seeds", result.caveat_seeds);
@@ -111,7 +114,9 @@ static void members(JsonMembers& json, HuntResult& result) {
 }
 
 std::string to_hunt_json(HuntResult result, const std::string& git) {
-    Json json{{"schema", kSchema}, {"git", git}};
+    const bool is_complete =
+        !result.interrupted && std::ranges::all_of(result.parts, &HuntPart::has_ended);
+    Json json{{"schema", kSchema}, {"git", git}, {"completed", is_complete}};
     JsonMembers document(json, JsonMembers::Direction::kWrite);
     members(document, result);
     return reports::json_text(json, reports::JsonLayout::kDocument);

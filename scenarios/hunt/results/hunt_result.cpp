@@ -32,6 +32,11 @@ FailureKind* find_kind(std::vector<FailureKind>& kinds, const Failure& failure) 
     return found == kinds.end() ? nullptr : &*found;
 }
 
+void add_exit_code(HuntResult& into, const std::string& scenario, std::int64_t code) {
+    std::int64_t& best = into.best_exit_codes.try_emplace(scenario, code).first->second;
+    best = std::min(best, code);
+}
+
 void add_caveat_runs(HuntResult& into, const std::string& id, std::int64_t runs,
                      std::uint64_t seed) {
     into.caveats[id] += runs;
@@ -57,6 +62,7 @@ void merge(HuntResult& into, const HuntResult& part) {
     into.replayed += part.replayed;
     into.repeated += part.repeated;
     add_counts(into.endings, part.endings);
+    for (const auto& [scenario, code] : part.best_exit_codes) add_exit_code(into, scenario, code);
     add_counts(into.corpus, part.corpus);
     add_counts(into.probes, part.probes);
     for (const auto& [id, seed] : part.caveat_seeds) {

@@ -97,10 +97,15 @@ struct HuntResult {
     bool interrupted = false;
     std::vector<HuntPart> parts = {};  // One, unless results were merged.
     std::optional<SessionCounts> sessions = std::nullopt;
+    /// By scenario, which is empty for the swarm: the lowest exit code of one of its runs.
+    std::map<std::string, std::int64_t> best_exit_codes = {};
 };
 
 /// Returns the kind with the signature of the failure; null if there is none.
 FailureKind* find_kind(std::vector<FailureKind>& kinds, const Failure& failure);
+
+/// Notes the exit code of a run of a scenario.
+void add_exit_code(HuntResult& into, const std::string& scenario, std::int64_t code);
 
 /// Counts runs in which a caveat caused a violation. `seed` is the lowest of them.
 void add_caveat_runs(HuntResult& into, const std::string& id, std::int64_t runs,

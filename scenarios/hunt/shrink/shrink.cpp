@@ -70,7 +70,11 @@ void Shrinker::take(const Trials::Hit& hit) {
 void Shrinker::try_all_candidates() {
     // A plan that crashes would end this process.
     const bool may_run_plan = shrunk_.failure.property != kCrashProperty;
-    Candidates candidates(shrunk_.plan, {.fixed = options_.fixed, .may_run_plan = may_run_plan});
+    // A limit is about the user's cluster and clients. Others would exceed it for other reasons.
+    const bool is_of_limit = shrunk_.failure.property.starts_with(kLimitPrefix);
+    Candidates candidates(shrunk_.plan,
+                          {.fixed = is_of_limit ? Fixed::kClusterAndClients : options_.fixed,
+                           .may_run_plan = may_run_plan});
     while (!trials_.is_over()) {
         std::vector<Plan> plans = candidates.next(trials_.batch_size());
         if (plans.empty()) return;

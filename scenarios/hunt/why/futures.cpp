@@ -11,7 +11,8 @@ namespace {
 
 bool has_verdict(const Outcome& outcome) {
     using enum Outcome::Ending;
-    return outcome.ending == kHeld || outcome.ending == kViolated || outcome.ending == kUndecided;
+    return outcome.ending != kCrashed && outcome.ending != kOverLimit &&
+           outcome.ending != kNoVerdict;
 }
 
 }  // namespace

@@ -97,9 +97,16 @@ Reply get_verdict(const Call& call) {
 }
 
 Reply post_reset(const Call& call) {
-    const bool is_asked = call.parameters.value("report", std::int64_t{0}) != 0;
-    const auto report = is_asked ? serve::ResetReport::kAlways : serve::ResetReport::kIfViolated;
-    return steering(call, [&](Steering& it) { return it.reset(report); });
+    using enum serve::ResetRequest::Loss;
+    const std::string loss = call.parameters.value("loss", "");
+    if (!loss.empty() && loss != "forbidden" && loss != "expected")
+        return error_reply(400, "expected \"forbidden\" or \"expected\"", "loss");
+    const serve::ResetRequest request{
+        .wants_report = call.parameters.value("report", std::int64_t{0}) != 0,
+        .loss = loss.empty()         ? kNotStated
+                : loss == "expected" ? kExpected
+                                     : kForbidden};
+    return steering(call, [&](Steering& it) { return it.reset(request); });
 }
 
 Reply get_timeline(const Call& call) {
@@ -192,7 +199,7 @@ constexpr Route kRoutes[] = {
      .handle = get_timeline},
     {.method = "POST", .path = "/api/reset", .name = "reset",
      .summary = "Replaces the cluster by a new one on the same ports",
-     .parameters = "report:integer?",
+     .parameters = "report:integer? loss:string?",
      .handle = post_reset},
     {.method = "GET", .path = "/api/clock", .name = "getClock",
      .summary = "The virtual time and its speed",

@@ -211,8 +211,9 @@ SteeringAnswer Steering::scenario() const {
 
 // --- Clusters.
 
-Steering::Task Steering::reset(ResetReport report) {
-    reset_report_ = std::max(reset_report_, report);
+Steering::Task Steering::reset(ResetRequest request) {
+    reset_request_ = {reset_request_.wants_report || request.wants_report,
+                      std::max(reset_request_.loss, request.loss)};
     source_.reset();
     return [this, cluster = resets_]() -> std::optional<SteeringAnswer> {
         if (resets_ == cluster) return std::nullopt;
@@ -239,7 +240,7 @@ void Steering::end() {
 
 void Steering::on_reset(const EndedRun& run) {
     resets_ += 1;
-    reset_report_ = ResetReport::kIfViolated;
+    reset_request_ = {};
     const Json answer{{"folder", run.folder},
                       {"exit_code", run.exit_code},
                       {"headline", run.headline},

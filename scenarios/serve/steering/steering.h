@@ -22,8 +22,14 @@ class LiveSource;
 class RealClients;
 class Wait;
 
-/// When the folder of a run that a reset ends gets report.html and the pictures.
-enum class ResetReport : bool { kIfViolated, kAlways };
+/// The options of POST /api/reset.
+struct ResetRequest {
+    /// The statement of a test about acknowledged records. It becomes part of [expect].
+    enum class Loss : std::uint8_t { kNotStated, kForbidden, kExpected };
+
+    bool wants_report = false;  // report.html and the pictures, even if the run held.
+    Loss loss = Loss::kNotStated;
+};
 
 /// A run that a reset has ended.
 struct EndedRun {
@@ -60,7 +66,7 @@ public:
     /// Takes {"until", "timeout"}. Answers 408 after the timeout, and 409 if it can never be met.
     Task wait(const Json& request);
     /// Answers when the next cluster is ready, with the verdict of this one.
-    Task reset(ResetReport report);
+    Task reset(ResetRequest request);
     SteeringAnswer clock() const;
     SteeringAnswer set_clock(const Json& request);
     /// Returns the session so far as a plan that needs no real clients. With 200 it is TOML.
@@ -81,7 +87,7 @@ public:
     /// Called after its last event, while its simulation still exists.
     void end();
     /// Returns what the requests for the current reset have asked for.
-    ResetReport reset_report() const { return reset_report_; }
+    const ResetRequest& reset_request() const { return reset_request_; }
     void on_reset(const EndedRun& run);
 
     void on_event(const sim::Event& event) override;
@@ -96,7 +102,7 @@ private:
     RealClients* clients_ = nullptr;
     std::optional<monitor::NodeCounters> counters_;
     std::int64_t resets_ = 0;
-    ResetReport reset_report_ = ResetReport::kIfViolated;
+    ResetRequest reset_request_;
     std::string last_reset_;                  // Its answer.
     std::vector<std::weak_ptr<Wait>> waits_;  // Of this cluster.
 };

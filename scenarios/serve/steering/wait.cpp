@@ -99,6 +99,11 @@ std::optional<Wait::Unmet> Wait::lack_of_health() const {
         if (!world.is_alive(node)) return Unmet{node + " is down"};
         if (world.process(node).paused()) return Unmet{node + " is paused"};
     }
+    // The cluster needs many seconds to notice a network partition, and looks whole until then.
+    if (const auto links = monitor::read_blocked_links(world); !links.empty()) {
+        return Unmet{fmt::format("the link from {} to {} is {}", links.front().from,
+                                 links.front().to, links.front().state)};
+    }
     const RecoveryCheck check(world, {world.nodes().begin(), world.nodes().end()});
     if (const model::HealingEnded state = check.result(); !state.whole) return Unmet{state.lacks};
     return std::nullopt;

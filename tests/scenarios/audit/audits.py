@@ -8,7 +8,7 @@ import tempfile
 from pathlib import Path
 
 FILES = Path(__file__).resolve().parent / "files/findings"
-HELD, VIOLATED, USAGE, BAD_INPUT = 0, 1, 64, 65  # As in scenarios/cli/exit_code.h.
+HELD, VIOLATED, USAGE, BAD_INPUT = 0, 1, 64, 65  # As in scenarios/run/exit_code.h.
 # The seeds take turns among victims and lengths. Two runs from either of these hit a coordinator
 # and a leader. Long faults cost twice as much.
 RUNS = 2

@@ -18,7 +18,7 @@ from pathlib import Path
 PROGRAM = Path(sys.argv.pop(1)).resolve()
 LIBRARY = Path(__file__).resolve().parents[3] / "scenarios/library"
 
-HELD, VIOLATED, NOTHING_RAN, USAGE = 0, 1, 4, 64  # As in scenarios/cli/exit_code.h.
+HELD, VIOLATED, NOTHING_RAN, USAGE = 0, 1, 4, 64  # As in scenarios/run/exit_code.h.
 BUG, LIMIT = "stale-min-isr", "unclean-leader-election"
 
 

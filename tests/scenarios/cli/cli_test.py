@@ -18,7 +18,7 @@ from pathlib import Path
 PROGRAM = Path(sys.argv.pop(1)).resolve()
 
 HELD, VIOLATED, UNDECIDED, USAGE, BAD_INPUT = 0, 1, 2, 64, 65
-INTERNAL, CANNOT_WRITE = 70, 74  # As in scenarios/cli/exit_code.h.
+INTERNAL, CANNOT_WRITE = 70, 74  # As in scenarios/run/exit_code.h.
 
 
 SCENARIO_OF_ONE_FAULT = """

@@ -13,7 +13,7 @@ from pathlib import Path
 
 PROGRAM = Path(sys.argv.pop(1)).resolve()
 
-HELD, USAGE, BAD_INPUT = 0, 64, 65  # As in scenarios/cli/exit_code.h.
+HELD, USAGE, BAD_INPUT = 0, 64, 65  # As in scenarios/run/exit_code.h.
 
 # The leader acknowledges records that no other replica has, and crashes. The pause is harmless.
 SCENARIO = """\

@@ -23,7 +23,7 @@ HAS_MPI = len(sys.argv) > 1 and sys.argv[1].startswith("--mpirun=")
 MPIRUN = sys.argv.pop(1).partition("=")[2] if HAS_MPI else None
 
 HELD, VIOLATED, UNDECIDED, NOTHING_RAN, USAGE, BAD_INPUT = 0, 1, 2, 4, 64, 65
-CANNOT_WRITE, INTERRUPTED = 74, 130  # As in scenarios/cli/exit_code.h.
+CANNOT_WRITE, INTERRUPTED = 74, 130  # As in scenarios/run/exit_code.h.
 
 # The leader crashes.
 SCENARIO = """\

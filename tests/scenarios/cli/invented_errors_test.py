@@ -74,7 +74,7 @@ class InventedErrors(unittest.TestCase):
                 ("Fetch", "OFFSET_OUT_OF_RANGE", 'topic = "orders"', "delivery.exactly-once"),
                 ("EndTxn", "PRODUCER_FENCED", 'side = "response"', "atomicity.transaction"),
                 ("Fetch", "FENCED_LEADER_EPOCH", 'from = "brokers"',
-                 "liveness.consumers-catch-up")):
+                 "liveness.cluster-recovers")):
             with self.subTest(api=api, error=name):
                 # The results of a pipeline that is stuck stay undecided.
                 verdict = self.verdict(error(api, name, f"{keys}, count = 3"), at="600ms",

@@ -22,7 +22,7 @@ from pathlib import Path
 PROGRAM = Path(sys.argv.pop(1)).resolve()
 
 HELD, VIOLATED, NON_DETERMINISM, NOTHING_RAN, CRASHED = 0, 1, 3, 4, 5
-USAGE, BAD_INPUT, CANNOT_WRITE, INTERRUPTED = 64, 65, 74, 130  # As in scenarios/cli/exit_code.h.
+USAGE, BAD_INPUT, CANNOT_WRITE, INTERRUPTED = 64, 65, 74, 130  # As in scenarios/run/exit_code.h.
 
 SCENARIO = """\
 title = "A broker crashes"
@@ -422,16 +422,16 @@ class BadInput(Runs):
         self.assert_refused(answer, BAD_INPUT, "cannot read", "none.toml")
         self.assert_refused(assize("run", str(self.folder)), BAD_INPUT, "Is a directory")
 
-    def test_a_fault_that_never_fired_is_an_error_beside_the_verdict(self):
+    def test_a_fault_that_never_fired_is_an_error_and_leaves_the_run_undecided(self):
         answer = self.run_it(text=NEVER_FIRES)
         idle = ("small.toml:35: fault 1 (crash) never fired: no batch_appended of "
                 "orders-0@100000")
         self.assertEqual(answer.returncode, BAD_INPUT)
         self.assertIn(idle, answer.stderr)
-        self.assertIn("HELD ", answer.stdout)
+        self.assertIn("UNDECIDED ", answer.stdout)
         run = self.out / "small-1"
         verdict = json.loads((run / "verdict.json").read_text())
-        self.assertEqual(verdict["result"], "held")
+        self.assertEqual(verdict["result"], "undecided")
         self.assertIn(idle, verdict["notes"][0])
         self.assertTrue((run / "report.html").exists())
         self.assertEqual(assize("replay", str(run)).returncode, BAD_INPUT)

@@ -12,7 +12,7 @@ import unittest
 from pathlib import Path
 
 WHOLE, SMALL = (Path(sys.argv.pop(1)).resolve() for _ in range(2))
-USAGE = 64  # As in scenarios/cli/exit_code.h.
+USAGE = 64  # As in scenarios/run/exit_code.h.
 
 
 def effects(program: Path, arguments: str) -> dict:

@@ -15,7 +15,7 @@ from pathlib import Path
 WRITE_SAMPLE_REPORT = sys.argv.pop(2)
 PROGRAM = Path(sys.argv.pop(1)).resolve()
 
-HELD, USAGE, BAD_INPUT = 0, 64, 65  # As in scenarios/cli/exit_code.h.
+HELD, USAGE, BAD_INPUT = 0, 64, 65  # As in scenarios/run/exit_code.h.
 
 
 def assize(*arguments):

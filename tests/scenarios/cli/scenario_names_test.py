@@ -15,7 +15,7 @@ PROGRAM = Path(sys.argv.pop(1)).resolve()
 LIBRARY = Path(__file__).resolve().parents[3] / "scenarios/library"
 LEADER_CRASH = LIBRARY / "replication/leader_crash.toml"
 
-HELD, VIOLATED, BAD_INPUT = 0, 1, 65  # As in scenarios/cli/exit_code.h.
+HELD, VIOLATED, BAD_INPUT = 0, 1, 65  # As in scenarios/run/exit_code.h.
 
 
 class ScenarioNames(unittest.TestCase):

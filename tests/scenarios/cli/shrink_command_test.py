@@ -16,7 +16,7 @@ from pathlib import Path
 PROGRAM = Path(sys.argv.pop(1)).resolve()
 
 HELD, VIOLATED, NOTHING_RAN = 0, 1, 4
-USAGE, BAD_INPUT, CANNOT_WRITE = 64, 65, 74  # As in scenarios/cli/exit_code.h.
+USAGE, BAD_INPUT, CANNOT_WRITE = 64, 65, 74  # As in scenarios/run/exit_code.h.
 
 SCENARIO = """\
 title = "A leader that is cut off crashes"

@@ -70,7 +70,7 @@ class Sweep(unittest.TestCase):
                          [['["1ms","2ms"]'], ["5ms"], ['"6ms"']])
 
     def test_lost_records_are_counted_and_fail_only_a_strict_sweep_without_a_promise(self):
-        options = ["--vary", "producer.0.config.acks=1,all"]
+        options = ["--vary", "producer.0.config.acks=1,all", "--set", "expect={}"]
         self.assertRegex(self.sweep(*options, scenario="acks_one_loses").stdout,
                          r" (\d+)  held, but lost \1\n.* 0  held\n")
         answer = self.sweep(*options, "--strict", scenario="acks_one_loses", code=VIOLATED)

@@ -14,7 +14,7 @@ from pathlib import Path
 WRITE_SAMPLE_REPORT = sys.argv.pop(2)
 PROGRAM = Path(sys.argv.pop(1)).resolve()
 
-HELD, USAGE, BAD_INPUT, CANNOT_WRITE = 0, 64, 65, 74  # As in scenarios/cli/exit_code.h.
+HELD, USAGE, BAD_INPUT, CANNOT_WRITE = 0, 64, 65, 74  # As in scenarios/run/exit_code.h.
 
 
 class TimelineCommand(unittest.TestCase):

@@ -12,7 +12,6 @@ from own_client import Client, batch, write_to_leader
 from assize import AssizeError
 
 small = pytest.mark.assize("small.toml", "--speed", 10)
-strict = pytest.mark.assize("small.toml", "--speed", 10, "--strict")
 seen = {}
 
 
@@ -67,6 +66,10 @@ def test_steers(kafka):
     kafka.heal(crash)
     kafka.wait({"fault": kafka.fault(pause="broker-2", duration="100ms"), "state": "over"})
     kafka.wait(timeout="5m")
+    cut = kafka.fault(cut={"from": "broker-1", "to": "broker-2"})
+    with pytest.raises(AssizeError, match="the link from broker-1 to broker-2 is cut"):
+        kafka.wait("healthy", timeout="10ms")
+    kafka.heal(cut)
     kafka.create_topic("invoices", partitions=2)
     assert sorted(topics_of(kafka)) == ["invoices", "orders"]
     with pytest.raises(AssizeError, match="TOPIC_ALREADY_EXISTS"):
@@ -74,11 +77,24 @@ def test_steers(kafka):
 
 
 @small
-def test_loses_what_was_not_promised(kafka):
+def test_loses_as_it_expects(kafka):
+    kafka.expect_loss()
     lose_a_record(kafka)
 
 
-@strict
+@small
+def test_expects_a_loss_in_vain(kafka):
+    kafka.expect_loss()
+    write_to_leader(ports_of(kafka), batch(b"kept"))
+
+
+@small
+def test_misspells_its_fault(kafka):
+    kafka.crash("leader(order-0)")
+    write_to_leader(ports_of(kafka), batch(b"kept"))
+
+
+@small
 def test_violates(kafka):
     lose_a_record(kafka)
 

@@ -13,8 +13,9 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.opentest4j.TestAbortedException;
 
 /**
- * Gives each test an empty, simulated Kafka cluster, and fails it if a guarantee is violated:
- * docs/testing.md. The tests of a static field share a server, and so run one at a time.
+ * Gives each test an empty, simulated Kafka cluster. The test fails if a guarantee is violated, a
+ * record is lost, or a fault never starts: docs/testing.md. The tests of a static field share a
+ * server, and so run one at a time.
  */
 public final class AssizeExtension extends Cluster
         implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback {
@@ -23,6 +24,7 @@ public final class AssizeExtension extends Cluster
     private volatile Class<?> owner;  // The outermost class; null for a field that is not static.
     private volatile ExtensionContext test;  // The one that has the turn.
     private volatile Server server;
+    private volatile boolean expectsLoss;
 
     /** Takes the arguments of {@code assize serve}, such as a scenario and "--strict". */
     public AssizeExtension(String... arguments) {
@@ -36,6 +38,11 @@ public final class AssizeExtension extends Cluster
                 + "and only for a field with @RegisterExtension");
     }
 
+    /** States that the current test must lose acknowledged records. It fails if it loses none. */
+    public void expectLoss() {
+        expectsLoss = true;
+    }
+
     @Override
     public void beforeAll(ExtensionContext context) {
         if (owner == null) owner = context.getRequiredTestClass();
@@ -45,13 +52,14 @@ public final class AssizeExtension extends Cluster
     public void beforeEach(ExtensionContext context) throws IOException, InterruptedException {
         turn.acquire();
         test = context;
+        expectsLoss = false;
         if (server == null || !server.isRunning()) {
             server = null;
             server = new Server(arguments);
             return;
         }
         // This cluster has run since the last test, and so have the faults of its scenario.
-        Server.remove(Path.of(member(reset(false), "folder")));
+        Server.remove(Path.of(member(reset("report=0"), "folder")));
     }
 
     @Override
@@ -74,7 +82,8 @@ public final class AssizeExtension extends Cluster
 
     private void judge(Throwable thrown) throws IOException, InterruptedException {
         boolean hasFailed = thrown != null && !(thrown instanceof TestAbortedException);
-        String run = reset(hasFailed);
+        String run = reset("report=" + (hasFailed ? 1 : 0)
+                + "&loss=" + (expectsLoss ? "expected" : "forbidden"));
         // Open clients would find the next cluster on these ports. A fault can hide them.
         boolean mayHaveClients = !member(run, "open_connections").equals("0")
                 || !member(run.substring(run.lastIndexOf("\"stats\":")), "faults").equals("0");
@@ -89,9 +98,9 @@ public final class AssizeExtension extends Cluster
         folder.getParent().toFile().delete();  // Does nothing unless it is empty.
     }
 
-    private String reset(boolean withReport) throws IOException, InterruptedException {
+    private String reset(String query) throws IOException, InterruptedException {
         try {
-            return request("POST", "/api/reset?report=" + (withReport ? 1 : 0), "");
+            return request("POST", "/api/reset?" + query, "");
         } catch (IllegalStateException error) {
             throw server.ended("does not answer");
         }

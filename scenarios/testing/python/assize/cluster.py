@@ -49,6 +49,7 @@ class Cluster:
         names = *needed, "ASSIZE_CLIENT_CONFIG", "ZOOKEEPER_CONNECT"
         self.environment = {name: variables[name] for name in names if name in variables}
         self.bootstrap_servers = variables["KAFKA_BOOTSTRAP_SERVERS"]
+        self._expects_loss = False
 
     def fault(self, duration: str | None = None, **keys: Any) -> int:
         """Begins any [[fault]], now or at its `when`, and returns its id. `duration` is `for`."""
@@ -82,12 +83,19 @@ class Cluster:
         """Returns verdict.json so far."""
         return cast(Json, self.request("GET", "/api/verdict"))
 
-    def reset(self, report: bool = False) -> Run:
+    def expect_loss(self) -> None:
+        """States that this cluster must lose acknowledged records. It fails if it loses none."""
+        self._expects_loss = True
+
+    def reset(self, report: bool = False, forbid_loss: bool = False) -> Run:
         """Heals and judges this cluster, and starts an empty one on the same ports.
 
-        With `report` the folder has report.html even if no guarantee was violated.
+        With `report` the folder has report.html even if no guarantee was violated. With
+        `forbid_loss` a lost record is a failure, unless expect_loss() or the scenario expects it.
         """
-        reply = self.request("POST", f"/api/reset?report={report:d}")
+        loss = "&loss=expected" if self._expects_loss else "&loss=forbidden" if forbid_loss else ""
+        self._expects_loss = False
+        reply = self.request("POST", f"/api/reset?report={report:d}{loss}")
         return Run(Path(reply["folder"]), *(reply[name] for name in Run._fields[1:]))
 
     def request(self, method: str, path: str, body: Json | None = None) -> Any:

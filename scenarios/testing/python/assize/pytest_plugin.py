@@ -47,7 +47,7 @@ class Clusters:
         return cluster
 
     def end(self, cluster: Cluster, report: bool) -> Run:
-        run = cluster.reset(report)
+        run = cluster.reset(report, forbid_loss=True)
         if cluster is self._server:
             # Open clients would find the next cluster on these ports. A fault can hide them.
             if run.open_connections or run.verdict["stats"]["faults"]:
@@ -110,7 +110,10 @@ def _assize_runs(request: pytest.FixtureRequest) -> Iterator[list[Run]]:
 @pytest.fixture
 def kafka(request: pytest.FixtureRequest, _assize_clusters: Clusters,
           _assize_runs: list[Run]) -> Iterator[Cluster]:
-    """An empty, simulated Kafka cluster. The test fails if a guarantee is violated."""
+    """An empty, simulated Kafka cluster.
+
+    The test fails if a guarantee is violated, a record is lost, or a fault never starts.
+    """
     try:
         cluster = _assize_clusters.begin(arguments_of(request))
     except AssizeError as error:
@@ -119,7 +122,8 @@ def kafka(request: pytest.FixtureRequest, _assize_clusters: Clusters,
     has_passed = TEARDOWNS.pop(request.node, None) is None
     run = _assize_clusters.end(cluster, report=not has_passed)
     if has_passed and run.exit_code != 0:
-        pytest.fail(str(run), pytrace=False)
+        hint = "A test that is meant to lose records must call kafka.expect_loss().\n"
+        pytest.fail(f"{hint if run.verdict['account']['lost'] else ''}{run}", pytrace=False)
     _assize_runs.append(run)
 
 

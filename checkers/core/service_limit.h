@@ -1,0 +1,51 @@
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+
+namespace assize::checkers {
+
+/// A figure of a run that a scenario can limit: see docs/results.md#limits-on-service.
+enum class Measure : std::uint8_t {
+    kFailedSends,
+    kWriteOutage,
+    kReadOutage,
+    kSendLatency,
+    kEndToEnd,
+    kRebalances,
+};
+/// The keys of [expect.limits], in the order of Measure.
+inline constexpr auto kMeasureNames =
+    std::to_array<std::string_view>({"failed_sends", "write_outage", "read_outage",
+                                     "send_latency_p99", "end_to_end_p99", "rebalances"});
+constexpr std::string_view to_string(Measure measure) {
+    return kMeasureNames.at(static_cast<std::size_t>(measure));
+}
+
+/// The largest value of a figure that a scenario accepts.
+struct ServiceLimit {
+    enum class Unit : std::uint8_t { kCount, kPartsPerMillion, kNanoseconds };
+
+    Measure measure = Measure::kFailedSends;
+    Unit unit = Unit::kCount;
+    std::int64_t most = 0;
+
+    bool operator==(const ServiceLimit&) const = default;
+};
+
+/// The comparison of a run with one limit.
+struct LimitVerdict {
+    ServiceLimit limit;
+    /// In the unit of the limit. None if the run has nothing to measure, which leaves it undecided.
+    std::optional<std::int64_t> observed = std::nullopt;
+    /// The client, group or records behind the figure, or the reason why there is no figure.
+    std::string detail = {};
+
+    bool is_exceeded() const { return observed > limit.most; }
+    bool is_met() const { return observed && !is_exceeded(); }
+};
+
+}  // namespace assize::checkers

@@ -1,0 +1,83 @@
+#include "checkers/explain/impact/service_limits.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "checkers/explain/impact/client_outages.h"
+
+namespace assize::checkers {
+
+namespace {
+
+LimitVerdict of_failed_sends(const ServiceLimit& limit, const ledger::Ledger& ledger) {
+    std::int64_t sent = 0, failed = 0;
+    for (std::uint32_t producer = 0; producer < ledger.sends().producers(); ++producer) {
+        for (const ledger::Send& send : ledger.sends().of(producer)) {
+            if (!send.invoked_at_all() || (!send.has_ended && ledger.is_provisional())) continue;
+            sent += 1;
+            failed += send.ok() ? 0 : 1;
+        }
+    }
+    if (sent == 0) return {limit, std::nullopt, "no record was sent"};
+    // The share is rounded up, so that one failure exceeds a limit of 0%.
+    const bool is_share = limit.unit == ServiceLimit::Unit::kPartsPerMillion;
+    return {limit, is_share ? (failed * 1'000'000 + sent - 1) / sent : failed,
+            fmt::format("{} of {} sends were not acknowledged", failed, sent)};
+}
+
+LimitVerdict of_outage(const ServiceLimit& limit, const OutageEvidence& evidence) {
+    const bool is_of_writes = limit.measure == Measure::kWriteOutage;
+    const auto longest = (is_of_writes ? longest_write_outage : longest_read_outage)(
+        evidence, find_outage_times(evidence), Waits::kAll);
+    if (!longest) {
+        return {limit, std::nullopt,
+                is_of_writes ? "no record was sent" : "no consumer had a record to read"};
+    }
+    return {limit, longest->length().nanoseconds(),
+            fmt::format("{} {} {}{}{}", longest->client,
+                        is_of_writes ? "could not write to" : "got nothing from",
+                        longest->partition, longest->cause.empty() ? "" : ": ", longest->cause)};
+}
+
+LimitVerdict of_latency(const ServiceLimit& limit, const DurationCounts& times,
+                        std::string_view done) {
+    if (times.empty()) return {limit, std::nullopt, fmt::format("no record was {}", done)};
+    const LatencySummary all = times.summarize(FaultPeriod::kDuring);
+    return {limit, all.p99.nanoseconds(),
+            fmt::format("this is the 99th percentile of {} records that were {}", all.sends, done)};
+}
+
+LimitVerdict of_rebalances(const ServiceLimit& limit, const OutageEvidence& evidence) {
+    if (!evidence.run.setup().sees_nodes)
+        return {limit, std::nullopt, "only nodes show the rebalances of a group"};
+    const auto counts = evidence.outages.rebalances();
+    const auto most = std::ranges::max_element(counts, {}, [](auto& each) { return each.second; });
+    if (most == counts.end()) return {limit, std::nullopt, "no consumer joined a group"};
+    return {limit, most->second, fmt::format("group {} had the most rebalances", most->first)};
+}
+
+LimitVerdict check_service_limit(const ServiceLimit& limit, const ServiceEvidence& evidence) {
+    switch (limit.measure) {
+        case Measure::kFailedSends: return of_failed_sends(limit, evidence.run.ledger());
+        case Measure::kWriteOutage:
+        case Measure::kReadOutage: return of_outage(limit, evidence);
+        case Measure::kSendLatency:
+            return of_latency(limit, evidence.latencies.acknowledged().all(), "acknowledged");
+        case Measure::kEndToEnd:
+            return of_latency(limit, evidence.flow.end_to_end().all(), "processed");
+        case Measure::kRebalances: break;
+    }
+    return of_rebalances(limit, evidence);
+}
+
+}  // namespace
+
+std::vector<LimitVerdict> check_service_limits(const ServiceEvidence& evidence) {
+    std::vector<LimitVerdict> verdicts;
+    for (const ServiceLimit& each : evidence.run.setup().limits)
+        verdicts.push_back(check_service_limit(each, evidence));
+    return verdicts;
+}
+
+}  // namespace assize::checkers

@@ -26,6 +26,7 @@ assize_sources(
   swarm/draw_from_scenario.cpp
   swarm/draw_lasting_faults.cpp
   swarm/draw_limits.cpp
+  swarm/draw_ordinary_run.cpp
   swarm/draw_rare_faults.cpp
   swarm/draw_rare_settings.cpp
   swarm/draw_schedule.cpp

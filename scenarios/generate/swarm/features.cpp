@@ -37,6 +37,7 @@ constexpr auto kFeatures = std::to_array<Feature>({
     {&Features::rare_faults, "rare_faults", "rare faults", 20},
     {&Features::lasting_faults, "lasting_faults", "lasting faults", 25},
     {&Features::defaults, "defaults", "default settings", 30},
+    {&Features::default_timeouts, "default_timeouts", "default timeouts", 5},
 });
 
 }  // namespace

@@ -31,8 +31,9 @@ struct Features {
     bool rare_settings = false;
     bool rare_faults = false;
     bool lasting_faults = false;
-    bool defaults = false;        // Topics and clients leave keys unset.
-    std::int32_t zookeepers = 0;  // 0: KRaft.
+    bool defaults = false;          // Topics and clients leave keys unset.
+    bool default_timeouts = false;  // Those of Kafka, with a few faults that last long.
+    std::int32_t zookeepers = 0;    // 0: KRaft.
 
     bool has_transactions() const { return transactions || pipeline; }
     bool has_groups() const { return groups || pipeline; }
@@ -70,6 +71,11 @@ void draw_lasting_faults(Draws draws, Scenario& scenario);
 /// Lets the first topic inherit keys from the brokers, and gives clients Kafka's long timeouts: the
 /// short ones of the swarm would soon end the wait of a client that is stuck.
 void draw_defaults(Draws draws, Scenario& scenario);
+/// Draws the phases, and one to three faults of everyday operation. Most last until the healing.
+void draw_ordinary_faults(const Features& features, sim::Duration length, Draws draws,
+                          Scenario& scenario);
+/// Removes the timeouts that the other parts have set, so that those of Kafka apply.
+void use_default_timeouts(Scenario& scenario);
 /// Draws protocols, users and ACLs, and the changes that an operator makes to them.
 void draw_security(const Features& features, const Draws& source, Scenario& scenario);
 /// Lowers limits of nodes and clients so far that the run reaches them.

@@ -1,0 +1,228 @@
+#!/usr/bin/env python3
+"""The first scenarios of new users, in inputs/, have the right results and the right causes.
+
+    ordinary_use_test.py PROGRAM
+"""
+
+import json
+import signal
+import subprocess
+import sys
+import tempfile
+import time
+import unittest
+from pathlib import Path
+
+PROGRAM = Path(sys.argv.pop(1)).resolve()
+INPUTS = Path(__file__).resolve().parent / "inputs"
+LIMITS = INPUTS.parents[3] / "docs/examples/limits.toml"
+HELD, VIOLATED, UNDECIDED, BAD_INPUT, INTERRUPTED = 0, 1, 2, 65, 130
+ONE_PRODUCER = 'topic = [{ name = "t" }]\nproducer = [{ topic = "t", rate = 5 }]\n'
+
+
+def durability(verdict: dict) -> dict:
+    return next(each for each in verdict["properties"]
+                if each["name"] == "durability.acked-survives")
+
+
+class OrdinaryTest(unittest.TestCase):
+    def setUp(self):
+        self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+
+    def assize(self, exit_code: int, *arguments) -> subprocess.CompletedProcess:
+        done = subprocess.run([PROGRAM, *map(str, arguments)], cwd=self.folder, text=True,
+                              capture_output=True, check=False)
+        self.assertEqual(done.returncode, exit_code, done.stdout[:3000] + done.stderr)
+        return done
+
+    def verdict(self, exit_code: int, scenario: Path | str, *settings: str) -> dict:
+        if isinstance(scenario, str):
+            (self.folder / "own.toml").write_text(scenario)
+            scenario = self.folder / "own.toml"
+        options = [f"--set={each}" for each in settings]
+        return json.loads(self.assize(exit_code, "run", scenario, "--json", *options).stdout)
+
+    def events(self, kind: str) -> list[dict]:
+        said = self.assize(HELD, "log", "out/latest", "--kind", kind, "--json").stdout
+        return json.loads(said)["events"]
+
+
+class Losses(OrdinaryTest):
+    def test_records_above_a_high_watermark_that_stands_still_are_not_lost(self):
+        verdict = self.verdict(HELD, INPUTS / "false_loss.toml")
+        self.assertEqual(verdict["account"]["harms"], [])
+        self.assertEqual(durability(verdict)["exposure"]["survived"], verdict["account"]["sent"])
+
+    def test_they_are_not_lost_in_a_session_either(self):
+        said = self.assize(HELD, "serve", INPUTS / "false_loss.toml", "--port", 0, "--traffic",
+                           "--speed", 10, "--for", "1s", "--json").stdout
+        self.assertEqual(durability(json.loads(said))["status"], "held")
+
+    def test_records_that_cannot_be_read_are_undecided_also_with_acks_1(self):
+        verdict = self.verdict(UNDECIDED, INPUTS / "false_loss.toml",
+                               "topic.0.assignment=[[1, 2, 3]]",
+                               'topic.0.config={"min.insync.replicas"=2}',
+                               'phases.heal=["broker-1", "controllers"]')
+        self.assertEqual(verdict["account"]["lost"], 0)
+        self.assertIn("min.insync.replicas=2", durability(verdict)["summary"])
+
+    def test_a_single_node_that_loses_its_disk_loses_all_records(self):
+        verdict = self.verdict(HELD, """
+            cluster = { brokers = 1, roles = "combined" }
+            topic = [{ name = "t", replication_factor = 1 }]
+            producer = [{ topic = "t", every = "100ms", records = 20 }]
+            fault = [{ at = "5s", wipe = "broker-1" }]""")
+        self.assertEqual((verdict["account"]["lost"], durability(verdict)["status"]),
+                         (20, "violated"))
+
+
+class Causes(OrdinaryTest):
+    def test_each_failed_send_has_the_cause_of_its_own_time(self):
+        account = self.verdict(HELD, INPUTS / "sends_fail.toml")["account"]
+        (outage,) = account["outages"]
+        failed_at = [each["t"] / 1e6 for each in self.events("send_ended")
+                     if each["fact"]["outcome"] != "ok"]
+        for words, spans in (("had no leader", "without_leader_ms"),
+                             ("min.insync.replicas", "below_min_isr_ms")):
+            self.assertEqual(
+                sum(each["times"] for each in account["client_errors"] if words in each["cause"]),
+                sum(start <= at <= end for at in failed_at for start, end in outage[spans]), words)
+        self.assertIn("had no leader", account["client_errors"][0]["cause"])
+
+    def test_an_election_after_the_only_disk_was_wiped_is_not_blamed(self):
+        verdict = self.verdict(HELD, INPUTS / "forced_election.toml")
+        self.assertEqual(durability(verdict)["caveats"], ["all-replicas-lose-data"])
+
+    def test_the_same_election_is_blamed_if_the_disk_still_has_the_records(self):
+        text = (INPUTS / "forced_election.toml").read_text().replace("wipe", "crash")
+        self.assertEqual(durability(self.verdict(HELD, text))["caveats"],
+                         ["unclean-leader-election"])
+
+
+class Limits(OrdinaryTest):
+    def test_the_example_fails_with_the_default_timeouts_only(self):
+        said = self.assize(VIOLATED, "run", LIMITS).stdout
+        self.assertRegex(said, r"LIMIT EXCEEDED +write_outage was .* s \(limit: 5 s\)")
+        self.verdict(HELD, LIMITS, "cluster.timeouts=short")
+
+    def test_the_figures_are_those_of_the_event_log(self):
+        times = ", ".join(f'{name}="1h"' for name in
+                          ("write_outage", "read_outage", "send_latency_p99", "end_to_end_p99"))
+        verdict = self.verdict(HELD, LIMITS, f"expect.limits={{{times}}}")
+        observed = {each["name"]: each["observed"] for each in verdict["limits"]}
+        sent, acknowledged, processed = (
+            {each["fact"]["value"]: each["t"] / 1e6 for each in self.events(kind)}
+            for kind in ("send_invoked", "send_ended", "record_processed"))
+        for name, outage, ends in (("send_latency_p99", "write_outage", acknowledged),
+                                   ("end_to_end_p99", None, processed)):
+            latencies = sorted(at - sent[value] for value, at in ends.items())
+            self.assertAlmostEqual(observed[name], latencies[-(len(latencies) // 100) - 1], 3)
+            if outage:
+                self.assertAlmostEqual(observed[outage], latencies[-1], 3)
+        # Records that were never acknowledged did not wait for the group.
+        self.assertLess(observed["read_outage"], observed["write_outage"])
+
+    def test_failed_sends_are_a_number_or_a_share(self):
+        account = self.verdict(HELD, INPUTS / "sends_fail.toml")["account"]
+        failed = account["sent"] - account["acknowledged"]
+        percent = 100 * failed // account["sent"]
+        for most, code in ((failed, HELD), (failed - 1, VIOLATED),
+                           (f'"{percent + 1}%"', HELD), (f'"{percent}%"', VIOLATED)):
+            self.verdict(code, INPUTS / "sends_fail.toml", f"expect.limits.failed_sends={most}")
+
+    def test_rebalances_are_counted_for_both_group_protocols(self):
+        consumer = [f'consumer.{each}.config={{"group.protocol"="consumer"}}' for each in (0, 1)]
+        for settings in [], consumer:
+            verdict = self.verdict(VIOLATED, INPUTS / "rebalances.toml",
+                                   "expect.limits.rebalances=4", *settings)
+            # The first assignment, five joins and five leaves.
+            self.assertEqual(verdict["account"]["rebalances"], {"g": 11})
+            self.assertEqual(verdict["limits"][0]["observed"], 11)
+
+    def test_a_producer_that_never_gets_through_has_an_outage_without_any_fault(self):
+        verdict = self.verdict(VIOLATED, """
+            topic = [{ name = "t", config = { "max.message.bytes" = 50 } }]
+            producer = [{ topic = "t", rate = 5 }]
+            expect.limits = { failed_sends = 0 }""")
+        self.assertFalse(verdict["limits"][0]["met"])
+
+    def test_a_hunt_shrinks_an_exceeded_limit_to_the_fault_that_matters(self):
+        faults = ('fault=[{at="1s", reset={from="clients", to="brokers"}},'
+                  '{at="5s", crash="brokers"}]')
+        hunt = json.loads(self.assize(VIOLATED, "hunt", LIMITS, "--runs", 1, "--json", "--set",
+                                      faults).stdout)
+        (kind,) = hunt["kinds"]
+        self.assertEqual((kind["property"], kind["faults"]), ("limit.write_outage", 1))
+        self.assize(VIOLATED, "run", kind["plan"])
+
+    def test_wrong_limits_are_rejected_with_their_place(self):
+        for table, words in (("[expect.limits]\nwrite_outag = '1s'", "did you mean write_outage"),
+                             ("[expect.limits]\nwrite_outage = 10", "duration"),
+                             ("[expect.limits]\nfailed_sends = 'few'", 'such as "1%"'),
+                             ("[expect.limits]\nrebalances = -1", "found -1"),
+                             ("[expect]\nrebalances = 1", r"belongs in \[expect.limits\]")):
+            (self.folder / "own.toml").write_text(ONE_PRODUCER + table)
+            self.assertRegex(self.assize(BAD_INPUT, "run", "own.toml").stderr, f"toml:4:.*{words}")
+
+
+class Passes(OrdinaryTest):
+    def test_a_hunt_fails_and_keeps_a_loss_that_the_scenario_forbids(self):
+        arguments = "hunt", INPUTS / "expected_to_hold.toml", "--runs", 2, "--corpus", "c", "--json"
+        self.assize(VIOLATED, *arguments, "--no-shrink")
+        self.assertEqual(json.loads(self.assize(VIOLATED, *arguments).stdout)["corpus"],
+                         {"still fails": 1})
+
+    def test_one_scenario_of_a_hunt_does_not_hide_that_another_tests_nothing(self):
+        (self.folder / "idle.toml").write_text(
+            ONE_PRODUCER + 'fault = [{ when = { event = "topic_deleted" }, crash = "broker-1" }]')
+        said = self.assize(BAD_INPUT, "hunt", "idle.toml", INPUTS / "false_loss.toml", "--runs", 2)
+        self.assertIn("no run of idle.toml was decided", said.stderr)
+
+    def test_the_faults_phase_grows_to_fit_the_file(self):
+        for start in 'at = "1s"', 'at = "45s"', 'when = { event = "batch_appended", nth = 200 }':
+            verdict = self.verdict(HELD, ONE_PRODUCER
+                                   + f'fault = [{{ {start}, crash = "broker-1", for = "30s" }}]')
+            (began,), (ended,) = self.events("fault_began"), self.events("fault_ended")
+            self.assertEqual((ended["t"] - began["t"], verdict["notes"]), (30 * 10**9, []))
+
+
+class Interruptions(OrdinaryTest):
+    def stop(self, number: int, started: str, *arguments) -> int:
+        """Sends a signal to a command, as soon as it has changed or made a file."""
+        def content():
+            return [each.read_bytes() for each in self.folder.glob(started)]
+        before = content()
+        with subprocess.Popen([PROGRAM, *map(str, arguments)], cwd=self.folder,
+                              stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as process:
+            while content() in (before, []):
+                self.assertIsNone(process.poll())
+                time.sleep(0.02)
+            process.send_signal(number)
+        return process.returncode
+
+    def read(self, path: str) -> dict:
+        return json.loads((self.folder / path).read_text())
+
+    def test_a_killed_command_leaves_no_earlier_pass(self):
+        scenario, long = INPUTS / "false_loss.toml", ("--set", "phases.faults=10h")
+        self.assize(HELD, "run", scenario)
+        self.stop(signal.SIGKILL, "out/latest/plan.toml", "run", scenario, "--seed", 2, *long)
+        self.assertFalse((self.folder / "out/latest/verdict.json").exists())
+        for path, arguments in (("out/hunt/hunt.json", ["hunt", scenario, "--runs", 1]),
+                                ("out/sweep-false_loss/sweep.json",
+                                 ["sweep", scenario, "--vary", "seed=1"])):
+            self.assize(HELD, *arguments)
+            self.assertTrue(self.read(path)["completed"])
+            self.stop(signal.SIGKILL, path, *arguments, *long)
+            self.assertFalse(self.read(path)["completed"])
+
+    def test_a_session_whose_command_is_interrupted_does_not_pass(self):
+        code = self.stop(signal.SIGTERM, "started", "serve", "--port", 0, "--traffic", "--",
+                         "sh", "-c", "echo > started; sleep 600")
+        verdict = self.read("out/latest/verdict.json")
+        self.assertEqual((code, verdict["result"], verdict["completed"]),
+                         (INTERRUPTED, "undecided", False))
+
+
+if __name__ == "__main__":
+    unittest.main()

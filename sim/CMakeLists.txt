@@ -67,6 +67,7 @@ assize_library(
   network/tcp/slab.h
   network/tcp/stream.h
   process.h
+  quantity_text.h
   random.h
   reseeding.h
   result.h
@@ -140,6 +141,7 @@ assize_library(
   network/tcp/link.cpp
   network/tcp/stream.cpp
   process.cpp
+  quantity_text.cpp
   random.cpp
   running_hash.cpp
   simulation.cpp

@@ -56,14 +56,16 @@ function showConfiguration(run) {
 }
 
 function showReproduction(run) {
+  const isPlain = /^[\w+./:=@,-]*$/.test(run.folder ?? "");
+  const folder = isPlain ? run.folder : `'${run.folder.replaceAll("'", "'\\''")}'`;
   const commands = [[run.target ? "Make another attempt; real nodes never repeat a run exactly"
                                 : "Run the scenario again, with the same seed", run.reproduce]];
   if (run.folder && !run.target) {
-    commands.push(["Replay exactly this plan, and verify the trace", `assize replay ${run.folder}`]);
+    commands.push(["Replay exactly this plan, and verify the trace", `assize replay ${folder}`]);
   }
   if (run.folder) {
-    commands.push(["See one event", `assize show ${run.folder} ${run.story[0]?.id ?? 1}`],
-                  ["Draw the timeline", `assize timeline ${run.folder} -o timeline.svg`]);
+    commands.push(["See one event", `assize show ${folder} ${run.story[0]?.id ?? 1}`],
+                  ["Draw the timeline", `assize timeline ${folder} -o timeline.svg`]);
   }
   const section = byId("reproduction");
   for (const [what, command] of commands) {

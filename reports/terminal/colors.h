@@ -12,6 +12,7 @@ inline constexpr std::string_view kGreenCode = "\x1b[1;32m";
 inline constexpr std::string_view kYellow = "\x1b[1;33m";
 inline constexpr std::string_view kBoldCode = "\x1b[1m";
 inline constexpr std::string_view kPlain = "\x1b[0m";
+inline constexpr std::string_view kColorCodes[] = {kRed, kGreenCode, kYellow, kBoldCode, kPlain};
 
 constexpr std::string_view color_of(Tone tone) {
     switch (tone) {

@@ -157,9 +157,8 @@ private:
         const auto& witness = headline_.about->witness;
         wrapper_.blank();
         const std::size_t heading = wrapper_.lines().size();
-        wrapper_.line(
-            fmt::format("How it happened   ({} of {} events; details: assize show {} <#>)",
-                        witness.size(), grouped(run_.stats.events), folder()));
+        write_witness_heading(wrapper_, witness, static_cast<std::int64_t>(run_.stats.events),
+                              folder());
         color(heading, 0, 15, kBoldCode);
         write_witness_steps(wrapper_, witness, log_, lines);
     }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "reports/words/quoting.h"
 #include "sim/unicode.h"
 
 namespace assize::reports {
@@ -11,9 +12,9 @@ namespace {
 std::vector<std::string> words_of(std::string_view text) {
     std::vector<std::string> words;
     while (!text.empty()) {
-        const std::size_t begin = text.find_first_not_of(' ');
+        const std::size_t begin = text.find_first_not_of(" \n");
         if (begin == text.npos) break;
-        const std::size_t end = std::min(text.find(' ', begin), text.size());
+        const std::size_t end = std::min(text.find_first_of(" \n", begin), text.size());
         words.emplace_back(text.substr(begin, end - begin));
         text.remove_prefix(end);
     }
@@ -32,14 +33,14 @@ std::string padded(std::string_view text, std::size_t columns) {
 }
 
 std::string clipped(std::string_view text, std::size_t columns) {
-    if (columns_of(text) <= columns) return std::string(text);
+    if (columns_of(text) <= columns) return on_one_line(std::string(text));
     std::string kept;
     std::size_t characters = 0;
     for (const char byte : text) {
         if (sim::begins_character(byte) && ++characters > columns - 3) break;
         kept += byte;
     }
-    return kept + "...";
+    return on_one_line(kept) + "...";
 }
 
 void TextWrapper::phrases(std::string_view head, const std::vector<std::string>& phrases,
@@ -61,7 +62,7 @@ void TextWrapper::phrases(std::string_view head, const std::vector<std::string>&
         line += fresh ? phrase : std::string(gap) + phrase;
         fresh = false;
     }
-    if (!fresh) lines_.push_back(std::move(line));
+    if (!fresh) lines_.push_back(on_one_line(std::move(line)));
 }
 
 void TextWrapper::text(std::string_view head, std::string_view text) {

@@ -10,6 +10,7 @@
 
 #include "reports/trace/timeline.h"
 #include "reports/words/describe.h"
+#include "reports/words/quoting.h"
 
 namespace assize::reports {
 
@@ -113,6 +114,17 @@ void write_steps(TextWrapper& wrapper, const std::vector<Step>& steps) {
 }
 
 }  // namespace
+
+void write_witness_heading(TextWrapper& wrapper, const std::vector<checkers::WitnessStep>& witness,
+                           std::int64_t events, const std::string& folder) {
+    // The id has no "#", which would start a comment in a shell.
+    const std::string command = fmt::format("assize show {} {}", for_shell(folder),
+                                            witness.empty() ? 1 : witness.front().event.value());
+    std::string line = fmt::format("How it happened   {} of {} events; details: {}", witness.size(),
+                                   grouped(events), command);
+    if (columns_of(line) > wrapper.columns()) line = "How it happened   details: " + command;
+    wrapper.lines().push_back(std::move(line));
+}
 
 void write_witness_steps(TextWrapper& wrapper, const std::vector<checkers::WitnessStep>& witness,
                          const EventLog& log, StepLines lines) {

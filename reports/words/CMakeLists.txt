@@ -15,6 +15,7 @@ assize_sources(
   network.h
   processes.h
   quotas.h
+  quoting.h
   replicas.h
   security.h
   table.h
@@ -23,4 +24,5 @@ assize_sources(
   SOURCES
   describe.cpp
   event_words.cpp
-  fill.cpp)
+  fill.cpp
+  quoting.cpp)

@@ -8,6 +8,7 @@
 #include <cstdlib>
 
 #include "reports/words/fill.h"
+#include "reports/words/quoting.h"
 
 namespace assize::reports {
 
@@ -96,7 +97,7 @@ Describer::View Describer::view_of(std::size_t index) const {
 
 std::string Describer::line(std::size_t index) const {
     const std::string_view sentence = words_.sentence_of(index);
-    return sentence.empty() ? by_fields(index) : fill(sentence, *this, index);
+    return on_one_line(sentence.empty() ? by_fields(index) : fill(sentence, *this, index));
 }
 
 bool Describer::tells_of_history(std::size_t index) const {

@@ -87,7 +87,8 @@ struct AuditResult {
     std::string reproduce = {};  // The command that repeats these runs.
     /// All fixes at once, if the runs of their rows were repeated so, and their cells stayed clear.
     std::optional<Fix> all_fixes = std::nullopt;
-    std::vector<std::string> topics_left_out = {};  // In no group: nothing is known of them.
+    std::vector<std::string> topics_left_out = {};         // In no group: nothing is known of them.
+    std::optional<std::string> file_error = std::nullopt;  // Set if a plan did not fit on the disk.
 };
 
 }  // namespace assize::scenarios::audit

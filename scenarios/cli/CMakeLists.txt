@@ -85,6 +85,7 @@ add_library(
   output/progress.cpp
   output/run_comparison.cpp
   output/run_output.cpp
+  output/safe_streams.cpp
   output/summary.cpp
   output/timeline_files.cpp
   output/timeline_output.cpp
@@ -106,7 +107,8 @@ set(for_run
     "^(build_info|command_line|crash_guard|exit_status|interrupt|limits|live_run).cpp"
     "^(commands/run|saved_run|second_run).cpp"
     "^options/(bug_name|limit_options|load_plan|plan_options|scenario_library|seed).cpp"
-    "^output/(color|first_difference|print_error|progress|run_output|summary|timeline_files).cpp")
+    "^output/(color|first_difference|print_error|progress|run_output|summary|timeline_files).cpp"
+    "^output/safe_streams.cpp")
 foreach(paths IN LISTS for_run)
   assize_unit(assize_cli run -Og MATCHING "${paths}")
 endforeach()

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <cstdio>
 #include <exception>
-#include <iostream>
+#include <sstream>
 #include <string>
 #include <vector>
 
@@ -14,6 +14,7 @@
 #include "scenarios/cli/output/color.h"
 #include "scenarios/cli/output/print_error.h"
 #include "scenarios/cli/output/progress.h"
+#include "scenarios/cli/output/safe_streams.h"
 #include "scenarios/plan/suggest.h"
 
 namespace assize::scenarios {
@@ -90,10 +91,19 @@ ExitCode parse_and_run(int argc, const char* const* argv, const std::vector<AddC
     std::vector<Command> commands;
     for (AddCommand* add : table) commands.push_back(add(line, common));
 
+    // "help run" means "run --help". Without the option, an unknown command is reported as such.
+    std::vector<const char*> words(argv, own_end);
+    if (words.size() > 1 && words[1] == std::string_view("help")) {
+        words.erase(words.begin() + 1);
+        if (words.size() == 1 || std::ranges::count(command_names(line), words[1]) > 0)
+            words.push_back("--help");
+    }
     try {
-        line.parse(static_cast<int>(own_end - argv), argv);
+        line.parse(static_cast<int>(words.size()), words.data());
     } catch (const CLI::Success& asked_for_text) {  // --help, --version
-        line.exit(asked_for_text);
+        std::ostringstream text;
+        line.exit(asked_for_text, text);
+        fmt::print("{}", text.str());
         return ExitCode::kHeld;
     } catch (const CLI::ParseError& error) {
         return refuse(line, error);
@@ -107,26 +117,21 @@ ExitCode parse_and_run(int argc, const char* const* argv, const std::vector<AddC
     }
     if (const auto wrong = check_color(common)) return print_error(ExitCode::kUsage, *wrong);
     if (const auto wrong = check_progress(common)) return print_error(ExitCode::kUsage, *wrong);
+    set_color_of_stdout(color_for(common));
     return chosen->run();
-}
-
-// Flushes standard output. Errors such as a full disk only show then.
-bool standard_output_arrived() {
-    std::cout.flush();
-    return std::cout.good() && std::fflush(stdout) == 0 && std::ferror(stdout) == 0;
 }
 
 }  // namespace
 
 int run_command_line(int argc, const char* const* argv, const std::vector<AddCommand*>& table) {
+    install_safe_streams();
     ExitCode code = ExitCode::kInternal;
     try {
         code = parse_and_run(argc, argv, table);
     } catch (const std::exception& error) {
-        // fmt throws at an error of the stream, which is told below.
-        if (std::ferror(stdout) == 0) code = print_error(ExitCode::kInternal, error.what());
+        code = print_error(ExitCode::kInternal, error.what());
     }
-    if (!standard_output_arrived()) {
+    if (has_stdout_failed()) {
         code = print_error(ExitCode::kCannotWrite, "standard output could not be written");
     }
     return static_cast<int>(code);

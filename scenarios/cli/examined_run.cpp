@@ -21,6 +21,7 @@ namespace {
 std::string why_no_verdict(const std::string& path, const RunResult& result) {
     if (result.crash)
         return fmt::format("{}: the code under test crashed: {}", path, *result.crash);
+    if (!result.file_errors.empty()) return result.file_errors.front();
     if (result.interrupted) return "interrupted";
     const std::vector<std::string> errors = errors_in_words(path, result);
     return errors.empty() ? path + ": nothing ran: no producer sends anything" : errors.front();
@@ -32,7 +33,7 @@ sim::Result<ExaminedRun, LoadError> examine(const Plan& plan, const std::string&
                                             const CommonOptions& common) {
     const std::string reproduce = command_for({.path = path}, plan.seed);
     LiveRun live = run_live(plan, {.reproduce = reproduce}, common);
-    if (!live.result.has_verdict()) {
+    if (!live.result.has_verdict() || !live.result.file_errors.empty()) {
         return sim::Failure(
             LoadError{exit_code_of(live.result), why_no_verdict(path, live.result)});
     }

@@ -30,6 +30,9 @@ void add_caveat_policy(CLI::App& parser, checkers::CaveatPolicy& policy) {
 }
 
 void print_plan_errors(const std::string& path, const RunResult& result) {
+    // The later errors of files usually follow from the first one.
+    if (!result.file_errors.empty())
+        print_error(ExitCode::kCannotWrite, result.file_errors.front());
     for (const std::string& error : errors_in_words(path, result)) {
         print_error(ExitCode::kBadInput, error);
     }
@@ -53,7 +56,6 @@ ExitCode print_run_error(const Plan& plan, const std::string& path, const RunRes
                     fmt::format("the code under test crashed, with seed {}: {}\nreproduce  {}",
                                 seed_text(plan.seed), *result.crash, reproduce));
     }
-    for (const std::string& error : result.file_errors) print_error(code, error);
     if (result.interrupted) print_error(code, "interrupted: there is no verdict and no report");
     print_plan_errors(path, result);
     if (code == ExitCode::kNothingRan) {

@@ -19,7 +19,8 @@ void add_caveat_policy(CLI::App& parser, checkers::CaveatPolicy& policy);
 ExitCode print_run_error(const Plan& plan, const std::string& path, const RunResult& result,
                          const std::string& reproduce);
 
-/// Prints the errors of the plan to standard error: faults without effect.
+/// Prints the errors of the plan (faults without effect), and a file that could not be written, to
+/// standard error.
 void print_plan_errors(const std::string& path, const RunResult& result);
 
 /// Returns the errors of the plan with their positions in the file: "x.toml:35: fault 1 ...".

@@ -12,6 +12,7 @@
 #include "scenarios/cli/saved_session.h"
 #include "scenarios/format/plan_file.h"
 #include "scenarios/hunt/workers/run_plans.h"
+#include "scenarios/os/subprocess.h"
 #include "scenarios/run/run_folder.h"
 
 namespace assize::scenarios {
@@ -27,9 +28,9 @@ sim::Result<Plan, LoadError> read_only_plan(const std::string& path) {
     if (!is_plan(*text)) {
         return sim::Failure(
             LoadError{ExitCode::kBadInput,
-                      fmt::format("{0} is not a plan. Run a scenario first, then give the folder "
-                                  "of its run: assize run {0}",
-                                  path)});
+                      fmt::format("{} is not a plan. Run a scenario first, then give the folder "
+                                  "of its run: assize run {}",
+                                  path, for_shell(path))});
     }
     return load_plan({.path = path});
 }

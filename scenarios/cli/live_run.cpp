@@ -121,7 +121,7 @@ bool is_long(const reports::RunOutline& outline, const Limits& limits) {
 
 void read_log(const reports::EventLog::Origin& origin, LiveRun& live_run) {
     RunResult& result = live_run.result;
-    if (!result.file_errors.empty() || result.interrupted || result.stats.events == 0) return;
+    if (result.interrupted || result.stats.events == 0) return;
     auto excerpt = read_events(origin, result.verdict);
     if (excerpt) {
         live_run.log = std::move(excerpt->log);
@@ -135,9 +135,10 @@ void read_log(const reports::EventLog::Origin& origin, LiveRun& live_run) {
 LiveRun run_live(const Plan& plan, const LiveOptions& options, const CommonOptions& common) {
     LiveRun live_run;
     auto origin = origin_of(options);
+    RunResult of_files;
     if (!origin) {
-        live_run.result.file_errors.push_back(origin.error());
-        return live_run;
+        of_files.file_errors.push_back(origin.error());
+        origin = reports::EventLog::Origin{};
     }
     ProgressLine progress(common, fmt::format("running {}", plan.scenario));
     RunOptions run_options{.reproduce = options.reproduce,
@@ -153,7 +154,6 @@ LiveRun run_live(const Plan& plan, const LiveOptions& options, const CommonOptio
         if (options.on_trace) options.on_trace(trace, *recorder);
         return recorder;
     });
-    RunResult of_files;
     add_file_keepers(run_options, options, of_files);
     run_options.interrupted = [&] {
         if (options.ends_itself) return false;
@@ -165,7 +165,8 @@ LiveRun run_live(const Plan& plan, const LiveOptions& options, const CommonOptio
         return InterruptGuard::is_interrupt_requested();
     };
 
-    std::vector<std::string> half_written{run_options.trace_file + ".part"};
+    std::vector<std::string> half_written;
+    if (!origin->file.empty()) half_written.push_back(run_options.trace_file + ".part");
     if (origin->owner) half_written.push_back(origin->file.parent_path().string());
     const InterruptGuard interrupt_guard;
     const CrashGuard crash_guard(

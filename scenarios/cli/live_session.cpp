@@ -52,6 +52,7 @@ LiveSession::~LiveSession() {
 
 void LiveSession::open(const std::filesystem::path& file, const serve::SessionHeader& header) {
     path_ = file;
+    file_error_.reset();
     file_ = std::ofstream(file, std::ios::binary);
     write(to_bytes(header));
 }
@@ -108,7 +109,8 @@ void LiveSession::publish_control() {
     if (options_.command.empty())
         say(fmt::format("ASSIZE_URL={}\nASSIZE_TOKEN={}", options_.url, options_.token));
     // The output of a session with a command is often kept, as in the log of a CI job.
-    const bool shows_token = options_.command.empty() || isatty(fileno(stream())) == 1;
+    const bool shows_token =
+        options_.command.empty() || isatty(common_.json ? STDERR_FILENO : STDOUT_FILENO) == 1;
     say("The live page: " + (shows_token ? page : options_.url + "/ (COMMAND has its token)"));
     if (options_.opens_page) {
         auto link = open_in_browser(page);
@@ -239,7 +241,9 @@ void LiveSession::note_interruption() {
 bool LiveSession::is_asked_to_end(sim::Duration elapsed) const {
     pollfd input{.fd = STDIN_FILENO, .events = POLLRDHUP, .revents = 0};
     if (options_.ends_with_input && ::poll(&input, 1, 0) > 0) return true;
-    return LimitGuard::is_at_limit() || InterruptGuard::is_interrupt_requested() || file_error_ ||
+    // An application is judged by its report, which is on the same disk as the recording.
+    if (file_error_ && app_) return true;
+    return LimitGuard::is_at_limit() || InterruptGuard::is_interrupt_requested() ||
            (options_.length && elapsed >= *options_.length);
 }
 
@@ -248,6 +252,7 @@ void LiveSession::write(const std::vector<std::byte>& bytes) {
     if (file_error_) return;
     if (file_.write(reinterpret_cast<const char*>(bytes.data()), std::ssize(bytes)).flush()) return;
     file_error_ = fmt::format("cannot write {}: {}", path_.string(), std::strerror(errno));
+    print_error(ExitCode::kCannotWrite, "warning: the session is not recorded: " + *file_error_);
 }
 
 void LiveSession::say_now(const std::string& what) const {

@@ -20,6 +20,7 @@
 #include "scenarios/cli/output/run_output.h"
 #include "scenarios/format/plan_file.h"
 #include "scenarios/format/units.h"
+#include "scenarios/os/output_file.h"
 #include "scenarios/os/stopwatch.h"
 #include "scenarios/plan/caveat_names.h"
 #include "scenarios/plan/secured_cluster.h"
@@ -165,7 +166,8 @@ sim::Result<ExitCode, ExitCode> ServedSession::serve_cluster() {
     auto written = folder->write(kPlanFile, plan_text_);
     // If this session is killed, the link must not lead to the verdict of an earlier one.
     if (written && steering_.resets() == 0) written = folder->become_latest();
-    if (!written) return sim::Failure(print_error(ExitCode::kCannotWrite, written.error()));
+    if (!written && !is_out_of_space(*folder->error()))
+        return sim::Failure(print_error(ExitCode::kCannotWrite, written.error()));
 
     reproduce_ = "assize replay " + for_shell(folder->path().string()) +
                  policy_options(options_.caveats, options_.strict);
@@ -274,8 +276,9 @@ sim::Result<ExitCode, ExitCode> ServedSession::report(RunFolder& folder, LiveRun
     for (std::size_t i = 0; plan_.app && i < faults.size(); ++i) {
         if (faults[i].hits > 0) summary.faults_fired.push_back(static_cast<std::int64_t>(i + 1));
     }
-    written = write_reports(folder, summary, live_run, plan_text_, phases);
-    if (!written) return sim::Failure(print_error(ExitCode::kCannotWrite, written.error()));
+    write_reports(folder, summary, live_run, plan_text_, phases);
+    if (!result.file_errors.empty())
+        print_error(ExitCode::kCannotWrite, result.file_errors.front());
     const ExitCode judged = exit_code_of(result);
     if (!source_.is_resetting()) {
         print_report(summary, live_run, common_);

@@ -66,8 +66,7 @@ std::string words_of(const fault::Message& message, const Names& from, const Nam
     if (!to.empty()) what += " to " + in_words(to);
     if (message.fate == Fate::kDelay) what += " by " + to_words(message.by);
     if (message.error) what += " with " + *message.error;
-    if (message.chance)
-        what += fmt::format(", by a chance of {} in a million", message.chance->per_million());
+    if (message.chance) what += ", with a chance of " + to_words(*message.chance);
     return what;
 }
 

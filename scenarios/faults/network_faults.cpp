@@ -193,8 +193,8 @@ EffectResult make_effect(const fault::Corrupt& corrupt, const FaultTools& tools)
     const auto chance =
         sim::Chance::per_million(static_cast<std::uint32_t>(corrupt.per_mille) * 1000);
     return of_rules(tools.world, *sides,
-                    fmt::format("corrupt {} -> {}, {} in 1000 frames", in_braces(sides->from),
-                                in_braces(sides->to), corrupt.per_mille),
+                    fmt::format("corrupt {} -> {}, {} of the frames", in_braces(sides->from),
+                                in_braces(sides->to), to_words(chance)),
                     one_rule<sim::Corruption>(tools.world.hosts(sides->from),
                                               tools.world.hosts(sides->to), chance));
 }

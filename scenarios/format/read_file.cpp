@@ -1,6 +1,7 @@
 #include "scenarios/format/read_file.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <cstring>
@@ -125,6 +126,33 @@ bool sets_faults_phase(const Table& file) {
     return phases && phases->value.table() && phases->value.table()->find("faults");
 }
 
+/// Returns the keys that an incomplete one may stand for: producer.0.config.acks for "acks=1" or
+/// "producer.acks=1". It tries each table, so the scenario `text` accepts all keys that it returns.
+std::vector<std::string> full_keys_for(const std::string& setting, std::string_view text,
+                                       std::string_view path) {
+    const auto is_accepted = [&](const std::string& each) {
+        return read_file(Language::kScenario, text, path, {&each, 1}, {}, nullptr).has_value();
+    };
+    std::vector<std::string> keys;
+    if (is_accepted(setting)) return keys;  // It only conflicts with another option.
+    for (std::string table :
+         {"cluster.", "topic.0.", "producer.0.", "consumer.0.", "pipeline.0.", "phases."}) {
+        std::string rest = setting;
+        if (const std::string name = table.substr(0, table.find('.') + 1); rest.starts_with(name)) {
+            rest.erase(0, name.size());
+            if (const std::size_t end = rest.find_first_not_of("0123456789");
+                end > 0 && end != rest.npos) {
+                table = name + rest.substr(0, end + 1);
+                rest.erase(0, end + 1);
+            }
+        }
+        for (const std::string& full : {table + rest, table + "config." + rest}) {
+            if (is_accepted(full)) keys.push_back(full.substr(0, full.find('=')));
+        }
+    }
+    return keys;
+}
+
 }  // namespace
 
 sim::Result<Scenario, std::vector<FileError>> read_file(Language language, std::string_view text,
@@ -171,7 +199,19 @@ sim::Result<Scenario, std::vector<FileError>> read_scenario(std::string_view tex
                                                             std::span<const std::string> settings,
                                                             const BrokerFile& broker_file,
                                                             Secrets* secrets) {
-    return file::read_file(file::Language::kScenario, text, path, settings, broker_file, secrets);
+    auto read =
+        file::read_file(file::Language::kScenario, text, path, settings, broker_file, secrets);
+    if (read) return read;
+    const std::vector<std::string> options = file::options_of(settings, {});
+    for (std::size_t i = 0; i < settings.size(); ++i) {
+        const auto error = std::ranges::find(read.error(), options[i], &FileError::path);
+        if (error == read.error().end()) continue;
+        const auto keys = file::full_keys_for(settings[i], text, path);
+        if (!keys.empty())
+            error->message =
+                fmt::format("the key is incomplete; did you mean {}?", fmt::join(keys, " or "));
+    }
+    return read;
 }
 
 }  // namespace assize::scenarios

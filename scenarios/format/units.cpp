@@ -6,6 +6,8 @@
 #include <limits>
 #include <span>
 
+#include "sim/quantity_text.h"
+
 namespace assize::scenarios::file {
 
 namespace {
@@ -126,11 +128,7 @@ std::optional<sim::Chance> read_percent(std::string_view text) {
 }
 
 std::string to_text(sim::Chance chance) {
-    const std::uint32_t parts = chance.per_million();
-    std::string text = fmt::format("{}.{:04}", parts / 10'000, parts % 10'000);
-    while (text.ends_with('0')) text.pop_back();
-    if (text.ends_with('.')) text.pop_back();
-    return text + "%";
+    return sim::to_words(chance);
 }
 
 }  // namespace assize::scenarios::file

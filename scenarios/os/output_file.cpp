@@ -63,4 +63,9 @@ sim::Result<void, std::string> write_whole_file(const fs::path& path, std::strin
     return file->write(content);
 }
 
+bool is_out_of_space(std::string_view error) {
+    const auto is_cause = [&](int number) { return error.ends_with(std::strerror(number)); };
+    return is_cause(ENOSPC) || is_cause(EDQUOT) || is_cause(EFBIG);
+}
+
 }  // namespace assize::scenarios

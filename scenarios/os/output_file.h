@@ -45,4 +45,9 @@ private:
 sim::Result<void, std::string> write_whole_file(const std::filesystem::path& path,
                                                 std::string_view content);
 
+/// Returns true if an error of this file or of RunFolder means that a disk, a quota or the size
+/// limit of the process is exhausted. A command then continues, so that it can print its result.
+/// Any other error before the work means that the path is wrong.
+bool is_out_of_space(std::string_view error);
+
 }  // namespace assize::scenarios

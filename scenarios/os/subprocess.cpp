@@ -151,7 +151,13 @@ void kill_descendants() {
 }  // namespace
 
 std::optional<Finished> run_and_capture(const std::vector<std::string>& command,
-                                        StandardError standard_error) {
+                                        StandardError standard_error,
+                                        const std::vector<std::string>& hidden_variables) {
+    std::vector<std::string> environment;
+    for (char** each = environ; *each; ++each) {
+        const std::string name(*each, std::strcspn(*each, "="));
+        if (std::ranges::count(hidden_variables, name) == 0) environment.emplace_back(*each);
+    }
     const Pipe output = open_pipe();
     posix_spawn_file_actions_t actions;
     posix_spawn_file_actions_init(&actions);
@@ -161,8 +167,9 @@ std::optional<Finished> run_and_capture(const std::vector<std::string>& command,
     }
 
     pid_t child = 0;
-    const int failure = posix_spawnp(&child, command.front().c_str(), &actions, nullptr,
-                                     arguments_of(command).data(), environ);
+    const int failure =
+        posix_spawnp(&child, command.front().c_str(), &actions, nullptr,
+                     arguments_of(command).data(), arguments_of(environment).data());
     posix_spawn_file_actions_destroy(&actions);
     ::close(output.write_end);
     if (failure != 0) {
@@ -178,18 +185,6 @@ std::optional<Finished> run_and_capture(const std::vector<std::string>& command,
 
 void become(const std::vector<std::string>& command) {
     execvp(command.front().c_str(), arguments_of(command).data());
-}
-
-std::string for_shell(const std::string& word) {
-    constexpr std::string_view kPlain = "+-./:=@_,";
-    const bool is_plain = std::ranges::all_of(word, [&](char c) {
-        return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
-               kPlain.find(c) != std::string_view::npos;
-    });
-    if (is_plain && !word.empty()) return word;
-    std::string quoted = "'";
-    for (const char c : word) quoted += c == '\'' ? std::string("'\\''") : std::string(1, c);
-    return quoted + "'";
 }
 
 ChildProcess::~ChildProcess() {

@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "reports/words/quoting.h"
 #include "sim/result.h"
 
 namespace assize::scenarios {
@@ -21,14 +22,15 @@ enum class StandardError { kShared, kDropped };
 
 /// Runs a program and returns its standard output. `command` is the program, searched in PATH
 /// unless it contains a slash, and its arguments. Returns nothing if the program does not exist.
+/// The program does not inherit the environment variables named in `hidden_variables`.
 std::optional<Finished> run_and_capture(const std::vector<std::string>& command,
-                                        StandardError standard_error = StandardError::kShared);
+                                        StandardError standard_error = StandardError::kShared,
+                                        const std::vector<std::string>& hidden_variables = {});
 
 /// Replaces this process by another program. Returns only if the program does not exist.
 void become(const std::vector<std::string>& command);
 
-/// Returns the word as a shell reads it: unchanged, or in single quotes.
-std::string for_shell(const std::string& word);
+using reports::for_shell;
 
 enum class StandardOutput { kShared, kToStandardError };
 

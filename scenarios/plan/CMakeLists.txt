@@ -44,7 +44,6 @@ assize_sources(
   membership.cpp
   plan.cpp
   property_names.cpp
-  quantity_text.cpp
   record_template.cpp
   secrets.cpp
   secured_cluster.cpp

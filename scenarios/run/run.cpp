@@ -143,7 +143,7 @@ public:
 private:
     void reseed_in_time();
     const Plan& branch() const { return options_.branch ? options_.branch() : plan_; }
-    bool open_files();
+    void open_files();
     bool boot();
     bool warm_up();
     void prepare_faults();
@@ -202,9 +202,10 @@ RunResult Run::go() {
         observers_.push_back(make(simulation_.trace()));
     }
     if (options_.on_begin) options_.on_begin(*this);
+    open_files();
     bool is_complete = false;
     try {
-        is_complete = open_files() && boot() && warm_up() && do_faults() && heal() && final_check();
+        is_complete = boot() && warm_up() && do_faults() && heal() && final_check();
     } catch (const sim::ProcessFailure& failure) {
         result_.crash = failure.what();
     } catch (const sim::Livelock& livelock) {
@@ -240,15 +241,12 @@ void Run::reseed_in_time() {
                    [this] { reseeding_.emplace(branch().reseed->seed); });
 }
 
-bool Run::open_files() {
-    if (options_.trace_file.empty()) return true;
+/// The run continues without its trace file, because the verdict does not need it.
+void Run::open_files() {
+    if (options_.trace_file.empty()) return;
     auto file = sim::TraceFile::create(options_.trace_file, simulation_.trace());
-    if (!file) {
-        result_.file_errors.push_back(file.error().what);
-        return false;
-    }
-    trace_file_ = std::move(*file);
-    return true;
+    if (file) trace_file_ = std::move(*file);
+    if (!file) result_.file_errors.push_back(file.error().what);
 }
 
 bool Run::boot() {

@@ -32,7 +32,9 @@ sim::Result<RunFolder, std::string> RunFolder::create(const fs::path& out,
     std::error_code error;
     fs::create_directories(folder.path(), error);
     if (auto made = outcome(folder.path(), "make", error); !made) {
-        return sim::Failure(std::move(made.error()));
+        if (!is_out_of_space(made.error())) return sim::Failure(std::move(made.error()));
+        folder.error_ = made.error();
+        return folder;
     }
     for (const std::string_view file : kAllFiles) {
         const fs::path old = folder.path_of(file);
@@ -46,19 +48,23 @@ sim::Result<RunFolder, std::string> RunFolder::create(const fs::path& out,
 }
 
 sim::Result<void, std::string> RunFolder::write(std::string_view file, std::string_view content) {
-    auto output = OutputFile::create(path_of(file));
-    if (!output) return sim::Failure(std::move(output.error()));
-    return output->write(content);
+    const auto written = OutputFile::create(path_of(file)).and_then([&](OutputFile&& output) {
+        return output.write(content);
+    });
+    if (!written && !error_) error_ = written.error();
+    return written;
 }
 
-sim::Result<void, std::string> RunFolder::become_latest() const {
+sim::Result<void, std::string> RunFolder::become_latest() {
     const fs::path link = path_.parent_path() / "latest";
     const fs::path made = path_.parent_path() / fmt::format("latest.{}.part", getpid());
     std::error_code error;
     fs::remove(made, error);
     fs::create_directory_symlink(path_.filename(), made, error);
     if (!error) fs::rename(made, link, error);
-    return outcome(link, "write", error);
+    const auto linked = outcome(link, "write", error);
+    if (!linked && !error_) error_ = linked.error();
+    return linked;
 }
 
 std::string run_name(std::string_view scenario, std::uint64_t seed) {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <filesystem>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -13,7 +14,7 @@ namespace assize::scenarios {
 class RunFolder {
 public:
     /// Creates the folder, and deletes the files of an earlier run. Fails: if it cannot be created
-    /// or is not writable.
+    /// or is not writable. A full disk is no failure: see error().
     static sim::Result<RunFolder, std::string> create(const std::filesystem::path& out,
                                                       const std::string& name);
 
@@ -22,13 +23,17 @@ public:
 
     sim::Result<void, std::string> write(std::string_view file, std::string_view content);
 
+    /// Returns the first error of the other functions. The folder is incomplete if there is one.
+    const std::optional<std::string>& error() const { return error_; }
+
     /// Links `latest`, beside this folder, to it.
-    sim::Result<void, std::string> become_latest() const;
+    sim::Result<void, std::string> become_latest();
 
 private:
     explicit RunFolder(std::filesystem::path path) : path_(std::move(path)) {}
 
     std::filesystem::path path_;
+    std::optional<std::string> error_;
 };
 
 // Names of the files in the folder.

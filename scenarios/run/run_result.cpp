@@ -9,7 +9,7 @@ bool RunResult::lacks_verdict() const {
 }
 
 bool RunResult::has_verdict() const {
-    return file_errors.empty() && !lacks_verdict() && !crash && !interrupted && !is_empty;
+    return !lacks_verdict() && !crash && !interrupted && !is_empty;
 }
 
 ExitCode exit_code_of(const RunResult& result) {

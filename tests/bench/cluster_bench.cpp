@@ -81,10 +81,10 @@ void register_cluster_benchmarks() {
 double resident_bytes_of_a_minute() {
     ClusterWorld world(Writing::kOneByOne);
     const double before = static_cast<double>(scenarios::resident_memory_bytes()) -
-                          static_cast<double>(world.bytes_on_disk());
+                          static_cast<double>(world.memory_of_disks());
     world.write_and_read_for(60_s);
     return static_cast<double>(scenarios::resident_memory_bytes()) -
-           static_cast<double>(world.bytes_on_disk()) - before;
+           static_cast<double>(world.memory_of_disks()) - before;
 }
 
 double events_per_single_record() {

@@ -155,12 +155,8 @@ std::uint64_t ClusterWorld::write_and_read_for(sim::Duration time) {
     return read_by_both() - before;
 }
 
-std::int64_t ClusterWorld::bytes_on_disk() {
-    std::int64_t bytes = 0;
-    for (std::uint32_t i = 0; i < simulation_.hosts(); ++i) {
-        bytes += simulation_.host(sim::HostId(i)).disk().used_bytes();
-    }
-    return bytes;
+std::int64_t ClusterWorld::memory_of_disks() {
+    return static_cast<std::int64_t>(simulation_.pages().pages_used() * sim::kPageBytes);
 }
 
 }  // namespace assize::bench

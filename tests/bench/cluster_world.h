@@ -41,8 +41,9 @@ public:
     std::uint64_t write_and_read_for(sim::Duration time);
 
     std::uint64_t events() { return simulation_.scheduler().events_handled(); }
-    /// Returns the size of the data on all disks.
-    std::int64_t bytes_on_disk();
+    /// Returns the bytes of memory that hold the data of all disks. That is much less than the size
+    /// of their files, because the replicas of a log share their pages.
+    std::int64_t memory_of_disks();
 
 private:
     void start_clients();

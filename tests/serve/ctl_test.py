@@ -67,6 +67,41 @@ class CtlTest(ServeTest):
                     self.assertEqual(json.loads(answer.stdout).get("fault"),
                                      json.load(reply).get("fault"))
 
+    def test_a_short_form_is_the_table_that_a_scenario_file_would_have(self):
+        self.start("--paused")
+        sides = {"from": ["broker-1"], "to": ["nodes", "clients"]}
+        for words, table in [
+                ("cut broker-1", sides), ("stall broker-1", sides), ("reset broker-1", sides),
+                ("corrupt broker-1 per_mille=5", sides | {"per_mille": 5}),
+                ("cut broker-1 to=broker-2 one_way=true",
+                 {"from": ["broker-1"], "to": ["broker-2"], "one_way": True}),
+                ("slow_link broker-1 by=50ms", sides | {"by": "50ms"}),
+                ("partition broker-1", {"groups": [["broker-1"], ["nodes", "clients"]]}),
+                ("ring nodes", {"nodes": ["nodes"]}),
+                ("message Produce fate=hold", {"api": "Produce", "fate": "hold"}),
+                ("clock_jump broker-1 by=-5s", {"target": "broker-1", "by": "-5s"}),
+                ("disk broker-1 operation=sync", {"target": "broker-1", "operation": "sync"}),
+                ("create_topic payments", {"name": "payments"}),
+                ("add_partitions orders count=6", {"topic": "orders", "count": 6}),
+                ("reassign orders-0 replicas=[3,2]", {"partition": "orders-0", "replicas": [3, 2]}),
+                ("elect_leader orders-0", {"partition": "orders-0"}),
+                ("delete_records orders-0", {"partition": "orders-0"})]:
+            with self.subTest(words):
+                short = self.ctl("--json", *words.split())
+                full = self.ctl("--json", words.split()[0], json.dumps(table))
+                self.assertEqual(json.loads(short)["fault"], json.loads(full)["fault"])
+
+    def test_a_broker_is_cut_from_all_hosts_and_restarted(self):
+        server = self.start("--speed", 10)
+        self.assertRegex(self.ctl("cut", "broker-3"),
+                         r"cut {broker-3} \| {broker-1 broker-2 controller-101 .*outside")
+        self.ctl("heal")
+        self.assertIn("create topic payments", self.ctl("create_topic", "payments"))
+        self.assertIn("shut down broker-1", self.ctl("restart", "broker-1"))
+        server.wait_for("ended: shut down broker-1")
+        self.ctl("wait")
+        self.assertRegex(self.ctl("status"), r"(?s)broker-1 +up.*orders-0 +leader 2.*payments-0")
+
     def test_the_verdict_of_a_broken_promise_is_exit_code_1(self):
         server = self.start("--speed", 10, "--bug", "acknowledge_before_isr")
         self.ctl("cut", '{ from = ["broker-1"], to = ["broker-2", "broker-3"] }')
@@ -114,6 +149,10 @@ class CtlTest(ServeTest):
         for arguments, code, text in [
                 (["crsh", "broker-1"], 64, "did you mean crash?"),
                 (["cut"], 64, "cut needs a value, as in cut = {"),
+                (["cut", "broker-1", "broker-2"], 64, "expected KEY=VALUE"),
+                (["crash", "broker-1", "broker-2"], 64, "expected one value"),
+                (["heal", "1", "2"], 64, "takes no argument '2'"),
+                (["restart"], 64, "restart needs a target"),
                 (["cut", "{ from = "], 64, "no value of TOML"),
                 (["status", "--for", "1s"], 64, "neither --for nor --when"),
                 (["status", "--url", "https://localhost:1"], 64, "expected http://HOST:PORT"),

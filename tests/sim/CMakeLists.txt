@@ -11,6 +11,7 @@ assize_test(
   legend_test.cpp
   livelock_test.cpp
   process_test.cpp
+  quantity_text_test.cpp
   random_test.cpp
   simulation_test.cpp
   spelling_test.cpp

@@ -87,7 +87,10 @@ sim::Result<void, std::string> Examples::write_next(std::int64_t tries,
 
     const std::filesystem::path run = folder_ / run_name(plan.scenario, plan.seed);
     const std::string path = run.string() + ".toml";
-    if (auto written = write_whole_file(path, to_toml(plan)); !written) return written;
+    if (auto written = write_whole_file(path, to_toml(plan)); !written) {
+        if (!is_out_of_space(written.error())) return written;
+        result_.file_error = written.error();
+    }
     std::map<Harm, Cell*> cells;
     for (const Harm harm : example.harms) {
         Cell& cell = result_.rows[example.job.row].cells[static_cast<std::size_t>(harm)];

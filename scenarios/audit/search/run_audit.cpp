@@ -146,8 +146,10 @@ sim::Result<void, std::string> Auditor::list_bugs() {
                 met.runs = 1;
                 met.plan = (options_.folder / fmt::format("{}-{}.toml", fault, name)).string();
                 const Plan plan = runs_.plan({RowRuns::kUnchanged, row, run});
-                if (auto written = write_whole_file(met.plan, to_toml(plan)); !written)
-                    return written;
+                if (auto written = write_whole_file(met.plan, to_toml(plan)); !written) {
+                    if (!is_out_of_space(written.error())) return written;
+                    result_.file_error = written.error();
+                }
                 bugs.push_back(std::move(met));
             }
         }

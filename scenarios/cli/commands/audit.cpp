@@ -127,7 +127,8 @@ ExitCode audit_and_report(const audit::Deployment& deployment, const audit::Smal
     const audit::AuditResult before = result_before_runs(deployment, cluster);
     // Also replaces the files of an earlier audit, and finds a wrong path before the long work.
     auto written = write_audit(before, options.folder, junit, fail_on);
-    if (!written) return print_error(ExitCode::kCannotWrite, written.error());
+    if (!written && !is_out_of_space(written.error()))
+        return print_error(ExitCode::kCannotWrite, written.error());
     print(understood_text(before, color));
 
     std::optional<ProgressLine> progress(std::in_place, common, "auditing");
@@ -149,6 +150,7 @@ ExitCode audit_and_report(const audit::Deployment& deployment, const audit::Smal
     if (common.json) fmt::print("{}", audit_json(*result, std::string(build_info().git_revision)));
     written = write_audit(*result, options.folder, junit, fail_on);
     if (!written) return print_error(ExitCode::kCannotWrite, written.error());
+    if (result->file_error) return print_error(ExitCode::kCannotWrite, *result->file_error);
     print(fmt::format("written   {0}.html, {0}.json\n", (options.folder / "audit").string()));
     return exit_code_of_audit(*result, fail_on);
 }

@@ -205,7 +205,7 @@ void say_adaptation(const Confirmation& all, const CommonOptions& common) {
         say(common, "decisive", fmt::format("fault {}: {}", control->fault + 1, control->without));
 }
 
-ExitCode say_result(const Confirmation& all, const CommonOptions& common) {
+ExitCode say_result(const Confirmation& all, bool is_saved, const CommonOptions& common) {
     say(common, all.result(), all.attempts_in_words());
     if (const std::string why = all.promise_in_words(); !why.empty())
         say(common, "NOT PROMISED", why);
@@ -213,7 +213,7 @@ ExitCode say_result(const Confirmation& all, const CommonOptions& common) {
     say(common, all.needs_java_client() ? "WARNING" : "", all.clients_in_words());
     if (common.json) {
         fmt::print("{}", all.json());
-    } else if (!common.quiet) {
+    } else if (!common.quiet && is_saved) {
         fmt::print("wrote         {}/  README.md confirm.html ...\n", all.folder.string());
     }
     if (InterruptGuard::is_interrupt_requested())
@@ -251,8 +251,10 @@ ExitCode run_confirm(const ConfirmOptions& options, const CommonOptions& common)
     if (!done && InterruptGuard::is_interrupt_requested())
         return print_error(ExitCode::kInterrupted, "interrupted");
     if (done) done = run_on_kafka(all, options, common);
-    if (done) done = confirm::write_story(all);
-    return done ? say_result(all, common) : print_error_lines(ExitCode::kCannotWrite, done.error());
+    if (!done) return print_error_lines(ExitCode::kCannotWrite, done.error());
+    done = confirm::write_story(all);
+    const ExitCode code = say_result(all, done.has_value(), common);
+    return done ? code : print_error_lines(ExitCode::kCannotWrite, done.error());
 }
 
 }  // namespace

@@ -26,6 +26,7 @@ namespace {
 struct CtlOptions {
     std::string verb;
     std::optional<std::string> value;
+    std::vector<std::string> keys;  // The words "KEY=VALUE" after the value.
     std::optional<std::string> lasts;
     std::optional<std::string> when;
     std::optional<std::string> timeout;
@@ -56,27 +57,64 @@ sim::Result<http::Json, std::string> ctl_value_of(const std::string& text) {
     }
 }
 
-sim::Result<CtlRequest, std::string> ctl_action_of(const CtlOptions& options) {
+/// Returns the table of an action from its short form, such as `slow_link broker-1 by=50ms`. A
+/// plain value belongs to the first key of the action's example. The other side of a fault of the
+/// network is every other host, unless `to` is given.
+sim::Result<http::Json, std::string> ctl_table_of(const FaultKind& kind, http::Json value,
+                                                  const std::vector<std::string>& keys) {
+    const std::size_t brace = kind.example.find("{ ");
+    if (brace != kind.example.npos && !value.is_object()) {
+        const std::string_view inside = kind.example.substr(brace + 2);
+        const std::string first(inside.substr(0, inside.find(' ')));
+        const http::Json others = {"nodes", "clients"};
+        if (first == "groups" && value.is_string()) value = http::Json::array({value, others});
+        value = http::Json{{first, value}};
+        if (first == "from") value["to"] = others;
+    }
+    for (const std::string& each : keys) {
+        const std::size_t equals = each.find('=');
+        if (equals == each.npos || !value.is_object()) {
+            return sim::Failure(
+                fmt::format("{} takes no argument '{}'; expected {}, as in {}", kind.name, each,
+                            value.is_object() ? "KEY=VALUE" : "one value", kind.example));
+        }
+        const std::string text = each.substr(equals + 1);
+        const auto given = ctl_value_of(text);
+        if (!given) return given;
+        const bool is_number_or_flag = given->is_string() && http::Json::accept(text);
+        value[each.substr(0, equals)] = is_number_or_flag ? http::Json::parse(text) : *given;
+    }
+    return value;
+}
+
+sim::Result<CtlRequest, std::string> ctl_action_of(CtlOptions options) {
+    if (options.verb == "restart") {
+        if (!options.value)
+            return sim::Failure(std::string("restart needs a target, such as broker-1"));
+        // A shutdown that takes longer than the fault is completed before the new start.
+        options.verb = fault::ShutDown::kKind.name;
+        if (!options.lasts) options.lasts = "1s";
+    }
     const auto kind = std::ranges::find(fault_kinds(), options.verb, &FaultKind::name);
     if (kind == fault_kinds().end()) {
-        std::vector<std::string> known{"status", "heal", "wait", "verdict"};
+        std::vector<std::string> known{"status", "heal", "wait", "verdict", "restart"};
         for (const FaultKind& each : fault_kinds()) known.emplace_back(each.name);
         return sim::Failure(unknown_word("action", options.verb, known));
     }
     if (!options.value) {
         return sim::Failure(fmt::format("{} needs a value, as in {}", kind->name, kind->example));
     }
-    CtlRequest request{"POST", "/api/faults", fault_line};
+    const auto action = ctl_value_of(*options.value).and_then([&](const http::Json& value) {
+        return ctl_table_of(*kind, value, options.keys);
+    });
+    if (!action) return sim::Failure(action.error());
+    CtlRequest request{"POST", "/api/faults", fault_line, {{options.verb, *action}}};
     if (options.lasts) request.body["for"] = *options.lasts;
-    for (const auto& [key, text] :
-         {std::pair(options.verb, options.value), {"when", options.when}}) {
-        if (!text) continue;
-        const auto value = ctl_value_of(*text);
-        if (!value) return sim::Failure(value.error());
-        const bool names_event = key == "when" && value->is_string();
-        request.body[key] = names_event ? http::Json{{"event", *value}} : *value;
-    }
-    return request;
+    if (!options.when) return request;
+    return ctl_value_of(*options.when).map([&](const http::Json& when) {
+        request.body["when"] = when.is_string() ? http::Json{{"event", when}} : when;
+        return request;
+    });
 }
 
 sim::Result<CtlRequest, std::string> ctl_request_of(const CtlOptions& options) {
@@ -95,6 +133,8 @@ sim::Result<CtlRequest, std::string> ctl_request_of(const CtlOptions& options) {
         return ctl_action_of(options);
     if (options.lasts || options.when)
         return sim::Failure(fmt::format("{} takes neither --for nor --when", verb));
+    if (!options.keys.empty())
+        return sim::Failure(fmt::format("{} takes no argument '{}'", verb, options.keys.front()));
     if (is_reset) return CtlRequest{"POST", "/api/reset", reset_text};
     if (verb == "heal" && !options.value) return CtlRequest{"DELETE", "/api/faults", healing_text};
     if (verb == "heal") return CtlRequest{"DELETE", "/api/faults/" + *options.value, fault_line};
@@ -149,9 +189,6 @@ ExitCode print_reply(const CtlRequest& request, const http::Reply& reply, http::
             if (faults && faults->status == 200)
                 text += fault_lines(http::Json::parse(faults->body));
         }
-        // Clients choose the names of groups and transactions.
-        std::ranges::replace_if(
-            text, [](unsigned char c) { return c < ' ' && c != '\n'; }, '?');
         fmt::print("{}", text);
     }
     if (has_added && !json.at("error").is_null())
@@ -200,6 +237,8 @@ Command add_ctl(CLI::App& line, const CommonOptions& common) {
     parser->footer(
         "  status           nodes, partitions, groups and faults\n"
         "  ACTION VALUE     a fault of assize list faults: crash 'leader(orders-0)'\n"
+        "                   further keys follow the value: create_topic payments partitions=3\n"
+        "  restart TARGET   an orderly shutdown, and a new start\n"
         "  heal [ID]        ends all faults, or one\n"
         "  wait [UNTIL]     healthy (the default), or '{ group = \"billing\", members = 3 }'\n"
         "  verdict          the verdict so far, also as the exit code\n"
@@ -209,6 +248,8 @@ Command add_ctl(CLI::App& line, const CommonOptions& common) {
     parser->add_option("request", options->verb, "See below")->type_name("REQUEST")->required();
     parser->add_option("value", options->value, "A target, or a value as in a scenario file")
         ->type_name("VALUE");
+    parser->add_option("keys", options->keys, "Further keys of the action, such as by=50ms")
+        ->type_name("KEY=VALUE");
     parser->add_option("--for", options->lasts, "End the fault after this time, such as 5s")
         ->type_name("TIME");
     parser

@@ -6,6 +6,8 @@
 #include <memory>
 #include <nlohmann/json.hpp>
 #include <string>
+#include <string_view>
+#include <utility>
 #include <vector>
 
 #include "checkers/caveat_list.h"
@@ -64,14 +66,47 @@ std::string shown(const std::filesystem::path& path) {
     return error || near.string().starts_with("..") ? path.string() : near.string();
 }
 
+std::string subject_of(const LibraryScenario& scenario) {
+    return scenario.path.parent_path().filename();
+}
+
+/// The scenarios for a first look, in the order in which to run them.
+constexpr std::string_view kFirstScenarios[] = {
+    "leader_crash",      "acks_one_loses",      "min_isr_guards",       "rolling_restart",
+    "retries_duplicate", "auto_commit_repeats", "exactly_once_pipeline"};
+
+/// The folders of the library with their headings, the most common subjects first.
+constexpr std::pair<std::string_view, std::string_view> kSubjectHeadings[] = {
+    {"replication", "Replication"},
+    {"producer", "Producers"},
+    {"groups", "Consumer groups"},
+    {"transactions", "Transactions"},
+    {"storage", "Disks and logs"},
+    {"controller", "Controllers"},
+    {"security", "Security and quotas"},
+    {"throughput", "Throughput"},
+    {"zookeeper", "ZooKeeper"},
+    {"kafka_bugs", "Defects of Kafka"},
+    {"random", "Random faults, for assize hunt"}};
+
+void print_scenario(const LibraryScenario& scenario) {
+    fmt::print("  {:<28} {}\n", scenario.name, scenario.title);
+    if (scenario.expect_violated.empty()) return;
+    fmt::print("  {:<28} expects violations of {}\n", "",
+               fmt::join(scenario.expect_violated, ", "));
+}
+
 void print_scenarios() {
-    for (const LibraryScenario& scenario : scenario_library()) {
-        const auto subject = scenario.path.parent_path().filename();
-        if (subject == kCaveatsSubject || subject == kOpenSubject) continue;
-        fmt::print("{:<28} {}\n", scenario.name, scenario.title);
-        if (!scenario.expect_violated.empty()) {
-            fmt::print("{:<28} expects violations of {}\n", "",
-                       fmt::join(scenario.expect_violated, ", "));
+    const std::vector<LibraryScenario> all = scenario_library();
+    fmt::print("Start here\n");
+    for (const std::string_view name : kFirstScenarios) {
+        const auto found = std::ranges::find(all, name, &LibraryScenario::name);
+        if (found != all.end()) print_scenario(*found);
+    }
+    for (const auto& [folder, heading] : kSubjectHeadings) {
+        fmt::print("\n{}\n", heading);
+        for (const LibraryScenario& each : all) {
+            if (subject_of(each) == folder) print_scenario(each);
         }
     }
     fmt::print("\nFolder: {}; run one with: assize run leader_crash\n", shown(library_folder()));
@@ -83,6 +118,7 @@ Json scenarios_json() {
     for (const LibraryScenario& scenario : scenario_library()) {
         all.push_back({{"name", scenario.name},
                        {"title", scenario.title},
+                       {"subject", subject_of(scenario)},
                        {"path", shown(scenario.path)},
                        {"expect_violated", scenario.expect_violated}});
     }

@@ -82,7 +82,7 @@ sim::Result<Plan, LoadError> read_saved_plan(const SavedPlan& saved) {
     if (!is_plan(*text)) {
         return sim::Failure(LoadError{
             ExitCode::kBadInput, fmt::format("{} is not a plan; run a scenario with: assize run {}",
-                                             saved.plan_path, saved.plan_path)});
+                                             saved.plan_path, for_shell(saved.plan_path))});
     }
     return load_plan({.path = saved.plan_path});
 }

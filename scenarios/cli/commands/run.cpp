@@ -20,6 +20,7 @@
 #include "scenarios/cli/second_run.h"
 #include "scenarios/format/plan_file.h"
 #include "scenarios/os/folder_lock.h"
+#include "scenarios/os/output_file.h"
 #include "scenarios/os/subprocess.h"
 #include "scenarios/run/run_folder.h"
 
@@ -68,21 +69,14 @@ ExitCode run_plan(const Plan& plan, const PlanChoice& choice, const RealRun* kaf
     auto folder = RunFolder::create(options.out, name);
     if (!folder) return print_error(ExitCode::kCannotWrite, folder.error());
     const std::string plan_text = to_toml(plan);
-    if (auto written = folder->write(kPlanFile, plan_text); !written) {
-        return print_error(ExitCode::kCannotWrite, written.error());
-    }
     // If this run is killed, the link must not lead to the verdict of an earlier one.
-    if (auto written = folder->become_latest(); !written) {
-        return print_error(ExitCode::kCannotWrite, written.error());
-    }
+    const bool is_written = folder->write(kPlanFile, plan_text) && folder->become_latest();
+    if (!is_written && !is_out_of_space(*folder->error()))
+        return print_error(ExitCode::kCannotWrite, *folder->error());
     phases.done("the plan");
 
-    const LiveRun live_run =
-        run_live(plan, live_options_of(options, reproduce, *folder, kafka), common);
+    LiveRun live_run = run_live(plan, live_options_of(options, reproduce, *folder, kafka), common);
     phases.done("the run");
-    if (!live_run.result.file_errors.empty()) {
-        return print_run_error(plan, choice.path, live_run.result, reproduce);
-    }
     if (!live_run.result.has_verdict()) {
         return print_run_error(plan, choice.path, live_run.result, reproduce);
     }
@@ -99,17 +93,15 @@ ExitCode run_plan(const Plan& plan, const PlanChoice& choice, const RealRun* kaf
             plan,
             {.reproduce = reproduce, .limits = options.limits, .sees_nodes = !options.clients_only},
             common);
-        if (!second.result.file_errors.empty())
-            return print_error(ExitCode::kCannotWrite, second.result.file_errors.front());
+        for (const std::string& error : second.result.file_errors)
+            live_run.result.file_errors.push_back(error);
         determinism = second.result.stopped_early ? ExitCode::kUndecided
                                                   : compare_runs(plan, live_run, second, reproduce);
         const bool is_same = determinism == ExitCode::kHeld;
         if (is_same) summary.determinism = reports::Determinism::kChecked;
         phases.done("the second run");
     }
-    if (auto written = write_reports(*folder, summary, live_run, plan_text, phases); !written) {
-        return print_error(ExitCode::kCannotWrite, written.error());
-    }
+    write_reports(*folder, summary, live_run, plan_text, phases);
     print_report(summary, live_run, common);
     print_plan_errors(choice.path, live_run.result);
     const ExitCode judged = exit_code_of(live_run.result);

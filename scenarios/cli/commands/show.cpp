@@ -10,10 +10,12 @@
 #include "reports/trace/replica_state.h"
 #include "reports/trace/timeline.h"
 #include "reports/words/describe.h"
+#include "reports/words/quoting.h"
 #include "scenarios/cli/command.h"
 #include "scenarios/cli/output/event_json.h"
 #include "scenarios/cli/output/print_error.h"
 #include "scenarios/cli/saved_run.h"
+#include "scenarios/os/subprocess.h"
 #include "scenarios/plan/event_kinds.h"
 
 namespace assize::scenarios {
@@ -66,7 +68,8 @@ private:
             for (const auto& known : kind ? kind->fields : decltype(kind->fields)()) {
                 if (known.name == name) meaning = known.meaning;
             }
-            fmt::print("  {:<22} {:<20} {}\n", name, log_.to_text(field.value), meaning);
+            fmt::print("  {:<22} {:<20} {}\n", name,
+                       reports::on_one_line(log_.to_text(field.value)), meaning);
         }
         fmt::print("  {:<22} {}\n", "changed a state", log_[index_].changed ? "yes" : "no");
         if (log_[index_].message) fmt::print("  {:<22} {}\n", "message", *log_[index_].message);
@@ -76,8 +79,9 @@ private:
         if (log_.subjects_of(index_).empty()) return;
         fmt::print("\nabout\n");
         for (const reports::EventLog::Subject& subject : log_.subjects_of(index_)) {
-            fmt::print("  {} {} [{}, {})\n", log_.text(subject.kind), log_.text(subject.name),
-                       subject.begin, subject.end);
+            fmt::print("  {} {} [{}, {})\n", log_.text(subject.kind),
+                       reports::on_one_line(std::string(log_.text(subject.name))), subject.begin,
+                       subject.end);
         }
     }
 
@@ -140,13 +144,19 @@ void print_json(const SavedRun& run, std::size_t index) {
     fmt::print("{}", reports::json_text(json, reports::JsonLayout::kDocument));
 }
 
-ExitCode run_show(const std::string& folder, const std::string& event,
+ExitCode run_show(const std::string& folder, const std::optional<std::string>& event,
                   const CommonOptions& common) {
-    const auto id = id_in(event);
+    if (!event) {
+        return print_error(ExitCode::kUsage,
+                           "which event? Write its id without #, which starts a comment in a "
+                           "shell: assize show " +
+                               for_shell(folder) + " 38");
+    }
+    const auto id = id_in(*event);
     if (!id) {
         return print_error(
             ExitCode::kUsage,
-            fmt::format("'{}' is not the id of an event; use an id such as #38", event));
+            fmt::format("'{}' is not the id of an event; use an id such as 38", *event));
     }
     const auto run = read_saved_run(folder, {.events = {*id}});
     if (!run) return print_error(ExitCode::kBadInput, run.error());
@@ -172,11 +182,11 @@ ExitCode run_show(const std::string& folder, const std::string& event,
 Command add_show(CLI::App& line, const CommonOptions& common) {
     CLI::App* parser = line.add_subcommand("show", "Show the details of one event");
     const auto folder = std::make_shared<std::string>();
-    const auto event = std::make_shared<std::string>();
+    const auto event = std::make_shared<std::optional<std::string>>();
     parser->add_option("run", *folder, "The folder of the run: out/latest")
         ->type_name("RUN")
         ->required();
-    parser->add_option("event", *event, "The event id: 38 or #38")->type_name("EVENT")->required();
+    parser->add_option("event", *event, "The id of the event: 38 for #38")->type_name("EVENT");
     return Command{.parser = parser,
                    .run = [folder, event, &common] { return run_show(*folder, *event, common); }};
 }

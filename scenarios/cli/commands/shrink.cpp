@@ -19,6 +19,7 @@
 #include "scenarios/os/cores.h"
 #include "scenarios/os/output_file.h"
 #include "scenarios/os/stopwatch.h"
+#include "scenarios/os/subprocess.h"
 #include "scenarios/plan/caveat_names.h"
 
 namespace assize::scenarios {
@@ -43,9 +44,9 @@ public:
     void write(const Shrunk& shrunk) {
         const auto written = write_whole_file(
             path_, commented_plan(shrunk.plan, shrunk.failure, note_of(shrunk, original_)));
-        if (!written) error_ = written.error();
+        error_ = written ? "" : written.error();
     }
-    /// Returns the last error message, or an empty text.
+    /// Returns the error of the last write, or an empty text.
     const std::string& error() const { return error_; }
 
 private:
@@ -114,7 +115,8 @@ void print_shrunk(const Shrunk& shrunk, const Plan& original, const std::string&
     fmt::print("VIOLATED  {}  {}\n", shrunk.failure.property, shrunk.failure.summary);
     if (!shrunk.failure.caveat.empty()) fmt::print("caveat    {}\n", shrunk.failure.caveat);
     fmt::print("{}\n", note_of(shrunk, original));
-    fmt::print("wrote      {0}\nreproduce  assize run {0}{1}\n", out, policy);
+    if (out.empty()) return;
+    fmt::print("wrote      {}\nreproduce  assize run {}{}\n", out, for_shell(out), policy);
 }
 
 ExitCode run_shrink(const ShrinkCommandOptions& options, const CommonOptions& common) {
@@ -122,23 +124,25 @@ ExitCode run_shrink(const ShrinkCommandOptions& options, const CommonOptions& co
     const auto failing = find_failing_plan(options.path, options.property, options.limits);
     if (!failing) return print_error_lines(failing.error().code, failing.error().why);
     const std::string out = options.out.empty() ? default_output(*failing) : options.out;
-    if (const auto file = OutputFile::create(out); !file) {
+    if (const auto file = OutputFile::create(out); !file && !is_out_of_space(file.error())) {
         return print_error(ExitCode::kCannotWrite, file.error());
     }
     const InterruptGuard interrupt_guard;
     PlanWriter writer(out, failing->plan);
     const Shrunk shrunk = shrink_live(*failing, options, writer, common);
     writer.write(shrunk);
-    if (!writer.error().empty()) return print_error(ExitCode::kCannotWrite, writer.error());
+    const std::string saved = writer.error().empty() ? out : "";
     const std::string policy = policy_options(options.limits.caveats, options.limits.strict);
     if (common.json) {
-        print_shrunk_json(shrunk, failing->plan, out, stopwatch.elapsed_ns());
+        print_shrunk_json(shrunk, failing->plan, saved, stopwatch.elapsed_ns());
     } else if (!common.quiet) {
-        print_shrunk(shrunk, failing->plan, out, policy);
+        print_shrunk(shrunk, failing->plan, saved, policy);
     }
+    if (saved.empty()) return print_error(ExitCode::kCannotWrite, writer.error());
     if (!InterruptGuard::is_interrupt_requested()) return ExitCode::kHeld;
-    return print_error(ExitCode::kInterrupted,
-                       fmt::format("interrupted; to go on: assize shrink {}{}", out, policy));
+    return print_error(
+        ExitCode::kInterrupted,
+        fmt::format("interrupted; to go on: assize shrink {}{}", for_shell(out), policy));
 }
 
 }  // namespace

@@ -115,7 +115,8 @@ ExitCode run_sweep_command(const SweepOptions& options, const CommonOptions& com
     const auto folder = std::filesystem::path(options.out) / ("sweep-" + sweep->scenario);
     // Replaces the files of an earlier sweep, and finds a wrong path before the long work.
     auto written = write_sweep(folder, sweep_json(*sweep, build_info().git_revision));
-    if (!written) return print_error(ExitCode::kCannotWrite, written.error());
+    if (!written && !is_out_of_space(written.error()))
+        return print_error(ExitCode::kCannotWrite, written.error());
 
     const AttemptLimits limits{.max_events = std::numeric_limits<std::uint64_t>::max(),
                                .max_time = RunOptions().max_time,

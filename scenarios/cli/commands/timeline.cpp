@@ -19,6 +19,7 @@
 #include "scenarios/cli/output/print_error.h"
 #include "scenarios/cli/output/timeline_output.h"
 #include "scenarios/cli/saved_run.h"
+#include "scenarios/os/subprocess.h"
 #include "scenarios/plan/property_names.h"
 #include "scenarios/plan/suggest.h"
 
@@ -236,7 +237,7 @@ ExitCode run_timeline(const TimelineCommand& command, const CLI::App& parser,
         .rows_most = command.all && command.rows == TimelineCommand().rows
                          ? std::numeric_limits<std::size_t>::max() / 2
                          : command.rows,
-        .command = fmt::format("assize timeline {} --all", command.run)};
+        .command = fmt::format("assize timeline {} --all", for_shell(command.run))};
     for (const auto& failure :
          {check_outputs(command.outputs), take_slices(command.slices, options.subjects),
           parse_time_option("--from", command.from, options.from),

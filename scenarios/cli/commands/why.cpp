@@ -15,6 +15,7 @@
 #include "scenarios/cli/saved_run.h"
 #include "scenarios/hunt/why/explanation.h"
 #include "scenarios/os/cores.h"
+#include "scenarios/os/subprocess.h"
 
 namespace assize::scenarios {
 
@@ -70,7 +71,7 @@ ExitCode run_why(const WhyCommand& command, const CommonOptions& common) {
             ExitCode::kNonDeterminism,
             fmt::format("{} does not break {} any more; another version of Assize made "
                         "the run: assize replay {} compares them",
-                        run->path, property->name, run->path));
+                        run->path, property->name, for_shell(run->path)));
     }
     const WhyReport report{.run = *run, .property = *property, .explanation = *explanation};
     fmt::print("{}", common.json ? to_json(report) : to_text(report));

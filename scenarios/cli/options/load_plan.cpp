@@ -22,6 +22,14 @@ namespace assize::scenarios {
 
 namespace {
 
+/// The endings of files that are never scenarios, with the command that reads them.
+constexpr std::pair<std::string_view, std::string_view> kInputsOfOtherCommands[] = {
+    {".properties", "audit"},
+    {".yaml", "audit"},
+    {".yml", "audit"},
+    {".edn", "check"},
+    {".jsonl", "check"}};
+
 LoadError bad_input(std::string why) {
     return {ExitCode::kBadInput, std::move(why)};
 }
@@ -74,6 +82,12 @@ sim::Result<std::string, LoadError> read_text(const std::string& path) {
 }
 
 sim::Result<std::string, LoadError> read_scenario_text(const std::string& name_or_path) {
+    for (const auto& [suffix, command] : kInputsOfOtherCommands) {
+        if (!name_or_path.ends_with(suffix)) continue;
+        return sim::Failure(bad_input(fmt::format(
+            "{} is not a scenario or a plan, which are TOML files; did you mean: assize {} {}",
+            name_or_path, command, for_shell(name_or_path))));
+    }
     return find_scenario(name_or_path).map_error(bad_input).and_then(read_text);
 }
 

@@ -8,9 +8,7 @@
 
 namespace assize::scenarios {
 
-/// Folders of the library: an example of each caveat, and the plans of failures whose cause is not
-/// understood.
-inline constexpr const char* kCaveatsSubject = "caveats";
+/// The folder of the library with the plans of failures whose cause is not understood.
 inline constexpr const char* kOpenSubject = "open";
 
 /// A scenario of the library.

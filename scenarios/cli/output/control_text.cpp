@@ -2,6 +2,8 @@
 
 #include <fmt/format.h>
 
+#include "reports/words/quoting.h"
+
 namespace assize::scenarios {
 
 namespace {
@@ -9,7 +11,8 @@ namespace {
 /// Returns a member without quotes, and "none" for null.
 std::string member_text(const nlohmann::ordered_json& object, const char* name) {
     const auto& value = object.at(name);
-    return value.is_string() ? value.get<std::string>() : value.is_null() ? "none" : value.dump();
+    if (value.is_string()) return reports::on_one_line(value.get<std::string>());
+    return value.is_null() ? "none" : value.dump();
 }
 
 }  // namespace

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <cstdio>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -22,6 +23,12 @@ constexpr std::int64_t kPlainEvery = 10 * kSecond;
 constexpr int kCallsPerLook = 16;
 
 const std::vector<std::string> kProgressModes{"auto", "bar", "plain", "none"};
+
+/// Bypasses `stderr`, which would escape these control characters (safe_streams.h).
+void erase_progress_line() {
+    constexpr std::string_view kErase = "\r\x1b[K";
+    [[maybe_unused]] const auto written = ::write(STDERR_FILENO, kErase.data(), kErase.size());
+}
 
 }  // namespace
 
@@ -46,7 +53,7 @@ ProgressLine::ProgressLine(const CommonOptions& common, std::string what)
       next_ns_(kind_ == Kind::kPlain ? kPlainEvery : kSecond) {}
 
 ProgressLine::~ProgressLine() {
-    if (painted_) fmt::print(stderr, "\r\x1b[K");
+    if (painted_) erase_progress_line();
 }
 
 void ProgressLine::show(const std::function<std::string()>& how_far) {
@@ -58,8 +65,8 @@ void ProgressLine::show(const std::function<std::string()>& how_far) {
         next_ns_ = now + kPlainEvery;
         return;
     }
-    fmt::print(stderr, "\r\x1b[K{}: {}", what_, how_far());
-    std::fflush(stderr);
+    erase_progress_line();
+    fmt::print(stderr, "{}: {}", what_, how_far());
     next_ns_ = now + kBarEvery;
     painted_ = true;
 }

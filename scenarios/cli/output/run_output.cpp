@@ -10,10 +10,11 @@
 
 namespace assize::scenarios {
 
-sim::Result<void, std::string> write_reports(RunFolder& folder, reports::RunSummary& summary,
-                                             const LiveRun& live_run, const std::string& plan_text,
-                                             StepTimer& phases) {
-    summary.folder = folder.path().string();
+namespace {
+
+sim::Result<void, std::string> write_report_files(RunFolder& folder, reports::RunSummary& summary,
+                                                  const LiveRun& live_run,
+                                                  const std::string& plan_text, StepTimer& phases) {
     for (const std::string_view file : {kReportFile, kTimelineSvgFile, kTimelineTextFile}) {
         if (!live_run.is_brief) summary.files.emplace_back(file);
     }
@@ -37,6 +38,23 @@ sim::Result<void, std::string> write_reports(RunFolder& folder, reports::RunSumm
     if (auto written = folder.write(kReportFile, report); !written) return written;
     phases.done("report.html");
     return folder.write(kVerdictFile, reports::to_verdict_json(summary));
+}
+
+}  // namespace
+
+void write_reports(RunFolder& folder, reports::RunSummary& summary, LiveRun& live_run,
+                   const std::string& plan_text, StepTimer& phases) {
+    std::vector<std::string>& errors = live_run.result.file_errors;
+    if (folder.error()) errors.insert(errors.begin(), *folder.error());
+    if (errors.empty()) {
+        summary.folder = folder.path().string();
+        const auto written = write_report_files(folder, summary, live_run, plan_text, phases);
+        if (written) return;
+        errors.push_back(written.error());
+    }
+    summary.folder.clear();
+    summary.files.clear();
+    summary.notes.insert(summary.notes.begin(), "the run was not saved: " + errors.front());
 }
 
 void print_report(const reports::RunSummary& summary, const LiveRun& live_run,

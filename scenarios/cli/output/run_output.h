@@ -30,10 +30,10 @@ private:
 };
 
 /// Writes the files of a run with a verdict, and lists them in `summary`. The verdict comes last:
-/// it completes the folder.
-sim::Result<void, std::string> write_reports(RunFolder& folder, reports::RunSummary& summary,
-                                             const LiveRun& live_run, const std::string& plan_text,
-                                             StepTimer& phases);
+/// it completes the folder. If any file of the run could not be written, the folder gets no
+/// verdict, `summary` has a note instead of the folder, and `live_run` has the error.
+void write_reports(RunFolder& folder, reports::RunSummary& summary, LiveRun& live_run,
+                   const std::string& plan_text, StepTimer& phases);
 
 /// Prints the page of a run, or its verdict as JSON.
 void print_report(const reports::RunSummary& summary, const LiveRun& live_run,

@@ -7,6 +7,8 @@
 #include "reports/drawing/draw.h"
 #include "reports/timeline/make_timeline.h"
 #include "reports/timeline/text.h"
+#include "reports/words/quoting.h"
+#include "scenarios/cli/output/safe_streams.h"
 
 namespace assize::scenarios {
 
@@ -14,7 +16,8 @@ sim::Result<void, std::string> write_timelines(RunFolder& folder,
                                                const reports::RunSummary& summary,
                                                const reports::EventLog& log) {
     const reports::TimelineOptions options{
-        .command = fmt::format("assize timeline {} --all -o timeline.svg", summary.folder),
+        .command = fmt::format("assize timeline {} --all -o timeline.svg",
+                               reports::for_shell(summary.folder)),
         .target = summary.target_name()};
     const std::vector<reports::Timeline> pages =
         reports::make_timelines(log, summary.verdict, options);
@@ -29,7 +32,7 @@ sim::Result<void, std::string> write_timelines(RunFolder& folder,
     for (const reports::Timeline& page : pages) {
         text += (text.empty() ? "" : "\n") + reports::to_text(page, {.legend = true});
     }
-    return folder.write(kTimelineTextFile, text);
+    return folder.write(kTimelineTextFile, with_controls_escaped(text));
 }
 
 }  // namespace assize::scenarios

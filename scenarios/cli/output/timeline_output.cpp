@@ -9,6 +9,7 @@
 
 #include "reports/drawing/draw.h"
 #include "reports/html/html_report.h"
+#include "scenarios/cli/output/safe_streams.h"
 #include "scenarios/os/output_file.h"
 
 namespace assize::scenarios {
@@ -67,7 +68,7 @@ std::string pages_as_text(const std::vector<reports::Timeline>& pages,
         these.legend = options.legend && page.page == page.pages;
         text += reports::to_text(page, these);
     }
-    return text;
+    return with_controls_escaped(text);
 }
 
 std::optional<OutputFailure> TimelineOutput::write(const std::string& path,

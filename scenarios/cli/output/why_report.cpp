@@ -16,6 +16,7 @@
 #include "reports/trace/event_filter.h"
 #include "reports/trace/timeline.h"
 #include "scenarios/cli/output/fault_list.h"
+#include "scenarios/os/subprocess.h"
 
 namespace assize::scenarios {
 
@@ -145,12 +146,12 @@ Slice slice_of(const WhyReport& report) {
 
 /// Commands are never clipped, so that they can be copied.
 void write_commands(reports::TextWrapper& wrapper, const WhyReport& report) {
-    const std::string& run = report.run.path;
+    const std::string run = for_shell(report.run.path);
     wrapper.blank();
     if (const Slice slice = slice_of(report); !slice.events.empty()) {
         wrapper.lines().push_back(
             fmt::format("all {} events about {}   assize log {} --about {} --changed",
-                        slice.events.size(), slice.about, run, slice.about));
+                        slice.events.size(), slice.about, run, for_shell(slice.about)));
     }
     wrapper.lines().push_back(
         fmt::format("the nearest run that does not fail   assize diff {}", run));
@@ -177,9 +178,9 @@ std::string to_text(const WhyReport& report) {
     wrapper.text("expected  ", report.property.expected);
     wrapper.text("observed  ", report.property.observed);
     wrapper.blank();
-    wrapper.line(fmt::format("How it happened   ({} of {} events; details: assize show {} <#>)",
-                             report.property.witness.size(), reports::grouped(summary.stats.events),
-                             report.run.path));
+    reports::write_witness_heading(wrapper, report.property.witness,
+                                   static_cast<std::int64_t>(summary.stats.events),
+                                   report.run.path);
     reports::write_witness_steps(wrapper, report.property.witness, report.run.log,
                                  reports::StepLines::kAsItTakes);
     write_needs(wrapper, report);

@@ -6,6 +6,7 @@
 
 #include "scenarios/format/plan_file.h"
 #include "scenarios/hunt/results/plan_comment.h"
+#include "scenarios/os/subprocess.h"
 #include "scenarios/plan/caveat_names.h"
 #include "sim/running_hash.h"
 
@@ -166,7 +167,7 @@ std::string Findings::open_plan_of(const Failure& failure) const {
 }
 
 std::string Findings::replay_command(const CorpusEntry& corpus_entry) const {
-    return "assize replay " + corpus_entry.path +
+    return "assize replay " + for_shell(corpus_entry.path) +
            policy_options(options_.of_run.caveats, options_.of_run.strict);
 }
 

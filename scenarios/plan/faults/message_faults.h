@@ -33,7 +33,8 @@ struct Message {
     static constexpr FaultKind kKind{
         .name = "message",
         .meaning =
-            "messages of one kind are dropped, delayed, held, corrupted or answered with an error",
+            "messages of one kind are delayed, corrupted, answered with an error, dropped (which "
+            "resets their connection) or held (silently, so that the client's timeout expires)",
         .example = R"(message = { api = "Produce", side = "response", nth = 1, fate = "drop" })",
         .area = FaultArea::kNetwork,
         .lasting = Lasting::kUntilEnd};
@@ -81,7 +82,10 @@ struct Message {
         add(Key<&Message::chance, as::Chance>{
             "chance", "the chance that a message is affected; default: 100%"});
         add(Key<&Message::fate, as::Word<Fate, kFates>>{
-            "fate", "the effect; \"hold\" keeps the message until the fault ends", kRequired});
+            "fate",
+            "the effect; \"drop\" loses the message and resets its connection; \"hold\" silently "
+            "keeps it until the fault ends",
+            kRequired});
         add(Key<&Message::by, as::Duration<0>>{"by", "the duration of a delay"});
         add(Key<&Message::error, as::Text>{
             "error", "with fate = \"error\": Kafka's name of the error, such as NOT_COORDINATOR"});

@@ -54,17 +54,28 @@ sim::Result<Distribution, std::string> find_java() {
             "Java is missing: there is no java in PATH, and JAVA_HOME is not set. Kafka needs Java "
             "17 or later; in Debian that is the package default-jre-headless"));
     }
-    const auto answer = run_and_capture({java->string(), "--version"}, StandardError::kDropped);
+    const auto answer = run_and_capture({java->string(), "--version"}, StandardError::kDropped,
+                                        kJavaOptionVariables);
     if (!answer) {
         return sim::Failure(fmt::format(
             "Java is missing: {} cannot be started; correct JAVA_HOME or PATH", java->string()));
     }
-    // The answer begins with "openjdk 17.0.15". Java 8 does not have the option.
-    std::string vendor;
-    std::string version = "8 or earlier";
-    if (answer->exit_status == 0) std::istringstream(answer->standard_output) >> vendor >> version;
-    return Distribution{
-        .version = {}, .java = *java, .java_version = version, .jars = {}, .derived = {}};
+    // Warnings of the JVM, or the output of a wrapper script, can precede "openjdk 17.0.15".
+    std::istringstream lines(answer->exit_status == 0 ? answer->standard_output : "");
+    for (std::string line; std::getline(lines, line);) {
+        std::string product;
+        std::string version;
+        std::istringstream(line) >> product >> version;
+        if ((product != "openjdk" && product != "java") || std::atoi(version.c_str()) <= 0)
+            continue;
+        return Distribution{
+            .version = {}, .java = *java, .java_version = version, .jars = {}, .derived = {}};
+    }
+    return sim::Failure(fmt::format(
+        "the version of Java is unknown: `{} --version` printed no version (exit code {}). Java 8 "
+        "and earlier do not have that option, and are too old for Kafka. JAVA_HOME can name "
+        "another Java",
+        java->string(), answer->exit_status));
 }
 
 sim::Result<void, std::string> check_release(const Distribution& found,

@@ -33,8 +33,7 @@ std::vector<std::string> java_command(const Distribution& distribution,
 ChildOptions logging_to(const std::filesystem::path& log) {
     return {.file = log.string(),
             .appends = true,
-            // These could open a port for JMX or a debugger.
-            .hidden_variables = {"JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"},
+            .hidden_variables = kJavaOptionVariables,
             .folder = log.parent_path().string()};
 }
 

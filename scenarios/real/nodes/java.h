@@ -10,6 +10,11 @@
 
 namespace assize::scenarios::real {
 
+/// The environment variables that add options to every JVM. Our JVMs do not inherit them, because
+/// the options could open a port for JMX or a debugger.
+inline const std::vector<std::string> kJavaOptionVariables{"JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS",
+                                                           "_JAVA_OPTIONS"};
+
 /// Returns the command for a JVM with Kafka's jars that is cheap to start. `arguments` are further
 /// options, the main class and its arguments.
 std::vector<std::string> java_command(const Distribution& distribution,

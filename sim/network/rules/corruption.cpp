@@ -2,6 +2,8 @@
 
 #include <fmt/format.h>
 
+#include "sim/quantity_text.h"
+
 namespace assize::sim {
 
 Verdict Corruption::on_frame(const FrameInTransit& frame, Random& random) {
@@ -10,8 +12,8 @@ Verdict Corruption::on_frame(const FrameInTransit& frame, Random& random) {
 }
 
 std::string Corruption::describe() const {
-    return fmt::format("corrupt {} -> {}: {} frames in a million", to_string(from_), to_string(to_),
-                       of_frame_.per_million());
+    return fmt::format("corrupt {} -> {}: {} of the frames", to_string(from_), to_string(to_),
+                       to_words(of_frame_));
 }
 
 }  // namespace assize::sim

@@ -2,6 +2,8 @@
 
 #include <fmt/format.h>
 
+#include "sim/quantity_text.h"
+
 namespace assize::sim {
 
 namespace {
@@ -9,7 +11,7 @@ namespace {
 std::string words_for(const Verdict& verdict) {
     std::string text;
     if (verdict.delay != Duration::zero()) {
-        text += fmt::format("delay by {} ns: ", verdict.delay.nanoseconds());
+        text += fmt::format("delay by {}: ", to_words(verdict.delay));
     }
     if (verdict.bits_flipped != 0) text += fmt::format("flip {} bits: ", verdict.bits_flipped);
     switch (verdict.fate) {

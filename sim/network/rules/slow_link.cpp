@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "sim/invariant.h"
+#include "sim/quantity_text.h"
 
 namespace assize::sim {
 
@@ -17,8 +18,8 @@ Slowdown SlowLink::slowdown(HostId from, HostId to) const {
 }
 
 std::string SlowLink::describe() const {
-    return fmt::format("slow {} -> {} by {} ns, bandwidth / {}", to_string(from_), to_string(to_),
-                       slowdown_.extra_latency.nanoseconds(), slowdown_.bandwidth_divisor);
+    return fmt::format("slow {} -> {} by {}, bandwidth / {}", to_string(from_), to_string(to_),
+                       to_words(slowdown_.extra_latency), slowdown_.bandwidth_divisor);
 }
 
 }  // namespace assize::sim

@@ -33,7 +33,7 @@ VIOLATED  durability.acked-survives   LOST 1 of 42 acknowledged records
                     min.insync.replicas=1)
           observed  reader-1 read all of orders-0 up to 41: producer-1/41 is nowhere
 
-How it happened   (5 of 39 events; details: assize show out/rolling_crash-41 <#>)
+How it happened   5 of 39 events; details: assize show out/rolling_crash-41 28
   1  2191.402  #28  broker-1        ISR {1,2,3} -> {1} of orders-0
                                     while cut off from broker-2 and broker-3
   2  2192.880  #30  producer-1      producer-1/41 is acknowledged at orders-0@41   the promise
@@ -126,7 +126,7 @@ LOST 1 of 42 acknowledged records, as expected  durability.acked-survives
                     min.insync.replicas=1)
           observed  reader-1 read all of orders-0 up to 41: producer-1/41 is nowhere
 
-How it happened   (5 of 39 events; details: assize show out/rolling_crash-41 <#>)
+How it happened   5 of 39 events; details: assize show out/rolling_crash-41 28
   1  2191.402  #28  broker-1        ISR {1,2,3} -> {1} of orders-0
                                     while cut off from broker-2 and broker-3
   2  2192.880  #30  producer-1      producer-1/41 is acknowledged at orders-0@41   the promise

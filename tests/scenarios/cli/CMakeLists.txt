@@ -40,6 +40,7 @@ assize_script_test(invented_errors SCRIPT invented_errors_test.py LABEL cli ARGU
                    $<TARGET_FILE:assize>)
 assize_script_test(log_in SCRIPT log_in_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>)
 assize_script_test(limits SCRIPT limits_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>)
+assize_script_test(output SCRIPT output_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>)
 assize_script_test(readme_run SCRIPT readme_run_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>)
 assize_script_test(run_command SCRIPT run_command_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>)
 assize_script_test(run_on SCRIPT run_on_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>)

@@ -467,6 +467,11 @@ class BadInput(Runs):
 
 
 class BadOutput(Runs):
+    def assert_held_but_not_saved(self, answer, file):
+        self.assertEqual(answer.returncode, CANNOT_WRITE, answer.stderr)
+        self.assertIn("HELD", answer.stdout)
+        self.assertIn(file, answer.stderr)
+
     def test_a_folder_that_cannot_be_made_is_told(self):
         (self.folder / "file").write_text("")
         self.out = self.folder / "file"
@@ -480,7 +485,7 @@ class BadOutput(Runs):
 
     def test_a_link_that_cannot_be_made_is_told(self):
         (self.out / "latest" / "in the way").mkdir(parents=True)
-        self.assert_refused(self.run_it(), CANNOT_WRITE, f"{self.out}/latest")
+        self.assert_held_but_not_saved(self.run_it(), f"{self.out}/latest")
         self.assertFalse((self.out / "small-1" / "verdict.json").exists())
 
     def test_a_full_disk_leaves_nothing_half_written(self):
@@ -488,7 +493,7 @@ class BadOutput(Runs):
         answer = subprocess.run(
             ["/bin/sh", "-c", 'ulimit -f 8; trap "" XFSZ; exec "$@"', "sh", PROGRAM, "run",
              self.scenario(), "--out", str(self.out)], capture_output=True, text=True)
-        self.assert_refused(answer, CANNOT_WRITE, str(self.out / "small-1"))
+        self.assert_held_but_not_saved(answer, str(self.out / "small-1"))
         run = self.out / "small-1"
         self.assertFalse((run / "verdict.json").exists())
         self.assertEqual(list(run.glob("*.part")), [])

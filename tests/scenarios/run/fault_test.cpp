@@ -125,7 +125,7 @@ TEST_F(Faults, LinksAreSlowedStalledCorruptedAndReset) {
     EXPECT_EQ(with(fault::Stall{{"broker-1"}, {"broker-2"}}).what,
               "stall {broker-1} -> {broker-2}");
     EXPECT_EQ(with(fault::Corrupt{{"broker-1"}, {"broker-2", "broker-3"}, 500}).what,
-              "corrupt {broker-1} -> {broker-2 broker-3}, 500 in 1000 frames");
+              "corrupt {broker-1} -> {broker-2 broker-3}, 50% of the frames");
     EXPECT_GT(run_.count("frame_corrupted"), 0u);
     EXPECT_EQ(with(fault::Reset{{"brokers"}, {}}, std::nullopt).ended, 1u);
     EXPECT_GT(run_.count("connection_reset"), 0u);

@@ -117,6 +117,22 @@ TEST_F(NodesWithFakeJava, ADistributionHasTheVersionOfItsBrokerJar) {
     }
 }
 
+TEST_F(NodesWithFakeJava, TheVersionOfJavaIsFoundAmongOtherLines) {
+    set("JAVA_TOOL_OPTIONS", "-XX:+Invalid");
+    add_program("java", R"(#!/bin/sh
+[ -z "$JAVA_TOOL_OPTIONS" ] || exit 1
+echo "[0.026s][info][gc] Using G1"
+echo "java is started by a wrapper"
+echo "java 21.0.2 2024-01-16 LTS"
+)");
+    EXPECT_EQ(find_distribution({.folder = root_ / "kafka"}, one_node()).value().java_version,
+              "21.0.2");
+    for (const char* program : {"#!/bin/sh\nexit 1\n", "#!/bin/sh\necho Using 99 threads\n"}) {
+        add_program("java", program);
+        EXPECT_TRUE(mentions(error_of({.folder = root_ / "kafka"}), "version of Java is unknown"));
+    }
+}
+
 TEST_F(NodesWithFakeJava, AnErrorNamesThePartThatIsMissing) {
     const KafkaChoice version{.version = "4.4.0"};
     EXPECT_TRUE(mentions(error_of({.folder = root_ / "none"}), "no kafka_2.13-VERSION.jar"));

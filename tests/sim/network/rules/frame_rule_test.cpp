@@ -140,7 +140,7 @@ TEST(FrameRule, describes_its_effect) {
     const FrameRule rule("answers to p1", begins_with_x, Occurrence::nth(2), Verdict::hold());
     EXPECT_EQ(rule.describe(), "hold match 2 of answers to p1");
     const FrameRule other("frames", begins_with_x, Occurrence::every(), Verdict::delayed(3_ns));
-    EXPECT_EQ(other.describe(), "delay by 3 ns: every frames");
+    EXPECT_EQ(other.describe(), "delay by 3ns: every frames");
 }
 
 }  // namespace

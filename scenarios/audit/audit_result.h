@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "scenarios/audit/deployment.h"
@@ -12,16 +13,21 @@
 
 namespace assize::scenarios::audit {
 
-/// The columns of the table, the worst first.
+/// The columns of the table.
 enum class Harm : std::uint8_t {
     kLost,
+    kNotRecovered,  // A node or a partition was still unusable or out of sync after the healing.
     kDuplicated,
     kReordered,
     kSkipped,
     kWriteOutage,
     kReadOutage,
 };
-inline constexpr std::size_t kHarms = 6;
+inline constexpr std::size_t kHarms = 7;
+/// Returns true if a run can show the absence of the harm only by reading its records.
+constexpr bool is_harm_to_records(Harm harm) {
+    return harm != Harm::kNotRecovered && harm < Harm::kWriteOutage;
+}
 /// A longer outage is harm. Kafka's default timeouts end an ordinary failover before that: the
 /// longest of them is a consumer's session of 45 s, which a rebalance follows.
 inline constexpr sim::Duration kLongestFailover = sim::Duration::seconds(55);
@@ -29,9 +35,10 @@ inline constexpr sim::Duration kLongestFailover = sim::Duration::seconds(55);
 /// Topics that faults treat alike, and that one topic stands for in the simulation.
 struct TopicGroup {
     std::string simulated;           // The name of that topic.
-    std::vector<std::string> names;  // Empty: any topic that is created with the defaults.
+    std::vector<std::string> names;  // Of the topics that a source lists.
     std::string description;         // "2 replicas in 1 rack, min.insync.replicas=1, delete"
     bool is_internal = false;
+    bool has_new_topics = false;  // Those that are created with the defaults of the brokers.
 };
 
 /// The smallest change that cleared a cell when its runs were repeated.
@@ -59,6 +66,13 @@ struct Cell {
     std::optional<Fix> fix = std::nullopt;  // For kFound.
 };
 
+/// How often a kind of fault occurs in practice.
+enum class Frequency : std::uint8_t {
+    kCommon,      // One node, client or message fails, or an operator restarts the nodes in turn.
+    kOccasional,  // Several nodes fail for one reason, or a crash meets a slow follower.
+    kRare,        // Hardware fails while replicas are missing, or on all hosts at once.
+};
+
 struct Row {
     std::string fault;    // "disk-loss"
     std::string subject;  // Begins a sentence, in the singular: "One lost disk".
@@ -67,7 +81,18 @@ struct Row {
     std::string not_applicable = {};  // The reason, if the cluster cannot have this fault.
     std::array<Cell, kHarms> cells = {};
     std::string description = {};  // Sentences on the faults of its runs, with their lengths.
+    Frequency frequency = Frequency::kCommon;
+    /// The runs, with or without a verdict, whose acknowledged records could not all be checked.
+    std::int64_t unchecked = 0;
+    std::string why_unchecked = {};  // Of one of these runs.
 };
+
+/// Returns a key that is smaller for a cell that needs attention sooner. The more common fault
+/// comes first. Duplicates come last, because most applications must tolerate them anyway.
+inline std::pair<Frequency, int> urgency_of(const Row& row, Harm harm) {
+    constexpr std::array<int, kHarms> kRankByHarm{0, 1, 6, 5, 2, 3, 4};
+    return {row.frequency, kRankByHarm[static_cast<std::size_t>(harm)]};
+}
 
 /// A bug of Kafka that some runs met, or a violation without a known cause.
 struct KnownBug {
@@ -89,6 +114,7 @@ struct AuditResult {
     std::optional<Fix> all_fixes = std::nullopt;
     std::vector<std::string> topics_left_out = {};         // In no group: nothing is known of them.
     std::optional<std::string> file_error = std::nullopt;  // Set if a plan did not fit on the disk.
+    bool is_completed = false;  // False while the audit runs, and after it was interrupted.
 };
 
 }  // namespace assize::scenarios::audit

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <algorithm>
 #include <compare>
 #include <cstddef>
 #include <cstdint>
@@ -52,7 +53,7 @@ struct Node {
     std::int32_t id;
     model::config::ProcessRoles roles = model::config::ProcessRoles::kBroker;
     std::optional<std::string> rack = std::nullopt;
-    bool has_volume = true;               // False: a restart begins with an empty disk.
+    bool has_volume = true;               // False: see Deployment::erased_by.
     model::config::Settings config = {};  // Only the keys that the user has set.
 };
 
@@ -109,6 +110,13 @@ struct Section {
     std::optional<Place> for_other_keys = std::nullopt;  // Only for Kafka's keys.
 };
 
+/// The events that empty the disk of a node without a volume. Each includes the earlier ones.
+enum class ErasedBy : std::uint8_t {
+    kNewContainer,  // A container that is only restarted keeps its files.
+    kLostHost,      // Kubernetes then replaces the pod, and with it its emptyDir.
+    kEachRestart,   // The files are in memory.
+};
+
 /// A user's Kafka and its clients, as far as the sources tell. Invariant: it holds no secret.
 struct Deployment {
     std::vector<Source> sources = {};
@@ -122,6 +130,25 @@ struct Deployment {
     std::vector<Note> ignored = {};
     std::vector<Section> sections = {};     // For edits_of().
     std::set<std::string> side_files = {};  // Were read because of a source, as .env is.
+    /// The release whose metadata or protocol the cluster still uses, if a source pins it.
+    std::optional<KafkaVersion> metadata_version = std::nullopt;
+    ErasedBy erased_by = ErasedBy::kNewContainer;  // For the weakest node.
+    bool has_known_defaults = true;  // False if the sources describe topics, but no broker.
+
+    /// Returns the release whose features the cluster has.
+    KafkaVersion feature_version() const {
+        return std::min(version.value_or(KafkaVersion()),
+                        metadata_version.value_or(KafkaVersion()));
+    }
+    /// Source: EligibleLeaderReplicasVersion; a new cluster has them from metadata version 4.1.
+    bool has_eligible_leaders() const {
+        return zookeepers == 0 && feature_version() >= KafkaVersion{4, 1};
+    }
+    bool has_only_combined_nodes() const {
+        return !nodes.empty() && std::ranges::all_of(nodes, [](const Node& node) {
+            return node.roles == model::config::ProcessRoles::kBrokerAndController;
+        });
+    }
 };
 
 /// A change of one setting of a deployment.

@@ -14,6 +14,7 @@ assize_sources(
   member_codecs.h
   overrides.h
   plan_file.h
+  property_lines.h
   read_file.h
   read_scenario.h
   parse_context.h

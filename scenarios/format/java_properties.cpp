@@ -5,11 +5,13 @@
 #include <algorithm>
 #include <charconv>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <utility>
 
 #include "model/config/key_facts.h"
 #include "model/config/unsupported.h"
+#include "scenarios/format/property_lines.h"
 #include "sim/unicode.h"
 
 namespace assize::scenarios {
@@ -162,6 +164,48 @@ sim::Result<BrokerFile, FileError> read_properties(std::string_view text, std::s
     return file;
 }
 
+std::optional<int> line_of_other_format(std::string_view text) {
+    using model::config::Scope;
+    Lines lines(text);
+    while (const auto line = lines.next()) {
+        const auto [key, value] = split(line->text);
+        if (find_key(Scope::kBroker, key) || find_key(Scope::kProducer, key) ||
+            find_key(Scope::kConsumer, key)) {
+            continue;
+        }
+        const std::size_t after_key = line->text.find_first_not_of(kBlanks, key.size());
+        const char separator = after_key == std::string::npos ? '\0' : line->text[after_key];
+        const bool is_phrase = !value.empty() && separator != '=' && separator != ':';
+        const bool opens_block = value.empty() ? separator == ':'
+                                               : value.starts_with("<<") || value.ends_with('{') ||
+                                                     value.ends_with('[') || value.ends_with('(');
+        if (is_phrase || key.find_first_of("-{}[]<>()$`\"'") == 0 ||
+            (opens_block && key.find('.') == key.npos)) {
+            return line->number;
+        }
+    }
+    return std::nullopt;
+}
+
+std::vector<int> overridden_lines(std::string_view text) {
+    std::map<std::string, int> latest;  // By key.
+    std::vector<int> overridden;
+    Lines lines(text);
+    while (const auto line = lines.next()) {
+        int& number = latest[std::string(split(line->text).first)];
+        if (number > 0) overridden.push_back(number);
+        number = line->number;
+    }
+    return overridden;
+}
+
+bool may_be_secret(std::string_view key, std::string_view value) {
+    const bool has_shape_of_key =
+        key.size() <= 100 && (key.find('.') != key.npos || key == "port") &&
+        key.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789._-") == key.npos;
+    return value.empty() || !has_shape_of_key;
+}
+
 sim::Result<BrokerFile, FileError> read_server_properties(std::string_view text,
                                                           std::string_view path) {
     using model::config::Scope;
@@ -175,15 +219,7 @@ sim::Result<BrokerFile, FileError> read_server_properties(std::string_view text,
     };
     auto file = read_properties(text, path);
     if (!file || file->properties.empty()) return file;
-    Lines lines(text);
-    while (const auto line = lines.next()) {
-        const auto [key, value] = split(line->text);
-        const bool opens_mapping =
-            value.empty() && line->text.find(':') != std::string::npos && key.find('.') == key.npos;
-        if (opens_mapping || key.find_first_of("-{[<") == 0) {
-            return refuse(line->number, "another format");
-        }
-    }
+    if (const auto line = line_of_other_format(text)) return refuse(*line, "another format");
     int of_brokers = 0;
     int of_clients = 0;
     for (const auto& [key, value, line] : file->properties) {

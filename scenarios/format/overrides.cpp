@@ -13,6 +13,7 @@
 #include "model/config/parse.h"
 #include "model/config/unsupported.h"
 #include "model/security/jaas.h"
+#include "scenarios/format/property_lines.h"
 #include "scenarios/format/toml_text.h"
 
 namespace assize::scenarios::file {
@@ -199,11 +200,14 @@ void apply_broker_file(const BrokerFile& broker_file, Value& file) {
         // A key that Assize does not know has no effect, and may be the secret of a plugin.
         const bool is_unknown = !find_key(model::config::Scope::kBroker, each.key) &&
                                 !model::config::find_listener_key(each.key) &&
-                                !model::config::reason_retired(each.key) &&
-                                !is_password(".config." + each.key);
-        const std::string value = is_unknown ? "[hidden]" : each.value;
+                                !model::config::reason_retired(each.key);
+        const std::string key = is_unknown && may_be_secret(each.key, each.value)
+                                    ? fmt::format("[hidden-line-{}]", each.line)
+                                    : each.key;
+        const std::string value =
+            is_unknown && !is_password(".config." + key) ? "[hidden]" : each.value;
         at->table()->entries.push_back(
-            {.key = each.key, .location = location, .value = {.is = value, .location = location}});
+            {.key = key, .location = location, .value = {.is = value, .location = location}});
     }
 }
 

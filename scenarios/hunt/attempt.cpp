@@ -157,6 +157,11 @@ Outcome attempt(const Plan& plan, const AttemptLimits& limits, RunOptions option
         outcome.failures = failures_of(verdict, limits, [&](const checkers::PropertyVerdict& each) {
             return shapes->signature(each.name, each.witness);
         });
+        for (const checkers::PropertyVerdict& each : verdict.properties) {
+            if (each.status != checkers::Status::kUndecided) continue;
+            outcome.doubts.push_back(
+                {.property = each.name, .signature = {}, .summary = each.summary});
+        }
         outcome.probes = probes->reached();
         if (features) outcome.features = features->features();
         for (const auto* each : verdict.caveats()) outcome.caveats.emplace_back(each->id);

@@ -52,6 +52,8 @@ struct Outcome {
     std::vector<std::uint32_t> features = {};   // See AttemptLimits::has_features.
     /// The faults that hit nothing although they must (RunError), by their index in Plan::faults.
     std::vector<std::int64_t> idle_faults = {};
+    /// The properties that are undecided, whether or not they are promised. They have no signature.
+    std::vector<Failure> doubts = {};
 };
 
 std::string_view to_string(Outcome::Ending ending);

@@ -130,7 +130,7 @@ struct RunResult {
 
     /// Returns true if an error of the plan left nothing to check.
     bool lacks_verdict() const;
-    /// Returns true if the run has a verdict to report.
+    /// Returns true if the run has a verdict to report, even if its files could not be written.
     bool has_verdict() const;
 };
 

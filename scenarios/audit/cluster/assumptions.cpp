@@ -77,6 +77,7 @@ void assume_nodes(Deployment& deployment) {
     const std::int64_t given = std::ssize(brokers_in(deployment));
     const std::int64_t brokers =
         std::max(std::ssize(holders), given > 0 ? given : std::max<std::int64_t>(3, needed));
+    if (given == 0) deployment.has_known_defaults = false;
     if (brokers > given) {
         grow_to(deployment, kBroker, brokers);
         add_assumption(
@@ -105,23 +106,32 @@ void assume_release(Deployment& deployment) {
         deployment.version = simulated;
     }
     const KafkaVersion version = *deployment.version;
-    if (version == simulated) return;
+    const KafkaVersion features = deployment.feature_version();
+    if (deployment.has_eligible_leaders()) {
+        add_assumption(deployment, Note::Weight::kLoss,
+                       "Eligible leader replicas (KIP-966) are on, as in a cluster created with "
+                       "4.1 or later.");
+    }
+    if (version == simulated && features == simulated) return;
     std::string text = fmt::format(
-        "Kafka {}.{} is simulated as {}", version.major, version.minor,
-        version < KafkaVersion{4, 0} && deployment.zookeepers > 0 ? "3.9 with ZooKeeper" : "4.4");
-    if (version < KafkaVersion{4, 1}) {
+        "Kafka {}.{}{} is simulated as {}", version.major, version.minor,
+        features < std::min(version, simulated)
+            ? fmt::format(" with the metadata version {}.{}", features.major, features.minor)
+            : "",
+        deployment.zookeepers > 0 ? "3.9 with ZooKeeper" : "4.4");
+    if (!deployment.has_eligible_leaders()) {
         text += ", with its own defaults and without eligible leader replicas (KIP-966)";
     }
     std::vector<std::string> lacking;
     for (const LaterProtection& each : kLaterProtections) {
-        if (version < each.since) lacking.emplace_back(each.name);
+        if (features < each.since) lacking.emplace_back(each.name);
     }
     if (!lacking.empty()) {
         text += fmt::format(". It can lose more than the simulation shows, since it lacks {}",
                             fmt::join(lacking, ", "));
     }
-    add_assumption(deployment, lacking.empty() ? Note::Weight::kNone : Note::Weight::kLoss,
-                   text + ".");
+    const bool matters = !lacking.empty() || features < std::min(version, simulated);
+    add_assumption(deployment, matters ? Note::Weight::kLoss : Note::Weight::kNone, text + ".");
 }
 
 void assume_earlier_defaults(Deployment& deployment) {

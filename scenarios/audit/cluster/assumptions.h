@@ -22,7 +22,7 @@ void assume_weakest_broker(Deployment& deployment);
 std::vector<const Node*> brokers_in(const Deployment& deployment);
 std::vector<const Node*> controllers_in(const Deployment& deployment);
 
-/// Adds nodes with only that role and the settings of the first broker, until `count` have the
+/// Adds nodes with exactly that role and the settings of the first broker, until `count` have the
 /// role. New brokers take turns among the racks.
 void grow_to(Deployment& deployment, model::config::ProcessRoles role, std::int64_t count);
 

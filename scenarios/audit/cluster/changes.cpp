@@ -27,7 +27,11 @@ void spread_over_racks(Deployment& deployment, std::size_t count) {
 void change_nodes(Deployment& deployment, const std::string& key, const std::string& value) {
     using enum model::config::ProcessRoles;
     const std::int64_t number = whole_number_in(value);
-    if (key == Change::kBrokers) {
+    if ((key == Change::kBrokers || key == Change::kVoters) &&
+        deployment.has_only_combined_nodes()) {
+        // One number of a chart or a node pool counts both roles, so an edit adds combined nodes.
+        grow_to(deployment, kBrokerAndController, number);
+    } else if (key == Change::kBrokers) {
         grow_to(deployment, kBroker, number);
     } else if (key == Change::kVoters && deployment.zookeepers > 0) {
         deployment.zookeepers = static_cast<std::int32_t>(number);
@@ -65,7 +69,8 @@ void change_topics(Deployment& deployment, const Change& change) {
 struct KnownRemedy {
     enum class Of : std::uint8_t { kProducers, kConsumers, kTopics, kInternalTopics, kNodes };
     enum class If : std::uint8_t { kOther, kLess, kMore };  // The present value.
-    /// By their initials: Lost, Duplicated, Out of order, Skipped, Write outage, Read outage.
+    /// By their initials: Lost, Not recovered, Duplicated, Out of order, Skipped, Write outage,
+    /// Read outage.
     std::string_view harms;
     Of of;
     std::string_view key;
@@ -73,7 +78,7 @@ struct KnownRemedy {
     const char* proposed;
     std::string_view needs = {};  // The keys of other rows, separated by blanks.
 };
-constexpr std::string_view kInitialsOfHarms = "LDOSWR";
+constexpr std::string_view kInitialsOfHarms = "LNDOSWR";
 
 using RemedyOf = KnownRemedy::Of;
 using RemedyIf = KnownRemedy::If;
@@ -91,15 +96,15 @@ constexpr KnownRemedy kKnownRemedies[] = {
     {"DS", RemedyOf::kConsumers, "enable.auto.commit", RemedyIf::kOther, "false"},
     {"R", RemedyOf::kConsumers, "group.instance.id", RemedyIf::kOther, "unique-for-each-consumer"},
     {"LDOS", RemedyOf::kTopics, "unclean.leader.election.enable", RemedyIf::kOther, "false"},
-    {"LDOSWR", RemedyOf::kNodes, Change::kVolumes, RemedyIf::kOther, "true"},
-    {"LDOSWR", RemedyOf::kTopics, Change::kRacks, RemedyIf::kLess, "3"},
+    {"LNDOSWR", RemedyOf::kNodes, Change::kVolumes, RemedyIf::kOther, "true"},
+    {"LNDOSWR", RemedyOf::kTopics, Change::kRacks, RemedyIf::kLess, "3"},
     // With three replicas and a minimum ISR of one, the rows of the last replica would lose
     // records.
-    {"LDOSWR", RemedyOf::kTopics, Change::kReplicationFactor, RemedyIf::kLess, "3",
+    {"LNDOSWR", RemedyOf::kTopics, Change::kReplicationFactor, RemedyIf::kLess, "3",
      "min.insync.replicas brokers"},
-    {"DSWR", RemedyOf::kInternalTopics, Change::kReplicationFactor, RemedyIf::kLess, "3",
+    {"NDSWR", RemedyOf::kInternalTopics, Change::kReplicationFactor, RemedyIf::kLess, "3",
      "brokers"},
-    {"LDOSWR", RemedyOf::kTopics, "min.insync.replicas", RemedyIf::kLess, "2",
+    {"LNDOSWR", RemedyOf::kTopics, "min.insync.replicas", RemedyIf::kLess, "2",
      "replication.factor brokers"},
     {"DS", RemedyOf::kInternalTopics, "min.insync.replicas", RemedyIf::kLess, "2",
      "replication.factor brokers"},
@@ -115,9 +120,9 @@ constexpr KnownRemedy kKnownRemedies[] = {
      "broker.heartbeat.interval.ms"},
     {"", RemedyOf::kNodes, "broker.heartbeat.interval.ms", RemedyIf::kMore, "2000"},
     {"", RemedyOf::kNodes, Change::kBrokers, RemedyIf::kLess, "3"},
-    {"LDOSWR", RemedyOf::kNodes, Change::kVoters, RemedyIf::kLess, "3"},
-    {"LSWR", RemedyOf::kNodes, Change::kRacks, RemedyIf::kLess, "3", "brokers"},
-    {"LDOSWR", RemedyOf::kTopics, "flush.messages", RemedyIf::kMore, "1"},
+    {"LNDOSWR", RemedyOf::kNodes, Change::kVoters, RemedyIf::kLess, "3"},
+    {"LNSWR", RemedyOf::kNodes, Change::kRacks, RemedyIf::kLess, "3", "brokers"},
+    {"LNDOSWR", RemedyOf::kTopics, "flush.messages", RemedyIf::kMore, "1"},
     {"DS", RemedyOf::kInternalTopics, "flush.messages", RemedyIf::kMore, "1"},
 };
 
@@ -273,6 +278,7 @@ std::vector<Candidate> candidate_changes(const Deployment& deployment, const Sma
         const TopicGroup& group = cluster.groups[i];
         if (group.is_internal || std::ranges::count(groups, i) > 0) continue;
         unharmed.insert(group.names.begin(), group.names.end());
+        if (group.has_new_topics) unharmed.insert("");
     }
     std::vector<TopicTraits> topics = traits_of_topics(whole);
     std::erase_if(topics, [&](const TopicTraits& topic) { return unharmed.contains(topic.name); });

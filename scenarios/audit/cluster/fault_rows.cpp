@@ -51,7 +51,8 @@ FaultLengths::FaultLengths(const Scenario& scenario) {
 /// seeds try each of them; times are drawn.
 class RowFaults {
 public:
-    enum class Death : std::uint8_t { kCrash, kPowerLoss, kDiskLoss };
+    /// kReplacement is a crash after which the container is created again.
+    enum class Death : std::uint8_t { kCrash, kReplacement, kPowerLoss, kDiskLoss };
 
     RowFaults(const SmallCluster& cluster, std::uint64_t seed)
         : cluster_(cluster),
@@ -138,6 +139,7 @@ private:
     Victim any_victim();
     void slow_down_followers(const Victim& leader);
     void restart_members_of(const Victim& coordinator);
+    bool erases_disk(const Victim& victim, Death death) const;
     void kill(const Victim& victim, Death death);
     void shut_down(const std::string& name, sim::Duration away);
     /// Adds a fault that begins now. The run goes on until the cluster has reacted to it.
@@ -232,8 +234,14 @@ void RowFaults::restart_members_of(const Victim& coordinator) {
     now_ = now_ + 2_s;
 }
 
+bool RowFaults::erases_disk(const Victim& victim, Death death) const {
+    if (death == Death::kDiskLoss || victim.has_volume) return death == Death::kDiskLoss;
+    if (death == Death::kCrash) return cluster_.erased_by == ErasedBy::kEachRestart;
+    return death == Death::kReplacement || cluster_.erased_by != ErasedBy::kNewContainer;
+}
+
 void RowFaults::kill(const Victim& victim, Death death) {
-    if (death == Death::kDiskLoss || !victim.has_volume) {
+    if (erases_disk(victim, death)) {
         add(fault::Wipe{victim.target}, away_);
         if (death != Death::kDiskLoss) scenario_.faults.back().note = "It has no volume.";
     } else if (death == Death::kPowerLoss) {
@@ -248,7 +256,7 @@ void RowFaults::shut_down(const std::string& name, sim::Duration away) {
     add(fault::ShutDown{name}, away);
     now_ = now_ + 2_s;
     away_ = away - 2_s;
-    if (const Victim victim = named(name); !victim.has_volume) kill(victim, Death::kCrash);
+    if (const Victim victim = named(name); !victim.has_volume) kill(victim, Death::kReplacement);
 }
 
 void RowFaults::isolation() {
@@ -327,9 +335,7 @@ void RowFaults::last_replica() {
     away_ = seconds(1, 8);
     const Victim leader = named(fmt::format("broker-{}", replicas[0]));
     kill(leader, kDeath);
-    if (scenario_.cluster.has_zookeeper() || (kDeath != Death::kDiskLoss && leader.has_volume)) {
-        return;
-    }
+    if (scenario_.cluster.has_zookeeper() || !erases_disk(leader, kDeath)) return;
     // KRaft may elect an empty replica only after five minutes. The run would end before the loss.
     now_ = now_ + away_ + lengths_.session + 4_s;
     std::vector<TopicPlan> all = scenario_.topics;
@@ -382,6 +388,7 @@ void RowFaults::consumer_crash() {
 struct RowKind {
     enum class Needs : std::uint8_t { kNothing, kRacks, kTwoReplicas, kThreeReplicas };
     const char* fault;
+    Frequency frequency;
     const char* subject;
     void (RowFaults::*add)();
     const char* description;
@@ -390,52 +397,58 @@ struct RowKind {
 
 using RowDeath = RowFaults::Death;
 constexpr RowKind kRowKinds[] = {
-    {"crash", "One crash", &RowFaults::one_death<RowDeath::kCrash>,
+    {"crash", Frequency::kCommon, "One crash", &RowFaults::one_death<RowDeath::kCrash>,
      "The process of {victim} is killed, and is away for {away}. {behind}"},
-    {"power-loss", "One power loss", &RowFaults::one_death<RowDeath::kPowerLoss>,
-     "The host of {victim} loses what it has not synced, and is away for {away}. {behind}"},
-    {"disk-loss", "One lost disk", &RowFaults::one_death<RowDeath::kDiskLoss>,
-     "The disk of {victim} is replaced by an empty one, which takes {away}. {behind}"},
-    {"disk-full", "One full disk", &RowFaults::full_disk,
-     "The disk of {victim} is full for {away}; then the node is restarted."},
-    {"pause", "One paused node", &RowFaults::pause, "The process of {victim} freezes for {away}."},
-    {"isolation", "One isolated node", &RowFaults::isolation,
+    {"rolling-restart", Frequency::kCommon, "A rolling restart", &RowFaults::rolling_restart,
+     "Each node in turn is shut down for 3s, and has time to catch up before the next."},
+    {"consumer-crash", Frequency::kCommon, "A crash of a consumer", &RowFaults::consumer_crash,
+     "A member of a group is killed after a record, or during a slow one, and is started 1s to 3s "
+     "later."},
+    {"lost-response", Frequency::kCommon, "One lost response", &RowFaults::lost_response,
+     "A broker writes a batch, but its response is dropped, or its connection is reset."},
+    {"pause", Frequency::kCommon, "One paused node", &RowFaults::pause,
+     "The process of {victim} freezes for {away}."},
+    {"isolation", Frequency::kCommon, "One isolated node", &RowFaults::isolation,
      "The network separates {victim} from all hosts for {away}, or only from the nodes for "
      "{more}."},
-    {"rolling-restart", "A rolling restart", &RowFaults::rolling_restart,
-     "Each node in turn is shut down for 3s, and has time to catch up before the next."},
-    {"rack-loss", "One lost rack", &RowFaults::rack_loss,
+    {"power-loss", Frequency::kCommon, "One power loss",
+     &RowFaults::one_death<RowDeath::kPowerLoss>,
+     "The host of {victim} loses what it has not synced, and is away for {away}. {behind}"},
+    {"disk-full", Frequency::kCommon, "One full disk", &RowFaults::full_disk,
+     "The disk of {victim} is full for {away}; then the node is restarted."},
+    {"disk-loss", Frequency::kCommon, "One lost disk", &RowFaults::one_death<RowDeath::kDiskLoss>,
+     "The disk of {victim} is replaced by an empty one, which takes {away}. {behind}"},
+    {"lagging-follower-then-crash", Frequency::kOccasional,
+     "A crash of the leader while a follower lags", &RowFaults::lagging_follower<RowDeath::kCrash>,
+     "{out} crashes for {away}.", RowKind::Needs::kTwoReplicas},
+    {"rack-loss", Frequency::kOccasional, "One lost rack", &RowFaults::rack_loss,
      "All nodes of a rack lose power for {away}. Voters without a known rack are not affected.",
      RowKind::Needs::kRacks},
-    {"quorum-loss", "A lost quorum", &RowFaults::quorum_loss,
+    {"quorum-loss", Frequency::kOccasional, "A lost quorum", &RowFaults::quorum_loss,
      "So many voters crash that the others are no majority, for {more}."},
-    {"restart-all", "A restart of all brokers at once", &RowFaults::all_deaths<RowDeath::kCrash>,
+    {"restart-all", Frequency::kOccasional, "A restart of all brokers at once",
+     &RowFaults::all_deaths<RowDeath::kReplacement>,
      "All brokers, in half of the runs also all voters, are killed and started 2s to 6s later."},
-    {"power-loss-all", "A power loss of all brokers", &RowFaults::all_deaths<RowDeath::kPowerLoss>,
-     "All brokers, in half of the runs also all voters, lose power for 2s to 6s."},
-    {"lagging-follower-then-crash", "A crash of the leader while a follower lags",
-     &RowFaults::lagging_follower<RowDeath::kCrash>, "{out} crashes for {away}.",
-     RowKind::Needs::kTwoReplicas},
-    {"lagging-follower-then-power-loss", "A power loss of the leader while a follower lags",
+    {"lagging-follower-then-power-loss", Frequency::kRare,
+     "A power loss of the leader while a follower lags",
      &RowFaults::lagging_follower<RowDeath::kPowerLoss>, "{out} loses power for {away}.",
      RowKind::Needs::kTwoReplicas},
-    {"lagging-follower-then-disk-loss", "A lost disk of the leader while a follower lags",
+    {"lagging-follower-then-disk-loss", Frequency::kRare,
+     "A lost disk of the leader while a follower lags",
      &RowFaults::lagging_follower<RowDeath::kDiskLoss>, "{out} gets an empty disk, after {away}.",
      RowKind::Needs::kTwoReplicas},
-    {"last-replica-power-loss", "A power loss of the last replica in sync",
+    {"last-replica-power-loss", Frequency::kRare, "A power loss of the last replica in sync",
      &RowFaults::last_replica<RowDeath::kPowerLoss>,
      "The followers are shut down in turn. Then the leader loses power, and all are started.",
      RowKind::Needs::kThreeReplicas},
-    {"last-replica-disk-loss", "A lost disk of the last replica in sync",
+    {"last-replica-disk-loss", Frequency::kRare, "A lost disk of the last replica in sync",
      &RowFaults::last_replica<RowDeath::kDiskLoss>,
      "The followers are shut down in turn. Then the leader loses its disk, and all are started. "
      "With KRaft an operator then asks for the preferred leaders.",
      RowKind::Needs::kThreeReplicas},
-    {"lost-response", "One lost response", &RowFaults::lost_response,
-     "A broker writes a batch, but its response is dropped, or its connection is reset."},
-    {"consumer-crash", "A crash of a consumer", &RowFaults::consumer_crash,
-     "A member of a group is killed after a record, or during a slow one, and is started 1s to 3s "
-     "later."},
+    {"power-loss-all", Frequency::kRare, "A power loss of all brokers",
+     &RowFaults::all_deaths<RowDeath::kPowerLoss>,
+     "All brokers, in half of the runs also all voters, lose power for 2s to 6s."},
 };
 
 std::string why_not_applicable(const Scenario& scenario, RowKind::Needs needs) {
@@ -459,7 +472,10 @@ std::vector<Row> rows_of(const SmallCluster& cluster) {
     const FaultLengths lengths(cluster.scenario);
     std::vector<Row> rows;
     for (const RowKind& kind : kRowKinds) {
-        Row row{.fault = kind.fault, .subject = kind.subject};
+        Row row{.fault = kind.fault, .subject = kind.subject, .frequency = kind.frequency};
+        if (!cluster.without_volume.empty() && row.fault.find("restart") != std::string::npos) {
+            row.subject += " with new containers";
+        }
         row.not_applicable = why_not_applicable(cluster.scenario, kind.needs);
         row.description = fmt::format(
             fmt::runtime(kind.description),

@@ -10,8 +10,8 @@
 
 namespace assize::scenarios::audit {
 
-/// Returns the rows of the table without runs: `fault`, `subject`, `description` and
-/// `not_applicable`. Every cluster has the same faults in the same order, the most common first.
+/// Returns the rows of the table without runs: `fault`, `subject`, `description`, `frequency`
+/// and `not_applicable`. Every cluster has the same faults in the same order, by their frequency.
 std::vector<Row> rows_of(const SmallCluster& cluster);
 
 /// Returns one run of a row. The seed chooses the victim by its role, and the time, so that it

@@ -31,6 +31,7 @@ constexpr DroppedKeys kDroppedKeys[] = {
      "Tiered storage is not simulated"},
     {Note::Weight::kNone, "log.dir log.dirs metadata.log.dir",
      "A simulated node has one disk, which fails as a whole"},
+    {Note::Weight::kNone, "*num.partitions", "Each simulated topic has one partition"},
     {Note::Weight::kNone,
      "*listener* *ssl.* sasl.* security.* *authorizer* super.users allow.everyone.* "
      "connections.max.reauth.ms client.id",

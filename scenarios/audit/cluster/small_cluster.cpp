@@ -27,6 +27,13 @@ constexpr std::size_t kSimulatedRacksMost = 4;
 constexpr std::size_t kSimulatedVotersMost = 5;
 constexpr std::size_t kSimulatedClientsMost = 3;  // Producers, and consumers.
 
+/// By ErasedBy.
+constexpr const char* kWhenDiskIsErased[] = {
+    "when its container is created again, in rolling-restart and restart-all. A crash keeps them",
+    "when its pod is replaced: by a planned restart or after a power loss, but not after a crash",
+    "at each restart, because they are in memory",
+};
+
 int kind_of_weakness(const AlikeTopics& group) {
     const TopicTraits& topic = *group.front();
     if (topic.replicas() == 1) return 1;
@@ -78,6 +85,7 @@ public:
           defaults_(brokers_in(deployment).front()->config) {
         cluster_.assumed = deployment.assumed;
         cluster_.ignored = deployment.ignored;
+        cluster_.erased_by = deployment.erased_by;
     }
 
     SmallCluster write() && {
@@ -136,27 +144,34 @@ void SmallClusterWriter::bound_groups() {
         say(Note::Weight::kLoss,
             "No topic is given: one with the defaults of the brokers. The "
             "output of kafka-topics --describe tells the real ones.");
+    } else if (!deployment_.has_known_defaults) {
+        cluster_.ignored.push_back({Note::Weight::kLoss,
+                                    "New topics are not simulated, because no file has the "
+                                    "defaults of the brokers."});
     }
-    for (const Topic& topic : deployment_.topics) {
-        if (topic.name != model::metadata::kTransactionsTopic ||
-            topics_.back().name == topic.name) {
-            continue;
-        }
+    const std::string_view name = model::metadata::kTransactionsTopic;
+    const auto listed = std::ranges::find(deployment_.topics, name, &Topic::name);
+    const auto key = defaults_.find(broker_key_for(name, Change::kReplicationFactor));
+    const bool is_listed = listed != deployment_.topics.end();
+    if (topics_.back().name != name && (is_listed || key != defaults_.end())) {
         cluster_.ignored.push_back(
             {Note::Weight::kOutage,
-             fmt::format("{} (replication.factor={}): give a producer with a transactional.id to "
-                         "simulate it.",
-                         topic.name, topic.replication_factor)});
+             fmt::format("{} (replication.factor={}) and the keys transaction.*: give a producer "
+                         "with a transactional.id to simulate them.",
+                         name,
+                         is_listed ? std::to_string(listed->replication_factor) : key->second)});
     }
     const auto rest = keep_each_kind(groups_, kSimulatedGroupsMost, kind_of_weakness);
     if (rest.empty()) return;
     for (const AlikeTopics& group : rest) {
-        for (const TopicTraits* topic : group) cluster_.topics_left_out.push_back(topic->name);
+        for (const TopicTraits* topic : group) {
+            cluster_.topics_left_out.push_back(topic->listed ? topic->name : "any new topic");
+        }
     }
     say(Note::Weight::kLoss,
         fmt::format("Only {} of {} groups of topics are simulated, with the weakest of each kind. "
                     "The weakest other topic is {} ({}). Audit again after the changes.",
-                    groups_.size(), groups_.size() + rest.size(), rest.front().front()->name,
+                    groups_.size(), groups_.size() + rest.size(), cluster_.topics_left_out.front(),
                     describe_topics(rest.front(), racks_.size() > 1)));
 }
 
@@ -243,8 +258,11 @@ void SmallClusterWriter::write_cluster() {
     }
     if (*deployment_.version < KafkaVersion{4, 0}) {
         line("defaults = \"3.9\"");
-    } else if (*deployment_.version < KafkaVersion{4, 1}) {
-        line("features = { \"eligible.leader.replicas.version\" = 0 }");
+    } else if (!deployment_.has_eligible_leaders()) {
+        // Source: TransactionVersion; its levels above 0 need the metadata version 4.0.
+        const bool is_before_4 = deployment_.feature_version() < KafkaVersion{4, 0};
+        line(fmt::format("features = {{ \"eligible.leader.replicas.version\" = 0{} }}",
+                         is_before_4 ? ", \"transaction.version\" = 0" : ""));
     }
     write_common_settings();
     for (std::size_t i = 0; i < brokers.size(); ++i) {
@@ -258,9 +276,9 @@ void SmallClusterWriter::write_cluster() {
     }
     if (cluster_.without_volume.empty()) return;
     say(Note::Weight::kLoss,
-        "A node without a volume gets a new container with an empty disk at "
-        "each restart.");
-    line(fmt::format("\n# Without a volume, so that a restart is a `wipe`: {}.",
+        fmt::format("A node without a volume loses its files {}.",
+                    kWhenDiskIsErased[static_cast<std::size_t>(cluster_.erased_by)]));
+    line(fmt::format("\n# Without a volume, so that a new container is a `wipe`: {}.",
                      fmt::join(cluster_.without_volume, ", ")));
 }
 
@@ -307,7 +325,9 @@ void SmallClusterWriter::write_node(const std::string& name, const Node& node) {
 
 void SmallClusterWriter::write_topic(const AlikeTopics& group) {
     const TopicTraits& topic = *group.front();
-    add_group(group, topic.listed ? topic.name : "new-topic");
+    std::string name = topic.listed ? topic.name : "new-topic";
+    while (!topic.listed && std::ranges::count(topics_, name, &TopicTraits::name) > 0) name += "-1";
+    add_group(group, name);
     // All topics have the same leader, so that one fault tries them all.
     std::vector<std::int64_t> replicas;
     std::int64_t first = 1;
@@ -340,6 +360,7 @@ void SmallClusterWriter::add_group(const AlikeTopics& group, const std::string& 
                      .is_internal = topic.is_internal()};
     for (const TopicTraits* each : group) {
         if (!each->name.empty()) added.names.push_back(each->name);
+        added.has_new_topics |= each->name.empty();
     }
     cluster_.groups.push_back(std::move(added));
     const std::string name = topic.name.empty() ? "A new topic" : topic.name;

@@ -25,6 +25,7 @@ struct SmallCluster {
     /// Further to those of the deployment, the weightiest first.
     std::vector<Note> assumed = {};
     std::vector<Note> ignored = {};
+    ErasedBy erased_by = ErasedBy::kNewContainer;  // For the nodes of `without_volume`.
 };
 
 /// Fails: if Kafka would reject a value, or a combination of values.

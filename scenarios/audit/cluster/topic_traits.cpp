@@ -126,7 +126,10 @@ std::vector<TopicTraits> traits_of_topics(const Deployment& deployment) {
         if (model::metadata::is_internal_topic(topic.name)) continue;
         topics.push_back(traits_of_topic(topic.name, &topic, broker, map));
     }
-    if (topics.empty()) topics.push_back(traits_of_topic("", nullptr, broker, map));
+    // Even without auto.create.topics.enable, a topic that is created without numbers gets these.
+    if (topics.empty() || deployment.has_known_defaults) {
+        topics.push_back(traits_of_topic("", nullptr, broker, map));
+    }
     const auto add_internal = [&](std::string_view name) {
         const auto found = std::ranges::find(deployment.topics, name, &Topic::name);
         topics.push_back(traits_of_topic(name, found == deployment.topics.end() ? nullptr : &*found,

@@ -27,8 +27,9 @@ struct TopicTraits {
     bool is_internal() const;
 };
 
-/// Returns the user's topics, or else one with the defaults; then __consumer_offsets, and
-/// __transaction_state if a producer has transactions. The result points into `deployment`.
+/// Returns the user's topics; a new topic with the defaults, if these are known or there is no
+/// other topic; __consumer_offsets; and __transaction_state if a producer has transactions.
+/// The result points into `deployment`.
 /// Requires: with_assumptions() returned `deployment`.
 std::vector<TopicTraits> traits_of_topics(const Deployment& deployment);
 

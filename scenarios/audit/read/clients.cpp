@@ -94,7 +94,7 @@ KeyCounts count_client_keys(const InputFile& file) {
 bool is_client_file(const InputFile& file) {
     const KeyCounts counts = count_client_keys(file);
     if (counts.of_frameworks > 0 || (counts.of_brokers > 0 && !counts.has_bootstrap)) return false;
-    return counts.of_clients > 0 &&
+    return counts.of_clients > 0 && counts.of_clients >= counts.of_brokers &&
            counts.of_clients * 10 >= std::ssize(file.properties);  // Not one word of some prose.
 }
 
@@ -237,7 +237,7 @@ void read_librdkafka_clients(const std::vector<InputFile>& files, Reading& readi
             if (is_key_of_java(key) || key == Client::kAutoOffsetStore ||
                 !is_key_of_librdkafka(key)) {
                 settings.push_back(std::move(setting));
-            } else if (key.find("ssl.") == key.npos && key.find("sasl.") == key.npos) {
+            } else {
                 reading.ignored_names["Keys of librdkafka that are not simulated"].insert(key);
             }
         }

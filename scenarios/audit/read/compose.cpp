@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <span>
 
+#include "model/config/value.h"
+#include "model/metadata/topic_name.h"
 #include "scenarios/audit/read/compose_services.h"
 #include "scenarios/audit/read/nodes.h"
 #include "scenarios/audit/read/places.h"
@@ -71,22 +73,70 @@ std::optional<KafkaVersion> release_of_image(const std::string& image) {
     return major == 4 ? KafkaVersion{1, minor} : KafkaVersion{0, 11};
 }
 
+/// Returns the source of the innermost mount that holds the folder. Empty if there is none.
+std::string source_of(const std::string& folder, const std::map<std::string, std::string>& mounts) {
+    std::string found;
+    for (const auto& [target, source] : mounts) {
+        if ((folder + "/").starts_with(target + "/")) found = source;
+    }
+    return found;
+}
+
 /// Returns true if a named volume or a folder of the host holds the folder.
 bool is_on_volume(const std::string& folder, const std::map<std::string, std::string>& mounts) {
-    bool is_kept = false;
-    for (const auto& [target, source] : mounts) {
-        if ((folder + "/").starts_with(target + "/")) is_kept = !source.empty();
-    }
-    return is_kept;
+    const std::string source = source_of(folder, mounts);
+    return !source.empty() && source != ComposeService::kInMemory;
 }
 
 void note_lost_folder(const ComposeService& service, const std::string& folder, Reading& reading) {
-    reading.assume(
-        Note::Weight::kLoss,
-        fmt::format("A restart makes the container again, as `docker compose down` does, "
-                    "and no volume keeps {}.",
-                    folder),
-        service.parts.back().file->path, service.parts.back().node->line);
+    const bool is_in_memory =
+        source_of(folder, service.mounts(reading)) == ComposeService::kInMemory;
+    if (is_in_memory) reading.deployment.erased_by = ErasedBy::kEachRestart;
+    reading.assume(Note::Weight::kLoss,
+                   fmt::format("Data is {}: no volume keeps {}.",
+                               is_in_memory ? "in memory" : "inside a container", folder),
+                   service.parts.back().file->path, service.parts.back().node->line);
+}
+
+/// Returns the words of a shell command, without quotes and separators.
+std::vector<std::string> words_of_command(std::string command) {
+    std::ranges::replace_if(
+        command,
+        [](char c) { return std::string_view("\n\t\"';\\").find(c) != std::string_view::npos; },
+        ' ');
+    return parts_of(command, ' ');
+}
+
+/// Adds the topics that a command creates by `kafka-topics --create` with a number of replicas.
+/// Returns false if it may also create others.
+bool read_topics_of_command(const ComposeService& service, std::string command, Reading& reading) {
+    const auto& [file, node] = service.with("command");
+    std::ranges::replace(command, '=', ' ');
+    const std::vector<std::string> words = words_of_command(command);
+    const auto is_tool = [](const std::string& word) { return has_any_part(word, "kafka-topics"); };
+    bool are_all_known = true;
+    for (auto call = std::ranges::find_if(words, is_tool); call != words.end();) {
+        const auto end = std::find_if(call + 1, words.end(), is_tool);
+        const std::span<const std::string> options(std::exchange(call, end), end);
+        if (std::ranges::count(options, "--create") == 0) continue;
+        Topic topic{.name = "created-by-" + service.name, .replication_factor = 0};
+        for (std::size_t i = 0; i + 1 < options.size(); ++i) {
+            const std::string& value = options[i + 1];
+            if (options[i] == "--topic" && model::metadata::is_valid_topic_name(value)) {
+                topic.name = value;
+            } else if (options[i] == "--replication-factor") {
+                const std::int64_t replicas = model::config::read_number(value).value_or(0);
+                topic.replication_factor =
+                    static_cast<std::int16_t>(std::clamp<std::int64_t>(replicas, 0, 2000));
+            } else if (options[i] == "--config" && i + 2 < options.size()) {
+                reading.set(model::config::Scope::kTopic,
+                            {value, options[i + 2], file->path, node->line}, topic.config);
+            }
+        }
+        are_all_known &= topic.replication_factor > 0;
+        if (topic.replication_factor > 0) reading.deployment.topics.push_back(std::move(topic));
+    }
+    return are_all_known;
 }
 
 void read_broker_storage(const ComposeService& service, const ContainerImage& image,
@@ -161,16 +211,30 @@ void read_created_topics(const ComposeService::Variable& variable, Reading& read
     }
 }
 
-void put_mounted_properties(const ComposeService& service, Configuration& node, Reading& reading) {
-    for (const auto& [target, source] : service.mounts(reading)) {
-        const bool is_folder = target == "/mnt/shared/config";
-        if (!is_folder && !target.ends_with("/server.properties")) continue;
-        const std::string name = source + (is_folder ? "/server.properties" : "");
+void put_mounted_properties(const ComposeService& service, const std::string& command,
+                            Configuration& node, Reading& reading) {
+    const std::vector<std::string> words = words_of_command(command);
+    const auto mounts = service.mounts(reading);
+    std::string used =
+        mounts.contains("/mnt/shared/config") ? "/mnt/shared/config/server.properties" : "-";
+    for (std::size_t i = 1; i < words.size(); ++i) {
+        if (has_any_part(words[i - 1], "kafka-server-start")) used = words[i];
+    }
+    for (const Yaml& each : (*service.with("configs").node)["configs"].children) {
+        if (each["target"].text != used && !each["target"].text.ends_with("/server.properties"))
+            continue;
+        reading.refuse(node.path, each.line,
+                       "the settings are in `configs`; expected a mounted server.properties");
+    }
+    for (const auto& [target, source] : mounts) {
+        const bool is_folder = used.starts_with(target + "/");
+        if (!is_folder && target != used && !target.ends_with("/server.properties")) continue;
+        const std::string name = source + (is_folder ? used.substr(target.size()) : "");
         const auto file = read_beside(*service.with("volumes").file, name, reading);
-        if (!file) {
+        if (!file || file->properties.empty()) {
             return reading.refuse(
                 node.path, node.line,
-                fmt::format("cannot read {}, which {} mounts", name, service.name));
+                fmt::format("cannot read {} as properties, which {} mounts", name, service.name));
         }
         node.settings.clear();
         node.put_all(*file);
@@ -181,34 +245,29 @@ void put_mounted_properties(const ComposeService& service, Configuration& node, 
 void put_service_variables(const ComposeService& service, const ContainerImage& image,
                            Configuration& node, Reading& reading) {
     for (const auto& [name, variable] : service.environment(reading)) {
-        if (!name.starts_with("KAFKA_") || has_any_part(name, kOtherVariables)) continue;
         Written setting = variable.setting;
         const bool has_prefix = name.starts_with(image.prefix);
-        setting.key = key_of_variable(name.substr(has_prefix ? image.prefix.size() : 6));
+        const bool is_setting = name.starts_with("KAFKA_") &&
+                                !has_any_part(name, kOtherVariables) &&
+                                (has_prefix || has_any_part(name, kBitnamiAliases));
         if (name == "KAFKA_CREATE_TOPICS" && has_any_part(image.names, "wurstmeister")) {
             read_created_topics(variable, reading);
-        } else if (name == "KAFKA_CREATE_TOPICS" ||
-                   (!has_prefix && !has_any_part(name, kBitnamiAliases))) {
-            if (!decides_loss(setting.key) && name != "KAFKA_CREATE_TOPICS") continue;
-            reading.ignore(Note::Weight::kLoss,
-                           fmt::format("The image ignores {}{}.", name,
-                                       decides_loss(setting.key) ? ": it lacks CFG_" : ""),
-                           setting.path, setting.line);
+        } else if (name == "KAFKA_CREATE_TOPICS" || !is_setting) {
+            ignore_variable(name, setting.path, setting.line, reading);
         } else if (!setting.value.empty()) {
+            setting.key = key_of_variable(name.substr(has_prefix ? image.prefix.size() : 6));
             node.put(setting, variable.place);
         }
     }
 }
 
-void put_overrides(ComposeService shell, std::string command, Configuration& node,
+void put_overrides(ComposeService shell, const std::string& command, Configuration& node,
                    Reading& reading) {
     // The container's shell replaces the variables that Compose has left.
     for (const auto& [name, each] : shell.environment(reading)) {
         shell.variables[name] = each.setting.value;
     }
-    std::ranges::replace_if(
-        command, [](char c) { return c == '\n' || c == '"' || c == '\''; }, ' ');
-    const auto words = parts_of(command, ' ');
+    const auto words = words_of_command(command);
     for (std::size_t i = 1; i < words.size(); ++i) {
         if (words[i - 1] != "--override") continue;
         const std::size_t equals = words[i].find('=');
@@ -226,7 +285,7 @@ Configuration read_broker_service(const ComposeService& service, const Container
     if (image.has_sample_settings) node.put_defaults(kSampleSettings);
     const std::size_t defaults = node.settings.size();
     node.section.for_other_keys = service.place_of_new(image.prefix + "{KEY}");
-    put_mounted_properties(service, node, reading);
+    put_mounted_properties(service, command, node, reading);
     put_service_variables(service, image, node, reading);
     if (has_any_part(command, "--override")) put_overrides(service, command, node, reading);
     if (node.settings.size() == defaults && image.names == "apache/kafka") {
@@ -245,6 +304,13 @@ Configuration read_broker_service(const ComposeService& service, const Container
             {"replicas", service.resolved(count.text, reading), node.path, count.line}, 0);
     }
     read_broker_storage(service, image, node, reading);
+    const char* read = has_any_part(command, "--override --create") ? "command entrypoint" : "";
+    for (const auto& [file, part] : service.parts) {
+        reading.ignore_unread(*file, *part,
+                              fmt::format("image environment env_file extends volumes tmpfs scale "
+                                          "deploy.replicas profiles hostname {}",
+                                          read));
+    }
     return node;
 }
 
@@ -338,7 +404,7 @@ void read_compose(const std::vector<InputFile>& files, Reading& reading) {
     });
     for (const ComposeService& service : services) {
         const std::string command = command_of(service);
-        if (has_any_part(command, "kafka-topics") && has_any_part(command, "--create")) {
+        if (!read_topics_of_command(service, command, reading)) {
             reading.ignore(Note::Weight::kLoss,
                            fmt::format("The topics that {} creates are not known: give the output "
                                        "of kafka-topics --describe too.",

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <filesystem>
 #include <span>
 
 #include "model/config/key_text.h"
@@ -167,10 +168,12 @@ std::map<std::string, std::string> ComposeService::mounts(Reading& reading) cons
             std::string target = resolved(words.back(), reading);
             if (target.ends_with('/')) target.pop_back();
             const std::string& source = words[words.size() - 2];
-            sources[target] = volumes_in_memory.contains(source) ? "" : source;
+            const bool is_tmpfs =
+                each["type"].text == "tmpfs" || volumes_in_memory.contains(source);
+            sources[target] = is_tmpfs ? kInMemory : source;
         }
         for (const Yaml& each : items_or_scalar((*part.node)["tmpfs"])) {
-            sources[each.text.substr(0, each.text.find(':'))] = "";
+            sources[each.text.substr(0, each.text.find(':'))] = kInMemory;
         }
     }
     return sources;
@@ -210,10 +213,18 @@ std::vector<ComposeService> compose_services(const std::vector<InputFile>& files
     for (const InputFile& given : files) {
         const auto file = std::make_shared<const InputFile>(given);
         const Yaml& all = file->documents[0]["services"];
-        if (const Yaml& others = file->documents[0]["include"]) {
-            reading.ignore(Note::Weight::kLoss,
-                           "Included files are read only if they are given too.", file->path,
-                           others.line);
+        for (const Yaml& each : file->documents[0]["include"].children) {
+            for (const Yaml& name : items_or_scalar(each["path"] ? each["path"] : each)) {
+                const auto path = std::filesystem::path(file->path).parent_path() / name.text;
+                const auto is_it = [&](const InputFile& other) {
+                    return std::filesystem::path(other.path).lexically_normal() ==
+                           path.lexically_normal();
+                };
+                if (std::ranges::any_of(files, is_it)) continue;
+                reading.refuse(
+                    file->path, name.line,
+                    "an included file may have nodes; expected it on the command line too");
+            }
         }
         if (all.children.size() > 1000) {
             reading.refuse(file->path, all.line, "too many services; expected at most 1000");

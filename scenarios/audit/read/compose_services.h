@@ -14,6 +14,8 @@ namespace assize::scenarios::audit {
 /// A service of Docker Compose, after `extends` and later files are applied.
 /// Source: the Compose Specification. Departs: the process's environment sets no variable.
 struct ComposeService {
+    static constexpr const char* kInMemory = "<memory>";  // The source of a tmpfs or a ramfs.
+
     struct Part {
         std::shared_ptr<const InputFile> file;
         const Yaml* node;  // In that file.
@@ -38,8 +40,7 @@ struct ComposeService {
     std::map<std::string, Variable> environment(Reading& reading) const;
     /// Returns the place that adds a variable.
     Place place_of_new(const std::string& variable, const std::string& value = "{value}") const;
-    /// Returns the sources by their paths in the container. That of a volume that is anonymous
-    /// or in memory is empty.
+    /// Returns the sources by their paths in the container. That of an anonymous volume is empty.
     std::map<std::string, std::string> mounts(Reading& reading) const;
     /// Returns the places that mount a new named volume.
     std::vector<Place> places_of_volume(const std::string& folder) const;

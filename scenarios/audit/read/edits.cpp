@@ -46,6 +46,10 @@ std::string instruction_for(const Change& change, const Deployment& deployment,
                    : fmt::format("Spread the nodes over {} racks, and set broker.rack", proposed);
     }
     if (key == Change::kVolumes) return "Give each node a volume that outlasts its container";
+    if ((key == Change::kBrokers || key == Change::kVoters) &&
+        deployment.has_only_combined_nodes()) {
+        return fmt::format("Run {} nodes as broker and controller, not {}", proposed, present);
+    }
     if (key == Change::kBrokers) return fmt::format("Run {} brokers, not {}", proposed, present);
     if (key == Change::kVoters) {
         return fmt::format("Run {} {}, not {}", proposed,
@@ -152,8 +156,7 @@ void add_change(const Change& change, std::span<const Change> all, const Deploym
     }
     // Source: KIP-966. The controller stores the value when eligible leader replicas are enabled.
     if (change.scope == Scope::kBroker && change.key == "min.insync.replicas" &&
-        deployment.zookeepers == 0 &&
-        deployment.version.value_or(KafkaVersion{}) >= KafkaVersion{4, 1}) {
+        deployment.has_eligible_leaders()) {
         instruct(
             "# With eligible leader replicas, a value in the metadata overrides the files:\n"
             "kafka-configs.sh --bootstrap-server \"$SERVERS\" --entity-type brokers "

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <set>
 #include <span>
 
 #include "model/config/key_text.h"
@@ -52,6 +53,7 @@ public:
 
     /// Returns the node in each file.
     std::vector<Found> all(std::string_view path) const {
+        read_.emplace(path);
         std::vector<Found> found;
         for (const InputFile& file : files_) {
             // A chart that depends on Bitnami's has the values under its name.
@@ -70,10 +72,11 @@ public:
                                        [](const Found& each) { return bool(each.node); });
         return last == found.rend() ? found.back() : *last;
     }
-    /// Returns true if any of the paths, which blanks separate, has a node.
+    /// Returns true if any of the paths, which blanks separate, has a node. That does not read it.
     bool has(std::string_view paths) const {
-        return std::ranges::any_of(parts_of(paths, ' '),
-                                   [&](const auto& path) { return (*this)[path].node.line != 0; });
+        return std::ranges::any_of(parts_of(paths, ' '), [&](const auto& path) {
+            return ChartValues(files_)[path].node.line != 0;
+        });
     }
     Place place(const std::string& path, const std::string& below = {},
                 const std::string& value = "{value}") const {
@@ -95,16 +98,32 @@ public:
         }
         return node ? word == "true" || word == "yes" : preset;
     }
+    /// Lists the values that no other function has looked up.
+    void ignore_unread(Reading& reading) const {
+        const std::string read = fmt::format("image.repository {}", fmt::join(read_, " "));
+        for (const auto& [file, root, node] : all("")) {
+            reading.ignore_unread(file, root, read);
+            if (&root == &file.documents[0]) continue;
+            for (const Yaml& each : file.documents[0].children) {
+                if (&each != &root)
+                    reading.ignored_names["Values of other charts"].insert(each.key);
+            }
+        }
+    }
 
 private:
     std::span<const InputFile> files_;
+    mutable std::set<std::string> read_;
 };
 
 bool is_helm_values(const InputFile& file) {
     if (file.documents.size() != 1 || file.documents[0]["apiVersion"]) return false;
     const ChartValues values({&file, 1});
     const Yaml& image = values["image"].node;
-    if (image["repository"]) return ("/" + image["repository"].text).ends_with("/kafka");
+    if (const std::string name = "/" + image["repository"].text; image["repository"]) {
+        // The chart runs only Bitnami's image, which may have been copied to another repository.
+        return name.ends_with("/kafka") && !has_any_part(name, "/apache/ /wurstmeister/ /strimzi/");
+    }
     if (!image.text.empty()) return false;
     if (values.has("kraft listeners.client listeners.interbroker controller.controllerOnly "
                    "provisioning.topics defaultReplicationFactor offsetsTopicReplicationFactor "
@@ -124,11 +143,15 @@ bool is_helm_values(const InputFile& file) {
             values.has("zookeeper.enabled") || values.has("zookeeper.replicaCount"));
 }
 
-void put_chart_variables(const ChartValues& values, const std::string& path, Configuration& pool) {
+void put_chart_variables(const ChartValues& values, const std::string& path, Configuration& pool,
+                         Reading& reading) {
     const auto [file, root, list] = values[path];
     for (const Yaml& each : list.children) {
         const std::string& name = each["name"].text;
-        if (!name.starts_with("KAFKA_CFG_")) continue;
+        if (!name.starts_with("KAFKA_CFG_")) {
+            ignore_variable(name, file.path, each.line, reading);
+            continue;
+        }
         pool.put({key_of_variable(name.substr(10)),
                   each["valueFrom"] ? "${" + name + "}" : each["value"].text, file.path, each.line},
                  place_in(file, each, {"value"}, "\"{value}\""));
@@ -145,11 +168,17 @@ Configuration read_chart_pool(const ChartValues& values, const std::string& pref
     if (!pool.has_volume) {
         pool.section.places.emplace(Change::kVolumes, values.place(prefix + "persistence.enabled"));
     }
-    for (const std::string& path :
-         {prefix + "existingConfigmap", std::string("existingConfigmap")}) {
-        if (values[path].node.text.empty() || prefix == "zookeeper.") continue;
-        reading.refuse(values[path].file.path, values[path].node.line,
-                       "the settings are in a ConfigMap; expected its server.properties instead");
+    if (prefix == "zookeeper.") return pool;
+    for (const std::string name :
+         {"existingConfigmap", "existingSecretConfig", "extraEnvVarsCM", "extraEnvVarsSecret"}) {
+        for (const std::string& path : {name, prefix + name}) {
+            if (values[path].node.text.empty()) continue;
+            reading.refuse(
+                values[path].file.path, values[path].node.line,
+                fmt::format("the settings are in a {} that {} names; expected them in the "
+                            "values instead, or the broker's server.properties",
+                            has_any_part(name, "Secret") ? "Secret" : "ConfigMap", path));
+        }
     }
     return pool;
 }
@@ -176,39 +205,52 @@ std::vector<Configuration> read_old_chart(const ChartValues& values, Reading& re
         else
             pool.put({key, value, file.path, node.line}, values.place(name));
     }
-    put_chart_variables(values, "extraEnvVars", pool);
+    put_chart_variables(values, "extraEnvVars", pool, reading);
     pool.section.for_other_keys =
         values.place("extraEnvVars", "-", "name: KAFKA_CFG_{KEY}\nvalue: \"{value}\"");
     return {pool};
 }
 
+bool is_chart_32(const ChartValues& values, const Reading& reading) {
+    return reading.deployment.version >= KafkaVersion{4, 0} || values.has("overrideConfiguration");
+}
+
 std::vector<Configuration> read_new_chart(const ChartValues& values, Reading& reading) {
     const bool is_kraft = reading.deployment.zookeepers == 0;
     const bool only_votes = values.flag("controller.controllerOnly", false, reading);
+    const bool is_32 = is_chart_32(values, reading);
     std::vector<Configuration> pools;
     for (const std::string prefix : {"broker.", "controller."}) {
         if (prefix == "controller." && !is_kraft) break;
         Configuration& pool = pools.emplace_back(
             read_chart_pool(values, prefix, prefix == "broker." ? 0 : 3, reading));
-        for (const std::string name :
-             {"config", "extraConfig", "extraConfigYaml", "overrideConfiguration"}) {
-            for (const std::string& path : {name, prefix + name}) {
-                for (const auto& each : values.all(path))
+        for (const char* name : {"config", "extraConfig", "extraConfigYaml",
+                                 "overrideConfiguration", "secretConfig"}) {
+            if (is_32 && std::string_view(name).starts_with("extra")) continue;
+            for (const std::string& path : {std::string(name), prefix + name}) {
+                for (const auto& each : values.all(path)) {
                     pool.put_all(each.file, each.node, reading);
+                    const bool is_set = !each.node.text.empty() || !each.node.children.empty();
+                    if (pool.nodes > 0 || path == name || !is_set) continue;
+                    reading.ignore(
+                        Note::Weight::kLoss,
+                        fmt::format("{} has no effect, since {}replicaCount is 0.", path, prefix),
+                        each.file.path, each.node.line);
+                }
             }
         }
-        put_chart_variables(values, "extraEnvVars", pool);
-        put_chart_variables(values, prefix + "extraEnvVars", pool);
+        put_chart_variables(values, "extraEnvVars", pool, reading);
+        put_chart_variables(values, prefix + "extraEnvVars", pool, reading);
         pool.put_defaults(prefix == "broker." ? "process.roles=broker"
                           : only_votes        ? "process.roles=controller"
                                               : "process.roles=broker,controller");
-        const bool is_4 = reading.deployment.version >= KafkaVersion{4, 0};
-        const std::string name = is_4                            ? "overrideConfiguration"
+        const std::string name = is_32                           ? "overrideConfiguration"
                                  : values.has("extraConfigYaml") ? "extraConfigYaml"
                                                                  : "extraConfig";
         pool.section.for_other_keys =
-            name == "extraConfig" || !values[name].node.text.empty()
-                ? values.place(name, "|", is_4 ? "{key}: {value}" : "{key}={value}")
+            (name == "extraConfig" && values[name].node.children.empty()) ||
+                    !values[name].node.text.empty()
+                ? values.place(name, "|", is_32 ? "{key}: {value}" : "{key}={value}")
                 : values.place(name, "{key}");
     }
     const bool scales_both = is_kraft && !only_votes && pools[0].nodes == 0;
@@ -224,24 +266,41 @@ std::vector<Configuration> read_new_chart(const ChartValues& values, Reading& re
 
 /// Notes the values that seem to decide about loss, but that this chart does not read.
 void note_unread_values(const ChartValues& values, bool is_new, Reading& reading) {
-    std::vector<std::string> paths = {"configurationOverrides", "minInsyncReplicas", "replicas"};
-    if (is_new) {
-        paths.insert(paths.end(), {"replicaCount", "persistence"});
+    std::vector<std::string> paths = {"minInsyncReplicas", "replicas"};
+    if (is_new) paths.insert(paths.end(), {"replicaCount", "persistence"});
+    if (is_new || !values["config"].node.text.empty()) {
         for (const ChartSetting& each : kChartSettings) paths.emplace_back(each.name);
+    }
+    for (const std::string prefix : {"", "broker.", "controller."}) {
+        if (!is_chart_32(values, reading)) break;
+        paths.insert(paths.end(), {prefix + "extraConfig", prefix + "extraConfigYaml"});
     }
     for (const std::string& path : paths) {
         const auto [file, root, node] = values[path];
-        if (!node) continue;
+        if (node.text.empty() && node.children.empty()) continue;
         reading.ignore(Note::Weight::kLoss,
-                       fmt::format("This version of the chart has no value {}.", path), file.path,
-                       node.line);
+                       is_new ? fmt::format("This version of the chart has no value {}.", path)
+                              : fmt::format("The chart does not use the value {} here.", path),
+                       file.path, node.line);
     }
-    for (const char* path : {"extraEnvVarsCM", "extraEnvVarsSecret", "existingSecretConfig"}) {
-        const auto [file, root, node] = values[path];
-        if (node.text.empty()) continue;
-        reading.ignore(Note::Weight::kLoss,
-                       fmt::format("The settings that {} names are not known.", path), file.path,
-                       node.line);
+}
+
+void read_provisioned_topics(const ChartValues& values, Reading& reading) {
+    const auto [file, root, topics] = values["provisioning.topics"];
+    const std::int32_t partitions = values.number("provisioning.numPartitions", 1, reading);
+    const std::int32_t replicas = values.number("provisioning.replicationFactor", 1, reading);
+    if (!values.flag("provisioning.enabled", false, reading) && !topics.children.empty()) {
+        return reading.ignore(
+            Note::Weight::kLoss,
+            "The chart creates no topics, since provisioning.enabled is not true.", file.path,
+            topics.line);
+    }
+    for (const Yaml& each : topics.children) {
+        add_topic(file, each, each["name"].text, "replicationFactor", reading);
+        Topic& topic = reading.deployment.topics.back();
+        if (!each["partitions"]) topic.partitions = std::max(partitions, 1);
+        if (each["replicationFactor"]) continue;
+        topic.replication_factor = static_cast<std::int16_t>(std::clamp(replicas, 1, 2000));
     }
 }
 
@@ -284,6 +343,10 @@ void read_helm_values(const std::vector<InputFile>& files, Reading& reading) {
         deployment.zookeepers_have_volumes = servers.has_volume;
     }
     auto pools = is_new ? read_new_chart(values, reading) : read_old_chart(values, reading);
+    deployment.erased_by = ErasedBy::kLostHost;
+    if (deployment.zookeepers > 0) {
+        deployment.metadata_version = version_at(values["interBrokerProtocolVersion"].node.text);
+    }
     pools[0].section.places.merge(servers.section.places);
     add_nodes(pools, reading);
     if (!values["brokerRackAssignment"].node.text.empty() ||
@@ -291,18 +354,8 @@ void read_helm_values(const std::vector<InputFile>& files, Reading& reading) {
         assume_three_racks("only Kubernetes knows the racks", files[0].path, 0, reading);
     }
     note_unread_values(values, is_new, reading);
-    if (!values.flag("provisioning.enabled", false, reading)) return;
-    const auto [file, root, topics] = values["provisioning.topics"];
-    for (const Yaml& each : topics.children) {
-        add_topic(file, each, each["name"].text, "replicationFactor", reading);
-        Topic& topic = deployment.topics.back();
-        if (!each["partitions"]) {
-            topic.partitions = std::max(values.number("provisioning.numPartitions", 1, reading), 1);
-        }
-        if (each["replicationFactor"]) continue;
-        topic.replication_factor = static_cast<std::int16_t>(
-            std::clamp(values.number("provisioning.replicationFactor", 1, reading), 1, 2000));
-    }
+    read_provisioned_topics(values, reading);
+    values.ignore_unread(reading);
 }
 
 }  // namespace

@@ -51,13 +51,35 @@ Node configured_node(const Configuration& configuration, Reading& reading) {
                              : ProcessRoles::kBrokerAndController;
         } else if (key == "broker.rack") {
             if (name.empty() && !configuration[key].empty()) node.rack = configuration[key];
+        } else if (key == "log.dir" || key == "log.dirs" || key == "metadata.log.dir") {
+            reading.ignored_names["A simulated node has one disk, which fails as a whole"].insert(
+                key);
         } else if (key != "zookeeper.connect" && key != "controller.quorum.voters" &&
-                   key != "controller.quorum.bootstrap.servers" && !key.ends_with("log.dir") &&
-                   key != "log.dirs" && key != "port" && key != "host.name") {
+                   key != "controller.quorum.bootstrap.servers") {
             reading.set(Scope::kBroker, setting, node.config);
         }
     }
     return node;
+}
+
+void infer_release(const Configuration& node, Reading& reading) {
+    Deployment& deployment = reading.deployment;
+    for (const auto& [key, setting] : node.settings) {
+        std::optional<KafkaVersion> version;
+        if (key == "inter.broker.protocol.version") version = version_at(node[key]);
+        // A later release that keeps this protocol lacks the later protections. Kafka 4 ignores it.
+        if (version && version < deployment.feature_version() && deployment.version &&
+            deployment.version->major < 4) {
+            deployment.metadata_version = version;
+        }
+        if (key.starts_with("share.coordinator.")) version = KafkaVersion();
+        if (!version || deployment.version) continue;
+        deployment.version = version;
+        reading.assume(Note::Weight::kLoss,
+                       fmt::format("The release is {}.{}, judging by {}.", version->major,
+                                   version->minor, key),
+                       setting.path, setting.line);
+    }
 }
 
 /// The servers that keep the metadata, as a node names them.
@@ -153,6 +175,13 @@ void Configuration::put_defaults(std::string_view defaults) {
 
 void Configuration::put_all(const InputFile& file, const Yaml& node, Reading& reading) {
     for (const Yaml& each : node.children) {
+        if (each.key.empty() || each.kind == Yaml::Kind::kMap) {
+            return reading.refuse(
+                file.path, each.line,
+                fmt::format("{} has a list or a nested map; expected keys such as "
+                            "min.insync.replicas with their values",
+                            node.key));
+        }
         std::vector<std::string> items;
         for (const Yaml& item : each.children) items.push_back(item.text);
         const std::string value = fmt::format("{}{}", each.text, fmt::join(items, ","));
@@ -160,14 +189,17 @@ void Configuration::put_all(const InputFile& file, const Yaml& node, Reading& re
     }
     auto text = read_properties(node.text, file.path);
     if (!text) return reading.refuse(file.path, node.line, text.error().message);
+    const bool has_lines = is_block_of_text(file, node);
+    const auto line_in_file = [&](int own) { return node.line + (has_lines ? own : 0); };
+    if (const auto other = line_of_other_format(node.text)) {
+        return reading.refuse(file.path, line_in_file(*other),
+                              node.key + " has a template or other text; expected key=value");
+    }
+    for (const int each : overridden_lines(node.text)) {
+        reading.ignore_overridden(file.path, line_in_file(each));
+    }
     for (BrokerFile::Property& each : text->properties) {
-        if (each.key.starts_with("{{")) {
-            return reading.refuse(file.path, node.line,
-                                  fmt::format("{} has the template {}; expected key=value",
-                                              node.key, unresolved_in(each.key + each.value)));
-        }
-        const bool has_lines = is_block_of_text(file, node);
-        each.line = node.line + (has_lines ? each.line : 0);
+        each.line = line_in_file(each.line);
         put({each.key, each.value, file.path, each.line},
             has_lines ? place_of(file, each) : place_in(file, node, {"|"}, "{key}={value}"));
     }
@@ -193,6 +225,7 @@ void add_nodes(const std::vector<Configuration>& configurations, Reading& readin
                               "another source describes the brokers too; expected one cluster");
     }
     for (const Configuration& each : configurations) {
+        infer_release(each, reading);
         Node node = configured_node(each, reading);
         if (node.id >= 0 && std::ranges::count(nodes, node.id, &Node::id) > 0) {
             reading.refuse(each.path, each.line,
@@ -240,6 +273,7 @@ void add_topic(const InputFile& file, const Yaml& declaration, const std::string
                        file.path, declaration.line);
     }
     if (name.empty()) reading.refuse(file.path, declaration.line, "the topic has no name");
+    reading.ignore_unread(file, declaration, "name topicName partitions config " + replicas_key);
     Configuration own{.path = file.path, .section = {.scope = Scope::kTopic, .topic = name}};
     own.put_all(file, declaration["config"], reading);
     for (const auto& [key, each] : own.settings) reading.set(Scope::kTopic, each, topic.config);
@@ -278,6 +312,22 @@ std::string key_of_variable(std::string_view name) {
     std::string key = model::config::lowered(name);
     std::ranges::replace(key, '_', '.');
     return key;
+}
+
+void ignore_variable(const std::string& name, const std::string& path, int line, Reading& reading) {
+    if (decides_loss(key_of_variable(name)) || name == "KAFKA_CREATE_TOPICS") {
+        reading.ignore(
+            Note::Weight::kLoss,
+            fmt::format("The image ignores {}{}.", name,
+                        name == "KAFKA_CREATE_TOPICS" ? "" : ": it lacks the prefix of settings"),
+            path, line);
+    } else if (name.find_first_not_of("ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_") == name.npos) {
+        reading.ignored_names["Variables that are not settings of Kafka"].insert(name);
+    } else {
+        // Such a name may be the rest of a broken line with a secret.
+        reading.ignored_names["Lines of " + path + " without a setting of Kafka"].insert(
+            std::to_string(line));
+    }
 }
 
 void match_brokers_with_replicas(Reading& reading) {

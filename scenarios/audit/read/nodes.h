@@ -59,6 +59,9 @@ std::optional<KafkaVersion> version_at(std::string_view text);
 /// Returns "log.dirs" for "LOG_DIRS".
 std::string key_of_variable(std::string_view name);
 
+/// Notes a variable of a broker's container that does not become a setting.
+void ignore_variable(const std::string& name, const std::string& path, int line, Reading& reading);
+
 /// Gives the brokers the ids that the topics' replicas have. Adds brokers if their number was only
 /// assumed, and refuses too few otherwise.
 void match_brokers_with_replicas(Reading& reading);

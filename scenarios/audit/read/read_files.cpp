@@ -84,10 +84,13 @@ sim::Result<ParsedFile, std::string> parse_input(const std::string& path, std::s
     });
     if (parsed.file.lines.size() <= kMostPropertyLines && !parsed.syntax_error && !is_nested) {
         auto properties = read_properties(text, path);
-        if (properties)
-            parsed.file.properties = std::move(properties->properties);
-        else
+        if (!properties) {
             parsed.syntax_error = properties.error();
+        } else if (const auto line = line_of_other_format(text)) {
+            parsed.syntax_error = FileError{path, *line, 1, "this line is not a key with a value"};
+        } else {
+            parsed.file.properties = std::move(properties->properties);
+        }
     }
     return parsed;
 }
@@ -118,6 +121,11 @@ FileError why_not_understood(const ParsedFile& parsed) {
                           first == 0 ? "the file is empty" : "the format is not recognised");
 }
 
+void note_repeated_keys(const std::string& path, const Yaml& node, Reading& reading) {
+    if (node.overridden_line > 0) reading.ignore_overridden(path, node.overridden_line);
+    for (const Yaml& child : node.children) note_repeated_keys(path, child, reading);
+}
+
 /// Keeps one topic of each name: the one that was read last.
 void merge_topics(std::vector<Topic>& topics) {
     std::set<std::string> later;
@@ -132,13 +140,8 @@ void merge_topics(std::vector<Topic>& topics) {
 
 void add_listed_notes(Reading& reading) {
     for (const auto& [sentence, names] : reading.ignored_names) {
-        const auto shown = std::min<std::ptrdiff_t>(std::ssize(names), 12);
         reading.ignore(Note::Weight::kNone,
-                       fmt::format("{}: {}{}.", sentence,
-                                   fmt::join(names.begin(), std::next(names.begin(), shown), ", "),
-                                   shown < std::ssize(names)
-                                       ? fmt::format(" and {} more", std::ssize(names) - shown)
-                                       : ""));
+                       fmt::format("{}: {}.", sentence, fmt::join(names, ", ")));
     }
     if (reading.defaulted_variables.empty()) return;
     reading.assume(Note::Weight::kLoss,
@@ -189,6 +192,12 @@ sim::Result<Deployment, std::vector<FileError>> read_texts(std::vector<FileText>
         if (reader == kReaders.end()) {
             reading.errors.push_back(why_not_understood(*parsed));
             continue;
+        }
+        for (const Yaml& each : parsed->file.documents) note_repeated_keys(path, each, reading);
+        // The documents of Spring Boot repeat keys on purpose.
+        if (*reader != &kSpringBootReader && !parsed->file.properties.empty() &&
+            parsed->file.documents.empty()) {
+            for (const int line : overridden_lines(text)) reading.ignore_overridden(path, line);
         }
         parsed->file.source = sources.size();
         sources.push_back({path, (*reader)->format});

@@ -15,20 +15,50 @@ namespace assize::scenarios::audit {
 
 namespace {
 
+using model::config::Scope;
+
 void add_note_once(std::vector<Note>& notes, Note note) {
     if (std::ranges::find(notes, note.text, &Note::text) == notes.end()) {
         notes.push_back(std::move(note));
     }
 }
 
+/// Returns the first node of a tree whose key or text names a setting of replication, or null.
+const Yaml* replication_setting_in(const Yaml& node) {
+    // These parts of Strimzi's resources have settings of their own, or copies of the others.
+    if (node.key == "cruiseControl" || node.key == "metadata") return nullptr;
+    if (names_replication(node.key) || names_replication(node.text)) return &node;
+    for (const Yaml& child : node.children) {
+        if (const Yaml* found = replication_setting_in(child)) return found;
+    }
+    return nullptr;
+}
+
+void note_stray_line(Reading& reading, model::config::Scope scope, const Written& setting) {
+    if ((scope == Scope::kBroker || scope == Scope::kTopic) && names_replication(setting.key)) {
+        return reading.refuse(
+            setting.path, setting.line,
+            "this line seems to configure replication, but Kafka would ignore it; "
+            "expected a key such as default.replication.factor with a value");
+    }
+    reading.ignored_names["Lines of " + setting.path + " without a setting of Kafka"].insert(
+        std::to_string(setting.line));
+}
+
 void note_unknown_key(Reading& reading, model::config::Scope scope, const Written& setting) {
     const std::string& key = setting.key;
-    // The rest of a broken line, which may be a secret, is read as a key too.
-    if (key.size() > 80 || key.find('.') == key.npos ||
-        key.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789._-") != key.npos) {
-        reading.ignored_names["Lines of " + setting.path + " without a key of Kafka"].insert(
-            std::to_string(setting.line));
-        return;
+    // An application may remove a prefix, as in "producer.acks", and pass the rest to its client.
+    const bool is_client = scope == Scope::kProducer || scope == Scope::kConsumer;
+    for (const std::string_view prefix : {"producer.", "consumer.", "kafka."}) {
+        const std::size_t at = key.rfind(prefix);
+        if (!is_client || at == key.npos) continue;
+        const std::string rest = key.substr(at + prefix.size());
+        if (decides_loss(rest) &&
+            (find_key(Scope::kProducer, rest) || find_key(Scope::kConsumer, rest))) {
+            return reading.refuse(
+                setting.path, setting.line,
+                fmt::format("{} is a key of an application; expected {}", key, rest));
+        }
     }
     const std::string unknown = "Keys that Kafka 3.9 and 4.4 do not have";
     // The search for a similar key is slow.
@@ -59,16 +89,46 @@ void Reading::ignore(Note::Weight weight, std::string text, const std::string& p
     add_note_once(deployment.ignored, {weight, std::move(text), path, line});
 }
 
+void Reading::ignore_unread(const InputFile& file, const Yaml& map, std::string_view read,
+                            const std::string& prefix) {
+    const std::string paths = fmt::format(" {} ", read);
+    for (const Yaml& each : map.children) {
+        const std::string path = prefix + each.key;
+        const bool is_empty = each.children.empty() && each.text.empty();
+        if (is_empty || paths.find(" " + path + " ") != paths.npos) continue;
+        if (each.kind == Yaml::Kind::kMap && paths.find(" " + path + ".") != paths.npos) {
+            ignore_unread(file, each, read, path + ".");
+        } else if (const Yaml* found = replication_setting_in(each)) {
+            refuse(file.path, found->line,
+                   fmt::format("{} seems to configure replication, but its effect is not known; "
+                               "expected such settings where this format has those of Kafka",
+                               path));
+        } else {
+            ignored_names["Keys of " + file.path + " that are not read"].insert(path);
+        }
+    }
+}
+
+void Reading::ignore_overridden(const std::string& path, int line) {
+    ignore(Note::Weight::kLoss,
+           fmt::format("Line {} of {} has no effect, because a later line has the same key.", line,
+                       path));
+}
+
 void Reading::set(model::config::Scope scope, const Written& setting,
                   model::config::Settings& config) {
     using model::config::KeyType;
     const auto& [key, value, path, line] = setting;
     const model::config::KeyFacts* facts = model::config::find_key(scope, key);
+    if (!facts && !model::config::find_listener_key(key) && may_be_secret(key, value)) {
+        return note_stray_line(*this, scope, setting);
+    }
     if (has_any_part(key,
                      "listener advertised. sasl. ssl. security. authorizer. super.users .acl "
                      "password secret principal. delegation.") ||
         (facts && facts->type == KeyType::kPassword)) {
-        return ignore(Note::Weight::kNone, "Listeners, TLS, SASL and ACLs are not simulated.");
+        ignored_names["Listeners, TLS, SASL and ACLs are not simulated"].insert(key);
+        return;
     }
     if (!facts) return note_unknown_key(*this, scope, setting);
     // Free text can hold a secret, so only that which the simulation needs is kept.
@@ -117,6 +177,12 @@ bool decides_loss(std::string_view key) {
                         "replication.factor min.insync min.isr unclean.leader.election.enable "
                         "flush.m flush.interval cleanup.policy acks idempotence retries "
                         "auto.commit auto.offset.reset isolation.level process.roles");
+}
+
+bool names_replication(std::string_view text) {
+    std::string letters = model::config::lowered(text);
+    std::erase_if(letters, [](char each) { return each == '.' || each == '_'; });
+    return has_any_part(letters, "replicationfactor insyncreplicas minisr uncleanleader");
 }
 
 std::string unresolved_in(std::string_view value) {

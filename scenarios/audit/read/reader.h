@@ -11,6 +11,7 @@
 #include "scenarios/audit/deployment.h"
 #include "scenarios/audit/read/yaml.h"
 #include "scenarios/format/java_properties.h"
+#include "scenarios/format/property_lines.h"
 
 namespace assize::scenarios::audit {
 
@@ -43,6 +44,14 @@ struct Reading {
     /// Both add a note, unless there is one with the same text.
     void assume(Note::Weight weight, std::string text, const std::string& path = {}, int line = 0);
     void ignore(Note::Weight weight, std::string text, const std::string& path = {}, int line = 0);
+
+    /// Lists the keys of a map that a reader does not use, and rejects one that contains settings
+    /// of replication. `read` has the paths that it uses, such as "spec.roles spec.storage.type".
+    /// `prefix` is the path of `map` with a final dot, or empty.
+    void ignore_unread(const InputFile& file, const Yaml& map, std::string_view read,
+                       const std::string& prefix = {});
+    /// Notes that a later line with the same key takes the place of a line.
+    void ignore_overridden(const std::string& path, int line);
 
     /// Adds a setting to `config` in its canonical form. Drops secrets and the keys of listeners
     /// and security. Notes unknown keys, with a similar one. Refuses invalid values. An unresolved
@@ -81,6 +90,10 @@ std::optional<InputFile> read_beside(const InputFile& from, const std::string& n
 
 /// Returns true if the key decides whether records can be lost.
 bool decides_loss(std::string_view key);
+
+/// Returns true if the text names the replication factor, the minimum ISR or unclean elections, in
+/// any usual spelling other than that of an option.
+bool names_replication(std::string_view text);
 
 inline constexpr std::string_view kVariableLetters =
     "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_";

@@ -24,20 +24,6 @@ bool is_server_properties(const InputFile& file) {
            has("offsets.topic.replication.factor") || has("controller.quorum.voters");
 }
 
-void infer_release(const Configuration& file, Reading& reading) {
-    for (const auto& [key, setting] : file.settings) {
-        std::optional<KafkaVersion> version;
-        if (key == "inter.broker.protocol.version") version = version_at(file[key]);
-        if (key.starts_with("share.coordinator.")) version = KafkaVersion();
-        if (!version || reading.deployment.version) continue;
-        reading.deployment.version = version;
-        reading.assume(Note::Weight::kLoss,
-                       fmt::format("The release is {}.{}, judging by {}.", version->major,
-                                   version->minor, key),
-                       setting.path, setting.line);
-    }
-}
-
 /// Adds brokers like the first one, until the topics have room for their replicas.
 void infer_brokers(const std::string& path, std::ptrdiff_t files, Reading& reading) {
     std::vector<Node>& nodes = reading.deployment.nodes;
@@ -96,7 +82,6 @@ void read_server_properties(const std::vector<InputFile>& files, Reading& readin
                            "The logs are in /tmp, and the system does not empty it at a restart.",
                            file.path);
         }
-        infer_release(node, reading);
     }
     add_nodes(nodes, reading);
     if (reading.errors.empty()) infer_brokers(files[0].path, brokers, reading);

@@ -43,6 +43,7 @@ constexpr std::pair<std::string_view, std::string_view> kSpringProperties[] = {
 };
 constexpr std::string_view kSpringConnectionProperties[] = {
     "bootstrapservers", "clientid", "key", "value", "ssl", "security"};
+constexpr const char* kUnreadSpringProperties = "Properties of the application that are not read";
 constexpr std::pair<std::string_view, std::int64_t> kSpringUnits[] = {
     {"ms", 1}, {"s", 1000},     {"m", 60'000},   {"h", 3'600'000}, {"d", 86'400'000},
     {"b", 1},  {"kb", 1 << 10}, {"mb", 1 << 20}, {"gb", 1 << 30},
@@ -112,6 +113,7 @@ std::vector<SpringDocument> spring_documents_of(const InputFile& file) {
         }
         return documents;
     }
+    if (file.properties.empty()) return documents;  // It is empty, or has another format.
     std::string text;
     for (int line = 1, begin = 0; line <= std::ssize(file.lines); ++line) {
         const std::string& each = file.lines[static_cast<std::size_t>(line - 1)];
@@ -191,6 +193,7 @@ public:
                             "required-acks=1: only spring.kafka is read.",
                             path_);
         }
+        note_unread();
         const bool produces = has("spring.kafka.producer.") || has("spring.kafka.template.");
         const bool consumes = has("spring.kafka.consumer.") || has("spring.kafka.listener.");
         const auto has_common = [&](Scope scope) {
@@ -207,6 +210,29 @@ public:
     }
 
 private:
+    // Lists the properties about Kafka that add() does not look at.
+    void note_unread() {
+        for (const SpringDocument& document : documents_) {
+            for (const auto& [own, place] : document.settings) {
+                const std::string name = relaxed_name(own.key);
+                if (name == "spring.config.import" || name.starts_with("spring.kafka.streams.")) {
+                    reading_.ignore(
+                        Note::Weight::kLoss,
+                        name.ends_with("import")
+                            ? "Files of spring.config.import are read only if they are given too."
+                            : "Kafka Streams is not simulated: spring.kafka.streams is not read.",
+                        own.path, own.line);
+                }
+                const bool is_read = has_any_part(
+                    name, "spring.kafka.producer. spring.kafka.consumer. spring.kafka.properties.");
+                if (has_any_part(name, "kafka") &&
+                    (!is_read || has_any_part(name, ".properties.spring."))) {
+                    reading_.ignored_names[kUnreadSpringProperties].insert(own.key);
+                }
+            }
+        }
+    }
+
     // Returns true if the other kind of client lacks a key that this one has.
     static bool is_only_of(Scope scope, const std::string& key) {
         const Scope other = scope == Scope::kProducer ? Scope::kConsumer : Scope::kProducer;
@@ -308,7 +334,9 @@ private:
             return std::string(key);
         }
         const auto begins = [&](std::string_view each) { return name.starts_with(each); };
-        if (!begins("properties.") && std::ranges::none_of(kSpringConnectionProperties, begins)) {
+        if (std::ranges::any_of(kSpringConnectionProperties, begins)) {
+            reading_.ignored_names[kUnreadSpringProperties].insert(prefix + own.key);
+        } else if (!begins("properties.")) {
             reading_.ignore(Note::Weight::kLoss,
                             fmt::format("{0}{1} has no effect, since Spring Boot has no such "
                                         "property: Kafka's keys belong below {0}properties.",

@@ -105,12 +105,34 @@ bool is_of_cluster(const StrimziResource& resource, const std::string& cluster, 
     return false;
 }
 
+/// Returns the release in a field of `spec.kafka`, or else in the field of `status`.
+std::optional<KafkaVersion> strimzi_version(const StrimziResource& cluster, const char* in_spec,
+                                            const char* in_status, Reading& reading) {
+    const Yaml& own = cluster.root["spec"]["kafka"][in_spec];
+    const Yaml& node = own ? own : cluster.root["status"][in_status];
+    const auto version = version_at(node.text);
+    if (node && !version) {
+        reading.refuse(cluster.file.path, node.line,
+                       node.key + " is not resolved or invalid; expected a release such as 4.1");
+    }
+    return version;
+}
+
 void read_strimzi_cluster(const StrimziResource& cluster, const std::vector<InputFile>& files,
                           Reading& reading) {
     const auto& [file, root] = cluster;
     const Yaml& kafka = root["spec"]["kafka"];
     if (!kafka) return reading.refuse(file.path, root.line, "expected spec.kafka");
-    reading.deployment.version = version_at(kafka["version"].text);
+    reading.deployment.version = strimzi_version(cluster, "version", "kafkaVersion", reading);
+    reading.deployment.metadata_version =
+        strimzi_version(cluster, "metadataVersion", "kafkaMetadataVersion", reading);
+    reading.deployment.erased_by = ErasedBy::kLostHost;
+    std::string read =
+        "apiVersion kind metadata status spec.kafka.version spec.kafka.metadataVersion "
+        "spec.kafka.config spec.kafka.rack";
+    const auto with_pool = [](const std::string& paths, const char* pool) {
+        return fmt::format("{0} {1}.replicas {1}.storage.type {1}.storage.volumes", paths, pool);
+    };
     Configuration shared{.path = file.path};
     shared.put_all(file, kafka["config"], reading);
     shared.section.for_other_keys = place_in(file, kafka, {"config", "{key}"});
@@ -127,6 +149,8 @@ void read_strimzi_cluster(const StrimziResource& cluster, const std::vector<Inpu
         std::vector<std::string> roles;
         for (const Yaml& role : pool.root["spec"]["roles"].children) roles.push_back(role.text);
         add_pool(pool.file, pool.root["spec"], fmt::format("{}", fmt::join(roles, ",")));
+        reading.ignore_unread(pool.file, pool.root,
+                              with_pool("apiVersion kind metadata status spec.roles", "spec"));
     }
     const Yaml& zookeeper = root["spec"]["zookeeper"];
     const bool is_kraft = root["metadata"]["annotations"]["strimzi.io/kraft"].text == "enabled";
@@ -136,6 +160,7 @@ void read_strimzi_cluster(const StrimziResource& cluster, const std::vector<Inpu
                                   "the cluster has no nodes; expected its KafkaNodePools too");
         }
         add_pool(file, kafka, "broker");
+        read = with_pool(read, "spec.kafka");
     }
     place_pool_size(Change::kBrokers, "broker", pools, sizes);
     if (zookeeper && !is_kraft) {
@@ -144,9 +169,11 @@ void read_strimzi_cluster(const StrimziResource& cluster, const std::vector<Inpu
         pools[0].section.places.merge(servers.section.places);
         reading.deployment.zookeepers = servers.nodes;
         reading.deployment.zookeepers_have_volumes = servers.has_volume;
+        read = with_pool(read, "spec.zookeeper");
     } else {
         place_pool_size(Change::kVoters, "controller", pools, sizes);
     }
+    reading.ignore_unread(file, root, read);
     add_nodes(pools, reading);
     if (const Yaml& rack = kafka["rack"]) {
         assume_three_racks("only Kubernetes knows the racks", file.path, rack.line, reading);
@@ -169,6 +196,13 @@ void read_strimzi(const std::vector<InputFile>& files, Reading& reading) {
                                   "no file has the resource of kind Kafka; expected it too");
         }
         if (kind != "KafkaNodePool") reading.ignored_names["Other resources"].insert(kind);
+    }
+    for (const InputFile& file : files) {
+        for (const Yaml& each : file.documents) {
+            if (each["items"] || each["apiVersion"].text.starts_with("kafka.strimzi.io/")) continue;
+            reading.ignored_names["Other resources"].insert(fmt::format(
+                "{} in line {}", each["kind"] ? each["kind"].text : "the document", each.line));
+        }
     }
     const std::string cluster = clusters.empty() ? "" : clusters[0].root["metadata"]["name"].text;
     for (const StrimziResource& topic : topics) {

@@ -35,8 +35,10 @@ public:
         const std::size_t errors = reading_.errors.size();
         for (const std::string& line : file_.lines) {
             ++line_;
-            // Other lines are prompts and warnings.
-            if (!is_line_of_topic(line)) continue;
+            if (!is_line_of_topic(line)) {
+                skip(line);
+                continue;
+            }
             described_field(line, "PartitionCount:") ? begin_topic(line) : add_partition(line);
             if (reading_.errors.size() > errors) return;
         }
@@ -50,12 +52,26 @@ public:
     }
 
 private:
+    /// Prompts and warnings do no harm, but a wrapped line or an error hides topics or settings.
+    void skip(const std::string& line) {
+        if (model::config::trimmed(line).empty()) return;
+        const bool is_command = has_any_part(line, "kafka-topics");
+        if (has_any_part(line, "Partition: PartitionCount: Configs: Error") ||
+            (!is_command && decides_loss(line))) {
+            reading_.refuse(file_.path, line_, "expected a whole line that begins with 'Topic:'");
+        }
+        reading_.ignored_names["Lines of " + file_.path + " without a topic"].insert(
+            std::to_string(line_));
+    }
+
     std::int32_t count(const std::string& line, const std::string& name) {
         const std::string text = described_field(line, name + ":").value_or("");
         return reading_.count({name, text, file_.path, line_}, 1);
     }
 
-    void begin_topic(const std::string& line) {
+    void begin_topic(std::string line) {
+        // A blank would end the list of settings.
+        for (std::size_t at; (at = line.find(", ")) != line.npos;) line.erase(at + 1, 1);
         end_topic();
         topic_line_ = line_;
         topic_ = Topic{.name = *described_field(line, "Topic:")};
@@ -140,6 +156,7 @@ void read_topic_descriptions(const std::vector<InputFile>& files, Reading& readi
     }
     for (const std::int32_t id : ids) nodes.push_back({.id = id});
     if (ids.empty()) return;
+    reading.deployment.has_known_defaults = false;
     reading.assume(Note::Weight::kLoss,
                    fmt::format("The replicas show the number of brokers, {}. They have volumes, no "
                                "racks, and Kafka's defaults.",

@@ -114,6 +114,7 @@ private:
             value.column = key.column;
             // Helm and docker-compose accept a repeated key, and take its last value.
             const auto [index, is_new] = indexes.emplace(key.text, map.children.size());
+            value.overridden_line = is_new ? 0 : map.children[index->second].line;
             (is_new ? map.children.emplace_back() : map.children[index->second]) = std::move(value);
         }
         for (Yaml& other : merged) {

@@ -23,6 +23,7 @@ struct Yaml {
     int column = 0;                   // From 0.
     bool is_in_flow = false;          // It stands between brackets or braces.
     bool is_merged = false;           // A merge key has added it to its parent.
+    int overridden_line = 0;          // Of an earlier entry with the same key; 0 if there is none.
 
     /// Returns a null node with line 0 if there is no such key.
     const Yaml& operator[](std::string_view name) const;

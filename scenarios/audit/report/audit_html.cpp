@@ -80,7 +80,7 @@ private:
             const std::string why = wording::why_empty(row);
             put(R"(<tr class="{}"><th scope="row" title="{}">{}</th>)", why.empty() ? "" : "off",
                 row.description, row.fault);
-            if (!why.empty()) put(R"(<td colspan="6">{}</td>)", why);
+            if (!why.empty()) put(R"(<td colspan="{}">{}</td>)", std::to_string(kHarms), why);
             for (std::size_t harm = 0; why.empty() && harm < kHarms; ++harm) {
                 const wording::Place place{&row, harm};
                 if (const wording::Advice* advice = advice_for(advice_, place)) {
@@ -103,22 +103,27 @@ private:
         if (advice_.empty()) return;
         put("<section id=\"fixes\"><h2>What to change</h2>");
         for (const wording::Advice& advice : advice_) write_advice(advice);
+        if (const std::string title = shared_edits_title(advice_); !title.empty()) {
+            put(R"(<article id="shared-edit"><h3>{}</h3><dl class="facts">)", title);
+            write_edits(shared_edits(result_, advice_));
+            put("</dl></article>");
+        }
         if (const std::string together = all_fixes_sentence(result_, advice_); !together.empty()) {
             put(R"(<article id="all-fixes"><h3>{}</h3><dl class="facts">)", together);
-            if (result_.all_fixes) write_edits(*result_.all_fixes);
+            write_edits(all_edits(result_, advice_));
+            if (result_.all_fixes) write_entry("price", {result_.all_fixes->price});
             put("</dl></article>");
         }
         put("</section>\n");
     }
 
-    void write_edits(const Fix& fix) {
+    void write_edits(const std::vector<Edit>& edits) {
         put("<dt>edit</dt>");
-        for (const wording::EditText& edit : wording::edit_texts(fix)) {
+        for (const wording::EditText& edit : wording::edit_texts(edits)) {
             put("<dd>{}", edit.instruction);
             write_command(edit.text);
             put("</dd>");
         }
-        write_entry("price", {fix.price});
     }
 
     void write_advice(const wording::Advice& advice) {
@@ -127,7 +132,10 @@ private:
         write_entry(advice.fix ? "clears" : "harm", cells_by_harm(advice));
         if (advice.fix) {
             write_entry("tested", {evidence_of(advice)});
-            write_edits(*advice.fix);
+            if (advice.shares_lines)
+                put(R"(<dt>edit</dt><dd><a href="#shared-edit">below</a></dd>)");
+            if (!advice.shares_lines) write_edits(advice.fix->edits);
+            write_entry("price", {advice.fix->price});
         }
         const wording::Place example = advice.places.front();
         put("<dt>example</dt><dd><a href=\"#{}\">{}</a></dd></dl></article>\n", id_of(example),

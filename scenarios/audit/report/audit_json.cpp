@@ -50,7 +50,8 @@ struct AuditJson {
         return {{"simulated", group.simulated},
                 {"topics", group.names},
                 {"description", group.description},
-                {"internal", group.is_internal}};
+                {"internal", group.is_internal},
+                {"new_topics", group.has_new_topics}};
     }
 
     static Json of(const Client& client) {
@@ -110,7 +111,7 @@ struct AuditJson {
             if (wording::Place{&row, harm}.is_outage()) {
                 json[name.substr(0, name.find('-')) + "_outage_s"] = seconds(cell);
             } else {
-                json[name] = cell.runs;
+                json[name == "not-recovered" ? "not_recovered" : name] = cell.runs;
             }
             if (cell.runs == 0) continue;
             if (harms.empty()) plan = or_null(cell.plan);
@@ -122,7 +123,10 @@ struct AuditJson {
         json.update(Json{{"plan", plan},
                          {"fix", settings},
                          {"description", row.description},
+                         {"frequency", name_of(row.frequency, {"common", "occasional", "rare"})},
                          {"undecided", row.undecided},
+                         {"unchecked", row.unchecked},
+                         {"why_unchecked", or_null(row.why_unchecked)},
                          {"not_applicable", or_null(row.not_applicable)},
                          {"harms", harms}});
         return json;
@@ -153,12 +157,14 @@ std::string audit_json(const AuditResult& result, const std::string& git) {
         {"groups", AuditJson::of(result.groups)}};
     const Json json{{"schema", 1},
                     {"git", git},
+                    {"completed", result.is_completed},
                     {"answer", wording::answer_of(result).sentence},
                     {"read", read},
                     {"assumed", AuditJson::of(deployment.assumed)},
                     {"ignored", AuditJson::of(deployment.ignored)},
                     {"rows", AuditJson::of(result.rows)},
                     {"all_fixes", result.all_fixes ? AuditJson::of(*result.all_fixes) : Json()},
+                    {"edits", AuditJson::of(all_edits(result, wording::advice_of(result)))},
                     {"known_bugs", AuditJson::of(result.known_bugs)},
                     {"reproduce", result.reproduce}};
     return reports::json_text(json, reports::JsonLayout::kDocument);

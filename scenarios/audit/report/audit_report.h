@@ -20,6 +20,8 @@ namespace assize::scenarios::audit {
 sim::Result<std::set<Harm>, std::string> parse_harms(std::string_view names);
 /// Returns true if a run of `row` had one of `harms`.
 bool has_harm(const Row& row, const std::set<Harm>& harms);
+/// Returns true if a run of `row` could have had one of `harms` in records that were not checked.
+bool may_have_harm(const Row& row, const std::set<Harm>& harms);
 
 /// Returns the sources, the cluster in them, and the weightiest of what was assumed and ignored.
 /// No group of topics is left out, and no note that can affect loss.
@@ -30,12 +32,14 @@ std::string all_understood_text(const AuditResult& result, reports::Color color)
 /// Returns the answer in one sentence, and the table. Needs no fixes or examples.
 std::string table_text(const AuditResult& result, reports::Color color);
 /// Returns each distinct fix with the cells that it clears, its edits, its price and an example;
-/// then the harm without a fix, the known bugs, and the command that repeats the audit.
+/// the harm without a fix; the known bugs; and the command that repeats the audit. All edits in the
+/// text can be applied together.
 std::string details_text(const AuditResult& result, reports::Color color);
 
 /// Returns audit.json. `git` is the revision of the program.
 std::string audit_json(const AuditResult& result, const std::string& git);
-/// Returns a JUnit file with a test case for each row, which fails if it has one of `fail_on`.
+/// Returns a JUnit file with a test case for each row, which fails if it has one of `fail_on`,
+/// and is an error if that is not known. An audit that has not completed has one more error.
 std::string audit_junit(const AuditResult& result, const std::set<Harm>& fail_on,
                         const std::string& git);
 /// Returns audit.html, which needs no other file. `timelines` has the SVG documents by their

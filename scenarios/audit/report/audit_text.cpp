@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <sstream>
+#include <utility>
 
 #include "reports/drawing/text.h"
 #include "reports/terminal/colors.h"
@@ -56,7 +57,8 @@ public:
                   std::size_t least) {
         const std::size_t end = height() + lines;
         for (std::size_t at = 0; at < texts.size(); ++at, name = "") {
-            if (at >= least && height() >= end && at + 1 < texts.size()) {
+            const bool is_full = height() >= end && at + 1 < texts.size();
+            if (at >= least && (is_full || texts[at].size() > lines * kColumns)) {
                 return entry("", fmt::format("and {} more in audit.html", texts.size() - at));
             }
             entry(name, texts[at]);
@@ -71,46 +73,71 @@ private:
     reports::TextWrapper wrapper_{kColumns};
 };
 
-constexpr std::size_t kFaultColumns = 34;
-constexpr std::size_t kCellColumns = 11;  // A number, right-aligned, and four for its mark.
-// The result should fit on two screens. audit.html has what exceeds these.
-constexpr std::size_t kLinesOfEdits = 5;   // Of one fix; an edit that has begun is completed.
-constexpr std::size_t kLinesOfFixes = 48;  // Later fixes are shown without edits and examples.
+// The result should fit on two screens. Later fixes are shown without examples.
+constexpr std::size_t kLinesOfFixes = 36;
 
-std::string row_line(const AuditScreen& screen, const Row& row,
-                     const std::vector<wording::Advice>& advice) {
-    std::string line = reports::padded(row.fault, kFaultColumns);
-    if (const std::string why = wording::why_empty(row); !why.empty()) {
-        return reports::clipped(line + reports::clean(why), AuditScreen::kColumns);
-    }
+/// Returns the two lines of headings and a line for each row. A column is as wide as its contents,
+/// and `spacing` blanks precede it. If the table does not fit, the spacing is reduced.
+std::vector<std::string> table_lines(const AuditScreen& screen, const AuditResult& result,
+                                     std::size_t spacing) {
+    const std::vector<wording::Advice> advice = wording::advice_of(result);
+    std::size_t total = 0;
+    for (const Row& row : result.rows) total = std::max(total, row.fault.size());
+    std::vector<std::string> lines{reports::padded("", total), reports::padded("fault", total)};
+    for (const Row& row : result.rows) lines.push_back(reports::padded(row.fault, total));
+    const std::size_t faults = total;
     for (std::size_t harm = 0; harm < kHarms; ++harm) {
-        const wording::Place place{&row, harm};
-        const wording::Advice* found = advice_for(advice, place);
-        const std::string mark = found ? fmt::format("{:>4}", "[" + found->mark + "]") : "";
-        const std::string text =
-            fmt::format("{:>{}}{:4}", cell_text(place), kCellColumns - 4, mark);
-        line += !found ? text
-                       : screen.painted(text, place.is_outage() ? reports::kYellow : reports::kRed);
+        const std::string_view heading = wording::kHarmNames[harm].heading;
+        const std::size_t last = heading.find(' ') + 1;
+        std::vector<std::pair<std::string, std::string>> cells;  // Each number with its mark.
+        std::size_t numbers = 0, marks = 0;
+        for (const Row& row : result.rows) {
+            const wording::Advice* found = advice_for(advice, {&row, harm});
+            const auto& [number, mark] =
+                cells.emplace_back(wording::cell_text({&row, harm}),
+                                   found ? (spacing > 0 ? " [" : "[") + found->mark + "]" : "");
+            numbers = std::max(numbers, number.size());
+            marks = std::max(marks, mark.size());
+        }
+        const std::size_t width = std::max(numbers + marks, heading.size() - last);
+        const auto add = [&](std::size_t line, std::string_view text, std::string_view mark,
+                             std::string_view code) {
+            const std::string cell = fmt::format("{:>{}}{}", text, width - marks, mark);
+            lines[line].append(std::max<std::size_t>(spacing, 1), ' ');
+            lines[line].append(screen.painted(cell, code)).append(width - cell.size(), ' ');
+        };
+        add(0, heading.substr(0, last ? last - 1 : 0), "", "");
+        add(1, heading.substr(last), "", "");
+        const bool is_outage = harm >= static_cast<std::size_t>(Harm::kWriteOutage);
+        for (std::size_t line = 2; const auto& [number, mark] : cells) {
+            add(line++, number, mark,
+                mark.empty() ? ""
+                : is_outage  ? reports::kYellow
+                             : reports::kRed);
+        }
+        total += std::max<std::size_t>(spacing, 1) + width;
     }
-    return line.erase(line.find_last_not_of(' ') + 1);
+    if (total > AuditScreen::kColumns && spacing > 0)
+        return table_lines(screen, result, spacing - 1);
+    for (std::size_t line = 2; const Row& row : result.rows) {
+        if (const std::string why = wording::why_empty(row); !why.empty()) {
+            lines[line] =
+                reports::clipped(reports::padded(row.fault, faults + 2) + reports::clean(why),
+                                 AuditScreen::kColumns);
+        }
+        ++line;
+    }
+    for (std::string& line : lines) line.erase(line.find_last_not_of(' ') + 1);
+    return lines;
 }
 
-void write_edits(AuditScreen& screen, const Fix& fix) {
-    const std::vector<wording::EditText> edits = wording::edit_texts(fix);
-    const std::size_t end = screen.height() + kLinesOfEdits;
-    std::int64_t left_out = 0;
-    for (std::size_t at = 0; at < edits.size(); ++at) {
-        const auto& [instruction, text] = edits[at];
-        // Commands and warnings come last, and the edits are not safe without them.
-        if (screen.height() >= end && !instruction.empty()) {
-            left_out += 1;
-            continue;
-        }
-        screen.verbatim(at == 0 ? "  edit" : "",
+/// Leaves no edit out, because a part of the edits may give a cluster that was never tried.
+void write_edits(AuditScreen& screen, const std::vector<Edit>& edits) {
+    for (const char* name = "  edit";
+         const auto& [instruction, text] : wording::edit_texts(edits)) {
+        screen.verbatim(std::exchange(name, ""),
                         instruction.empty() ? text : instruction + "\n" + text);
     }
-    if (left_out == 0) return;
-    screen.entry("", fmt::format("and {} in audit.html", wording::amount(left_out, "more edit")));
 }
 
 void write_advice(AuditScreen& screen, const wording::Advice& advice) {
@@ -121,9 +148,9 @@ void write_advice(AuditScreen& screen, const wording::Advice& advice) {
     std::vector<std::string> cells = cells_by_harm(advice);
     if (advice.fix) cells.push_back(evidence_of(advice));
     screen.phrases(advice.fix ? "  clears" : "  harm", cells);
-    if (is_short) return;
-    if (advice.fix) write_edits(screen, *advice.fix);
+    if (advice.fix && !advice.shares_lines) write_edits(screen, advice.fix->edits);
     if (advice.fix && !advice.fix->price.empty()) screen.entry("  price", advice.fix->price);
+    if (is_short) return;
     const Cell& example = advice.places.front().cell();
     if (!example.cause.empty() && (is_first || !advice.fix)) screen.entry("  cause", example.cause);
     if (!example.plan.empty()) screen.verbatim("  example", wording::replay_command(example.plan));
@@ -161,17 +188,9 @@ std::string table_text(const AuditResult& result, reports::Color color) {
     screen.paragraph("", answer.sentence, reports::color_of(answer.tone));
     if (!answer.detail.empty()) screen.paragraph("", answer.detail);
     screen.line();
-    // The headings of outages have two words, one above the other.
-    std::string above(kFaultColumns - 4, ' '), below = reports::padded("fault", above.size());
-    for (const wording::HarmNames& names : wording::kHarmNames) {
-        const std::size_t last = names.heading.find(' ') + 1;
-        above += fmt::format("{:>{}}", names.heading.substr(0, last ? last - 1 : 0), kCellColumns);
-        below += fmt::format("{:>{}}", names.heading.substr(last), kCellColumns);
+    for (std::size_t at = 0; const std::string& line : table_lines(screen, result, 2)) {
+        screen.line(screen.painted(line, at++ < 2 ? reports::kBoldCode : ""));
     }
-    screen.line(screen.painted(above, reports::kBoldCode));
-    screen.line(screen.painted(below, reports::kBoldCode));
-    const std::vector<wording::Advice> advice = wording::advice_of(result);
-    for (const Row& row : result.rows) screen.line(row_line(screen, row, advice));
     screen.paragraph("", wording::table_legend(result));
     return screen.text();
 }
@@ -180,9 +199,15 @@ std::string details_text(const AuditResult& result, reports::Color color) {
     AuditScreen screen(color);
     const std::vector<wording::Advice> advice = wording::advice_of(result);
     for (const wording::Advice& each : advice) write_advice(screen, each);
+    if (const std::string title = wording::shared_edits_title(advice); !title.empty()) {
+        screen.line();
+        screen.paragraph("", title, reports::kBoldCode);
+        write_edits(screen, wording::shared_edits(result, advice));
+    }
     if (const std::string together = all_fixes_sentence(result, advice); !together.empty()) {
         screen.line();
-        screen.paragraph("", together + " audit.html has all edits.");
+        screen.paragraph("",
+                         together + " Edit each file from its end, so that the line numbers hold.");
     }
     if (!result.known_bugs.empty()) {
         screen.line();

@@ -6,10 +6,14 @@
 #include <limits>
 #include <map>
 #include <set>
+#include <span>
 
+#include "model/config/words.h"
 #include "reports/trace/timeline.h"
+#include "scenarios/audit/read/read_files.h"
 #include "scenarios/audit/report/audit_report.h"
 #include "scenarios/os/subprocess.h"
+#include "sim/stable_sort.h"
 
 namespace assize::scenarios::audit::wording {
 
@@ -67,7 +71,7 @@ std::string of_topics(const AuditResult& result, const Cell& cell) {
         const TopicGroup& group = result.groups.at(index);
         Texts& names = group.is_internal ? internal : own;
         names.insert(names.end(), group.names.begin(), group.names.end());
-        has_defaults |= group.names.empty() && !group.is_internal;
+        has_defaults |= group.has_new_topics;
     }
     if (own.size() == 1) parts.push_back("topic " + own.front());
     if (own.size() > 1) parts.push_back(amount(std::ssize(own), "topic"));
@@ -91,7 +95,7 @@ std::string topics_in_all(const AuditResult& result, Place place) {
     return all > own ? ": " + amount(all, "topic") + " in all" : "";
 }
 
-/// Returns the harmed cells: the worst harm first, and within it the most common fault.
+/// Returns the harmed cells, the most urgent first.
 std::vector<Place> harmed_places(const AuditResult& result) {
     std::vector<Place> places;
     for (std::size_t harm = 0; harm < kHarms; ++harm) {
@@ -99,7 +103,46 @@ std::vector<Place> harmed_places(const AuditResult& result) {
             if (row.cells[harm].runs > 0) places.push_back({&row, harm});
         }
     }
+    sim::stable_sort(places, {}, [](Place place) {
+        return urgency_of(*place.row, static_cast<Harm>(place.harm));
+    });
     return places;
+}
+
+/// Returns the sentences on the harm that the answer does not name. A loss is never left out.
+Texts other_harm(const AuditResult& result, const std::vector<Place>& places) {
+    const Place first = places.front();
+    std::map<std::size_t, Texts> faults;
+    for (const Place place : std::span(places).subspan(1))
+        faults[place.harm].push_back(place.row->fault);
+    Texts sentences;
+    if (const auto same = faults.extract(first.harm)) {
+        sentences.push_back("Also by " + listed(same.mapped(), 4) + topics_in_all(result, first) +
+                            ".");
+    }
+    for (const auto& [harm, what] : {std::pair(Harm::kLost, "Acknowledged records are lost by "),
+                                     {Harm::kNotRecovered, "The cluster does not recover from "}}) {
+        const Texts& names = faults[static_cast<std::size_t>(harm)];
+        if (!names.empty()) sentences.push_back(what + listed(names, 4) + ".");
+    }
+    return sentences;
+}
+
+/// Returns true if two edits of different fixes cannot simply both be made.
+bool edits_collide(const Edit& a, const Edit& b) {
+    if (a.kind == Edit::Kind::kManual || a.kind != b.kind || a.path != b.path || a.line != b.line) {
+        return false;
+    }
+    // In YAML, the order of two insertions matters unless they have the same indentation.
+    if (a.kind == Edit::Kind::kReplace ||
+        a.text.find_first_not_of(' ') != b.text.find_first_not_of(' ')) {
+        return true;
+    }
+    for (const std::string_view line : model::config::Words(a.text, '\n')) {
+        if (fmt::format("\n{}\n", b.text).find(fmt::format("\n{}\n", line)) != line.npos)
+            return true;
+    }
+    return false;
 }
 
 std::string change_text(const Change& change) {
@@ -152,7 +195,8 @@ std::vector<Entry> understood(const AuditResult& result) {
     for (const bool is_internal : {false, true}) {
         for (const TopicGroup& group : result.groups) {
             if (group.is_internal != is_internal) continue;
-            const std::string names = group.names.empty() ? "by default" : listed(group.names, 3);
+            std::string names = listed(group.names, 3);
+            if (group.has_new_topics) names += names.empty() ? "by default" : ", and by default";
             topics.push_back(fmt::format("{}: {}", names, group.description));
         }
     }
@@ -176,31 +220,36 @@ std::vector<std::string> note_texts(const std::vector<Note>& notes, const Deploy
 
 Answer answer_of(const AuditResult& result) {
     std::int64_t runs = 0;
-    Texts untried, same_harm;
+    Texts untried, unchecked, details;
+    std::string why_unchecked;
     for (const Row& row : result.rows) {
         runs += row.runs;
         if (row.runs == 0 && row.not_applicable.empty()) untried.push_back(row.fault);
+        if (row.unchecked > 0) unchecked.push_back(row.fault);
+        if (why_unchecked.empty()) why_unchecked = row.why_unchecked;
     }
-    if (runs == 0) return {reports::Tone::kUnsure, "No run ended with a verdict", ""};
     const std::vector<Place> places = harmed_places(result);
     Answer answer{reports::Tone::kGood, "No fault did harm in " + amount(runs, "run"), ""};
-    Texts details;
-    if (!places.empty()) {
-        const Place worst = places.front();
-        answer.tone = worst.is_outage() ? reports::Tone::kUnsure : reports::Tone::kBad;
-        answer.sentence = harm_sentence(result, worst);
-        for (const Place place : places) {
-            if (place.harm == worst.harm && place.row != worst.row) {
-                same_harm.push_back(place.row->fault);
-            }
-        }
-        if (!same_harm.empty()) {
-            details.push_back("Also by " + listed(same_harm, 4) + topics_in_all(result, worst) +
-                              ".");
-        }
-        if (worst.harm != static_cast<std::size_t>(Harm::kLost)) {
+    if (runs == 0) {
+        answer = {reports::Tone::kUnsure, "No run ended with a verdict", ""};
+        untried.clear();
+    } else if (!places.empty()) {
+        const bool are_outages = std::ranges::all_of(places, &Place::is_outage);
+        answer.tone = are_outages ? reports::Tone::kUnsure : reports::Tone::kBad;
+        answer.sentence = harm_sentence(result, places.front());
+        details = other_harm(result, places);
+        const auto lost = static_cast<std::size_t>(Harm::kLost);
+        if (unchecked.empty() && std::ranges::count(places, lost, &Place::harm) == 0) {
             details.push_back("No acknowledged record was lost in " + amount(runs, "run") + ".");
         }
+    }
+    if (!result.is_completed) {
+        answer.sentence = "The audit has not completed. So far: " + answer.sentence;
+        if (answer.tone == reports::Tone::kGood) answer.tone = reports::Tone::kUnsure;
+    }
+    if (!unchecked.empty()) {
+        details.push_back(fmt::format("Records could not be checked after {} ({}).",
+                                      listed(unchecked, 4), why_unchecked));
     }
     if (!untried.empty()) details.push_back("Nothing is known of " + listed(untried, 4) + ".");
     if (!result.topics_left_out.empty()) {
@@ -221,6 +270,7 @@ std::string harm_sentence(const AuditResult& result, Place place) {
 
 std::string cell_text(Place place) {
     const Cell& cell = place.cell();
+    if (place.is_unknown()) return "?";
     if (place.is_outage() && cell.longest > sim::Duration::zero()) {
         return reports::short_duration(cell.longest);
     }
@@ -236,38 +286,45 @@ std::string why_empty(const Row& row) {
 std::string table_legend(const AuditResult& result) {
     std::int64_t undecided = 0;
     for (const Row& row : result.rows) undecided += row.undecided;
+    const bool has_unknown = std::ranges::any_of(result.rows, &Row::unchecked);
     return fmt::format(
-        "Runs with the harm / all runs: 0 is no proof. Outages: the longest; harm if over {}.{}",
+        "Runs with the harm / all runs: 0 is no proof. Outages: the longest; harm if over {}.{}{}",
         reports::short_duration(kLongestFailover),
+        has_unknown ? " ?: in some runs the records could not be checked." : "",
         undecided > 0 ? " Not counted: " + amount(undecided, "run") + " without a verdict." : "");
 }
 
 std::vector<Advice> advice_of(const AuditResult& result) {
     std::vector<Advice> advice;
-    Advice none{"-", "No setting helps: the harm remained with each change that was tried"};
-    Advice conflict{"x", "A change helps, but not together with the other fixes"};
-    Advice open{"?", "No fix was found in time: try a larger --budget"};
+    int fixes = 0;
     for (const Place place : harmed_places(result)) {
-        const std::optional<Fix>& fix = place.cell().fix;
-        if (!fix) {
-            const Cell::Remedy remedy = place.cell().remedy;
-            Advice& reason = remedy == Cell::Remedy::kNone       ? none
-                             : remedy == Cell::Remedy::kConflict ? conflict
-                                                                 : open;
-            reason.places.push_back(place);
-            continue;
+        const Cell& cell = place.cell();
+        Advice own{"?", "No fix was found in time: try a larger --budget"};
+        if (cell.fix) {
+            own = {std::to_string(fixes + 1), fix_title(*cell.fix), &*cell.fix};
+            // Later cells of the same fix are no more common than its first one.
+            if (place.row->frequency == Frequency::kRare) own.title += ", only for rare faults";
+        } else if (cell.remedy == Cell::Remedy::kNone) {
+            own = {"-", "No setting helps: the harm remained with each change that was tried"};
+        } else if (cell.remedy == Cell::Remedy::kConflict) {
+            own = {"x", "A change helps, but not together with the other fixes"};
         }
-        const auto same = std::ranges::find_if(advice, [&](const Advice& each) {
-            return std::ranges::is_permutation(each.fix->changes, fix->changes);
+        auto same = std::ranges::find_if(advice, [&](const Advice& each) {
+            if (!each.fix || !own.fix) return each.mark == own.mark;
+            return std::ranges::is_permutation(each.fix->changes, own.fix->changes);
         });
-        if (same != advice.end()) {
-            same->places.push_back(place);
-        } else {
-            advice.push_back({std::to_string(advice.size() + 1), fix_title(*fix), &*fix, {place}});
+        if (same == advice.end()) {
+            fixes += own.fix ? 1 : 0;
+            same = advice.insert(same, std::move(own));
         }
+        same->places.push_back(place);
     }
-    for (const Advice& rest : {none, conflict, open}) {
-        if (!rest.places.empty()) advice.push_back(rest);
+    for (Advice& one : advice) {
+        one.shares_lines = std::ranges::any_of(advice, [&](const Advice& other) {
+            return &one != &other && one.fix && other.fix &&
+                   std::ranges::find_first_of(one.fix->edits, other.fix->edits, edits_collide) !=
+                       one.fix->edits.end();
+        });
     }
     return advice;
 }
@@ -304,7 +361,7 @@ std::string evidence_of(const Advice& advice) {
 }
 
 std::string all_fixes_sentence(const AuditResult& result, const std::vector<Advice>& advice) {
-    if (advice.size() < 2 || !advice[1].fix) return "";
+    if (std::ranges::count_if(advice, &Advice::fix) < 2) return "";
     if (!result.all_fixes)
         return "The audit was stopped, by its budget or by a signal, before it had tried the fixes "
                "together.";
@@ -312,18 +369,41 @@ std::string all_fixes_sentence(const AuditResult& result, const std::vector<Advi
                        amount(result.all_fixes->runs, "run"));
 }
 
-std::vector<EditText> edit_texts(const Fix& fix) {
+std::vector<Edit> all_edits(const AuditResult& result, const std::vector<Advice>& advice) {
+    std::vector<Change> changes;
+    for (const Advice& each : advice) {
+        if (each.fix)
+            changes.insert(changes.begin(), each.fix->changes.begin(), each.fix->changes.end());
+    }
+    return edits_of(changes, result.deployment);
+}
+
+std::vector<Edit> shared_edits(const AuditResult& result, std::vector<Advice> advice) {
+    std::erase_if(advice, [](const Advice& each) { return !each.shares_lines; });
+    return all_edits(result, advice);
+}
+
+std::string shared_edits_title(const std::vector<Advice>& advice) {
+    Texts marks;
+    for (const Advice& each : advice) {
+        if (each.shares_lines) marks.push_back("[" + each.mark + "]");
+    }
+    if (marks.empty()) return "";
+    return "The edit for " + listed(marks, marks.size()) + ", which change the same lines";
+}
+
+std::vector<EditText> edit_texts(const std::vector<Edit>& edits) {
     const auto is_alike = [](const Edit& a, const Edit& b) {
         return a.kind == b.kind && a.path == b.path && a.text == b.text;
     };
     std::vector<EditText> texts;
-    for (auto edit = fix.edits.begin(); edit != fix.edits.end(); ++edit) {
-        if (std::any_of(fix.edits.begin(), edit, [&](auto& e) { return is_alike(e, *edit); })) {
+    for (auto edit = edits.begin(); edit != edits.end(); ++edit) {
+        if (std::any_of(edits.begin(), edit, [&](auto& e) { return is_alike(e, *edit); })) {
             continue;
         }
         const bool replaces = edit->kind == Edit::Kind::kReplace;
         Texts lines;
-        for (const Edit& other : fix.edits) {
+        for (const Edit& other : edits) {
             if (!is_alike(other, *edit)) continue;
             lines.push_back(replaces && other.lines > 1
                                 ? fmt::format("{}-{}", other.line, other.line + other.lines - 1)
@@ -377,6 +457,12 @@ sim::Result<std::set<Harm>, std::string> parse_harms(std::string_view names) {
         }
     }
     return harms;
+}
+
+bool may_have_harm(const Row& row, const std::set<Harm>& harms) {
+    return std::ranges::any_of(harms, [&](Harm harm) {
+        return wording::Place{&row, static_cast<std::size_t>(harm)}.is_unknown();
+    });
 }
 
 bool has_harm(const Row& row, const std::set<Harm>& harms) {

@@ -22,6 +22,7 @@ struct HarmNames {
 /// By Harm.
 inline constexpr std::array<HarmNames, kHarms> kHarmNames{{
     {"lost", "lost", "loses acknowledged records"},
+    {"not-recovered", "not recovered", "leaves a cluster that does not recover"},
     {"duplicated", "duplicated", "duplicates records"},
     {"reordered", "reordered", "reorders records"},
     {"skipped", "skipped", "makes consumers skip records"},
@@ -35,6 +36,11 @@ struct Place {
     std::size_t harm;  // A Harm.
 
     const Cell& cell() const { return row->cells[harm]; }
+    /// True if no run showed the harm, but some runs could have had it unseen.
+    bool is_unknown() const {
+        return cell().runs == 0 && row->unchecked > 0 &&
+               is_harm_to_records(static_cast<Harm>(harm));
+    }
     bool is_outage() const { return harm >= static_cast<std::size_t>(Harm::kWriteOutage); }
 };
 
@@ -55,7 +61,9 @@ struct Advice {
     std::string mark;          // In the table: "1" for the first fix; "-", "x" or "?" without one.
     std::string title;         // "min.insync.replicas=2 (now 1)", "No setting helps"
     const Fix* fix = nullptr;  // That of the first cell, or null.
-    std::vector<Place> places = {};  // The worst first. Never empty.
+    std::vector<Place> places = {};  // The most urgent first. Never empty.
+    /// True if the edits of the fix and of another fix would undo or repeat each other.
+    bool shares_lines = false;
 };
 
 struct Answer {
@@ -76,15 +84,14 @@ std::vector<std::string> note_texts(const std::vector<Note>& notes, const Deploy
 Answer answer_of(const AuditResult& result);
 /// Returns "One crash duplicates records of 2 topics". Requires: the cell is harmed.
 std::string harm_sentence(const AuditResult& result, Place place);
-/// Returns "3/20", or the length of an outage.
+/// Returns "3/20", the length of an outage, or "?" if the cell is unknown.
 std::string cell_text(Place place);
 /// Returns the reason why a row has no numbers. Empty if it has.
 std::string why_empty(const Row& row);
 /// Returns the sentences below the table.
 std::string table_legend(const AuditResult& result);
 
-/// Returns all harmed cells by their advice: the fixes, that of the worst harm first; then the
-/// rest.
+/// Returns all harmed cells by their advice, in the order of urgency_of().
 std::vector<Advice> advice_of(const AuditResult& result);
 /// Returns the advice that has a cell, or null.
 const Advice* advice_for(const std::vector<Advice>& advice, Place place);
@@ -94,7 +101,12 @@ std::vector<std::string> cells_by_harm(const Advice& advice);
 std::string evidence_of(const Advice& advice);
 /// Returns whether the fixes were tried together. Empty if there are fewer than two.
 std::string all_fixes_sentence(const AuditResult& result, const std::vector<Advice>& advice);
-std::vector<EditText> edit_texts(const Fix& fix);
+std::vector<EditText> edit_texts(const std::vector<Edit>& edits);
+/// Returns the edits that apply several fixes at once: all, or those with Advice::shares_lines.
+std::vector<Edit> all_edits(const AuditResult& result, const std::vector<Advice>& advice);
+std::vector<Edit> shared_edits(const AuditResult& result, std::vector<Advice> advice);
+/// Returns the sentence above shared_edits(). Empty if there are none.
+std::string shared_edits_title(const std::vector<Advice>& advice);
 std::string_view bugs_title(const AuditResult& result);
 /// Returns "stale-min-isr, in 2 runs of crash: ...".
 std::string bug_sentence(const KnownBug& bug);

@@ -5,6 +5,7 @@
 
 #include "scenarios/audit/read/read_files.h"
 #include "scenarios/audit/search/price.h"
+#include "sim/stable_sort.h"
 
 namespace assize::scenarios::audit {
 
@@ -93,6 +94,8 @@ void FixSearch::set_goals(const AuditResult& result) {
             goals_.push_back(std::move(goal));
         }
     }
+    sim::stable_sort(
+        goals_, {}, [&](const Goal& goal) { return urgency_of(result.rows[goal.row], goal.harm); });
 }
 
 void FixSearch::fix_each() {
@@ -109,7 +112,7 @@ void FixSearch::fix_each() {
         if (!earlier.empty() && std::ranges::any_of(goal.runs, refutes_earlier)) earlier.clear();
         goal.fix = earlier;
         goal.remedy = !goal.fix.empty() ? kFound : is_waiting_ ? kOutOfTime : kNone;
-        // A loss may need many short batches. Lesser harm then only gets the idle workers.
+        // A loss may need many short batches. Later goals then only gets the idle workers.
         if (goal.harm == Harm::kLost && is_waiting_)
             most = std::max(wanted_.size(), runs_.workers());
     }
@@ -149,7 +152,8 @@ void FixSearch::resolve_conflict(Goal& goal, const Set& all) {
         for (Goal& each : goals_) {
             if (std::ranges::count(each.fix, candidate) > 0) users.push_back(&each);
         }
-        if (users.front()->harm <= goal.harm) continue;
+        const auto is_as_bad = [&](const Goal* user) { return user->harm <= goal.harm; };
+        if (std::ranges::any_of(users, is_as_bad)) continue;
         if (refuting_run(goal, without_index(all, candidate), goal.runs)) continue;
         losers = users;
         break;
@@ -207,9 +211,14 @@ std::optional<std::size_t> FixSearch::refuting_run(const Goal& goal, const Set& 
 bool FixSearch::refutes(const Goal& goal, const RowRuns::Job& job) const {
     const RunHarm* run = runs_.find(job);
     if (!run) return false;
+    const RunHarm& before = *runs_.find({RowRuns::kUnchanged, job.row, job.run});
+    // A cluster that is down, or that cannot be read, shows no loss either.
+    if (run->has(Harm::kNotRecovered) && !before.has(Harm::kNotRecovered)) return true;
+    if (run->is_unchecked() && !before.is_unchecked()) return true;
     // A run that had the harm must show that it is gone.
-    if (!run->has_verdict)
-        return runs_.find({RowRuns::kUnchanged, job.row, job.run})->has(goal.harm);
+    const bool is_unknown =
+        !run->has_verdict || (run->is_unchecked() && is_harm_to_records(goal.harm));
+    if (is_unknown && before.has(goal.harm)) return true;
     return run->has(goal.harm) || (run->has(Harm::kLost) && !goal.has_loss);
 }
 
@@ -246,7 +255,7 @@ Fix FixSearch::fix_of(const Set& set, const std::vector<std::size_t>& rows) {
         const std::vector<const RunHarm*> runs = runs_.unchanged(row);
         for (std::size_t run = 0; run < runs.size(); ++run) {
             const RunHarm* repeated = runs_.find({*cluster_with(set), row, run});
-            if (!repeated || !repeated->has_verdict) continue;
+            if (!repeated || !repeated->has_verdict || repeated->is_unchecked()) continue;
             before.push_back(runs[run]);
             after.push_back(repeated);
         }

@@ -17,7 +17,8 @@ namespace assize::scenarios::audit {
 /// A cell gets the cheapest single candidate that clears it. If there is none, candidates are added
 /// in their order until the cell is clear, and those that it does not need are removed again. A set
 /// is tried on the runs that refuted earlier sets, and only then on all runs of the row. A set
-/// that brings loss to a row without loss clears nothing. At the end all fixes are tried together.
+/// clears nothing if it brings loss to a row without loss, or if a run no longer recovers or can no
+/// longer be checked. At the end all fixes are tried together.
 /// A sync of each write is tried only if no set clears the cell without it, since it costs the most
 /// and is no help against a lost disk.
 ///
@@ -29,8 +30,8 @@ public:
     /// Requires: `runs` outlives this.
     explicit FixSearch(RowRuns& runs) : runs_(runs) {}
 
-    /// Sets `remedy` and `fix` of the harmed cells, and `all_fixes`. The worst harm gets its runs
-    /// first. Returns false if it was stopped.
+    /// Sets `remedy` and `fix` of the harmed cells, and `all_fixes`. The most urgent cell gets
+    /// its runs first. Returns false if it was stopped.
     /// Requires: the cells count the runs of RowRuns::unchanged().
     bool search(AuditResult& result, const RowRuns::Stop& stop);
 
@@ -63,7 +64,7 @@ private:
     RowRuns& runs_;
     std::vector<Candidate> candidates_;
     std::map<Set, std::optional<std::size_t>> clusters_;
-    std::vector<Goal> goals_;  // The worst harm first.
+    std::vector<Goal> goals_;  // In the order of urgency_of().
     /// The fixes and their union as of the last search, which may have had fewer runs.
     std::map<std::pair<std::size_t, Harm>, Set> earlier_fixes_;
     Set reconciled_;

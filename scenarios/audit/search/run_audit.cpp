@@ -100,6 +100,11 @@ void Auditor::count_runs() {
         Row& row = result_.rows[index];
         row.runs = std::ranges::count_if(runs, &RunHarm::has_verdict);
         row.undecided = std::ssize(runs) - row.runs;
+        row.unchecked = std::ranges::count_if(runs, &RunHarm::is_unchecked);
+        if (row.unchecked > 0) {
+            row.why_unchecked =
+                (*std::ranges::find_if(runs, &RunHarm::is_unchecked))->why_unchecked;
+        }
         for (std::size_t column = 0; column < kHarms; ++column) {
             Cell& cell = row.cells[column] = {};
             std::set<std::string> topics;
@@ -188,6 +193,7 @@ sim::Result<AuditResult, std::string> Auditor::go() {
             poll(nullptr, 0, 10);
     }
     fixes_.search(result_, until(kLastFixesUntil, "trying changes of settings"));
+    result_.is_completed = !options_.interrupted || !options_.interrupted();
     return std::move(result_);
 }
 

@@ -76,6 +76,24 @@ RunHarm::Column outage_column(const std::optional<checkers::ClientOutage>& outag
             .partition = outage->partition == outage->topic ? "" : outage->partition};
 }
 
+void add_recovery(const Outcome& outcome, RunHarm& run) {
+    const std::string recovers(to_string(checkers::Property::kClusterRecovers));
+    const auto failure = std::ranges::find(outcome.failures, recovers, &Failure::property);
+    if (failure != outcome.failures.end()) {
+        run.columns.at(static_cast<std::size_t>(Harm::kNotRecovered)) = {.cause = failure->summary,
+                                                                         .property = recovers};
+        // The loss may have been established from the disks, without a read of the other records.
+        if (run.has(Harm::kLost)) run.why_unchecked = failure->summary;
+    }
+    for (const Failure& doubt : outcome.doubts) {
+        if (doubt.property == recovers ||
+            doubt.property == to_string(checkers::Property::kAckedSurvives)) {
+            run.why_unchecked =
+                doubt.summary.empty() ? doubt.property + " is undecided" : doubt.summary;
+        }
+    }
+}
+
 }  // namespace
 
 RunHarm harm_of(const Outcome& outcome, KafkaVersion release) {
@@ -105,11 +123,13 @@ RunHarm harm_of(const Outcome& outcome, KafkaVersion release) {
             {.caveat = {}, .summary = unexplained->summary, .workaround = {}, .fault = {}});
     }
     if (outcome.ending != kHeld && outcome.ending != kViolated && outcome.ending != kUndecided) {
+        run.why_unchecked = outcome.why.empty() ? "the simulation crashed" : outcome.why;
         return run;
     }
 
     const checkers::RunImpact& impact = outcome.run_impact;
     add_record_harm(outcome, run);
+    add_recovery(outcome, run);
     run.columns.at(static_cast<std::size_t>(Harm::kWriteOutage)) =
         outage_column(impact.longest_write_outage, "write to");
     run.columns.at(static_cast<std::size_t>(Harm::kReadOutage)) =
@@ -123,7 +143,8 @@ RunHarm harm_of(const Outcome& outcome, KafkaVersion release) {
     }
     const bool is_harmed = std::ranges::any_of(
         run.columns, [](const RunHarm::Column& each) { return !each.cause.empty(); });
-    run.has_verdict = is_harmed || (outcome.why.empty() && impact.acknowledged > 0);
+    run.has_verdict =
+        is_harmed || (outcome.why.empty() && impact.acknowledged > 0 && !run.is_unchecked());
     return run;
 }
 

@@ -43,6 +43,10 @@ struct RunHarm {
     std::int64_t unacknowledged = 0;                      // Sends that failed or had no end.
     std::optional<sim::Duration> latency = std::nullopt;  // The median of sends before the fault.
 
+    /// The reason why some acknowledged records could not be checked. Empty if all were checked.
+    std::string why_unchecked = {};
+
+    bool is_unchecked() const { return !why_unchecked.empty(); }
     const Column& of(Harm harm) const { return columns.at(static_cast<std::size_t>(harm)); }
     bool has(Harm harm) const { return !of(harm).cause.empty(); }
 };
@@ -51,7 +55,7 @@ struct RunHarm {
 ///
 /// A run has no verdict if it did not end, or met a gap of the model or a bug that the release does
 /// not have. A run without harm has none either if its fault hit nothing, no send was acknowledged,
-/// or a guarantee was left undecided.
+/// a guarantee was left undecided, or some of its records could not be checked.
 /// Requires: `outcome` was judged with Judged::kAll.
 RunHarm harm_of(const Outcome& outcome, KafkaVersion release);
 

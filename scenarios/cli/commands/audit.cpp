@@ -103,7 +103,7 @@ sim::Result<void, std::string> write_audit(const audit::AuditResult& result,
 
 ExitCode exit_code_of_audit(const audit::AuditResult& result,
                             const std::set<audit::Harm>& fail_on) {
-    if (InterruptGuard::is_interrupt_requested()) return ExitCode::kInterrupted;
+    if (!result.is_completed) return ExitCode::kInterrupted;
     ExitCode code = ExitCode::kHeld;
     for (const audit::Row& row : result.rows) {
         if (has_harm(row, fail_on)) return ExitCode::kViolated;
@@ -111,6 +111,7 @@ ExitCode exit_code_of_audit(const audit::AuditResult& result,
         const bool is_untried = row.runs == 0 && row.not_applicable.empty();
         if ((is_untried || !result.topics_left_out.empty()) && !fail_on.empty())
             code = ExitCode::kUndecided;
+        if (may_have_harm(row, fail_on)) code = ExitCode::kUndecided;
     }
     return code;
 }
@@ -125,7 +126,7 @@ ExitCode audit_and_report(const audit::Deployment& deployment, const audit::Smal
     };
     const InterruptGuard interrupt_guard;
     const audit::AuditResult before = result_before_runs(deployment, cluster);
-    // Also replaces the files of an earlier audit, and finds a wrong path before the long work.
+    // These files remain if the audit is killed. They also show a wrong path before the long work.
     auto written = write_audit(before, options.folder, junit, fail_on);
     if (!written && !is_out_of_space(written.error()))
         return print_error(ExitCode::kCannotWrite, written.error());
@@ -173,6 +174,22 @@ std::optional<std::string> overwritten_input(const AuditSettings& settings,
     return std::nullopt;
 }
 
+/// Removes the results of an earlier audit, which would otherwise pass for those of an audit that
+/// ends while it reads its sources. The inputs are not all known yet, so other files are kept.
+void remove_earlier_audit(const std::filesystem::path& folder, const std::string& junit) {
+    const std::pair<std::filesystem::path, const char*> results[] = {
+        {junit, "<testsuite name=\"assize.audit\""},
+        {folder / "audit.json", "\"schema\""},
+        {folder / "audit.html", "<title>Assize audit"}};
+    for (const auto& [path, mark] : results) {
+        std::error_code ignored;
+        if (!std::filesystem::is_regular_file(path, ignored)) continue;
+        std::string start(512, ' ');
+        std::ifstream(path).read(start.data(), std::ssize(start));
+        if (start.find(mark) != start.npos) std::filesystem::remove(path, ignored);
+    }
+}
+
 ExitCode run_audit_command(const AuditSettings& settings, const CommonOptions& common) {
     const auto options = audit_options(settings);
     if (!options) return print_error(ExitCode::kUsage, options.error());
@@ -180,6 +197,7 @@ ExitCode run_audit_command(const AuditSettings& settings, const CommonOptions& c
     if (!settings.fail_on.empty()) fail_on = audit::parse_harms(settings.fail_on);
     if (!fail_on) return print_error(ExitCode::kUsage, "--fail-on: " + fail_on.error());
 
+    if (options->runs != 0) remove_earlier_audit(options->folder, settings.junit);
     const auto deployment = read_sources(settings);
     if (!deployment) return print_error_lines(ExitCode::kBadInput, to_string(deployment.error()));
     if (const auto input = overwritten_input(settings, *deployment, options->folder)) {
@@ -194,7 +212,8 @@ ExitCode run_audit_command(const AuditSettings& settings, const CommonOptions& c
         if (!written) return print_error(ExitCode::kCannotWrite, written.error());
     }
     if (options->runs == 0) {
-        const audit::AuditResult read = result_before_runs(*deployment, *cluster);
+        audit::AuditResult read = result_before_runs(*deployment, *cluster);
+        read.is_completed = true;
         if (common.json) {
             fmt::print("{}", audit_json(read, std::string(build_info().git_revision)));
         } else if (!common.quiet) {
@@ -232,7 +251,7 @@ Command add_audit(CLI::App& line, const CommonOptions& common) {
     add("--seed", settings->seed, "The first seed, or 'commit': of the git revision; default: 1",
         "N");
     add("-j,--jobs", settings->workers, "Processes; default: all cores", "N");
-    add("--fail-on", settings->fail_on, "Exit with 1 at such harm: lost,duplicated,... or any",
+    add("--fail-on", settings->fail_on, "Exit with 1 at such harm: lost,not-recovered,... or any",
         "LIST");
     add("--out", settings->out, "The folder for the results; default: out/audit-FILE", "DIR");
     add("--junit", settings->junit, "Write a JUnit file", "FILE");

@@ -23,6 +23,7 @@ static void members(reports::JsonMembers& json, Outcome& outcome) {
     json.required("why", outcome.why);
     json.required("trace_hash", outcome.trace_hash);
     json.required("failures", outcome.failures);
+    json.required("doubts", outcome.doubts);
     json.required("probes", outcome.probes);
     json.required("caveats", outcome.caveats);
     json.required("has_unscoped_caveat", outcome.has_unscoped_caveat);

@@ -20,7 +20,7 @@ PROGRAM = Path(sys.argv.pop(1)).resolve()
 ROOT = Path(__file__).resolve().parents[3]
 SEEDS = {"docker-compose.yml": LONG_FAULTS, "librdkafka.properties": SHORT_FAULTS,
          "server-2.x.properties": SHORT_FAULTS, "server-4.x.properties": SHORT_FAULTS,
-         "strimzi.yaml": 10}  # Few runs lose records with the quorum: that of this seed does.
+         "strimzi.yaml": 10}
 FAULTS = {"crash", "power-loss", "disk-loss", "disk-full", "pause", "isolation", "rolling-restart",
           "rack-loss", "quorum-loss", "power-loss-all", "lagging-follower-then-crash",
           "lost-response", "consumer-crash"}
@@ -36,14 +36,18 @@ def changes(audit: Audit, fault: str, harm: str) -> dict:
     return {each["key"]: each["proposed"] for each in audit.cells[fault, harm]["fix"]["changes"]}
 
 
-def harms_of(account: dict) -> set[str]:
-    """Returns the columns in which a run with this `account` of verdict.json counts."""
+def harms_of(verdict: dict) -> set[str]:
+    """Returns the columns in which a run with this verdict.json counts."""
+    account = verdict["account"]
     counts = {harm: account[harm] for harm in ("lost", "reordered", "skipped")}
     counts["duplicated"] = account["repeated"] + sum(
         topic["processed_twice"] for topic in account["topics"])
     for side in ("write", "read"):
         begin, end = (account.get(f"longest_{side}_outage") or {}).get("span_ms", (0, 0))
         counts[f"{side}-outage"] = end - begin > 55_000
+    counts["not-recovered"] = any(
+        each["name"] == "liveness.cluster-recovers" and each["status"] == "violated"
+        for each in verdict["properties"])
     return {harm for harm, count in counts.items() if count}
 
 
@@ -86,7 +90,8 @@ class Answers(unittest.TestCase):
                          [4, 3])
         for fault in ("crash", "power-loss", "disk-loss"):
             self.assertEqual((audit.rows[fault]["runs"], audit.rows[fault]["lost"]), (RUNS, 0))
-        self.assertIn(("quorum-loss", "lost"), audit.cells)
+        # A container that crashes keeps the files of its pod.
+        self.assertEqual(audit.rows["quorum-loss"]["harms"], {})
         self.assertIn("volumes", changes(audit, "power-loss-all", "lost"))
 
     def test_a_producer_with_the_defaults_of_librdkafka_loses_repeats_and_reorders(self):
@@ -119,7 +124,7 @@ class EveryFile(unittest.TestCase):
             for plan in {cell["plan"] for cell in audit.cells.values()}:
                 done = audit.folder.assize("replay", plan, "--json")
                 expected = {harm for (_, harm), cell in audit.cells.items() if cell["plan"] == plan}
-                self.assertLessEqual(expected, harms_of(json.loads(done.stdout)["account"]), plan)
+                self.assertLessEqual(expected, harms_of(json.loads(done.stdout)), plan)
         self.each(check)
 
     def test_the_emitted_scenario_runs_without_harm(self):
@@ -137,6 +142,8 @@ class EveryFile(unittest.TestCase):
             self.assertIn(audit.json["answer"], " ".join(lines))
             for fault, row in audit.rows.items():
                 cell = f"{row['lost']}/{row['runs']}" if row["runs"] else "not applicable"
+                if row["unchecked"] and not row["lost"]:
+                    cell = r"\?"
                 self.assertRegex(audit.done.stdout, rf"(?m)^{fault} +{cell}")
         self.each(check)
 

@@ -8,7 +8,7 @@ import tempfile
 from pathlib import Path
 
 FILES = Path(__file__).resolve().parent / "files/findings"
-HELD, VIOLATED, USAGE, BAD_INPUT = 0, 1, 64, 65  # As in scenarios/run/exit_code.h.
+HELD, VIOLATED, UNDECIDED, USAGE, BAD_INPUT = 0, 1, 2, 64, 65  # As in scenarios/run/exit_code.h.
 # The seeds take turns among victims and lengths. Two runs from either of these hit a coordinator
 # and a leader. Long faults cost twice as much.
 RUNS = 2
@@ -31,7 +31,7 @@ class Folder:
 
     def audit(self, *arguments: str, seed: int = SHORT_FAULTS, runs: int = RUNS) -> "Audit":
         done = self.assize("audit", *arguments, f"--runs={runs}", f"--seed={seed}", "--out=out")
-        if done.returncode not in (HELD, VIOLATED):
+        if done.returncode not in (HELD, VIOLATED, UNDECIDED):
             raise AssertionError(f"exit code {done.returncode}: {done.stdout}{done.stderr}")
         return Audit(self, done, self.path / "out/audit.json")
 

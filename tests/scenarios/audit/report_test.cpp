@@ -1,5 +1,7 @@
+#include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <sstream>
 #include <string>
 
 #include "scenarios/audit/report/audit_report.h"
@@ -21,7 +23,8 @@ AuditResult harmless_audit() {
                  {"power-loss", "One power loss", 20},
                  {"disk-loss", "One lost disk", 20},
                  {.fault = "rack-loss", .subject = "A lost rack", .not_applicable = "no racks"}},
-        .reproduce = "assize audit compose.yml"};
+        .reproduce = "assize audit compose.yml",
+        .is_completed = true};
 }
 
 Cell& do_harm(AuditResult& result, std::size_t row, Harm harm) {
@@ -48,7 +51,50 @@ TEST(AuditReport, TheAnswerIsTheWorstHarmOfTheMostCommonFault) {
     EXPECT_SHOWN(table_text(result, Color::kNo), "Also by disk-loss.");
 }
 
-TEST(AuditReport, TheTerminalCutsNoGroupNoNoteOnLossAndNoWarning) {
+TEST(AuditReport, ACommonFaultComesBeforeARareOneWhoseLossIsStillNamed) {
+    AuditResult result = harmless_audit();
+    result.rows[1].frequency = Frequency::kRare;
+    using model::config::Scope;
+    do_harm(result, 1, Harm::kLost).fix = Fix{{{Scope::kBroker, "sync", "0", "1"}}, {}, ""};
+    do_harm(result, 0, Harm::kDuplicated).remedy = Cell::Remedy::kNone;
+    Cell& outage = do_harm(result, 2, Harm::kWriteOutage);
+    outage.longest = sim::Duration::seconds(70);
+    outage.fix = Fix{{{Scope::kBroker, "least", "3", "2"}}, {}, ""};
+    EXPECT_EQ(answer_line(result), "One lost disk stops the producers of 3 topics for 70 s");
+    EXPECT_SHOWN(table_text(result, Color::kNo), "Acknowledged records are lost by power-loss.");
+    EXPECT_SHOWN(details_text(result, Color::kNo), "[1] least=2 (now 3)\n");
+    EXPECT_SHOWN(details_text(result, Color::kNo), "[2] sync=1 (now 0), only for rare faults\n");
+}
+
+TEST(AuditReport, RecordsThatCouldNotBeCheckedDoNotLookClean) {
+    AuditResult result = harmless_audit();
+    result.rows[2].unchecked = 1;
+    result.rows[2].why_unchecked = "no leader";
+    do_harm(result, 2, Harm::kNotRecovered).groups = {};
+    const std::string text = table_text(result, Color::kNo);
+    EXPECT_THAT(text,
+                testing::ContainsRegex("disk-loss +\\? +3/20 \\[\\?\\] +\\? +\\? +\\? +0/20"));
+    EXPECT_SHOWN(text, "Records could not be checked after disk-loss (no leader).");
+    EXPECT_NOT_SHOWN(text, "No acknowledged record was lost");
+    EXPECT_TRUE(may_have_harm(result.rows[2], {Harm::kLost}));
+    EXPECT_FALSE(may_have_harm(result.rows[2], {Harm::kReadOutage}));
+    EXPECT_SHOWN(audit_junit(result, {Harm::kLost}, ""), "<error message=\"no leader\"");
+    EXPECT_SHOWN(audit_json(result, ""), "\"not_recovered\": 3");
+}
+
+TEST(AuditReport, TheTableFitsTheTerminalWithHarmInEveryColumn) {
+    AuditResult result = harmless_audit();
+    result.rows[0].fault = "lagging-follower-then-power-loss";
+    for (std::size_t harm = 0; harm < kHarms; ++harm) {
+        Cell& cell = do_harm(result, 0, static_cast<Harm>(harm));
+        cell.runs = 20;
+        cell.longest = sim::Duration::seconds(119);
+    }
+    std::istringstream lines(table_text(result, Color::kNo));
+    for (std::string line; std::getline(lines, line);) EXPECT_LE(line.size(), 100U) << line;
+}
+
+TEST(AuditReport, TheTerminalCutsNoGroupNoNoteOnLossAndNoEdit) {
     AuditResult result = harmless_audit();
     result.groups.resize(6, result.groups[0]);
     result.deployment.ignored.assign(5, {Note::Weight::kLoss, "It matters."});
@@ -61,7 +107,8 @@ TEST(AuditReport, TheTerminalCutsNoGroupNoNoteOnLossAndNoWarning) {
                                                {Edit::Kind::kInsert, "5", "b", 1},
                                                {Edit::Kind::kManual, "Beware"}},
                                               ""};
-    EXPECT_SHOWN(details_text(result, Color::kNo), "Beware\n          and 1 more edit in");
+    EXPECT_SHOWN(details_text(result, Color::kNo),
+                 "b: add after line 1\n          5\n          Beware");
 }
 
 TEST(AuditReport, ARowWithoutAVerdictDoesNotLookClean) {

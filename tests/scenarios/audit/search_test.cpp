@@ -61,6 +61,18 @@ TEST(HarmOfRun, ARunThatProvesNothingIsNotClean) {
     for (const Outcome& each : outcomes) EXPECT_FALSE(harm_of(each, {}).has_verdict);
 }
 
+TEST(HarmOfRun, AClusterThatDoesNotRecoverIsHarmAndUndecidedDurabilityIsNotClean) {
+    Outcome outcome = clean_outcome();
+    outcome.doubts = {{.property = "durability.acked-survives", .signature = "", .summary = "why"}};
+    EXPECT_FALSE(harm_of(outcome, {}).has_verdict);
+    outcome.ending = Outcome::Ending::kViolated;
+    outcome.failures = {{"liveness.cluster-recovers", "", "no controller", "", "", "one voter"}};
+    const RunHarm run = harm_of(outcome, {});
+    EXPECT_TRUE(run.has_verdict);
+    EXPECT_EQ(run.of(Harm::kNotRecovered).cause, "no controller");
+    EXPECT_EQ(run.why_unchecked, "why");
+}
+
 TEST(HarmOfRun, ABugOfKafkaCountsOnlyInTheReleasesThatHaveIt) {
     Outcome outcome = outcome_with_loss();
     outcome.caveats = {"marker-compacted-before-copy"};  // 3.9 to 4.4
@@ -134,6 +146,36 @@ TEST(SearchOnLastReplica, TwoChangesArePreferredToASyncOfEachWrite) {
         std::set<std::string> keys;
         for (const Change& change : lost.fix->changes) keys.insert(change.key);
         EXPECT_EQ(keys, (std::set<std::string>{"acks", "min.insync.replicas"})) << fault;
+    }
+}
+
+TEST(SearchOnOneNode, TheFixesTogetherGiveAClusterThatRecoversAndCanBeChecked) {
+    const Deployment deployment =
+        read_texts({{"server.properties",
+                     "node.id=1\nprocess.roles=broker\ncontroller.quorum.voters=9@a:1\n"
+                     "offsets.topic.replication.factor=1\n"}})
+            .value();
+    const SmallCluster cluster = small_cluster_of(deployment).value();
+    AuditResult result = result_before_runs(deployment, cluster);
+    const auto row = std::ranges::find(result.rows, "disk-loss", &Row::fault);
+    const auto index = static_cast<std::size_t>(row - result.rows.begin());
+    RowRuns runs(deployment, cluster, 10, 1);
+    const RowRuns::Stop never = [] { return false; };
+    for (std::size_t run = 0; run < 4; ++run) runs.run({{RowRuns::kUnchanged, index, run}}, never);
+    for (const RunHarm* run : runs.unchanged(index)) {
+        for (const Harm harm : {Harm::kLost, Harm::kNotRecovered}) {
+            row->cells[static_cast<std::size_t>(harm)].runs += run->has(harm);
+        }
+    }
+    ASSERT_GT(row->cells[static_cast<std::size_t>(Harm::kNotRecovered)].runs, 0);
+    FixSearch(runs).search(result, never);
+    ASSERT_TRUE(result.all_fixes);
+    const SmallCluster fixed =
+        small_cluster_of(with_changes(deployment, result.all_fixes->changes)).value();
+    for (std::uint64_t seed = 10; seed < 14; ++seed) {
+        const RunHarm run =
+            harm_of(attempt(plan_of(fixed, "disk-loss", seed), RowRuns::kLimits), {});
+        EXPECT_FALSE(run.has(Harm::kLost) || run.has(Harm::kNotRecovered) || run.is_unchecked());
     }
 }
 
@@ -225,6 +267,7 @@ TEST_F(SearchOnLostDisk, AnInterruptedAuditReturnsRowsWithoutRuns) {
     ASSERT_TRUE(interrupted);
     EXPECT_EQ(interrupted->rows.size(), result.rows.size());
     EXPECT_EQ(interrupted->rows[row].runs, 0);
+    EXPECT_FALSE(interrupted->is_completed);
 }
 
 }  // namespace

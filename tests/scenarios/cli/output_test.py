@@ -18,7 +18,7 @@ from pathlib import Path
 PROGRAM = Path(sys.argv.pop(1)).resolve()
 LIBRARY = Path(__file__).resolve().parents[3] / "scenarios/library"
 
-HELD, USAGE, BAD_INPUT, CANNOT_WRITE = 0, 64, 65, 74  # As in scenarios/cli/exit_code.h.
+HELD, USAGE, BAD_INPUT, CANNOT_WRITE = 0, 64, 65, 74  # As in scenarios/run/exit_code.h.
 CONTROLS = r"[\x00-\x08\x0b-\x1f\x7f-\x9f]"
 
 

@@ -343,7 +343,7 @@ class BadInput(Runs):
     def test_passwords_are_in_no_file_and_no_output(self):
         own = self.folder / "server.properties"
         own.write_text("".join(f"{key}={SECRET}\n" for key in PASSWORD_KEYS) +
-                       f"vendor.license=of:{SECRET}\n")
+                       f"vendor.license=of:{SECRET}\n{SECRET}\n")
         text = SCENARIO.replace(
             "value_bytes = 40", f'value_bytes = 40\nconfig = {{ sasl.jaas.config = "{SECRET}" }}')
         answer = self.run_it(

@@ -84,6 +84,12 @@ TEST(BrokerFileTest, keys_of_a_node_and_keys_that_kafka_does_not_know_are_taken)
               "num.replica.fetchers=2\nzookeeper.connect=zk\n");
 }
 
+TEST(BrokerFileTest, an_unknown_key_that_may_be_a_secret_is_replaced_by_its_line) {
+    EXPECT_EQ(with_file("hunter2\ncorrect.horse.secret\naHVudGVyMg==\nvendor.key=hunter2\n"),
+              "[hidden-line-1]=[hidden]\n[hidden-line-2]=[hidden]\n[hidden-line-3]=[hidden]\n"
+              "broker.session.timeout.ms=5000\nnum.replica.fetchers=2\nvendor.key=[hidden]\n");
+}
+
 TEST(BrokerFileTest, a_wrong_value_is_refused_with_its_file_and_line) {
     EXPECT_EQ(with_file("# mine\nnum.partitions=many\nlog.segment.bytes=1\n"),
               "own.properties:2: Invalid value many for configuration num.partitions: allowed is "
@@ -124,6 +130,8 @@ TEST(BrokerFileTest, of_another_kind_is_refused_with_its_line_and_points_to_the_
     EXPECT_EQ(found_in("kind: Kafka\nspec:\n  num.partitions: 3\n"), "f:2 found another format");
     EXPECT_EQ(found_in("{\"num.partitions\": 3}"), "f:1 found another format");
     EXPECT_EQ(found_in("[cluster]\nnum.partitions = 3"), "f:1 found another format");
+    EXPECT_EQ(found_in("a = <<END\nnum.partitions=3\nEND\n"), "f:1 found another format");
+    EXPECT_EQ(found_in("num.partitions=3\necho done\n"), "f:2 found another format");
     EXPECT_EQ(found_in("\nKAFKA_NODE_ID=1\n"), "f:2 found no key of a broker");
     EXPECT_EQ(found_in("acks=1\nlinger.ms=5\nrequest.timeout.ms=9"),
               "f:1 found the keys of a client");

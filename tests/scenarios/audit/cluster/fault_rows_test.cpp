@@ -90,8 +90,33 @@ TEST(FaultRows, WithoutEligibleLeaderReplicasTheDiskOfTheLastReplicaTakesRecords
 TEST(FaultRows, WithoutVolumesOneNewPodLosesNothingButAllAtOnceDo) {
     Deployment deployment = sound_brokers();
     for (Node& node : deployment.nodes) node.has_volume = false;
-    EXPECT_FALSE(row_shows(deployment, "crash", kLostRecords, 5));
+    EXPECT_FALSE(row_shows(deployment, "rolling-restart", kLostRecords, 2));
     EXPECT_TRUE(row_shows(deployment, "restart-all", kLostRecords));
+}
+
+TEST(FaultRows, ANodeWithoutAVolumeLosesItsFilesOnlyWithTheirContainerPodOrMemory) {
+    const auto wiping_rows = [](ErasedBy erased_by) {
+        Deployment deployment = sound_brokers();
+        deployment.erased_by = erased_by;
+        for (Node& node : deployment.nodes) node.has_volume = false;
+        const SmallCluster cluster = valid_cluster_of(deployment);
+        std::string rows;
+        for (const char* row : {"crash", "power-loss", "rolling-restart", "restart-all"}) {
+            const auto is_wipe = [](const FaultPlan& each) {
+                return std::holds_alternative<fault::Wipe>(each.action);
+            };
+            if (std::ranges::any_of(plan_of(cluster, row, 0).faults, is_wipe)) (rows += row) += " ";
+        }
+        return rows;
+    };
+    EXPECT_EQ(wiping_rows(ErasedBy::kNewContainer), "rolling-restart restart-all ");
+    EXPECT_EQ(wiping_rows(ErasedBy::kLostHost), "power-loss rolling-restart restart-all ");
+    EXPECT_EQ(wiping_rows(ErasedBy::kEachRestart), "crash power-loss rolling-restart restart-all ");
+}
+
+TEST(FaultRows, AreOrderedByTheirFrequency) {
+    EXPECT_TRUE(
+        std::ranges::is_sorted(rows_of(valid_cluster_of(sound_brokers())), {}, &Row::frequency));
 }
 
 TEST(FaultRows, OneReplicaOfTheOffsetsStopsGroupsInACrash) {

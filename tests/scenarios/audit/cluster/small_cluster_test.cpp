@@ -60,6 +60,30 @@ TEST(SmallCluster, EligibleLeaderReplicasAreOffBeforeKafka41) {
     }
 }
 
+TEST(SmallCluster, AnOldMetadataVersionSwitchesLaterFeaturesOff) {
+    Deployment deployment = sound_brokers();
+    EXPECT_THAT(joined_notes(valid_cluster_of(deployment).assumed), HasSubstr("(KIP-966) are on"));
+    deployment.metadata_version = KafkaVersion{3, 8};
+    const SmallCluster cluster = valid_cluster_of(deployment);
+    const auto features = file::cluster_of(cluster.scenario.cluster).features;
+    EXPECT_EQ(features.at("eligible.leader.replicas.version"), 0);
+    EXPECT_EQ(features.at("transaction.version"), 0);
+    EXPECT_THAT(joined_notes(cluster.assumed), HasSubstr("with the metadata version 3.8"));
+}
+
+TEST(SmallCluster, NewTopicsAreSimulatedBesideListedOnesIfTheirDefaultsAreKnown) {
+    Deployment deployment = brokers_with(3, {});
+    deployment.topics = {{"new-topic", 1, 3}};
+    const SmallCluster cluster = valid_cluster_of(deployment);
+    EXPECT_TRUE(cluster.groups[0].has_new_topics);
+    EXPECT_THAT(cluster.groups[0].description, HasSubstr("1 replica,"));
+    EXPECT_EQ(cluster.scenario.topics.size(), 2U);
+    deployment.nodes.clear();
+    EXPECT_EQ(valid_cluster_of(deployment).scenario.topics.size(), 1U);
+    EXPECT_THAT(joined_notes(valid_cluster_of(deployment).ignored),
+                HasSubstr("New topics are not simulated"));
+}
+
 TEST(SmallCluster, ThousandsOfTopicsOnThirtyBrokersBecomeAFewOnFewWithTheSameRacks) {
     Deployment deployment = sound_brokers(30, {"a", "b", "c"});
     for (int i = 0; i < 5000; ++i) {

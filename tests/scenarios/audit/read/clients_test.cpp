@@ -104,6 +104,30 @@ TEST(JavaClientFile, IsRefusedIfItIsInvalidOrOfAFrameworkWithOtherDefaults) {
     }
 }
 
+TEST(ClientFiles, AreRejectedIfOnlyAPartOfThemIsUnderstood) {
+    const std::pair<const char*, const char*> cases[] = {
+        {"bootstrap.servers=a:1\nproducer.acks=0\n", "p:2:1: producer.acks is a key of an app"},
+        {"[default]\nbootstrap.servers=a:1\n[producer]\nacks=0\n", "p:1:1: this line is not"},
+        {"acks=1\nexport RETRIES=0\n", "p:2:1: this line is not"},
+        {"# Usage\n\nWrite this:\nspring.kafka.producer.acks=1\n", "p:3:1: this line is not"},
+        {"bootstrap.servers=a:1\nlog.dirs=/a\nbroker.id=1\n", "not recognised"}};
+    for (const auto& [text, error] : cases)
+        EXPECT_THAT(refusal_of_text("p", text), HasSubstr(error));
+}
+
+TEST(ClientFiles, ListEachSettingThatIsIgnored) {
+    const std::pair<const char*, const char*> cases[] = {
+        {"acks=1\nssl.key.password=a\n", "ssl.key.password"},
+        {"metadata.broker.list=a\nsasl.username=a\n", "sasl.username"},
+        {"acks=0\nacks=1\n", "Line 1 of p has no effect"},
+        {"spring.kafka.listener.ack-mode=manual\n", "spring.kafka.listener.ack-mode"},
+        {"spring.kafka.producer.key-serializer=A\n", "spring.kafka.producer.key-serializer"},
+        {"spring.kafka.streams.replication-factor=1\n", "Kafka Streams is not simulated"}};
+    for (const auto& [text, note] : cases) {
+        EXPECT_THAT(text_of_all_notes(deployment_in_texts({{"p", text}})), HasSubstr(note));
+    }
+}
+
 TEST(ClientFiles, LeaveNoSecretInTheDeployment) {
     for (const FileText& file : std::vector<FileText>{
              {"java",
@@ -317,6 +341,9 @@ TEST(TopicDescriptionsFile, IsRefusedIfItIsIncomplete) {
     EXPECT_THAT(refusal_of_text("f", topic + partition + "1 Isr: 1\n"),
                 HasSubstr("f:1:1: expected 2 partitions of t, but 1 follow"));
     EXPECT_THAT(refusal_of_text("f", topic + partition + "1,x\n"), HasSubstr("f:2:1: expected"));
+    for (const char* line : {"min.insync.replicas=1\n", "Error while executing topic command\n"}) {
+        EXPECT_THAT(refusal_of_text("f", topic + line), HasSubstr("f:2:1: expected a whole line"));
+    }
     EXPECT_THAT(refusal_of_text("f", partition + "1\n"), HasSubstr("f:1:1: expected a line"));
 }
 

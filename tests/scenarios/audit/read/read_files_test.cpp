@@ -9,6 +9,7 @@
 #include <sstream>
 
 #include "scenarios/audit/cluster/changes.h"
+#include "scenarios/audit/report/audit_words.h"
 #include "scenarios/os/input_file.h"
 #include "scenarios/os/private_folder.h"
 
@@ -72,11 +73,10 @@ std::string notes_in(const Deployment& deployment) {
     return text;
 }
 
-FileText edited(const FileText& file, const std::vector<Change>& changes) {
+FileText with_edits(const FileText& file, const std::vector<Edit>& edits) {
     std::vector<std::string> lines;
     std::istringstream stream(file.text);
     for (std::string line; std::getline(stream, line);) lines.push_back(line);
-    const std::vector<Edit> edits = edits_of(changes, understood({file}));
     for (auto edit = edits.rbegin(); edit != edits.rend(); ++edit) {
         if (edit->kind == Edit::Kind::kManual) continue;
         auto at = lines.begin() + edit->line;
@@ -84,6 +84,10 @@ FileText edited(const FileText& file, const std::vector<Change>& changes) {
         lines.insert(at, edit->text);
     }
     return {file.path, fmt::format("{}\n", fmt::join(lines, "\n"))};
+}
+
+FileText edited(const FileText& file, const std::vector<Change>& changes) {
+    return with_edits(file, edits_of(changes, understood({file})));
 }
 
 struct Shape {
@@ -119,6 +123,7 @@ const Shape kShapes[] = {
      "loss: This version of the chart has no value replicaCount"},
     {"shapes/chart_32.yaml", "4.0", "x x x", "default.replication.factor=2 min.insync.replicas=2",
      "chart from version 24"},
+    {"mistakes/two-edits.yaml", "3.9", "x x x", "", "chart from version 24"},
     {"shapes/sample.properties", "", "x", "transaction.state.log.replication.factor=1", "/tmp"},
     {"shapes/template.properties", "", "b b b b z z z", "default.replication.factor=4",
      "loss: Kafka ignores the unknown key min.insync.replica; did you mean min.insync.replicas?"},
@@ -175,13 +180,134 @@ TEST(ReadFiles, an_edited_file_gives_the_changed_deployment) {
     }
 }
 
+TEST(ReadFiles, the_printed_edits_of_several_fixes_can_be_applied_together) {
+    const Change least{Scope::kBroker, "min.insync.replicas", "1", "3"};
+    const std::vector<std::vector<Change>> fixes = {
+        {least},
+        {{Scope::kBroker, "log.flush.interval.messages", "9", "1"}},
+        {{Scope::kBroker, "default.replication.factor", "1", "5"}, least},
+        {{Scope::kBroker, Change::kVolumes, "false", "true"}},
+        {{Scope::kBroker, "unclean.leader.election.enable", "false", "true"}}};
+    for (const Shape& shape : kShapes) {
+        const FileText file = stored(shape.file);
+        const Deployment before = understood({file});
+        for (unsigned chosen = 1; chosen < 1U << fixes.size(); ++chosen) {
+            AuditResult result{.deployment = before, .rows = {{"crash", "One crash"}}};
+            std::vector<Change> all;
+            for (std::size_t i = 0; i < fixes.size(); ++i) {
+                if ((chosen >> i & 1) == 0) continue;
+                result.rows[0].cells[i] = {.runs = 1,
+                                           .fix = Fix{fixes[i], edits_of(fixes[i], before), ""}};
+                all.insert(all.end(), fixes[i].begin(), fixes[i].end());
+            }
+            const auto advice = wording::advice_of(result);
+            std::vector<Edit> printed = wording::shared_edits(result, advice);
+            for (const wording::Advice& each : advice) {
+                if (each.shares_lines) continue;
+                printed.insert(printed.end(), each.fix->edits.begin(), each.fix->edits.end());
+            }
+            std::ranges::sort(printed, {},
+                              [](const Edit& it) { return std::pair(it.line, it.kind); });
+            const FileText changed = with_edits(file, printed);
+            const Deployment after = with_changes(understood({changed}), {});
+            const Deployment promised = with_changes(before, all);
+            // A topic without a number of replicas takes the new default when it is read.
+            ASSERT_EQ(settings_in({.nodes = after.nodes}), settings_in({.nodes = promised.nodes}))
+                << changed.text;
+            ASSERT_EQ(nodes_in(after), nodes_in(promised)) << changed.text;
+            ASSERT_THAT(notes_in(after), Not(HasSubstr("the same key"))) << changed.text;
+        }
+    }
+}
+
+TEST(ReadFiles, a_file_that_is_understood_only_in_part_is_rejected) {
+    const std::string broker = "services:\n  k:\n    image: apache/kafka\n";
+    const std::string strimzi = stored("mistakes/old-metadata-version.yaml").text;
+    const auto in_strimzi = [&](std::string_view old, std::string_view text) {
+        return std::string(strimzi).replace(strimzi.find(old), old.size(), text);
+    };
+    const std::pair<std::string, std::string> cases[] = {
+        {stored("mistakes/msk.tf").text, "f:1:1: this line is not a key with a value"},
+        {"cat > server.properties <<END\nbroker.id=1\nEND\n", "f:1:1: this line is not"},
+        {"broker.id=1\n{% if safe %}\nmin.insync.replicas=2\n{% endif %}\n", "f:2:1: the template"},
+        {"broker.id=1\nKAFKA_MIN_INSYNC_REPLICAS=2\n", "f:2:1: this line seems to configure"},
+        {broker + "    command: sed -i s/min.insync.replicas=2/x/ s\n", "f:4:1: command seems to"},
+        {broker + "    enviroment:\n      KAFKA_MIN_INSYNC_REPLICAS: 2\n",
+         "f:5:1: enviroment seems"},
+        {broker + "    command: kafka-server-start.sh /c/own\n    volumes: [./none:/c]\n",
+         "cannot read ./none/own"},
+        {broker + "    configs: [{source: a, target: /c/server.properties}]\n",
+         "f:4:1: the settings"},
+        {broker + "include: [more.yml]\n", "f:4:1: an included file"},
+        {"kraft: {enabled: true}\nbroker: {extraEnvVarsCM: own}\n", "f:2:1: the settings are in"},
+        {"zookeeper: {enabled: true}\nconfigurationOverrides: {min.insync.replicas: 2}\n",
+         "f:2:1: configurationOverrides seems to configure replication"},
+        {"kraft: {}\nextraConfig: |\n  a.b=1\n  {{ include \"c\" . }}\n",
+         "f:4:1: extraConfig has a"},
+        {in_strimzi("3.8-IV0", "'{{ v }}'"), "f:4:1: metadataVersion is not resolved"},
+        {in_strimzi("config:", "configs:"), "f:4:1: spec.kafka.configs seems to configure"},
+        {in_strimzi("min.insync.replicas: 2", "min: {insync: 2}"), "f:4:1: config has a list or"},
+    };
+    for (const auto& [text, error] : cases) EXPECT_THAT(refusal({{"f", text}}), HasSubstr(error));
+}
+
+TEST(ReadFiles, each_setting_that_is_ignored_is_listed) {
+    std::string many = "broker.id=1\n";
+    for (int i = 10; i < 50; ++i) many += fmt::format("vendor.option{}=1\n", i);
+    const std::pair<std::string, std::string> cases[] = {
+        {many, "vendor.option49."},
+        {"broker.id=1\nlog.dirs=/a,/b\n", "fails as a whole: log.dirs."},
+        {"broker.id=1\nmin.insync.replicas=2\nmin.insync.replicas=1\n", "loss: Line 2 of f has no"},
+        {stored("mistakes/restart-policy.yml").text, "not read: restart."},
+        {"services:\n  k: {image: apache/kafka, environment: [KAFKA_HEAP_OPTS=a]}\n",
+         "KAFKA_HEAP_OPTS"},
+        {stored("findings/strimzi.yaml").text, "not read: spec.kafka.listeners."},
+        {stored("shapes/strimzi_zookeeper.yaml").text, "Secret in line 25"},
+        {"kraft: {}\ncontroller: {replicaCount: 3, heapOpts: a}\n",
+         "not read: controller.heapOpts."},
+        {"kraft: {}\nextraConfig: a.b=1\nextraConfig: a.c=1\n", "loss: Line 2 of f has no effect"},
+        {"kraft: {}\nbroker: {extraConfig: min.insync.replicas=2}\n",
+         "loss: broker.extraConfig has no"},
+        {"kraft: {}\nprovisioning: {topics: [{name: a}]}\n", "loss: The chart creates no topics"},
+        {"kraft: {}\nimage: {tag: 4.0.0}\nextraConfig: a.b=1\n", "has no value extraConfig."},
+    };
+    for (const auto& [text, note] : cases) {
+        EXPECT_THAT(notes_in(understood({{"f", text}})), HasSubstr(note));
+    }
+    EXPECT_THAT(notes_in(understood({{"f", "broker.id=1\ncorrect.horse.hunter2\n"}})),
+                Not(HasSubstr("hunter2")));
+}
+
+TEST(ReadFiles, a_pinned_metadata_or_protocol_version_is_kept) {
+    for (const std::string& text :
+         {stored("mistakes/old-metadata-version.yaml").text,
+          std::string("services:\n  k:\n    image: apache/kafka:3.9.0\n"
+                      "    environment: {KAFKA_INTER_BROKER_PROTOCOL_VERSION: 3.8}\n")}) {
+        EXPECT_EQ(understood({{"f", text}}).metadata_version, (KafkaVersion{3, 8}));
+    }
+}
+
+TEST(ReadFiles, topics_that_a_command_of_compose_creates_are_read) {
+    const Deployment deployment = understood({{"f", R"(services:
+  k: {image: apache/kafka}
+  setup:
+    image: apache/kafka
+    command: |
+      kafka-topics.sh --list
+      kafka-topics.sh --create --topic a --replication-factor 2 --config min.insync.replicas=2
+      for t in b c; do kafka-topics.sh --create --topic $$t --replication-factor=1; done
+)"}});
+    EXPECT_THAT(settings_in(deployment),
+                HasSubstr("a:1:2 min.insync.replicas=2 created-by-setup:1:1"));
+}
+
 TEST(ReadFiles, operators_and_charts_get_more_nodes_by_an_edit) {
     const std::vector<Change> changes = {{Scope::kBroker, Change::kBrokers, "3", "5"},
                                          {Scope::kBroker, Change::kVoters, "1", "3"},
                                          {Scope::kBroker, Change::kVolumes, "false", "true"}};
     for (const char* name :
          {"findings/strimzi.yaml", "shapes/strimzi_zookeeper.yaml", "shapes/strimzi_pools.yaml",
-          "shapes/chart_19.yaml", "shapes/chart_26.yaml"}) {
+          "shapes/chart_19.yaml", "shapes/chart_26.yaml", "shapes/chart_32.yaml"}) {
         EXPECT_EQ(nodes_in(understood({edited(stored(name), changes)})),
                   nodes_in(with_changes(understood({stored(name)}), changes)))
             << name;
@@ -321,6 +447,7 @@ volumes:
 )"};
     const std::vector<Change> changes = {{Scope::kBroker, Change::kVolumes, "false", "true"}};
     EXPECT_EQ(nodes_in(understood({file})), "x!");
+    EXPECT_EQ(understood({file}).erased_by, ErasedBy::kEachRestart);
     EXPECT_EQ(nodes_in(understood({edited(file, changes)})), "x");
     EXPECT_THAT(edited(file, changes).text, Not(HasSubstr("fast:/")));
     EXPECT_THAT(edits_of(changes, understood({file})).back().text, HasSubstr("data is not moved"));

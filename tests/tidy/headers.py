@@ -10,13 +10,15 @@ precompiled form of one header that it includes itself, and sees no more than it
 """
 
 import functools
-import os
 import re
 import subprocess
 import sys
 import tempfile
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
+
+sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "cmake"))
+from build_jobs import build_jobs
 
 INCLUDE = re.compile(r'^#include ["<](.+?)[">]', re.MULTILINE)
 CLANG = ["clang++", "-std=c++20", "-Wno-pragma-once-outside-header"]
@@ -82,7 +84,7 @@ class Headers:
 
 def errors_of(files: list[Path], folders: list[Path]) -> list[str]:
     errors = []
-    with tempfile.TemporaryDirectory() as scratch, ThreadPoolExecutor(os.cpu_count()) as pool:
+    with tempfile.TemporaryDirectory() as scratch, ThreadPoolExecutor(build_jobs()) as pool:
         headers = Headers(folders, Path(scratch))
         bases = {base for file in files for base in headers.chain(file)[1:]}
         levels: dict[int, list[Path]] = {}

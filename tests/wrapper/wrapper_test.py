@@ -10,6 +10,7 @@ import shutil
 import signal
 import stat
 import subprocess
+import sys
 import tempfile
 import time
 import unittest
@@ -33,7 +34,8 @@ TOOLS = {
         case $4 in assize*) [ -e "$2/bin/$4" ] || exit 0 ;; esac
         [ -e $TREE/changed ] || echo 'ninja: no work to do.'""",
     "systemctl": 'echo "systemctl $*" >>$TREE/calls',
-    "ctest": 'echo "ctest $*"',
+    "nproc": "cat $TREE/cores 2>/dev/null || echo 2",
+    "ctest": 'echo "ctest $*"; echo $CTEST_PARALLEL_LEVEL >$TREE/test_jobs',
     "cmake": """
         if [ "$1" = -S ]; then [ -e "$2/CMakePresets.json" ] || exit 1; shift 2; fi
         echo "cmake $*" >>$TREE/calls
@@ -47,7 +49,7 @@ TOOLS = {
         if [ -e $TREE/broken ]; then echo "a.cpp:1: error: no"; exit 1; fi
         mkdir -p $TREE/build/release/bin
         case "$*" in
-            --fresh*) exit ;;
+            --fresh* | /*) echo $CMAKE_BUILD_PARALLEL_LEVEL >$TREE/build/release/jobs.txt; exit ;;
             *assize-run) program=$TREE/build/release/bin/assize-run ;;
             *) program=$TREE/build/release/bin/assize ;;
         esac
@@ -86,6 +88,12 @@ class Tree(unittest.TestCase):
                                            "# Packages\npatchelf\n\n"
                                            "# Tests\nclang\n\n# Peers\nmaven\n")
         (tree / "CMakePresets.json").touch()
+        # The copy reads /proc and /sys below `machine`, where tests create the files.
+        self.machine = self.folder / "machine"
+        script = tree / "cmake/build_jobs.py"
+        script.parent.mkdir()
+        shutil.copy(ROOT / "cmake/build_jobs.py", script)
+        script.write_text(script.read_text().replace('Path("/")', f'Path("{self.machine}")'))
 
     def command(self, *arguments, program=None, prefix=()):
         # A path without spaces, through which tools find the tree.
@@ -226,6 +234,109 @@ class Build(Tree):
                          [CONFIGURES, "cmake --build"])
 
 
+class Jobs(Tree):
+    GIB = 1 << 30
+
+    def give(self, *, cores: int, gib: float, cgroup: str = "0::/", files: dict | None = None):
+        """Describes the machine. The names of `files` are relative to /sys/fs/cgroup."""
+        shutil.rmtree(self.machine, ignore_errors=True)
+        (self.tree / "cores").write_text(f"{cores}\n")
+        meminfo = f"MemTotal: 999999999 kB\nMemFree: 1 kB\nMemAvailable:  {int(gib * 2**20)} kB"
+        texts = {f"sys/fs/cgroup/{name}": text for name, text in (files or {}).items()}
+        for name, text in (texts | {"proc/meminfo": meminfo, "proc/self/cgroup": cgroup}).items():
+            (self.machine / name).parent.mkdir(parents=True, exist_ok=True)
+            (self.machine / name).write_text(f"{text}\n")
+
+    def jobs(self, *variables: str) -> int:
+        """Builds, and returns the number of jobs. The job pool must have the same size."""
+        (self.tree / "changed").touch()
+        self.answer = self.run_it("doctor", prefix=["env", *variables])
+        self.assertEqual(self.answer.returncode, 5, self.answer.stderr)
+        self.called = self.calls()
+        jobs = int(re.search(r"--parallel (\d+)", self.called[-1])[1])
+        self.assertEqual(int((self.tree / "build/release/jobs.txt").read_text()), jobs)
+        return jobs
+
+    def test_each_job_has_a_core_and_4_gib(self):
+        for cores, gib, jobs in (2, 23, 2), (16, 15.5, 3), (16, 16, 4), (8, 4, 1), (1, 64, 1):
+            self.give(cores=cores, gib=gib)
+            self.assertEqual(self.jobs(), jobs, (cores, gib))
+            self.assertNotIn("warning", self.answer.stderr)
+
+    def test_the_limits_of_cgroup_v2_count(self):
+        for jobs, files in (
+                (32, {"a/b/memory.max": "max", "a/b/cpu.max": "max 100000"}),
+                (2, {"a/b/memory.max": 9 * self.GIB}),
+                (2, {"a/b/memory.max": "max", "a/b/memory.high": 9 * self.GIB}),
+                (3, {"a/b/memory.max": 64 * self.GIB, "a/memory.max": 12 * self.GIB}),
+                (2, {"memory.max": 16 * self.GIB, "memory.stat":
+                     f"anon {3 * self.GIB}\nfile {9 * self.GIB}\nshmem {2 * self.GIB}\n"
+                     f"anon_thp {3 * self.GIB}\nactive_anon {3 * self.GIB}"}),
+                (3, {"a/cpu.max": "250000 100000"}),
+                (1, {"cpu.max": "10000 100000"})):
+            self.give(cores=32, gib=256, cgroup="0::/a/b", files=files)
+            self.assertEqual(self.jobs(), jobs, files)
+
+    def test_the_limits_of_cgroup_v1_count(self):
+        period = {"cpu/cpu.cfs_period_us": 100000}
+        for jobs, files in (
+                (32, {"memory/memory.limit_in_bytes": 9223372036854771712,
+                      "cpu/cpu.cfs_quota_us": -1} | period),
+                (2, {"memory/docker/1/memory.limit_in_bytes": 9 * self.GIB}),
+                (3, {"memory/memory.limit_in_bytes": 16 * self.GIB, "memory/memory.stat":
+                     f"rss {self.GIB}\ntotal_cache {9 * self.GIB}\ntotal_rss {4 * self.GIB}"}),
+                (4, {"cpu/cpu.cfs_quota_us": 400000} | period)):
+            self.give(cores=32, gib=256, files=files,
+                      cgroup="4:memory:/docker/1\n2:cpu,cpuacct:/docker/1\n1:name=systemd:/\n0::/")
+            self.assertEqual(self.jobs(), jobs, files)
+
+    def test_too_little_memory_is_a_warning_only_when_there_is_something_to_build(self):
+        self.give(cores=8, gib=64, files={"memory.max": 4 * self.GIB - 1})
+        self.assertEqual(self.jobs(), 1)
+        self.assertIn("needs up to 4 GiB of memory, but only 3.9 GiB is", self.answer.stderr)
+        self.assert_ran(self.run_it("doctor"), said="")
+
+    def test_the_user_can_choose_more_or_fewer_jobs(self):
+        self.give(cores=8, gib=16)
+        for level, jobs in ("1", 1), ("12", 12), ("", 4):
+            self.assertEqual(self.jobs(f"CMAKE_BUILD_PARALLEL_LEVEL={level}"), jobs)
+
+    def test_an_invalid_number_of_jobs_is_rejected(self):
+        for level in ("0", "-1", "many"):
+            answer = self.run_it("doctor", prefix=["env", f"CMAKE_BUILD_PARALLEL_LEVEL={level}"])
+            self.assertEqual((answer.returncode, self.calls()), (USAGE, []))
+            self.assertIn(f"is '{level}'; expected a number from 1", answer.stderr)
+
+    def test_the_build_is_configured_again_only_when_the_number_changes(self):
+        for gib, calls in (16, 2), (17, 1), (8, 2):
+            self.give(cores=8, gib=gib)
+            self.jobs()
+            self.assertEqual(len(self.called), calls, gib)
+
+    def test_the_tests_have_the_same_limit_unless_the_user_chooses_one(self):
+        self.give(cores=8, gib=12)
+        for variables, jobs in ([], "3\n"), (["CTEST_PARALLEL_LEVEL=7"], "7\n"):
+            self.run_it("test", prefix=["env", *variables])
+            self.assertEqual((self.tree / "test_jobs").read_text(), jobs)
+
+    def test_the_real_cmake_puts_compilers_and_linkers_into_a_pool_of_that_size(self):
+        self.give(cores=16, gib=13)
+        shutil.copy(ROOT / "cmake/AssizeJobs.cmake", self.tree / "cmake")
+        (self.tree / "main.cpp").touch()
+        (self.tree / "CMakeLists.txt").write_text(
+            "cmake_minimum_required(VERSION 3.25)\nproject(p CXX)\n"
+            "include(cmake/AssizeJobs.cmake)\nadd_executable(p main.cpp)\n")
+        (self.folder / "tools/ninja").unlink()
+        build = self.tree / "build"
+        subprocess.run(**self.command("-S", self.tree, "-B", build, "-G", "Ninja", "-D",
+                                      f"Python3_EXECUTABLE={sys.executable}",
+                                      program=shutil.which("cmake")), check=True)
+        rules = (build / "CMakeFiles/rules.ninja").read_text()
+        self.assertIn("pool compilers\n  depth = 3\n", rules)
+        self.assertEqual((build / "build.ninja").read_text().count("pool = compilers\n"), 2)
+        self.assertEqual((build / "jobs.txt").read_text(), "3\n")
+
+
 class Progress(Tree):
     def start(self, open_ends):
         """Starts a slow build whose stderr is a terminal (pty.openpty) or a pipe (os.pipe)."""
@@ -307,7 +418,7 @@ class Packages(Tree):
         (self.tree / "absent").write_text("patchelf\nclang\n")
         (self.tree / "sudoer").touch()
         script = self.tree / "cmake/package/build.py"
-        script.parent.mkdir(parents=True)
+        script.parent.mkdir(exist_ok=True)
         script.write_text('#!/bin/sh\necho "$2/assize.whl"\n')
         script.chmod(0o755)
         self.assert_ran(self.run_it("doctor"), said=SAYS_CONFIGURING)

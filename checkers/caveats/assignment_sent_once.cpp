@@ -25,19 +25,20 @@ void observe_assignment_sent_once(Observation& seen) {
 }  // namespace
 
 const Caveat kAssignmentSentOnce{
-    .info = {.id = "assignment-sent-once",
-             .kind = CaveatKind::kKafkaBug,
-             .evidence = Evidence::kReproduced,
-             .summary =
-                 "A heartbeat that its member has given up arrives late and gets the new "
-                 "assignment, which is not sent again, so the member never reads these partitions",
-             .reference = "GroupMetadataManager.consumerGroupHeartbeat; we know of no report; only "
-                          "the coordinator's side was reproduced",
-             .versions = "4.4.0",
-             .workaround = "restart the member",
-             .scenario = "assignment_sent_once",
-             .cause_in = CausePlace::kBoth,
-             .client_does = "reports its partitions only after a change or an error"},
+    .info =
+        {.id = "assignment-sent-once",
+         .kind = CaveatKind::kKafkaBug,
+         .evidence = Evidence::kReproduced,
+         .summary =
+             "With KIP-848, a heartbeat that arrives after its timeout gets the new assignment, "
+             "which is not sent again, so the partitions are assigned but never read",
+         .reference = "GroupMetadataManager.consumerGroupHeartbeat; also reproduced with the Java "
+                      "consumer; others have noted it in the source, but we know of no ticket",
+         .versions = "4.4.0",
+         .workaround = "restart the member",
+         .scenario = "assignment_sent_once",
+         .cause_in = CausePlace::kBoth,
+         .client_does = "reports its partitions only after a change or an error"},
     .explains = kStuckGroup,
     .observe = observe_assignment_sent_once,
     .release = CaveatRelease::kWithKraft};

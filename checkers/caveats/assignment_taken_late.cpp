@@ -19,8 +19,9 @@ const Caveat kAssignmentTakenLate{
              .summary = "A member (KIP-848) is slow to take a partition and does not report it, so "
                         "the coordinator gives it to another member, and both own it for a moment",
              .reference = "CurrentAssignmentBuilder.ownsRevokedPartitions, "
-                          "AbstractMembershipManager.maybeReconcile; we know of no report; only "
-                          "the part of the nodes was reproduced",
+                          "AbstractMembershipManager.maybeReconcile; only the part of the nodes "
+                          "was reproduced, and the Java client may differ from our model since "
+                          "KAFKA-20106 and KAFKA-20145; we know of no report",
              .versions = "4.4.0",
              .workaround = "none known",
              .scenario = "assignment_taken_late",

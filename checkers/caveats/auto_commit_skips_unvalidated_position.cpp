@@ -52,13 +52,14 @@ void observe_auto_commit_skips_unvalidated_position(Observation& seen) {
 
 const Caveat kAutoCommitSkipsUnvalidatedPosition{
     .info = {.id = "auto-commit-skips-unvalidated-position",
-             .kind = CaveatKind::kKafkaBug,
+             .kind = CaveatKind::kLimit,
              .evidence = Evidence::kSource,
              .summary =
                  "The automatic commit before a revocation leaves out a partition whose new leader "
                  "has not confirmed the position yet, so the next owner repeats records",
-             .reference = "SubscriptionState.allConsumed; we know of no report",
-             .versions = "trunk of October 2024",
+             .reference = "SubscriptionState.allConsumed; the Javadoc of KafkaConsumer guarantees "
+                          "only at-least-once delivery with automatic commits",
+             .versions = "4.4",
              .workaround = "commit the offsets of processed records in onPartitionsRevoked",
              .scenario = "auto_commit_skips_unvalidated_position",
              .cause_in = CausePlace::kClient,

@@ -36,7 +36,7 @@ const Caveat kCommitAfterLeaving{
              "empty group accepts it, so records that another member processed are processed again",
          .reference = "CommitRequestManager.onMemberEpochUpdated, "
                       "ConsumerGroup.validateOffsetCommit; we know of no report",
-         .versions = "trunk of October 2024",
+         .versions = "4.4",
          .workaround =
              "keep max.poll.interval.ms above default.api.timeout.ms plus the processing time",
          .scenario = "commit_after_leaving",

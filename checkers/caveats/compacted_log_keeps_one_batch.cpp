@@ -43,12 +43,14 @@ void observe_compacted_log_keeps_one_batch(Observation& seen) {
 
 const Caveat kCompactedLogKeepsOneBatch{
     .info = {.id = "compacted-log-keeps-one-batch",
-             .kind = CaveatKind::kKafkaBug,
+             .kind = CaveatKind::kLimit,
              .evidence = Evidence::kReproduced,
-             .summary = "A replica that copied a compacted log lacks earlier batches of a producer "
-                        "and refuses their retries, which are written again in a new epoch",
-             .reference = "Cleaner.cleanInto; TransactionManager.canRetry; we know of no report; "
-                          "only the part of the nodes was reproduced",
+             .summary = "A log is rolled, compacted and copied to a new leader within one request "
+                        "timeout, so that leader rejects the retries of removed batches, which are "
+                        "written again in a new epoch",
+             .reference =
+                 "Cleaner.cleanInto; TransactionManager.canRetry; only the part of the nodes was "
+                 "reproduced, with internal.segment.bytes=200 and a cleaner that runs every 200 ms",
              .versions = "4.4.0",
              .workaround = "min.compaction.lag.ms above delivery.timeout.ms",
              .scenario = "compacted_log_keeps_one_batch",

@@ -14,19 +14,21 @@ void observe_compacted_producer_truncated(Observation& seen) {
 }  // namespace
 
 const Caveat kCompactedProducerTruncated{
-    .info = {.id = "compacted-producer-truncated",
-             .kind = CaveatKind::kKafkaBug,
-             .evidence = Evidence::kReproduced,
-             .summary =
-                 "Compaction keeps only the last batch of a producer, and that batch is truncated, "
-                 "so the log accepts any sequence number next and reorders records",
-             .reference = "Cleaner.cleanInto; ProducerAppendInfo.checkSequence; we know of no "
-                          "report; only the part of the nodes was reproduced",
-             .versions = "4.4.0",
-             .workaround = "max.in.flight.requests.per.connection=1",
-             .scenario = "compacted_producer_truncated",
-             .cause_in = CausePlace::kBoth,
-             .client_does = "sends a batch that was refused as out of order again in a new epoch"},
+    .info =
+        {.id = "compacted-producer-truncated",
+         .kind = CaveatKind::kLimit,
+         .evidence = Evidence::kReproduced,
+         .summary = "A log is compacted within one request timeout, and the only batch that it "
+                    "keeps of a producer is truncated, so the log accepts any sequence number next "
+                    "and reorders records",
+         .reference =
+             "Cleaner.cleanInto; ProducerAppendInfo.checkSequence; only the part of the nodes was "
+             "reproduced, with internal.segment.bytes=200 and a cleaner that runs every 200 ms",
+         .versions = "4.4.0",
+         .workaround = "max.in.flight.requests.per.connection=1",
+         .scenario = "compacted_producer_truncated",
+         .cause_in = CausePlace::kBoth,
+         .client_does = "sends a batch that was refused as out of order again in a new epoch"},
     .explains = {Anomaly::kDuplicateWrite, Anomaly::kReorderedWrite},
     .observe = observe_compacted_producer_truncated};
 

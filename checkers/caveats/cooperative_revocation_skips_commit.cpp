@@ -32,14 +32,15 @@ void observe_cooperative_revocation_skips_commit(Observation& seen) {
 const Caveat kCooperativeRevocationSkipsCommit{
     .info =
         {.id = "cooperative-revocation-skips-commit",
-         .kind = CaveatKind::kKafkaBug,
+         .kind = CaveatKind::kLimit,
          .evidence = Evidence::kSource,
          .summary =
              "With enable.auto.commit, a member does not commit what it reads during a cooperative "
              "rebalance before it revokes the partition, so the next owner repeats it",
-         .reference =
-             "ConsumerCoordinator.onJoinComplete; KAFKA-14196 mended only the eager protocol",
-         .versions = "trunk of October 2024",
+         .reference = "ConsumerCoordinator.onJoinComplete; the Javadoc of KafkaConsumer guarantees "
+                      "only at-least-once delivery with automatic commits; KAFKA-14196 changed "
+                      "only the eager protocol",
+         .versions = "4.4",
          .workaround = "call commitSync() in ConsumerRebalanceListener.onPartitionsRevoked",
          .scenario = "cooperative_revocation_skips_commit",
          .cause_in = CausePlace::kClient,

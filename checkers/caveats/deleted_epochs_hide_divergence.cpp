@@ -15,11 +15,13 @@ void observe_deleted_epochs_hide_divergence(Observation& seen) {
 
 const Caveat kDeletedEpochsHideDivergence{
     .info = {.id = "deleted-epochs-hide-divergence",
-             .kind = CaveatKind::kKafkaBug,
+             .kind = CaveatKind::kLimit,
              .evidence = Evidence::kReproduced,
-             .summary = "Deletion or compaction removes the leader epochs that show a divergence, "
-                        "so a follower keeps divergent records, and uses them when it is elected",
-             .reference = "LeaderEpochFileCache.endOffsetFor; we know of no report",
+             .summary = "Deletion or compaction removes records together with the leader epochs "
+                        "that show a divergence, so a follower keeps other records at the removed "
+                        "offsets, and uses them when it is elected",
+             .reference = "LeaderEpochFileCache.endOffsetFor, where a comment accepts the "
+                          "inaccuracy because the data has been removed",
              .versions = "4.4.0",
              .workaround = "delete records only while all replicas are in sync",
              .scenario = "deleted_epochs_hide_divergence",

@@ -14,19 +14,18 @@ void observe_downgrade_stores_target_assignment(Observation& seen) {
 }  // namespace
 
 const Caveat kDowngradeStoresTargetAssignment{
-    .info =
-        {.id = "downgrade-stores-target-assignment",
-         .kind = CaveatKind::kKafkaBug,
-         .evidence = Evidence::kReproduced,
-         .summary =
-             "A downgrade to the classic protocol stores the target assignment, so after the next "
-             "upgrade a partition that a member has not revoked yet gets a second owner",
-         .reference =
-             "ClassicGroup.fromConsumerGroup, ConsumerGroup.fromClassicGroup; we know of no report",
-         .versions = "4.4.0",
-         .workaround = "set group.consumer.migration.policy=upgrade",
-         .scenario = "downgrade_stores_target_assignment",
-         .cause_in = CausePlace::kNodes},
+    .info = {.id = "downgrade-stores-target-assignment",
+             .kind = CaveatKind::kKafkaBug,
+             .evidence = Evidence::kReproduced,
+             .summary = "While a group migrates to KIP-848, a downgrade to the classic protocol "
+                        "stores the target assignment, so after the next upgrade a partition that "
+                        "a member has not revoked yet gets a second owner",
+             .reference = "ClassicGroup.fromConsumerGroup, ConsumerGroup.fromClassicGroup; also "
+                          "reproduced with the Java consumer; we know of no report",
+             .versions = "4.4.0",
+             .workaround = "set group.consumer.migration.policy=upgrade",
+             .scenario = "downgrade_stores_target_assignment",
+             .cause_in = CausePlace::kNodes},
     .explains = {Anomaly::kTwoOwners},
     .observe = observe_downgrade_stores_target_assignment,
     .release = CaveatRelease::kWithKraft};

@@ -33,8 +33,8 @@ const Caveat kEndlessReassignment{
         {.id = "endless-reassignment",
          .kind = CaveatKind::kKafkaBug,
          .evidence = Evidence::kReproduced,
-         .summary = "A reassignment replaces another one, adds no replica, and removes one "
-                    "that the other one added, so it never completes",
+         .summary = "A reassignment replaces another one, adds no replica, and removes one that "
+                    "the other one added, so it never completes, even without any fault",
          .reference = "PartitionReassignmentReplicas; "
                       "tests/conformance/admin/reassignment_changed_on_its_way.transcript; we know "
                       "of no report",

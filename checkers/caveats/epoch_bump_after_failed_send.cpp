@@ -40,13 +40,14 @@ void observe_epoch_bump_after_failed_send(Observation& seen) {
 const Caveat kEpochBumpAfterFailedSend{
     .info = {.id = "epoch-bump-after-failed-send",
              .kind = CaveatKind::kKafkaBug,
-             .evidence = Evidence::kSource,
+             .evidence = Evidence::kReproduced,
              .summary = "After a failed send an idempotent producer retries its other batches in a "
                         "new epoch, so those that were already written are written twice",
              .reference = "KAFKA-14034; TransactionManager.handleFailedBatch; "
                           "TransactionManager.bumpIdempotentProducerEpoch; KIP-360; "
-                          "rd_kafka_idemp_drain_epoch_bump in librdkafka",
-             .versions = "trunk of October 2024",
+                          "rd_kafka_idemp_drain_epoch_bump in librdkafka; reproduced once with the "
+                          "Java producer",
+             .versions = "4.4.0",
              .workaround = "max.in.flight.requests.per.connection=1, or transactions",
              .scenario = "epoch_bump_after_failed_send",
              .cause_in = CausePlace::kClient,

@@ -73,7 +73,7 @@ const Caveat kFailedBatchSequenceReused{
                     "batch to the next one, which is acknowledged as a duplicate and not written",
          .reference = "TransactionManager.handleFailedBatch; "
                       "TxnPartitionEntry.adjustSequencesDueToFailedBatch; we know of no report",
-         .versions = "trunk of October 2024",
+         .versions = "4.4",
          .workaround =
              "rely on the result of the commit, not of a send; that needs transaction.version=2",
          .scenario = "failed_batch_sequence_reused",

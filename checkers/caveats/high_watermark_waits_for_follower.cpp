@@ -46,11 +46,11 @@ const Caveat kHighWatermarkWaitsForFollower{
     .info = {.id = "high-watermark-waits-for-follower",
              .kind = CaveatKind::kKafkaBug,
              .evidence = Evidence::kReproduced,
-             .summary =
-                 "A follower outside of the ISR stops after it has caught up, and holds back the "
-                 "high watermark until the next write, so a group waits for its coordinator",
-             .reference = "Partition.maybeIncrementLeaderHW, Partition.updateFollowerFetchState; "
-                          "we know of no report",
+             .summary = "A follower outside of the ISR stops just after it has caught up with an "
+                        "idle offsets partition, and holds back the high watermark, so a group "
+                        "waits for its coordinator until the next write to that partition",
+             .reference = "Partition.maybeIncrementLeaderHW, Partition.updateFollowerFetchState; a "
+                          "case that KAFKA-15021 left; we know of no report",
              .versions = "4.4.0",
              .workaround = "restart the follower, or cause a write to the partition",
              .scenario = "high_watermark_waits_for_follower",

@@ -28,7 +28,7 @@ const Caveat kInternalTopicNeedsMoreBrokers{
              .summary = "Fewer brokers run than the replication factor of an internal topic that "
                         "does not exist yet, so groups or transactions get no coordinator",
              .reference = "offsets.topic.replication.factor; KIP-115",
-             .versions = "trunk of October 2024",
+             .versions = "4.4",
              .workaround =
                  "start more brokers, or lower the replication factor of the internal topic",
              .scenario = "internal_topic_needs_more_brokers"},

@@ -31,7 +31,7 @@ const Caveat kLateBrokerRegistration{
          .kind = CaveatKind::kKafkaBug,
          .evidence = Evidence::kReproduced,
          .summary = "A registration from before a restart arrives late and replaces that of the "
-                    "running broker, whose heartbeats then fail with STALE_BROKER_EPOCH for ever",
+                    "running broker, whose heartbeats then keep failing with STALE_BROKER_EPOCH",
          .reference =
              "ClusterControlManager.registerBroker, BrokerLifecycleManager; we know of no report",
          .versions = "4.4.0",

@@ -13,19 +13,20 @@ void observe_late_join_heartbeat(Observation& seen) {
 }  // namespace
 
 const Caveat kLateJoinHeartbeat{
-    .info = {.id = "late-join-heartbeat",
-             .kind = CaveatKind::kKafkaBug,
-             .evidence = Evidence::kReproduced,
-             .summary =
-                 "The heartbeat with which a member first tried to join arrives late and counts as "
-                 "a revocation, so another member gets partitions that the first one still reads",
-             .reference = "CurrentAssignmentBuilder.ownsRevokedPartitions; KAFKA-19233; only the "
-                          "coordinator's side was reproduced",
-             .versions = "4.4.0",
-             .workaround = "none known",
-             .scenario = "late_join_heartbeat",
-             .cause_in = CausePlace::kBoth,
-             .client_does = "joins again with the same member id after a timeout"},
+    .info =
+        {.id = "late-join-heartbeat",
+         .kind = CaveatKind::kKafkaBug,
+         .evidence = Evidence::kReproduced,
+         .summary =
+             "With KIP-848, the first heartbeat of a member arrives after its timeout and counts "
+             "as a revocation, so another member gets partitions that the first one still reads",
+         .reference = "CurrentAssignmentBuilder.ownsRevokedPartitions; KAFKA-19233; others have "
+                      "noted it in the source; also reproduced with the Java consumer",
+         .versions = "4.4.0",
+         .workaround = "none known",
+         .scenario = "late_join_heartbeat",
+         .cause_in = CausePlace::kBoth,
+         .client_does = "joins again with the same member id after a timeout"},
     .explains = {Anomaly::kTwoOwners},
     .observe = observe_late_join_heartbeat,
     .release = CaveatRelease::kWithKraft};

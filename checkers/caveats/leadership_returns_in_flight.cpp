@@ -25,12 +25,13 @@ void observe_leadership_returns_in_flight(Observation& seen) {
 
 const Caveat kLeadershipReturnsInFlight{
     .info = {.id = "leadership-returns-in-flight",
-             .kind = CaveatKind::kKafkaBug,
+             .kind = CaveatKind::kLimit,
              .evidence = Evidence::kReproduced,
              .summary = "Leadership moves and returns while a batch is in flight, so without "
                         "idempotence it is written after later batches even with retries=0",
-             .reference = "docs/kafka/order-without-retries.md; a gap in the documentation of "
-                          "max.in.flight.requests.per.connection",
+             .reference = "docs/kafka/order-without-retries.md; the documentation of "
+                          "max.in.flight.requests.per.connection wrongly says that disabling "
+                          "retries preserves the order",
              .versions = "4.4.0",
              .workaround = "enable.idempotence=true, or max.in.flight.requests.per.connection=1",
              .scenario = "leadership_returns_in_flight",

@@ -27,7 +27,7 @@ const Caveat kLogInTwoDirectories{
              .summary = "A replica is assigned to a broker again while the directory of its first "
                         "log has failed, so the broker has the log twice, and does not start again",
              .reference = "LogManager.getOrCreateLog and loadLog",
-             .versions = "trunk of October 2024",
+             .versions = "4.4",
              .workaround = "delete the log in the directory that had failed",
              .scenario = "log_in_two_directories",
              .cause_in = CausePlace::kNodes},

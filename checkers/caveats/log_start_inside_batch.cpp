@@ -34,8 +34,8 @@ const Caveat kLogStartInsideBatch{
          .summary =
              "DeleteRecords moves the log start into a batch, and a follower whose divergent log "
              "ends there refuses that batch, so it stays out of the ISR until the next election",
-         .reference = "UnifiedLog.append, Partition.appendRecordsToFollowerOrFutureReplica; we "
-                      "know of no report",
+         .reference = "UnifiedLog.append, Partition.appendRecordsToFollowerOrFutureReplica; a case "
+                      "that KAFKA-6975 left; we know of no report",
          .versions = "4.4.0",
          .workaround = "delete records only while all replicas are in sync",
          .scenario = "log_start_inside_batch",

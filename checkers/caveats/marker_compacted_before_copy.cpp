@@ -30,20 +30,20 @@ void observe_marker_compacted_before_copy(Observation& seen) {
 }  // namespace
 
 const Caveat kMarkerCompactedBeforeCopy{
-    .info =
-        {.id = "marker-compacted-before-copy",
-         .kind = CaveatKind::kKafkaBug,
-         .evidence = Evidence::kReproduced,
-         .summary =
-             "Compaction removes a transaction marker before a lagging replica has copied it, so "
-             "on that replica the transaction stays open or gets the outcome of the next one",
-         .reference = "Redpanda's blog, 25 June 2026: \"Kafka's log compaction corrupts data. "
-                      "Here's how we fixed it\"",
-         .versions = "3.9 to 4.4: up to 4.2 by that report, and reproduced on 4.4.0",
-         .workaround =
-             "empty the disk of a broker that was away for longer than delete.retention.ms",
-         .scenario = "marker_compacted_before_copy",
-         .cause_in = CausePlace::kNodes},
+    .info = {.id = "marker-compacted-before-copy",
+             .kind = CaveatKind::kKafkaBug,
+             .evidence = Evidence::kReproduced,
+             .summary =
+                 "A replica is away for longer than delete.retention.ms (24 hours by default) and "
+                 "misses a transaction marker that compaction removes, so on that replica the "
+                 "transaction stays open or gets the outcome of the next one",
+             .reference = "Redpanda's blog, 25 June 2026: \"Kafka's log compaction corrupts data. "
+                          "Here's how we fixed it\"",
+             .versions = "3.9 to 4.4: up to 4.2 by that report, and reproduced on 4.4.0",
+             .workaround =
+                 "empty the disk of a broker that was away for longer than delete.retention.ms",
+             .scenario = "marker_compacted_before_copy",
+             .cause_in = CausePlace::kNodes},
     .explains = kOfDivergence,
     .observe = observe_marker_compacted_before_copy};
 

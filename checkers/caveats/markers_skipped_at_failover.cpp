@@ -31,9 +31,9 @@ const Caveat kMarkersSkippedAtFailover{
              .summary =
                  "A broker that registered while there was no controller becomes a "
                  "transaction coordinator before it knows the partitions, and skips their markers",
-             .reference =
-                 "KafkaController.onControllerFailover; "
-                 "TransactionMarkerChannelManager.addTxnMarkersToBrokerQueue; we know of no report",
+             .reference = "KafkaController.onControllerFailover; "
+                          "TransactionMarkerChannelManager.addTxnMarkersToBrokerQueue, the branch "
+                          "that KAFKA-20734 also reaches; reproduced only with an added delay",
              .versions = "3.9.2 with ZooKeeper",
              .workaround = "end the transaction with kafka-transactions.sh abort; or use KRaft",
              .scenario = "markers_skipped_at_failover",

@@ -40,20 +40,22 @@ void observe_more_than_five_batches(Observation& seen) {
 }  // namespace
 
 const Caveat kMoreThanFiveBatches{
-    .info = {.id = "more-than-five-batches",
-             .kind = CaveatKind::kKafkaBug,
-             .evidence = Evidence::kSource,
-             .summary =
-                 "A new leader gets five more batches while one is in flight to the old leader, so "
-                 "it refuses the retry of that one, which is written again in a new epoch",
-             .reference = "RecordAccumulator.shouldStopDrainBatchesForPartition; KAFKA-9199 and "
-                          "KAFKA-18905, which do not mention duplicates",
-             .versions = "trunk of October 2024",
-             .workaround = "max.in.flight.requests.per.connection=1",
-             .scenario = "more_than_five_batches",
-             .cause_in = CausePlace::kClient,
-             .client_does = "has more than five batches of a partition in flight, to two leaders, "
-                            "and sends them again in a new epoch"},
+    .info =
+        {.id = "more-than-five-batches",
+         .kind = CaveatKind::kKafkaBug,
+         .evidence = Evidence::kReproduced,
+         .summary = "A new leader gets five more batches while one is in flight to the old leader, "
+                    "and the responses of both leaders are lost, so the retry of the first batch "
+                    "is rejected, and batches are written again in a new epoch",
+         .reference =
+             "RecordAccumulator.shouldStopDrainBatchesForPartition; KAFKA-9199 and KAFKA-18905, "
+             "which do not mention duplicates; reproduced once with the Java producer",
+         .versions = "4.4.0",
+         .workaround = "max.in.flight.requests.per.connection=1",
+         .scenario = "more_than_five_batches",
+         .cause_in = CausePlace::kClient,
+         .client_does = "has more than five batches of a partition in flight, to two leaders, "
+                        "and sends them again in a new epoch"},
     .explains = {Anomaly::kDuplicateWrite},
     .observe = observe_more_than_five_batches};
 

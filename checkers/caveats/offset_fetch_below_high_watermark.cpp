@@ -21,12 +21,13 @@ const Caveat kOffsetFetchBelowHighWatermark{
     .info = {.id = "offset-fetch-below-high-watermark",
              .kind = CaveatKind::kKafkaBug,
              .evidence = Evidence::kReproduced,
-             .summary =
-                 "A new coordinator answers OffsetFetch as of its high watermark, which lags "
-                 "behind, so it returns an older offset than the acknowledged one, or none",
+             .summary = "For a moment after a move, a coordinator responds to OffsetFetch without "
+                        "requireStable as of its lagging high watermark, so it returns an older "
+                        "offset or none, although the committed offset is unchanged",
              .reference = "GroupCoordinatorService.fetchOffsets; we know of no report",
              .versions = "4.4.0",
-             .workaround = "read offsets with requireStable, as consumers do",
+             .workaround = "read offsets with requireStable, as Java consumers do; that request "
+                           "can time out after a move (see coordinator_moves_offset_stays_back)",
              .scenario = "coordinator_moves_offset_goes_back",
              .cause_in = CausePlace::kNodes},
     .explains = {Anomaly::kStaleOffsetFetch},

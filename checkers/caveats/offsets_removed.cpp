@@ -40,7 +40,7 @@ const Caveat kOffsetsRemoved{
          .summary = "The committed offsets of a group expire or are deleted, so the next owner "
                     "begins at auto.offset.reset, and repeats or skips records",
          .reference = "offsets.retention.minutes",
-         .versions = "trunk of October 2024",
+         .versions = "4.4",
          .workaround =
              "keep offsets.retention.minutes above the longest time for which the group is stopped",
          .scenario = "offsets_removed"},

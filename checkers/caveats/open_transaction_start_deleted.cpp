@@ -35,18 +35,18 @@ void observe_open_transaction_start_deleted(Observation& seen) {
 }  // namespace
 
 const Caveat kOpenTransactionStartDeleted{
-    .info =
-        {.id = "open-transaction-start-deleted",
-         .kind = CaveatKind::kKafkaBug,
-         .evidence = Evidence::kReproduced,
-         .summary = "The records of an open transaction are deleted, so a replica that starts at "
-                    "the new log start does not know it, and serves later records before it ends",
-         .reference =
-             "ProducerStateManager.truncateFullyAndStartAt; isolation.level; we know of no report",
-         .versions = "4.4.0",
-         .workaround = "do not delete records above the last stable offset",
-         .scenario = "open_transaction_start_deleted",
-         .cause_in = CausePlace::kNodes},
+    .info = {.id = "open-transaction-start-deleted",
+             .kind = CaveatKind::kLimit,
+             .evidence = Evidence::kReproduced,
+             .summary = "The records of an open transaction are deleted, so a replica that starts "
+                        "at the new log start does not know the transaction, and serves later "
+                        "committed records before it ends",
+             .reference = "ProducerStateManager.truncateFullyAndStartAt; a committer raised "
+                          "deletion above the last stable offset in Kafka's pull request 5448",
+             .versions = "4.4.0",
+             .workaround = "do not delete records above the last stable offset",
+             .scenario = "open_transaction_start_deleted",
+             .cause_in = CausePlace::kNodes},
     .explains = {Anomaly::kUnstableRead},
     .observe = observe_open_transaction_start_deleted};
 

@@ -39,7 +39,7 @@ const Caveat kPipelineRecordsDeleted{
              .summary = "Retention or DeleteRecords removes inputs or results of a pipeline, so "
                         "inputs have no result, or a worker restores an incomplete state",
              .reference = "retention.ms",
-             .versions = "trunk of October 2024",
+             .versions = "4.4",
              .workaround = "keep inputs until they are processed, and results while workers "
                            "restore their state from them",
              .scenario = "pipeline_records_deleted"},

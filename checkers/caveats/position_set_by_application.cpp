@@ -35,7 +35,7 @@ const Caveat kPositionSetByApplication{
              .summary = "The application seeks, or an offset is committed from outside of the "
                         "group, so records are repeated or skipped",
              .reference = "KafkaConsumer, \"Controlling The Consumer's Position\"",
-             .versions = "trunk of October 2024",
+             .versions = "4.4",
              .workaround = "none known",
              .scenario = "position_set_by_application"},
     .explains = kProcessing,

@@ -34,7 +34,7 @@ const Caveat kProcessingExceedsPollInterval{
              .summary = "A member needs longer than max.poll.interval.ms for the records of one "
                         "poll(), so it leaves the group before each commit and makes no progress",
              .reference = "max.poll.interval.ms",
-             .versions = "trunk of October 2024",
+             .versions = "4.4",
              .workaround = "raise max.poll.interval.ms, or lower max.poll.records",
              .scenario = "processing_exceeds_poll_interval"},
     .explains = kStuckGroup,

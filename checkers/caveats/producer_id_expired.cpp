@@ -80,7 +80,7 @@ const Caveat kProducerIdExpired{
              .summary = "A log forgets an idle producer while its batches are in flight, and then "
                         "accepts any sequence number, so records are duplicated or reordered",
              .reference = "producer.id.expiration.ms; ProducerAppendInfo.checkSequence",
-             .versions = "trunk of October 2024",
+             .versions = "4.4",
              .workaround = "keep producer.id.expiration.ms above delivery.timeout.ms and above the "
                            "age of record timestamps",
              .scenario = "producer_state_lost"},

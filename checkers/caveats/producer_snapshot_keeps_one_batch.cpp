@@ -38,10 +38,12 @@ const Caveat kProducerSnapshotKeepsOneBatch{
              .kind = CaveatKind::kKafkaBug,
              .evidence = Evidence::kReproduced,
              .summary =
-                 "After a restart or truncation a log knows only the last batch of a producer and "
-                 "refuses retries of earlier ones, which are written again in a new epoch",
-             .reference = "ProducerStateManager.writeSnapshot; TransactionManager.canRetry; we "
-                          "know of no report",
+                 "Several responses are lost, and the same broker leads again after a restart or "
+                 "truncation, so it knows only the producer's last batch and rejects the retries "
+                 "of earlier ones, which are written again in a new epoch",
+             .reference = "ProducerStateManager.writeSnapshot; TransactionManager.canRetry; also "
+                          "reproduced with the Java producer and one replica; reported for a fork "
+                          "in AutoMQ issue 437, but we know of no Apache ticket",
              .versions = "4.4.0",
              .workaround = "max.in.flight.requests.per.connection=1, or transactions",
              .scenario = "producer_snapshot_keeps_one_batch",

@@ -29,9 +29,9 @@ const Caveat kReassignmentDropsIsr{
     .info = {.id = "reassignment-drops-isr",
              .kind = CaveatKind::kKafkaBug,
              .evidence = Evidence::kReproduced,
-             .summary = "A reassignment is cancelled or replaced while only its new replicas are "
-                        "in the ISR, so their logs are deleted: the partition has no leader, or "
-                        "gets one without records",
+             .summary = "An operator cancels or replaces a reassignment while only its new "
+                        "replicas are in the ISR, so their logs are deleted, and the partition has "
+                        "no leader or gets one without records",
              .reference =
                  "KAFKA-14424; KafkaController.updateCurrentReassignment; "
                  "tests/conformance/zookeeper/cancelled_reassignment_of_the_isr.transcript",

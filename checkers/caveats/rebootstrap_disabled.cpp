@@ -28,7 +28,7 @@ const Caveat kRebootstrapDisabled{
              .summary = "With metadata.recovery.strategy=none a consumer asks only the brokers of "
                         "its last metadata, so it is stuck while these stay down",
              .reference = "metadata.recovery.strategy; KIP-899",
-             .versions = "trunk of October 2024",
+             .versions = "4.4",
              .workaround = "set metadata.recovery.strategy=rebootstrap",
              .scenario = "rebootstrap_disabled"},
     .explains = kStuckGroup,

@@ -57,7 +57,7 @@ const Caveat kRebootstrapReachesStaleLeader{
                  "After a rebootstrap a client accepts a replaced leader, so a producer writes a "
                  "batch again in a new epoch, or a consumer resets its position",
              .reference = "Metadata.updateLatestMetadata; KIP-899; we know of no report",
-             .versions = "trunk of October 2024",
+             .versions = "4.4",
              .workaround = "metadata.recovery.strategy=none",
              .scenario = "rebootstrap_reaches_stale_leader",
              .cause_in = CausePlace::kClient,

@@ -29,15 +29,17 @@ void observe_repeated_marker_forgotten_producer(Observation& seen) {
 const Caveat kRepeatedMarkerForgottenProducer{
     .info =
         {.id = "repeated-marker-forgotten-producer",
-         .kind = CaveatKind::kKafkaBug,
+         .kind = CaveatKind::kLimit,
          .evidence = Evidence::kReproduced,
-         .summary = "A repeated marker restores an expired producer without its sequence number, "
-                    "so with transaction.version below 2 each later commit of that producer fails",
+         .summary = "With transaction.version below 2, a marker arrives later than "
+                    "producer.id.expiration.ms, and the application keeps its producer after a "
+                    "fatal error, so each later commit fails",
          .reference =
-             "ProducerAppendInfo.checkSequence; TransactionManager.maybeTransitionToErrorState; we "
-             "know of no report; only the part of the nodes was reproduced",
+             "ProducerAppendInfo.checkSequence; the Javadoc of KafkaProducer.send requires close() "
+             "after an OutOfOrderSequenceException; only the part of the nodes was reproduced",
          .versions = "4.4.0",
-         .workaround = "transaction.version=2, or restart the producer",
+         .workaround = "close the producer after an OutOfOrderSequenceException, or set "
+                       "transaction.version=2",
          .scenario = "repeated_marker_forgotten_producer",
          .cause_in = CausePlace::kBoth,
          .client_does = "asks for no new epoch after a batch has failed during a commit, and the "

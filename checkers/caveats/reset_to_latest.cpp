@@ -88,7 +88,7 @@ const Caveat kResetToLatest{
                         "at the end of the log, so it skips records; with by_duration it reads "
                         "nothing until a record is young enough",
              .reference = "auto.offset.reset",
-             .versions = "trunk of October 2024",
+             .versions = "4.4",
              .workaround = "set auto.offset.reset=earliest",
              .scenario = "reset_to_latest"},
     .explains = {Anomaly::kPollSkip, Anomaly::kSkippedProcessing, Anomaly::kConsumerBehind},

@@ -31,12 +31,13 @@ void observe_restart_unnoticed(Observation& seen) {
 
 const Caveat kRestartUnnoticed{
     .info = {.id = "restart-unnoticed",
-             .kind = CaveatKind::kKafkaBug,
+             .kind = CaveatKind::kLimit,
              .evidence = Evidence::kSource,
-             .summary = "A broker loses records and registers again before a controller has seen "
-                        "it go, so it stays in the ISR or stays leader, and the records are lost",
-             .reference = "KafkaController.onControllerFailover; KIP-966 detects unclean "
-                          "shutdowns with KRaft only",
+             .summary = "A broker loses its unsynced writes or its disk, and registers again "
+                        "before a controller has noticed its absence, so it stays in the ISR or "
+                        "stays leader, and the records are lost",
+             .reference = "KafkaController.onControllerFailover; this limit is the motive of "
+                          "KIP-966, which detects unclean shutdowns with KRaft only",
              .versions = "3.9 with ZooKeeper",
              .workaround = "after a power failure, start a broker only when a controller has "
                            "removed it from the ISRs; or use KRaft",

@@ -26,7 +26,7 @@ const Caveat kSessionTimeoutOutOfRange{
          .summary = "The session.timeout.ms of a consumer is outside of the range that the brokers "
                     "allow, so it cannot join its group",
          .reference = "session.timeout.ms",
-         .versions = "trunk of October 2024",
+         .versions = "4.4",
          .workaround =
              "choose a value between group.min.session.timeout.ms and group.max.session.timeout.ms",
          .scenario = "session_timeout_out_of_range"},

@@ -30,13 +30,14 @@ void observe_split_batch_overtaken(Observation& seen) {
 
 const Caveat kSplitBatchOvertaken{
     .info = {.id = "split-batch-overtaken",
-             .kind = CaveatKind::kKafkaBug,
+             .kind = CaveatKind::kLimit,
              .evidence = Evidence::kSource,
              .summary = "Without idempotence a batch that is too large is split and sent again "
                         "even with retries=0, so its records are written after later ones",
-             .reference = "Sender.completeBatch; the documentation of "
-                          "max.in.flight.requests.per.connection promises order without retries",
-             .versions = "trunk of October 2024",
+             .reference = "Sender.completeBatch, which splits a batch without counting a retry; "
+                          "the documentation of max.in.flight.requests.per.connection wrongly says "
+                          "that disabling retries preserves the order",
+             .versions = "4.4",
              .workaround = "enable.idempotence=true, or a batch.size below max.message.bytes",
              .scenario = "split_batch_overtaken",
              .cause_in = CausePlace::kClient,

@@ -22,11 +22,13 @@ void observe_static_leader_misses_partitions(Observation& seen) {
 const Caveat kStaticLeaderMissesPartitions{
     .info = {.id = "static-leader-misses-partitions",
              .kind = CaveatKind::kKafkaBug,
-             .evidence = Evidence::kSource,
-             .summary = "Partitions are added while the static leader of a classic group is away, "
-                        "and it returns without a rebalance, so nobody reads them",
-             .reference = "ConsumerCoordinator.onLeaderElected; KIP-814; we know of no report",
-             .versions = "trunk of October 2024",
+             .evidence = Evidence::kReproduced,
+             .summary = "Partitions are added while the static leader of a classic group restarts, "
+                        "and it returns without a rebalance, so they are not assigned",
+             .reference =
+                 "ConsumerCoordinator.onLeaderElected; KIP-814 covers only partitions that are "
+                 "added after the restart; reproduced with the Java consumer; we know of no report",
+             .versions = "4.4.0",
              .workaround =
                  "cause a rebalance after adding partitions, or use group.protocol=consumer",
              .scenario = "static_leader_misses_partitions",

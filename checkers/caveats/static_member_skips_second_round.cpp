@@ -24,11 +24,11 @@ const Caveat kStaticMemberSkipsSecondRound{
     .info = {.id = "static-member-skips-second-round",
              .kind = CaveatKind::kKafkaBug,
              .evidence = Evidence::kReproduced,
-             .summary =
-                 "A static member restarts between the two rounds of a cooperative rebalance, so "
-                 "the second round never begins, and the revoked partitions have no owner",
-             .reference = "GroupMetadataManager.updateStaticMemberThenRebalanceOrCompleteJoin; we "
-                          "know of no report; only the part of the nodes was reproduced",
+             .summary = "A static member restarts, even cleanly, between the two rounds of a "
+                        "cooperative rebalance, so the second round never starts, and the revoked "
+                        "partitions stay unread in a Stable group",
+             .reference = "GroupMetadataManager.updateStaticMemberThenRebalanceOrCompleteJoin; "
+                          "also reproduced with the Java consumer; we know of no report",
              .versions = "4.4.0",
              .workaround = "cause another rebalance, or use an eager assignor",
              .scenario = "static_member_skips_second_round",

@@ -46,8 +46,9 @@ const Caveat kTombstoneCompactedBeforeCopy{
     .info = {.id = "tombstone-compacted-before-copy",
              .kind = CaveatKind::kKafkaBug,
              .evidence = Evidence::kReproduced,
-             .summary = "Compaction removes a tombstone before a lagging replica has copied it, so "
-                        "the deleted value is back when that replica leads",
+             .summary = "A replica is away for longer than delete.retention.ms (24 hours by "
+                        "default) and misses a tombstone that compaction removes, so the deleted "
+                        "value is back when that replica leads",
              .reference =
                  "LogCleaner.scala, Cleaner.shouldRetainRecord: only time decides. Kafka's design, "
                  "\"What guarantees does log compaction provide?\", lets only a lagging consumer "

@@ -35,7 +35,7 @@ const Caveat kTooFewReplicas{
              .summary = "Fewer replicas of a partition run than min.insync.replicas, so it takes "
                         "no writes, and groups and transactions that need it wait",
              .reference = "min.insync.replicas",
-             .versions = "trunk of October 2024",
+             .versions = "4.4",
              .workaround =
                  "restart the brokers; keep the replication factor above min.insync.replicas",
              .scenario = "too_few_replicas"},

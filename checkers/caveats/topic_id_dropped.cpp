@@ -37,7 +37,7 @@ const Caveat kTopicIdDropped{
              .evidence = Evidence::kReproduced,
              .summary = "A tool from before 2.8 writes the znode of a topic without its id, so the "
                         "next controller draws another id, and the replicas refuse its requests",
-             .reference = "KAFKA-14190",
+             .reference = "KAFKA-14190; reproduced with our model of such a tool",
              .versions = "3.9.2",
              .workaround = "use tools with --bootstrap-server; afterwards, delete the files "
                            "partition.metadata of the topic while their broker is stopped",

@@ -22,7 +22,7 @@ const Caveat kTransactionTimeoutAboveMaximum{
              .summary = "The coordinator refuses a producer whose transaction.timeout.ms is above "
                         "transaction.max.timeout.ms, so its application makes no progress",
              .reference = "transaction.timeout.ms; TransactionCoordinator.handleInitProducerId",
-             .versions = "trunk of October 2024",
+             .versions = "4.4",
              .workaround = "lower transaction.timeout.ms, or raise transaction.max.timeout.ms",
              .scenario = "transaction_timeout_above_maximum"},
     .explains = kStuckGroup,

@@ -42,18 +42,18 @@ void observe_wiped_replica_not_elected(Observation& seen) {
 }  // namespace
 
 const Caveat kWipedReplicaNotElected{
-    .info =
-        {.id = "wiped-replica-not-elected",
-         .kind = CaveatKind::kKafkaBug,
-         .evidence = Evidence::kReproduced,
-         .summary =
-             "The last member of the ISR returns with an empty disk, and can be unfenced before "
-             "its replica has a directory, so it is not elected until the next imbalance check",
-         .reference = "ReplicationControlManager.handleAssignReplicasToDirs; we know of no report",
-         .versions = "4.4.0",
-         .workaround = "request an election, or lower leader.imbalance.check.interval.seconds",
-         .scenario = "wiped_replica_not_elected",
-         .cause_in = CausePlace::kNodes},
+    .info = {.id = "wiped-replica-not-elected",
+             .kind = CaveatKind::kKafkaBug,
+             .evidence = Evidence::kReproduced,
+             .summary = "The last member of the ISR returns with an empty disk, and can be "
+                        "unfenced before its replica has a directory, so its election waits for "
+                        "the next imbalance check (at most 5 minutes by default)",
+             .reference =
+                 "ReplicationControlManager.handleAssignReplicasToDirs; we know of no report",
+             .versions = "4.4.0",
+             .workaround = "request an election, or lower leader.imbalance.check.interval.seconds",
+             .scenario = "wiped_replica_not_elected",
+             .cause_in = CausePlace::kNodes},
     .explains = kStuckClients | Anomalies{Anomaly::kNoRecovery},
     .observe = observe_wiped_replica_not_elected,
     .release = CaveatRelease::kWithKraft};

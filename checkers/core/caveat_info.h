@@ -11,9 +11,9 @@ namespace assize::checkers {
 
 /// The party that a known cause of violations is due to.
 enum class CaveatKind : std::uint8_t {
-    kLimit,              // Kafka's documentation names it, or it follows from an unsafe setting.
+    kLimit,              // Documented, deliberate, or due to an unsafe or unrealistic setting.
     kOutsideFaultModel,  // Kafka does not claim to tolerate the fault.
-    kKafkaBug,           // Kafka's documentation promises otherwise.
+    kKafkaBug,           // It meets the rule for the word "bug" in CONTRIBUTING.md.
     kModelGap,           // The model differs from Kafka.
 };
 /// Returns "limit", "outside-fault-model", "kafka-bug" or "model-gap".
@@ -45,7 +45,7 @@ struct CaveatInfo {
     std::string_view workaround;
     std::string_view scenario;  // The name of an example in the library.
 
-    std::optional<CausePlace> cause_in = {};  // Set for each kKafkaBug, and for no other kind.
+    std::optional<CausePlace> cause_in = {};  // Set for each kKafkaBug, and for some limits.
     std::string_view client_does = {};        // Continues "the Java client". Empty with kNodes.
 
     /// Returns true if a violation with this cause leaves its guarantee undecided.

@@ -25,7 +25,8 @@ def mechanism(caveat: dict) -> list:
         return []
     reference = re.sub(r"docs/kafka/([\w-]+\.md)", r"[\g<0>](../\1)", caveat["reference"])
     return [paragraph(f"{caveat['summary']}."),
-            paragraph(f"- Caveat: [`{caveat['id']}`]({CATALOGUE}#{caveat['id']})", "  ")
+            paragraph(f"- Caveat: [`{caveat['id']}`]({CATALOGUE}#{caveat['id']}), of the kind "
+                      f"`{caveat['kind']}`", "  ")
             + paragraph(f"- References: {reference}", "  ")
             + paragraph(f"- Workaround: {caveat['workaround']}", "  ")]
 

@@ -3,7 +3,8 @@
 page in docs/kafka/confirmed for each finding that Kafka showed.
 
     fidelity.py scenarios [NAME...]   runs the scenarios of the library on both targets
-    fidelity.py findings [NAME...]    runs `assize confirm` for the bugs of Kafka and the open plans
+    fidelity.py findings [NAME...]    runs `assize confirm` for the bugs of Kafka, the limits that
+                                      have `cause_in`, and the open plans
     fidelity.py page                  only writes the page, from the results so far
 
 The cheapest come first. Each result is a file in --out, and is not measured again unless --again
@@ -95,7 +96,7 @@ def subjects(program: Path) -> dict:
                                          stdout=subprocess.PIPE).stdout)
     library = listed("scenarios")["scenarios"]
     caveats = {each["id"]: each for each in listed("caveats")
-               if each["kind"] in ("kafka-bug", "model-gap")}
+               if "cause_in" in each or each["kind"] == "model-gap"}
     bugs = {name: each["scenario"] for name, each in caveats.items()}
     plans = [each["name"] for each in library if Path(each["path"]).parent.name == "open"]
     return {"scenarios": {each["name"]: each["name"] for each in library},

@@ -181,11 +181,13 @@ def findings_section(folder: Path, names: list, caveats: dict, explanations: dic
             for name in sorted(tried, key=lambda name: (not is_confirmed(tried[name]), name))]
     return "\n".join([
         "\n## Findings\n",
-        paragraph(f"There are {len(names)} caveats of the kinds `kafka-bug` and "
-                  f"`model-gap`, and open plans. `assize confirm` tried {len(tried)}, and **Kafka "
+        paragraph(f"There are {len(names)} findings: bugs of Kafka, some of its limits, gaps of "
+                  f"the model, and open plans. `assize confirm` tried {len(tried)}, and **Kafka "
                   f"showed the anomaly of {sum(each['shown'] > 0 for each in tried.values())}**. "
                   f"{left_out.totals()}"),
-        paragraph("The model's figure is of its seeds, with the plan adapted to the pace of JVMs. "
+        paragraph("The figures say how well a tuned plan hits its moment, not how likely the "
+                  "anomaly is in production. "
+                  "The model's figure is of its seeds, with the plan adapted to the pace of JVMs. "
                   "An attempt is idle if a fault hit nothing. The control run has the plan without "
                   "its decisive fault, and holds if it breaks no promise. Of a cause in "
                   "the client, Kafka shows only the answers of the nodes that lead there."),

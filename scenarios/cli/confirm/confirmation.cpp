@@ -85,17 +85,17 @@ std::string Confirmation::control_in_words() const {
                        control->summary);
 }
 
-const checkers::CaveatInfo* Confirmation::bug() const {
+const checkers::CaveatInfo* Confirmation::cause() const {
     const checkers::Verdict verdict = narrowed(model.summary.verdict, adaptation.anomaly);
     const checkers::PropertyVerdict* property = first_violation(verdict);
-    const bool is_bug = property && property->caveat && property->caveat->cause_in;
-    return is_bug ? property->caveat : nullptr;
+    const bool has_place = property && property->caveat && property->caveat->cause_in;
+    return has_place ? property->caveat : nullptr;
 }
 
 std::string Confirmation::clients_in_words() const {
     const std::string words =
         "The nodes were real, but the clients were models of the Java clients";
-    const checkers::CaveatInfo* known = bug();
+    const checkers::CaveatInfo* known = cause();
     if (!known) return words + ", so a cause in a client is not confirmed";
     if (known->cause_in == checkers::CausePlace::kNodes)
         return fmt::format("{}. The cause of {} is in the nodes", words, known->id);
@@ -123,7 +123,7 @@ std::string Confirmation::json() const {
                         {"promised", not_promised.empty()},
                         {"not_promised", not_promised.empty() ? Json() : Json(not_promised)},
                         {"not_tried", adaptation.anomaly.not_tried},
-                        {"cause_in", bug() ? Json(to_string(*bug()->cause_in)) : Json()},
+                        {"cause_in", cause() ? Json(to_string(*cause()->cause_in)) : Json()},
                         {"changes", adaptation.changes},
                         {"model", {{"seeds", kRehearsals}, {"shown", adaptation.shown}}},
                         {"shown", count(Trial::Ending::kShown)},

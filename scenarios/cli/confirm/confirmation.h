@@ -42,9 +42,9 @@ struct Confirmation {
     std::string promise_in_words() const;
     /// Returns the result of the control run, or why there is none.
     std::string control_in_words() const;
-    /// Returns the known bug of Kafka that causes the anomaly on the model; null if there is none.
-    const checkers::CaveatInfo* bug() const;
-    bool needs_java_client() const { return bug() && !bug()->client_does.empty(); }
+    /// Returns the caveat that causes the anomaly on the model, or null unless it has `cause_in`.
+    const checkers::CaveatInfo* cause() const;
+    bool needs_java_client() const { return cause() && !cause()->client_does.empty(); }
     /// Returns the part of the cause for which real nodes with modelled clients are no evidence.
     std::string clients_in_words() const;
     /// Returns the text of confirm.json.

@@ -161,7 +161,7 @@ std::string handover_after_rebalance(CommitTime commits, bool is_cooperative, st
 
 TEST(GroupCaveats, an_automatic_commit_misses_only_the_records_of_a_cooperative_rebalance) {
     EXPECT_EQ(handover_after_rebalance(CommitTime::kAutomatic, true, 0),
-              "violated* cooperative-revocation-skips-commit");
+              "violated cooperative-revocation-skips-commit");
     EXPECT_EQ(handover_after_rebalance(CommitTime::kAutomatic, true, 1), "violated*");
     EXPECT_EQ(handover_after_rebalance(CommitTime::kAutomatic, false, 0), "violated*");
     EXPECT_EQ(handover_after_rebalance(CommitTime::kAfterProcessing, true, 0), "violated*");
@@ -192,7 +192,7 @@ std::string handover_after_validation(CommitTime commits, std::int64_t before) {
 
 TEST(GroupCaveats, an_automatic_commit_leaves_out_only_a_position_that_awaits_its_validation) {
     EXPECT_EQ(handover_after_validation(CommitTime::kAutomatic, 2),
-              "violated* auto-commit-skips-unvalidated-position");
+              "violated auto-commit-skips-unvalidated-position");
     EXPECT_EQ(handover_after_validation(CommitTime::kAutomatic, 1), "violated*");
     EXPECT_EQ(handover_after_validation(CommitTime::kAfterProcessing, 2), "violated*");
 }

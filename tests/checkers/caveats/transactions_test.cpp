@@ -96,7 +96,7 @@ std::string isolation_after_deletion_below(std::int64_t offset) {
 }
 
 TEST(TransactionCaveats, a_replica_misses_an_open_transaction_only_if_its_start_is_deleted) {
-    EXPECT_EQ(isolation_after_deletion_below(3), "violated* open-transaction-start-deleted");
+    EXPECT_EQ(isolation_after_deletion_below(3), "violated open-transaction-start-deleted");
     EXPECT_EQ(isolation_after_deletion_below(2), "violated*");
 }
 

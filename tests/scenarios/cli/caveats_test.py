@@ -81,7 +81,7 @@ class Catalogue(WithProgram):
         for each in self.catalogue.values():
             members = ["id", "kind", "evidence", "summary", "reference", "versions", "workaround",
                        "scenario"]
-            if each["kind"] == "kafka-bug":
+            if each["kind"] == "kafka-bug" or "cause_in" in each:
                 members += ["cause_in"] + ["client_does"] * (each.get("cause_in") != "nodes")
             self.assertEqual(list(each), members, each["id"])
             # Without evidence from Kafka there are no versions.
@@ -90,6 +90,12 @@ class Catalogue(WithProgram):
         page = self.assize("list caveats", HELD)
         self.assertIn("kafka-bug", page.splitlines()[0])
         self.assertLessEqual(self.catalogue.keys(), set(page.split()))
+
+    def test_no_bug_of_kafka_needs_an_internal_setting(self):
+        for each in self.catalogue.values():
+            if each["kind"] == "kafka-bug":
+                path = next(LIBRARY.rglob(each["scenario"] + ".toml"))
+                self.assertNotIn('"internal.', path.read_text(encoding="utf-8"), each["id"])
 
     def test_each_open_plan_still_has_its_failure(self):
         names = {path.stem for path in (LIBRARY / "open").glob("*.toml")}
@@ -124,6 +130,16 @@ class Runs(WithProgram):
             verdict = self.json(f"run {options} bug.toml", HELD)
             self.assertTrue(verdict["reproduce"].endswith(f" --allow {BUG},{LIMIT}"))
             self.assertEqual(caveats_in(verdict), {BUG})
+
+    def test_what_fails_the_rule_for_a_bug_is_a_limit_and_passes(self):
+        for caveat in ("auto-commit-skips-unvalidated-position", "compacted-log-keeps-one-batch",
+                       "compacted-producer-truncated", "cooperative-revocation-skips-commit",
+                       "deleted-epochs-hide-divergence", "leadership-returns-in-flight",
+                       "open-transaction-start-deleted", "restart-unnoticed",
+                       "split-batch-overtaken"):
+            with self.subTest(caveat):
+                self.write_example(caveat, "limit.toml")
+                self.assertIn(f"not promised: {caveat}", self.assize("run limit.toml", HELD))
 
     def test_a_limit_passes_unless_it_is_denied(self):
         self.write_example(LIMIT, "limit.toml")

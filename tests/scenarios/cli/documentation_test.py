@@ -14,6 +14,9 @@ import sys
 import unittest
 from pathlib import Path
 
+sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "peers"))
+from confirmed_pages import mechanism
+
 PROGRAM = Path(sys.argv.pop(1)).resolve()
 PAGE = Path(__file__).resolve().parents[3] / "docs/scenarios.md"
 TABLE = re.compile(r"(?<=\| action \| what happens \| ends \|\n\|---\|---\|---\|\n)(?:\|.*\n)*")
@@ -101,6 +104,28 @@ class Documentation(unittest.TestCase):
             CAVEATS_PAGE.write_text(head + mark + catalogue(caveats), encoding="utf-8")
             return
         self.assertEqual(catalogue(caveats).splitlines(), rest.splitlines())
+
+    def test_the_pages_of_real_runs_describe_their_caveats_as_the_catalogue_does(self):
+        description = re.compile(r"(?<=\n```\n\n).*?(?=\n## Result\n)", re.DOTALL)
+        for caveat in assize("list", "caveats", "--json"):
+            file = PAGE.parent / f"kafka/confirmed/{caveat['id']}.md"
+            if not file.exists():
+                continue
+            wanted, page = "\n".join(mechanism(caveat)), file.read_text(encoding="utf-8")
+            if os.environ.get("ASSIZE_REWRITE"):
+                file.write_text(description.sub(lambda _: wanted, page, 1), encoding="utf-8")
+            else:
+                self.assertEqual(description.search(page)[0], wanted)
+
+    def test_the_readme_names_only_reproduced_bugs_that_the_findings_describe(self):
+        caveats = {each["id"]: each for each in assize("list", "caveats", "--json")}
+        readme = (PAGE.parents[1] / "README.md").read_text(encoding="utf-8")
+        findings = (PAGE.parents[1] / "docs/kafka/README.md").read_text(encoding="utf-8")
+        named = {name for name in caveats if f"`{name}`" in readme}
+        self.assertEqual(named, set(re.findall(r"^\| \[`(.*?)`", findings, re.MULTILINE)))
+        self.assertEqual({caveats[name]["evidence"] for name in named}, {"reproduced"})
+        for name in re.findall(r"caveats\.md#([\w-]+)", findings):
+            self.assertEqual(caveats[name]["kind"], "kafka-bug", name)
 
 
 if __name__ == "__main__":

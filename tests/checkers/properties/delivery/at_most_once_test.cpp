@@ -194,7 +194,7 @@ void write_around_a_compaction(Script& script, bool anew) {
 TEST(AtMostOnce, a_leader_that_copied_a_compacted_log_anew_knows_only_the_last_batch) {
     Script script(Script::idempotent());
     write_around_a_compaction(script, true);
-    EXPECT_EQ(script.status(Property::kAtMostOnce), "violated* compacted-log-keeps-one-batch");
+    EXPECT_EQ(script.status(Property::kAtMostOnce), "violated compacted-log-keeps-one-batch");
 }
 
 /// Broker 1 was replaced without knowing it, and refuses a batch. Broker 2 writes send 0 in two

@@ -281,7 +281,7 @@ std::string order_after(bool is_compacted, bool is_truncated) {
 }
 
 TEST(ProducerOrder, a_log_forgets_a_producer_only_by_both_compaction_and_a_truncation) {
-    EXPECT_EQ(order_after(true, true), "violated* compacted-producer-truncated");
+    EXPECT_EQ(order_after(true, true), "violated compacted-producer-truncated");
     EXPECT_EQ(order_after(true, false), "violated*");
     EXPECT_EQ(order_after(false, true), "violated*");
 }
@@ -301,7 +301,7 @@ std::string status_after_overtaking_at(std::int32_t broker, ProducerSetup produc
 
 TEST(ProducerOrder, without_retries_only_a_batch_for_another_leader_may_overtake) {
     EXPECT_EQ(status_after_overtaking_at(2, {.name = "", .retries = 0}),
-              "violated* leadership-returns-in-flight");
+              "violated leadership-returns-in-flight");
     EXPECT_EQ(status_after_overtaking_at(1, {.name = "", .retries = 0}), "violated*");
     EXPECT_EQ(status_after_overtaking_at(2, {.name = "", .retries = 0, .max_in_flight = 1}),
               "violated*");
@@ -325,7 +325,7 @@ std::string status_after_split(bool is_split, ProducerSetup producer) {
 
 TEST(ProducerOrder, only_without_idempotence_a_split_batch_may_come_after_later_ones) {
     const ProducerSetup plain{.name = "producer-1", .retries = 0};
-    EXPECT_EQ(status_after_split(true, plain), "violated* split-batch-overtaken");
+    EXPECT_EQ(status_after_split(true, plain), "violated split-batch-overtaken");
     EXPECT_EQ(status_after_split(false, plain), "violated*");
     EXPECT_EQ(status_after_split(true, {.name = "producer-1", .enable_idempotence = true}),
               "violated*");

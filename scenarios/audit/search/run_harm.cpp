@@ -122,7 +122,8 @@ RunHarm harm_of(const Outcome& outcome, KafkaVersion release) {
         run.bugs.push_back(
             {.caveat = {}, .summary = unexplained->summary, .workaround = {}, .fault = {}});
     }
-    if (outcome.ending != kHeld && outcome.ending != kViolated && outcome.ending != kUndecided) {
+    constexpr std::array kCheckedEndings{kHeld, kViolated, kUndecided, kIdleFault};
+    if (std::ranges::count(kCheckedEndings, outcome.ending) == 0) {
         run.why_unchecked = outcome.why.empty() ? "the simulation crashed" : outcome.why;
         return run;
     }

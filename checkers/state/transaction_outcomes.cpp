@@ -57,7 +57,8 @@ std::optional<TransactionFate> fate_of_send(const Ledger& ledger, SendRef send) 
     return found;
 }
 
-std::vector<TransactionTally> tally_transactions(const Ledger& ledger) {
+std::vector<TransactionTally> tally_transactions(const Ledger& ledger,
+                                                 const std::function<bool(SendRef)>& is_left_out) {
     std::vector<TransactionTally> tallies(ledger.transactions().all().size());
     if (tallies.empty()) return tallies;
     for (std::uint32_t producer = 0; producer < ledger.sends().producers(); ++producer) {
@@ -65,6 +66,7 @@ std::vector<TransactionTally> tally_transactions(const Ledger& ledger) {
         for (std::uint32_t number = 0; number < sends.size(); ++number) {
             const std::uint32_t transaction = sends[number].transaction;
             if (transaction == kNoNumber) continue;
+            if (is_left_out && is_left_out({producer, number})) continue;
             count_send(tallies[transaction], ledger, {producer, number});
         }
     }

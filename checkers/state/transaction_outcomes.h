@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <vector>
 
@@ -42,6 +43,8 @@ struct TransactionTally {
 };
 
 /// Returns a tally for each of Transactions::all(). Time is linear in the sends.
-std::vector<TransactionTally> tally_transactions(const ledger::Ledger& ledger);
+/// Sends for which `is_left_out` returns true are not counted.
+std::vector<TransactionTally> tally_transactions(
+    const ledger::Ledger& ledger, const std::function<bool(ledger::SendRef)>& is_left_out = {});
 
 }  // namespace assize::checkers

@@ -187,7 +187,10 @@ Decision<std::vector<BrokerIds>> place_new_topic(const MetadataImage& image,
     const std::int32_t factor = topic.replication_factor == kAsConfigured
                                     ? file.default_replication_factor
                                     : topic.replication_factor;
-    return place_replicas(usable_brokers(image), partitions_to_place(partitions), factor, random);
+    const std::int32_t count = partitions_to_place(partitions);
+    return file.release == config::Release::k3_9
+               ? place_round_robin(usable_brokers(image), count, factor, random)
+               : place_replicas(usable_brokers(image), count, factor, random);
 }
 
 Decision<std::vector<BrokerIds>> place_more_partitions(
@@ -206,6 +209,11 @@ Decision<std::vector<BrokerIds>> place_more_partitions(
     }
     const auto more = wanted.count - now;
     const std::size_t factor = size.replication_factor;
+    if (!wanted.assignments && size.first_replica) {
+        return place_round_robin(usable_brokers(image), partitions_to_place(more),
+                                 static_cast<std::int32_t>(factor), random,
+                                 ExistingPartitions{size.partitions, *size.first_replica});
+    }
     if (!wanted.assignments) {
         return place_replicas(usable_brokers(image), partitions_to_place(more),
                               static_cast<std::int32_t>(factor), random);

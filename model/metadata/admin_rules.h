@@ -55,7 +55,8 @@ Decision<void> check_assignment(const MetadataImage& image, const BrokerIds& rep
                                 std::optional<std::size_t> replication_factor,
                                 UnknownBrokers unknown = UnknownBrokers::kRefused);
 
-/// Returns the replicas of each partition: those in the request, or else from place_replicas().
+/// Returns the replicas of each partition: those in the request, or else from place_replicas(), or
+/// with ZooKeeper from place_round_robin().
 /// Fails: kInvalidRequest, kInvalidPartitions, kInvalidReplicationFactor,
 /// kInvalidReplicaAssignment.
 Decision<std::vector<BrokerIds>> place_new_topic(const MetadataImage& image,
@@ -66,6 +67,8 @@ Decision<std::vector<BrokerIds>> place_new_topic(const MetadataImage& image,
 struct TopicSize {
     std::size_t partitions;
     std::size_t replication_factor;  // Partition 0 decides it.
+    /// Only with ZooKeeper, where the placement continues from the first replica of partition 0.
+    std::optional<BrokerId> first_replica = std::nullopt;
 };
 /// Returns the replicas of each partition that is added to a topic.
 /// Fails: kInvalidPartitions, kInvalidReplicationFactor, kInvalidReplicaAssignment.

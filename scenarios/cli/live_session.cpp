@@ -132,6 +132,11 @@ void LiveSession::on_event(const sim::Event& event) {
     }
     if (const auto* end = event.as<model::AppEnded>())
         say_now(fmt::format("the application {}", words_of_end(end->reason)));
+    // The gateway has subscribed earlier, so it has already seen this event.
+    if (event.as<model::RequestRefused>()) {
+        for (const std::string& each : clients_->rejected().in_words())
+            on_refused("rejected: " + each);
+    }
     // A failure of real TLS has no port; the sockets have told it with more detail.
     const auto* failed = event.as<model::LoginFailed>();
     if (failed && failed->peer_port != sim::Port(0)) {

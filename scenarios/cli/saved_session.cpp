@@ -121,8 +121,7 @@ sim::Result<LiveRun, LoadError> replay_session(const Plan& plan, const std::stri
     options.external_clients = &clients;
     LiveRun again = run_live(*served, options, common);
     if (!*is_whole) again.result.notes.emplace_back("the recording has no end");
-    if (as_plan.empty() || again.result.stopped_early || !again.result.has_verdict())
-        return again;
+    if (as_plan.empty() || again.result.stopped_early || !again.result.has_verdict()) return again;
     const auto written =
         write_standalone(standalone_plan(plan, clients), as_plan, again.result.verdict, common);
     if (!written) return sim::Failure(written.error());

@@ -82,7 +82,8 @@ private:
     serve::LiveSource source_;
     serve::Steering steering_{source_};
     serve::LiveReport live_report_{
-        [this](const RunResult& result) { return summary_of(plan_, path_, result, reproduce_); }};
+        [this](const RunResult& result) { return summary_of(plan_, path_, result, reproduce_); },
+        [this](checkers::Verdict& verdict) { clients_->rejected().add_to(verdict); }};
     std::string reproduce_;                      // Of the current cluster.
     std::optional<serve::RealClients> clients_;  // Of the current cluster.
     std::int64_t requests_ = 0;                  // To all clusters.

@@ -30,6 +30,7 @@ assize_sources(
   recorder/progress_types.h
   recorder/reading_account.h
   recorder/record_names.h
+  recorder/rejected_requests.h
   recorder/send_numbers.h
   recorder/topic_names.h
   recorder/transaction_account.h
@@ -65,6 +66,7 @@ assize_sources(
   recorder/observed_transactions.cpp
   recorder/reading_account.cpp
   recorder/record_names.cpp
+  recorder/rejected_requests.cpp
   recorder/send_numbers.cpp
   recorder/transaction_account.cpp
   served_plan.cpp

@@ -53,6 +53,8 @@ Gateway::Gateway(const World& world, sim::Process& process, std::vector<ServedLi
 }
 
 void Gateway::on_event(const sim::Event& event) {
+    if (const auto* refusal = event.as<model::RequestRefused>())
+        return note_refusal(*refusal, event.id);
     const auto* opened = event.as<sim::ListenerOpened>();
     const auto* closed = event.as<sim::ListenerClosed>();
     if (!opened && !closed) return;
@@ -60,6 +62,19 @@ void Gateway::on_event(const sim::Event& event) {
                                         : sim::Address{closed->host, closed->port};
     const auto listener = std::ranges::find(listeners_, address, &ServedListener::address);
     if (listener != listeners_.end()) listener->listens = opened != nullptr;
+}
+
+void Gateway::note_refusal(const model::RequestRefused& refusal, sim::EventId event) {
+    const auto is_about = [&](const std::shared_ptr<Request>& request) {
+        const auto& known = request->exchange.header;
+        const auto& header = known ? known : request->of_unknown_api;
+        return header && rejected_.on_refused(*header, refusal, event);
+    };
+    for (const auto& [socket, link] : links_) {
+        if (!link.last_sent || link.source != sim::Address{refusal.peer, refusal.peer_port})
+            continue;
+        if (std::ranges::any_of(link.unanswered, is_about) || is_about(link.last_sent)) return;
+    }
 }
 
 bool Gateway::has_connections_of(std::uint8_t copy) const {
@@ -151,6 +166,8 @@ void Gateway::enqueue(Link& link, const model::wire::Bytes& frame) {
     if (!exchange) return drop(link.socket, exchange.error());
     const auto request =
         std::make_shared<Request>(Request{std::move(*exchange), frame.size(), std::move(bytes)});
+    if (link.listener->broker && !request->exchange.header)
+        request->of_unknown_api = header_of_unknown_api(frame.slice(model::wire::kFramePrefixSize));
     link.unsent.push_back(request);
     if (request->exchange.has_response) link.unanswered.push_back(request);
     link.backlog = {link.backlog.requests + 1, link.backlog.bytes + frame.size()};
@@ -198,6 +215,7 @@ void Gateway::own(sim::Fiber& fiber, Link& link) {
 sim::NetworkError Gateway::carry(sim::Fiber& fiber, Link& link) {
     auto connection = simulation().network().connect(fiber, link.listener->address);
     if (!connection) return connection.error();
+    link.source = connection->local();
     // The real client has verified the host name.
     if (link.listener->tls_issuers &&
         !model::rpc::tls_connect(fiber, *connection, {.credentials = &link.credentials},
@@ -229,6 +247,7 @@ void Gateway::send_all(sim::Fiber& fiber, Link& link, sim::Connection& connectio
                 world_.host_of_real_connection(header->client_id.value_or(""), fiber.host().id()));
         }
         announce(fiber, link, request->exchange, model::MessageSide::kRequest);
+        link.last_sent = request;
         const auto sent = connection.send(fiber, std::move(request->frame));
         if (!sent) return;
         const Exchange& exchange = request->exchange;
@@ -265,6 +284,7 @@ void Gateway::pass_on(Link& link, model::wire::Bytes frame, std::optional<sim::M
     emit_received(exchange.client, message_of(*exchange.header, side, *link.listener, frame.size()),
                   message);
     recorder_.on_response(exchange, frame);
+    rejected_.on_response(*exchange.header);
 }
 
 }  // namespace assize::scenarios::serve

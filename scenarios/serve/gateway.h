@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "scenarios/serve/recorder.h"
+#include "scenarios/serve/recorder/rejected_requests.h"
 #include "scenarios/serve/session.h"
 #include "scenarios/target/world.h"
 #include "sim/network/connection.h"
@@ -67,6 +68,7 @@ public:
     /// Returns the number of requests so far, and of connections that were dropped.
     std::int64_t requests() const { return requests_; }
     std::int64_t dropped() const { return dropped_; }
+    const RejectedRequests& rejected() const { return rejected_; }
 
     void on_event(const sim::Event& event) override;
     bool takes_run(const sim::Event&) override { return true; }
@@ -76,6 +78,7 @@ private:
         Exchange exchange;
         std::size_t size;
         std::vector<std::byte> frame;  // Empty once it is sent.
+        std::optional<model::wire::RequestHeader> of_unknown_api = std::nullopt;
     };
     struct Link {
         SocketId socket = 0;
@@ -84,6 +87,8 @@ private:
         model::security::Credentials credentials;
         std::deque<std::shared_ptr<Request>> unsent;
         std::deque<std::shared_ptr<Request>> unanswered;  // Sent or not.
+        std::shared_ptr<Request> last_sent;  // It may have no response, or the client may be gone.
+        std::optional<sim::Address> source;  // Of the simulated connection.
         Backlog backlog;
         bool is_closed = false;  // For the client.
         sim::Condition changed;
@@ -93,6 +98,7 @@ private:
         }
     };
 
+    void note_refusal(const model::RequestRefused& refusal, sim::EventId event);
     void open(const Input& input);
     void enqueue(Link& link, const model::wire::Bytes& frame);
     void drop(SocketId socket, DropReason reason);
@@ -112,6 +118,7 @@ private:
     std::map<SocketId, Link> links_;  // Each is removed by a fiber of process_.
     std::function<void(const Input&)> obey_ = [](const Input&) {};
     std::vector<Output> outputs_;
+    RejectedRequests rejected_;
     std::int64_t requests_ = 0;
     std::int64_t dropped_ = 0;
     bool ended_ = false;

@@ -28,6 +28,7 @@ class LiveReport {
 public:
     using Event = reports::LiveEvent;
     using Summarize = std::function<reports::RunSummary(const RunResult&)>;
+    using Complete = std::function<void(checkers::Verdict&)>;  // Adds what checkers do not see.
 
     /// A recent verdict is renewed when this many times its cost have passed.
     static constexpr std::int64_t kPauseFactor = 30;
@@ -35,7 +36,8 @@ public:
     /// invariants, so that it never stops the simulation for long.
     static constexpr std::int64_t kRecentRecordsMost = 100'000;
 
-    explicit LiveReport(Summarize summarize) : summarize_(std::move(summarize)) {}
+    LiveReport(Summarize summarize, Complete complete)
+        : summarize_(std::move(summarize)), complete_(std::move(complete)) {}
     LiveReport(const LiveReport&) = delete;
     LiveReport& operator=(const LiveReport&) = delete;
 
@@ -65,9 +67,10 @@ private:
         std::int64_t search_due_ns = 0;
     };
 
-    void answer(RunResult figures, const checkers::VerdictSoFar& so_far);
+    void answer(RunResult figures, checkers::VerdictSoFar so_far);
 
     Summarize summarize_;
+    Complete complete_;
     Stopwatch stopwatch_;
     RunSoFar* run_ = nullptr;
     const reports::OutlineRecorder* outline_ = nullptr;

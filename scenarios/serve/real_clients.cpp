@@ -233,6 +233,7 @@ void RealClients::judge(const checkers::RunState& run, checkers::Verdict& verdic
     if (!gateway_) return;
     add_activity(verdict);
     evidence_->judge(run, verdict);
+    rejected().add_to(verdict);
 }
 
 void RealClients::add_activity(checkers::Verdict& verdict) const {

@@ -61,6 +61,7 @@ public:
     // --- For use then, or after a run that had a verdict.
 
     const Recorder& recorder() const { return *recorder_; }
+    const RejectedRequests& rejected() const { return gateway_->rejected(); }
     const AppEvidence& evidence() const { return *evidence_; }
     /// Returns null if the plan has none.
     const Application* application() const { return application_.get(); }

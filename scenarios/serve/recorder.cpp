@@ -15,6 +15,7 @@ namespace {
 
 constexpr std::int64_t kRecordsInRequestMax = 1'000'000;
 constexpr std::int16_t kFirstEndTxnOfVersion2 = 5;  // KIP-890.
+constexpr std::int16_t kFirstProduceOfVersion2 = 12;
 
 /// Returns none unless the bytes begin with an undamaged batch of records.
 std::optional<model::wire::RecordBatchView> valid_batch_in(
@@ -124,6 +125,8 @@ Recorder::Status Recorder::on_produce(Exchange& exchange,
         const auto bytes = frame.subspan(at, batch.size_bytes());
         exchange.attempts.push_back(
             {producer, &producer->on_sent(partition, exchange.broker, bytes, *records)});
+        if (exchange.header->api_version >= kFirstProduceOfVersion2)
+            producer->transactions().on_attempt(*exchange.attempts.back().batch);
         if (on_batch_) on_batch_(*exchange.attempts.back().batch, batch);
     }
     return {};
@@ -181,6 +184,7 @@ void Recorder::on_end_txn(Exchange& exchange, model::wire::Reader& body) {
     if (found == producer_of_.end() || !found->second) return;
     ObservedProducer& producer = *found->second;
     exchange.client = producer.incarnation();
+    if (request->committed) producer.on_commit(request->producer_epoch);
     const auto ending = producer.transactions().begin_to_end(
         {.epoch = request->producer_epoch, .commits = request->committed});
     if (!ending) return;

@@ -38,6 +38,19 @@ struct BrokenTransaction {
     Breach breach;
 };
 
+/// Returns true if a real producer may have aborted the send without an EndTxn, before it began the
+/// transaction that it committed. Only such a send of a real producer ends without an
+/// acknowledgement before the EndTxn.
+bool is_abandoned_send(SendRef ref, const RunState& run) {
+    const Ledger& ledger = run.ledger();
+    const ledger::Send send = ledger.sends().at(ref);
+    if (!send.has_ended || send.told != model::SendOutcome::kInfo) return false;
+    const ProducerSetup* producer =
+        run.setup().producer(ledger.sends().producer_name(ref.producer));
+    return producer && producer->is_real &&
+           send.ended < ledger.transactions().all()[send.transaction].end_began;
+}
+
 std::optional<Breach> breach_of(const Transaction& transaction, const TransactionTally& tally) {
     if (tally.is_torn()) return Breach::kTorn;
     if (transaction.is_told(Transaction::End::kCommit) && tally.is_aborted()) {
@@ -173,7 +186,8 @@ private:
 }  // namespace
 
 Findings Atomicity::finish(const RunState& run) {
-    const std::vector<TransactionTally> tallies = tally_transactions(ledger_);
+    const std::vector<TransactionTally> tallies =
+        tally_transactions(ledger_, [&](SendRef send) { return is_abandoned_send(send, run); });
     Findings findings{.property = Property::kAtomicity, .was_tested = !tallies.empty()};
     findings.exposure = {{"transactions", std::ssize(tallies)}, {"committed", 0}, {"aborted", 0}};
     for (std::uint32_t number = 0; number < tallies.size(); ++number) {

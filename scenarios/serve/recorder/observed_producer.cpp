@@ -55,7 +55,7 @@ const ObservedBatch& ObservedProducer::on_sent(const model::TopicPartition& part
     for (const SendRuns::Run& run : batch.sends.runs()) {
         is_invoked_.resize(std::max(is_invoked_.size(), static_cast<std::size_t>(run.end)));
     }
-    is_acknowledged_.resize(is_invoked_.size());
+    has_ended_.resize(is_invoked_.size());
     for_each_run(
         batch, [&](std::int64_t number) { return !is_invoked_[static_cast<std::size_t>(number)]; },
         [&](SendRuns::Run run) { invoke(run, batch, view, records); });
@@ -135,6 +135,7 @@ void ObservedProducer::invoke(SendRuns::Run run, const ObservedBatch& batch,
 
 void ObservedProducer::on_acknowledged(const ObservedBatch& batch,
                                        std::optional<model::Offset> base) {
+    transactions_.on_acknowledged(batch);
     const std::string partition = to_string(batch.partition);
     emit(model::ProducerBatchAcknowledged{.partition = partition,
                                           .batch = batch.number,
@@ -149,7 +150,7 @@ void ObservedProducer::on_acknowledged(const ObservedBatch& batch,
 
 void ObservedProducer::acknowledge(SendRuns::Run run, const std::string& partition,
                                    std::optional<model::Offset> base) {
-    std::fill(is_acknowledged_.begin() + run.begin, is_acknowledged_.begin() + run.end, true);
+    std::fill(has_ended_.begin() + run.begin, has_ended_.begin() + run.end, true);
     acknowledged_ += run.end - run.begin;
     errors_.erase(errors_.lower_bound(run.begin), errors_.lower_bound(run.end));
     model::SendEnded fact{run.begin, value_of(run.begin), model::SendOutcome::kOk,
@@ -172,11 +173,16 @@ void ObservedProducer::on_failed(const ObservedBatch& batch, std::string_view er
     for (std::size_t i = 0; i < batch.sends.size(); ++i) {
         if (is_open(batch.sends[i])) errors_[batch.sends[i]] = error;
     }
+    transactions_.on_failed(batch);
     if (setup_.transactional_id.empty()) numbers_.expect_again(batch);
 }
 
 void ObservedProducer::on_abort() {
     numbers_.free_sequences([this](std::int64_t number) { return is_open(number); });
+}
+
+void ObservedProducer::on_commit(std::int64_t epoch) {
+    end_as_unknown(transactions_.take_abandoned(epoch));
 }
 
 void ObservedProducer::finish() {
@@ -186,7 +192,13 @@ void ObservedProducer::finish() {
             if (is_open(batch->sends[i])) open.emplace(batch->sends[i], batch);
         }
     }
-    for (const auto& [number, batch] : open) {
+    end_as_unknown(open);
+}
+
+void ObservedProducer::end_as_unknown(const std::map<std::int64_t, const ObservedBatch*>& sends) {
+    for (const auto& [number, batch] : sends) {
+        if (!is_open(number)) continue;
+        has_ended_[static_cast<std::size_t>(number)] = true;
         incarnation_.emit(
             model::SendEnded{number, value_of(number), model::SendOutcome::kInfo,
                              to_string(batch->partition), std::nullopt, errors_[number]},
@@ -195,7 +207,7 @@ void ObservedProducer::finish() {
 }
 
 bool ObservedProducer::is_open(std::int64_t number) const {
-    return !is_acknowledged_[static_cast<std::size_t>(number)];
+    return !has_ended_[static_cast<std::size_t>(number)];
 }
 
 std::string_view ObservedProducer::value_of(std::int64_t number) {

@@ -51,6 +51,9 @@ public:
     void on_failed(const ObservedBatch& batch, std::string_view error);
     /// Called for an abort. librdkafka then gives the sequences of failed sends to new records.
     void on_abort();
+    /// Called before a commit. Ends the abandoned sends (see ObservedTransactions) with an unknown
+    /// outcome, which shows checkers that the commit need not include them.
+    void on_commit(std::int64_t epoch);
     /// Ends the open sends with an unknown outcome.
     void finish();
     void drop_send_list() {
@@ -76,6 +79,7 @@ private:
                 const model::wire::RecordBatchView& view, const SentRecords& records);
     void acknowledge(SendRuns::Run run, const std::string& partition,
                      std::optional<model::Offset> base);
+    void end_as_unknown(const std::map<std::int64_t, const ObservedBatch*>& sends);
     bool is_open(std::int64_t number) const;
     sim::Subject subject_of(std::int64_t number) const {
         return {"send", name_, number, number + 1};
@@ -96,7 +100,7 @@ private:
     std::vector<Sends> sends_;
     std::vector<const ObservedBatch*> batches_;
     std::vector<bool> is_invoked_;  // By number. False: the number is reserved.
-    std::vector<bool> is_acknowledged_;
+    std::vector<bool> has_ended_;
     std::int64_t acknowledged_ = 0;
     std::map<std::int64_t, std::string_view> errors_;  // Of the last attempts of open sends.
     std::string value_;

@@ -113,10 +113,12 @@ Decision<void> AdminZkClient::add_partitions(const wire::CreatePartitionsRequest
             fmt::format("A partition of the topic '{}' is being reassigned.", wanted.name));
     }
     sim::Random random = random_for(wanted.name);
+    const metadata::BrokerIds& first = topic->partitions.front().replicas;
     const auto more =
         place_more_partitions(broker_.image(),
                               {.partitions = topic->partitions.size(),
-                               .replication_factor = topic->partitions.front().replicas.size()},
+                               .replication_factor = first.size(),
+                               .first_replica = first.empty() ? BrokerId(0) : first.front()},
                               wanted, random);
     if (!more) return sim::Failure(more.error());
     if (more->size() > metadata::kNewPartitionsMax) return too_many_partitions();

@@ -30,7 +30,7 @@ enum class ValidateOnly : bool { kNo, kYes };
 /// not conditional, so the later one of two concurrent changes wins, as in Kafka.
 /// Each function waits for ZooKeeper without a time limit, and fails with kUnknownServerError if
 /// the session expires meanwhile: the change may have been made. Source: Kafka 3.9, AdminZkClient
-/// and ZkAdminManager. Departs: replicas are placed as in KRaft, on the live brokers of the cache;
+/// and ZkAdminManager. Departs: added partitions are placed on the live brokers of the cache;
 /// at most 10,000 partitions are created at once; a partition without replicas, or listed twice, is
 /// refused.
 class AdminZkClient {

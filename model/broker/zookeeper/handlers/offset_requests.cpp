@@ -1,6 +1,9 @@
+#include <algorithm>
 #include <string>
+#include <vector>
 
 #include "model/broker/handlers/group_offsets.h"
+#include "model/broker/handlers/list_offsets.h"
 #include "model/broker/zookeeper/handlers/admin_requests.h"
 #include "model/broker/zookeeper/services.h"
 #include "model/zk/data.h"
@@ -80,10 +83,82 @@ wire::OffsetFetchResponse fetch_offsets(sim::Fiber& fiber, BrokerServices& broke
     return response;
 }
 
+/// Returns the first offsets of the segments that were last written at or before a time, and for
+/// the latest time also the log end. The result is in ascending order.
+/// Source: Kafka 3.9, UnifiedLog.legacyFetchOffsetsBefore. Departs: simulated files have no time of
+/// modification, so the largest timestamp of a segment takes its place.
+std::vector<std::int64_t> offsets_before(const log::PartitionLog& log, std::int64_t timestamp_ms,
+                                         std::int64_t now_ms) {
+    std::vector<std::int64_t> offsets;
+    std::size_t wanted = timestamp_ms == log::kEarliestTimestamp ? 1 : 0;
+    const auto add = [&](Offset offset, std::int64_t written_ms) {
+        offsets.push_back(offset.value());
+        if (timestamp_ms == log::kEarliestTimestamp) return;
+        if (timestamp_ms == log::kLatestTimestamp || written_ms <= timestamp_ms)
+            wanted = offsets.size();
+    };
+    for (const auto& segment : log.segments()) {
+        const auto largest = segment->largest_timestamp();
+        add(std::max(segment->base(), log.log_start_offset()),
+            largest ? largest->timestamp_ms : segment->created_ms());
+    }
+    if (!log.segments().back()->empty()) add(log.log_end_offset(), now_ms);
+    offsets.resize(wanted);
+    return offsets;
+}
+
+/// Returns the offsets for version 0 of ListOffsets, the highest one first.
+/// Source: Kafka 3.9, Partition.legacyFetchOffsetsForTimestamp.
+sim::Result<std::vector<std::int64_t>, ErrorCode> old_style_offsets(
+    sim::Fiber& fiber, BrokerServices& broker, std::int32_t replica_id, const std::string& topic,
+    const wire::ListOffsetsRequest::Topic::Partition& asked) {
+    constexpr std::int32_t kFromConsumer = -1;
+    constexpr std::int32_t kFromDebugger = -2;  // Can also query followers.
+    if (asked.timestamp < log::kEarliestTimestamp)
+        return sim::Failure(ErrorCode::kUnsupportedVersion);
+    const auto partition = broker.replicas.find(topic, asked.partition_index);
+    if (!partition) return sim::Failure(partition.error());
+    const auto& log = (*partition)->log();
+    if (!log || (!(*partition)->is_leader() && replica_id != kFromDebugger))
+        return sim::Failure(ErrorCode::kNotLeaderOrFollower);
+    if (asked.max_num_offsets < 0) return sim::Failure(ErrorCode::kUnknownServerError);
+
+    const std::int64_t now_ms = fiber.wall_time().since_origin() / sim::Duration::milliseconds(1);
+    auto offsets = offsets_before(*log, asked.timestamp, now_ms);
+    std::ranges::reverse(offsets);
+    offsets.resize(std::min(offsets.size(), static_cast<std::size_t>(asked.max_num_offsets)));
+    const std::int64_t visible = log->high_watermark().value();
+    const auto is_hidden = [&](std::int64_t offset) { return offset > visible; };
+    if (replica_id == kFromConsumer && std::erase_if(offsets, is_hidden) > 0)
+        offsets.insert(offsets.begin(), visible);
+    return offsets;
+}
+
+wire::ListOffsetsResponse list_offsets(sim::Fiber& fiber, BrokerServices& broker,
+                                       const rpc::RequestContext& context,
+                                       const wire::ListOffsetsRequest& request) {
+    if (context.header.api_version > 0) return on_list_offsets(fiber, broker, context, request);
+    wire::ListOffsetsResponse response;
+    for (const auto& topic : request.topics) {
+        auto& answers = response.topics.emplace_back();
+        answers.name = topic.name;
+        for (const auto& asked : topic.partitions) {
+            const auto offsets =
+                old_style_offsets(fiber, broker, request.replica_id, topic.name, asked);
+            answers.partitions.push_back(
+                {.partition_index = asked.partition_index,
+                 .error_code = offsets ? ErrorCode::kNone : offsets.error(),
+                 .old_style_offsets = offsets.value_or(std::vector<std::int64_t>())});
+        }
+    }
+    return response;
+}
+
 }  // namespace
 
 RequestTable<BrokerServices> zookeeper_offset_requests() {
     return {
+        row<BrokerServices, wire::ListOffsetsRequest, &list_offsets>(0, 9),
         row<BrokerServices, wire::OffsetCommitRequest, &commit_offsets>(0, 9),
         row<BrokerServices, wire::OffsetFetchRequest, &fetch_offsets>(0, 9),
     };

@@ -29,8 +29,8 @@ add_subdirectory(serve)
 add_subdirectory(peers)
 add_subdirectory(determinism)
 add_subdirectory(fuzz)
-assize_test(bench_test LABEL cli SOURCES bench/cluster_world.cpp bench/cluster_world_test.cpp DEPENDS
-            assize::scenarios)
+assize_test(bench_test LABEL cli SOURCES bench/cluster_world.cpp bench/cluster_world_test.cpp
+            DEPENDS assize::scenarios)
 assize_script_test(museum SCRIPT bench/hunt_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>)
 
 # Tests of the project itself: the installation, the wrapper script and the source rules.

@@ -18,14 +18,15 @@ from own_client import API_VERSIONS, Client, batch, fetch, request, sized, write
 from serving import Server, ServeTest, assize, violated
 
 MIB = 1 << 20
+UNDECIDED = 2  # The exit code after requests whose API or version is not supported.
 
 
 class Hostile(ServeTest):
-    def assert_unharmed(self, server: Server, *facts: str):
+    def assert_unharmed(self, server: Server, *facts: str, exit_code: int = 0):
         write_to_leader(server.ports, batch(b"still there"))
         status = Path(f"/proc/{server.process.pid}/status").read_text()
         self.assertLess(int(re.search(r"VmHWM:\s+(\d+) kB", status)[1]) * 1024, 800 * MIB)
-        verdict = server.stop()
+        verdict = server.stop(exit_code)
         self.assertEqual(violated(verdict), set())
         self.assert_replays(server, verdict)
         events = assize("log", server.run).stdout
@@ -50,7 +51,7 @@ class Hostile(ServeTest):
             name = draw.choice([b"", b"broker-1", b"reader-1", b"\xff/ \n", b"x" * 1000])
             with contextlib.suppress(ConnectionError), Client(draw.choice(server.ports)) as client:
                 client.sendall(request(draw.randrange(70), draw.randrange(8), body, name))
-        self.assert_unharmed(server)
+        self.assert_unharmed(server, exit_code=UNDECIDED)
 
     def test_well_formed_requests_with_extreme_values_crash_nothing(self):
         server = self.serve(self.scenario(), "--speed", 20)
@@ -60,7 +61,7 @@ class Hostile(ServeTest):
             with contextlib.suppress(OSError), Client(draw.choice(server.ports)) as client:
                 client.settimeout(0.02)
                 client.ask(frame)
-        self.assert_replays(server, server.stop())
+        self.assert_replays(server, server.stop(UNDECIDED))
 
     def test_large_frames_that_never_end_share_a_limit(self):
         server = self.serve(self.scenario())

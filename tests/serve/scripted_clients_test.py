@@ -152,8 +152,8 @@ class Versions(ScriptedTest):
         cases = {
             'the client "burrow" sent ListOffsets v0, and the brokers do not support that version':
                 list_offsets_v0(LATEST, client=b"burrow"),
-            'the client "share" sent ShareGroupHeartbeat v1, and the brokers do not support that API':
-                request(SHARE_GROUP_HEARTBEAT, 1, b"\0", b"share"),
+            'the client "sh" sent ShareGroupHeartbeat v1, and the brokers do not support that API':
+                request(SHARE_GROUP_HEARTBEAT, 1, b"\0", b"sh"),
             'the client "old" sent Produce v2, and the brokers do not support that version':
                 request(PRODUCE, 2, unacknowledged, b"old"),
             'the client "new\\x1b" sent API 500 v3, and the brokers do not support that API':

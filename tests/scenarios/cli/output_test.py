@@ -48,7 +48,7 @@ class ControlCharacters(Commands):
             re.sub(r"member\(billing, 0\)", "consumer-1", text).replace('"billing"', name))
         self.assertIn(r"g\u001b[2J", self.assize("run", "x.toml"))
         events = json.loads(self.assize("log", "out/latest", "--json"))["events"]
-        event = next(each for each in events if self.NAME in each["fields"].values())
+        event = next(each for each in events if self.NAME in each["fact"].values())
         outputs = [self.assize(*each) for each in (
             ["replay", "out/latest"], ["log", "out/latest"], ["log", "out/latest", "--json"],
             ["timeline", "out/latest"], ["show", "out/latest", str(event["id"])])]
@@ -67,7 +67,7 @@ class ControlCharacters(Commands):
 
 class FullDisk(Commands):
     def test_a_run_prints_its_verdict_wherever_the_space_ends(self):
-        for file_bytes in 0, 10_000, 400_000:
+        for file_bytes in 0, 100_000, 700_000:
             with self.subTest(file_bytes):
                 text = self.assize("run", "acks_one_loses", code=CANNOT_WRITE,
                                    file_bytes=file_bytes)
@@ -92,7 +92,7 @@ class FullDisk(Commands):
                 (["serve", "--port=0", "--traffic", "--for=1s"], r"(?s)HELD.*[1-9]\d* acknowl"),
                 (["sweep", "quiet", "--vary", "seed=1,2", "-j1"], "held"),
                 (["hunt", "quiet", "--runs=1", "-j1"], "1 run"),
-                (["audit", "server.properties", "--runs=1", "-j1"], "1/1")]:
+                (["audit", "server.properties", "--runs=1", "-j1"], r"crash +[01]/1")]:
             with self.subTest(arguments[0]):
                 self.assertRegex(self.assize(*arguments, code=CANNOT_WRITE, file_bytes=0), result)
 

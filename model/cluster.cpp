@@ -312,6 +312,7 @@ sim::Result<config::BrokerConfig, ClusterError> config_of(const ClusterConfig& c
     parsed->bug = cluster.bug;
     parsed->first_producer_epoch = cluster.first_producer_epoch;
     parsed->refuses_early_fetches = cluster.refuses_early_fetches;
+    parsed->places_in_order = cluster.places_in_order;
     return *parsed;
 }
 

@@ -107,6 +107,9 @@ struct ClusterConfig {
     /// A fetch that arrives while a broker becomes the leader is ordered before that change, and so
     /// refused. Otherwise it waits for it. Kafka's leaderIsrUpdateLock allows both orders.
     bool refuses_early_fetches = false;
+    /// Replicas are placed as if each shuffle of the KRaft controller kept the order, also with
+    /// ZooKeeper. A saved plan that depends on this placement then keeps its trace.
+    bool places_in_order = false;
 
     /// Returns brokers 1, 2, ... and controllers 101, 102, ..., each on its own host.
     static ClusterConfig separate(std::int32_t brokers, std::int32_t controllers);

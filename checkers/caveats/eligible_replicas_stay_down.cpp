@@ -32,17 +32,16 @@ void observe_eligible_replicas_stay_down(Observation& seen) {
 }  // namespace
 
 const Caveat kEligibleReplicasStayDown{
-    .info =
-        {.id = "eligible-replicas-stay-down",
-         .kind = CaveatKind::kLimit,
-         .evidence = Evidence::kDocumented,
-         .summary =
-             "All members of the ISR and the ELR of a partition stay down, so it has no leader",
-         .reference = "Kafka's documentation, Design: Unclean leader election; KIP-966",
-         .versions = "all",
-         .workaround =
-             "restart one of these brokers, or request an unclean election, which can lose records",
-         .scenario = "eligible_replicas_stay_down"},
+    .info = {.id = "eligible-replicas-stay-down",
+             .kind = CaveatKind::kLimit,
+             .evidence = Evidence::kDocumented,
+             .summary =
+                 "No member of the ISR or the ELR of a partition is running, so it has no leader",
+             .reference = "Kafka's documentation, Design: Unclean leader election; KIP-966",
+             .versions = "all",
+             .workaround = "restart a member if there is one, or request an unclean election, "
+                           "which can lose records",
+             .scenario = "eligible_replicas_stay_down"},
     .explains = kStuckClients | Anomalies{Anomaly::kNoRecovery},
     .observe = observe_eligible_replicas_stay_down,
     .needs_facts_of_nodes = false};

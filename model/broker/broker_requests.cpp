@@ -125,9 +125,8 @@ RequestTable<BrokerServices> make_table_of_3_9() {
         const auto found =
             std::ranges::find(all, api.key, [](const auto& each) { return each.range.key; });
         if (found == all.end()) continue;
-        const bool has_old_formats = api.key == wire::ApiKey::kProduce ||
-                                     api.key == wire::ApiKey::kFetch ||
-                                     api.key == wire::ApiKey::kListOffsets;
+        const bool has_old_formats =
+            api.key == wire::ApiKey::kProduce || api.key == wire::ApiKey::kFetch;
         table.push_back(
             {{api.key, has_old_formats ? found->range.min : api.min, api.max}, found->handle});
     }

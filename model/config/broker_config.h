@@ -214,6 +214,8 @@ struct BrokerConfig {
     std::int16_t first_producer_epoch = 0;
     /// ClusterConfig::refuses_early_fetches.
     bool refuses_early_fetches = false;
+    /// ClusterConfig::places_in_order.
+    bool places_in_order = false;
 
     bool has_authorizer() const { return !authorizer_class_name.empty(); }
     const Settings& settings_of_file() const {

@@ -253,7 +253,7 @@ Decision<std::vector<MetadataRecord>> create_partitions_of(
                       "This server does not host this topic-partition.");
     }
     const auto placement =
-        place_more_partitions(view.image,
+        place_more_partitions(view.image, view.config,
                               {.partitions = topic->partitions.size(),
                                .replication_factor = topic->partitions.front()->replicas.size()},
                               wanted, random);

@@ -112,6 +112,17 @@ Decision<void> apply_change(config::Scope scope,
                     operation == Operation::kAppend ? "APPEND" : "SUBTRACT", change.name));
 }
 
+/// Applies the rule of the cluster's kind of controller.
+Decision<std::vector<BrokerIds>> place(const MetadataImage& image, const config::BrokerConfig& file,
+                                       std::int32_t partitions, std::int32_t factor,
+                                       sim::Random& random,
+                                       std::optional<ExistingPartitions> existing = std::nullopt) {
+    if (file.release == config::Release::k3_9 && !file.places_in_order)
+        return place_round_robin(usable_brokers(image), partitions, factor, random, existing);
+    return place_replicas(usable_brokers(image), partitions, factor, random,
+                          file.places_in_order ? Shuffle::kNo : Shuffle::kYes);
+}
+
 }  // namespace
 
 Decision<void> check_topic_name(std::string_view name) {
@@ -187,15 +198,12 @@ Decision<std::vector<BrokerIds>> place_new_topic(const MetadataImage& image,
     const std::int32_t factor = topic.replication_factor == kAsConfigured
                                     ? file.default_replication_factor
                                     : topic.replication_factor;
-    const std::int32_t count = partitions_to_place(partitions);
-    return file.release == config::Release::k3_9
-               ? place_round_robin(usable_brokers(image), count, factor, random)
-               : place_replicas(usable_brokers(image), count, factor, random);
+    return place(image, file, partitions_to_place(partitions), factor, random);
 }
 
 Decision<std::vector<BrokerIds>> place_more_partitions(
-    const MetadataImage& image, TopicSize size, const wire::CreatePartitionsRequest::Topic& wanted,
-    sim::Random& random) {
+    const MetadataImage& image, const config::BrokerConfig& file, TopicSize size,
+    const wire::CreatePartitionsRequest::Topic& wanted, sim::Random& random) {
     const auto now = static_cast<std::int64_t>(size.partitions);
     if (wanted.count == now) {
         return refuse(ErrorCode::kInvalidPartitions,
@@ -209,14 +217,9 @@ Decision<std::vector<BrokerIds>> place_more_partitions(
     }
     const auto more = wanted.count - now;
     const std::size_t factor = size.replication_factor;
-    if (!wanted.assignments && size.first_replica) {
-        return place_round_robin(usable_brokers(image), partitions_to_place(more),
-                                 static_cast<std::int32_t>(factor), random,
-                                 ExistingPartitions{size.partitions, *size.first_replica});
-    }
     if (!wanted.assignments) {
-        return place_replicas(usable_brokers(image), partitions_to_place(more),
-                              static_cast<std::int32_t>(factor), random);
+        return place(image, file, partitions_to_place(more), static_cast<std::int32_t>(factor),
+                     random, ExistingPartitions{size.partitions, size.first_replica});
     }
     if (std::ssize(*wanted.assignments) != more) {
         return refuse(ErrorCode::kInvalidReplicaAssignment,

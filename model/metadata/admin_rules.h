@@ -68,13 +68,13 @@ struct TopicSize {
     std::size_t partitions;
     std::size_t replication_factor;  // Partition 0 decides it.
     /// Only with ZooKeeper, where the placement continues from the first replica of partition 0.
-    std::optional<BrokerId> first_replica = std::nullopt;
+    BrokerId first_replica = BrokerId(0);
 };
 /// Returns the replicas of each partition that is added to a topic.
 /// Fails: kInvalidPartitions, kInvalidReplicationFactor, kInvalidReplicaAssignment.
 Decision<std::vector<BrokerIds>> place_more_partitions(
-    const MetadataImage& image, TopicSize size, const wire::CreatePartitionsRequest::Topic& wanted,
-    sim::Random& random);
+    const MetadataImage& image, const config::BrokerConfig& file, TopicSize size,
+    const wire::CreatePartitionsRequest::Topic& wanted, sim::Random& random);
 
 // --- Settings.
 

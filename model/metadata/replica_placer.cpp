@@ -163,7 +163,7 @@ std::vector<UsableBroker> usable_brokers(const MetadataImage& image) {
 Decision<std::vector<BrokerIds>> place_replicas(const std::vector<UsableBroker>& brokers,
                                                 std::int32_t partitions,
                                                 std::int32_t replication_factor,
-                                                sim::Random& random) {
+                                                sim::Random& random, Shuffle shuffle) {
     if (replication_factor <= 0) {
         return refuse(wire::ErrorCode::kInvalidReplicationFactor,
                       fmt::format("Invalid replication factor {}: the replication factor must be "
@@ -188,8 +188,9 @@ Decision<std::vector<BrokerIds>> place_replicas(const std::vector<UsableBroker>&
     Racks racks(brokers, random);
     std::vector<BrokerIds> placed;
     for (std::int32_t partition = 0; partition < partitions; ++partition) {
-        const auto in_round =
-            unfenced > 1 ? partition % static_cast<std::int32_t>(unfenced) : partition;
+        const auto in_round = shuffle == Shuffle::kYes && unfenced > 1
+                                  ? partition % static_cast<std::int32_t>(unfenced)
+                                  : partition;
         if (partition > 0 && in_round == 0) racks.shuffle();
         placed.push_back(racks.place(in_round, static_cast<std::size_t>(replication_factor)));
     }

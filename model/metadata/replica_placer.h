@@ -21,6 +21,8 @@ struct UsableBroker {
 /// Returns registered brokers that are not shutting down, ordered by id.
 std::vector<UsableBroker> usable_brokers(const MetadataImage& image);
 
+enum class Shuffle : bool { kNo, kYes };
+
 /// Places replicas as the KRaft controller does: over racks, and within a rack over its brokers.
 /// The first rack is random, and each partition starts one rack later than the one before. After
 /// as many partitions as there are unfenced brokers, the racks and their brokers are shuffled, so
@@ -31,7 +33,8 @@ std::vector<UsableBroker> usable_brokers(const MetadataImage& image);
 Decision<std::vector<BrokerIds>> place_replicas(const std::vector<UsableBroker>& brokers,
                                                 std::int32_t partitions,
                                                 std::int32_t replication_factor,
-                                                sim::Random& random);
+                                                sim::Random& random,
+                                                Shuffle shuffle = Shuffle::kYes);
 
 /// The partitions of a topic that gets more.
 struct ExistingPartitions {

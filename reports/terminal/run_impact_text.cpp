@@ -96,12 +96,15 @@ ImpactLine waits_line(const RunImpact& run_impact) {
     ImpactLine line{.of = "waits", .phrases = {}};
     const auto add = [&](const std::optional<checkers::ClientOutage>& wait, std::string_view what) {
         if (!wait) return;
-        const bool is_told =
-            wait->kind && std::ranges::count(run_impact.cluster_outages, *wait->kind,
-                                             &checkers::Outage::kind) > 0;
+        const auto& outages = run_impact.cluster_outages;  // The longest comes first.
+        const auto told = std::ranges::find_if(
+            outages, [&](const auto& each) { return each.kind == wait->kind; });
+        const std::string rest = told == outages.end() ? ": " + wait->cause
+                                 : told->length() * 4 < wait->length() * 3
+                                     ? ", longer than the outage"
+                                     : "";
         line.phrases.push_back(fmt::format("{} {} {} for {}{}", wait->client, what, wait->partition,
-                                           short_duration(wait->length()),
-                                           is_told ? "" : ": " + wait->cause));
+                                           short_duration(wait->length()), rest));
     };
     add(run_impact.longest_write_outage, "could not write to");
     add(run_impact.longest_read_outage, "got nothing from");

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "reports/timeline/text_rows.h"
+#include "reports/words/quoting.h"
 
 namespace assize::reports {
 
@@ -60,7 +61,7 @@ std::string to_text(const Timeline& timeline, const TextOptions& options) {
     const TextRows rows(timeline, options);
     std::string text;
     if (options.heading) {
-        std::string title = timeline.title;
+        std::string title = on_one_line(timeline.title);
         if (timeline.pages > 1) {
             title = fmt::format("page {} of {}: {}", timeline.page, timeline.pages, title);
         }

@@ -151,9 +151,15 @@ std::optional<Value> write_first_epoch(const ClusterScenario& cluster, const Clu
     return Value::of(std::int64_t{cluster.first_producer_epoch});
 }
 
-std::optional<Value> write_early_fetches(const ClusterScenario& cluster, const ClusterScenario*) {
-    if (!cluster.refuses_early_fetches) return std::nullopt;
-    return Value::of(true);
+/// Returns a flag that a file has only if it is true.
+template <bool ClusterScenario::*kFlag>
+Field<ClusterScenario> rare_flag(const char* name, const char* documentation) {
+    return written_by(
+        field<kFlag, FlagCodec>(name, documentation),
+        [](const ClusterScenario& cluster, const ClusterScenario*) -> std::optional<Value> {
+            if (!(cluster.*kFlag)) return std::nullopt;
+            return Value::of(true);
+        });
 }
 
 std::optional<Value> write_ensemble(const ClusterScenario& cluster, const ClusterScenario* base) {
@@ -466,11 +472,11 @@ const std::vector<Field<ClusterScenario>>& fields() {
         written_by(field<&C::first_producer_epoch, NumberCodec<std::int16_t, 0, 32766>>(
                        "first_producer_epoch", "of each transactional id; default: 0"),
                    write_first_epoch),
-        written_by(
-            field<&C::refuses_early_fetches, FlagCodec>(
-                "refuses_early_fetches",
-                "true: a broker that is becoming the leader refuses fetches; default: they wait"),
-            write_early_fetches),
+        rare_flag<&C::refuses_early_fetches>(
+            "refuses_early_fetches",
+            "true: a broker that is becoming the leader refuses fetches; default: they wait"),
+        rare_flag<&C::places_in_order>("places_in_order",
+                                       "true: replicas are placed without Kafka's shuffle"),
         Field<C>{.name = "nodes",
                  .documentation = "settings of single nodes, by name",
                  .read = read_nodes,

@@ -40,7 +40,8 @@ ClusterScenario cluster_of(const Plan& plan) {
                             .link = plan.link,
                             .rack_links = plan.rack_links,
                             .first_producer_epoch = plan.cluster.first_producer_epoch,
-                            .refuses_early_fetches = plan.cluster.refuses_early_fetches};
+                            .refuses_early_fetches = plan.cluster.refuses_early_fetches,
+                            .places_in_order = plan.cluster.places_in_order};
     // The settings of the first node become those of the cluster; other nodes list only
     // differences.
     if (!plan.cluster.nodes.empty()) {

@@ -64,6 +64,7 @@ struct ClusterScenario {
     std::map<std::string, NodeScenario> nodes = {};
     std::int16_t first_producer_epoch = 0;  // See model::ClusterConfig.
     bool refuses_early_fetches = false;     // The same.
+    bool places_in_order = false;           // The same.
 
     bool has_zookeeper() const { return zookeepers > 0; }
     bool operator==(const ClusterScenario&) const = default;

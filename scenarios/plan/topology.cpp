@@ -159,6 +159,7 @@ model::ClusterConfig cluster_of(const ClusterScenario& cluster) {
     config.cluster_id = cluster.cluster_id;
     config.first_producer_epoch = cluster.first_producer_epoch;
     config.refuses_early_fetches = cluster.refuses_early_fetches;
+    config.places_in_order = cluster.places_in_order;
     config.settings = with_defaults(Scope::kBroker, cluster.defaults, cluster.config);
     config.zookeepers = cluster.zookeepers;
     // The only levels that a file with ZooKeeper can have are those that Kafka 3.9 has anyway.

@@ -153,6 +153,7 @@ std::vector<std::string> notes_on_ignored_settings(const Plan& plan) {
     const auto own_cpu = [](const auto& node) { return node.cpu != model::broker::CpuProfile{}; };
     const SettingRow rows[]{
         {plan.cluster.refuses_early_fetches, "cluster.refuses_early_fetches"},
+        {plan.cluster.places_in_order, "cluster.places_in_order"},
         {plan.schedule != SchedulePlan{}, "[schedule]"},
         {any_node_has(plan, own_disk), "the profile of a disk"},
         {std::ranges::any_of(plan.cluster.nodes, own_cpu), "the profile of a CPU"},

@@ -66,8 +66,7 @@ void Gateway::on_event(const sim::Event& event) {
 
 void Gateway::note_refusal(const model::RequestRefused& refusal, sim::EventId event) {
     const auto is_about = [&](const std::shared_ptr<Request>& request) {
-        const auto& known = request->exchange.header;
-        const auto& header = known ? known : request->of_unknown_api;
+        const auto& header = request->exchange.header;
         return header && rejected_.on_refused(*header, refusal, event);
     };
     for (const auto& [socket, link] : links_) {
@@ -166,8 +165,6 @@ void Gateway::enqueue(Link& link, const model::wire::Bytes& frame) {
     if (!exchange) return drop(link.socket, exchange.error());
     const auto request =
         std::make_shared<Request>(Request{std::move(*exchange), frame.size(), std::move(bytes)});
-    if (link.listener->broker && !request->exchange.header)
-        request->of_unknown_api = header_of_unknown_api(frame.slice(model::wire::kFramePrefixSize));
     link.unsent.push_back(request);
     if (request->exchange.has_response) link.unanswered.push_back(request);
     link.backlog = {link.backlog.requests + 1, link.backlog.bytes + frame.size()};

@@ -78,7 +78,6 @@ private:
         Exchange exchange;
         std::size_t size;
         std::vector<std::byte> frame;  // Empty once it is sent.
-        std::optional<model::wire::RequestHeader> of_unknown_api = std::nullopt;
     };
     struct Link {
         SocketId socket = 0;

@@ -39,7 +39,7 @@ class CtlTest(ServeTest):
         self.ctl("wait")
         # The pause was still waiting for its event, so the session has not tested it.
         self.assertIn("UNDECIDED", self.ctl("verdict", code=IDLE_FAULT))
-        self.assertIn("UNDECIDED", self.ctl("reset", code=IDLE_FAULT))
+        self.assertIn("UNDECIDED", self.ctl("reset"))
         self.assertEqual(json.loads(self.ctl("crash", "broker-2", "--json"))["id"], 1)
 
     def test_a_delay_inside_a_follower_takes_it_out_of_the_isr_until_it_is_healed(self):

@@ -156,8 +156,8 @@ class Versions(ScriptedTest):
                 request(SHARE_GROUP_HEARTBEAT, 1, b"\0", b"sh"),
             'the client "old" sent Produce v2, and the brokers do not support that version':
                 request(PRODUCE, 2, unacknowledged, b"old"),
-            'the client "new\\x1b" sent API 500 v3, and the brokers do not support that API':
-                request(500, 3, b"\0", b"new\x1b"),
+            'the client "a\\x1b" sent Fetch v0, and the brokers do not support that version':
+                request(FETCH, 0, client=b"a\x1b"),
         }
         for sentence, frame in cases.items():
             for _ in range(2):

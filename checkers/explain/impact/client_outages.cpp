@@ -144,7 +144,9 @@ private:
         });
         if (most && (!was_absent || most->kind == OutageKind::kDeadMember)) {
             wait.kind = most->kind;
-            wait.cause = fmt::format("{}: {}", most->what, most->cause);
+            const std::string part =
+                shared * 4 >= wait.length() * 3 ? "" : " for a part of that time";
+            wait.cause = fmt::format("{}{}: {}", most->what, part, most->cause);
         } else if (was_absent) {
             wait.cause = times.absence_of(client.processes.front(), wait.span)->text;
         } else if (is_deleted(wait)) {
@@ -199,6 +201,27 @@ std::optional<sim::Instant> due_at(ledger::SendRef ref, const WaitingClient& cli
     return evidence.times.of(transaction.ended);
 }
 
+/// Adds the times in which all that a producer had acknowledged in a partition was lost later.
+void add_waits_for_lost_records(ClientWaits& waits, std::uint32_t partition, sim::Instant began,
+                                const OutageEvidence& evidence) {
+    const ledger::Ledger& ledger = evidence.run.ledger();
+    for (std::uint32_t producer = 0; producer < ledger.sends().producers(); ++producer) {
+        std::optional<sim::Instant> first_lost;
+        std::uint32_t number = 0;
+        for (const ledger::Send& send : ledger.sends().of(producer)) {
+            const ledger::SendRef ref{producer, number++};
+            if (send.partition != partition || !send.ok()) continue;
+            if (!ledger.record_index().is_lost(ref)) {
+                first_lost.reset();
+                continue;
+            }
+            const sim::Instant acknowledged = std::max(began, evidence.times.of(send.ended));
+            if (!first_lost) first_lost = acknowledged;
+            if (*first_lost < acknowledged) waits.add_wait({*first_lost, acknowledged});
+        }
+    }
+}
+
 ClientWaits waits_of_reader(const WaitingClient& client, std::uint32_t partition,
                             const std::vector<const ledger::ReadSpan*>& read_spans,
                             const OutageEvidence& evidence, Waits counted) {
@@ -234,6 +257,7 @@ ClientWaits waits_of_reader(const WaitingClient& client, std::uint32_t partition
     }
     const ledger::RecordIndex& index = evidence.run.ledger().record_index();
     if (partition >= index.partitions()) return found;
+    if (counted == Waits::kAll) add_waits_for_lost_records(found, partition, began, evidence);
     index.offsets(partition).for_each_in(
         position, INT64_MAX, [&](auto, const ledger::OffsetRow& row) {
             using enum ledger::OffsetFate;

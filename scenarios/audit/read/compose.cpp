@@ -93,7 +93,7 @@ void note_lost_folder(const ComposeService& service, const std::string& folder, 
         source_of(folder, service.mounts(reading)) == ComposeService::kInMemory;
     if (is_in_memory) reading.deployment.erased_by = ErasedBy::kEachRestart;
     reading.assume(Note::Weight::kLoss,
-                   fmt::format("Data is {}: no volume keeps {}.",
+                   fmt::format("Data is {}: no named volume keeps {}.",
                                is_in_memory ? "in memory" : "inside a container", folder),
                    service.parts.back().file->path, service.parts.back().node->line);
 }

@@ -58,7 +58,8 @@ public:
         for (const InputFile& file : files_) {
             // A chart that depends on Bitnami's has the values under its name.
             const Yaml& top = file.documents[0];
-            const Yaml& root = top["kafka"].children.empty() || top["image"] ? top : top["kafka"];
+            const bool is_own = top["image"] || (top["kraft"] && !top["kafka"]["kraft"]);
+            const Yaml& root = top["kafka"].children.empty() || is_own ? top : top["kafka"];
             const Yaml* node = &root;
             for (const std::string& key : parts_of(path, '.')) node = &(*node)[key];
             found.push_back({file, root, *node});

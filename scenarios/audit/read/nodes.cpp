@@ -54,6 +54,8 @@ Node configured_node(const Configuration& configuration, Reading& reading) {
         } else if (key == "log.dir" || key == "log.dirs" || key == "metadata.log.dir") {
             reading.ignored_names["A simulated node has one disk, which fails as a whole"].insert(
                 key);
+        } else if (key == "inter.broker.protocol.version") {
+            reading.ignored_names["Only used to tell which features the cluster has"].insert(key);
         } else if (key != "zookeeper.connect" && key != "controller.quorum.voters" &&
                    key != "controller.quorum.bootstrap.servers") {
             reading.set(Scope::kBroker, setting, node.config);

@@ -60,7 +60,7 @@ void note_unknown_key(Reading& reading, model::config::Scope scope, const Writte
                 fmt::format("{} is a key of an application; expected {}", key, rest));
         }
     }
-    const std::string unknown = "Keys that Kafka 3.9 and 4.4 do not have";
+    const std::string unknown = "Keys that Assize does not know";
     // The search for a similar key is slow.
     const bool are_many =
         reading.ignored_names.contains(unknown) && reading.ignored_names[unknown].size() > 200;

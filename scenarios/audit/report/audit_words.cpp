@@ -349,6 +349,8 @@ std::vector<std::string> cells_by_harm(const Advice& advice) {
 }
 
 std::string evidence_of(const Advice& advice) {
+    // Harm that strikes every second run is absent from 5 runs with a chance of 3 %.
+    constexpr std::int64_t kFewRuns = 5;
     // The cells of a row share their runs.
     std::map<std::string, std::int64_t> by_row;
     for (const Place place : advice.places) {
@@ -356,8 +358,12 @@ std::string evidence_of(const Advice& advice) {
         runs = std::max(runs, place.cell().fix->runs);
     }
     std::int64_t runs = 0;
-    for (const auto& [fault, count] : by_row) runs += count;
-    return "gone in " + amount(runs, "repeated run");
+    bool has_few = false;
+    for (const auto& [fault, count] : by_row) {
+        runs += count;
+        has_few |= count < kFewRuns;
+    }
+    return "gone in " + amount(runs, "repeated run") + (has_few ? ", which may be chance" : "");
 }
 
 std::string all_fixes_sentence(const AuditResult& result, const std::vector<Advice>& advice) {

@@ -9,38 +9,24 @@
 
 namespace assize::scenarios::serve {
 
-std::optional<model::wire::RequestHeader> header_of_unknown_api(const model::wire::Bytes& frame) {
-    model::wire::Reader reader(frame);
-    const std::int16_t key = reader.int16();
-    const model::wire::RequestHeader header{static_cast<model::wire::ApiKey>(key), reader.int16(),
-                                            reader.int32(),
-                                            reader.nullable_string(model::wire::Format::kPlain)};
-    if (!reader.ok() || key < 0 || header.api_version < 0 || find_api(header.api_key))
-        return std::nullopt;
-    return header;
-}
-
 bool RejectedRequests::on_refused(const model::wire::RequestHeader& header,
                                   const model::RequestRefused& refusal, sim::EventId event) {
     using enum model::RefusalReason;
     constexpr std::size_t kRejectionsMax = 100;
     const auto key = static_cast<std::int16_t>(header.api_key);
-    const bool is_known = find_api(header.api_key) != nullptr;
     const bool is_unsupported =
         refusal.reason == kUnsupportedApi || refusal.reason == kUnsupportedVersion;
-    const bool matches = is_known ? is_unsupported && refusal.api_key == key &&
-                                        refusal.api_version == header.api_version
-                                  : refusal.reason == kBadHeader;
-    if (!matches) return false;
+    if (!is_unsupported || refusal.api_key != key || refusal.api_version != header.api_version)
+        return false;
 
     const std::string client = header.client_id.value_or("");
     const Key kind{client, header.api_key, header.api_version};
     if (rejections_.size() >= kRejectionsMax && !rejections_.contains(kind)) return true;
-    std::string sentence =
-        fmt::format("the client \"{}\" sent {} v{}, and the brokers do not support that {}",
-                    printable_identity(client),
-                    is_known ? std::string(to_string(header.api_key)) : fmt::format("API {}", key),
-                    header.api_version, refusal.reason == kUnsupportedVersion ? "version" : "API");
+    std::string sentence = fmt::format(
+        "{} sent {} v{}, and the brokers do not support that {}",
+        client.empty() ? "a client" : "the client \"" + printable_identity(client) + '"',
+        to_string(header.api_key), header.api_version,
+        refusal.reason == kUnsupportedVersion ? "version" : "API");
     rejections_.try_emplace(kind, Rejection{std::move(sentence), event}).first->second.times += 1;
     return true;
 }
@@ -48,7 +34,8 @@ bool RejectedRequests::on_refused(const model::wire::RequestHeader& header,
 void RejectedRequests::on_response(const model::wire::RequestHeader& header) {
     std::erase_if(rejections_, [&](const auto& each) {
         const auto& [client, api, version] = each.first;
-        return api == header.api_key && client == header.client_id.value_or("");
+        // The SecretFilter removes the client id from a request in a version that Kafka never had.
+        return api == header.api_key && (client.empty() || client == header.client_id);
     });
 }
 

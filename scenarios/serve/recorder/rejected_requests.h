@@ -14,10 +14,6 @@
 
 namespace assize::scenarios::serve {
 
-/// Returns the start of the header of a request whose API key Kafka 4.4 does not have. Returns none
-/// if the key is known, or if the bytes do not look like a request. `frame` is without its size.
-std::optional<model::wire::RequestHeader> header_of_unknown_api(const model::wire::Bytes& frame);
-
 /// The requests of real clients that a broker rejected by closing the connection, because it does
 /// not support their API or version. Such a client cannot do its work, so the session says nothing
 /// about it. It keeps at most 100 combinations of client id, API and version.

@@ -18,6 +18,12 @@ INPUTS = Path(__file__).resolve().parent / "inputs"
 LIMITS = INPUTS.parents[3] / "docs/examples/limits.toml"
 HELD, VIOLATED, UNDECIDED, BAD_INPUT, INTERRUPTED = 0, 1, 2, 65, 130
 ONE_PRODUCER = 'topic = [{ name = "t" }]\nproducer = [{ topic = "t", rate = 5 }]\n'
+ISOLATED_LEADER = ONE_PRODUCER + """consumer = [{ topics = ["t"], group = "g" }]
+[[fault]]
+at = "3s"
+cut = { from = ["leader(t-0)"], to = ["brokers", "controllers"] }
+for = "40s"
+"""
 
 
 def durability(verdict: dict) -> dict:
@@ -45,6 +51,20 @@ class OrdinaryTest(unittest.TestCase):
     def events(self, kind: str) -> list[dict]:
         said = self.assize(HELD, "log", "out/latest", "--kind", kind, "--json").stdout
         return json.loads(said)["events"]
+
+
+class Placement(OrdinaryTest):
+    def sets_of_brokers(self, *settings: str) -> int:
+        self.verdict(HELD, INPUTS / "placement.toml", *settings)
+        return len({frozenset(each["fact"]["replicas"])
+                    for each in self.events("partition_changed")})
+
+    def test_a_large_topic_uses_as_many_sets_of_brokers_as_in_kafka(self):
+        self.assertIn(self.sets_of_brokers(), range(4, 9))
+
+    def test_a_saved_plan_can_ask_for_the_placement_without_a_shuffle(self):
+        self.assertEqual(self.sets_of_brokers("cluster.places_in_order=true"), 2)
+        self.assize(HELD, "replay", "out/latest")
 
 
 class Losses(OrdinaryTest):
@@ -104,6 +124,17 @@ class Limits(OrdinaryTest):
         said = self.assize(VIOLATED, "run", LIMITS).stdout
         self.assertRegex(said, r"LIMIT EXCEEDED +write_outage was .* s \(limit: 5 s\)")
         self.verdict(HELD, LIMITS, "cluster.timeouts=short")
+
+    def test_a_consumer_also_waits_for_records_that_are_lost_later(self):
+        verdict = self.verdict(VIOLATED, ISOLATED_LEADER, "producer.0.config.acks=1",
+                               "expect.limits.read_outage=20s")
+        self.assertGreater(verdict["limits"][0]["observed"], 35_000)
+
+    def test_an_outage_is_not_blamed_for_all_of_a_much_longer_wait(self):
+        # A new leader is elected after 9 s, but the producer waits for its request timeout.
+        verdict = self.verdict(VIOLATED, ISOLATED_LEADER, "expect.limits.write_outage=20s")
+        self.assertIn("for a part of that time", verdict["limits"][0]["detail"])
+        self.assertIn("longer than the outage", self.assize(VIOLATED, "replay", "out/latest").stdout)
 
     def test_the_figures_are_those_of_the_event_log(self):
         times = ", ".join(f'{name}="1h"' for name in

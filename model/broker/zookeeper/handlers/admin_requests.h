@@ -24,6 +24,7 @@ RequestTable<BrokerServices> zookeeper_config_requests();
 
 /// Returns the rows of OffsetCommit and OffsetFetch. Version 0 uses the znodes in /consumers at any
 /// broker, without a coordinator and without a generation; later versions use the coordinator.
+/// Also returns the row of ListOffsets, whose version 0 returns the first offsets of segments.
 RequestTable<BrokerServices> zookeeper_offset_requests();
 
 /// Returns the rows of APIs that Kafka 3.9 lists, but refuses with ZooKeeper: those of KIP-848,

@@ -115,7 +115,7 @@ Decision<void> AdminZkClient::add_partitions(const wire::CreatePartitionsRequest
     sim::Random random = random_for(wanted.name);
     const metadata::BrokerIds& first = topic->partitions.front().replicas;
     const auto more =
-        place_more_partitions(broker_.image(),
+        place_more_partitions(broker_.image(), broker_.config,
                               {.partitions = topic->partitions.size(),
                                .replication_factor = first.size(),
                                .first_replica = first.empty() ? BrokerId(0) : first.front()},

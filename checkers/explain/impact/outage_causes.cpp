@@ -204,7 +204,10 @@ private:
         std::erase_if(missing, [&](std::int32_t id) { return std::ranges::count(state.isr, id); });
         std::string who = absent_at_begin(missing, span);
         if (who.empty() && !missing.empty()) {
-            who = setup_.node_name(missing.front()) + " was behind" + faults.during(span);
+            std::vector<std::string> names;
+            for (const std::int32_t broker : missing) names.push_back(setup_.node_name(broker));
+            who = fmt::format("{} {} out of the ISR{}", fmt::join(names, " and "),
+                              names.size() == 1 ? "was" : "were", faults.during(span));
         }
         return {
             fmt::format("{}{} of {} in sync, with {}={}", who.empty() ? "" : who + ", which left ",
@@ -304,6 +307,17 @@ private:
             why_member_is_awaited(group, owner, span, nullptr), partition, kOrdinaryWait);
     }
 
+    /// A group also waits for the old incarnation of a member that has already started again.
+    std::string why_member_was_silent(const MembershipSetup& member, TimeSpan span) const {
+        for (const ConsumerSetup& each : setup_.consumers) {
+            if (!each.membership || each.membership->group != member.group) continue;
+            const auto* absence =
+                times.absence_of(each.name, {span.to - member.session_timeout, span.to});
+            if (absence && !absence->is_in_order) return absence->text;
+        }
+        return "a member did not answer" + faults.during(span);
+    }
+
     OutageCause why_member_is_awaited(const std::string& group, const std::string& owner,
                                       TimeSpan span, const RunTimes::Absence* absence) const {
         const ConsumerSetup* consumer = setup_.consumer(owner);
@@ -315,7 +329,7 @@ private:
         const MembershipSetup& member = *consumer->membership;
         if (has_expired && span.length() <= member.session_timeout * 5 / 4 + kOrdinaryWait) {
             OutageCause cause = until_timeout(
-                (absence ? absence->text : "a member did not answer" + faults.during(span)) +
+                (absence ? absence->text : why_member_was_silent(member, span)) +
                     ", and the group waited for that member's",
                 known.is_classic ? "session.timeout.ms" : "group.consumer.session.timeout.ms",
                 member.session_timeout);

@@ -128,7 +128,8 @@ bool is_helm_values(const InputFile& file) {
     if (!image.text.empty()) return false;
     if (values.has("kraft listeners.client listeners.interbroker controller.controllerOnly "
                    "provisioning.topics defaultReplicationFactor offsetsTopicReplicationFactor "
-                   "autoCreateTopicsEnable deleteTopicEnable auth.clientProtocol")) {
+                   "autoCreateTopicsEnable deleteTopicEnable auth.clientProtocol "
+                   "externalAccess.autoDiscovery")) {
         return true;
     }
     // Many charts have these.

@@ -151,11 +151,13 @@ void add_quorum(const std::vector<Configuration>& configurations, Reading& readi
         added.rack = nodes[static_cast<std::size_t>(i - present)].rack;
         nodes.push_back(added);
     }
-    reading.assume(Note::Weight::kLoss,
-                   fmt::format("The quorum has as many controllers as {} names: {}. Those without "
-                               "a file have the same settings.",
-                               quorum.setting->key, quorum.size),
-                   quorum.setting->path, quorum.setting->line);
+    reading.assume(
+        Note::Weight::kLoss,
+        fmt::format("The quorum has as many controllers as {} names: {}. Those without "
+                    "a file are taken to exist elsewhere, with the same settings{}.",
+                    quorum.setting->key, quorum.size,
+                    added.roles == ProcessRoles::kController ? "" : ", and to be brokers too"),
+        quorum.setting->path, quorum.setting->line);
 }
 
 }  // namespace

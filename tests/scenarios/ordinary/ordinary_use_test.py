@@ -119,6 +119,14 @@ class Causes(OrdinaryTest):
                          ["unclean-leader-election"])
 
 
+class Waits(OrdinaryTest):
+    def test_a_group_waits_for_its_restarted_member_and_not_for_an_earlier_fault(self):
+        verdict = self.verdict(HELD, INPUTS / "restarted_worker.toml")
+        cause = verdict["account"]["longest_read_outage"]["cause"]
+        self.assertIn("p-1 was down", cause)
+        self.assertNotIn("broker", cause)
+
+
 class Limits(OrdinaryTest):
     def test_the_example_fails_with_the_default_timeouts_only(self):
         said = self.assize(VIOLATED, "run", LIMITS).stdout
@@ -134,7 +142,8 @@ class Limits(OrdinaryTest):
         # A new leader is elected after 9 s, but the producer waits for its request timeout.
         verdict = self.verdict(VIOLATED, ISOLATED_LEADER, "expect.limits.write_outage=20s")
         self.assertIn("for a part of that time", verdict["limits"][0]["detail"])
-        self.assertIn("longer than the outage", self.assize(VIOLATED, "replay", "out/latest").stdout)
+        page = self.assize(VIOLATED, "replay", "out/latest").stdout
+        self.assertIn("longer than the outage", page)
 
     def test_the_figures_are_those_of_the_event_log(self):
         times = ", ".join(f'{name}="1h"' for name in

@@ -133,10 +133,11 @@ bool edits_collide(const Edit& a, const Edit& b) {
     if (a.kind == Edit::Kind::kManual || a.kind != b.kind || a.path != b.path || a.line != b.line) {
         return false;
     }
-    // In YAML, the order of two insertions matters unless they have the same indentation.
-    if (a.kind == Edit::Kind::kReplace ||
-        a.text.find_first_not_of(' ') != b.text.find_first_not_of(' ')) {
-        return true;
+    if (a.kind == Edit::Kind::kReplace) return true;
+    // In YAML, the order of two insertions matters unless all lines have the same indentation.
+    const std::string both = a.text + '\n' + b.text;
+    for (const std::string_view line : model::config::Words(both, '\n')) {
+        if (line.find_first_not_of(' ') != both.find_first_not_of(' ')) return true;
     }
     for (const std::string_view line : model::config::Words(a.text, '\n')) {
         if (fmt::format("\n{}\n", b.text).find(fmt::format("\n{}\n", line)) != line.npos)

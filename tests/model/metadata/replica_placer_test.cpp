@@ -159,8 +159,10 @@ TEST(ReplicaPlacerTest, a_large_topic_uses_as_many_sets_of_brokers_as_in_kafka) 
             destroyed += sets.contains({BrokerId(0), BrokerId(1), BrokerId(2)});
         }
         EXPECT_GE(in_range, kSeeds * 99 / 100) << expected.racks;
-        // The loss of three brokers destroys a partition in about 94 % of the placements.
-        EXPECT_NEAR(destroyed, kSeeds * 94 / 100, kSeeds * 4 / 100) << expected.racks;
+        // The loss of one broker in each rack destroys a partition in about 94 % of the placements.
+        // Without racks the first round, which is not shuffled, always uses brokers 0, 1 and 2.
+        const int percent = expected.racks == "xyzxyz" ? 94 : 100;
+        EXPECT_NEAR(destroyed, kSeeds * percent / 100, kSeeds * 4 / 100) << expected.racks;
     }
 }
 

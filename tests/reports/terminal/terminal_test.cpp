@@ -353,6 +353,8 @@ TEST(Terminal, NothingIsWiderThanAPageHoweverLongTheNames) {
     std::istringstream lines(terminal_report(run, losing_events()));
     int count = 0;
     for (std::string line; std::getline(lines, line); ++count) {
+        // A command is never clipped, because it could not be pasted then.
+        if (line.find("details: assize show " + run.folder) != line.npos) continue;
         EXPECT_LE(columns_of(line), 100u) << line;
     }
     EXPECT_LE(count, 40);

@@ -189,7 +189,7 @@ TEST(AuditReport, NamesOfTheUserBecomeNeitherMarkupNorEscapeSequences) {
 TEST(AuditReport, HarmsAreParsedByTheirNames) {
     EXPECT_EQ(parse_harms("read-outage,lost").value(), (std::set{Harm::kLost, Harm::kReadOutage}));
     EXPECT_EQ(parse_harms("any").value().size(), kHarms);
-    EXPECT_SHOWN(parse_harms("lost,loss").error(), "\"loss\" is no harm; expected lost, dup");
+    EXPECT_SHOWN(parse_harms("lost,loss").error(), "\"loss\" is no harm; expected lost, not");
     EXPECT_FALSE(parse_harms(""));
 }
 

@@ -485,7 +485,7 @@ class BadOutput(Runs):
 
     def test_a_link_that_cannot_be_made_is_told(self):
         (self.out / "latest" / "in the way").mkdir(parents=True)
-        self.assert_held_but_not_saved(self.run_it(), f"{self.out}/latest")
+        self.assert_refused(self.run_it(), CANNOT_WRITE, f"{self.out}/latest")
         self.assertFalse((self.out / "small-1" / "verdict.json").exists())
 
     def test_a_full_disk_leaves_nothing_half_written(self):

@@ -29,8 +29,8 @@ constexpr std::size_t kSimulatedClientsMost = 3;  // Producers, and consumers.
 
 /// By ErasedBy.
 constexpr const char* kWhenDiskIsErased[] = {
-    "when its container is removed, as by docker compose down. That happens in rolling-restart "
-    "and restart-all, but not in a crash",
+    ("when its container is removed, as by docker compose down. That happens in rolling-restart "
+     "and restart-all, but not in a crash"),
     "when its pod is replaced: by a planned restart or after a power loss, but not after a crash",
     "at each restart, because they are in memory",
 };

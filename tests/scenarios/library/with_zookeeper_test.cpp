@@ -44,7 +44,9 @@ TEST_P(WithZooKeeper, HasNoUnexplainedViolationOrIsRefusedWithTheReason) {
     scenario.expected_caveats.clear();
     const Outcome outcome = attempt(plan_of(scenario, scenario.seed));
     using enum Outcome::Ending;
-    EXPECT_TRUE(outcome.ending == kHeld || outcome.ending == kUndecided)
+    // A fault can wait for an event that only KRaft has.
+    EXPECT_TRUE(outcome.ending == kHeld || outcome.ending == kUndecided ||
+                outcome.ending == kIdleFault)
         << to_string(outcome.ending) << ": " << outcome.why
         << (outcome.failures.empty() ? "" : outcome.failures.front().summary);
 }

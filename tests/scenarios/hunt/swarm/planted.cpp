@@ -9,7 +9,13 @@
 namespace assize::scenarios {
 
 std::optional<FoundBug> find_planted(model::PlantedBug bug, std::uint64_t first_seed) {
-    const auto with_bug = [bug](std::uint64_t seed) { return draw_plan(seed, {.bug = bug}); };
+    const auto with_bug = [bug](std::uint64_t seed) {
+        Plan plan = draw_plan(seed, {.bug = bug});
+        // With Kafka's placement the swarm finds this bug too, but its first failure shrinks only
+        // to 14 faults.
+        plan.cluster.places_in_order = bug == model::PlantedBug::kNoBrokerEpochs;
+        return plan;
+    };
     const bool needs_security = std::ranges::count(kSecurityBugs, bug) > 0;
     Workers worker({}, with_bug);
     for (std::uint64_t runs = 1; runs <= kRunsToFindMost; ++runs) {

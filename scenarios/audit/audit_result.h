@@ -66,7 +66,7 @@ struct Cell {
     std::optional<Fix> fix = std::nullopt;  // For kFound.
 };
 
-/// How often a kind of fault occurs in practice.
+/// The frequency of a kind of fault in practice.
 enum class Frequency : std::uint8_t {
     kCommon,      // One node, client or message fails, or an operator restarts the nodes in turn.
     kOccasional,  // Several nodes fail for one reason, or a crash meets a slow follower.

@@ -16,9 +16,9 @@ enum class Waits : bool {
     /// For reports: those above kNoticedWait that a state of the cluster or a fault can have
     /// caused.
     kNoticed,
-    /// For limits: also shorter ones, those without a known cause, and those of real consumers,
-    /// which
-    /// count as one reader. A wait for a slow application is still no outage.
+    /// Limits also count short waits, waits without a known cause, and waits for records that
+    /// were lost later. All real consumers count as one reader. A wait for a slow application is
+    /// still no outage.
     kAll,
 };
 

@@ -40,7 +40,7 @@ struct ComposeService {
     std::map<std::string, Variable> environment(Reading& reading) const;
     /// Returns the place that adds a variable.
     Place place_of_new(const std::string& variable, const std::string& value = "{value}") const;
-    /// Returns the sources by their paths in the container. That of an anonymous volume is empty.
+    /// Returns the sources by their paths in the container. An anonymous volume has no source.
     std::map<std::string, std::string> mounts(Reading& reading) const;
     /// Returns the places that mount a new named volume.
     std::vector<Place> places_of_volume(const std::string& folder) const;

@@ -92,7 +92,7 @@ std::optional<InputFile> read_beside(const InputFile& from, const std::string& n
 bool decides_loss(std::string_view key);
 
 /// Returns true if the text names the replication factor, the minimum ISR or unclean elections, in
-/// any usual spelling other than that of an option.
+/// any usual spelling except as a command-line option.
 bool names_replication(std::string_view text);
 
 inline constexpr std::string_view kVariableLetters =

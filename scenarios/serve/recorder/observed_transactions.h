@@ -16,7 +16,7 @@ namespace assize::scenarios::serve {
 /// The transactions of one real producer. Each begins with its first record, and ends with a
 /// successful EndTxn. After an error its outcome stays unknown.
 ///
-/// Where Produce itself opens the transaction (KIP-890), a client whose batches have all failed can
+/// Produce itself opens the transaction with KIP-890, so a client whose batches have all failed can
 /// abort without any request, and begin the next transaction in the same epoch. The two then have
 /// one number here, and the sends of the first one are called abandoned unless they are sent again.
 class ObservedTransactions {

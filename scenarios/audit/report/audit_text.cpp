@@ -73,7 +73,7 @@ private:
     reports::TextWrapper wrapper_{kColumns};
 };
 
-// The result should fit on two screens. Later fixes are shown without examples.
+// The result should fit on two screens. Later fixes and bugs are shown without examples.
 constexpr std::size_t kLinesOfFixes = 36;
 
 /// Returns the two lines of headings and a line for each row. A column is as wide as its contents,
@@ -214,6 +214,12 @@ std::string details_text(const AuditResult& result, reports::Color color) {
         screen.paragraph("", wording::bugs_title(result), reports::kBoldCode);
     }
     for (const KnownBug& bug : result.known_bugs) {
+        // An unknown cause is always described, because the user must report it.
+        if (screen.height() >= kLinesOfFixes && !bug.caveat.empty()) {
+            screen.paragraph("  ", fmt::format("{}, in {} of the runs: audit.html describes it.",
+                                               bug.caveat, bug.runs));
+            continue;
+        }
         screen.paragraph("  ", wording::bug_sentence(bug));
         if (!bug.workaround.empty()) screen.entry("  avoid", bug.workaround);
         if (!bug.plan.empty()) screen.verbatim("  example", wording::replay_command(bug.plan));

@@ -1,15 +1,16 @@
 assize_sources(
   reports
   HEADERS
+  document_html.h
   event_columns.h
   html_report.h
   lane_data.h
-  markup.h
   packed.h
   page.h
   run_data.h
   slice.h
   SOURCES
+  document_html.cpp
   event_columns.cpp
   html_report.cpp
   lane_data.cpp

@@ -66,7 +66,7 @@ function failuresTable(account) {
 
 // --- Harms, and what would have prevented them.
 
-// Matches the labels of the headline (reports/terminal/headline.cpp).
+// Matches the labels of the headline (reports/story/headline.cpp).
 function anomalyName({harm, property}) {
   if (harm === "repeated") return "duplicated";
   if (property === "isolation.read-committed") return "aborted read";

@@ -5,16 +5,9 @@
 set(html "${CMAKE_CURRENT_LIST_DIR}")
 set(page_parts
     page.html
-    audit.html
-    audit.css
-    audit.js
-    confirm.html
-    confirm.css
-    hunt.html
-    hunt.css
-    hunt.js
-    sweep.html
-    sweep.js
+    document.html
+    document.css
+    document.js
     style.css
     print.css
     page.js

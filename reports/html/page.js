@@ -17,8 +17,8 @@ const DAY = 24 * HOUR;
 
 const byId = (id) => document.getElementById(id);
 
-// 4118 as "4 118", with spaces that do not break.
-const grouped = (number) => String(Math.round(number)).replace(/\B(?=(\d{3})+(?!\d))/g, "\u00a0");
+// 4118 as "4,118".
+const grouped = (number) => String(Math.round(number)).replace(/\B(?=(\d{3})+(?!\d))/g, ",");
 
 // Nanoseconds as "2192.880": milliseconds since the run began.
 const moment = (time) => (Math.floor(time / 1000) / 1000).toFixed(3);
@@ -49,11 +49,8 @@ function chooseTheme(redraw) {
     set(root.dataset.theme === "dark" ? "light" : "dark"));
 }
 
-// Adds the theme, the title and the buttons that copy to a page whose body the program wrote.
-function completeStaticPage(redraw) {
-  chooseTheme(redraw);
-  document.title = document.querySelector("h1").textContent;
-  for (const code of document.querySelectorAll(".command code")) {
+function addCopyButtons(part) {
+  for (const code of part.querySelectorAll(".command code")) {
     code.after(copyButton(code.textContent));
   }
 }

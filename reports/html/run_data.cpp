@@ -8,8 +8,8 @@
 #include "reports/html/slice.h"
 #include "reports/json/json_text.h"
 #include "reports/json/verdict_json.h"
-#include "reports/terminal/caveat_text.h"
-#include "reports/terminal/headline.h"
+#include "reports/story/caveat_text.h"
+#include "reports/story/headline.h"
 #include "reports/trace/replica_state.h"
 
 namespace assize::reports {

@@ -146,7 +146,7 @@ std::string grouped(std::int64_t number) {
     std::string digits = fmt::format("{}", number);
     const std::ptrdiff_t sign = number < 0 ? 1 : 0;
     for (auto at = static_cast<std::ptrdiff_t>(digits.size()) - 3; at > sign; at -= 3) {
-        digits.insert(digits.begin() + at, ' ');
+        digits.insert(digits.begin() + at, ',');
     }
     return digits;
 }

@@ -4,7 +4,7 @@
 
 #include <csignal>
 
-#include "reports/terminal/headline.h"
+#include "reports/story/headline.h"
 #include "scenarios/app_hunt/aimed_faults.h"
 #include "scenarios/hunt/results/hunt_result.h"
 #include "sim/running_hash.h"

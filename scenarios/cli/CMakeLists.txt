@@ -81,6 +81,7 @@ add_library(
   output/hunt_output.cpp
   output/hunt_report.cpp
   output/hunt_words.cpp
+  output/print_document.cpp
   output/print_error.cpp
   output/progress.cpp
   output/run_comparison.cpp
@@ -108,7 +109,7 @@ set(for_run
     "^(commands/run|saved_run|second_run).cpp"
     "^options/(bug_name|limit_options|load_plan|plan_options|scenario_library|seed).cpp"
     "^output/(color|first_difference|print_error|progress|run_output|summary|timeline_files).cpp"
-    "^output/safe_streams.cpp")
+    "^output/(print_document|safe_streams).cpp")
 foreach(paths IN LISTS for_run)
   assize_unit(assize_cli run -Og MATCHING "${paths}")
 endforeach()

@@ -16,6 +16,7 @@
 #include "scenarios/cli/output/progress.h"
 #include "scenarios/cli/output/safe_streams.h"
 #include "scenarios/plan/suggest.h"
+#include "scenarios/cli/output/print_document.h"
 
 namespace assize::scenarios {
 
@@ -73,7 +74,9 @@ ExitCode parse_and_run(int argc, const char* const* argv, const std::vector<AddC
     line.add_flag("--json", common.json, "Print only JSON to standard output");
     line.add_option("--color", common.color, "Colours: auto, always, never")->type_name("WHEN");
     line.add_flag("-q,--quiet", common.quiet, "Print only errors");
-    line.add_flag("-v,--verbose", common.verbose, "Print timings to standard error");
+    line.add_flag("-v,--verbose", common.verbose, "Also print details and timings");
+    line.add_option("--summary", common.summary, "Append the result to this file as Markdown")
+        ->type_name("FILE");
     line.add_option("--progress", common.progress, "Progress: auto, bar, plain, none")
         ->type_name("HOW");
     line.set_version_flag("--version", version_line());
@@ -131,6 +134,7 @@ int run_command_line(int argc, const char* const* argv, const std::vector<AddCom
     } catch (const std::exception& error) {
         code = print_error(ExitCode::kInternal, error.what());
     }
+    if (has_summary_failed()) code = ExitCode::kCannotWrite;
     if (has_stdout_failed()) {
         code = print_error(ExitCode::kCannotWrite, "standard output could not be written");
     }

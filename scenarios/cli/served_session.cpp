@@ -10,8 +10,8 @@
 
 #include "model/config/unsupported.h"
 #include "reports/json/verdict_json.h"
-#include "reports/terminal/headline.h"
-#include "reports/terminal/terminal.h"
+#include "reports/story/headline.h"
+#include "reports/story/run_document.h"
 #include "scenarios/cli/exit_status.h"
 #include "scenarios/cli/interrupt.h"
 #include "scenarios/cli/limits.h"

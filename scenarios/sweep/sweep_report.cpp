@@ -11,7 +11,7 @@
 #include "reports/json/json_members.h"
 #include "reports/json/json_text.h"
 #include "reports/json/verdict_json.h"
-#include "reports/terminal/text_wrapper.h"
+#include "reports/document/text_wrapper.h"
 #include "reports/trace/timeline.h"
 
 namespace assize::scenarios {

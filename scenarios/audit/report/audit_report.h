@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-#include "reports/terminal/terminal.h"
+#include "reports/document/document.h"
 #include "scenarios/audit/audit_result.h"
 #include "sim/result.h"
 

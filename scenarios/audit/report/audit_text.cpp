@@ -5,8 +5,8 @@
 #include <utility>
 
 #include "reports/drawing/text.h"
-#include "reports/terminal/colors.h"
-#include "reports/terminal/text_wrapper.h"
+#include "reports/document/colors.h"
+#include "reports/document/text_wrapper.h"
 #include "scenarios/audit/report/audit_report.h"
 #include "scenarios/audit/report/audit_words.h"
 

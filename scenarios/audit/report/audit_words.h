@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "reports/terminal/headline.h"
+#include "reports/story/headline.h"
 #include "scenarios/audit/audit_result.h"
 
 /// The sentences that all reports of an audit share. Results point into the AuditResult.

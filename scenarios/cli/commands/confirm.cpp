@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "checkers/caveat_list.h"
-#include "reports/terminal/text_wrapper.h"
+#include "reports/document/text_wrapper.h"
 #include "scenarios/cli/command.h"
 #include "scenarios/cli/confirm/child_runs.h"
 #include "scenarios/cli/confirm/confirmation.h"

@@ -8,8 +8,8 @@
 
 #include "reports/json/json_text.h"
 #include "reports/json/verdict_json.h"
-#include "reports/terminal/headline.h"
-#include "reports/terminal/text_wrapper.h"
+#include "reports/story/headline.h"
+#include "reports/document/text_wrapper.h"
 #include "reports/trace/timeline.h"
 #include "reports/words/describe.h"
 #include "scenarios/cli/command.h"

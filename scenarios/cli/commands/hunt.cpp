@@ -12,7 +12,7 @@
 #include <utility>
 #include <vector>
 
-#include "reports/terminal/terminal.h"
+#include "reports/story/run_document.h"
 #include "scenarios/app_hunt/app_hunt.h"
 #include "scenarios/cli/build_info.h"
 #include "scenarios/cli/command.h"

@@ -9,7 +9,7 @@
 
 #include "checkers/caveat_list.h"
 #include "reports/json/verdict_json.h"
-#include "reports/terminal/terminal.h"
+#include "reports/story/run_document.h"
 #include "scenarios/cli/command.h"
 #include "scenarios/cli/exit_status.h"
 #include "scenarios/cli/live_run.h"

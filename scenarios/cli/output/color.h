@@ -3,7 +3,7 @@
 #include <optional>
 #include <string>
 
-#include "reports/terminal/terminal.h"
+#include "reports/document/document.h"
 #include "scenarios/cli/command.h"
 
 namespace assize::scenarios {

@@ -6,7 +6,7 @@
 
 #include "reports/html/markup.h"
 #include "reports/html/page.h"
-#include "reports/terminal/caveat_text.h"
+#include "reports/story/caveat_text.h"
 #include "reports/trace/timeline.h"
 #include "scenarios/cli/build_info.h"
 #include "scenarios/cli/options/seed.h"

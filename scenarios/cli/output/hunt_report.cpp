@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "reports/terminal/text_wrapper.h"
+#include "reports/document/text_wrapper.h"
 #include "reports/trace/timeline.h"
 #include "scenarios/cli/options/seed.h"
 #include "scenarios/cli/output/hunt_words.h"

@@ -2,7 +2,7 @@
 
 #include <string>
 
-#include "reports/terminal/terminal.h"
+#include "reports/document/document.h"
 #include "scenarios/hunt/results/hunt_result.h"
 
 namespace assize::scenarios {

@@ -7,7 +7,7 @@
 #include <functional>
 
 #include "checkers/caveat_list.h"
-#include "reports/terminal/caveat_text.h"
+#include "reports/story/caveat_text.h"
 #include "reports/trace/timeline.h"
 #include "scenarios/cli/options/seed.h"
 #include "scenarios/hunt/attempt.h"

@@ -5,7 +5,7 @@
 #include "reports/html/html_report.h"
 #include "reports/json/outline_json.h"
 #include "reports/json/verdict_json.h"
-#include "reports/terminal/terminal.h"
+#include "reports/story/run_document.h"
 #include "scenarios/cli/output/timeline_files.h"
 
 namespace assize::scenarios {

@@ -8,7 +8,7 @@
 #include <cstdint>
 #include <cstdio>
 
-#include "reports/terminal/colors.h"
+#include "reports/document/colors.h"
 #include "sim/unicode.h"
 
 namespace assize::scenarios {

@@ -3,7 +3,7 @@
 #include <string>
 #include <string_view>
 
-#include "reports/terminal/terminal.h"
+#include "reports/document/document.h"
 
 // Clients and input files choose names that appear in our output: groups, topics, keys of settings.
 // A control character in such a name could rewrite the screen or the title of a terminal. Standard
@@ -13,7 +13,7 @@ namespace assize::scenarios {
 
 /// Returns the text with each control character except newline and tab written as "\u001b", and
 /// each byte that is not UTF-8 as "\xff". A JSON document keeps its meaning. With Color::kYes, the
-/// sequences of reports/terminal/colors.h remain.
+/// sequences of reports/document/colors.h remain.
 std::string with_controls_escaped(std::string_view text,
                                   reports::Color color = reports::Color::kNo);
 

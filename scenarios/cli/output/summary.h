@@ -2,7 +2,7 @@
 
 #include <string>
 
-#include "reports/terminal/terminal.h"
+#include "reports/story/run_document.h"
 #include "reports/trace/run_summary.h"
 #include "scenarios/cli/command.h"
 #include "scenarios/plan/plan.h"

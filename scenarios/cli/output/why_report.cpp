@@ -10,9 +10,8 @@
 #include <vector>
 
 #include "reports/json/json_text.h"
-#include "reports/terminal/headline.h"
-#include "reports/terminal/text_wrapper.h"
-#include "reports/terminal/witness_lines.h"
+#include "reports/story/headline.h"
+#include "reports/document/text_wrapper.h"
 #include "reports/trace/event_filter.h"
 #include "reports/trace/timeline.h"
 #include "scenarios/cli/output/fault_list.h"

@@ -11,7 +11,7 @@
 
 #include "reports/json/outline_json.h"
 #include "reports/outline/outline_recorder.h"
-#include "reports/terminal/terminal.h"
+#include "reports/story/run_document.h"
 #include "reports/timeline/make_timeline.h"
 #include "reports/timeline/messages.h"
 #include "sim/trace_file.h"

@@ -6,7 +6,7 @@
 #include <sstream>
 #include <string>
 
-#include "reports/terminal/terminal.h"
+#include "reports/story/run_document.h"
 #include "scenarios/run/run.h"
 #include "tests/scenarios/advice/incidents.h"
 

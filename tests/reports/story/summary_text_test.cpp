@@ -1,4 +1,4 @@
-#include "reports/terminal/summary_text.h"
+#include "reports/story/summary_text.h"
 
 #include <fmt/format.h>
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-#include "reports/terminal/terminal.h"
+#include "reports/story/run_document.h"
 
 #include <gtest/gtest.h>
 
@@ -6,8 +6,8 @@
 #include <sstream>
 #include <string>
 
-#include "reports/terminal/headline.h"
-#include "reports/terminal/text_wrapper.h"
+#include "reports/story/headline.h"
+#include "reports/document/text_wrapper.h"
 #include "tests/reports/sample_events.h"
 #include "tests/reports/sample_group.h"
 #include "tests/reports/sample_run.h"

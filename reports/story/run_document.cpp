@@ -1,4 +1,4 @@
-#include "reports/terminal/terminal.h"
+#include "reports/story/run_document.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -8,14 +8,13 @@
 #include <string_view>
 #include <vector>
 
-#include "reports/terminal/caveat_text.h"
-#include "reports/terminal/clients_text.h"
-#include "reports/terminal/colors.h"
-#include "reports/terminal/headline.h"
-#include "reports/terminal/run_impact_text.h"
-#include "reports/terminal/summary_text.h"
-#include "reports/terminal/text_wrapper.h"
-#include "reports/terminal/witness_lines.h"
+#include "reports/story/caveat_text.h"
+#include "reports/story/clients_text.h"
+#include "reports/document/colors.h"
+#include "reports/story/headline.h"
+#include "reports/story/run_impact_text.h"
+#include "reports/story/summary_text.h"
+#include "reports/document/text_wrapper.h"
 #include "reports/timeline/make_timeline.h"
 #include "reports/timeline/text.h"
 #include "reports/trace/timeline.h"

@@ -3,7 +3,7 @@
 #include <vector>
 
 #include "checkers/verdict.h"
-#include "reports/terminal/summary_text.h"
+#include "reports/story/summary_text.h"
 
 namespace assize::reports {
 

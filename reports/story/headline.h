@@ -5,11 +5,9 @@
 #include <vector>
 
 #include "checkers/verdict.h"
+#include "reports/document/document.h"
 
 namespace assize::reports {
-
-/// Only a run without harm is kGood: an expectation changes the exit code, and not the colour.
-enum class Tone : std::uint8_t { kGood, kBad, kUnsure };
 
 /// The first lines about a run: the worst that befell its users, promised or not.
 struct Headline {

@@ -1,4 +1,4 @@
-#include "reports/terminal/clients_text.h"
+#include "reports/story/clients_text.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>

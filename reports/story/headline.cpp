@@ -1,4 +1,4 @@
-#include "reports/terminal/headline.h"
+#include "reports/story/headline.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -7,8 +7,8 @@
 #include <cctype>
 #include <utility>
 
-#include "reports/terminal/caveat_text.h"
-#include "reports/terminal/run_impact_text.h"
+#include "reports/story/caveat_text.h"
+#include "reports/story/run_impact_text.h"
 #include "reports/trace/timeline.h"
 #include "sim/stable_sort.h"
 

@@ -1,4 +1,4 @@
-#include "reports/terminal/text_wrapper.h"
+#include "reports/document/text_wrapper.h"
 
 #include <algorithm>
 

@@ -1,4 +1,4 @@
-#include "reports/terminal/caveat_text.h"
+#include "reports/story/caveat_text.h"
 
 #include <fmt/format.h>
 

@@ -2,7 +2,7 @@
 
 #include <string_view>
 
-#include "reports/terminal/headline.h"
+#include "reports/document/document.h"
 
 namespace assize::reports {
 

@@ -1,4 +1,4 @@
-#include "reports/terminal/run_impact_text.h"
+#include "reports/story/run_impact_text.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>

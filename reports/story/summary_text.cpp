@@ -1,11 +1,11 @@
-#include "reports/terminal/summary_text.h"
+#include "reports/story/summary_text.h"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <cmath>
 
-#include "reports/terminal/text_wrapper.h"
+#include "reports/document/text_wrapper.h"
 #include "reports/trace/timeline.h"
 
 namespace assize::reports {

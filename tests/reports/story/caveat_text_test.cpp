@@ -1,4 +1,4 @@
-#include "reports/terminal/caveat_text.h"
+#include "reports/story/caveat_text.h"
 
 #include <gtest/gtest.h>
 
@@ -8,8 +8,8 @@
 #include <string_view>
 
 #include "reports/json/verdict_json.h"
-#include "reports/terminal/headline.h"
-#include "reports/terminal/terminal.h"
+#include "reports/story/headline.h"
+#include "reports/story/run_document.h"
 #include "tests/reports/sample_events.h"
 #include "tests/reports/sample_run.h"
 

@@ -1,0 +1,158 @@
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <sstream>
+
+#include "reports/document/colors.h"
+#include "reports/document/document.h"
+#include "reports/document/text_wrapper.h"
+#include "reports/words/quoting.h"
+
+namespace assize::reports {
+
+namespace {
+
+constexpr std::size_t kPageColumns = 100;
+constexpr std::size_t kColumnsOfLastCell = 24;  // With less room, the cell starts a new line.
+
+/// Writes the blocks of one section. Colours are added to finished lines, so they take no columns.
+class SectionWriter {
+public:
+    SectionWriter(const Document::Section& section, Color color)
+        : section_(section), color_(color), margin_(section.heading.empty() ? "" : "  ") {}
+
+    std::string text() {
+        using enum Document::Block::Kind;
+        for (const Document::Block& block : section_.blocks) {
+            if (block.kind == kParagraph) wrap(margin_, block.text, code_of(block.tone));
+            if (block.kind == kTable) table(block);
+            if (block.kind == kCode) code(block);
+        }
+        if (text_.empty() || section_.heading.empty()) return text_;
+        const std::string body = std::exchange(text_, "");
+        wrap("", section_.heading, kBoldCode);
+        return text_ + body;
+    }
+
+private:
+    static std::string_view code_of(std::optional<Tone> tone) {
+        return tone ? color_of(*tone) : "";
+    }
+
+    std::string painted(std::string_view words, std::string_view code) const {
+        if (color_ == Color::kNo || code.empty()) return std::string(words);
+        return fmt::format("{}{}{}", code, words, kPlain);
+    }
+
+    /// Writes `words` after `head`, which is `indent` columns wide if it contains colours.
+    void wrap(const std::string& head, std::string_view words, std::string_view code,
+              std::optional<std::size_t> indent = std::nullopt) {
+        const std::size_t columns = indent.value_or(columns_of(head));
+        TextWrapper wrapper(kPageColumns - columns);
+        wrapper.text("", words);
+        std::string start = head;
+        for (const std::string& line : wrapper.lines()) {
+            text_ += std::exchange(start, std::string(columns, ' ')) + painted(line, code);
+            text_.erase(text_.find_last_not_of(' ') + 1);
+            text_ += '\n';
+        }
+    }
+
+    struct Column {
+        std::size_t width = 0;
+        bool has_numbers = true;
+    };
+
+    static std::vector<Column> columns_in(const Document::Block& block) {
+        std::vector<Column> columns(block.headings.size());
+        for (const Document::Row& row : block.rows)
+            columns.resize(std::max(columns.size(), row.size()));
+        for (std::size_t i = 0; i < block.headings.size(); ++i)
+            columns[i].width = columns_of(block.headings[i].text);
+        for (const Document::Row& row : block.rows) {
+            // The last cell of a short row spans the remaining columns.
+            for (std::size_t i = 0; i + (row.size() < columns.size() ? 1 : 0) < row.size(); ++i) {
+                const std::string& cell = row[i].text;
+                columns[i].width = std::max(columns[i].width, columns_of(cell));
+                if (!cell.empty() && cell.find_first_of("-?0123456789") != 0)
+                    columns[i].has_numbers = false;
+            }
+        }
+        return columns;
+    }
+
+    void table(const Document::Block& block) {
+        const std::vector<Column> columns = columns_in(block);
+        if (!block.headings.empty()) row(block.headings, columns, kBoldCode);
+        for (const Document::Row& each : block.rows) row(each, columns, "");
+    }
+
+    void row(const Document::Row& cells, const std::vector<Column>& columns,
+             std::string_view code) {
+        std::string line = margin_;
+        std::size_t taken = margin_.size();
+        for (std::size_t i = 0; i < cells.size(); ++i) {
+            const std::string cell = on_one_line(cells[i].text);
+            const std::string_view paint = cells[i].tone ? code_of(cells[i].tone) : code;
+            const bool is_last = i + 1 == cells.size();
+            const bool fits = taken + columns[i].width <= kPageColumns;
+            const bool spans = is_last && cells.size() < columns.size();
+            const bool is_number = columns[i].has_numbers && !spans && columns[i].width < 20;
+            if (is_last && !(is_number && fits)) {
+                if (taken + std::min(kColumnsOfLastCell, columns_of(cell)) <= kPageColumns)
+                    return wrap(line, cell, paint, taken);
+                text_ += line.erase(line.find_last_not_of(' ') + 1) + '\n';
+                return wrap(margin_ + "    ", cell, paint);
+            }
+            const std::string fill(columns[i].width - columns_of(cell), ' ');
+            line += is_number ? fill + painted(cell, paint) : painted(cell, paint) + fill;
+            line += "  ";
+            taken += columns[i].width + 2;
+        }
+        text_ += line.erase(line.find_last_not_of(' ') + 1) + '\n';
+    }
+
+    void code(const Document::Block& block) {
+        const bool is_below = block.label.empty() || block.text.find('\n') != std::string::npos;
+        if (!is_below) {
+            text_ += margin_ + padded(block.label + ":", label_columns()) +
+                     painted(block.text, kBoldCode) + '\n';
+            return;
+        }
+        if (!block.label.empty()) wrap(margin_, block.label + ":", "");
+        std::istringstream lines(block.text);
+        for (std::string line; std::getline(lines, line);)
+            text_ += (line.empty() ? "" : margin_ + "  " + line) + '\n';
+    }
+
+    std::size_t label_columns() const {
+        std::size_t most = 0;
+        for (const Document::Block& block : section_.blocks) {
+            if (block.text.find('\n') == std::string::npos)
+                most = std::max(most, columns_of(block.label));
+        }
+        return most + 3;
+    }
+
+    const Document::Section& section_;
+    const Color color_;
+    const std::string margin_;
+    std::string text_;
+};
+
+}  // namespace
+
+std::string to_text(const Document& document, const TextStyle& style) {
+    Document result(document.tone(), "", "");
+    result.paragraph(document.result_line(), document.tone());
+    std::string text = SectionWriter(result.sections().front(), style.color).text();
+    for (const Document::Section& section : document.sections()) {
+        if (section.level > style.level) continue;
+        const std::string part = SectionWriter(section, style.color).text();
+        const bool is_first = text.empty() || &section == &document.sections().front();
+        text += (part.empty() || is_first ? "" : "\n") + part;
+    }
+    return text;
+}
+
+}  // namespace assize::reports

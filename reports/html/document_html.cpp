@@ -1,0 +1,124 @@
+#include "reports/html/document_html.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <sstream>
+
+#include "reports/drawing/svg.h"
+#include "reports/drawing/text.h"
+#include "reports/html/page.h"
+
+namespace assize::reports {
+
+namespace {
+
+/// The body of a page. Only put() writes, and it escapes every argument, so that no text of a
+/// user's file becomes markup.
+class HtmlBody {
+public:
+    /// Appends `markup` with the texts in place of its "{}".
+    template <class... Texts>
+    void put(std::string_view markup, const Texts&... texts) {
+        html_ += fmt::format(fmt::runtime(markup), escaped_for_xml(clean(texts))...);
+    }
+
+    void section(const Document::Section& section) {
+        if (section.blocks.empty()) return;
+        const bool is_detail = section.level == Document::Level::kDetail;
+        if (is_detail) {
+            put("<details class=\"part\"><summary><h2>{}</h2></summary>", section.heading);
+        } else {
+            put(section.heading.empty() ? "<section>" : "<section><h2>{}</h2>", section.heading);
+        }
+        for (const Document::Block& each : section.blocks) block(each);
+        put(is_detail ? "</details>\n" : "</section>\n");
+    }
+
+    const std::string& html() const { return html_; }
+
+private:
+    static std::string_view class_of(std::optional<Tone> tone) {
+        return tone ? to_string(*tone) : "";
+    }
+
+    void block(const Document::Block& block) {
+        switch (block.kind) {
+            case Document::Block::Kind::kParagraph:
+                return put("<p class=\"{}\">{}</p>\n", class_of(block.tone), block.text);
+            case Document::Block::Kind::kTable: return table(block, "scroll");
+            case Document::Block::Kind::kCode: return code(block);
+            case Document::Block::Kind::kPictures: return pictures(block.headings);
+            case Document::Block::Kind::kPlot:
+                // document.js replaces the table by its plot.
+                put("<h3>{}</h3>", block.text);
+                return table(block, "plot");
+        }
+    }
+
+    void table(const Document::Block& block, std::string_view style) {
+        std::size_t columns = block.headings.size();
+        for (const Document::Row& each : block.rows) columns = std::max(columns, each.size());
+        put("<div class=\"{}\"><table class=\"narrow\">", style);
+        if (!block.headings.empty()) row(block.headings, "th", columns);
+        for (const Document::Row& each : block.rows) row(each, "td", columns);
+        put("</table></div>\n");
+    }
+
+    void row(const Document::Row& cells, std::string_view tag, std::size_t columns) {
+        constexpr std::size_t kShort = 14;  // Times and counts stay on one line.
+        put("<tr>");
+        for (const Document::Cell& cell : cells) {
+            const std::size_t span = &cell == &cells.back() ? columns + 1 - cells.size() : 1;
+            put("<{} class=\"{}{}\" colspan=\"{}\">", tag, class_of(cell.tone),
+                cell.text.size() < kShort ? " short" : "", std::to_string(span));
+            put(cell.link.empty() ? "{0}</{2}>" : "<a href=\"{1}\">{0}</a></{2}>", cell.text,
+                cell.link, tag);
+        }
+        put("</tr>\n");
+    }
+
+    void code(const Document::Block& block) {
+        if (!block.label.empty()) put("<h3>{}</h3>", block.label);
+        put("<div class=\"command\"><code>");
+        std::istringstream lines(block.text);
+        std::string_view markup = "{}";
+        for (std::string line; std::getline(lines, line); markup = "\n{}") put(markup, line);
+        put("</code></div>\n");
+    }
+
+    void pictures(const Document::Row& files) {
+        put("<div class=\"sides\">");
+        for (const Document::Cell& file : files) {
+            put(R"(<div><h3>{0}</h3><a href="{1}"><img src="{1}" alt="{0}"></a></div>)", file.text,
+                file.link);
+        }
+        put("</div>\n");
+    }
+
+    std::string html_;
+};
+
+}  // namespace
+
+std::string to_html_sections(const Document& document) {
+    HtmlBody body;
+    body.put("<h1 class=\"{}\">{}</h1>\n", to_string(document.tone()), document.result_line());
+    for (const Document::Section& section : document.sections()) body.section(section);
+    return body.html();
+}
+
+std::string to_html(const Document& document, std::string_view command) {
+    HtmlBody bar;
+    bar.put(R"(<header><div class="bar"><span class="badge {}">{}</span>)"
+            R"(<span class="what">{}</span><nav>)"
+            R"(<button id="theme" type="button" title="Light or dark">◐</button></nav></div>)"
+            R"(</header>)",
+            to_string(document.tone()), document.label(), command);
+    return fmt::format("{}{}<main class=\"document\">{}</main>\n{}",
+                       fmt::join(document_before_data(), ""), bar.html(),
+                       to_html_sections(document), fmt::join(document_after_data(), ""));
+}
+
+}  // namespace assize::reports

@@ -238,7 +238,8 @@ Verdict CheckerSet::finish(const std::vector<Expectation>& expectations, CaveatP
     verdict.run_impact = impact_collector_.add_up(verdict, run_);
     verdict.run_impact.topics = topic_impacts(ledger_, groups_.parts(run_), findings_);
     if (!verdict.run_impact.impacts.empty()) {
-        verdict.advice = advise(verdict, run_, find_affected_sends(ledger_, groups_.parts(run_)));
+        verdict.advice = advise(verdict, run_, find_affected_sends(ledger_, groups_.parts(run_)),
+                                impact_collector_);
     }
     add_advice_for_outages(verdict.advice, verdict.run_impact, setup_);
     verdict.limits = impact_collector_.check_limits(run_);

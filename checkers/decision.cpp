@@ -39,6 +39,17 @@ std::string anomaly_in_words(Property property, const Violation& violation) {
     return name;
 }
 
+/// Replaces the names of the consumers of the final check, which the user has not defined.
+void name_final_reads(std::string& text) {
+    for (const auto& [name, words] :
+         {std::pair(kFinalReader, "the final read"),
+          std::pair(kCommittedReader, "the final read with read_committed")}) {
+        for (auto at = text.find(name); at != text.npos; at = text.find(name, at + 1)) {
+            if (at == 0 || text[at - 1] == ' ') text.replace(at, name.size(), words);
+        }
+    }
+}
+
 }  // namespace
 
 Decision::Judged Decision::judge(Property property, const Violation& violation) const {
@@ -99,6 +110,8 @@ PropertyVerdict Decision::verdict_on(const Findings& findings) const {
     } else if (!findings.doubts.empty()) {
         report_doubts(findings, verdict);
     }
+    name_final_reads(verdict.summary);
+    name_final_reads(verdict.reason);
     return verdict;
 }
 

@@ -27,4 +27,5 @@ add_subdirectory(html)
 add_subdirectory(live)
 
 assize_unit(assize_reports events -O2)
-assize_unit(assize_reports output -Og MATCHING "/reports/(document|story|json|live)/|/cause_graph|/document_html")
+assize_unit(assize_reports output -Og MATCHING
+            "/reports/(document|story|json|live)/|/cause_graph|/document_html")

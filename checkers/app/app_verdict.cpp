@@ -68,52 +68,31 @@ MissingCheck check_of_topics(std::string sentence, const std::string& from, cons
             topic);
     };
     return {
-        std::move(sentence) + " (an identity is key, value, header:NAME or json:PATH):",
+        std::move(sentence) +
+            ". To check it, add these lines to the scenario. `identity` is the part that "
+            "identifies a record: key, value, header:NAME or json:PATH.",
         {"[app]",
          fmt::format("identity = {{ {}{} }}", from.empty() ? "" : key_of(from) + ", ", key_of(to)),
          fmt::format("delivery = [{{ {}to = \"{}\", guarantee = \"exactly-once\" }}]",
                      from.empty() ? "" : "from = \"" + from + "\", ", to)}};
 }
 
-/// Returns the most useful check for the topics that the application has used.
+/// Returns a check for which the session gives a reason: reported IDs, or a pipeline.
 std::optional<MissingCheck> missing_check(const Traffic& traffic,
                                           const std::vector<Delivery>& all) {
-    const std::vector<std::string> read = traffic.topics_read();
-    std::vector<std::string> written = traffic.topics_written();
-    // Kafka Streams names its own topics so.
-    std::erase_if(written, [](const std::string& topic) {
-        return topic.ends_with("-changelog") || topic.ends_with("-repartition");
-    });
     if (!traffic.history.accepted().empty() && !has_delivery_of_accepted(all)) {
-        return check_of_topics(fmt::format("the topic and the part of a record in which the {} "
-                                           "accepted IDs belong. Add to the scenario",
-                                           traffic.history.accepted().size()),
-                               "", written.empty() ? "TOPIC" : written.front());
-    }
-    if (!all.empty() || (read.empty() && written.empty())) return std::nullopt;
-    for (const std::string& to : written) {
-        if (read.empty() || to == read.front()) continue;
+        const std::vector<std::string> written = traffic.topics_written();
         return check_of_topics(
-            fmt::format(
-                "whether each record of {} reached {} once. To check it, add to the scenario",
-                read.front(), to),
-            read.front(), to);
+            fmt::format("whether the {} accepted IDs were delivered, because it is not clear which "
+                        "topic and which part of a record has them",
+                        traffic.history.accepted().size()),
+            "", written.empty() ? "TOPIC" : written.front());
     }
-    const auto groups =
-        read.empty() ? std::vector<std::uint32_t>() : traffic.groups_of({read.front(), ""});
-    if (groups.empty() && !written.empty()) {
-        return check_of_topics(
-            fmt::format("whether each record of the application reached {} once. To check it, let "
-                        "COMMAND append "
-                        "`accepted ID` to the file ASSIZE_REPORT, and add to the scenario",
-                        written.front()),
-            "", written.front());
-    }
-    return MissingCheck{fmt::format(
-        "whether the application processed each record of {0}. To check it, let COMMAND append "
-        "`processed {1} "
-        "{0} PARTITION OFFSET` to the file ASSIZE_REPORT",
-        read.front(), groups.empty() ? "GROUP" : traffic.book.group_name(groups.front()))};
+    const auto pipeline = all.empty() ? traffic.apparent_pipeline() : std::nullopt;
+    if (!pipeline) return std::nullopt;
+    return check_of_topics(
+        fmt::format("whether each record of {} reached {} once", pipeline->from, pipeline->to),
+        pipeline->from, pipeline->to);
 }
 
 /// Requests show the records that a group was given, not those that its application has processed.

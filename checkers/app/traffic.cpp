@@ -194,6 +194,47 @@ std::vector<std::string> Traffic::topics_written() const {
     return by_first_use(std::move(uses));
 }
 
+std::optional<Delivery> Traffic::apparent_pipeline() const {
+    struct Use {
+        sim::EventId first;
+        std::size_t records = 0;
+    };
+    using Uses = std::map<std::string, Use>;
+    const auto add = [](Uses& uses, std::string_view topic, sim::EventId event,
+                        std::size_t records) {
+        Use& use = uses.try_emplace(std::string(topic), Use{event}).first->second;
+        use = {std::min(use.first, event), use.records + records};
+    };
+    Uses reads;
+    for (const auto& spans : spans_) {
+        for (const ledger::ReadSpan* span : spans)
+            add(reads, topic_of(book.partition_name(span->partition)), span->deliveries[0].event,
+                span->deliveries.size());
+    }
+    Uses writes;
+    for (std::uint32_t producer = 0; producer < book.sends().producers(); ++producer) {
+        for (ledger::SendRef ref{producer, 0}; ref.number < book.sends().of(producer).size();
+             ++ref.number) {
+            const ledger::Send send = book.sends().at(ref);
+            if (send.invoked_at_all()) add(writes, book.word(send.topic), send.invoked, 1);
+        }
+    }
+    const auto is_internal = [](const std::string& topic) {
+        return topic.starts_with('_') || topic.ends_with("-changelog") ||
+               topic.ends_with("-repartition");
+    };
+    for (const std::string& to : topics_written()) {
+        if (is_internal(to) || reads.contains(to) || !writes.contains(to)) continue;
+        const Use& out = writes.at(to);
+        for (const auto& [from, in] : reads) {
+            const bool is_similar = out.records * 2 >= in.records && in.records * 2 >= out.records;
+            if (!is_internal(from) && in.first < out.first && is_similar)
+                return Delivery{.from = from, .to = to};
+        }
+    }
+    return std::nullopt;
+}
+
 std::string Traffic::name_of(const Item& item) const {
     if (item.partition != ledger::kNoNumber)
         return fmt::format("{}@{}", book.partition_name(item.partition), item.offset);

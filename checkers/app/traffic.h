@@ -87,6 +87,10 @@ public:
     /// Return the topics of real clients, in the order of their first use.
     std::vector<std::string> topics_read() const;
     std::vector<std::string> topics_written() const;
+    /// Returns a delivery if the traffic looks like a pipeline: after real consumers have started
+    /// to read one topic, real producers write about as many records to a topic that they do not
+    /// read. Internal topics, such as _schemas and those of Kafka Streams, do not count.
+    std::optional<Delivery> apparent_pipeline() const;
     /// Returns "orders-0@41", or "shop/41" for a send without a place.
     std::string name_of(const Item& item) const;
 

@@ -31,11 +31,11 @@ const Caveat kAccessRefused{
              .kind = CaveatKind::kLimit,
              .evidence = Evidence::kDocumented,
              .summary =
-                 "A client or a node is still refused after the faults, for its certificate, "
-                 "its password or a missing ACL, so it makes no progress",
+                 "A client or a node is still rejected after the faults have ended, because of its "
+                 "certificate, its password or a missing ACL. It therefore makes no progress",
              .reference = "Kafka's documentation, Security; KIP-152",
              .versions = "all",
-             .workaround = "apply the remedy that the report names for the refusal",
+             .workaround = "apply the fix that the report names for the rejection",
              .scenario = "access_refused"},
     .explains = kStuckClients | Anomalies{Anomaly::kNoRecovery},
     .observe = observe_access_refused};

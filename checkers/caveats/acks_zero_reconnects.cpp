@@ -16,8 +16,8 @@ void observe_acks_zero_reconnects(Observation& seen) {
             !process.has_connected_between(first->first_sent, second->last_sent))
             continue;
         seen.add(each, {first->first_sent,
-                        "with acks=0 a producer waits for no answer: a batch on another connection "
-                        "may overtake one that is still in flight"});
+                        "with acks=0, a producer waits for no response, so a batch on another "
+                        "connection may overtake a batch that is still in flight"});
     }
 }
 
@@ -27,11 +27,12 @@ const Caveat kAcksZeroReconnects{
     .info = {.id = "acks-zero-reconnects",
              .kind = CaveatKind::kLimit,
              .evidence = Evidence::kSource,
-             .summary = "With acks=0 a batch is complete once it is sent, so a batch on a new "
-                        "connection or to a new leader can overtake one that is still in flight",
+             .summary = "With acks=0, a batch is complete as soon as it is sent. A later batch "
+                        "that uses a new connection or goes to a new leader can therefore overtake "
+                        "a batch that is still in flight",
              .reference = "Sender.handleProduceResponse",
              .versions = "trunk of October 2024",
-             .workaround = "acks=all with enable.idempotence=true",
+             .workaround = "set acks=all and enable.idempotence=true",
              .scenario = "acks_zero_reconnects"},
     .explains = {Anomaly::kReorderedWrite},
     .observe = observe_acks_zero_reconnects,

@@ -22,8 +22,8 @@ void observe_all_replicas_lose_data(Observation& seen) {
         }
         add_loss_without_leader(
             seen, partition, *from, Loss::Cause::kAllLost,
-            {first_fault, fmt::format("faults took records from all members of ISR and ELR of {}, "
-                                      "and no replica has led it since",
+            {first_fault, fmt::format("faults destroyed records on all members of the ISR and the "
+                                      "ELR of {}, and no replica has led the partition since then",
                                       partition)});
     }
 }
@@ -31,17 +31,19 @@ void observe_all_replicas_lose_data(Observation& seen) {
 }  // namespace
 
 const Caveat kAllReplicasLoseData{
-    .info = {.id = "all-replicas-lose-data",
-             .kind = CaveatKind::kLimit,
-             .evidence = Evidence::kDocumented,
-             .summary = "Faults take records from all replicas that can be elected, so these "
-                        "records are lost although they were committed",
-             .reference = "Kafka's documentation, Design: Replication (one in-sync replica must "
-                          "stay alive); KIP-966",
-             .versions = "all",
-             .workaround = "use min.insync.replicas=2, eligible leader replicas, and racks with "
-                           "independent power; no setting helps if all disks are lost",
-             .scenario = "power_loss_all"},
+    .info =
+        {.id = "all-replicas-lose-data",
+         .kind = CaveatKind::kLimit,
+         .evidence = Evidence::kDocumented,
+         .summary = "Faults destroy records on all replicas that can be elected, so these "
+                    "records are lost although they were committed",
+         .reference = "Kafka's documentation, Design: Replication (one in-sync replica must "
+                      "stay alive); KIP-966",
+         .versions = "all",
+         .workaround =
+             "use eligible leader replicas, keep min.insync.replicas at 2 or more, and spread the "
+             "replicas over racks with independent power. No setting helps if all disks are lost",
+         .scenario = "power_loss_all"},
     .explains = kOfLosses,
     .observe = observe_all_replicas_lose_data};
 

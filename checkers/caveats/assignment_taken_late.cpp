@@ -16,17 +16,19 @@ const Caveat kAssignmentTakenLate{
     .info = {.id = "assignment-taken-late",
              .kind = CaveatKind::kKafkaBug,
              .evidence = Evidence::kReproduced,
-             .summary = "A member (KIP-848) is slow to take a partition and does not report it, so "
-                        "the coordinator gives it to another member, and both own it for a moment",
+             .summary = "A member (KIP-848) is slow to take a partition, so its heartbeat does not "
+                        "list that partition. The coordinator then gives the partition to another "
+                        "member, and both members own it for a moment",
              .reference = "CurrentAssignmentBuilder.ownsRevokedPartitions, "
                           "AbstractMembershipManager.maybeReconcile; only the part of the nodes "
                           "was reproduced, and the Java client may differ from our model since "
                           "KAFKA-20106 and KAFKA-20145; we know of no report",
              .versions = "4.4.0",
-             .workaround = "none known",
+             .workaround = "no workaround is known",
              .scenario = "assignment_taken_late",
              .cause_in = CausePlace::kBoth,
-             .client_does = "takes a partition after it has reported that it lacks it"},
+             .client_does =
+                 "takes a partition after reporting that it does not own that partition"},
     .explains = {Anomaly::kTwoOwners},
     .observe = observe_assignment_taken_late,
     .release = CaveatRelease::kWithKraft};

@@ -41,10 +41,11 @@ void observe_auto_commit_skips_unvalidated_position(Observation& seen) {
             continue;
         const auto since = validation_at_end(seen, *each->one);
         if (!since) continue;
-        seen.add(*each,
-                 {*since, consumer->name +
-                              " gave the partition back before its new leader had confirmed "
-                              "the position, which the automatic commit therefore left out"});
+        seen.add(
+            *each,
+            {*since, consumer->name +
+                         " gave the partition back before the new leader had confirmed the "
+                         "consumer's position, so the automatic commit left that position out"});
     }
 }
 
@@ -54,16 +55,16 @@ const Caveat kAutoCommitSkipsUnvalidatedPosition{
     .info = {.id = "auto-commit-skips-unvalidated-position",
              .kind = CaveatKind::kLimit,
              .evidence = Evidence::kSource,
-             .summary =
-                 "The automatic commit before a revocation leaves out a partition whose new leader "
-                 "has not confirmed the position yet, so the next owner repeats records",
+             .summary = "The automatic commit before a revocation leaves out a partition if the "
+                        "partition's new leader has not yet confirmed the consumer's position. The "
+                        "next owner therefore processes some records again",
              .reference = "SubscriptionState.allConsumed; the Javadoc of KafkaConsumer guarantees "
                           "only at-least-once delivery with automatic commits",
              .versions = "4.4",
              .workaround = "commit the offsets of processed records in onPartitionsRevoked",
              .scenario = "auto_commit_skips_unvalidated_position",
              .cause_in = CausePlace::kClient,
-             .client_does = "leaves a position that awaits its validation out of a commit"},
+             .client_does = "does not commit a position that is still waiting for validation"},
     .explains = {Anomaly::kRepeatedProcessing},
     .observe = observe_auto_commit_skips_unvalidated_position,
     .needs_facts_of_nodes = false};

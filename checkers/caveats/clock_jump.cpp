@@ -23,7 +23,7 @@ void add_early_deletions(Observation& seen) {
             seen.add(Anomalies::all().without(kStuckClients),
                      {.partition = partition, .offsets = {0, each.end}},
                      {moved ? std::min(moved->event, each.event) : each.event,
-                      fmt::format("{} deleted it too early: {}", to_string(each.limit),
+                      fmt::format("{} deleted the data too early: {}", to_string(each.limit),
                                   each.early_because)});
         }
     }
@@ -102,10 +102,10 @@ void add_invalid_timestamps(Observation& seen) {
         };
         if (std::ranges::none_of(seen.setup().nodes, is_far_off)) continue;
         add_stuck_client(seen, producer,
-                         seen.after_healing(
-                             fmt::format("a clock jumped, and the records of {} are further ahead "
-                                         "of the leader's time than message.timestamp.after.max.ms",
-                                         producer)));
+                         seen.after_healing(fmt::format(
+                             "a clock jumped, and the timestamps from the producer {} are ahead of "
+                             "the leader's clock by more than message.timestamp.after.max.ms",
+                             producer)));
     }
 }
 
@@ -123,8 +123,8 @@ const Caveat kClockJump{
              .kind = CaveatKind::kOutsideFaultModel,
              .evidence = Evidence::kSource,
              .summary =
-                 "A wall clock jumps, so records or tombstones are deleted early, a coordinator "
-                 "acts late, or a leader refuses the timestamps of records",
+                 "A wall clock jumps. As a result, records or tombstones are deleted early, a "
+                 "coordinator acts late, or a leader rejects records because of their timestamps",
              .reference = "UnifiedLog.deleteRetentionMsBreachedSegments, "
                           "TransactionStateManager.timedOutTransactions",
              .versions = "trunk of October 2024",

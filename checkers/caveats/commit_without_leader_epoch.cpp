@@ -23,17 +23,17 @@ void add_partial_restores(Observation& seen) {
         const std::int64_t host = seen.processes().find(worker).host;
         const Scope scope{.partition = part->partition, .client = worker};
         if (seen.trackers().stale_partition_counts.has_reached(host, results, wrong.restored)) {
-            seen.add(
-                {Anomaly::kWrongResult}, scope,
-                {wrong.restored, fmt::format("{} restores its state from {}, and asked a broker "
-                                             "that did not know the partitions that had been added",
-                                             worker, results)});
+            seen.add({Anomaly::kWrongResult}, scope,
+                     {wrong.restored,
+                      fmt::format("the worker {} restored its state from {}, but asked a broker "
+                                  "that did not know about the newly added partitions",
+                                  worker, results)});
         }
         if (const auto answer = seen.trackers().stale_end_offsets.find(
                 host, results, ledger::kNoEvent, wrong.restored)) {
             seen.add({Anomaly::kWrongResult}, scope,
-                     {*answer, fmt::format("{} restored its state up to an end offset of {} from a "
-                                           "leader that had been replaced",
+                     {*answer, fmt::format("the worker {} restored its state from {} only up to "
+                                           "the end offset that a former leader reported",
                                            worker, results)});
         }
     }
@@ -48,8 +48,9 @@ void observe_commit_without_leader_epoch(Observation& seen) {
             if (commits_leader_epoch(seen, name)) continue;
             const auto answer = stale_answer_before(seen, reset);
             if (answer)
-                seen.add(*each, {*answer, name + " asked a leader that had been replaced, for "
-                                                 "which its offset was out of range"});
+                seen.add(*each,
+                         {*answer, name + " fetched from a former leader, and the consumer's "
+                                          "offset was out of range on that broker"});
         }
     }
 }
@@ -60,9 +61,9 @@ const Caveat kCommitWithoutLeaderEpoch{
     .info = {.id = "commit-without-leader-epoch",
              .kind = CaveatKind::kLimit,
              .evidence = Evidence::kModelOnly,
-             .summary =
-                 "An offset is committed without its leader epoch, so the next owner may fetch "
-                 "from a replaced leader, where the offset is out of range and is reset",
+             .summary = "An offset is committed without its leader epoch, so the partition's next "
+                        "owner may fetch from a former leader. The offset is out of range on that "
+                        "broker, so the consumer resets its position",
              .reference = "OffsetAndMetadata.leaderEpoch; KIP-320",
              .versions = "",
              .workaround = "commit each offset with the leader epoch of its record",

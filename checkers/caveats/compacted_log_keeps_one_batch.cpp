@@ -33,8 +33,9 @@ void observe_compacted_log_keeps_one_batch(Observation& seen) {
                 continue;
             add_epoch_bump(seen, each,
                            {*cleaning,
-                            "the new leader had copied a compacted log without the first of "
-                            "several unacknowledged batches, and refused its retry"});
+                            "compaction had removed the first of several unacknowledged batches "
+                            "before the new leader copied the log. The new leader therefore "
+                            "rejected the retry of that batch"});
         }
     }
 }
@@ -45,17 +46,19 @@ const Caveat kCompactedLogKeepsOneBatch{
     .info = {.id = "compacted-log-keeps-one-batch",
              .kind = CaveatKind::kLimit,
              .evidence = Evidence::kReproduced,
-             .summary = "A log is rolled, compacted and copied to a new leader within one request "
-                        "timeout, so that leader rejects the retries of removed batches, which are "
-                        "written again in a new epoch",
+             .summary =
+                 "A log is rolled, compacted and copied to a new leader within one request "
+                 "timeout. The new leader rejects the retries of the batches that compaction "
+                 "removed. The producer then writes those batches again in a new producer epoch",
              .reference =
                  "Cleaner.cleanInto; TransactionManager.canRetry; only the part of the nodes was "
                  "reproduced, with internal.segment.bytes=200 and a cleaner that runs every 200 ms",
              .versions = "4.4.0",
-             .workaround = "min.compaction.lag.ms above delivery.timeout.ms",
+             .workaround = "keep min.compaction.lag.ms above delivery.timeout.ms",
              .scenario = "compacted_log_keeps_one_batch",
              .cause_in = CausePlace::kBoth,
-             .client_does = "sends a batch that was refused as out of order again in a new epoch"},
+             .client_does = "resends a batch in a new producer epoch after a broker has rejected "
+                            "the batch as out of order"},
     .explains = {Anomaly::kDuplicateWrite},
     .observe = observe_compacted_log_keeps_one_batch};
 

@@ -7,8 +7,8 @@ namespace {
 
 void observe_compacted_producer_truncated(Observation& seen) {
     add_overtaking(seen, NoState::kTruncated,
-                   "compaction had kept only the last batch of the producer, that was truncated, "
-                   "and the log took a later batch before an earlier one");
+                   "compaction had kept only the producer's last batch, and a truncation removed "
+                   "that batch. The log then accepted a later batch before an earlier one");
 }
 
 }  // namespace
@@ -18,17 +18,18 @@ const Caveat kCompactedProducerTruncated{
         {.id = "compacted-producer-truncated",
          .kind = CaveatKind::kLimit,
          .evidence = Evidence::kReproduced,
-         .summary = "A log is compacted within one request timeout, and the only batch that it "
-                    "keeps of a producer is truncated, so the log accepts any sequence number next "
-                    "and reorders records",
+         .summary = "A log is compacted within one request timeout and keeps only one batch from a "
+                    "producer. A truncation then removes that batch. The log now accepts any "
+                    "sequence number from the producer, so records can be reordered",
          .reference =
              "Cleaner.cleanInto; ProducerAppendInfo.checkSequence; only the part of the nodes was "
              "reproduced, with internal.segment.bytes=200 and a cleaner that runs every 200 ms",
          .versions = "4.4.0",
-         .workaround = "max.in.flight.requests.per.connection=1",
+         .workaround = "set max.in.flight.requests.per.connection=1",
          .scenario = "compacted_producer_truncated",
          .cause_in = CausePlace::kBoth,
-         .client_does = "sends a batch that was refused as out of order again in a new epoch"},
+         .client_does = "resends a batch in a new producer epoch after a broker has rejected the "
+                        "batch as out of order"},
     .explains = {Anomaly::kDuplicateWrite, Anomaly::kReorderedWrite},
     .observe = observe_compacted_producer_truncated};
 

@@ -22,14 +22,16 @@ void observe_consumer_refused(Observation& seen) {
 }  // namespace
 
 const Caveat kConsumerRefused{
-    .info = {.id = "consumer-refused",
-             .kind = CaveatKind::kLimit,
-             .evidence = Evidence::kDocumented,
-             .summary = "A setting lets each poll() of a consumer fail, so it makes no progress",
-             .reference = "KafkaConsumer.poll; auto.offset.reset; group.remote.assignor",
-             .versions = "all",
-             .workaround = "change the setting that the report names for the error",
-             .scenario = "consumer_refused"},
+    .info =
+        {.id = "consumer-refused",
+         .kind = CaveatKind::kLimit,
+         .evidence = Evidence::kDocumented,
+         .summary =
+             "A setting makes each poll() of a consumer fail, so the consumer makes no progress",
+         .reference = "KafkaConsumer.poll; auto.offset.reset; group.remote.assignor",
+         .versions = "all",
+         .workaround = "change the setting that the report names for the error",
+         .scenario = "consumer_refused"},
     .explains = kStuckGroup,
     .observe = observe_consumer_refused,
     .needs_facts_of_nodes = false};

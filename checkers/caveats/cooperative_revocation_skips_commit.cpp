@@ -30,21 +30,21 @@ void observe_cooperative_revocation_skips_commit(Observation& seen) {
 }  // namespace
 
 const Caveat kCooperativeRevocationSkipsCommit{
-    .info =
-        {.id = "cooperative-revocation-skips-commit",
-         .kind = CaveatKind::kLimit,
-         .evidence = Evidence::kSource,
-         .summary =
-             "With enable.auto.commit, a member does not commit what it reads during a cooperative "
-             "rebalance before it revokes the partition, so the next owner repeats it",
-         .reference = "ConsumerCoordinator.onJoinComplete; the Javadoc of KafkaConsumer guarantees "
-                      "only at-least-once delivery with automatic commits; KAFKA-14196 changed "
-                      "only the eager protocol",
-         .versions = "4.4",
-         .workaround = "call commitSync() in ConsumerRebalanceListener.onPartitionsRevoked",
-         .scenario = "cooperative_revocation_skips_commit",
-         .cause_in = CausePlace::kClient,
-         .client_does = "revokes a partition without a commit"},
+    .info = {.id = "cooperative-revocation-skips-commit",
+             .kind = CaveatKind::kLimit,
+             .evidence = Evidence::kSource,
+             .summary = "With enable.auto.commit, a member keeps reading during a cooperative "
+                        "rebalance, and then revokes a partition without committing those records. "
+                        "The next owner therefore processes them again",
+             .reference =
+                 "ConsumerCoordinator.onJoinComplete; the Javadoc of KafkaConsumer guarantees "
+                 "only at-least-once delivery with automatic commits; KAFKA-14196 changed "
+                 "only the eager protocol",
+             .versions = "4.4",
+             .workaround = "call commitSync() in ConsumerRebalanceListener.onPartitionsRevoked",
+             .scenario = "cooperative_revocation_skips_commit",
+             .cause_in = CausePlace::kClient,
+             .client_does = "revokes a partition without a commit"},
     .explains = {Anomaly::kRepeatedProcessing},
     .observe = observe_cooperative_revocation_skips_commit,
     .needs_facts_of_nodes = false};

@@ -13,8 +13,9 @@ namespace {
 Cause cause_of(const UncommittedRecord& record) {
     if (record.kind == UncommittedRecord::Kind::kAddition) {
         return {record.written,
-                fmt::format("a new coordinator confirmed {} for {} before that was committed, and "
-                            "the next one did not know it",
+                fmt::format("a new coordinator confirmed that {} was in the transaction of the "
+                            "producer with transactional.id {}, before the record of that addition "
+                            "was committed. The next coordinator did not have the record",
                             record.partition, record.id),
                 {{record.written, "this record is not committed"},
                  {record.loaded, "it loads the record"},
@@ -22,9 +23,10 @@ Cause cause_of(const UncommittedRecord& record) {
                  {*record.forgotten, "it lacks the partition"}}};
     }
     return {record.written,
-            fmt::format("a new coordinator sent markers of {} before the decision was committed, "
-                        "and the next one did not know it",
-                        record.id),
+            fmt::format(
+                "a new coordinator sent markers for the producer with transactional.id {} before "
+                "the decision was committed. The next coordinator did not know the decision",
+                record.id),
             {{*record.used, "the decision is not committed"},
              {*record.forgotten, "it lacks the decision"}}};
 }
@@ -46,12 +48,14 @@ const Caveat kCoordinatorLoadsUncommittedState{
     .info = {.id = "coordinator-loads-uncommitted-state",
              .kind = CaveatKind::kKafkaBug,
              .evidence = Evidence::kReproduced,
-             .summary = "A new transaction coordinator acts on an uncommitted record that the next "
-                        "one lacks, so a transaction stays open in a partition or ends in two ways",
+             .summary =
+                 "A new transaction coordinator acts on a record in its log before that record is "
+                 "committed. The next coordinator does not have the record. A transaction "
+                 "therefore stays open in a partition, or is both committed and aborted",
              .reference = "KAFKA-21349; docs/kafka/lost-decision-of-transaction.md; "
                           "docs/kafka/lost-partition-of-transaction.md",
              .versions = "4.4.0",
-             .workaround = "none known",
+             .workaround = "no workaround is known",
              .scenario = "coordinator_loses_decision",
              .cause_in = CausePlace::kNodes},
     .explains = kOfBrokenTransactions | kTransactionInvariants | kStuckClients,

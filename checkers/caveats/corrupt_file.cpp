@@ -50,7 +50,7 @@ void observe_corrupt_file(Observation& seen) {
             if (!can_have_stopped(file, node)) continue;
             add_stuck_node(seen, name,
                            seen.after_healing(fmt::format(
-                               "{} cannot start: a bit of {} has flipped", name, file)));
+                               "{} cannot start, because a bit has flipped in {}", name, file)));
             break;
         }
     }
@@ -62,9 +62,9 @@ const Caveat kCorruptFile{
     .info = {.id = "corrupt-file",
              .kind = CaveatKind::kOutsideFaultModel,
              .evidence = Evidence::kSource,
-             .summary = "A file that a node needs to start is corrupt, such as meta.properties or "
-                        "a snapshot of the metadata, and Kafka does not repair it, so the node "
-                        "stays down",
+             .summary = "A node needs certain files in order to start, such as meta.properties or "
+                        "a metadata snapshot. One of these files is corrupt and Kafka does not "
+                        "repair it, so the node stays down",
              .reference = "MetaPropertiesEnsemble.verify, UnifiedLog.initializeTopicId",
              .versions = "trunk of October 2024",
              .workaround = "restore the file, or empty the disk of a broker and format it again",

@@ -17,7 +17,7 @@ void add_corrupt_leaders(Observation& seen) {
     for (const std::string& partition : seen.run().partitions()) {
         const auto damage = damage_at_leader(partition, seen.run());
         if (!damage) continue;
-        const Cause cause = seen.after_healing(*damage + ": Kafka lets no follower copy it");
+        const Cause cause = seen.after_healing(*damage + ", so no follower can copy that record");
         add_impaired(seen, partition, cause);
         if (seen.losses().in_force(partition)->min_isr > 1) add_unwritable(seen, partition, cause);
         // A worker reads the results before it goes on.
@@ -41,9 +41,10 @@ void add_corrupt_followers(Observation& seen) {
                 continue;
             seen.add({Anomaly::kConsumerBehind},
                      {.partition = partition, .client = reader.consumer.name},
-                     seen.after_healing(fmt::format("the record at {}@{} is damaged on the disk of "
-                                                    "{}, from which consumers of its rack read",
-                                                    partition, *damaged, node->name)));
+                     seen.after_healing(
+                         fmt::format("the record at offset {} of {} is damaged on the disk of {}, "
+                                     "and consumers in the same rack read from that broker",
+                                     *damaged, partition, node->name)));
         }
     }
 }
@@ -83,10 +84,9 @@ void add_unread_markers(Observation& seen, const UnreadMarkers::Leader& leader) 
             continue;
         add_unread_marker(
             seen, each,
-            {leader.since,
-             fmt::format(
-                 "{} led {} without the marker at {}: the record at {} is damaged on its disk",
-                 name, leader.partition, each.base, leader.damaged_at)});
+            {leader.since, fmt::format("{} led {} without the marker at offset {}, because the "
+                                       "record at offset {} is damaged on its disk",
+                                       name, leader.partition, each.base, leader.damaged_at)});
     }
     const auto damage = damage_at_leader(leader.partition, seen.run());
     if (!damage || seen.losses().in_force(leader.partition)->leader != leader.broker) return;
@@ -94,7 +94,8 @@ void add_unread_markers(Observation& seen, const UnreadMarkers::Leader& leader) 
         if (!consumer.reads_committed) continue;
         seen.add({Anomaly::kConsumerBehind},
                  {.partition = leader.partition, .client = consumer.name},
-                 {leader.since, *damage + ", which has read its log since, and may lack a marker"});
+                 {leader.since, *damage + ". That broker has reloaded its log since the damage, "
+                                          "and may be missing a marker"});
     }
 }
 
@@ -111,8 +112,9 @@ const Caveat kCorruptRecord{
     .info = {.id = "corrupt-record",
              .kind = CaveatKind::kOutsideFaultModel,
              .evidence = Evidence::kSource,
-             .summary = "A record is corrupt on the disk of a replica, and Kafka does not repair "
-                        "it, so followers and consumers that read from this replica stop there",
+             .summary =
+                 "A record is corrupt on a replica's disk, and Kafka does not repair it. Followers "
+                 "and consumers that read from this replica stop at the corrupt record",
              .reference = "AbstractFetcherThread.processFetchRequest, LogLoader.recoverLog",
              .versions = "trunk of October 2024",
              .workaround = "move the leadership to an intact replica, and delete the corrupt copy",

@@ -56,10 +56,9 @@ const Caveat kDamagedClientMessage{
     .info = {.id = "damaged-client-message",
              .kind = CaveatKind::kOutsideFaultModel,
              .evidence = Evidence::kDocumented,
-             .summary =
-                 "Bits flip in a message to or from a client, outside of the checksum of a record "
-                 "batch, so the client writes or reads with a wrong offset, partition or id, "
-                 "or waits for a wrong throttle time",
+             .summary = "Bits flip in a message to or from a client, in a part that no record "
+                        "batch checksum covers. The client then writes or reads with a wrong "
+                        "offset, partition or id, or waits for a wrong throttle time",
              .reference =
                  "Kafka's documentation, Implementation: Record Batch (only batches have a CRC)",
              .versions = "trunk of October 2024",

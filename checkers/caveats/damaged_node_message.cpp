@@ -18,8 +18,8 @@ const Caveat kDamagedNodeMessage{
     .info = {.id = "damaged-node-message",
              .kind = CaveatKind::kOutsideFaultModel,
              .evidence = Evidence::kDocumented,
-             .summary = "Bits flip in a message between nodes, outside of the checksum of a record "
-                        "batch, so a node acts on a wrong offset, epoch or id",
+             .summary = "Bits flip in a message between nodes, in a part that no record batch "
+                        "checksum covers. A node then acts on a wrong offset, epoch or id",
              .reference =
                  "Kafka's documentation, Implementation: Record Batch (only batches have a CRC)",
              .versions = "trunk of October 2024",

@@ -17,9 +17,10 @@ const Caveat kDowngradeStoresTargetAssignment{
     .info = {.id = "downgrade-stores-target-assignment",
              .kind = CaveatKind::kKafkaBug,
              .evidence = Evidence::kReproduced,
-             .summary = "While a group migrates to KIP-848, a downgrade to the classic protocol "
-                        "stores the target assignment, so after the next upgrade a partition that "
-                        "a member has not revoked yet gets a second owner",
+             .summary =
+                 "While a group migrates to KIP-848, a downgrade to the classic protocol stores "
+                 "the target assignment instead of the current assignment. After the next upgrade, "
+                 "a partition can get a second owner before its first owner has revoked it",
              .reference = "ClassicGroup.fromConsumerGroup, ConsumerGroup.fromClassicGroup; also "
                           "reproduced with the Java consumer; we know of no report",
              .versions = "4.4.0",

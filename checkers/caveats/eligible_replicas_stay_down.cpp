@@ -18,14 +18,15 @@ void observe_eligible_replicas_stay_down(Observation& seen) {
         std::vector<std::string> names;
         for (const std::int32_t broker : state->eligible())
             names.push_back(seen.setup().node_name(broker));
-        const std::string_view who = names.size() == 1   ? "the only member of ISR and ELR is"
-                                     : names.size() == 2 ? "both members of ISR and ELR are"
-                                                         : "all members of ISR and ELR are";
+        const std::string_view who = names.size() == 1 ? "the only member of the ISR and the ELR is"
+                                     : names.size() == 2 ? "both members of the ISR and the ELR are"
+                                                         : "all members of the ISR and the ELR are";
         add_impaired(
             seen, partition,
-            seen.after_healing(names.empty() ? partition + " has no leader: ISR and ELR are empty"
-                                             : fmt::format("{} has no leader: {} down ({})",
-                                                           partition, who, fmt::join(names, " "))));
+            seen.after_healing(
+                names.empty() ? partition + " has no leader, because its ISR and its ELR are empty"
+                              : fmt::format("{} has no leader, because {} down ({})", partition,
+                                            who, fmt::join(names, ", "))));
     }
 }
 
@@ -36,11 +37,11 @@ const Caveat kEligibleReplicasStayDown{
              .kind = CaveatKind::kLimit,
              .evidence = Evidence::kDocumented,
              .summary =
-                 "No member of the ISR or the ELR of a partition is running, so it has no leader",
+                 "No member of a partition's ISR or ELR is running, so the partition has no leader",
              .reference = "Kafka's documentation, Design: Unclean leader election; KIP-966",
              .versions = "all",
-             .workaround = "restart a member if there is one, or request an unclean election, "
-                           "which can lose records",
+             .workaround = "restart a member of the ISR or the ELR if there is one, or request an "
+                           "unclean election, which can lose records",
              .scenario = "eligible_replicas_stay_down"},
     .explains = kStuckClients | Anomalies{Anomaly::kNoRecovery},
     .observe = observe_eligible_replicas_stay_down,

@@ -17,32 +17,33 @@ void observe_endless_reassignment(Observation& seen) {
             return state->isr.contains(broker) || !seen.run().is_running(broker);
         };
         if (!std::ranges::all_of(state->replicas, is_in_sync)) continue;
-        add_impaired(
-            seen, partition,
-            seen.after_healing(fmt::format("a reassignment of {} replaced another one, and removes "
-                                           "a replica that the other one "
-                                           "added: Kafka does not end it until it is cancelled",
-                                           partition)));
+        add_impaired(seen, partition,
+                     seen.after_healing(
+                         fmt::format("a reassignment of {} replaced an earlier reassignment, and "
+                                     "removes a replica that the earlier one added. The new "
+                                     "reassignment stays in progress until it is cancelled",
+                                     partition)));
     }
 }
 
 }  // namespace
 
 const Caveat kEndlessReassignment{
-    .info =
-        {.id = "endless-reassignment",
-         .kind = CaveatKind::kKafkaBug,
-         .evidence = Evidence::kReproduced,
-         .summary = "A reassignment replaces another one, adds no replica, and removes one that "
-                    "the other one added, so it never completes, even without any fault",
-         .reference = "PartitionReassignmentReplicas; "
-                      "tests/conformance/admin/reassignment_changed_on_its_way.transcript; we know "
-                      "of no report",
-         .versions = "4.4.0",
-         .workaround =
-             "cancel a reassignment before the next one is started, and cancel one that is stuck",
-         .scenario = "endless_reassignment",
-         .cause_in = CausePlace::kNodes},
+    .info = {.id = "endless-reassignment",
+             .kind = CaveatKind::kKafkaBug,
+             .evidence = Evidence::kReproduced,
+             .summary = "A second reassignment replaces one that is still in progress. The second "
+                        "reassignment adds no replica, and removes a replica that the first one "
+                        "added. It never completes, even without any fault",
+             .reference =
+                 "PartitionReassignmentReplicas; "
+                 "tests/conformance/admin/reassignment_changed_on_its_way.transcript; we know "
+                 "of no report",
+             .versions = "4.4.0",
+             .workaround = "cancel a running reassignment before you start the next one, and "
+                           "cancel any reassignment that is stuck",
+             .scenario = "endless_reassignment",
+             .cause_in = CausePlace::kNodes},
     .explains = {Anomaly::kNoRecovery},
     .observe = observe_endless_reassignment,
     .release = CaveatRelease::kWithKraft};

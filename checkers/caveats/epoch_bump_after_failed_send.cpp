@@ -17,7 +17,7 @@ void observe_epoch_bump_after_failed_send(Observation& seen) {
                 continue;
             add_epoch_bump(seen, each,
                            {sends.batches()[each.first.sent].retried,
-                            "a request had failed, and the producer gave up one of its sends"});
+                            "a request had failed, and the producer gave up on one of its sends"});
             continue;
         }
         for (std::uint32_t number = 0; number < sends.of(producer).size(); ++number) {
@@ -28,8 +28,9 @@ void observe_epoch_bump_after_failed_send(Observation& seen) {
             if (batch->producer_id != each.first.producer_id ||
                 batch->producer_epoch != each.first.producer_epoch)
                 continue;
-            add_epoch_bump(seen, each,
-                           {batch->ended, "a batch of the same producer and partition had failed"});
+            add_epoch_bump(
+                seen, each,
+                {batch->ended, "a batch from the same producer to the same partition had failed"});
             break;
         }
     }
@@ -41,17 +42,19 @@ const Caveat kEpochBumpAfterFailedSend{
     .info = {.id = "epoch-bump-after-failed-send",
              .kind = CaveatKind::kKafkaBug,
              .evidence = Evidence::kReproduced,
-             .summary = "After a failed send an idempotent producer retries its other batches in a "
-                        "new epoch, so those that were already written are written twice",
+             .summary = "After a send fails, an idempotent producer retries its other batches in a "
+                        "new producer epoch. Batches that had already reached the log "
+                        "are then written twice",
              .reference = "KAFKA-14034; TransactionManager.handleFailedBatch; "
                           "TransactionManager.bumpIdempotentProducerEpoch; KIP-360; "
                           "rd_kafka_idemp_drain_epoch_bump in librdkafka; reproduced once with the "
                           "Java producer",
              .versions = "4.4.0",
-             .workaround = "max.in.flight.requests.per.connection=1, or transactions",
+             .workaround = "set max.in.flight.requests.per.connection=1, or use transactions",
              .scenario = "epoch_bump_after_failed_send",
              .cause_in = CausePlace::kClient,
-             .client_does = "sends a batch that may have been written again in a new epoch"},
+             .client_does = "resends a batch in a new producer epoch although the batch may "
+                            "already have been written"},
     .explains = {Anomaly::kDuplicateWrite},
     .observe = observe_epoch_bump_after_failed_send};
 

@@ -56,7 +56,7 @@ void observe_failed_batch_sequence_reused(Observation& seen) {
             add_false_acknowledgement(seen, each.send,
                                       {failed.ended,
                                        "an earlier batch had failed, and the record got the "
-                                       "sequence numbers of a written one"});
+                                       "sequence numbers of a batch that was already written"});
             break;
         }
     }
@@ -65,20 +65,21 @@ void observe_failed_batch_sequence_reused(Observation& seen) {
 }  // namespace
 
 const Caveat kFailedBatchSequenceReused{
-    .info =
-        {.id = "failed-batch-sequence-reused",
-         .kind = CaveatKind::kKafkaBug,
-         .evidence = Evidence::kSource,
-         .summary = "A transactional producer gives the sequence numbers of a failed but written "
-                    "batch to the next one, which is acknowledged as a duplicate and not written",
-         .reference = "TransactionManager.handleFailedBatch; "
-                      "TxnPartitionEntry.adjustSequencesDueToFailedBatch; we know of no report",
-         .versions = "4.4",
-         .workaround =
-             "rely on the result of the commit, not of a send; that needs transaction.version=2",
-         .scenario = "failed_batch_sequence_reused",
-         .cause_in = CausePlace::kClient,
-         .client_does = "gives the sequence numbers of a failed batch to the next one"},
+    .info = {.id = "failed-batch-sequence-reused",
+             .kind = CaveatKind::kKafkaBug,
+             .evidence = Evidence::kSource,
+             .summary =
+                 "A transactional producer treats a batch as failed although the leader wrote it, "
+                 "and reuses its sequence numbers for the next batch. The leader mistakes the next "
+                 "batch for a duplicate, and acknowledges it without writing it",
+             .reference = "TransactionManager.handleFailedBatch; "
+                          "TxnPartitionEntry.adjustSequencesDueToFailedBatch; we know of no report",
+             .versions = "4.4",
+             .workaround = "set transaction.version=2, and rely on the result of the commit "
+                           "instead of the result of a send",
+             .scenario = "failed_batch_sequence_reused",
+             .cause_in = CausePlace::kClient,
+             .client_does = "reuses the sequence numbers of a failed batch for the next batch"},
     .explains =
         kOfBrokenTransactions | Anomalies{Anomaly::kLostWrite, Anomaly::kInconsistentOffsets},
     .observe = observe_failed_batch_sequence_reused,

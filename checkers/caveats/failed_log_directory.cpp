@@ -26,8 +26,8 @@ void observe_failed_log_directory(Observation& seen) {
         const auto directory =
             node.failed_directory ? node.failed_directory : node.last_failed_directory;
         if (!directory || !seen.processes().is_running(name)) continue;
-        const Cause cause = seen.after_healing(
-            fmt::format("{} goes on without its log directory {}, which failed", name, *directory));
+        const Cause cause = seen.after_healing(fmt::format(
+            "{} continues without its log directory {}, which failed", name, *directory));
         if (node.failed_directory) {
             add_offline_replicas(seen, name, cause);
         } else {
@@ -42,8 +42,9 @@ const Caveat kFailedLogDirectory{
     .info = {.id = "failed-log-directory",
              .kind = CaveatKind::kLimit,
              .evidence = Evidence::kSource,
-             .summary = "One of the log directories of a broker fails, and the broker goes on "
-                        "without it, so its replicas there are offline until it is restarted",
+             .summary =
+                 "One of a broker's log directories fails, and the broker continues without it. "
+                 "The replicas in that directory stay offline until the broker is restarted",
              .reference = "ReplicaManager.handleLogDirFailure; KIP-112",
              .versions = "trunk of October 2024",
              .workaround = "repair the disk and restart the broker",

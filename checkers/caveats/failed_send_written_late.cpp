@@ -12,8 +12,8 @@ void observe_failed_send_written_late(Observation& seen) {
         const sim::EventId sent = later ? later->first_sent : sends.at(each.later).invoked;
         if (given_up.ok() || given_up.ended == ledger::kNoEvent || sent < given_up.ended) continue;
         seen.add(each, {given_up.ended,
-                        "the producer had given it up: what is in flight may still be written, "
-                        "behind what was sent since"});
+                        "the producer had given up on the record, but the request was still in "
+                        "flight and was written after later records"});
     }
 }
 
@@ -23,12 +23,13 @@ const Caveat kFailedSendWrittenLate{
     .info = {.id = "failed-send-written-late",
              .kind = CaveatKind::kLimit,
              .evidence = Evidence::kSource,
-             .summary = "The producer reports a send as failed while its request is in flight, and "
-                        "the leader writes it after records that were sent later",
+             .summary =
+                 "The producer reports a send as failed while the request is still in flight. The "
+                 "leader then writes the record after records that were sent later",
              .reference = "Sender.sendProducerData; Sender.handleProduceResponse",
              .versions = "trunk of October 2024",
-             .workaround =
-                 "enable.idempotence=true; treat the result of a send that timed out as unknown",
+             .workaround = "set enable.idempotence=true, and treat the result of a send that timed "
+                           "out as unknown",
              .scenario = "failed_send_written_late"},
     .explains = {Anomaly::kReorderedWrite},
     .observe = observe_failed_send_written_late,

@@ -8,7 +8,7 @@ namespace assize::checkers {
 namespace {
 
 constexpr const char* kTookLaterBatch =
-    "the log had no batch of the producer, and took a later batch before an earlier one";
+    "the log had no batch from the producer, and accepted a later batch before an earlier one";
 
 /// If the later batch is acknowledged, the earlier one is never the next in sequence. Its producer
 /// then retries it in the same epoch until it expires. Source: TransactionManager.canRetry.
@@ -47,16 +47,17 @@ const Caveat kFirstBatchOvertaken{
     .info = {.id = "first-batch-overtaken",
              .kind = CaveatKind::kKafkaBug,
              .evidence = Evidence::kReproduced,
-             .summary = "A log accepts any first sequence number of a producer, so a later batch "
-                        "can overtake the first one, which is then written out of order or fails",
+             .summary = "A log that has no batch from a producer accepts any sequence number from "
+                        "that producer. A later batch can therefore overtake the first batch. The "
+                        "first batch then fails or is written out of order",
              .reference = "KAFKA-15591; ProducerAppendInfo.checkSequence; only the part of the "
                           "nodes was reproduced",
              .versions = "2.5 to 4.4; the fix on trunk covers only logs that never had a record",
-             .workaround = "max.in.flight.requests.per.connection=1",
+             .workaround = "set max.in.flight.requests.per.connection=1",
              .scenario = "first_batch_overtaken",
              .cause_in = CausePlace::kBoth,
-             .client_does = "sends a second batch before the first is acknowledged, and both again "
-                            "in a new epoch"},
+             .client_does = "sends a second batch before the first is acknowledged, and later "
+                            "resends both batches in a new producer epoch"},
     .explains = {Anomaly::kDuplicateWrite, Anomaly::kReorderedWrite, Anomaly::kLateSend},
     .observe = observe_first_batch_overtaken};
 

@@ -11,8 +11,8 @@ void observe_heartbeat_interval_above_session_timeout(Observation& seen) {
         if (!node.is_broker) continue;
         add_stuck_node(seen, node.name,
                        seen.after_healing(
-                           "broker.heartbeat.interval.ms is not below broker.session.timeout.ms: "
-                           "the controller fences each broker between two heartbeats"));
+                           "broker.heartbeat.interval.ms is not below broker.session.timeout.ms, "
+                           "so the controller fences each broker between two heartbeats"));
     }
 }
 
@@ -22,8 +22,8 @@ const Caveat kHeartbeatIntervalAboveSessionTimeout{
     .info = {.id = "heartbeat-interval-above-session-timeout",
              .kind = CaveatKind::kLimit,
              .evidence = Evidence::kDocumented,
-             .summary = "The heartbeat interval of brokers is not below their session timeout, so "
-                        "the controller fences each broker between two heartbeats",
+             .summary = "The brokers' heartbeat interval is at least as long as their session "
+                        "timeout, so the controller fences each broker between two heartbeats",
              .reference = "broker.session.timeout.ms; KAFKA-19432",
              .versions = "trunk of October 2024",
              .workaround =

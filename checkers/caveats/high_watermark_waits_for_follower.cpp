@@ -43,18 +43,20 @@ void observe_high_watermark_waits_for_follower(Observation& seen) {
 }  // namespace
 
 const Caveat kHighWatermarkWaitsForFollower{
-    .info = {.id = "high-watermark-waits-for-follower",
-             .kind = CaveatKind::kKafkaBug,
-             .evidence = Evidence::kReproduced,
-             .summary = "A follower outside of the ISR stops just after it has caught up with an "
-                        "idle offsets partition, and holds back the high watermark, so a group "
-                        "waits for its coordinator until the next write to that partition",
-             .reference = "Partition.maybeIncrementLeaderHW, Partition.updateFollowerFetchState; a "
-                          "case that KAFKA-15021 left; we know of no report",
-             .versions = "4.4.0",
-             .workaround = "restart the follower, or cause a write to the partition",
-             .scenario = "high_watermark_waits_for_follower",
-             .cause_in = CausePlace::kNodes},
+    .info =
+        {.id = "high-watermark-waits-for-follower",
+         .kind = CaveatKind::kKafkaBug,
+         .evidence = Evidence::kReproduced,
+         .summary =
+             "A follower outside the ISR catches up with an idle offsets partition and then stops. "
+             "The leader keeps waiting for that follower, so the high watermark does not advance. "
+             "A group then waits for its coordinator until the next write to that partition",
+         .reference = "Partition.maybeIncrementLeaderHW, Partition.updateFollowerFetchState; a "
+                      "case that KAFKA-15021 left; we know of no report",
+         .versions = "4.4.0",
+         .workaround = "restart the follower, or cause a write to the partition",
+         .scenario = "high_watermark_waits_for_follower",
+         .cause_in = CausePlace::kNodes},
     .explains = kStuckGroup,
     .observe = observe_high_watermark_waits_for_follower};
 

@@ -21,9 +21,9 @@ void observe_ignored_sync(Observation& seen) {
         add_impaired(
             seen, partition,
             {hole->since,
-             fmt::format("the disk of the leader of {} ignored syncs and lost power: it may have "
-                         "no records from {} "
-                         "to its end {}, which followers then do not reach before the next write",
+             fmt::format("the disk of the leader of {} ignored syncs and lost power. The leader "
+                         "may have no records from offset {} to its log end at offset {}, so "
+                         "followers do not reach the log end until the next write",
                          partition, hole->from, leader->end)});
     }
     // Source: Kafka, FileQuorumStateStore.readStateFromFile.
@@ -32,28 +32,26 @@ void observe_ignored_sync(Observation& seen) {
         if ((!node.failed_directory && !node.has_metadata_failed) || process.alive ||
             !process.has_lost_synced_data)
             continue;
-        add_stuck_node(
-            seen, name,
-            seen.after_healing(
-                name +
-                " cannot read its files: its disk lost data that it had reported as synced"));
+        add_stuck_node(seen, name,
+                       seen.after_healing(name + " cannot read its files, because its disk lost "
+                                                 "data that it had reported as synced"));
     }
 }
 
 }  // namespace
 
 const Caveat kIgnoredSync{
-    .info =
-        {.id = "ignored-sync",
-         .kind = CaveatKind::kOutsideFaultModel,
-         .evidence = Evidence::kSource,
-         .summary = "A disk loses data that it reported as synced, and recovery checks nothing "
-                    "below the recovery point, so a replica lacks records or its node cannot start",
-         .reference = "LogLoader.recoverLog",
-         .versions = "trunk of October 2024",
-         .workaround =
-             "use disks that honour syncs; empty the disk of such a broker before it starts again",
-         .scenario = "ignored_sync"},
+    .info = {.id = "ignored-sync",
+             .kind = CaveatKind::kOutsideFaultModel,
+             .evidence = Evidence::kSource,
+             .summary = "A disk loses data that it had reported as synced. Log recovery checks "
+                        "nothing below the recovery point, so it does not notice the loss. A "
+                        "replica is then missing records, or its node cannot start",
+             .reference = "LogLoader.recoverLog",
+             .versions = "trunk of October 2024",
+             .workaround = "use disks that honour syncs. If a broker's disk has lost synced data, "
+                           "empty the disk before the broker starts again",
+             .scenario = "ignored_sync"},
     .explains = kOfDivergence | Anomalies{Anomaly::kNoRecovery},
     .observe = observe_ignored_sync};
 

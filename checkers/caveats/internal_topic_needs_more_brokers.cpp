@@ -25,8 +25,9 @@ const Caveat kInternalTopicNeedsMoreBrokers{
     .info = {.id = "internal-topic-needs-more-brokers",
              .kind = CaveatKind::kLimit,
              .evidence = Evidence::kDocumented,
-             .summary = "Fewer brokers run than the replication factor of an internal topic that "
-                        "does not exist yet, so groups or transactions get no coordinator",
+             .summary = "An internal topic does not exist yet, and its replication factor is "
+                        "higher than the number of running brokers. The topic cannot be created, "
+                        "so groups or transactions get no coordinator",
              .reference = "offsets.topic.replication.factor; KIP-115",
              .versions = "4.4",
              .workaround =

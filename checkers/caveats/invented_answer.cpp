@@ -173,8 +173,9 @@ void observe_invented_answer(Observation& seen) {
         } else if (answer.error == "FENCED_LEADER_EPOCH") {
             add_fenced_follower(seen, answer);
         } else if (answer.api == "EndTxn" && answer.replaced == "NONE" && !answer.is_retriable) {
-            add_broken_transactions(seen, answer.transactional_id, answer.invented, answer.invented,
-                                    cause_in(answer, "although it ended the transaction"));
+            add_broken_transactions(
+                seen, answer.transactional_id, answer.invented, answer.invented,
+                cause_in(answer, "although the broker had ended the transaction"));
         }
     }
 }
@@ -186,7 +187,7 @@ const Caveat kInventedAnswer{
              .kind = CaveatKind::kOutsideFaultModel,
              .evidence = Evidence::kDocumented,
              .summary = "A fault gives a client an error that contradicts what the broker did, and "
-                        "the client acts on it",
+                        "the client acts on that error",
              .reference = "Kafka's protocol guide, Error Codes; Kafka's documentation, Design: "
                           "Replication (Byzantine failures are not handled)",
              .versions = "all",

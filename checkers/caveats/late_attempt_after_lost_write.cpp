@@ -31,13 +31,14 @@ const Caveat kLateAttemptAfterLostWrite{
     .info = {.id = "late-attempt-after-lost-write",
              .kind = CaveatKind::kLimit,
              .evidence = Evidence::kSource,
-             .summary = "Without idempotence an attempt that timed out is written after later "
-                        "records, and the acknowledged copy is lost, so the record is out of order",
+             .summary = "Without idempotence, a send times out, and its retry is acknowledged but "
+                        "then lost. The first attempt arrives late and is written after later "
+                        "records, so the record is out of order",
              .reference =
                  "Sender.handleProduceResponse; UnifiedLog.analyzeAndValidateProducerState checks "
                  "only batches with a producer id",
              .versions = "trunk of October 2024",
-             .workaround = "acks=all with enable.idempotence=true",
+             .workaround = "set acks=all and enable.idempotence=true",
              .scenario = "late_attempt_after_lost_write"},
     .explains = {Anomaly::kReorderedWrite},
     .observe = observe_late_attempt_after_lost_write};

@@ -17,9 +17,10 @@ void observe_late_broker_registration(Observation& seen) {
             continue;
         add_stuck_node(
             seen, name,
-            seen.after_healing(fmt::format("a late registration from before its restart replaced "
-                                           "that of {}: its heartbeats fail until the next restart",
-                                           name)));
+            seen.after_healing(fmt::format(
+                "a registration that {} sent before its restart arrived late and replaced the "
+                "current registration. The broker's heartbeats fail until the next restart",
+                name)));
     }
 }
 
@@ -30,8 +31,9 @@ const Caveat kLateBrokerRegistration{
         {.id = "late-broker-registration",
          .kind = CaveatKind::kKafkaBug,
          .evidence = Evidence::kReproduced,
-         .summary = "A registration from before a restart arrives late and replaces that of the "
-                    "running broker, whose heartbeats then keep failing with STALE_BROKER_EPOCH",
+         .summary = "A broker restarts, and a registration request from before the restart arrives "
+                    "late. That request replaces the broker's current registration, so the "
+                    "broker's heartbeats keep failing with STALE_BROKER_EPOCH",
          .reference =
              "ClusterControlManager.registerBroker, BrokerLifecycleManager; we know of no report",
          .versions = "4.4.0",

@@ -38,7 +38,8 @@ void observe_late_end_txn(Observation& seen) {
                 seen, decision.transactional_id, decision.event, decision.event,
                 {request.received,
                  fmt::format(
-                     "with transaction.version={} a late EndTxn of {} ended its next transaction",
+                     "with transaction.version={}, an EndTxn request from the producer with "
+                     "transactional.id {} arrived late and ended that producer's next transaction",
                      seen.setup().transaction_version, decision.transactional_id),
                  {{request.sent, "the EndTxn of an earlier transaction"},
                   {request.received, "it arrives late, and ends this one"}}});
@@ -52,12 +53,12 @@ const Caveat kLateEndTxn{
     .info = {.id = "late-end-txn",
              .kind = CaveatKind::kKafkaBug,
              .evidence = Evidence::kReproduced,
-             .summary =
-                 "With transaction.version below 2 all transactions of a producer have one epoch, "
-                 "so a delayed EndTxn request commits or aborts a part of the next one",
+             .summary = "With transaction.version below 2, all of a producer's transactions share "
+                        "one producer epoch. A delayed EndTxn request can therefore commit or "
+                        "abort part of the producer's next transaction",
              .reference = "KAFKA-17754; KIP-890",
              .versions = "all with transaction.version below 2",
-             .workaround = "transaction.version=2, with clients of 4.0 or later",
+             .workaround = "set transaction.version=2, and use clients of Kafka 4.0 or later",
              .scenario = "late_end_txn_v1",
              .cause_in = CausePlace::kNodes},
     .explains = kOfBrokenTransactions,

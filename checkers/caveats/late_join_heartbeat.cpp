@@ -7,7 +7,7 @@ namespace {
 
 void observe_late_join_heartbeat(Observation& seen) {
     add_withdrawals(seen, Withdrawals::Reason::kLateHeartbeat,
-                    "had a late heartbeat, which the coordinator took for a revocation");
+                    "had a late heartbeat, which the coordinator treated as a revocation");
 }
 
 }  // namespace
@@ -18,12 +18,13 @@ const Caveat kLateJoinHeartbeat{
          .kind = CaveatKind::kKafkaBug,
          .evidence = Evidence::kReproduced,
          .summary =
-             "With KIP-848, the first heartbeat of a member arrives after its timeout and counts "
-             "as a revocation, so another member gets partitions that the first one still reads",
+             "With KIP-848, a member's first heartbeat times out but still reaches the coordinator "
+             "later. The coordinator concludes that the member has revoked its partitions. Another "
+             "member then gets partitions that the first member is still reading",
          .reference = "CurrentAssignmentBuilder.ownsRevokedPartitions; KAFKA-19233; others have "
                       "noted it in the source; also reproduced with the Java consumer",
          .versions = "4.4.0",
-         .workaround = "none known",
+         .workaround = "no workaround is known",
          .scenario = "late_join_heartbeat",
          .cause_in = CausePlace::kBoth,
          .client_does = "joins again with the same member id after a timeout"},

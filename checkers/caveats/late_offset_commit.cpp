@@ -16,8 +16,8 @@ bool is_late(const ledger::Commits::OfPartition& commits, const ledger::Committe
 
 void observe_late_offset_commit(Observation& seen) {
     const std::string text =
-        "a coordinator accepts the commits of a member in the order in which they arrive, and one "
-        "was delayed";
+        "a coordinator accepts a member's commits in the order in which they arrive, and one "
+        "commit was delayed";
     for (const Regress& each : seen.regressions()) {
         const auto& commits = seen.ledger().commits().find(each.group, each.partition);
         if (is_late(commits, *each.after, *each.before))
@@ -41,11 +41,12 @@ const Caveat kLateOffsetCommit{
     .info = {.id = "late-offset-commit",
              .kind = CaveatKind::kLimit,
              .evidence = Evidence::kSource,
-             .summary = "A commit times out and arrives after the next one of its member, so the "
-                        "committed offset goes back, and the next owner repeats records",
+             .summary = "An offset commit times out, and reaches the coordinator after the same "
+                        "member's next commit. The committed offset therefore moves back, and the "
+                        "partition's next owner processes records again",
              .reference = "OffsetMetadataManager.validateOffsetCommit",
              .versions = "trunk of October 2024",
-             .workaround = "none known",
+             .workaround = "no workaround is known",
              .scenario = "late_offset_commit"},
     .explains = {Anomaly::kCommitRegression, Anomaly::kRepeatedProcessing},
     .observe = observe_late_offset_commit};

@@ -16,11 +16,13 @@ std::optional<Cause> late_write(const Observation& seen, std::uint32_t transacti
     if (transaction == ledger::kNoNumber) return std::nullopt;
     const ledger::Transaction& known = seen.ledger().transactions().all()[transaction];
     if (known.ended == ledger::kNoEvent || written < known.ended) return std::nullopt;
-    return Cause{written,
-                 fmt::format("with transaction.version={} {} of {} arrived after the end of its "
-                             "transaction, and became part of the next one",
-                             seen.setup().transaction_version, what, seen.ledger().word(known.id)),
-                 {{written, "it is written late"}}};
+    return Cause{
+        written,
+        fmt::format(
+            "with transaction.version={}, {} from the producer with transactional.id {} arrived "
+            "after its transaction had ended, and became part of the next transaction",
+            seen.setup().transaction_version, what, seen.ledger().word(known.id)),
+        {{written, "it is written late"}}};
 }
 
 void add_late_offset(Observation& seen, const TransactionRequests::PendingOffset& pending) {
@@ -66,11 +68,12 @@ const Caveat kLateWriteJoinsNextTransaction{
     .info = {.id = "late-write-joins-next-transaction",
              .kind = CaveatKind::kKafkaBug,
              .evidence = Evidence::kReproduced,
-             .summary = "With transaction.version below 2 a delayed write of an earlier "
-                        "transaction becomes part of the next one, and is committed with it",
+             .summary = "With transaction.version below 2, a delayed write from an earlier "
+                        "transaction becomes part of the producer's next transaction, and is "
+                        "committed with that transaction",
              .reference = "KIP-890; KAFKA-14402; reproduced with TxnOffsetCommit",
              .versions = "all with transaction.version below 2",
-             .workaround = "transaction.version=2, with clients of 4.0 or later",
+             .workaround = "set transaction.version=2, and use clients of Kafka 4.0 or later",
              .scenario = "late_write_joins_next_transaction",
              .cause_in = CausePlace::kNodes},
     .explains = kOfBrokenTransactions | Anomalies{Anomaly::kCommitRegression},

@@ -16,8 +16,9 @@ void observe_leadership_returns_in_flight(Observation& seen) {
             second->first_sent < first->first_sent)
             continue;
         seen.add(each, {second->first_sent,
-                        "without enable.idempotence a batch for a new leader does not wait for one "
-                        "that is in flight to the old leader, which may lead again"});
+                        "without enable.idempotence, the producer sends to a new leader while an "
+                        "earlier batch is still in flight to the old leader. The old leader may "
+                        "become the leader again and write that batch"});
     }
 }
 
@@ -27,13 +28,14 @@ const Caveat kLeadershipReturnsInFlight{
     .info = {.id = "leadership-returns-in-flight",
              .kind = CaveatKind::kLimit,
              .evidence = Evidence::kReproduced,
-             .summary = "Leadership moves and returns while a batch is in flight, so without "
-                        "idempotence it is written after later batches even with retries=0",
+             .summary = "Leadership moves to another broker and back while a batch is in flight to "
+                        "the first leader. Without idempotence, that batch is then written after "
+                        "later batches, even with retries=0",
              .reference = "docs/kafka/order-without-retries.md; the documentation of "
                           "max.in.flight.requests.per.connection wrongly says that disabling "
                           "retries preserves the order",
              .versions = "4.4.0",
-             .workaround = "enable.idempotence=true, or max.in.flight.requests.per.connection=1",
+             .workaround = "set enable.idempotence=true or max.in.flight.requests.per.connection=1",
              .scenario = "leadership_returns_in_flight",
              .cause_in = CausePlace::kClient,
              .client_does = "sends to a new leader while a batch is in flight to the old one"},

@@ -13,8 +13,9 @@ void observe_log_in_two_directories(Observation& seen) {
             continue;
         add_stuck_node(
             seen, name,
-            seen.after_healing(name + " does not start: it created a log again while its first "
-                                      "directory had failed, and has it twice now"));
+            seen.after_healing(name +
+                               " does not start, because it has the same log in two directories. "
+                               "It created the second copy after the first directory had failed"));
     }
 }
 
@@ -24,8 +25,9 @@ const Caveat kLogInTwoDirectories{
     .info = {.id = "log-in-two-directories",
              .kind = CaveatKind::kKafkaBug,
              .evidence = Evidence::kSource,
-             .summary = "A replica is assigned to a broker again while the directory of its first "
-                        "log has failed, so the broker has the log twice, and does not start again",
+             .summary = "A broker's log directory fails, and a replica from that directory is "
+                        "assigned to the broker again. The broker creates a second log in another "
+                        "directory. It then has the same log twice, and cannot start again",
              .reference = "LogManager.getOrCreateLog and loadLog",
              .versions = "4.4",
              .workaround = "delete the log in the directory that had failed",

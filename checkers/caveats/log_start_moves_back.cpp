@@ -22,8 +22,9 @@ const Caveat kLogStartMovesBack{
              .kind = CaveatKind::kLimit,
              .evidence = Evidence::kModelOnly,
              .summary =
-                 "A leader deletes records that the next leader still has, so a position below the "
-                 "first log start is reset to the second one, and records are processed again",
+                 "A leader deletes records that the next leader still has. A consumer's position "
+                 "is below the first leader's log start offset, and is reset to the next leader's "
+                 "lower log start offset. The consumer then processes records again",
              .reference = "auto.offset.reset; docs/kafka/rules.md",
              .versions = "",
              .workaround = "set auto.offset.reset=none, and handle the exception",

@@ -21,7 +21,7 @@ void observe_marker_compacted_before_copy(Observation& seen) {
             if (!difference || difference->cause != kCause) continue;
             add_stuck_transaction(
                 seen, id,
-                {difference->since, fmt::format("a replica of {} may refuse a repeated marker: {}",
+                {difference->since, fmt::format("a replica of {} may reject a repeated marker: {}",
                                                 partition, to_string(kCause))});
         }
     }
@@ -33,10 +33,10 @@ const Caveat kMarkerCompactedBeforeCopy{
     .info = {.id = "marker-compacted-before-copy",
              .kind = CaveatKind::kKafkaBug,
              .evidence = Evidence::kReproduced,
-             .summary =
-                 "A replica is away for longer than delete.retention.ms (24 hours by default) and "
-                 "misses a transaction marker that compaction removes, so on that replica the "
-                 "transaction stays open or gets the outcome of the next one",
+             .summary = "A replica is away for longer than delete.retention.ms (24 hours by "
+                        "default). Compaction removes a transaction marker before the replica has "
+                        "copied it. On that replica, the transaction stays open or gets the "
+                        "outcome of the producer's next transaction",
              .reference = "Redpanda's blog, 25 June 2026: \"Kafka's log compaction corrupts data. "
                           "Here's how we fixed it\"",
              .versions = "3.9 to 4.4: up to 4.2 by that report, and reproduced on 4.4.0",

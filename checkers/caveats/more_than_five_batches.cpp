@@ -32,7 +32,8 @@ void observe_more_than_five_batches(Observation& seen) {
             if (!is_out_of_window(seen.ledger(), refusal)) continue;
             add_epoch_bump(seen, each,
                            {refusal.event,
-                            "the log had five later batches of the producer, and refused a retry"});
+                            "the log had five later batches from the producer, so the leader "
+                            "rejected the retry of an earlier batch"});
         }
     }
 }
@@ -44,18 +45,19 @@ const Caveat kMoreThanFiveBatches{
         {.id = "more-than-five-batches",
          .kind = CaveatKind::kKafkaBug,
          .evidence = Evidence::kReproduced,
-         .summary = "A new leader gets five more batches while one is in flight to the old leader, "
-                    "and the responses of both leaders are lost, so the retry of the first batch "
-                    "is rejected, and batches are written again in a new epoch",
+         .summary = "A producer sends five more batches to a new leader while an earlier batch is "
+                    "in flight to the old leader. The responses from both leaders are lost. The "
+                    "new leader rejects the retry of the earlier batch, so the producer writes "
+                    "batches again in a new producer epoch",
          .reference =
              "RecordAccumulator.shouldStopDrainBatchesForPartition; KAFKA-9199 and KAFKA-18905, "
              "which do not mention duplicates; reproduced once with the Java producer",
          .versions = "4.4.0",
-         .workaround = "max.in.flight.requests.per.connection=1",
+         .workaround = "set max.in.flight.requests.per.connection=1",
          .scenario = "more_than_five_batches",
          .cause_in = CausePlace::kClient,
-         .client_does = "has more than five batches of a partition in flight, to two leaders, "
-                        "and sends them again in a new epoch"},
+         .client_does = "has more than five batches for one partition in flight to two leaders, "
+                        "and resends those batches in a new producer epoch"},
     .explains = {Anomaly::kDuplicateWrite},
     .observe = observe_more_than_five_batches};
 

@@ -10,8 +10,8 @@ void observe_offset_fetch_below_high_watermark(Observation& seen) {
         if (each.require_stable || each.high_watermark > each.committed.written_at) continue;
         seen.add(violation_of(each),
                  {each.event, "without requireStable, " + each.coordinator +
-                                  " answered from the offsets below its high watermark, which lags "
-                                  "behind at a new coordinator"});
+                                  " used only the commits below its high watermark. The high "
+                                  "watermark of a new coordinator lags behind"});
     }
 }
 
@@ -21,13 +21,15 @@ const Caveat kOffsetFetchBelowHighWatermark{
     .info = {.id = "offset-fetch-below-high-watermark",
              .kind = CaveatKind::kKafkaBug,
              .evidence = Evidence::kReproduced,
-             .summary = "For a moment after a move, a coordinator responds to OffsetFetch without "
-                        "requireStable as of its lagging high watermark, so it returns an older "
-                        "offset or none, although the committed offset is unchanged",
+             .summary = "For a moment after a group moves to a new coordinator, that coordinator's "
+                        "high watermark lags behind. OffsetFetch without requireStable sees only "
+                        "the commits below the high watermark. It therefore returns an older "
+                        "offset or no offset, although the committed offset is unchanged",
              .reference = "GroupCoordinatorService.fetchOffsets; we know of no report",
              .versions = "4.4.0",
-             .workaround = "read offsets with requireStable, as Java consumers do; that request "
-                           "can time out after a move (see coordinator_moves_offset_stays_back)",
+             .workaround =
+                 "read offsets with requireStable, as Java consumers do. Such a request can time "
+                 "out after the coordinator has moved (see coordinator_moves_offset_stays_back)",
              .scenario = "coordinator_moves_offset_goes_back",
              .cause_in = CausePlace::kNodes},
     .explains = {Anomaly::kStaleOffsetFetch},

@@ -55,7 +55,7 @@ std::optional<Cause> position_in_deleted(const ledger::Ledger& ledger, std::uint
             continue;
         return Cause{deletion->event,
                      fmt::format("the topic was deleted and created again, and the group used "
-                                 "offset {} of the old {} in the new one",
+                                 "offset {} from the old {} in the new topic",
                                  position, ledger.partition_name(number))};
     }
     return std::nullopt;
@@ -133,10 +133,9 @@ const Caveat kOffsetOfDeletedTopic{
     .info = {.id = "offset-of-deleted-topic",
              .kind = CaveatKind::kLimit,
              .evidence = Evidence::kSource,
-             .summary =
-                 "A topic is deleted and created again, and a member goes on from a position "
-                 "in the old one, or commits it, so its group skips or repeats records, or waits "
-                 "for a leader epoch of the old one",
+             .summary = "A topic is deleted and created again, and a member keeps using or commits "
+                        "a position from the old topic. The group then skips or repeats records, "
+                        "or waits for a leader epoch that only the old topic had",
              .reference = "SubscriptionState and OffsetCommitKey name a partition by topic name, "
                           "not by topic id",
              .versions = "trunk of October 2024",

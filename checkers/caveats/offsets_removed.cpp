@@ -37,8 +37,9 @@ const Caveat kOffsetsRemoved{
         {.id = "offsets-removed",
          .kind = CaveatKind::kLimit,
          .evidence = Evidence::kDocumented,
-         .summary = "The committed offsets of a group expire or are deleted, so the next owner "
-                    "begins at auto.offset.reset, and repeats or skips records",
+         .summary = "The committed offsets of a group expire or are deleted. A partition's next "
+                    "owner therefore starts at the position that auto.offset.reset selects, and "
+                    "repeats or skips records",
          .reference = "offsets.retention.minutes",
          .versions = "4.4",
          .workaround =

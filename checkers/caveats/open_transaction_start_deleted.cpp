@@ -24,9 +24,10 @@ void observe_open_transaction_start_deleted(Observation& seen) {
             scope.offsets = {each.first, each.marker == ledger::kNoNumber
                                              ? Range().end
                                              : logs.written()[each.marker].base};
-            const std::string text =
-                fmt::format("the first records of an open transaction, from {}@{} on, were deleted",
-                            scope.partition, each.first);
+            const std::string text = fmt::format(
+                "the first records of an open transaction, starting at offset {} of {}, were "
+                "deleted",
+                each.first, scope.partition);
             seen.add({Anomaly::kUnstableRead}, std::move(scope), {deletion->event, text});
         }
     }
@@ -38,9 +39,10 @@ const Caveat kOpenTransactionStartDeleted{
     .info = {.id = "open-transaction-start-deleted",
              .kind = CaveatKind::kLimit,
              .evidence = Evidence::kReproduced,
-             .summary = "The records of an open transaction are deleted, so a replica that starts "
-                        "at the new log start does not know the transaction, and serves later "
-                        "committed records before it ends",
+             .summary =
+                 "The records of an open transaction are deleted. A replica that starts at the new "
+                 "log start offset does not know about the transaction. That replica therefore "
+                 "serves later committed records while the transaction is still open",
              .reference = "ProducerStateManager.truncateFullyAndStartAt; a committer raised "
                           "deletion above the last stable offset in Kafka's pull request 5448",
              .versions = "4.4.0",

@@ -12,7 +12,7 @@ void observe_pipeline_records_deleted(Observation& seen) {
         const auto* deletion = deletion_before_reset(*each, seen.run());
         if (!deletion || each->anomaly != GroupAnomaly::kSkipped) continue;
         seen.add(*each,
-                 {deletion->event, "the records were deleted before the next member came to them"});
+                 {deletion->event, "the records were deleted before the next member reached them"});
     }
     for (const GroupDelivery::Part* part : seen.parts()) {
         if (!part->wrong_folds.first) continue;
@@ -23,9 +23,9 @@ void observe_pipeline_records_deleted(Observation& seen) {
                 deletion->event > part->wrong_folds.first->restored)
                 continue;
             seen.add({Anomaly::kWrongResult}, {.partition = part->partition, .client = worker},
-                     {deletion->event,
-                      fmt::format("{} restores its state from {}, of which {} deleted records",
-                                  worker, results, to_string(deletion->limit))});
+                     {deletion->event, fmt::format("the worker {} restores its state from {}, but "
+                                                   "{} deleted records from that partition",
+                                                   worker, results, to_string(deletion->limit))});
         }
     }
 }
@@ -36,12 +36,12 @@ const Caveat kPipelineRecordsDeleted{
     .info = {.id = "pipeline-records-deleted",
              .kind = CaveatKind::kLimit,
              .evidence = Evidence::kDocumented,
-             .summary = "Retention or DeleteRecords removes inputs or results of a pipeline, so "
-                        "inputs have no result, or a worker restores an incomplete state",
+             .summary = "Retention or DeleteRecords removes a pipeline's inputs or results. Some "
+                        "inputs then get no result, or a worker restores an incomplete state",
              .reference = "retention.ms",
              .versions = "4.4",
-             .workaround = "keep inputs until they are processed, and results while workers "
-                           "restore their state from them",
+             .workaround = "keep inputs until they are processed, and keep results for as long as "
+                           "workers restore their state from them",
              .scenario = "pipeline_records_deleted"},
     .explains = {Anomaly::kSkippedProcessing, Anomaly::kWrongResult},
     .observe = observe_pipeline_records_deleted};

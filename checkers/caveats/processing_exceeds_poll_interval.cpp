@@ -16,9 +16,8 @@ void observe_processing_exceeds_poll_interval(Observation& seen) {
         const MembershipSetup& member = *consumer->membership;
         constexpr sim::Duration kMillisecond = sim::Duration::milliseconds(1);
         const std::string why = fmt::format(
-            "{} leaves its group before it can commit: the records of one poll() take up to {} ms, "
-            "{} ms "
-            "each, which is longer than max.poll.interval.ms={}",
+            "{} leaves its group before it can commit. Processing the records from one poll() "
+            "takes up to {} ms ({} ms per record), which is longer than max.poll.interval.ms={}",
             name, member.longest_processing / kMillisecond, member.processing / kMillisecond,
             member.max_poll_interval / kMillisecond);
         add_stuck_client(seen, name, seen.after_healing(why));
@@ -31,8 +30,9 @@ const Caveat kProcessingExceedsPollInterval{
     .info = {.id = "processing-exceeds-poll-interval",
              .kind = CaveatKind::kLimit,
              .evidence = Evidence::kDocumented,
-             .summary = "A member needs longer than max.poll.interval.ms for the records of one "
-                        "poll(), so it leaves the group before each commit and makes no progress",
+             .summary =
+                 "A member needs longer than max.poll.interval.ms to process the records from one "
+                 "poll(). It therefore leaves the group before each commit, and makes no progress",
              .reference = "max.poll.interval.ms",
              .versions = "4.4",
              .workaround = "raise max.poll.interval.ms, or lower max.poll.records",

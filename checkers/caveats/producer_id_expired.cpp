@@ -48,7 +48,7 @@ void observe_producer_id_expired(Observation& seen) {
             return seen.add(found,
                             {expiry.event,
                              "the log had forgotten the producer after producer.id.expiration.ms, "
-                             "and took a batch with any epoch and sequence number"});
+                             "and accepted a batch with any epoch and sequence number"});
         }
     };
     for (const RepeatedBatch& each : repeated_batches(seen)) {
@@ -77,8 +77,9 @@ const Caveat kProducerIdExpired{
     .info = {.id = "producer-id-expired",
              .kind = CaveatKind::kLimit,
              .evidence = Evidence::kDocumented,
-             .summary = "A log forgets an idle producer while its batches are in flight, and then "
-                        "accepts any sequence number, so records are duplicated or reordered",
+             .summary = "A log forgets a producer that seems idle, although the producer still has "
+                        "batches in flight. The log then accepts any sequence number from that "
+                        "producer, so records are duplicated or reordered",
              .reference = "producer.id.expiration.ms; ProducerAppendInfo.checkSequence",
              .versions = "4.4",
              .workaround = "keep producer.id.expiration.ms above delivery.timeout.ms and above the "

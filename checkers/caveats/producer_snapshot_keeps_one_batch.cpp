@@ -23,10 +23,12 @@ void observe_producer_snapshot_keeps_one_batch(Observation& seen) {
             if (load.event < each.first.written || !was_asked ||
                 unanswered_like(seen.ledger(), each.first, load.event).size() < 2)
                 continue;
-            add_epoch_bump(seen, each,
-                           {load.event, seen.setup().node_name(load.broker) +
-                                            " knew only the last of several unacknowledged batches "
-                                            "after it had read its log, and refused a retry"});
+            add_epoch_bump(
+                seen, each,
+                {load.event,
+                 seen.setup().node_name(load.broker) +
+                     " had reloaded its log, and knew only the last of several unacknowledged "
+                     "batches. It therefore rejected the retry of an earlier batch"});
         }
     }
 }
@@ -37,18 +39,19 @@ const Caveat kProducerSnapshotKeepsOneBatch{
     .info = {.id = "producer-snapshot-keeps-one-batch",
              .kind = CaveatKind::kKafkaBug,
              .evidence = Evidence::kReproduced,
-             .summary =
-                 "Several responses are lost, and the same broker leads again after a restart or "
-                 "truncation, so it knows only the producer's last batch and rejects the retries "
-                 "of earlier ones, which are written again in a new epoch",
+             .summary = "Several responses to a producer are lost, and the same broker leads again "
+                        "after a restart or a truncation. The broker now knows only the producer's "
+                        "last batch, so it rejects the retries of earlier batches. The producer "
+                        "writes those batches again in a new producer epoch",
              .reference = "ProducerStateManager.writeSnapshot; TransactionManager.canRetry; also "
                           "reproduced with the Java producer and one replica; reported for a fork "
                           "in AutoMQ issue 437, but we know of no Apache ticket",
              .versions = "4.4.0",
-             .workaround = "max.in.flight.requests.per.connection=1, or transactions",
+             .workaround = "set max.in.flight.requests.per.connection=1, or use transactions",
              .scenario = "producer_snapshot_keeps_one_batch",
              .cause_in = CausePlace::kBoth,
-             .client_does = "sends a batch that was refused as out of order again in a new epoch"},
+             .client_does = "resends a batch in a new producer epoch after a broker has rejected "
+                            "the batch as out of order"},
     .explains = {Anomaly::kDuplicateWrite},
     .observe = observe_producer_snapshot_keeps_one_batch};
 

@@ -7,16 +7,16 @@ namespace {
 
 void observe_producer_state_deleted(Observation& seen) {
     add_overtaking(seen, NoState::kDeleted,
-                   "the log had deleted the batches of the producer, and took a later batch before "
-                   "an earlier one");
+                   "the log had deleted the batches of the producer, and accepted a later batch "
+                   "before an earlier one");
     for (const RepeatedBatch& each : repeated_batches(seen)) {
         const auto* deletion =
             seen.ledger().logs().partitions()[each.first.partition].deletion_of(each.first.base);
         if (!deletion || deletion->by == ledger::Logs::DeletedBy::kTopicDeletion) continue;
         seen.add(each.duplicate,
                  {deletion->event,
-                  "the first copy was deleted before the second was written, and a replica that "
-                  "began anew at the log start does not know the producer"});
+                  "the first copy was deleted before the second was written. A replica that "
+                  "started again at the log start offset does not know the producer"});
     }
 }
 
@@ -26,9 +26,9 @@ const Caveat kProducerStateDeleted{
     .info = {.id = "producer-state-deleted",
              .kind = CaveatKind::kLimit,
              .evidence = Evidence::kDocumented,
-             .summary =
-                 "The records of a producer are deleted, so a replica that starts at the new log "
-                 "start accepts any sequence number, and duplicates or reorders records",
+             .summary = "A producer's records are deleted, so a replica that starts at the new log "
+                        "start offset does not know the producer. That replica accepts any "
+                        "sequence number, so records are duplicated or reordered",
              .reference = "producer.id.expiration.ms; ProducerStateManager.truncateFullyAndStartAt",
              .versions = "trunk of October 2024",
              .workaround = "do not delete records that are younger than delivery.timeout.ms",

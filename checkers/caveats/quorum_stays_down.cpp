@@ -16,8 +16,8 @@ void observe_quorum_stays_down(Observation& seen) {
         return !seen.processes().is_running(name);
     };
     const Cause cause = seen.after_healing(
-        fmt::format("no majority of {}: {} of {} are down",
-                    seen.setup().has_zookeeper() ? "ZooKeeper's servers" : "controllers",
+        fmt::format("the {} have no majority, because {} of {} are down",
+                    seen.setup().has_zookeeper() ? "ZooKeeper servers" : "controllers",
                     std::ranges::count_if(voters, is_down), voters.size()));
     seen.add({Anomaly::kNoRecovery}, {.partition = std::string(kMetadataLabel)}, cause);
     for (const NodeSetup& node : seen.setup().nodes) add_stuck_node(seen, node.name, cause);
@@ -29,12 +29,12 @@ const Caveat kQuorumStaysDown{
     .info = {.id = "quorum-stays-down",
              .kind = CaveatKind::kLimit,
              .evidence = Evidence::kDocumented,
-             .summary = "No majority of the controllers or of ZooKeeper's servers runs, so no "
-                        "metadata can change: no leader is elected, and no broker joins",
+             .summary = "At least half of the controllers or ZooKeeper servers are down, so the "
+                        "metadata cannot change. No leader is elected, and no broker can join",
              .reference = "Kafka's documentation, Operations: KRaft, Controllers; ZooKeeper "
                           "Administrator's Guide, Clustered Setup",
              .versions = "all",
-             .workaround = "restart a majority of them",
+             .workaround = "restart enough controllers or ZooKeeper servers for a majority",
              .scenario = "quorum_stays_down"},
     .explains = {Anomaly::kNoRecovery},
     .observe = observe_quorum_stays_down,

@@ -31,14 +31,15 @@ const Caveat kReassignmentRecreatesDeletedLog{
     .info = {.id = "reassignment-recreates-deleted-log",
              .kind = CaveatKind::kKafkaBug,
              .evidence = Evidence::kReproduced,
-             .summary = "The controller resumes the reassignment of a topic that is being deleted, "
-                        "so a broker creates a deleted log again, and refuses the next topic of "
-                        "that name",
+             .summary = "The controller resumes a reassignment for a topic that is being deleted, "
+                        "so a broker creates a deleted log again. That broker later rejects a new "
+                        "topic with the same name",
              .reference = "KafkaController.onBrokerStartup; "
                           "TopicDeletionManager.onPartitionDeletion; we know of no report",
              .versions = "3.9.2 with ZooKeeper",
-             .workaround = "cancel the reassignments of a topic before you delete it; afterwards, "
-                           "remove the old log while its broker is stopped",
+             .workaround =
+                 "cancel the reassignments of a topic before you delete the topic. If the bug has "
+                 "already occurred, remove the old log while its broker is stopped",
              .scenario = "reassignment_recreates_deleted_log",
              .cause_in = CausePlace::kNodes},
     .explains = kStuckClients | Anomalies{Anomaly::kNoRecovery},

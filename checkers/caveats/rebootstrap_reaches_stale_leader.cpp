@@ -21,8 +21,9 @@ void add_resets_by_stale_leader(Observation& seen) {
             if (!seen.processes().find(name).has_connected_between(reset.read_span->assigned,
                                                                    *answer))
                 continue;
-            seen.add(*each, {*answer, name + " bootstrapped again, and asked a replaced leader, "
-                                             "for which its position was out of range"});
+            seen.add(*each,
+                     {*answer, name + " bootstrapped again and fetched from a former leader. The "
+                                      "consumer's position was out of range on that broker"});
         }
     }
 }
@@ -38,11 +39,10 @@ void observe_rebootstrap_reaches_stale_leader(Observation& seen) {
                     epoch = election.leader_epoch;
             }
             if (!epoch || *epoch >= each.first.leader_epoch) continue;
-            add_epoch_bump(
-                seen, each,
-                {refusal.event,
-                 seen.setup().node_name(refusal.broker) +
-                     " had been replaced as the leader, and refused a batch as out of order"});
+            add_epoch_bump(seen, each,
+                           {refusal.event,
+                            seen.setup().node_name(refusal.broker) +
+                                " was no longer the leader, and rejected a batch as out of order"});
         }
     }
 }
@@ -53,16 +53,17 @@ const Caveat kRebootstrapReachesStaleLeader{
     .info = {.id = "rebootstrap-reaches-stale-leader",
              .kind = CaveatKind::kKafkaBug,
              .evidence = Evidence::kSource,
-             .summary =
-                 "After a rebootstrap a client accepts a replaced leader, so a producer writes a "
-                 "batch again in a new epoch, or a consumer resets its position",
+             .summary = "After a rebootstrap, a client accepts outdated metadata and contacts a "
+                        "former leader. That broker rejects a producer's batch, so the producer "
+                        "writes the batch again in a new producer epoch. Or the broker reports a "
+                        "consumer's position as out of range, so the consumer resets its position",
              .reference = "Metadata.updateLatestMetadata; KIP-899; we know of no report",
              .versions = "4.4",
-             .workaround = "metadata.recovery.strategy=none",
+             .workaround = "set metadata.recovery.strategy=none",
              .scenario = "rebootstrap_reaches_stale_leader",
              .cause_in = CausePlace::kClient,
-             .client_does = "accepts an older leader after a rebootstrap, and sends a refused "
-                            "batch again in a new epoch"},
+             .client_does = "accepts a former leader after a rebootstrap, and resends a rejected "
+                            "batch in a new producer epoch"},
     .explains = {Anomaly::kDuplicateWrite, Anomaly::kRepeatedProcessing},
     .observe = observe_rebootstrap_reaches_stale_leader};
 

@@ -24,12 +24,12 @@ void observe_rebootstrap_waits_for_trigger(Observation& seen) {
             return refused != refused_by.end() && refused->second > healing.final_check_began;
         };
         if (std::ranges::count_if(down, is_tried) < 2) continue;
-        add_stuck_client(
-            seen, consumer.name,
-            seen.after_healing(fmt::format(
-                "{} tries the brokers of its last metadata in turn, and {} stay down: it may use "
-                "bootstrap.servers only after metadata.recovery.rebootstrap.trigger.ms",
-                consumer.name, fmt::join(down, " "))));
+        add_stuck_client(seen, consumer.name,
+                         seen.after_healing(fmt::format(
+                             "{} tries the brokers in its latest metadata in turn, and {} stay "
+                             "down. The consumer might not use bootstrap.servers until "
+                             "metadata.recovery.rebootstrap.trigger.ms has passed",
+                             consumer.name, fmt::join(down, ", "))));
     }
 }
 
@@ -39,8 +39,9 @@ const Caveat kRebootstrapWaitsForTrigger{
     .info = {.id = "rebootstrap-waits-for-trigger",
              .kind = CaveatKind::kLimit,
              .evidence = Evidence::kReproduced,
-             .summary = "A consumer tries several stopped brokers in turn, and bootstraps again "
-                        "only when their backoffs overlap or after the trigger time",
+             .summary = "A consumer tries several stopped brokers in turn. It bootstraps again "
+                        "only when all of those brokers are in their reconnect backoff at the same "
+                        "time, or after metadata.recovery.rebootstrap.trigger.ms",
              .reference = "metadata.recovery.rebootstrap.trigger.ms; KIP-1102; docs/kafka/rules.md",
              .versions = "4.4.0",
              .workaround = "lower metadata.recovery.rebootstrap.trigger.ms",

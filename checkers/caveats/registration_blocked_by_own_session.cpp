@@ -22,9 +22,9 @@ const Caveat kRegistrationBlockedByOwnSession{
     .info = {.id = "registration-blocked-by-own-session",
              .kind = CaveatKind::kKafkaBug,
              .evidence = Evidence::kDocumented,
-             .summary =
-                 "A broker gets no answer to its registration, and that znode still exists in "
-                 "its next session, so it gets NODEEXISTS and runs without a registration",
+             .summary = "A broker creates its registration znode but gets no response. The znode "
+                        "still exists when the broker's next ZooKeeper session starts. The broker "
+                        "therefore gets NODEEXISTS, and runs without a registration",
              .reference = "KAFKA-14845; KafkaZkClient.CheckedEphemeral",
              .versions = "all with ZooKeeper",
              .workaround = "restart the broker",

@@ -15,12 +15,12 @@ void observe_repeated_marker_forgotten_producer(Observation& seen) {
     for (const auto& [producer, partition] : seen.trackers().client_failures.out_of_order_in) {
         const std::uint32_t number = seen.ledger().find_partition(partition);
         if (number >= logs.size() || logs[number].expired.empty()) continue;
-        add_stuck_client(
-            seen, producer,
-            {logs[number].expired.front().event,
-             fmt::format("{} forgot the sequence numbers of {} (producer.id.expiration.ms), and "
-                         "with transaction.version={} an abort does not reset them",
-                         partition, producer, seen.setup().transaction_version)});
+        add_stuck_client(seen, producer,
+                         {logs[number].expired.front().event,
+                          fmt::format("{} forgot the sequence numbers of the producer {} after "
+                                      "producer.id.expiration.ms. With transaction.version={}, an "
+                                      "abort does not reset them",
+                                      partition, producer, seen.setup().transaction_version)});
     }
 }
 
@@ -31,9 +31,10 @@ const Caveat kRepeatedMarkerForgottenProducer{
         {.id = "repeated-marker-forgotten-producer",
          .kind = CaveatKind::kLimit,
          .evidence = Evidence::kReproduced,
-         .summary = "With transaction.version below 2, a marker arrives later than "
-                    "producer.id.expiration.ms, and the application keeps its producer after a "
-                    "fatal error, so each later commit fails",
+         .summary = "With transaction.version below 2, a transaction marker arrives after "
+                    "producer.id.expiration.ms has passed, when the log has forgotten the "
+                    "producer's sequence numbers. The application keeps using the producer after a "
+                    "fatal error, so every later commit fails",
          .reference =
              "ProducerAppendInfo.checkSequence; the Javadoc of KafkaProducer.send requires close() "
              "after an OutOfOrderSequenceException; only the part of the nodes was reproduced",
@@ -42,8 +43,8 @@ const Caveat kRepeatedMarkerForgottenProducer{
                        "transaction.version=2",
          .scenario = "repeated_marker_forgotten_producer",
          .cause_in = CausePlace::kBoth,
-         .client_does = "asks for no new epoch after a batch has failed during a commit, and the "
-                        "application goes on with that producer"},
+         .client_does = "does not ask for a new producer epoch after a batch has failed during a "
+                        "commit, while the application keeps using that producer"},
     .explains = kStuckGroup,
     .observe = observe_repeated_marker_forgotten_producer};
 

@@ -21,12 +21,13 @@ const Caveat kReplacedCoordinatorAnswers{
         {.id = "replaced-coordinator-answers",
          .kind = CaveatKind::kLimit,
          .evidence = Evidence::kSource,
-         .summary = "A coordinator that has been replaced and does not know it yet answers "
-                    "OffsetFetch, so it returns an older offset than the acknowledged one",
+         .summary = "A former coordinator does not know yet that another broker has taken over, "
+                    "and still responds to OffsetFetch. It returns an offset that is older than "
+                    "the last acknowledged commit",
          .reference =
              "GroupCoordinatorService.fetchOffsets, CoordinatorRuntime.withActiveContextOrThrow",
          .versions = "trunk of October 2024",
-         .workaround = "none known",
+         .workaround = "no workaround is known",
          .scenario = "replaced_coordinator_answers"},
     .explains = {Anomaly::kStaleOffsetFetch},
     .observe = observe_replaced_coordinator_answers};

@@ -57,7 +57,7 @@ void add_waits_for_young_record(Observation& seen) {
             {.partition = seen.ledger().partition_name(span.partition), .client = consumer->name},
             seen.after_healing(consumer->name +
                                " has no valid offset, and auto.offset.reset=by_duration finds no "
-                               "record that is young enough"));
+                               "record that is recent enough"));
     }
 }
 
@@ -71,10 +71,9 @@ void observe_reset_to_latest(Observation& seen) {
         if (each->kind == CauseKind::kOutOfRange) seen.add(*each, {each->began, out_of_range});
         if (each->kind != CauseKind::kNoCommittedOffset) continue;
         if (each->written && !is_commit_lost(seen, each->group, *each->written)) continue;
-        seen.add(
-            *each,
-            {each->began,
-             "the group had no committed offset, and auto.offset.reset=latest begins at the end"});
+        seen.add(*each, {each->began,
+                         "the group had no committed offset, and auto.offset.reset=latest starts "
+                         "at the end of the log"});
     }
 }
 
@@ -84,9 +83,10 @@ const Caveat kResetToLatest{
     .info = {.id = "reset-to-latest",
              .kind = CaveatKind::kLimit,
              .evidence = Evidence::kDocumented,
-             .summary = "A consumer with auto.offset.reset=latest has no valid offset and begins "
-                        "at the end of the log, so it skips records; with by_duration it reads "
-                        "nothing until a record is young enough",
+             .summary =
+                 "A consumer with auto.offset.reset=latest has no valid offset, so it starts at "
+                 "the end of the log and skips records. With auto.offset.reset=by_duration, such a "
+                 "consumer reads nothing until the log has a record that is recent enough",
              .reference = "auto.offset.reset",
              .versions = "4.4",
              .workaround = "set auto.offset.reset=earliest",

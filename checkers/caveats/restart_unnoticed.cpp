@@ -34,13 +34,13 @@ const Caveat kRestartUnnoticed{
              .kind = CaveatKind::kLimit,
              .evidence = Evidence::kSource,
              .summary = "A broker loses its unsynced writes or its disk, and registers again "
-                        "before a controller has noticed its absence, so it stays in the ISR or "
-                        "stays leader, and the records are lost",
+                        "before a controller has noticed that it was gone. The broker therefore "
+                        "stays in the ISR or remains the leader, and the records are lost",
              .reference = "KafkaController.onControllerFailover; this limit is the motive of "
                           "KIP-966, which detects unclean shutdowns with KRaft only",
              .versions = "3.9 with ZooKeeper",
-             .workaround = "after a power failure, start a broker only when a controller has "
-                           "removed it from the ISRs; or use KRaft",
+             .workaround = "after a power failure, start a broker only after a controller has "
+                           "removed it from the ISRs. Alternatively, use KRaft",
              .scenario = "restart_unnoticed",
              .cause_in = CausePlace::kNodes},
     .explains = kOfDivergence | Anomalies{Anomaly::kNoRecovery},

@@ -19,17 +19,16 @@ void observe_session_timeout_out_of_range(Observation& seen) {
 }  // namespace
 
 const Caveat kSessionTimeoutOutOfRange{
-    .info =
-        {.id = "session-timeout-out-of-range",
-         .kind = CaveatKind::kLimit,
-         .evidence = Evidence::kDocumented,
-         .summary = "The session.timeout.ms of a consumer is outside of the range that the brokers "
-                    "allow, so it cannot join its group",
-         .reference = "session.timeout.ms",
-         .versions = "4.4",
-         .workaround =
-             "choose a value between group.min.session.timeout.ms and group.max.session.timeout.ms",
-         .scenario = "session_timeout_out_of_range"},
+    .info = {.id = "session-timeout-out-of-range",
+             .kind = CaveatKind::kLimit,
+             .evidence = Evidence::kDocumented,
+             .summary = "A consumer's session.timeout.ms is outside the range that the brokers "
+                        "allow, so the consumer cannot join its group",
+             .reference = "session.timeout.ms",
+             .versions = "4.4",
+             .workaround = "set session.timeout.ms to a value between group.min.session.timeout.ms "
+                           "and group.max.session.timeout.ms",
+             .scenario = "session_timeout_out_of_range"},
     .explains = kStuckGroup,
     .observe = observe_session_timeout_out_of_range,
     .needs_facts_of_nodes = false};

@@ -20,8 +20,9 @@ void observe_split_batch_overtaken(Observation& seen) {
         if (split == splits.end() || !first || !second || first->first_sent < second->first_sent)
             continue;
         seen.add(each, {split->second,
-                        fmt::format("a batch of {} was too large for the broker, and was split and "
-                                    "sent again after later ones: retries=0 does not prevent that",
+                        fmt::format("a batch from the producer {} was too large for the broker. "
+                                    "The producer split the batch and sent the parts after later "
+                                    "batches, which happens even with retries=0",
                                     producer->name)});
     }
 }
@@ -29,19 +30,21 @@ void observe_split_batch_overtaken(Observation& seen) {
 }  // namespace
 
 const Caveat kSplitBatchOvertaken{
-    .info = {.id = "split-batch-overtaken",
-             .kind = CaveatKind::kLimit,
-             .evidence = Evidence::kSource,
-             .summary = "Without idempotence a batch that is too large is split and sent again "
-                        "even with retries=0, so its records are written after later ones",
-             .reference = "Sender.completeBatch, which splits a batch without counting a retry; "
-                          "the documentation of max.in.flight.requests.per.connection wrongly says "
-                          "that disabling retries preserves the order",
-             .versions = "4.4",
-             .workaround = "enable.idempotence=true, or a batch.size below max.message.bytes",
-             .scenario = "split_batch_overtaken",
-             .cause_in = CausePlace::kClient,
-             .client_does = "sends the parts of a split batch after later batches"},
+    .info =
+        {.id = "split-batch-overtaken",
+         .kind = CaveatKind::kLimit,
+         .evidence = Evidence::kSource,
+         .summary =
+             "A producer splits a batch that is too large and sends the parts again, even with "
+             "retries=0. Without idempotence, those records are then written after later records",
+         .reference = "Sender.completeBatch, which splits a batch without counting a retry; "
+                      "the documentation of max.in.flight.requests.per.connection wrongly says "
+                      "that disabling retries preserves the order",
+         .versions = "4.4",
+         .workaround = "set enable.idempotence=true, or keep batch.size below max.message.bytes",
+         .scenario = "split_batch_overtaken",
+         .cause_in = CausePlace::kClient,
+         .client_does = "sends the parts of a split batch after later batches"},
     .explains = {Anomaly::kReorderedWrite},
     .observe = observe_split_batch_overtaken,
     .needs_facts_of_nodes = false};

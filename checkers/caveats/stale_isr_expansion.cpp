@@ -15,8 +15,9 @@ const Caveat kStaleIsrExpansion{
     .info = {.id = "stale-isr-expansion",
              .kind = CaveatKind::kKafkaBug,
              .evidence = Evidence::kReproduced,
-             .summary = "A request to add a follower to the ISR arrives after that follower has "
-                        "restarted without its records, so they are lost when it is elected",
+             .summary = "A request to add a follower to the ISR is delayed, and the follower "
+                        "meanwhile restarts without its records. The follower still joins the ISR, "
+                        "so the records are lost when it becomes the leader",
              .reference = "KAFKA-14139; KIP-903 mends it with KRaft only",
              .versions = "all with ZooKeeper",
              .workaround = "use KRaft",

@@ -12,19 +12,18 @@ void observe_stale_min_isr(Observation& seen) {
 }  // namespace
 
 const Caveat kStaleMinIsr{
-    .info =
-        {.id = "stale-min-isr",
-         .kind = CaveatKind::kKafkaBug,
-         .evidence = Evidence::kReproduced,
-         .summary =
-             "min.insync.replicas is raised while a leader's metadata is stalled, so it commits "
-             "records alone, and when it fails, a replica without them is elected from the ELR",
-         .reference = "docs/kafka/stale-min-isr.md; we know of no report",
-         .versions = "4.4.0",
-         .workaround = "raise min.insync.replicas only while all replicas are in sync and all "
-                       "brokers have current metadata",
-         .scenario = "stale_min_isr",
-         .cause_in = CausePlace::kNodes},
+    .info = {.id = "stale-min-isr",
+             .kind = CaveatKind::kKafkaBug,
+             .evidence = Evidence::kReproduced,
+             .summary = "min.insync.replicas is raised while a leader's metadata is stalled, so "
+                        "the leader still commits records alone. When the leader fails, a replica "
+                        "without those records is elected from the ELR",
+             .reference = "docs/kafka/stale-min-isr.md; we know of no report",
+             .versions = "4.4.0",
+             .workaround = "raise min.insync.replicas only while all replicas are in sync and all "
+                           "brokers have current metadata",
+             .scenario = "stale_min_isr",
+             .cause_in = CausePlace::kNodes},
     .explains = kOfLosses,
     .observe = observe_stale_min_isr,
     .release = CaveatRelease::kWithKraft};

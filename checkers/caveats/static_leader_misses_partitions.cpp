@@ -9,8 +9,8 @@ void observe_static_leader_misses_partitions(Observation& seen) {
         const StaleAssignments::Group state = seen.trackers().stale_assignments.of(group);
         if (!state.has_skipped_assignment) continue;
         const Cause cause = seen.after_healing(
-            "a static member returned without a rebalance: as the leader of its group it does not "
-            "assign partitions that were added while it was away (KIP-814)");
+            "a static member returned without a rebalance. That member leads its group, but does "
+            "not assign the partitions that were added while it was away (KIP-814)");
         seen.add({Anomaly::kUnstableGroup}, {.group = group}, cause);
         for (const std::string& partition : state.added)
             seen.add({Anomaly::kConsumerBehind}, {.partition = partition, .group = group}, cause);
@@ -23,8 +23,9 @@ const Caveat kStaticLeaderMissesPartitions{
     .info = {.id = "static-leader-misses-partitions",
              .kind = CaveatKind::kKafkaBug,
              .evidence = Evidence::kReproduced,
-             .summary = "Partitions are added while the static leader of a classic group restarts, "
-                        "and it returns without a rebalance, so they are not assigned",
+             .summary = "Partitions are added while the leader of a classic group restarts. That "
+                        "leader is a static member, so it returns without a rebalance, and the new "
+                        "partitions are not assigned",
              .reference =
                  "ConsumerCoordinator.onLeaderElected; KIP-814 covers only partitions that are "
                  "added after the restart; reproduced with the Java consumer; we know of no report",
@@ -33,7 +34,8 @@ const Caveat kStaticLeaderMissesPartitions{
                  "cause a rebalance after adding partitions, or use group.protocol=consumer",
              .scenario = "static_leader_misses_partitions",
              .cause_in = CausePlace::kClient,
-             .client_does = "takes the metadata at its return for that of the current assignment"},
+             .client_does = "assumes after its restart that the current assignment was computed "
+                            "from the latest metadata"},
     .explains = kStuckGroup,
     .observe = observe_static_leader_misses_partitions};
 

@@ -12,9 +12,9 @@ void observe_static_member_skips_second_round(Observation& seen) {
             continue;
         add_stuck_group(
             seen, consumer.membership->group,
-            seen.after_healing(
-                "a static member returned without a rebalance, and without the partitions that it "
-                "had to revoke: nobody starts the second round of the cooperative rebalance"));
+            seen.after_healing("a static member returned without a rebalance, and without the "
+                               "partitions that it had to revoke. No member therefore starts the "
+                               "second round of the cooperative rebalance"));
     }
 }
 
@@ -24,9 +24,9 @@ const Caveat kStaticMemberSkipsSecondRound{
     .info = {.id = "static-member-skips-second-round",
              .kind = CaveatKind::kKafkaBug,
              .evidence = Evidence::kReproduced,
-             .summary = "A static member restarts, even cleanly, between the two rounds of a "
-                        "cooperative rebalance, so the second round never starts, and the revoked "
-                        "partitions stay unread in a Stable group",
+             .summary = "A static member restarts between the two rounds of a cooperative "
+                        "rebalance. Even after a clean restart, the second round never starts. The "
+                        "group is Stable, but nobody reads the revoked partitions",
              .reference = "GroupMetadataManager.updateStaticMemberThenRebalanceOrCompleteJoin; "
                           "also reproduced with the Java consumer; we know of no report",
              .versions = "4.4.0",

@@ -26,8 +26,9 @@ void add_missed_tombstone(Observation& seen, ledger::SendRef send,
         return add_missing_tombstone(
             seen, send, location,
             {log.cleanings.upper_bound(location.offset)->second,
-             fmt::format("{} copied the offset of a tombstone after delete.retention.ms, when "
-                         "compaction had removed it, and kept the value before it",
+             fmt::format("{} reached the offset of a tombstone only after delete.retention.ms, "
+                         "when compaction had already removed the tombstone. That broker therefore "
+                         "kept the deleted value",
                          seen.setup().node_name(copy.broker))});
     }
 }
@@ -47,8 +48,8 @@ const Caveat kTombstoneCompactedBeforeCopy{
              .kind = CaveatKind::kKafkaBug,
              .evidence = Evidence::kReproduced,
              .summary = "A replica is away for longer than delete.retention.ms (24 hours by "
-                        "default) and misses a tombstone that compaction removes, so the deleted "
-                        "value is back when that replica leads",
+                        "default). Compaction removes a tombstone before the replica has copied "
+                        "it. The deleted value reappears when that replica becomes the leader",
              .reference =
                  "LogCleaner.scala, Cleaner.shouldRetainRecord: only time decides. Kafka's design, "
                  "\"What guarantees does log compaction provide?\", lets only a lagging consumer "

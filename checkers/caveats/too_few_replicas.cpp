@@ -19,10 +19,11 @@ void observe_too_few_replicas(Observation& seen) {
             return seen.run().is_running(broker) && (!has_failed || state->isr.contains(broker));
         });
         if (running >= state->min_isr) continue;
-        add_unwritable(seen, partition,
-                       seen.after_healing(fmt::format(
-                           "{} takes no writes: {} of its replicas run, and min.insync.replicas={}",
-                           partition, running, state->min_isr)));
+        add_unwritable(
+            seen, partition,
+            seen.after_healing(fmt::format("{} accepts no writes, because only {} of its replicas "
+                                           "run, and min.insync.replicas={}",
+                                           partition, running, state->min_isr)));
     }
 }
 
@@ -32,8 +33,9 @@ const Caveat kTooFewReplicas{
     .info = {.id = "too-few-replicas",
              .kind = CaveatKind::kLimit,
              .evidence = Evidence::kDocumented,
-             .summary = "Fewer replicas of a partition run than min.insync.replicas, so it takes "
-                        "no writes, and groups and transactions that need it wait",
+             .summary =
+                 "A partition has fewer running replicas than min.insync.replicas, so it accepts "
+                 "no writes. Groups and transactions that need the partition have to wait",
              .reference = "min.insync.replicas",
              .versions = "4.4",
              .workaround =

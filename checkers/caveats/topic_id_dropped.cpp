@@ -35,12 +35,14 @@ const Caveat kTopicIdDropped{
     .info = {.id = "topic-id-dropped",
              .kind = CaveatKind::kKafkaBug,
              .evidence = Evidence::kReproduced,
-             .summary = "A tool from before 2.8 writes the znode of a topic without its id, so the "
-                        "next controller draws another id, and the replicas refuse its requests",
+             .summary = "A tool from before Kafka 2.8 writes a topic's znode without the topic id. "
+                        "The next controller therefore generates a new topic id, and the replicas "
+                        "reject that controller's requests",
              .reference = "KAFKA-14190; reproduced with our model of such a tool",
              .versions = "3.9.2",
-             .workaround = "use tools with --bootstrap-server; afterwards, delete the files "
-                           "partition.metadata of the topic while their broker is stopped",
+             .workaround =
+                 "use tools with --bootstrap-server. If the bug has already occurred, delete the "
+                 "topic's partition.metadata files on each broker while that broker is stopped",
              .scenario = "zk_topic_id_dropped",
              .cause_in = CausePlace::kNodes},
     .explains = kStuckClients | Anomalies{Anomaly::kRoleInvariant, Anomaly::kNoRecovery},

@@ -27,8 +27,9 @@ const Caveat kTopicRecreated{
     .info = {.id = "topic-recreated",
              .kind = CaveatKind::kLimit,
              .evidence = Evidence::kSource,
-             .summary = "A topic is deleted and created again while a batch is unacknowledged, and "
-                        "the new log does not know the producer, so the retry is written there too",
+             .summary = "A topic is deleted and created again while a batch is unacknowledged. The "
+                        "new log does not know the producer, so the retry of the batch is also "
+                        "written to the new topic",
              .reference = "ProducerAppendInfo.checkSequence",
              .versions = "trunk of October 2024",
              .workaround = "stop the producers before a topic is deleted",

@@ -19,7 +19,7 @@ const Caveat kTransactionTimeoutAboveMaximum{
     .info = {.id = "transaction-timeout-above-maximum",
              .kind = CaveatKind::kLimit,
              .evidence = Evidence::kDocumented,
-             .summary = "The coordinator refuses a producer whose transaction.timeout.ms is above "
+             .summary = "The coordinator rejects a producer whose transaction.timeout.ms is above "
                         "transaction.max.timeout.ms, so its application makes no progress",
              .reference = "transaction.timeout.ms; TransactionCoordinator.handleInitProducerId",
              .versions = "4.4",

@@ -17,10 +17,10 @@ void observe_truncation_into_compacted_gap(Observation& seen) {
         if (!are_followers_stuck_from(seen, partition, last)) continue;
         add_impaired(
             seen, partition,
-            seen.after_healing(fmt::format("the leader of {} was truncated where compaction had "
-                                           "left no record: followers get to "
-                                           "{}, and not to its end {} before the next write",
-                                           partition, last, leader->end)));
+            seen.after_healing(fmt::format(
+                "the leader of {} was truncated where compaction had left no record. Until the "
+                "next write, followers reach only offset {}, and not the log end at offset {}",
+                partition, last, leader->end)));
     }
 }
 
@@ -30,8 +30,9 @@ const Caveat kTruncationIntoCompactedGap{
     .info = {.id = "truncation-into-compacted-gap",
              .kind = CaveatKind::kLimit,
              .evidence = Evidence::kSource,
-             .summary = "After an earlier loss a log is truncated where compaction left no record, "
-                        "so followers do not reach its end, and it ends earlier after a restart",
+             .summary = "After an earlier data loss, a log is truncated at an offset where "
+                        "compaction has left no record. Followers then cannot reach the log end "
+                        "offset, and that offset moves back after a restart",
              .reference = "LocalLog.truncateTo, LogLoader.recoverLog",
              .versions = "trunk of October 2024",
              .workaround = "avoid unclean elections in compacted topics",

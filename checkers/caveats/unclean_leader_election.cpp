@@ -37,17 +37,18 @@ void observe_unclean_leader_election(Observation& seen) {
 }  // namespace
 
 const Caveat kUncleanLeaderElection{
-    .info = {.id = "unclean-leader-election",
-             .kind = CaveatKind::kLimit,
-             .evidence = Evidence::kDocumented,
-             .summary = "A replica outside of the ISR and the ELR is elected, so the committed "
-                        "records that it lacks are lost",
-             .reference = "unclean.leader.election.enable; Kafka's documentation, Design: Unclean "
-                          "leader election",
-             .versions = "all",
-             .workaround =
-                 "keep unclean.leader.election.enable=false, and request no unclean election",
-             .scenario = "unclean_election_loses"},
+    .info =
+        {.id = "unclean-leader-election",
+         .kind = CaveatKind::kLimit,
+         .evidence = Evidence::kDocumented,
+         .summary = "A replica that is in neither the ISR nor the ELR becomes the leader. Any "
+                    "committed records that this replica does not have are lost",
+         .reference = "unclean.leader.election.enable; Kafka's documentation, Design: Unclean "
+                      "leader election",
+         .versions = "all",
+         .workaround =
+             "keep unclean.leader.election.enable=false, and do not request an unclean election",
+         .scenario = "unclean_election_loses"},
     .explains = kOfLosses,
     .observe = observe_unclean_leader_election,
     .needs_facts_of_nodes = false};

@@ -45,9 +45,10 @@ const Caveat kWipedReplicaNotElected{
     .info = {.id = "wiped-replica-not-elected",
              .kind = CaveatKind::kKafkaBug,
              .evidence = Evidence::kReproduced,
-             .summary = "The last member of the ISR returns with an empty disk, and can be "
-                        "unfenced before its replica has a directory, so its election waits for "
-                        "the next imbalance check (at most 5 minutes by default)",
+             .summary =
+                 "The last member of the ISR returns with an empty disk. The controller can "
+                 "unfence that broker before its replica has a log directory. The replica is then "
+                 "elected only at the next leader imbalance check (within 5 minutes by default)",
              .reference =
                  "ReplicationControlManager.handleAssignReplicasToDirs; we know of no report",
              .versions = "4.4.0",

@@ -27,8 +27,9 @@ const Caveat kWipedVoterVotes{
     .info = {.id = "wiped-voter-votes",
              .kind = CaveatKind::kOutsideFaultModel,
              .evidence = Evidence::kDocumented,
-             .summary = "A controller that lost its disk votes before it has the committed "
-                        "metadata again, so a controller without that metadata is elected",
+             .summary = "A controller loses its disk, and votes in an election before it has "
+                        "copied the committed metadata again. Its vote elects a controller that "
+                        "does not have that metadata",
              .reference =
                  "Kafka's documentation, Operations: replacing the disk of a KRaft controller",
              .versions = "trunk of October 2024",

@@ -22,13 +22,13 @@ const Caveat kZooKeeperDataLost{
     .info = {.id = "zookeeper-data-lost",
              .kind = CaveatKind::kOutsideFaultModel,
              .evidence = Evidence::kReproduced,
-             .summary = "A server of ZooKeeper that lost its data takes part in an election, so "
-                        "committed znodes are lost, and brokers are refused or do not start",
+             .summary = "A ZooKeeper server that has lost its data takes part in an election, so "
+                        "committed znodes are lost. Brokers are then rejected or do not start",
              .reference = "ZOOKEEPER-261; KafkaServer.startup (InconsistentClusterIdException); "
                           "only the loss of all data was reproduced",
              .versions = "3.9.2 with ZooKeeper 3.8.4",
-             .workaround = "start a server with a new disk only while a majority of the others "
-                           "serves, and keep copies of ZooKeeper's data",
+             .workaround = "start a server with a new disk only while a majority of the other "
+                           "servers is serving clients, and keep copies of ZooKeeper's data",
              .scenario = "zk_data_lost"},
     .explains = kOfLostMetadata,
     .observe = observe_zookeeper_data_lost,

@@ -13,8 +13,8 @@ namespace {
 
 Guarantee without_verification() {
     return not_promised(
-        "with transaction.partition.verification.enable=false a late record can begin a "
-        "transaction that nobody ends");
+        "with transaction.partition.verification.enable=false a late record can start a "
+        "transaction that never ends");
 }
 
 }  // namespace
@@ -41,8 +41,7 @@ Guarantee Contract::of(Property property, const Violation& violation) const {
     const Scope& scope = violation.scope;
     if (violation.anomaly == kStaleAccess) {
         return not_promised(
-            "a node decides by the metadata that it has, also while it cannot reach the "
-            "controllers");
+            "a node uses the metadata that it has, even while it cannot reach the controllers");
     }
     if (!scope.group.empty()) {
         if (auto guarantee = guarantee_for_group(property, setup_, scope.group)) return *guarantee;
@@ -56,12 +55,13 @@ Guarantee Contract::of(Property property, const Violation& violation) const {
     }
     if (property == Property::kQuotaRespected && violation.anomaly == kConsumerBehind) {
         return not_promised(
-            "a batch is fetched whole, and this one exceeds the quota of quota.window.num windows");
+            "a batch is always fetched whole, and this batch exceeds the quota of quota.window.num "
+            "windows");
     }
     if (violation.anomaly == kUnverifiedWrite && !verifies_writes()) return without_verification();
     if (violation.anomaly == kInconsistentOffsets && violation.acks.value_or(-1) != -1) {
         return not_promised(
-            "with acks=1 another record may take the place of one that only a leader had");
+            "with acks=1 another record can take the offset of a record that only the leader had");
     }
     const ProducerSetup as_acknowledged{.name = violation.producer,
                                         .acks = violation.acks.value_or(-1)};
@@ -92,12 +92,12 @@ Guarantee Contract::of_cluster(Property property) const {
             return promised(
                 "a send is retried, and ends within max.block.ms and delivery.timeout.ms");
         case Property::kProducerSequence:
-            return promised("a leader takes each sequence number of a producer once, in order");
+            return promised("a leader accepts each sequence number of a producer once, in order");
         case Property::kClusterRecovers:
         case Property::kConsumersCatchUp:
         case Property::kGroupStabilises:
         case Property::kTransactionsClose: return of_progress(property);
-        default: return promised("whatever the configuration and the faults");
+        default: return promised("this holds for every configuration and every fault");
     }
 }
 
@@ -108,7 +108,7 @@ Guarantee Contract::of_progress(Property property) const {
     if (healing_.has_failed() && property != Property::kClusterRecovers) {
         return not_promised("the cluster did not recover: " + healing_.lacks);
     }
-    return promised("after the faults were healed, all goes on");
+    return promised("the cluster and its clients make progress after the faults have ended");
 }
 
 /// Returns true if a leader asks the coordinator before it writes a batch of a transaction

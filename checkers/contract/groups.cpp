@@ -16,17 +16,16 @@ Guarantee at_least_once(const ConsumerSetup& consumer, const std::string& group)
     switch (member.commits) {
         case CommitTime::kNever:
             if (consumer.from_earliest) {
-                return promised(group + " commits no offsets, and begins with the earliest record");
+                return promised(group + " commits no offsets, and starts with the earliest record");
             }
             return not_promised(group +
-                                " commits no offsets, and auto.offset.reset=latest skips "
-                                "what was written while it did not read");
+                                " commits no offsets, and auto.offset.reset=latest skips the "
+                                "records that were written while the group did not read");
         case CommitTime::kBeforeProcessing:
-            return not_promised(group +
-                                " commits an offset before it has processed the records "
-                                "below: a crash in between skips them");
+            return not_promised(
+                group + " commits offsets before processing, so a crash in between skips records");
         case CommitTime::kAfterProcessing:
-            return promised(group + " commits an offset after it has processed the records below");
+            return promised(group + " commits offsets after processing");
         case CommitTime::kAutomatic: break;
     }
     if (member.processes_before_poll) {
@@ -35,37 +34,36 @@ Guarantee at_least_once(const ConsumerSetup& consumer, const std::string& group)
                         "enable.auto.commit commits nothing else");
     }
     return not_promised(group +
-                        " goes on polling while it processes records: enable.auto.commit "
-                        "commits offsets of records that are not processed yet");
+                        " keeps polling while it processes records, so enable.auto.commit commits "
+                        "offsets of records that are not processed yet");
 }
 
 Guarantee at_most_once(const ConsumerSetup& consumer, const std::string& group) {
     switch (consumer.membership->commits) {
         case CommitTime::kNever:
             return not_promised(group +
-                                " commits no offsets: the next owner of a partition "
-                                "processes its records again");
+                                " commits no offsets, so the next owner of a partition processes "
+                                "its records again");
         case CommitTime::kBeforeProcessing:
-            return promised(group + " commits an offset before it processes the records below");
+            return promised(group + " commits offsets before processing");
         case CommitTime::kAfterProcessing:
             return not_promised(group +
-                                " commits offsets after processing: the next owner of a "
-                                "partition repeats what was not committed");
+                                " commits offsets after processing, so the next owner of a "
+                                "partition repeats the records since the last commit");
         case CommitTime::kAutomatic: break;
     }
     return not_promised(group +
-                        " commits every auto.commit.interval.ms: the next owner of a "
-                        "partition repeats what was processed since");
+                        " commits every auto.commit.interval.ms, so the next owner of a partition "
+                        "repeats the records since the last commit");
 }
 
 Guarantee orderly_handover(const ConsumerSetup& consumer, const std::string& group) {
     const MembershipSetup& member = *consumer.membership;
     if (member.commits == CommitTime::kNever) return not_promised(group + " commits no offsets");
     if (!member.processes_before_poll) {
-        return not_promised(group +
-                            " may still process records when it gives their partition back");
+        return not_promised(group + " may still process records when their partition is revoked");
     }
-    return promised(group + " commits what it has processed before it gives a partition back");
+    return promised(group + " commits the processed records before a partition is revoked");
 }
 
 /// Any broker writes such an offset for any client, and reads it from its own server of ZooKeeper.
@@ -91,10 +89,12 @@ std::optional<std::string> lack_of_worker(const RunConfig& setup, const std::str
     const ProducerSetup* producer = setup.producer(worker);
     const ConsumerSetup* consumer = setup.consumer(worker);
     if (producer && producer->transactional_id.empty()) {
-        return worker + " writes without transactions: what it had written is written again";
+        return worker + " writes without transactions, so it can write a result twice";
     }
     if (consumer && !consumer->reads_committed) {
-        return worker + " reads with isolation.level=read_uncommitted, also what is aborted later";
+        return worker +
+               " reads with isolation.level=read_uncommitted, so it also reads records that are "
+               "aborted later";
     }
     return std::nullopt;
 }
@@ -116,14 +116,13 @@ Guarantee guarantee_for_pipeline(const RunConfig& setup, const PipelineSetup& pi
     }
     if (!pipeline.offsets_in_transaction) {
         return not_promised(name +
-                            " commits its offsets outside of the transactions with its results: a "
-                            "crash in between repeats or loses inputs");
+                            " commits its offsets outside of the transactions with its results, so "
+                            "a crash in between repeats or loses inputs");
     }
     if (!pipeline.names_member && !has_one_id(setup, pipeline)) {
-        return not_promised(
-            name +
-            " does not name its members in transactions (KIP-447): a worker that has "
-            "lost a partition can still commit results for it");
+        return not_promised(name +
+                            " does not name its members in transactions (KIP-447), so a worker "
+                            "that has lost a partition can still commit results for it");
     }
     return promised(name + " commits its offsets and results in one transaction");
 }

@@ -1,12 +1,56 @@
 #include "checkers/properties/run_state.h"
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
 #include <algorithm>
 #include <cstdlib>
 #include <iterator>
+#include <sstream>
 
 #include "checkers/core/witness.h"
 
 namespace assize::checkers {
+
+namespace {
+
+/// Rewrites one clause of HealingEnded::lacks without its sets of brokers, such as "{1 2}".
+std::string lack_in_words(std::string clause, const RunConfig& setup) {
+    if (clause.ends_with(" is running"))
+        return clause.substr(0, clause.find(' ')) + " is fenced or not registered";
+    clause = clause.substr(0, clause.find(": its ISR is {"));
+    const std::size_t isr = clause.find('{'), replicas = clause.find("} of {");
+    if (replicas == clause.npos) return clause;
+    const std::string members = " " + clause.substr(isr + 1, replicas - isr - 1) + " ";
+    std::vector<std::string> missing;
+    std::istringstream ids(clause.substr(clause.rfind('{') + 1));
+    for (std::int32_t id = 0; ids >> id;) {
+        if (members.find(fmt::format(" {} ", id)) == members.npos)
+            missing.push_back(setup.node_name(id));
+    }
+    return fmt::format("{}missing {}", clause.substr(0, isr), fmt::join(missing, " and "));
+}
+
+/// Returns the first and the last clause of HealingEnded::lacks, which lists brokers first and
+/// partitions last, and the number of the other clauses.
+std::string lacks_in_words(const std::string& lacks, const RunConfig& setup) {
+    if (lacks.empty()) return "the cluster is not healthy";
+    std::vector<std::size_t> starts{0};
+    for (auto at = lacks.find(", "); at != lacks.npos; at = lacks.find(", ", at + 1)) {
+        const std::string_view rest = std::string_view(lacks).substr(at + 2);
+        if (!rest.starts_with("its ") && !rest.starts_with("which ") && !rest.starts_with("but "))
+            starts.push_back(at + 2);
+    }
+    const std::string last = lack_in_words(lacks.substr(starts.back()), setup);
+    if (starts.size() == 1) return last;
+    const std::size_t more = starts.size() - 2;
+    return fmt::format("{}, and {}{}", lack_in_words(lacks.substr(0, starts[1] - 2), setup), last,
+                       more == 0 ? ""
+                                 : fmt::format(" (there {} {} more {})", more == 1 ? "is" : "are",
+                                               more, more == 1 ? "problem" : "problems"));
+}
+
+}  // namespace
 
 namespace {
 
@@ -59,7 +103,7 @@ void RunState::on_phase(const Events& event) {
     } else if (ended) {
         healing_.ended = event.id;
         healing_.ended_at = event.at;
-        if (!ended->whole) healing_.lacks = ended->lacks.empty() ? "not whole" : ended->lacks;
+        if (!ended->whole) healing_.lacks = lacks_in_words(ended->lacks, setup_);
     } else if (event.as<model::ConsumersAwaited>()) {
         healing_.consumers_awaited = event.id;
         healing_.consumers_awaited_for = event.at - healing_.final_check_began_at;

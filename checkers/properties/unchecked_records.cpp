@@ -51,7 +51,7 @@ std::string why_unread(std::string_view partition, const RunState& run) {
     if (auto why = run.access_refusals().why_refused(run.setup().reader, run.processes()))
         return *why;
     if (!run.has_quorum()) {
-        return run.setup().has_zookeeper() ? "most servers of ZooKeeper are down"
+        return run.setup().has_zookeeper() ? "most of the ZooKeeper servers are down"
                                            : "most of the controllers are down";
     }
     if (!state) return fmt::format("{} could not be read to its end in time", partition);
@@ -59,8 +59,8 @@ std::string why_unread(std::string_view partition, const RunState& run) {
     if (auto damage = damage_at_leader(partition, run)) return std::move(*damage);
     if (std::ssize(state->isr) < state->min_isr) {
         return fmt::format(
-            "{} has fewer in-sync replicas ({}) than min.insync.replicas={}, so that its high "
-            "watermark stays",
+            "{} has fewer in-sync replicas ({}) than min.insync.replicas={}, so its high watermark "
+            "does not advance",
             partition, state->isr.size(), state->min_isr);
     }
     return fmt::format("{} could not be read to its end in time", partition);
@@ -71,8 +71,8 @@ std::optional<std::string> damage_at_leader(std::string_view partition, const Ru
     if (!state || !state->leader) return std::nullopt;
     const auto damaged = run.losses().damaged_at(partition, *state->leader);
     if (!damaged) return std::nullopt;
-    return fmt::format("the record at {}@{} is damaged on the disk of its leader, {}", partition,
-                       *damaged, run.setup().node_name(*state->leader));
+    return fmt::format("the record at offset {} of {} is damaged on the disk of its leader, {}",
+                       *damaged, partition, run.setup().node_name(*state->leader));
 }
 
 Violation unchecked_records(std::int64_t records, const std::string& why) {

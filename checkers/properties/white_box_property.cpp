@@ -58,8 +58,9 @@ Anomaly anomaly_of(Invariant invariant) {
 }
 
 void tell(PropertyVerdict& verdict, const InvariantViolation& violation) {
-    verdict.summary = fmt::format("{} violates {}: {}", violation.about,
-                                  to_string(violation.invariant), violation.statement);
+    verdict.summary =
+        fmt::format("{} violates the invariant {}, which says that {}", violation.about,
+                    to_string(violation.invariant), violation.statement);
     verdict.expected = violation.expected;
     verdict.observed = violation.observed;
     verdict.witness = violation.causes;

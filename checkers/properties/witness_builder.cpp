@@ -16,6 +16,10 @@ using ledger::Send;
 using ledger::SendRef;
 using ledger::SentBatch;
 
+std::string WitnessBuilder::place(std::uint32_t partition, std::int64_t offset) const {
+    return fmt::format("offset {} of {}", offset, ledger_.partition_name(partition));
+}
+
 std::string WitnessBuilder::location(std::uint32_t partition, std::int64_t offset) const {
     return fmt::format("{}@{}", ledger_.partition_name(partition), offset);
 }

@@ -25,6 +25,8 @@ public:
     std::string location(const ledger::RecordLocation& location) const {
         return this->location(location.partition, location.offset);
     }
+    /// Returns a place such as "offset 57 of orders-0".
+    std::string place(std::uint32_t partition, std::int64_t offset) const;
     const std::string& partition(std::uint32_t partition) const {
         return ledger_.partition_name(partition);
     }

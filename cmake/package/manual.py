@@ -31,6 +31,11 @@ class Help:
         return [(name, text) for rows in self.sections.values() for label, text in rows
                 if label.startswith("-") for name in label.split()[0].split(",")]
 
+    def commands(self) -> list[Row]:
+        """Returns the commands of all groups."""
+        return [row for heading, rows in self.sections.items() if heading != "Options"
+                for row in rows]
+
     def takes_scenario(self) -> bool:
         return any("SCENARIO" in label for label, _ in self.sections.get("Positionals", []))
 
@@ -45,7 +50,7 @@ def parse(text: str) -> Help:
     sections, footer = {}, []
     for block in blocks:
         heading, *lines = block.split("\n")
-        if not re.fullmatch(r"\w[\w ,]*:", heading):
+        if footer or not re.fullmatch(r"(?!Example|REQUEST)\w[\w ,]*:", heading):
             footer.append(block)
             continue
         rows = sections.setdefault(heading[:-1], [])
@@ -81,7 +86,7 @@ def manual(version: str, top: Help, commands: dict[str, Help]) -> str:
             lines += roff_list([row for row in rows if row not in top.sections["Options"]])
         if command.footer:
             # Indented text is a table, whose lines must stay as they are.
-            mode = ".nf" if command.footer.startswith(" ") else ".fi"
+            mode = ".nf" if re.search("^ ", command.footer, re.M) else ".fi"
             lines += [".PP", mode, roff(command.footer), ".fi"]
     codes = re.findall(r"= (\d+), +// (.*)", (ROOT / "scenarios/run/exit_code.h").read_text())
     files = [("share/assize/scenarios", "The scenario library, below the install prefix."),
@@ -124,7 +129,7 @@ def zsh(top: Help, commands: dict[str, Help], scenarios: str) -> str:
                       for name, command in commands.items())
     return f"""#compdef assize
 local -a flags=({described(top.options())}) scenarios
-local -a names=({described(top.sections["Subcommands"])})
+local -a names=({described(top.commands())})
 local chosen=${{${{words[2,CURRENT-1]}}[(r)({"|".join(commands)})]}}
 case $chosen in
 {cases}
@@ -156,7 +161,7 @@ def fish(top: Help, commands: dict[str, Help], scenarios: str) -> str:
 def main(program: str, folder: str):
     top = parse(output_of(program, "--help"))
     commands = {name: parse(output_of(program, name, "--help"))
-                for name, _ in top.sections["Subcommands"]}
+                for name, _ in top.commands()}
     library = json.loads(output_of(program, "list", "scenarios", "--json"))["scenarios"]
     scenarios = " ".join(each["name"] for each in library)
     files = {

@@ -1,34 +1,47 @@
-# Hunts of Assize in GitHub Actions. Copy this file to .github/workflows/hunt.yml of a repository that
-# has Assize at its top level; docs/hunt.md explains the options.
-name: hunt
+# Runs your scenarios in GitHub Actions. Copy this file to .github/workflows/kafka-scenarios.yml in
+# your repository. It needs the action in install-assize.yml. The guide is docs/ci/README.md in Assize.
+name: kafka-scenarios
 
 on:
   pull_request:
+  push:
+    branches: [main] # A run on the default branch fills the cache for all pull requests.
   schedule:
     - cron: "17 2 * * *" # Every night.
   workflow_dispatch:
 
 jobs:
-  # A pull request runs seeds that follow from its commit: it fails by its content, not by luck.
-  pull-request:
-    if: github.event_name == 'pull_request'
+  # The seeds are derived from the commit, so the same commit always has the same result.
+  scenarios:
+    if: github.event_name == 'pull_request' || github.event_name == 'push'
     runs-on: ubuntu-latest
     container: debian:12
-    timeout-minutes: 60
+    timeout-minutes: 120
     steps:
       - run: apt-get update && apt-get install --yes ca-certificates git
       - uses: actions/checkout@v4
-      - run: git config --global --add safe.directory "$PWD"
-      - run: ./assize hunt --seed commit --set phases.faults=5s --runs 2000 --budget 3m --corpus corpus --new-to out/found --junit out/hunt.xml
+      - uses: ./.github/actions/install-assize
+      - name: Run each scenario
+        run: |
+          status=0
+          for scenario in kafka/scenarios/*.toml; do
+            assize run "$scenario" --summary "$GITHUB_STEP_SUMMARY" || status=$?
+          done
+          exit "$status"
+      - name: Run the scenarios with more seeds
+        run: >
+          assize hunt kafka/scenarios/*.toml --seed commit --runs 200
+          --corpus kafka/corpus --new-to out/found --junit out/hunt.xml
+          --summary "$GITHUB_STEP_SUMMARY"
       - uses: actions/upload-artifact@v4
         if: always()
         with:
-          name: hunt
+          name: scenarios
           path: out
 
-  # Every night four machines run new seeds for an hour. Each takes a quarter of them.
+  # Every night, four machines run new seeds for an hour. Each machine takes a quarter of the seeds.
   night:
-    if: github.event_name != 'pull_request'
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-latest
     container: debian:12
     timeout-minutes: 120
@@ -39,26 +52,33 @@ jobs:
     steps:
       - run: apt-get update && apt-get install --yes ca-certificates git
       - uses: actions/checkout@v4
-      - run: ./assize hunt --seed ${{ github.run_id }} --budget 1h --shard ${{ matrix.part }}/4 --corpus corpus --new-to out/hunt/corpus --out out/hunt
+      - uses: ./.github/actions/install-assize
+      - run: >
+          assize hunt kafka/scenarios/*.toml --seed ${{ github.run_id }} --budget 1h
+          --shard ${{ matrix.part }}/4 --corpus kafka/corpus --new-to out/hunt/corpus --out out/hunt
       - uses: actions/upload-artifact@v4
         if: always()
         with:
           name: part-${{ matrix.part }}
           path: out/hunt
 
-  # One report of the four parts, which fails if one of them did.
+  # This job merges the four shards into one report. It fails if one of the shards failed.
   report:
-    if: ${{ !cancelled() && github.event_name != 'pull_request' }}
+    if: ${{ !cancelled() && needs.night.result != 'skipped' }}
     needs: night
     runs-on: ubuntu-latest
     container: debian:12
+    timeout-minutes: 120
     steps:
       - run: apt-get update && apt-get install --yes ca-certificates git
       - uses: actions/checkout@v4
+      - uses: ./.github/actions/install-assize
       - uses: actions/download-artifact@v4
         with:
           path: parts
-      - run: ./assize merge parts/part-* --all-probes --out out/merged --junit out/hunt.xml
+      - run: >
+          assize merge parts/part-* --out out/merged --junit out/hunt.xml
+          --summary "$GITHUB_STEP_SUMMARY"
       - uses: actions/upload-artifact@v4
         if: always()
         with:

@@ -41,16 +41,23 @@ void Document::pictures(Row files) {
         {.kind = Block::Kind::kPictures, .headings = std::move(files)});
 }
 
-void Document::plot(std::string title, Row headings, std::vector<Row> rows) {
+void Document::plot(std::string title, Row headings, std::vector<Row> rows, Axis axis) {
     if (rows.empty()) return;
     sections_.back().blocks.push_back({.kind = Block::Kind::kPlot,
                                        .text = std::move(title),
                                        .headings = std::move(headings),
-                                       .rows = std::move(rows)});
+                                       .rows = std::move(rows),
+                                       .axis = axis});
+}
+
+void Document::links(Row targets) {
+    sections_.back().blocks.push_back(
+        {.kind = Block::Kind::kLinks, .headings = std::move(targets)});
 }
 
 std::string Document::result_line() const {
-    return label_ + (label_.empty() || sentence_.empty() ? "" : ": ") + sentence_;
+    if (label_.empty() || sentence_.empty()) return label_ + sentence_;
+    return label_ + (label_.ends_with(" BUT") ? " " : ": ") + sentence_;
 }
 
 }  // namespace assize::reports

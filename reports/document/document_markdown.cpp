@@ -23,7 +23,7 @@ std::string markdown_row(const Document::Row& cells, std::size_t columns) {
     std::string line;
     for (std::size_t i = 0; i < columns; ++i) {
         std::string text = i < cells.size() ? for_markdown(cells[i].text) : "";
-        if (!text.empty() && !cells[i].link.empty())
+        if (!text.empty() && !cells[i].link.empty() && !cells[i].link.starts_with('#'))
             text = fmt::format("[{}](<{}>)", text, cells[i].link);
         if (!text.empty() && cells[i].tone == Tone::kBad) text = "**" + text + "**";
         line += "| " + text + " ";
@@ -49,6 +49,7 @@ std::string markdown_code(const Document::Block& block) {
 }
 
 std::string markdown_pictures(const Document::Row& files) {
+    if (files.size() == 1 && files[0].text.empty()) return fmt::format("![]({})\n", files[0].link);
     Document::Row captions;
     std::string images;
     for (const Document::Cell& file : files) {
@@ -66,7 +67,8 @@ std::string markdown_of(const Document::Block& block) {
             return "\n" + markdown_table(block.headings, block.rows);
         case Document::Block::Kind::kCode: return "\n" + markdown_code(block);
         case Document::Block::Kind::kPictures: return "\n" + markdown_pictures(block.headings);
-        case Document::Block::Kind::kPlot: break;
+        case Document::Block::Kind::kPlot:
+        case Document::Block::Kind::kLinks: break;
     }
     return "";
 }
@@ -82,7 +84,8 @@ std::string to_markdown(const Document& document) {
         if (body.empty() || heading.empty()) {
             text += body;
         } else if (section.level == Document::Level::kDetail) {
-            text += fmt::format("\n<details><summary>{}</summary>\n{}\n</details>\n", heading, body);
+            text +=
+                fmt::format("\n<details><summary>{}</summary>\n{}\n</details>\n", heading, body);
         } else {
             text += fmt::format("\n## {}\n{}", heading, body);
         }

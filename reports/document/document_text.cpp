@@ -63,12 +63,15 @@ private:
         bool has_numbers = true;
     };
 
-    static std::vector<Column> columns_in(const Document::Block& block) {
+    static std::vector<Column> columns_in(const Document::Block& block,
+                                          const std::vector<Document::Row>& headings) {
         std::vector<Column> columns(block.headings.size());
         for (const Document::Row& row : block.rows)
             columns.resize(std::max(columns.size(), row.size()));
-        for (std::size_t i = 0; i < block.headings.size(); ++i)
-            columns[i].width = columns_of(block.headings[i].text);
+        for (const Document::Row& row : headings) {
+            for (std::size_t i = 0; i < row.size(); ++i)
+                columns[i].width = std::max(columns[i].width, columns_of(row[i].text));
+        }
         for (const Document::Row& row : block.rows) {
             // The last cell of a short row spans the remaining columns.
             for (std::size_t i = 0; i + (row.size() < columns.size() ? 1 : 0) < row.size(); ++i) {
@@ -81,13 +84,38 @@ private:
         return columns;
     }
 
-    void table(const Document::Block& block) {
-        const std::vector<Column> columns = columns_in(block);
-        if (!block.headings.empty()) row(block.headings, columns, kBoldCode);
-        for (const Document::Row& each : block.rows) row(each, columns, "");
+    /// Returns the headings with their last words in a second row.
+    static std::vector<Document::Row> in_two_rows(const Document::Row& headings) {
+        std::vector<Document::Row> rows(2);
+        for (const Document::Cell& heading : headings) {
+            const std::size_t last = heading.text.rfind(' ') + 1;
+            rows[0].emplace_back(heading.text.substr(0, last > 0 ? last - 1 : 0));
+            rows[1].emplace_back(heading.text.substr(last));
+        }
+        if (std::ranges::all_of(rows[0], &std::string::empty, &Document::Cell::text))
+            return {headings};
+        return rows;
     }
 
-    void row(const Document::Row& cells, const std::vector<Column>& columns,
+    void table(const Document::Block& block) {
+        std::vector<Document::Row> headings;
+        if (!block.headings.empty()) headings.push_back(block.headings);
+        std::vector<Column> columns = columns_in(block, headings);
+        const auto is_too_wide = [&] {
+            std::size_t width = margin_.size() + std::min(columns.back().width, kColumnsOfLastCell);
+            for (std::size_t i = 0; i + 1 < columns.size(); ++i) width += columns[i].width + 2;
+            return width > kPageColumns;
+        };
+        if (!headings.empty() && is_too_wide()) {
+            headings = in_two_rows(block.headings);
+            columns = columns_in(block, headings);
+        }
+        const std::size_t gap = !headings.empty() && is_too_wide() ? 1 : 2;
+        for (const Document::Row& each : headings) row(each, columns, gap, kBoldCode);
+        for (const Document::Row& each : block.rows) row(each, columns, gap, "");
+    }
+
+    void row(const Document::Row& cells, const std::vector<Column>& columns, std::size_t gap,
              std::string_view code) {
         std::string line = margin_;
         std::size_t taken = margin_.size();
@@ -98,6 +126,7 @@ private:
             const bool fits = taken + columns[i].width <= kPageColumns;
             const bool spans = is_last && cells.size() < columns.size();
             const bool is_number = columns[i].has_numbers && !spans && columns[i].width < 20;
+            if (is_last && cell.empty()) break;
             if (is_last && !(is_number && fits)) {
                 if (taken + std::min(kColumnsOfLastCell, columns_of(cell)) <= kPageColumns)
                     return wrap(line, cell, paint, taken);
@@ -106,15 +135,19 @@ private:
             }
             const std::string fill(columns[i].width - columns_of(cell), ' ');
             line += is_number ? fill + painted(cell, paint) : painted(cell, paint) + fill;
-            line += "  ";
-            taken += columns[i].width + 2;
+            line.append(gap, ' ');
+            taken += columns[i].width + gap;
         }
         text_ += line.erase(line.find_last_not_of(' ') + 1) + '\n';
     }
 
+    /// A command is never indented line by line, because that would change its quoted arguments.
+    static bool follows_label(const Document::Block& block) {
+        return block.text.starts_with("assize ") || block.text.find('\n') == std::string::npos;
+    }
+
     void code(const Document::Block& block) {
-        const bool is_below = block.label.empty() || block.text.find('\n') != std::string::npos;
-        if (!is_below) {
+        if (!block.label.empty() && follows_label(block)) {
             text_ += margin_ + padded(block.label + ":", label_columns()) +
                      painted(block.text, kBoldCode) + '\n';
             return;
@@ -128,8 +161,7 @@ private:
     std::size_t label_columns() const {
         std::size_t most = 0;
         for (const Document::Block& block : section_.blocks) {
-            if (block.text.find('\n') == std::string::npos)
-                most = std::max(most, columns_of(block.label));
+            if (follows_label(block)) most = std::max(most, columns_of(block.label));
         }
         return most + 3;
     }

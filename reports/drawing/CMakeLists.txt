@@ -6,6 +6,7 @@ assize_sources(
   cause_graph.h
   dot.h
   draw.h
+  fault_effects.h
   graphviz.h
   grid.h
   layout.h
@@ -23,6 +24,7 @@ assize_sources(
   cause_graph.cpp
   dot.cpp
   draw.cpp
+  fault_effects.cpp
   graphviz.cpp
   grid.cpp
   layout.cpp

@@ -48,7 +48,7 @@ bool are_alike(const Timeline::Arrow& one, const Timeline::Arrow& other) {
 std::string label_of(const Timeline::Arrow& arrow, std::int64_t count) {
     std::string label = clean(arrow.label);
     if (arrow.fate == Timeline::Fate::kLost) label += " lost";
-    if (count > 1) label += fmt::format(" ×{}", count);
+    if (count > 1) label += fmt::format(", {} times", count);
     if (arrow.fate == Timeline::Fate::kDelayed) {
         label += " +" + short_duration(arrow.arrived_at - arrow.sent_at);
     }

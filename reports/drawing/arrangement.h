@@ -77,7 +77,7 @@ constexpr std::int32_t kFlagText = 9;
 constexpr std::int32_t kLabelText = 8;
 constexpr std::int32_t kFlagHeight = 14;
 constexpr std::int32_t kLabelHeight = 11;
-constexpr std::int32_t kFlagWidthMost = 150;
-constexpr std::int32_t kLabelWidthMost = 150;
+constexpr std::int32_t kFlagWidthMost = 200;
+constexpr std::int32_t kLabelWidthMost = 200;
 
 }  // namespace assize::reports

@@ -6,10 +6,10 @@
 #include <algorithm>
 #include <bitset>
 #include <map>
-#include <set>
 #include <utility>
 
 #include "reports/drawing/dot.h"
+#include "reports/drawing/fault_effects.h"
 #include "reports/drawing/text.h"
 #include "reports/timeline/focus.h"
 #include "reports/timeline/make_timeline.h"
@@ -24,8 +24,8 @@ using HappensBefore = std::vector<std::pair<std::size_t, std::size_t>>;
 
 bool is_fault_event(const Describer& describer, std::size_t index) {
     const EventWords* words = describer.words().find(index);
-    return words && words->mark >= Timeline::MarkKind::kCrash &&
-           words->mark <= Timeline::MarkKind::kRepair;
+    return words && words->kind != "request_timed_out" &&
+           words->mark >= Timeline::MarkKind::kCrash && words->mark <= Timeline::MarkKind::kRepair;
 }
 
 // Returns true for the fate of a frame that the network states within the send, before its event.
@@ -80,30 +80,56 @@ HappensBefore happens_before(const EventLog& log, const Describer& describer, st
     return edges;
 }
 
+/// The parts of a log from which its graph is made.
+struct CauseSources {
+    const EventLog& log;
+    const Describer& describer;
+    const Messages& messages;
+    const std::map<std::size_t, std::string>& witness;  // Step and role, by place in the log.
+    const std::vector<FaultEffect>& effects;
+    const HappensBefore& edges;
+    const std::optional<std::vector<std::int64_t>>& needed_faults;
+
+    bool is_needed_fault(std::size_t index) const {
+        return needed_faults && log.kind_of(index) == "fault_began" &&
+               std::ranges::count(*needed_faults, log.number(index, "fault").value_or(-1)) > 0;
+    }
+};
+
 // Returns the events that deserve a node, the most important first: the witness; then, latest
-// first, faults, messages to the witness, decisions of the timeline, and messages to those.
-std::vector<std::size_t> ranked_events(const EventLog& log, const checkers::Verdict& verdict,
-                                       const Describer& describer, const HappensBefore& edges,
-                                       const std::map<std::size_t, std::string>& witness) {
-    const Messages messages(log, describer);
+// first, faults with their effects, messages to the witness, decisions of the timeline, and
+// messages to those. Faults that are known not to be needed come last.
+std::vector<std::size_t> ranked_events(const CauseSources& sources,
+                                       const checkers::Verdict& verdict) {
+    const EventLog& log = sources.log;
+    const Describer& describer = sources.describer;
     std::vector<bool> in_past(log.size());
-    for (const auto& step : witness) in_past[step.first] = true;
-    for (auto edge = edges.rbegin(); edge != edges.rend(); ++edge) {
+    for (const auto& step : sources.witness) in_past[step.first] = true;
+    for (auto edge = sources.edges.rbegin(); edge != sources.edges.rend(); ++edge) {
         if (in_past[edge->second]) in_past[edge->first] = true;
     }
     std::map<std::size_t, int> ranks;
-    const auto add = [&](std::size_t index, int rank) {
-        ranks.emplace(index, rank);
-        if (const Message* cause = messages.cause_of(index)) ranks.emplace(cause->sent, rank + 2);
+    const auto raise = [&](std::size_t index, int rank) {
+        int& known = ranks.try_emplace(index, rank).first->second;
+        known = std::min(known, rank);
     };
-    for (const auto& step : witness) ranks[step.first] = 0;
-    for (const auto& step : witness) add(step.first, 0);
+    const auto add = [&](std::size_t index, int rank) {
+        raise(index, rank);
+        if (const Message* cause = sources.messages.cause_of(index)) raise(cause->sent, rank + 2);
+    };
+    const auto rank_of_fault = [&](std::size_t index) {
+        return !sources.needed_faults || sources.is_needed_fault(index) ? 1 : 7;
+    };
+    for (const auto& step : sources.witness) add(step.first, 0);
+    for (std::size_t i = 0; i < sources.witness.rbegin()->first; ++i) {
+        if (sources.is_needed_fault(i)) raise(i, 0);
+        if (log.kind_of(i) == "fault_began" && in_past[i]) raise(i, rank_of_fault(i));
+    }
     // A fault can matter by preventing events, so it need not be in the past of the witness.
-    std::set<std::int64_t> rules;
-    for (std::size_t i = 0; i < witness.rbegin()->first; ++i) {
-        const auto rule = log[i].message ? log.number(i, "rule") : std::nullopt;
-        if (log.kind_of(i) == "fault_began") add(i, 1);
-        if (rule && i + 1 >= witness.begin()->first && rules.insert(*rule).second) add(i, 3);
+    for (const FaultEffect& effect : sources.effects) {
+        if (effect.verb.empty()) continue;
+        raise(effect.fault, rank_of_fault(effect.fault));
+        raise(effect.event, rank_of_fault(effect.fault));
     }
     for (const Timeline& page : make_timelines(log, verdict)) {
         for (const Timeline::Row& row : page.rows) {
@@ -138,6 +164,27 @@ void connect_nodes(CauseGraph& graph, const std::vector<std::size_t>& shown,
     }
 }
 
+// Adds the labelled arrows, which replace the plain ones between the same nodes.
+void connect_faults(CauseGraph& graph, const std::vector<std::size_t>& shown,
+                    const CauseSources& sources) {
+    for (std::size_t fault = 0; fault + 1 < shown.size(); ++fault) {
+        bool has_arrow = false;
+        for (std::size_t n = fault + 1; n < shown.size(); ++n) {
+            CauseGraph::Node& node = graph.nodes[n];
+            has_arrow = has_arrow || std::ranges::count(node.parents, fault) > 0;
+            for (const FaultEffect& effect : sources.effects) {
+                if (effect.fault != shown[fault] || effect.event != shown[n]) continue;
+                if (effect.verb.empty()) continue;
+                std::erase(node.parents, fault);
+                node.causes.push_back({fault, effect.verb});
+                has_arrow = true;
+            }
+        }
+        if (!has_arrow && sources.is_needed_fault(shown[fault]))
+            graph.nodes.back().causes.push_back({fault, "is needed for"});
+    }
+}
+
 std::string dot_label(const std::vector<std::string>& paragraphs, std::int32_t width) {
     std::vector<std::string> lines;
     for (const std::string& paragraph : paragraphs) {
@@ -152,7 +199,9 @@ std::string dot_label(const std::vector<std::string>& paragraphs, std::int32_t w
 
 }  // namespace
 
-std::optional<CauseGraph> make_cause_graph(const EventLog& log, const checkers::Verdict& verdict) {
+std::optional<CauseGraph> make_cause_graph(
+    const EventLog& log, const checkers::Verdict& verdict,
+    const std::optional<std::vector<std::int64_t>>& needed_faults) {
     const checkers::PropertyVerdict* property = shown_property(verdict);
     if (!property || !property->has_violation()) return std::nullopt;
     std::map<std::size_t, std::string> witness;  // Step and role, by place in the log.
@@ -165,24 +214,29 @@ std::optional<CauseGraph> make_cause_graph(const EventLog& log, const checkers::
     }
     if (witness.empty()) return std::nullopt;
     const Describer describer(log);
-    const HappensBefore edges = happens_before(log, describer, witness.rbegin()->first + 1);
-    std::vector<std::size_t> shown = ranked_events(log, verdict, describer, edges, witness);
+    const Messages messages(log, describer);
+    const WitnessRange range{.first = witness.begin()->first, .last = witness.rbegin()->first};
+    const std::vector<FaultEffect> effects = find_fault_effects(log, describer, messages, range);
+    HappensBefore edges = happens_before(log, describer, range.last + 1);
+    for (const FaultEffect& effect : effects) edges.emplace_back(effect.fault, effect.event);
+    std::ranges::sort(edges, {}, &HappensBefore::value_type::second);
+    const CauseSources sources{log, describer, messages, witness, effects, edges, needed_faults};
+    std::vector<std::size_t> shown = ranked_events(sources, verdict);
     CauseGraph graph{.title = fmt::format("{}: {}", property->name, property->summary),
                      .omitted = shown.size() - std::min(shown.size(), CauseGraph::kNodesMost)};
     shown.resize(shown.size() - graph.omitted);
     std::ranges::sort(shown);
     for (const std::size_t at : shown) {
         using Kind = CauseGraph::Kind;
-        const double ms =
-            static_cast<double>((log[at].at - sim::Instant::origin()).nanoseconds() / 1000);
-        CauseGraph::Node node{.event = log[at].id,
-                              .kind = at == shown.back()                        ? Kind::kViolation
-                                      : is_fault_event(describer, at)           ? Kind::kFault
-                                      : log.kind_of(at).starts_with("message_") ? Kind::kMessage
-                                                                                : Kind::kDecision,
-                              .in_witness = witness.contains(at),
-                              .label = {fmt::format("{:.3f} ms  {}", ms / 1000, describer.who(at)),
-                                        describer.line(at)}};
+        CauseGraph::Node node{
+            .event = log[at].id,
+            .kind = at == shown.back()                        ? Kind::kViolation
+                    : is_fault_event(describer, at)           ? Kind::kFault
+                    : log.kind_of(at).starts_with("message_") ? Kind::kMessage
+                                                              : Kind::kDecision,
+            .in_witness = witness.contains(at),
+            .label = {fmt::format("{} ms  {}", milliseconds(log[at].at), describer.who(at)),
+                      describer.line(at)}};
         if (is_within_send(log, at)) {
             node.label.push_back(describer.who(at + 1) + ": " + describer.line(at + 1));
         }
@@ -191,6 +245,7 @@ std::optional<CauseGraph> make_cause_graph(const EventLog& log, const checkers::
         graph.nodes.push_back(std::move(node));
     }
     connect_nodes(graph, shown, edges);
+    connect_faults(graph, shown, sources);
     return graph;
 }
 
@@ -199,10 +254,12 @@ std::string to_dot(const CauseGraph& graph, const std::string& report) {
     constexpr std::pair<std::string_view, std::string_view> kLooks[] = {
         {"fault", R"(shape=box3d, margin=0.13, fillcolor="#ffe2bf")"},
         {"message", R"(shape=box, style="rounded,dashed")"},
-        {"decision", R"(shape=box, fillcolor="#e4eefb")"},
+        {"event", R"(shape=box, fillcolor="#e4eefb")"},
         {"violation", R"(shape=doubleoctagon, fillcolor="#ffd6d6")"}};
     std::vector<std::string> head{
-        graph.title, "Arrow: happens before. Thick border, (n): step of the explanation."};
+        graph.title,
+        "A plain arrow means \"happens before\". A labelled arrow leads from a fault to its "
+        "effect. Numbered events with a thick border are the evidence for the violation."};
     if (graph.omitted > 0) {
         head.push_back(fmt::format("{} more events are left out; arrows through them are kept.",
                                    graph.omitted));
@@ -210,7 +267,8 @@ std::string to_dot(const CauseGraph& graph, const std::string& report) {
     std::string dot = fmt::format(
         "digraph causes {{\n  layout=dot; ranksep=0.25; nodesep=0.2; pad=0.1; labelloc=t;\n"
         "  fontname=\"{0}\"; fontsize=12; label={1};\n"
-        "  node [fontname=\"{0}\", fontsize=11, style=filled, height=0.3];\n",
+        "  node [fontname=\"{0}\", fontsize=11, style=filled, height=0.3];\n"
+        "  edge [fontname=\"{0}\", fontsize=10];\n",
         kFontName, dot_label(head, 440));
     for (std::size_t n = 0; n < graph.nodes.size(); ++n) {
         const CauseGraph::Node& node = graph.nodes[n];
@@ -222,10 +280,14 @@ std::string to_dot(const CauseGraph& graph, const std::string& report) {
         for (const std::size_t parent : node.parents) {
             dot += fmt::format("  n{} -> n{};\n", parent, n);
         }
+        for (const CauseGraph::Cause& cause : node.causes) {
+            dot += fmt::format("  n{} -> n{} [label=\" {}\", color=\"#b35900\", penwidth=2];\n",
+                               cause.fault, n, cause.verb);
+        }
     }
     dot += "  subgraph cluster_legend {\n    label=Legend; color=gray;\n";
     for (const auto& [name, look] : kLooks) dot += fmt::format("    {} [{}];\n", name, look);
-    return dot + "    fault -> message -> decision -> violation [style=invis];\n  }\n}\n";
+    return dot + "    fault -> message -> event -> violation [style=invis];\n  }\n}\n";
 }
 
 }  // namespace assize::reports

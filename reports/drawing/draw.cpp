@@ -64,7 +64,10 @@ tl::expected<Drawn, std::string> draw(const Timeline& page, PictureFormat format
 
 tl::expected<Drawn, std::string> draw(std::span<const Timeline> pages, PictureFormat format,
                                       const LayoutOptions& options) {
-    const Picture picture = lay_out(pages, options);
+    return draw(lay_out(pages, options), format);
+}
+
+tl::expected<Drawn, std::string> draw(const Picture& picture, PictureFormat format) {
     if (const auto refusal = too_large(picture, format)) return tl::unexpected(*refusal);
     if (format == PictureFormat::kSvg) return Drawn{to_svg(picture), {}};
     return draw_dot(to_dot(picture), format);

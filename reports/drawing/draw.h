@@ -33,6 +33,8 @@ tl::expected<Drawn, std::string> draw(std::span<const Timeline> pages, PictureFo
 tl::expected<Drawn, std::string> draw(const Timeline& page, PictureFormat format,
                                       const LayoutOptions& options = {});
 
+tl::expected<Drawn, std::string> draw(const Picture& picture, PictureFormat format);
+
 /// Draws a DOT graph with the layout engine that it names. Fails: if Graphviz fails.
 tl::expected<Drawn, std::string> draw_dot(std::string dot, PictureFormat format);
 

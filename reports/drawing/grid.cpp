@@ -6,6 +6,7 @@
 #include <bit>
 
 #include "reports/drawing/text.h"
+#include "reports/timeline/breaks.h"
 
 namespace assize::reports {
 
@@ -110,8 +111,9 @@ std::vector<std::int32_t> Grid::gaps() const {
     // Flags beside each other.
     const auto& flags = arrangement_.flags();
     for (const Arrangement::Flag& flag : flags) {
-        if (*flag.mark->lane + 1 == lanes.size()) continue;
         const std::size_t lane = *flag.mark->lane;
+        if (lane > 0) widen(lane - 1, flag.width / 2 + kAir);
+        if (lane + 1 == lanes.size()) continue;
         const std::int32_t next = arrangement_.reach(flag.mark->row, lane + 1, flag.slot);
         widen(lane, flag.width / 2 + next + kAir);
     }
@@ -162,9 +164,10 @@ void Grid::place_rows(const Extra& extra) {
     auto next_break = timeline.breaks.begin();
     const auto pass_break = [&](std::size_t row) {
         if (next_break == timeline.breaks.end() || next_break->before != row) return;
-        bars_.push_back(y + 1);
+        const Timeline::Break& gap = *next_break++;
+        if (!has_bar(gap)) return;
+        bars_.push_back({&gap, {kMargin, y + 1, right() - kMargin, kBarHeight}});
         y += kBarHeight + 4;
-        ++next_break;
     };
     for (std::size_t row = 0; row < timeline.rows.size(); ++row) {
         const std::int32_t before = y;
@@ -191,10 +194,6 @@ std::int32_t Grid::lanes_top() const {
     const auto has_first = [](const Timeline::Lane& lane) { return !lane.first.empty(); };
     const bool has_firsts = std::ranges::any_of(arrangement_.timeline().lanes, has_first);
     return firsts_top() + (has_firsts ? kFirstHeight : 0);
-}
-
-Box Grid::bar(std::size_t index) const {
-    return {kMargin, bars_[index], right() - kMargin, kBarHeight};
 }
 
 }  // namespace assize::reports

@@ -23,6 +23,11 @@ constexpr std::size_t kRowsWithoutFeet = 20;
 /// depend on the parts on and between them.
 class Grid {
 public:
+    /// A break of the timeline that is drawn.
+    struct Bar {
+        const Timeline::Break* gap;
+        Box box;
+    };
     /// Additional room above a row, by row.
     using Extra = std::vector<std::int32_t>;
 
@@ -53,7 +58,7 @@ public:
     /// A timeline with many rows has the heads of its lanes at the lower end, too.
     bool has_feet() const { return tops_.size() > kRowsWithoutFeet; }
     std::int32_t feet_bottom() const { return lanes_bottom() + (has_feet() ? kHeadHeight : 0); }
-    Box bar(std::size_t index) const;  // Of a break of the timeline.
+    const std::vector<Bar>& bars() const { return bars_; }
     const std::vector<std::string>& note(std::size_t row) const { return notes_[row]; }
 
 private:
@@ -75,7 +80,7 @@ private:
     std::int32_t notes_width_ = 0;
     std::vector<std::int32_t> lanes_;
     std::vector<std::int32_t> tops_;  // Of each row, and then the end.
-    std::vector<std::int32_t> bars_;  // The upper end of each break's bar.
+    std::vector<Bar> bars_;
     std::vector<std::vector<std::string>> notes_;
 };
 

@@ -46,26 +46,14 @@ std::int32_t paint_header(const Timeline& timeline, std::int32_t width, Picture&
     y += paint_lines(
         wrapped(clean(timeline.title), kTitleText, FontWeight::kBold, room, 3), {kMargin, y},
         {.size = kTitleText, .weight = FontWeight::kBold, .colour = kInk}, "title", picture);
-    std::string about = timeline.about.empty() ? "" : "What concerns " + timeline.about;
-    if (timeline.pages > 1) {
-        about += fmt::format("{}page {} of {}", about.empty() ? "" : " · ", timeline.page,
-                             timeline.pages);
-    }
+    std::string about = timeline.about.empty() ? "" : "Events about " + timeline.about + ". ";
+    about += "Times count from the start of the run. @41 means offset 41.";
+    if (timeline.pages > 1) about += fmt::format(" Page {} of {}.", timeline.page, timeline.pages);
     y += paint_lines(wrapped(clean(about), kNoteText, FontWeight::kRegular, room, 2), {kMargin, y},
                      {.size = kNoteText, .colour = kGreyText}, "about", picture);
     y += 4;
     y += paint_legend(timeline, {kMargin, y}, room, picture);
     return y + 10;
-}
-
-// Lines are not broken within numbers: 4 118.
-std::string unbroken(std::string text) {
-    const auto is_digit = [](char each) { return each >= '0' && each <= '9'; };
-    for (std::size_t at = 1; at + 1 < text.size(); ++at) {
-        if (text[at] != ' ' || !is_digit(text[at - 1]) || !is_digit(text[at + 1])) continue;
-        text.replace(at, 1, "\u00a0");
-    }
-    return text;
 }
 
 std::vector<std::string> footer_of(const Timeline& timeline, std::size_t labels_left_out) {
@@ -76,12 +64,12 @@ std::vector<std::string> footer_of(const Timeline& timeline, std::size_t labels_
     if (left_out > 0) {
         says.back() += " Left out: " + counted(left_out, timeline.left_out, 6) + ".";
     }
-    std::ranges::copy(timeline.omitted, std::back_inserter(says));
+    for (const std::string& what : timeline.omitted) says.push_back("Left out " + what + ".");
     if (labels_left_out > 0) {
         says.push_back(
-            fmt::format("{} labels found no room: they are in the tooltips.", labels_left_out));
+            fmt::format("{} labels do not fit, and are only in the tooltips.", labels_left_out));
     }
-    if (!timeline.command.empty()) says.push_back("All of it: " + timeline.command);
+    if (!timeline.command.empty()) says.push_back("To see all events: " + timeline.command);
     return says;
 }
 
@@ -90,10 +78,9 @@ std::int32_t paint_footer(const Timeline& timeline, std::size_t labels_left_out,
                           std::int32_t width, Picture& picture) {
     std::int32_t y = top;
     for (const std::string& each : footer_of(timeline, labels_left_out)) {
-        y += paint_lines(wrapped(unbroken(clean(each)), kFooterText, FontWeight::kRegular,
-                                 width - 2 * kMargin, 3),
-                         {kMargin, y}, {.size = kFooterText, .colour = kGreyText}, "footer",
-                         picture);
+        y += paint_lines(
+            wrapped(clean(each), kFooterText, FontWeight::kRegular, width - 2 * kMargin, 3),
+            {kMargin, y}, {.size = kFooterText, .colour = kGreyText}, "footer", picture);
     }
     return y;
 }

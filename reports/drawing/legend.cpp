@@ -29,10 +29,10 @@ std::string_view legend_text_of(Timeline::Fate fate) {
     using Fate = Timeline::Fate;
     switch (fate) {
         case Fate::kArrived: return "message";
-        case Fate::kChangedNothing: return "it changed nothing";
-        case Fate::kLost: return "lost";
-        case Fate::kDelayed: return "delayed";
-        case Fate::kRepeated: return "a copy";
+        case Fate::kChangedNothing: return "message without effect";
+        case Fate::kLost: return "lost message";
+        case Fate::kDelayed: return "delayed message";
+        case Fate::kRepeated: return "retry";
     }
     return "?";
 }
@@ -61,14 +61,14 @@ std::vector<Entry> entries_of(const Timeline& timeline) {
     };
     if (has(Timeline::MarkKind::kPromise)) {
         entries.push_back({.stroke = {},
-                           .says = "promised to the user",
+                           .says = "acknowledged to the application",
                            .flag = style_of(Timeline::MarkKind::kPromise)});
     }
     const auto is_witness = [](const Timeline::Row& row) { return row.step.has_value(); };
     if (std::ranges::any_of(timeline.rows, is_witness)) {
         FlagStyle style = style_of(Timeline::MarkKind::kAppend);
         style.border = {.colour = kVermilion, .tenths = 20};
-        entries.push_back({.stroke = {}, .says = "step of the explanation", .flag = style});
+        entries.push_back({.stroke = {}, .says = "evidence for the violation", .flag = style});
     }
     using enum Timeline::PeriodKind;
     for (const Timeline::PeriodKind kind : {kController, kGeneration, kRebalance, kPartitions,
@@ -82,7 +82,7 @@ std::vector<Entry> entries_of(const Timeline& timeline) {
     if (!timeline.bands.empty()) {
         FlagStyle style;
         style.fill = {.colour = kOrange, .percent = 25};
-        entries.push_back({.stroke = {}, .says = "while a fault lasts", .flag = style});
+        entries.push_back({.stroke = {}, .says = "a fault is active", .flag = style});
     }
     return entries;
 }

@@ -154,17 +154,17 @@ void Painter::walls() {
 
 // The lanes are visible through the bar, so that the eye can follow them.
 void Painter::bars() {
-    for (std::size_t at = 0; at < timeline_.breaks.size(); ++at) {
-        picture_.shapes.push_back({.box = grid_.bar(at),
+    for (const Grid::Bar& bar : grid_.bars()) {
+        picture_.shapes.push_back({.box = bar.box,
                                    .fill = {.colour = kBarGrey, .percent = 85},
                                    .tag = {.classes = "break"}});
     }
 }
 
 void Painter::bar_texts() {
-    for (std::size_t at = 0; at < timeline_.breaks.size(); ++at) {
-        const Timeline::Break& gap = timeline_.breaks[at];
-        const Box box = grid_.bar(at);
+    for (const Grid::Bar& bar : grid_.bars()) {
+        const Timeline::Break& gap = *bar.gap;
+        const Box box = bar.box;
         std::string says = short_duration(gap.to - gap.from);
         says += " · " + counted(gap.events, gap.by_kind);
         if (gap.lost_messages > 0) says += fmt::format(" · {} lost", gap.lost_messages);

@@ -71,8 +71,7 @@ void Router::take_rows() {
         take({grid_.lanes_left(), y - kFlagHeight / 2, grid_.lanes_right() - grid_.lanes_left(),
               kFlagHeight});
     }
-    const std::size_t breaks = arrangement_.timeline().breaks.size();
-    for (std::size_t at = 0; at < breaks; ++at) take(grid_.bar(at));
+    for (const Grid::Bar& bar : grid_.bars()) take(bar.box);
 }
 
 Route Router::run(const Wire& wire) const {

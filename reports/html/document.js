@@ -5,21 +5,39 @@
 const plotted = [...document.querySelectorAll(".plot")].map((place) => {
   const [labels, ...rows] = [...place.querySelectorAll("tr")].map((row) =>
     [...row.cells].map((cell) => cell.textContent));
-  return {place, labels, rows: rows.map((row) => row.map((text) => (text ? Number(text) : null)))};
+  // The x value of a category is its place.
+  const names = place.matches(".categories") ? rows.map(([name]) => name) : undefined;
+  const points = rows.map(([x, ...values], step) =>
+    [names ? step : Number(x), ...values.map((text) => (text ? Number(text) : null))]);
+  return {place, labels, names, points};
 });
 
-function drawDocumentPlots() {
-  const colors = ["leader", "bad", "good", "group", "unsure", "out-of-sync"].map(color);
-  for (const {place, labels, rows} of plotted) {
-    const canvas = element("div", {class: "canvas"});
-    place.replaceChildren(canvas);
-    const style = plotStyle({colors, strokeWidth: 2, pointSize: 3});
-    style.axes.x = {valueFormatter: (x) => `${labels[0]} ${grouped(x)}`,
-                    axisLabelFormatter: (x) => axisNumber(x, {})};
-    style.axes.y.axisLabelWidth = 56;
-    new Dygraph(canvas, rows, {...style, labels, xlabel: labels[0], legend: "follow", rightGap: 16,
-                               interactionModel: {}, drawPoints: rows.length < 30, xRangePad: 8});
+// Dygraphs inserts labels as markup.
+const asMarkup = (text) => element("span", {}, text).innerHTML;
+
+function drawDocumentPlot({place, labels, names, points}, colors) {
+  const canvas = element("div", {class: "canvas"});
+  const lines = labels.length > 2 ? labels.slice(1) : [];
+  place.replaceChildren(element("ul", {class: "legend"}, lines.map((name, line) => element("li", {},
+    element("i", {style: `background:${colors[line % colors.length]}`}), name))), canvas);
+  const style = plotStyle({colors, strokeWidth: 2, pointSize: 3});
+  const title = asMarkup(labels[0]);
+  style.axes.x = {valueFormatter: (x) => `${title} ${names ? asMarkup(names[x]) : grouped(x)}`,
+                  axisLabelFormatter: (x) => axisNumber(x, {})};
+  style.axes.y.axisLabelWidth = 56;
+  if (names) {
+    style.axes.x.ticker = () => names.map((name, step) => ({v: step, label: asMarkup(name)}));
+    style.axes.x.axisLabelWidth = 90;
+    style.axes.y.axisLabelFormatter = grouped3;
   }
+  new Dygraph(canvas, points, {...style, labels: labels.map(asMarkup), xlabel: title,
+                               legend: "follow", rightGap: 16, interactionModel: {},
+                               drawPoints: points.length < 30, xRangePad: names ? 40 : 8});
+}
+
+function drawDocumentPlots() {
+  const colors = ["leader", "band-edge", "good", "group", "out-of-sync", "bad"].map(color);
+  for (const plot of plotted) drawDocumentPlot(plot, colors);
 }
 
 chooseTheme(drawDocumentPlots);
@@ -27,3 +45,7 @@ document.title = document.querySelector("h1").textContent;
 addCopyButtons(document);
 // A plot in a collapsed section has no size until the section is opened.
 document.addEventListener("toggle", drawDocumentPlots, true);
+// A link to a collapsed section opens it.
+const openSection = (hash) => byId(hash.slice(1))?.closest("details")?.setAttribute("open", "");
+document.addEventListener("click", (event) => openSection(event.target.hash ?? ""));
+openSection(location.hash);

@@ -27,11 +27,10 @@ public:
     void section(const Document::Section& section) {
         if (section.blocks.empty()) return;
         const bool is_detail = section.level == Document::Level::kDetail;
-        if (is_detail) {
-            put("<details class=\"part\"><summary><h2>{}</h2></summary>", section.heading);
-        } else {
-            put(section.heading.empty() ? "<section>" : "<section><h2>{}</h2>", section.heading);
-        }
+        put(is_detail ? "<details class=\"part\"" : "<section");
+        put(section.anchor.empty() ? ">" : " id=\"{}\">", section.anchor);
+        if (is_detail || !section.heading.empty())
+            put(is_detail ? "<summary><h2>{}</h2></summary>" : "<h2>{}</h2>", section.heading);
         for (const Document::Block& each : section.blocks) block(each);
         put(is_detail ? "</details>\n" : "</section>\n");
     }
@@ -53,14 +52,18 @@ private:
             case Document::Block::Kind::kPlot:
                 // document.js replaces the table by its plot.
                 put("<h3>{}</h3>", block.text);
-                return table(block, "plot");
+                return table(block,
+                             block.axis == Document::Axis::kNumbers ? "plot" : "plot categories");
+            case Document::Block::Kind::kLinks: return links(block.headings);
         }
     }
 
     void table(const Document::Block& block, std::string_view style) {
         std::size_t columns = block.headings.size();
         for (const Document::Row& each : block.rows) columns = std::max(columns, each.size());
-        put("<div class=\"{}\"><table class=\"narrow\">", style);
+        constexpr std::size_t kColumnsOfMatrix = 7;  // A phone needs a compact style for it.
+        put(R"(<div class="{}"><table class="{}">)", style,
+            columns < kColumnsOfMatrix ? "narrow" : "matrix");
         if (!block.headings.empty()) row(block.headings, "th", columns);
         for (const Document::Row& each : block.rows) row(each, "td", columns);
         put("</table></div>\n");
@@ -91,10 +94,21 @@ private:
     void pictures(const Document::Row& files) {
         put("<div class=\"sides\">");
         for (const Document::Cell& file : files) {
-            put(R"(<div><h3>{0}</h3><a href="{1}"><img src="{1}" alt="{0}"></a></div>)", file.text,
-                file.link);
+            put(file.text.empty() ? "<div>" : "<div><h3>{}</h3>", file.text);
+            // Browsers do not follow a link to embedded data.
+            put(file.link.starts_with("data:")
+                    ? R"(<img src="{1}" alt="{0}"></div>)"
+                    : R"(<a href="{1}"><img src="{1}" alt="{0}"></a></div>)",
+                file.text, file.link);
         }
         put("</div>\n");
+    }
+
+    void links(const Document::Row& targets) {
+        put("<ul class=\"links\">");
+        for (const Document::Cell& each : targets)
+            put(R"(<li><a href="{}">{}</a></li>)", each.link, each.text);
+        put("</ul>\n");
     }
 
     std::string html_;

@@ -8,8 +8,8 @@ function showAccount(run, goTo) {
     latencyTable("latency", "Latency of acknowledged sends", run.account.latency),
     latencyTable("end-to-end", "Latency from send to processing", run.account.end_to_end ?? [])),
     throttledTable(run.account), ...harmsTable(run, goTo), refusalsTable(run.account, goTo),
-    clientErrorsTable(run.account, goTo), ...adviceTable(run.advice), waitsTable(run.account),
-    causesTable(run.account), ...outagesChart(run));
+    clientErrorsTable(run.account, goTo), ...adviceTable(run.advice), waitsTable(run),
+    causesTable(run), ...outagesChart(run));
 }
 
 // "1 record", "2 records"
@@ -36,7 +36,7 @@ function recordsBar(account) {
   const parts = [["acknowledged", account.acknowledged - account.lost, "good"],
                  ["acknowledged, then lost", account.lost, "bad"],
                  ["failed", failedSends(account), "unsure"],
-                 ["no answer", account.unanswered, "quiet"]].filter(([, records]) => records > 0);
+                 ["no response", account.unanswered, "quiet"]].filter(([, records]) => records > 0);
   if (!parts.length) return element("p", {class: "quiet"}, "No records were sent.");
   return element("div", {class: "fates"},
     element("div", {class: "bar-of-parts", role: "img",
@@ -82,16 +82,16 @@ function harmsTable(run, goTo) {
       element("td", {}, `${grouped(harm.records)} of ${grouped(harm.of)} ${harm.what}`),
       element("td", {}, harm.sentence || verdict?.summary || "",
         verdict ? element("div", {class: "quiet"},
-          `${verdict.promised ? "promised" : "not promised"}: ${verdict.reason} `,
+          `${verdict.promised ? "Guaranteed" : "Not guaranteed"}: ${verdict.reason} `,
           first ? element("a", {href: `#e${first}`, click: () => goTo(first)}, "see it") : "") : ""));
   });
   if (!rows.length) return [];
-  return [element("h3", {}, "Harm to users"), element("div", {class: "scroll"},
+  return [element("h3", {}, "Impact on users"), element("div", {class: "scroll"},
     element("table", {id: "harms"}, element("tbody", {}, rows)))];
 }
 
 function refusalsTable(account, goTo) {
-  return plainTable("refusals", "Refused logins and requests", ["Reason", "Times", "Remedy", ""],
+  return plainTable("refusals", "Rejected logins and requests", ["Reason", "Times", "Fix", ""],
     (account.refusals ?? []).map(({reason, times, remedy, first}) => [reason, times, remedy,
       element("a", {href: `#e${first}`, click: () => goTo(first)}, "see it")]));
 }
@@ -148,22 +148,27 @@ function throttledTable(account) {
 
 // --- Outages.
 
-const lengthAndBegin = ([from, to]) => [milliseconds(to - from), `${(from / 1000).toFixed(1)} s`];
+// Returns a time of the trace, in milliseconds, on the clock of the steps.
+const sinceFaults = (run, time) => `${((time - run.origin_ns / 1e6) / 1000).toFixed(1)} s`;
+const lengthAndBegin = (run, [from, to]) => [milliseconds(to - from), sinceFaults(run, from)];
 
-function waitsTable({longest_write_outage: write, longest_read_outage: read}) {
+function waitsTable(run) {
+  const {longest_write_outage: write, longest_read_outage: read} = run.account;
   return plainTable("waits", "Longest waits of clients", ["Wait", "For", "From", "Cause"],
     [[write, "could not write to"], [read, "got nothing from"]].filter(([wait]) => wait)
       .map(([wait, what]) => [`${wait.client} ${what} ${wait.partition}`,
-                              ...lengthAndBegin(wait.span_ms), wait.cause]));
+                              ...lengthAndBegin(run, wait.span_ms), wait.cause]));
 }
 
-function causesTable({cluster_outages: all = []}) {
+function causesTable(run) {
+  const all = run.account.cluster_outages ?? [];
   // The longest of each kind is always there.
   const shown = all.filter(({kind}, i) =>
     i < OUTAGES_SHOWN || all.findIndex((other) => other.kind === kind) === i);
   const title = shown.length < all.length ? `Outages (${shown.length} of ${all.length})` : "Outages";
   return plainTable("outage-causes", title, ["Outage", "Longest", "From", "Times", "Cause"],
-    shown.map((each) => [each.what, ...lengthAndBegin(each.longest_ms), each.times, each.cause]));
+    shown.map((each) =>
+      [each.what, ...lengthAndBegin(run, each.longest_ms), each.times, each.cause]));
 }
 
 // --- Partitions that could not be used, as bars over the time of the run.
@@ -193,7 +198,7 @@ function outagesChart(run) {
       element("thead", {}, element("tr", {}, element("th", {}, "Partition"),
         element("th", {}, element("div", {class: "time-axis"},
           [0, 0.25, 0.5, 0.75, 1].map((part) => element("span", {style: `left:${100 * part}%`},
-            `${+(end * part / 1000).toFixed(1)} s`)))),
+            sinceFaults(run, end * part))))),
         ["Longest without leader", "Longest below minimum", "Elections"].map((text) =>
           element("th", {class: "number"}, text)))),
       element("tbody", {}, rows)), colors,
@@ -204,7 +209,7 @@ const outageText = (value) => value > 0 ? milliseconds(value) : "";
 
 function spansIn(spans, end, kind, what) {
   return spans.map(([from, to]) => element("i", {class: kind,
-    title: `${what} for ${milliseconds(to - from)}, from ${from.toFixed(3)} ms on`,
+    title: `${what} for ${milliseconds(to - from)}`,
     style: `left:${100 * from / end}%;width:${100 * (to - from) / end}%`}));
 }
 

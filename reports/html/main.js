@@ -20,7 +20,7 @@ function listenToKeys(timeline) {
     if (/^(INPUT|TEXTAREA)$/.test(document.activeElement.tagName)) return;
     if (ofPage.includes(event.key) && document.activeElement !== byId("view")) return;
     const act = acts[event.key];
-    if (!act) return;
+    if (!act || !byId("timeline").open) return;
     event.preventDefault();
     act();
   });
@@ -52,10 +52,16 @@ async function main() {
   // A narrow window has no room for the causes beside the timeline: they follow it.
   if (byId("causes")) byId(innerWidth >= 1600 ? "overview" : "details").after(byId("causes"));
   showHead(run);
-  showStory(run, (step) => { timeline?.selectStep(step); byId("timeline").scrollIntoView(); });
-  showAccount(run, (id) => timeline?.selectId(id));
-  byId("properties").append(propertiesTable(run, (id) => timeline?.selectId(id)));
-  showAccounts(run, (id) => timeline?.selectId(id));
+  const openTimeline = () => {
+    byId("timeline").open = true;
+    timeline?.resize();
+    byId("timeline").scrollIntoView();
+  };
+  const goTo = (id) => { openTimeline(); timeline?.selectId(id); };
+  showStory(run, (step) => { openTimeline(); timeline?.selectStep(step); });
+  showAccount(run, goTo);
+  byId("properties").append(numbers(run), propertiesTable(run, goTo));
+  showAccounts(run, goTo);
   showConfiguration(run);
   showReproduction(run);
 
@@ -72,7 +78,8 @@ async function main() {
   drawPlots();
   const goToHash = () => {
     const id = /^#e(\d+)$/.exec(location.hash)?.[1];
-    if (id) { timeline.selectId(Number(id)); byId("timeline").scrollIntoView(); }
+    if (id) goTo(Number(id));
+    if (location.hash === "#timeline") openTimeline();
   };
   addEventListener("hashchange", goToHash);
   goToHash();

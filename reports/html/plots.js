@@ -38,18 +38,22 @@ function showPlots(run, events, faults, describer) {
   ];
   const end = seconds(events.time[events.size - 1] ?? 0);
   const drawn = plots.filter(([, rows, names]) => rows.length && names.length)
-    .map((plot) => drawPlot(plot, events, faults, end));
+    .map((plot) => drawPlot(plot, events, faults, end, seconds(run.origin_ns)));
   for (const each of drawn) zoomTogether(each, drawn);
   if (!drawn.length) byId("plots").append(element("p", {class: "quiet"}, "There is nothing to plot."));
   return drawn;
 }
 
-function drawPlot([title, rows, names, options], events, faults, end) {
+// Times are plotted from `origin`, the start of the faults phase, as in the steps.
+function drawPlot([title, rows, names, options], events, faults, end, origin) {
   const canvas = element("div", {class: "canvas"});
   byId("plots").append(element("div", {class: "plot"}, element("h3", {}, title), canvas));
-  return new Dygraph(canvas, rows, {
-    labels: ["seconds", ...names], legend: "follow", dateWindow: [0, end], ...plotStyle(options),
-    underlayCallback: (context, area, graph) => drawFaults(context, area, graph, events, faults)});
+  const bands = faults.map(({from, to}) =>
+    [from, to].map((index) => seconds(events.time[index]) - origin));
+  return new Dygraph(canvas, rows.map(([time, ...values]) => [time - origin, ...values]), {
+    labels: ["seconds", ...names], legend: "follow", dateWindow: [-origin, end - origin],
+    ...plotStyle(options),
+    underlayCallback: (context, area, graph) => drawFaults(context, area, graph, bands)});
 }
 
 // Returns the options of a plot over seconds, with the given ones in place of the defaults.
@@ -69,11 +73,11 @@ const axisNumber = (value, options) =>
   options.logscale || Number.isInteger(value) ? grouped3(value) : "";
 const grouped3 = (value) => value < 100 ? String(+value.toPrecision(3)) : grouped(value);
 
-function drawFaults(context, area, graph, events, faults) {
+function drawFaults(context, area, graph, bands) {
   context.fillStyle = color("band");
-  for (const fault of faults) {
-    const from = Math.max(graph.toDomXCoord(seconds(events.time[fault.from])), area.x);
-    const to = Math.min(graph.toDomXCoord(seconds(events.time[fault.to])), area.x + area.w);
+  for (const band of bands) {
+    const from = Math.max(graph.toDomXCoord(band[0]), area.x);
+    const to = Math.min(graph.toDomXCoord(band[1]), area.x + area.w);
     if (to > area.x && from < area.x + area.w) {
       context.fillRect(from, area.y, Math.max(to - from, 1.5), area.h);
     }

@@ -9,7 +9,7 @@ function propertiesTable(run, goTo) {
     element("td", {}, element("span", {class: "name"}, each.name),
       each.meaning ? element("div", {class: "quiet"}, each.meaning) : ""),
     element("td", {}, element("span", {class: `status ${each.status}`}, statusText(run, each))),
-    element("td", {}, each.promised ? "promised" : "not promised",
+    element("td", {}, each.promised ? "yes" : "no",
       each.reason ? element("div", {class: "quiet"}, each.reason) : ""),
     element("td", {}, ...whatCameOut(each, goTo)),
     element("td", {}, each.exposure.map(([name, count]) =>
@@ -18,18 +18,18 @@ function propertiesTable(run, goTo) {
     rows.push(element("tr", {class: "off"},
       element("td", {}, element("span", {class: "name"}, name)),
       element("td", {}, element("span", {class: "status vacuous"}, "not checked")),
-      element("td", {colspan: 3}, "It needs the facts from inside the nodes.")));
+      element("td", {colspan: 3}, "It needs events from inside the nodes.")));
   }
   return element("div", {class: "scroll"}, element("table", {},
     element("thead", {}, element("tr", {},
-      ["Guarantee", "Status", "Promise", "Result", "Tested with"].map((text) =>
+      ["Guarantee", "Status", "Applies", "Result", "Tested with"].map((text) =>
         element("th", {}, text)))),
     element("tbody", {}, rows)));
 }
 
 function statusText(run, property) {
   const expected = run.expectations.find((each) => each.property === property.name);
-  const word = property.status === "vacuous" ? "never at risk" : property.status;
+  const word = property.status === "vacuous" ? "not exercised" : property.status;
   if (!expected) return word;
   return expected.met ? `${word}, as expected` : `${word}, expected: ${expected.expected}`;
 }

@@ -9,7 +9,7 @@
 #include "reports/json/json_text.h"
 #include "reports/json/verdict_json.h"
 #include "reports/story/caveat_text.h"
-#include "reports/story/headline.h"
+#include "reports/story/story.h"
 #include "reports/trace/replica_state.h"
 
 namespace assize::reports {
@@ -18,40 +18,21 @@ namespace {
 
 using Json = nlohmann::ordered_json;
 
-std::string_view to_string(Tone tone) {
-    switch (tone) {
-        case Tone::kGood: return "good";
-        case Tone::kBad: return "bad";
-        case Tone::kUnsure: return "unsure";
-    }
-    return "?";
-}
-
-// Returns the partition that the witness of a property is about.
-std::string partition_of(const checkers::PropertyVerdict& property) {
-    for (const checkers::SubjectRange& subject : property.subjects) {
-        if (subject.kind == "records" || subject.kind == "leader_epoch") return subject.name;
-    }
-    return "";
-}
-
-Json witness_json(const checkers::PropertyVerdict& about, const EventLog& log,
-                  const Describer& describer) {
+Json steps_json(const Story& story, const EventLog& log, const Describer& describer) {
     Json steps = Json::array();
-    const std::string partition = partition_of(about);
-    for (const checkers::WitnessStep& step : about.witness) {
-        Json told{{"id", step.event.value()}, {"role", step.role}};
-        if (const auto index = log.find(step.event)) {
+    for (const StoryStep& step : story.steps) {
+        Json told{{"time", story_time(step.at_ns)}, {"sentence", step.sentence}};
+        if (!step.events.empty()) {
+            const std::size_t index = *log.find(step.events.front());
             Json changes = Json::array();
-            for (const StateChange& change : changes_of(log, *index, partition)) {
-                changes.push_back({change.what, change.before, change.after});
-            }
-            told["index"] = *index;
-            told["at"] = log[*index].at.since_origin().nanoseconds();
-            told["who"] = describer.who(*index);
-            told["line"] = describer.line(*index);
-            told["role"] = role_beside(step.role, describer.who(*index), describer.line(*index));
-            told["changes"] = changes;
+            for (const StateChange& each : changes_of(log, index, describer.partition_of(index)))
+                changes.push_back({each.what, each.before, each.after});
+            told.update(Json{{"id", step.events.front().value()},
+                             {"index", index},
+                             {"at", log[index].at.since_origin().nanoseconds()},
+                             {"who", describer.who(index)},
+                             {"line", describer.line(index)},
+                             {"changes", changes}});
         }
         steps.push_back(told);
     }
@@ -94,15 +75,18 @@ Json event_groups() {
     return names;
 }
 
-Json headline_json(const RunSummary& run, const Headline& headline) {
+Json headline_json(const Story& story) {
+    const Headline& headline = story.headline;
     return {{"tone", to_string(headline.tone)},
             {"label", headline.label},
             {"property", headline.about ? headline.about->name : ""},
             {"sentence", headline.sentence},
-            {"detail", headline.detail},
-            {"also", headline.also},
-            {"is_harm", headline.has_impact},
-            {"rest", rest_of(run.verdict, headline.about)}};
+            {"line", headline.line()},
+            {"reasons", story.reasons},
+            {"about_exit_code", story.about_exit_code},
+            {"about_steps", story.about_steps},
+            {"clients", story.clients},
+            {"advice", story.advice}};
 }
 
 }  // namespace
@@ -141,7 +125,7 @@ Json properties_data(const checkers::Verdict& verdict) {
 }
 
 Json summary_data(const RunSummary& run, const EventLog& log, const Describer& describer) {
-    const Headline headline = headline_of(run.verdict);
+    const Story story = make_story(run, log);
     return {
         {"scenario", run.scenario},
         {"path", run.path},
@@ -166,9 +150,10 @@ Json summary_data(const RunSummary& run, const EventLog& log, const Describer& d
           {"records_delivered", run.stats.records_delivered},
           {"faults", run.stats.faults},
           {"faults_idle", run.stats.faults_idle}}},
-        {"headline", headline_json(run, headline)},
-        {"partition", headline.about ? partition_of(*headline.about) : ""},
-        {"story", headline.about ? witness_json(*headline.about, log, describer) : Json::array()},
+        {"headline", headline_json(story)},
+        {"partition", story.partition},
+        {"origin_ns", story.origin_ns},
+        {"story", steps_json(story, log, describer)},
         {"properties", properties_data(run.verdict)},
         {"expectations", expectations_of(run.verdict)},
     };

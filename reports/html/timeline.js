@@ -210,6 +210,7 @@ class Timeline {
   }
 
   resize() {
+    if (!byId("timeline").open) return;
     const ratio = window.devicePixelRatio || 1;
     for (const each of [this.canvas, this.overview.canvas]) {
       each.width = Math.round(each.clientWidth * ratio);
@@ -220,6 +221,7 @@ class Timeline {
 
   // Draws everything again after a change of colours or sizes.
   repaint() {
+    if (!byId("timeline").open) return;
     this.painter.learnColors();
     this.overview.render();
     this.scrollTo(this.top);

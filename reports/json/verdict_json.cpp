@@ -479,6 +479,7 @@ static void members(JsonMembers& json, RunSummary& run) {
     json.optional("faults", run.faults);
     if (json.is_reading() || !run.faults_fired.empty())
         json.optional("faults_fired", run.faults_fired);
+    json.if_any("needed_faults", run.needed_faults);
     json.optional("variant", run.bug);
     bool is_checked = run.determinism == Determinism::kChecked;
     json.optional("determinism_checked", is_checked);

@@ -11,7 +11,7 @@
 #include "reports/json/verdict_json.h"
 #include "reports/trace/trace_reader.h"
 #include "reports/words/describe.h"
-#include "sim/stable_sort.h"
+#include "reports/words/sentences.h"
 
 namespace assize::reports {
 
@@ -62,37 +62,16 @@ RunOutline::Line line_of_health(const LiveTimeline& timeline, const RunOutline& 
     return line;
 }
 
-/// Adds the last faults that were in effect at a promise to the steps of its story.
-void add_faults_at_promise(std::vector<checkers::WitnessStep>& steps, const EventLog& log) {
-    constexpr std::size_t kFaultsMost = 2;
-    using StoryStep = checkers::WitnessStep;
-    const auto promise = std::ranges::find(steps, "the promise", &StoryStep::role);
-    if (promise == steps.end()) return;
-    std::vector<std::size_t> faults;
-    for (std::size_t i = 0; i < log.size() && log[i].id < promise->event; ++i) {
-        if (log.kind_of(i) == "fault_began" && log.text(i, "lasting") == "until_end")
-            faults.push_back(i);
-        if (log.kind_of(i) != "fault_ended") continue;
-        std::erase_if(faults, [&](std::size_t began) {
-            return log.number(began, "fault") == log.number(i, "fault");
-        });
-    }
-    for (std::size_t i = faults.size() - std::min(faults.size(), kFaultsMost); i < faults.size();
-         ++i) {
-        if (std::ranges::count(steps, log[faults[i]].id, &StoryStep::event) == 0)
-            steps.push_back({log[faults[i]].id, "still in effect at the promise"});
-    }
-    sim::stable_sort(steps, {}, &StoryStep::event);
-}
-
-/// A loss is red even if nothing promised the record. A doubt about records is never green.
+/// A pass is provisional while the session runs. A doubt about records is never green.
 void adapt_headline(ordered_json& headline, const checkers::Verdict& verdict) {
-    if (headline["label"] == "HELD") headline["label"] = "HELD SO FAR";
-    if (verdict.run_impact.lost > 0) headline["tone"] = "bad";
+    if (headline["label"] == "PASSED") {
+        headline["label"] = "PASSED SO FAR";
+        headline["line"] = "PASSED SO FAR: " + headline["sentence"].get<std::string>();
+    }
     const checkers::PropertyVerdict* survives = verdict.find(checkers::Property::kAckedSurvives);
     if (headline["tone"] != "good" || survives->status != checkers::Status::kUndecided) return;
     headline["tone"] = "unsure";
-    headline["also"].push_back(survives->summary);
+    headline["reasons"].push_back(as_sentence(survives->summary));
 }
 
 }  // namespace
@@ -151,7 +130,7 @@ EventLog read_story(const std::vector<std::uint64_t>& story, const std::filesyst
                     const LiveTimeline& timeline) {
     EventLog log;
     auto file = TraceFrames::open(trace);
-    if (!file) return log;
+    if (!file || story.empty()) return log;
     const EventLog& known = timeline.log();
     std::size_t next = 0;
     for (const std::uint64_t id : story) {
@@ -165,16 +144,17 @@ EventLog read_story(const std::vector<std::uint64_t>& story, const std::filesyst
         if (const auto index = read ? read->find(sim::EventId(id)) : std::nullopt)
             log.add_copy(*read, *index);
     }
+    for (; next < known.size(); ++next) {
+        if (log.empty() || log[log.size() - 1].id < known[next].id) log.add_copy(known, next);
+    }
     return log;
 }
 
 std::string live_verdict_json(RunSummary run, const checkers::VerdictSoFar& so_far,
                               std::int64_t checked_ns, int exit_code, const EventLog& story) {
     run.verdict = so_far.verdict;
-    for (checkers::PropertyVerdict& each : run.verdict.properties)
-        add_faults_at_promise(each.witness, story);
+    run.exit_code.reset();
     ordered_json report = summary_data(run, story, Describer(story));
-    run.verdict = so_far.verdict;
     adapt_headline(report["headline"], run.verdict);
     ordered_json awaiting = ordered_json::array();
     for (const checkers::PropertyVerdict& each : so_far.awaiting_end) awaiting.push_back(each.name);

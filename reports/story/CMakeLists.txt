@@ -1,22 +1,37 @@
-# The page that a run prints.
+# The explanation of a run: its sentences, its document and its picture.
 assize_sources(
   reports
   HEADERS
-  summary_text.h
   caveat_text.h
   clients_text.h
-  colors.h
+  fault_words.h
   headline.h
+  reasons.h
+  replica_logs.h
+  run_document.h
   run_impact_text.h
-  terminal.h
-  text_wrapper.h
-  witness_lines.h
+  state_panel.h
+  step_words.h
+  steps.h
+  story.h
+  story_events.h
+  story_lanes.h
+  story_picture.h
+  summary_text.h
   SOURCES
-  summary_text.cpp
   caveat_text.cpp
   clients_text.cpp
+  fault_words.cpp
   headline.cpp
+  reasons.cpp
+  replica_logs.cpp
+  run_document.cpp
   run_impact_text.cpp
-  terminal.cpp
-  text_wrapper.cpp
-  witness_lines.cpp)
+  state_panel.cpp
+  step_words.cpp
+  steps.cpp
+  story.cpp
+  story_events.cpp
+  story_lanes.cpp
+  story_picture.cpp
+  summary_text.cpp)

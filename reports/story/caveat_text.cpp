@@ -28,7 +28,19 @@ std::string_view evidence_in_words(const checkers::CaveatInfo& caveat) {
 
 std::string caveat_label(const checkers::CaveatInfo& caveat) {
     if (is_kafka_bug(caveat)) return fmt::format("known Kafka bug {}", caveat.id);
-    return fmt::format("{}: {}", caveat.is_open() ? "undecided" : "not promised", caveat.id);
+    return fmt::format("{}: {}", caveat.is_open() ? "undecided" : "not guaranteed", caveat.id);
+}
+
+std::string caveat_sentence(const checkers::CaveatInfo& caveat) {
+    if (is_kafka_bug(caveat)) {
+        const std::string_view first =
+            caveat.reference.substr(0, caveat.reference.find_first_of(" ,;"));
+        return fmt::format("The cause is the known Kafka bug {}{}.", caveat.id,
+                           first.starts_with("KAFKA-") ? fmt::format(" ({})", first) : "");
+    }
+    if (caveat.is_open())
+        return fmt::format("The cause is {}, which no real Kafka has confirmed.", caveat.id);
+    return fmt::format("Kafka's guarantees do not cover this case ({}).", caveat.id);
 }
 
 bool is_more_urgent(const checkers::CaveatInfo* a, const checkers::CaveatInfo* b) {
@@ -42,13 +54,13 @@ std::vector<CaveatLine> caveat_lines(const checkers::PropertyVerdict& property) 
     if (!property.caveat) return {};
     const checkers::CaveatInfo& caveat = *property.caveat;
     std::vector<CaveatLine> lines{
-        {"cause", std::string(caveat.summary)},
-        {"evidence", fmt::format("{}: {}", evidence_in_words(caveat), caveat.reference)}};
-    if (is_kafka_bug(caveat)) lines.push_back({"versions", std::string(caveat.versions)});
-    lines.push_back({"workaround", std::string(caveat.workaround)});
+        {"Cause", std::string(caveat.summary)},
+        {"Evidence", fmt::format("{}: {}", evidence_in_words(caveat), caveat.reference)}};
+    if (is_kafka_bug(caveat)) lines.push_back({"Versions", std::string(caveat.versions)});
+    lines.push_back({"Workaround", std::string(caveat.workaround)});
     const bool is_failure = is_kafka_bug(caveat) || caveat.is_open();
     if (is_failure && property.choice == checkers::CaveatChoice::kNone) {
-        lines.push_back({"to accept", fmt::format("--allow {}", caveat.id)});
+        lines.push_back({"To accept it", fmt::format("--allow {}", caveat.id)});
     }
     return lines;
 }

@@ -4,257 +4,219 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <cctype>
-#include <utility>
 
-#include "reports/story/caveat_text.h"
-#include "reports/story/run_impact_text.h"
 #include "reports/trace/timeline.h"
-#include "sim/stable_sort.h"
+#include "reports/words/sentences.h"
 
 namespace assize::reports {
 
 namespace {
 
-using checkers::Expectation;
 using checkers::Impact;
 using checkers::ImpactTotal;
 using checkers::Lead;
-using checkers::Promise;
-using checkers::PropertyVerdict;
 using checkers::Status;
 using checkers::Verdict;
 
-bool is_promised(const PropertyVerdict& property) {
-    return property.promise == Promise::kPromised;
-}
+struct ImpactWords {
+    Impact impact;
+    std::string_view property;  // Empty: any. An anomaly can have a more specific standard name.
+    std::string_view label;
+    std::string_view participle;
+};
 
-std::int64_t count(const Verdict& verdict, const PropertyVerdict* about, Status status) {
-    return std::ranges::count_if(verdict.properties, [&](const PropertyVerdict& each) {
-        return &each != about && is_promised(each) && each.status == status;
+constexpr ImpactWords kImpactWords[] = {
+    {Impact::kLost, "", "DATA LOST", "lost"},
+    {Impact::kTorn, "isolation.read-committed", "ABORTED READ", "read"},
+    {Impact::kTorn, "", "TORN TRANSACTION", "torn"},
+    {Impact::kSkipped, "", "SKIPPED", "skipped"},
+    {Impact::kRepeated, "", "DUPLICATED", "duplicated"},
+    {Impact::kWrong, "", "WRONG RESULTS", "wrong"},
+    {Impact::kReordered, "order.offset-stable", "OFFSET CONFLICT", "seen at a reused offset"},
+    {Impact::kReordered, "", "REORDERED", "reordered"},
+    {Impact::kStuck, "", "STUCK", "stuck"},
+    {Impact::kRefused, "", "REJECTED", "rejected"},
+    {Impact::kUnstable, "", "UNSTABLE", "without a fault"},
+    {Impact::kStale, "", "STALE ACCESS", "based on revoked rights"},
+};
+
+const ImpactWords& words_of_impact(const ImpactTotal& impact) {
+    return *std::ranges::find_if(kImpactWords, [&](const ImpactWords& each) {
+        return each.impact == impact.impact &&
+               (each.property.empty() || each.property == impact.property);
     });
 }
 
-// "it held", "nothing put it at risk"
-std::string_view outcome(Status status) {
-    switch (status) {
-        case Status::kHeld: return "it held";
-        case Status::kViolated: return "it is violated";
-        case Status::kVacuous: return "nothing put it at risk";
-        case Status::kUndecided: return "it cannot be told";
-    }
-    return "?";
-}
-
-std::string upper(std::string_view word) {
-    std::string letters(word);
-    std::ranges::transform(letters, letters.begin(),
-                           [](unsigned char each) { return std::toupper(each); });
-    return letters;
-}
-
-// Uses the standard name of the anomaly, which can be more specific than the kind of impact.
-std::string label_of_impact(const ImpactTotal& impact) {
-    if (impact.impact == Impact::kRepeated) return "DUPLICATED";
-    if (impact.property == "isolation.read-committed") return "ABORTED READ";
-    if (impact.property == "order.offset-stable") return "OFFSET CONFLICT";
-    return upper(to_string(impact.impact));
-}
-
-// "113 of 205 acknowledged records"
 std::string amount_of(const ImpactTotal& impact) {
     return fmt::format("{} of {} {}", grouped(impact.records), grouped(impact.of), impact.what);
 }
 
-std::string in_capitals(const ImpactTotal& impact) {
-    return fmt::format("{} {}", label_of_impact(impact), amount_of(impact));
+std::int64_t failed_sends(const checkers::RunImpact& run_impact) {
+    std::int64_t failed = 0;
+    for (const checkers::FailedSends& each : run_impact.failed) failed += each.records;
+    return failed;
 }
 
-// The user's choice about a violation: ", as expected", ", allowed", ", denied", or nothing.
-std::string_view choice_in_words(const Lead& lead, const Verdict& verdict) {
-    const checkers::CaveatInfo* caveat = lead.property ? lead.property->caveat : nullptr;
-    if (caveat && lead.property->choice == checkers::CaveatChoice::kDenied) return ", denied";
-    if (lead.expectation) return lead.expectation->met ? ", as expected" : ", not as expected";
-    if (!caveat || lead.property->choice == checkers::CaveatChoice::kNone) return "";
-    const bool is_expected =
-        std::ranges::count(verdict.expectations, caveat->id, &Expectation::caveat) > 0;
-    return is_expected ? ", as expected" : ", allowed";
+/// Returns a clause for the failed sends, and for each outage that is not an ordinary failover.
+std::vector<std::string> disruptions_of(const checkers::RunImpact& run_impact) {
+    std::vector<std::string> clauses;
+    if (const std::int64_t failed = failed_sends(run_impact)) {
+        clauses.push_back(
+            fmt::format("{} of {} failed", grouped(failed), count_of(run_impact.sent, "send")));
+    }
+    const auto add = [&](const auto& outage, std::string_view what) {
+        if (outage && outage->length() > kOrdinaryFailover)
+            clauses.push_back(fmt::format("{} for {}", what, short_duration(outage->length())));
+    };
+    add(run_impact.longest_write_outage, "writes stopped");
+    add(run_impact.longest_read_outage, "reads stopped");
+    return clauses;
 }
 
-// --- A headline for each kind of lead.
-
-Headline not_as_expected(const Lead& lead, const Verdict& verdict) {
+std::string unmet_expectation(const Lead& lead, const Verdict& verdict) {
     if (!lead.expectation->caveat.empty()) {
-        return {Tone::kBad, "NOT AS EXPECTED", nullptr,
-                fmt::format("the scenario expects a violation caused by {}, and {} none",
-                            lead.expectation->caveat,
-                            verdict.not_checked.empty() ? "the run has" : "clients saw")};
+        return fmt::format("the scenario expects a violation caused by {}, but {} none",
+                           lead.expectation->caveat,
+                           verdict.not_checked.empty() ? "the run has" : "clients saw");
     }
-    if (!lead.property) {
-        return {Tone::kBad, "NOT AS EXPECTED", nullptr,
-                fmt::format("the scenario expects something of {}, which nobody judged",
-                            lead.expectation->property)};
-    }
-    return {Tone::kBad, "NOT AS EXPECTED", lead.property,
-            fmt::format("the scenario expects it {}, and {}{}",
-                        to_string(lead.expectation->expected), outcome(lead.property->status),
-                        lead.impact ? ": " + in_capitals(*lead.impact) : ""),
-            lead.property->summary};
+    const auto status = [](Status each) {
+        return each == Status::kVacuous ? "not exercised" : to_string(each);
+    };
+    return fmt::format("the scenario expects {} to be {}, but it was {}",
+                       lead.expectation->property, status(lead.expectation->expected),
+                       lead.property ? status(lead.property->status) : "not checked");
 }
 
-// With the number of records that were affected, if there is one.
-Headline violated(const Lead& lead, const Verdict& verdict) {
-    const bool is_open = lead.property->status == Status::kUndecided;
-    std::string label = is_open ? "UNDECIDED" : "VIOLATED";
-    label += choice_in_words(lead, verdict);
-    if (!is_promised(*lead.property)) label += ", not promised";
-    Headline headline{is_open ? Tone::kUnsure : Tone::kBad, std::move(label), lead.property,
-                      lead.property->summary};
-    if (!lead.impact) return headline;
-    headline.sentence = in_capitals(*lead.impact);
-    headline.detail = lead.property->summary;
-    return headline;
+void name_impact(Headline& headline, const Verdict& verdict) {
+    const ImpactTotal& impact = *headline.impact;
+    headline.label = words_of_impact(impact).label;
+    headline.sentence = amount_of(impact);
+    if (impact.impact == Impact::kStuck && headline.about && !headline.about->summary.empty())
+        headline.sentence = headline.about->summary;
+    std::vector<std::string> topics;
+    for (const checkers::TopicImpact& each : verdict.run_impact.topics) {
+        if (impact.impact == Impact::kLost && each.lost > 0) topics.push_back(each.topic);
+    }
+    if (topics.size() == 1) headline.sentence += " in topic " + topics.front();
 }
 
-Headline affected(const Lead& lead, const Verdict& verdict) {
-    const ImpactTotal& impact = *lead.impact;
-    return {.tone = Tone::kUnsure,
-            .label = label_of_impact(impact),
-            .about = lead.property,
-            .sentence = amount_of(impact).append(choice_in_words(lead, verdict)),
-            .detail = lead.property ? lead.property->summary : impact.sentence,
-            .has_impact = true};
+void name_outcome(Headline& headline, const Lead& lead, const Verdict& verdict) {
+    const auto name = [&](std::string label, std::string sentence) {
+        headline.label = std::move(label);
+        headline.sentence = std::move(sentence);
+    };
+    const std::string summary = lead.property ? lead.property->summary : "";
+    const bool is_open = lead.kind == Lead::Kind::kUndecided;
+    if (lead.kind == Lead::Kind::kNotAsExpected && !lead.impact)
+        return name("NOT AS EXPECTED", unmet_expectation(lead, verdict));
+    if (lead.limit) return name("LIMIT EXCEEDED", in_words(*lead.limit));
+    if (is_open) return name("UNDECIDED", summary.empty() ? why_undecided(verdict) : summary);
+    if (lead.impact) return name_impact(headline, verdict);
+    if (lead.property)
+        return name(lead.property->status == Status::kUndecided ? "UNDECIDED" : "VIOLATED",
+                    summary);
+    if (const auto clauses = disruptions_of(verdict.run_impact); !clauses.empty()) {
+        headline.is_about_service = true;
+        return name("NO DATA LOST, BUT", listed(clauses));
+    }
+    const std::int64_t records = verdict.run_impact.acknowledged;
+    name("PASSED", records < 2 ? "no acknowledged record was lost, duplicated or reordered"
+                               : fmt::format("none of the {} acknowledged records was lost, "
+                                             "duplicated or reordered",
+                                             grouped(records)));
 }
 
-Headline undecided(const Lead& lead, const Verdict& verdict) {
-    if (!lead.property) return {Tone::kUnsure, "UNDECIDED", nullptr, why_undecided(verdict)};
-    return {Tone::kUnsure, "UNDECIDED", lead.property,
-            lead.property->summary.empty() ? lead.property->reason : lead.property->summary};
+/// Returns true if the lead is only duplicates or reordering that Kafka allows, and that the
+/// scenario is not about, while clients stood still for a long time.
+bool is_outranked_by_outage(const Lead& lead, const Verdict& verdict) {
+    const checkers::ClientOutage* outage = longest_outage(verdict.run_impact);
+    if (lead.kind != Lead::Kind::kRecords || lead.expectation || !outage) return false;
+    const Impact impact = lead.impact->impact;
+    return (impact == Impact::kRepeated || impact == Impact::kReordered) &&
+           outage->length() >= kStandstill && !(lead.property && lead.property->caveat);
 }
 
-Headline held(const Verdict& verdict) {
-    const std::int64_t held = count(verdict, nullptr, Status::kHeld);
-    if (!verdict.not_checked.empty()) {
-        return {Tone::kGood, "HELD", nullptr,
-                fmt::format("{} promised guarantee{} of clients held", held, held == 1 ? "" : "s")};
-    }
-    return {Tone::kGood, "HELD", nullptr,
-            held == 1 ? "the one promised guarantee held"
-                      : fmt::format("all {} promised guarantees held", held)};
-}
-
-Headline headline_for(const Lead& lead, const Verdict& verdict) {
-    switch (lead.kind) {
-        case Lead::Kind::kBroken:
-        case Lead::Kind::kExpected: return violated(lead, verdict);
-        case Lead::Kind::kNotAsExpected: return not_as_expected(lead, verdict);
-        case Lead::Kind::kOverLimit:
-            return {Tone::kBad, "LIMIT EXCEEDED", nullptr, in_words(*lead.limit),
-                    lead.limit->detail};
-        case Lead::Kind::kRecords:
-        case Lead::Kind::kImpact: return affected(lead, verdict);
-        case Lead::Kind::kUndecided: return undecided(lead, verdict);
-        case Lead::Kind::kNothing: break;
-    }
-    return held(verdict);
-}
-
-// Impacts that are worse than the one that leads, those that no number of the summary shows, other
-// known causes of violations, and the reason for an exit code that the headline does not give.
-std::vector<std::string> others(const Lead& lead, const Verdict& verdict) {
-    std::vector<std::string> also;
-    for (const ImpactTotal& each : verdict.run_impact.impacts) {
-        const bool is_worse = !lead.impact || each.impact < lead.impact->impact;
-        const bool is_counted_nowhere =
-            each.impact == Impact::kTorn || each.impact == Impact::kStuck;
-        const bool is_told =
-            &each == lead.impact || (lead.property && each.property == lead.property->name);
-        if (!is_told && (is_worse || is_counted_nowhere)) also.push_back(in_capitals(each));
-    }
-    std::vector<const checkers::CaveatInfo*> caveats = verdict.caveats();
-    sim::stable_sort(caveats, is_more_urgent);
-    for (const checkers::CaveatInfo* each : caveats) {
-        if (lead.property && each == lead.property->caveat) continue;
-        // Below HELD, nothing else says what happened.
-        const auto about = std::ranges::find(verdict.properties, each, &PropertyVerdict::caveat);
-        const bool is_alone =
-            lead.kind == Lead::Kind::kNothing && about != verdict.properties.end();
-        also.push_back(is_alone ? fmt::format("{} ({})", about->summary, caveat_label(*each))
-                                : caveat_label(*each));
-    }
-    for (const checkers::LimitVerdict& each : verdict.limits) {
-        if (each.is_exceeded() && &each != lead.limit)
-            also.push_back("EXCEEDED: " + in_words(each));
-    }
-    if (verdict.result != checkers::Result::kUndecided) return also;
-    const bool has_open_property = std::ranges::any_of(
-        verdict.properties, [&](const PropertyVerdict& each) { return is_open(verdict, each); });
-    const bool is_told = lead.kind == Lead::Kind::kUndecided && !lead.property;
-    if (!is_told && (!verdict.unknowns.empty() || !has_open_property))
-        also.push_back("UNDECIDED " + why_undecided(verdict));
-    if (lead.kind == Lead::Kind::kUndecided) return also;
-    for (const PropertyVerdict& each : verdict.properties) {
-        if (!is_open(verdict, each)) continue;
-        // Without this, records would be called both lost and unchecked.
-        const bool is_beside_loss = lead.impact && lead.impact->impact == Impact::kLost &&
-                                    !each.caveat && each.name == "durability.acked-survives";
-        if (is_beside_loss) {
-            also.push_back(fmt::format("UNDECIDED {}, which needs the final read", each.name));
-        }
-        also.push_back((is_beside_loss ? "where " : "UNDECIDED ") + each.summary);
-        break;
-    }
-    return also;
-}
-
-std::vector<std::string> names(const Verdict& verdict, const PropertyVerdict* about,
-                               Promise promise, Status status) {
-    std::vector<std::string> found;
-    for (const PropertyVerdict& each : verdict.properties) {
-        if (&each != about && each.promise == promise && each.status == status) {
-            found.push_back(each.name);
-        }
-    }
-    return found;
+Tone tone_of(const Headline& headline, const Verdict& verdict) {
+    const auto& impacts = verdict.run_impact.impacts;
+    const bool is_data_affected = !impacts.empty() && impacts.front().impact <= Impact::kReordered;
+    const bool is_violated = headline.about && headline.about->status == Status::kViolated;
+    if (is_data_affected || is_violated || verdict.result == checkers::Result::kViolated)
+        return Tone::kBad;
+    return headline.label == "PASSED" && verdict.caveats().empty() ? Tone::kGood : Tone::kUnsure;
 }
 
 }  // namespace
 
 Headline headline_of(const Verdict& verdict) {
     const Lead lead = checkers::lead_of(verdict);
-    Headline headline = headline_for(lead, verdict);
-    headline.also = others(lead, verdict);
-    if (headline.tone == Tone::kGood && !headline.also.empty()) headline.tone = Tone::kUnsure;
+    Headline headline{.label = "",
+                      .sentence = "",
+                      .about = lead.property,
+                      .impact = lead.impact,
+                      .limit = lead.limit,
+                      .is_about_service = lead.limit != nullptr};
+    name_outcome(headline, lead, verdict);
+    if (is_outranked_by_outage(lead, verdict)) {
+        headline.label = "OUTAGE";
+        headline.sentence = fmt::format("{}, and {}", listed(disruptions_of(verdict.run_impact)),
+                                        in_words(*lead.impact));
+        headline.is_about_service = true;
+    }
+    headline.tone = tone_of(headline, verdict);
     return headline;
 }
 
-std::vector<std::string> rest_of(const Verdict& verdict, const PropertyVerdict* about) {
-    std::vector<std::string> phrases;
-    const std::int64_t held = count(verdict, about, Status::kHeld);
-    if (about) {
-        phrases.push_back(
-            fmt::format("{} other promised guarantee{} held", held, held == 1 ? "" : "s"));
-    } else if (!verdict.run_impact.impacts.empty()) {
-        phrases.push_back(fmt::format("{} promised guarantee{} held", held, held == 1 ? "" : "s"));
+bool shows_same_effect(const Verdict& verdict, const Verdict& other) {
+    const Headline headline = headline_of(verdict);
+    if (headline.limit) {
+        return std::ranges::any_of(other.limits, [&](const checkers::LimitVerdict& each) {
+            return each.is_exceeded() && each.limit.measure == headline.limit->limit.measure;
+        });
     }
-    if (const std::int64_t vacuous = count(verdict, about, Status::kVacuous)) {
-        phrases.push_back(fmt::format("{} never at risk", vacuous));
+    if (headline.is_about_service) {
+        const checkers::ClientOutage* outage = longest_outage(verdict.run_impact);
+        const checkers::ClientOutage* again = longest_outage(other.run_impact);
+        if (!outage || outage->length() <= kOrdinaryFailover)
+            return failed_sends(other.run_impact) > 0;
+        return again && again->length() * 4 >= outage->length() * 3;
     }
-    if (!verdict.not_checked.empty())
-        phrases.push_back(fmt::format("{} about nodes not checked", verdict.not_checked.size()));
-    const auto name = [&](std::string_view words, Promise promise, Status status) {
-        constexpr std::size_t kNamed = 2;
-        const auto found = names(verdict, about, promise, status);
-        if (found.size() > kNamed) {
-            phrases.push_back(fmt::format("{} {} others", words, found.size()));
-        } else if (!found.empty()) {
-            phrases.push_back(fmt::format("{} {}", words, fmt::join(found, ", ")));
-        }
+    if (headline.about) {
+        const checkers::PropertyVerdict* again = other.find(headline.about->name);
+        return again && (headline.about->has_violation() ? again->has_violation()
+                                                         : again->status == headline.about->status);
+    }
+    if (!headline.impact) return other.result == verdict.result;
+    return std::ranges::count(other.run_impact.impacts, headline.impact->impact,
+                              &ImpactTotal::impact) > 0;
+}
+
+const checkers::ClientOutage* longest_outage(const checkers::RunImpact& run_impact) {
+    const auto& write = run_impact.longest_write_outage;
+    const auto& read = run_impact.longest_read_outage;
+    if (write && (!read || write->length() >= read->length())) return &*write;
+    return read ? &*read : nullptr;
+}
+
+std::string in_words(const ImpactTotal& impact) {
+    // The description of an impact on an application's records has its own verb.
+    if (impact.property.starts_with("app.") && impact.impact != Impact::kStuck)
+        return amount_of(impact);
+    return fmt::format("{} {} {}", amount_of(impact), impact.records == 1 ? "was" : "were",
+                       words_of_impact(impact).participle);
+}
+
+std::string in_words(const checkers::LimitVerdict& verdict) {
+    const auto figure = [&](std::int64_t value) {
+        using enum checkers::ServiceLimit::Unit;
+        if (verdict.limit.unit == kCount) return grouped(value);
+        const double number = static_cast<double>(value);
+        if (verdict.limit.unit == kPartsPerMillion) return fmt::format("{:.4g}%", number / 1e4);
+        return number < 1e9 ? fmt::format("{:.4g} ms", number / 1e6)
+                            : fmt::format("{:.5g} s", number / 1e9);
     };
-    name("also violated:", Promise::kPromised, Status::kViolated);
-    name("undecided:", Promise::kPromised, Status::kUndecided);
-    name("violated, but not promised:", Promise::kNone, Status::kViolated);
-    return phrases;
+    return fmt::format("{} was {} (limit: {})", to_string(verdict.limit.measure),
+                       verdict.observed ? figure(*verdict.observed) : "not measured",
+                       figure(verdict.limit.most));
 }
 
 }  // namespace assize::reports

@@ -1,17 +1,17 @@
 #include "reports/story/run_impact_text.h"
 
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <cmath>
-#include <optional>
 #include <set>
-#include <string_view>
 #include <tuple>
-#include <utility>
 
+#include "reports/story/clients_text.h"
+#include "reports/story/summary_text.h"
 #include "reports/trace/timeline.h"
+#include "reports/words/sentences.h"
+#include "sim/stable_sort.h"
 
 namespace assize::reports {
 
@@ -19,258 +19,264 @@ namespace {
 
 using checkers::FaultPeriod;
 using checkers::LatencySummary;
-using checkers::PartitionOutage;
 using checkers::RunImpact;
 
-void add_count(std::vector<std::string>& phrases, std::int64_t number, std::string_view what) {
-    if (number > 0) phrases.push_back(fmt::format("{} {}", grouped(number), what));
-}
+/// Collects the paragraphs about clients. No sentence appears twice.
+class ClientParagraphs {
+public:
+    ClientParagraphs(const checkers::Verdict& verdict, std::string_view told)
+        : verdict_(verdict), impact_(verdict.run_impact), told_(told) {}
 
-ImpactLine records_line(const RunImpact& run_impact) {
-    ImpactLine line{
-        .of = "records",
-        .phrases = {run_impact.sent == run_impact.acknowledged
-                        ? fmt::format("{} acknowledged", grouped(run_impact.acknowledged))
-                        : fmt::format("{} of {} acknowledged", grouped(run_impact.acknowledged),
-                                      grouped(run_impact.sent))}};
-    add_count(line.phrases, run_impact.lost, "lost");
-    add_count(line.phrases, run_impact.repeated, "duplicated");
-    add_count(line.phrases, run_impact.reordered, "out of order");
-    add_count(line.phrases, run_impact.skipped, "skipped");
-    for (const checkers::DeletedUnread& deleted : run_impact.deleted_unread) {
-        add_count(line.phrases, deleted.records, fmt::format("deleted unread ({})", deleted.limit));
+    std::vector<std::string> all() {
+        add_rejections();
+        add_outage(impact_.longest_write_outage, "{} could not write to {} for {}");
+        add_outage(impact_.longest_read_outage, "{} received nothing from {} for {}");
+        add_other_outages();
+        add_failed_sends();
+        add_errors();
+        add_summaries();
+        add_latency();
+        add_load();
+        return std::move(paragraphs_);
     }
-    return line;
-}
 
-// "3 failed with REQUEST_TIMED_OUT (1 of them is in the log)"
-ImpactLine sends_line(const RunImpact& run_impact) {
-    ImpactLine line{.of = "sends", .phrases = {}};
-    for (const checkers::FailedSends& failed : run_impact.failed) {
-        std::string phrase =
-            fmt::format("{} failed with {}", grouped(failed.records), failed.error);
-        if (failed.in_log > 0) {
-            phrase += fmt::format(" ({} of them {} in the log)", grouped(failed.in_log),
-                                  failed.in_log == 1 ? "is" : "are");
+    std::vector<std::string> errors() {
+        add_rejections();
+        add_errors();
+        return std::move(paragraphs_);
+    }
+
+private:
+    static constexpr std::size_t kOfOneKindMost = 3;
+    static constexpr std::int64_t kRecordsOfLoad = 10'000;  // Below this, rates say nothing.
+
+    bool is_told(std::string_view clause) const {
+        if (clause.empty()) return false;
+        const std::string capitalised = as_sentence(clause).substr(0, clause.size());
+        return told_.find(clause) != told_.npos || told_.find(capitalised) != told_.npos;
+    }
+
+    /// Starts a paragraph.
+    void add(std::string_view clause) {
+        paragraphs_.emplace_back();
+        append(clause);
+        if (paragraphs_.back().empty()) paragraphs_.pop_back();
+    }
+
+    void append(std::string_view clause) {
+        if (clause.empty() || is_told(clause)) return;
+        paragraphs_.back() += (paragraphs_.back().empty() ? "" : " ") + as_sentence(clause);
+        told_ += as_sentence(clause);
+    }
+
+    void add_rest(std::size_t count, std::size_t most, std::string_view thing) {
+        if (count <= most) return;
+        add(fmt::format("report.html lists {}",
+                        count_of(static_cast<std::int64_t>(count - most), thing)));
+    }
+
+    void add_rejections() {
+        std::vector<checkers::AccessRefusal> all = impact_.refusals;
+        sim::stable_sort(all, std::greater(), &checkers::AccessRefusal::times);
+        for (std::size_t i = 0; i < std::min(all.size(), kOfOneKindMost); ++i) {
+            if (is_told(all[i].reason)) continue;
+            add(fmt::format("{} ({})", all[i].reason, count_of(all[i].times, "time")));
         }
-        line.phrases.push_back(std::move(phrase));
+        add_rest(all.size(), kOfOneKindMost, "more rejection");
     }
-    add_count(line.phrases, run_impact.unanswered, "without an answer to the end of the run");
-    return line;
-}
 
-// --- Outages.
-
-std::string elections_in_words(const RunImpact& run_impact) {
-    std::int64_t unclean = 0;
-    for (const PartitionOutage& each : run_impact.outages) unclean += each.unclean_elections;
-    return fmt::format("{} leader election{}{}", grouped(run_impact.elections),
-                       run_impact.elections == 1 ? "" : "s",
-                       unclean > 0 ? fmt::format(" ({} unclean)", grouped(unclean)) : "");
-}
-
-// A line for the longest outage of each of the first kinds; the others are counted.
-void add_outages(std::vector<ImpactLine>& lines, const RunImpact& run_impact, OutageLines room) {
-    const bool is_short = room == OutageLines::kLongest;
-    const std::size_t most = is_short ? 1 : 4;
-    std::vector<std::string> texts;
-    std::set<checkers::OutageKind> kinds;
-    for (const checkers::Outage& each : run_impact.cluster_outages) {
-        if (texts.size() == most || !kinds.insert(each.kind).second) continue;
-        texts.push_back(fmt::format("{} for {}{}", each.what, short_duration(each.length()),
-                                    is_short ? "" : ": " + each.cause));
+    void add_outage(const std::optional<checkers::ClientOutage>& outage, const char* words) {
+        if (!outage) return;
+        paragraphs_.push_back(
+            as_sentence(fmt::format(fmt::runtime(words), outage->client, outage->partition,
+                                    short_duration(outage->length()))));
+        const auto waits = waits_during(impact_, *outage);
+        const bool is_cause_a_wait = is_explained_by(waits, *outage);
+        if (!is_cause_a_wait) append(outage->cause);
+        for (const checkers::Outage* each : waits) {
+            if (outage->kind && !is_told(each->cause)) append(in_words(*each));
+        }
     }
-    std::int64_t others = -std::ssize(texts);
-    for (const checkers::Outage& each : run_impact.cluster_outages) others += each.times;
-    std::vector<std::string> rest;
-    add_count(rest, is_short ? 0 : others, others == 1 ? "other outage" : "other outages");
-    if (run_impact.elections > 0) rest.push_back(elections_in_words(run_impact));
-    if (texts.empty()) return lines.push_back({"outages", std::move(rest)});
-    if (!rest.empty()) texts.back() += fmt::format("; {}", fmt::join(rest, ", "));
-    for (const std::string& text : texts)
-        lines.push_back({&text == &texts[0] ? "outages" : "", {text}});
-}
 
-// The cause is left out if it is an outage, which stands above.
-ImpactLine waits_line(const RunImpact& run_impact) {
-    ImpactLine line{.of = "waits", .phrases = {}};
-    const auto add = [&](const std::optional<checkers::ClientOutage>& wait, std::string_view what) {
-        if (!wait) return;
-        const auto& outages = run_impact.cluster_outages;  // The longest comes first.
-        const auto told = std::ranges::find_if(
-            outages, [&](const auto& each) { return each.kind == wait->kind; });
-        const std::string rest = told == outages.end() ? ": " + wait->cause
-                                 : told->length() * 4 < wait->length() * 3
-                                     ? ", longer than the outage"
-                                     : "";
-        line.phrases.push_back(fmt::format("{} {} {} for {}{}", wait->client, what, wait->partition,
-                                           short_duration(wait->length()), rest));
-    };
-    add(run_impact.longest_write_outage, "could not write to");
-    add(run_impact.longest_read_outage, "got nothing from");
-    return line;
-}
-
-// --- Latency.
-
-std::string_view when(FaultPeriod period) {
-    switch (period) {
-        case FaultPeriod::kBefore: return " before faults";
-        case FaultPeriod::kDuring: return " during";
-        case FaultPeriod::kAfter: return " after";
+    /// Adds the longest outage of each kind that no client's wait has explained. Beside an impact
+    /// on records they would distract, so only -v has them then.
+    void add_other_outages() {
+        if (!impact_.impacts.empty() && impact_.impacts.front().impact < checkers::Impact::kStuck)
+            return;
+        std::set<checkers::OutageKind> kinds;
+        for (const checkers::Outage& each : impact_.cluster_outages) {
+            if (!kinds.insert(each.kind).second || kinds.size() > kOfOneKindMost) continue;
+            if (!is_told(each.cause)) add(in_words(each));
+        }
     }
-    return "?";
-}
 
-// "5.8/6.1/31 ms": a unit stands once if all have the same.
-std::string in_one(const LatencySummary& latency) {
-    std::string words;
-    std::string unit;
-    for (const sim::Duration each : {latency.median, latency.p99, latency.worst}) {
-        const std::string text = short_duration(each);
-        const std::size_t space = text.find(' ');
-        const std::string next = text.substr(space);
-        if (!words.empty()) words += (next == unit ? "" : unit) + "/";
-        words += text.substr(0, space);
-        unit = next;
+    /// Returns ", because ..." if all sends with an error have one cause that is not told yet.
+    std::string only_cause(const std::string& error) const {
+        if (error == "CLIENT_CRASHED") return ", because the producer stopped before the response";
+        std::set<std::string> causes;
+        for (const checkers::ClientError& each : impact_.client_errors) {
+            if (each.call == "send" && each.error == error) causes.insert(each.cause);
+        }
+        const bool is_new =
+            causes.size() == 1 && !causes.begin()->empty() && !is_told(*causes.begin());
+        return is_new ? ", because " + *causes.begin() : "";
     }
-    return words + unit;
-}
 
-// Without faults there is one period, and no word of it.
-ImpactLine latency_line(const std::vector<LatencySummary>& periods, std::string_view head) {
-    ImpactLine line{.of = "latency", .phrases = {}};
-    for (const LatencySummary& each : periods) {
-        const bool is_alone = periods.size() == 1 && each.period == FaultPeriod::kBefore;
-        line.phrases.push_back(fmt::format("{}{}{}", line.phrases.empty() ? head : "", in_one(each),
-                                           is_alone ? "" : when(each.period)));
+    void add_failed_sends() {
+        if (impact_.failed.empty() && impact_.unanswered == 0 && impact_.sent > 0)
+            add("no send failed");
+        for (const checkers::FailedSends& each : impact_.failed) {
+            add(fmt::format("{} of {} failed with {}{}", grouped(each.records),
+                            count_of(impact_.sent, "send"), each.error, only_cause(each.error)));
+            if (each.in_log == 0) continue;
+            append(fmt::format("the log nevertheless contains {} of these records",
+                               grouped(each.in_log)));
+        }
+        if (impact_.unanswered > 0)
+            add(count_of(impact_.unanswered, "send") + " had no response when the run ended");
+        for (const checkers::DeletedUnread& each : impact_.deleted_unread) {
+            add(fmt::format("{} removed {} that no consumer had read", each.limit,
+                            count_of(each.records, "record")));
+        }
     }
-    return line;
-}
 
-ImpactLine rates_line(const checkers::Throughput& throughput) {
-    ImpactLine line{.of = "rates", .phrases = {}};
-    add_count(line.phrases, std::llround(throughput.acknowledged_per_second),
-              "records a second acknowledged");
-    add_count(line.phrases, std::llround(throughput.processed_per_second), "processed");
-    add_count(line.phrases, throughput.lag, "behind when the producers stopped");
-    return line;
-}
-
-// A group that only got its first assignment is left out.
-ImpactLine rebalances_line(const RunImpact& run_impact) {
-    ImpactLine line{.of = "groups", .phrases = {}};
-    for (const auto& [group, count] : run_impact.rebalances) {
-        if (count > 1) line.phrases.push_back(fmt::format("{} had {} rebalances", group, count));
+    /// Adds one sentence for each call, error and cause, for all clients together.
+    void add_errors() {
+        const auto kind = [](const checkers::ClientError& each) {
+            return std::tie(each.call, each.error, each.cause);
+        };
+        std::vector<std::string> clauses;
+        for (const checkers::ClientError& first : impact_.client_errors) {
+            // The sentences about failed sends and rejections have covered these.
+            const bool is_covered = first.call == "send" || first.error.ends_with("TION_FAILED");
+            if (first.cause.empty() ? is_covered : is_told(first.cause)) continue;
+            std::set<std::string> clients;
+            std::int64_t times = 0;
+            for (const checkers::ClientError& each : impact_.client_errors) {
+                if (kind(each) != kind(first)) continue;
+                clients.insert(each.client);
+                times += each.times;
+            }
+            const std::string clause =
+                fmt::format("{} of {} failed with {}{}{}", count_of(times, first.call),
+                            clients.size() > 2 ? count_of(std::ssize(clients), "client")
+                                               : listed({clients.begin(), clients.end()}),
+                            first.error, first.cause.empty() ? "" : ", because ", first.cause);
+            if (std::ranges::count(clauses, clause) == 0) clauses.push_back(clause);
+        }
+        for (std::size_t i = 0; i < std::min(clauses.size(), kOfOneKindMost); ++i) add(clauses[i]);
+        add_rest(clauses.size(), kOfOneKindMost, "more error");
     }
-    return line;
-}
 
-// The lines about refusals have the reasons of these errors.
-bool is_about_access(const checkers::ClientError& error) {
-    return error.error.ends_with("AUTHORIZATION_FAILED") ||
-           error.error.ends_with("AUTHENTICATION_FAILED");
-}
+    void add_summaries() {
+        constexpr std::size_t kSummariesMost = 8;
+        std::vector<SummaryText> all = summaries_of(verdict_);
+        if (verdict_.clients) std::ranges::move(in_words(*verdict_.clients), back_inserter(all));
+        for (std::size_t i = 0; i < std::min(all.size(), kSummariesMost); ++i) {
+            add(all[i].text);
+            const std::vector<std::string>& causes = all[i].causes;
+            for (std::size_t j = 0; j < std::min(causes.size(), kOfOneKindMost); ++j)
+                add(causes[j]);
+            add_rest(causes.size(), kOfOneKindMost, "more cause");
+        }
+        add_rest(all.size(), kSummariesMost, "more result");
+    }
 
-// The page lists all clients.
-ImpactLine quotas_line(const RunImpact& run_impact) {
-    ImpactLine line{.of = "quotas", .phrases = {}};
-    if (run_impact.throttled.empty()) return line;
-    const checkers::ThrottledClient& first = run_impact.throttled.front();
-    line.phrases.push_back(fmt::format("{} throttled for {} by {}",
-                                       first.client_id.empty() ? first.user : first.client_id,
-                                       short_duration(first.total), first.quota));
-    const std::int64_t others = std::ssize(run_impact.throttled) - 1;
-    add_count(line.phrases, others, others == 1 ? "other client" : "other clients");
-    return line;
-}
+    void add_latency() {
+        const auto& all = impact_.latency;
+        const auto before = std::ranges::find(all, FaultPeriod::kBefore, &LatencySummary::period);
+        const auto during = std::ranges::find(all, FaultPeriod::kDuring, &LatencySummary::period);
+        if (before == all.end() || during == all.end() || during->p99 < before->p99 * 4) return;
+        add(fmt::format("the p99 latency of a send rose from {} to {} during the faults",
+                        short_duration(before->p99), short_duration(during->p99)));
+    }
+
+    void add_load() {
+        const bool has_load = impact_.acknowledged >= kRecordsOfLoad;
+        bool has_rebalanced = false;
+        for (const auto& [group, count] : impact_.rebalances) {
+            // The first assignment counts too. A few rebalances are no news beside an impact.
+            if (count < (impact_.impacts.empty() ? 2 : 5)) continue;
+            add(fmt::format("group {} had {} rebalances", group, count));
+            has_rebalanced = true;
+        }
+        if ((has_load || has_rebalanced) && !impact_.end_to_end.empty()) {
+            const LatencySummary worst =
+                std::ranges::max(impact_.end_to_end, {}, &LatencySummary::p99);
+            add(
+                fmt::format("the time from a send to its processing had a median of {} and a p99 "
+                            "of {}{}",
+                            short_duration(worst.median), short_duration(worst.p99),
+                            impact_.end_to_end.size() > 1
+                                ? fmt::format(" {} the faults", to_string(worst.period))
+                                : ""));
+        }
+        if (has_load) {
+            const checkers::Throughput& rates = impact_.throughput;
+            add(fmt::format("each second, {} records were acknowledged and {} were processed",
+                            grouped(std::llround(rates.acknowledged_per_second)),
+                            grouped(std::llround(rates.processed_per_second))));
+            if (rates.lag > 0)
+                append("when the producers stopped, the lag was " + count_of(rates.lag, "record"));
+        }
+        if (impact_.throttled.empty()) return;
+        add(in_words(impact_.throttled.front()));
+        add_rest(impact_.throttled.size(), 1, "more throttled client");
+    }
+
+    const checkers::Verdict& verdict_;
+    const RunImpact& impact_;
+    std::string told_;
+    std::vector<std::string> paragraphs_;
+};
 
 }  // namespace
 
-std::vector<ImpactLine> in_lines(const RunImpact& run_impact, OutageLines outages) {
-    std::vector<ImpactLine> lines{records_line(run_impact), sends_line(run_impact)};
-    add_outages(lines, run_impact, outages);
-    if (outages == OutageLines::kAll) lines.push_back(waits_line(run_impact));
-    // The rates of a run with fewer records are only those of its scenario.
-    const bool has_load = outages == OutageLines::kAll && run_impact.acknowledged >= 10'000;
-    if (has_load) lines.push_back(rates_line(run_impact.throughput));
-    lines.push_back(latency_line(run_impact.latency, "median/99%/worst "));
-    ImpactLine rebalances = rebalances_line(run_impact);
-    if (has_load || (outages == OutageLines::kAll && !rebalances.phrases.empty())) {
-        lines.push_back(latency_line(run_impact.end_to_end, "from end to end "));
-        lines.push_back(std::move(rebalances));
-    }
-    lines.push_back(quotas_line(run_impact));
-    std::erase_if(lines, [](const ImpactLine& line) { return line.phrases.empty(); });
-    return lines;
+std::vector<std::string> seen_by_clients(const checkers::Verdict& verdict, std::string_view told) {
+    return ClientParagraphs(verdict, told).all();
 }
 
-std::string in_words(const checkers::LimitVerdict& verdict) {
-    const auto figure = [&](std::int64_t value) {
-        using enum checkers::ServiceLimit::Unit;
-        if (verdict.limit.unit == kCount) return grouped(value);
-        const double number = static_cast<double>(value);
-        if (verdict.limit.unit == kPartsPerMillion) return fmt::format("{:.4g}%", number / 1e4);
-        return number < 1e9 ? fmt::format("{:.4g} ms", number / 1e6)
-                            : fmt::format("{:.5g} s", number / 1e9);
-    };
-    return fmt::format("{} was {} (limit: {})", to_string(verdict.limit.measure),
-                       verdict.observed ? figure(*verdict.observed) : "not measured",
-                       figure(verdict.limit.most));
+std::vector<std::string> main_errors(const checkers::Verdict& verdict) {
+    std::vector<std::string> all = ClientParagraphs(verdict, "").errors();
+    all.resize(std::min<std::size_t>(all.size(), 1));
+    return all;
 }
 
-std::vector<std::string> errors_in_words(const RunImpact& run_impact, std::string_view told) {
-    std::vector<std::string> words;
-    std::set<std::tuple<std::string_view, std::string_view, std::string_view>> kinds;
-    for (const checkers::ClientError& first : run_impact.client_errors) {
-        const bool is_told = first.cause.empty() ? first.call == "send" || is_about_access(first)
-                                                 : told.ends_with(first.cause);
-        if (!kinds.emplace(first.call, first.error, first.cause).second || is_told) continue;
-        std::set<std::string_view> clients;
-        std::int64_t times = 0;
-        for (const checkers::ClientError& each : run_impact.client_errors) {
-            if (each.call != first.call || each.error != first.error || each.cause != first.cause)
-                continue;
-            clients.insert(each.client);
-            times += each.times;
-        }
-        words.push_back(fmt::format(
-            "{}{} got {} ({}{}){}{}", first.client,
-            clients.size() > 1 ? fmt::format(" and {} more", clients.size() - 1) : "", first.error,
-            first.call, times > 1 ? fmt::format(", {} times", grouped(times)) : "",
-            first.cause.empty() ? "" : ": ", first.cause));
+std::vector<const checkers::Outage*> waits_during(const RunImpact& run_impact,
+                                                  const checkers::ClientOutage& outage) {
+    using checkers::OutageKind;
+    constexpr std::size_t kWaitsMost = 3;
+    std::vector<const checkers::Outage*> waits;
+    for (const checkers::Outage& each : run_impact.cluster_outages) {
+        const bool overlaps =
+            each.longest.from < outage.span.to && outage.span.from < each.longest.to;
+        const bool is_of_partition =
+            each.kind >= OutageKind::kNoLeader && each.kind <= OutageKind::kStalledIsr;
+        const bool is_relevant =
+            is_of_partition ? each.subject == outage.partition
+                            : each.kind == outage.kind || each.kind == OutageKind::kNoController;
+        if (overlaps && is_relevant && waits.size() < kWaitsMost) waits.push_back(&each);
     }
-    return words;
+    sim::stable_sort(waits, {}, [](const checkers::Outage* each) { return each->longest.from; });
+    return waits;
 }
 
-std::vector<std::string> in_words(const std::vector<checkers::Advice>& advice) {
-    const auto change = [](const checkers::Advice& each) {
-        return std::tie(each.key, each.proposed, each.present, each.cost);
-    };
-    std::vector<std::string> words;
-    for (std::size_t i = 0; i < advice.size(); ++i) {
-        const auto is_same = [&](const checkers::Advice& other) {
-            return change(other) == change(advice[i]);
-        };
-        if (std::any_of(advice.begin(), advice.begin() + static_cast<std::ptrdiff_t>(i), is_same)) {
-            continue;
-        }
-        std::vector<std::string_view> where;
-        for (const checkers::Advice& each : advice) {
-            const bool is_known = std::ranges::find(where, each.where) != where.end();
-            if (is_same(each) && !is_known) where.push_back(each.where);
-        }
-        const checkers::Advice& own = advice[i];
-        // The values of these keys are addresses, of which the advice has only the number.
-        if (own.key == "controller.quorum.voters" || own.key == "zookeeper.connect") {
-            words.push_back(fmt::format("run the quorum on {} instead of {} (see {}): {}",
-                                        own.proposed, own.present, own.key, own.cost));
-            continue;
-        }
-        words.push_back(fmt::format("{}={} instead of {} ({}): {}", own.key, own.proposed,
-                                    own.present, fmt::join(where, ", "), own.cost));
-    }
-    return words;
+bool is_explained_by(const std::vector<const checkers::Outage*>& waits,
+                     const checkers::ClientOutage& outage) {
+    return outage.kind && std::ranges::any_of(waits, [&](const checkers::Outage* each) {
+               return !each->cause.empty() && outage.cause.ends_with(each->cause);
+           });
+}
+
+std::string in_words(const checkers::ThrottledClient& client) {
+    return fmt::format("the quota {} throttled client {} for {}", client.quota,
+                       client.client_id.empty() ? client.user : client.client_id,
+                       short_duration(client.total));
+}
+
+std::string in_words(const checkers::Outage& outage) {
+    return as_sentence(fmt::format("{} for {}{}{}", outage.what, short_duration(outage.length()),
+                                   outage.cause.empty() ? "" : ", because ", outage.cause));
 }
 
 }  // namespace assize::reports

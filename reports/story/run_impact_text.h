@@ -1,40 +1,33 @@
 #pragma once
 
-#include <cstddef>
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "checkers/verdict.h"
 
 namespace assize::reports {
 
-/// One line of the summary of a run: "records" and "205 acknowledged, 113 lost".
-struct ImpactLine {
-    std::string of;
-    std::vector<std::string> phrases;
-};
+/// Returns what the clients of a run saw, as paragraphs: outages with their causes, errors, the
+/// results of groups and pipelines, and latencies. Figures that are ordinary are left out.
+/// `told` is text that the reader has seen; causes that it contains are not repeated.
+std::vector<std::string> seen_by_clients(const checkers::Verdict& verdict, std::string_view told);
 
-/// A page that explains a violation has room for the longest outage only.
-enum class OutageLines : bool { kLongest, kAll };
+/// Returns the first paragraph of seen_by_clients() that is about a rejection or an error, if any.
+std::vector<std::string> main_errors(const checkers::Verdict& verdict);
 
-/// Returns what users saw of a run, in a few lines: their records, the sends that failed, the
-/// outages with their causes, and the latency of sends. Only the first line is always there; the
-/// others are left out if they would say nothing.
-std::vector<ImpactLine> in_lines(const checkers::RunImpact& run_impact,
-                                 OutageLines outages = OutageLines::kAll);
+/// Returns the states of the cluster that a client waited for during its outage, in time order.
+std::vector<const checkers::Outage*> waits_during(const checkers::RunImpact& run_impact,
+                                                  const checkers::ClientOutage& outage);
 
-/// Returns a sentence for each kind of error that clients returned to their applications, with its
-/// cause. Leaves out those that the text `told` or the other lines already explain.
-std::vector<std::string> errors_in_words(const checkers::RunImpact& run_impact,
-                                         std::string_view told);
+/// Returns true if the cause of a client's outage says no more than one of its waits.
+bool is_explained_by(const std::vector<const checkers::Outage*>& waits,
+                     const checkers::ClientOutage& outage);
 
-/// Returns the changes of the configuration that would have prevented the impacts, one each:
-/// "acks=all instead of 1 at producer-1: a send waits for all in-sync replicas". The same change at
-/// several clients is one.
-std::vector<std::string> in_words(const std::vector<checkers::Advice>& advice);
+/// Returns a clause such as "the quota producer_byte_rate=5000 of user a throttled client b for 9
+/// s".
+std::string in_words(const checkers::ThrottledClient& client);
 
-/// Returns "write_outage was 9.812 s (limit: 5 s)".
-std::string in_words(const checkers::LimitVerdict& verdict);
+/// Returns a sentence such as "orders-0 had no leader for 2.0 s, because broker-1 was down."
+std::string in_words(const checkers::Outage& outage);
 
 }  // namespace assize::reports

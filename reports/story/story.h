@@ -30,13 +30,14 @@ struct Story {
     static constexpr std::size_t kStepsMost = 7;
 
     Headline headline;
-    /// The reason for the result, and the meaning of the exit code.
-    std::vector<std::string> reasons = {};
+    std::vector<std::string> reasons = {};  // The cause of the result, and other effects.
+    std::string about_exit_code = {};       // Empty for a pass, and if the code is not known.
     std::vector<StoryStep> steps = {};
     std::string about_steps = {};  // Says how the faults were selected, if not by experiment.
     std::vector<std::string> clients = {};  // The effects that clients saw.
     std::vector<std::string> advice = {};   // Each has a change and its cost.
     std::int64_t origin_ns = 0;             // The start of the faults phase in the trace.
+    std::string partition = {};  // The partition that the story is about; empty if there is none.
 };
 
 /// Explains a run. The log may be empty or an excerpt; steps whose events it lacks are left out.

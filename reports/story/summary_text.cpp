@@ -2,47 +2,56 @@
 
 #include <fmt/format.h>
 
-#include <algorithm>
 #include <cmath>
 
-#include "reports/document/text_wrapper.h"
 #include "reports/trace/timeline.h"
+#include "reports/words/sentences.h"
 
 namespace assize::reports {
 
 namespace {
 
-/// "14 records", "1 record"
-std::string count_of(std::int64_t number, std::string_view things) {
-    return fmt::format("{} {}{}", grouped(number), things, number == 1 ? "" : "s");
+/// Returns "3 records were duplicated".
+std::string were(std::int64_t number, std::string_view thing, std::string_view what) {
+    return fmt::format("{} {} {}", count_of(number, thing), number == 1 ? "was" : "were", what);
 }
 
-/// ", 3 not processed yet"; empty if there are none.
-std::string and_some(std::int64_t number, std::string_view what) {
-    return number == 0 ? "" : fmt::format(", {} {}", grouped(number), what);
+struct Outcome {
+    std::int64_t number;
+    std::string_view what;
+};
+
+/// Returns a second sentence with the outcomes that occurred, or nothing.
+std::string other_outcomes(std::string_view thing, std::initializer_list<Outcome> outcomes) {
+    std::vector<std::string> clauses;
+    for (const Outcome& each : outcomes) {
+        if (each.number > 0) clauses.push_back(were(each.number, thing, each.what));
+    }
+    return clauses.empty() ? "" : ". " + listed(clauses);
 }
 
-/// Each with its number of records, or of what a pipeline calls so.
 std::vector<std::string> causes_in_words(const std::vector<checkers::GroupCause>& causes,
-                                         std::string_view things, std::string_view skipped) {
+                                         std::string_view thing, std::string_view skipped) {
     std::vector<std::string> words;
     for (const checkers::GroupCause& cause : causes) {
+        // The cause describes the first case, and the number covers all cases of its kind.
         const bool is_repeat = cause.anomaly == checkers::GroupAnomaly::kRepeated;
-        words.push_back(fmt::format("{}: {} {}", cause.cause, count_of(cause.records, things),
-                                    is_repeat ? "duplicated" : skipped));
+        words.push_back(
+            fmt::format("{}. In all, {} in this way", cause.cause,
+                        were(cause.records, thing, is_repeat ? "duplicated" : skipped)));
     }
     return words;
 }
 
 std::string retention_in_words(const checkers::Backlog& backlog) {
     if (backlog.retention.empty()) return "";
-    if (backlog.is_overtaken) return "; " + backlog.retention + " would delete records first";
-    std::string words = "; it would catch up before " + backlog.retention + " deletes any";
+    if (backlog.is_overtaken) return ". " + backlog.retention + " would delete records first";
+    std::string words = ". It would catch up before " + backlog.retention + " deletes any record";
     if (backlog.retention_after == sim::Duration::zero()) return words;
-    return words + ", but not after " + short_duration(backlog.retention_after) + " of such load";
+    return words + ", unless this load lasts for " + short_duration(backlog.retention_after);
 }
 
-/// "; slow, not stuck: ..."; empty unless the group is behind, and makes progress.
+/// Returns nothing unless the group is behind and makes progress.
 std::string backlog_in_words(const checkers::Backlog& backlog) {
     if (backlog.needs == sim::Duration::zero()) return "";
     const auto rate = [](double number) {
@@ -50,127 +59,82 @@ std::string backlog_in_words(const checkers::Backlog& backlog) {
     };
     const std::int64_t seconds = (backlog.needs.nanoseconds() + 999'999'999) / 1'000'000'000;
     return fmt::format(
-        "; slow, not stuck: it needs {} s more, and processes {} a second of {} written{}",
+        ". The group is slow, not stuck: it needs {} s more. It processes {} records a second, "
+        "while {} are written{}",
         grouped(seconds), rate(backlog.processed_per_second), rate(backlog.written_per_second),
         retention_in_words(backlog));
 }
 
 std::string_view requests_in_words(std::string_view request) {
     if (request == "send") return "sends";
-    if (request == "commit_transaction") return "commits of transactions";
-    if (request == "abort_transaction") return "aborts of transactions";
-    return "commits of offsets";
+    if (request == "commit_transaction") return "transaction commits";
+    if (request == "abort_transaction") return "transaction aborts";
+    return "offset commits";
 }
 
 }  // namespace
 
 SummaryText in_words(const checkers::DeliverySummary& summary) {
     const bool is_of_group = summary.to.empty();
-    const std::string copies =
-        summary.extra_copies > summary.repeated
-            ? fmt::format(" ({} extra copies)", grouped(summary.extra_copies))
-            : "";
-    std::string words = fmt::format(
-        "{}{}: {} once, {} duplicated{}, {} {}",
-        summary.from.empty() ? "to " : summary.from + " to ",
-        is_of_group ? "group " + summary.group : summary.to, count_of(summary.once, "record"),
-        grouped(summary.repeated), copies, grouped(summary.lost), is_of_group ? "skipped" : "lost");
+    std::string words =
+        fmt::format("{}{} reached {} exactly once{}", count_of(summary.once, "record"),
+                    summary.from.empty() ? "" : " from " + summary.from,
+                    is_of_group ? "group " + summary.group : summary.to,
+                    other_outcomes("record", {{summary.repeated, "duplicated"},
+                                              {summary.lost, is_of_group ? "skipped" : "lost"},
+                                              {summary.behind, "not delivered yet"},
+                                              {summary.unchecked, "not checked"},
+                                              {summary.without_input, "written without an input"},
+                                              {summary.without_identity, "without an identity"}}));
+    if (summary.extra_copies > summary.repeated)
+        words += fmt::format(". There are {} extra copies", grouped(summary.extra_copies));
     if (summary.lost_by_cluster > 0)
-        words += fmt::format(" ({} by the cluster)", grouped(summary.lost_by_cluster));
-    words += and_some(summary.behind, "not delivered yet");
-    words += and_some(summary.unchecked, "not checked");
-    if (summary.without_input > 0)
-        words += fmt::format("; {} without input", count_of(summary.without_input, "output"));
-    if (summary.without_identity > 0)
-        words += fmt::format("; {} without identity", count_of(summary.without_identity, "record"));
-    return {.of = "delivery", .text = std::move(words), .causes = summary.causes};
+        words += fmt::format(". The cluster itself lost {}", grouped(summary.lost_by_cluster));
+    return {.text = std::move(words), .causes = summary.causes};
 }
 
 SummaryText in_words(const checkers::GroupSummary& summary) {
-    return {.of = "group",
-            .text = fmt::format(
-                "{}: {} processed once, {} duplicated, {} skipped{}{}{}{}", summary.group,
-                count_of(summary.processed_once, "record"), grouped(summary.repeated),
-                grouped(summary.skipped), and_some(summary.before_start, "from before it began"),
-                and_some(summary.never_seen, "deleted before it read them"),
-                and_some(summary.behind, "not processed yet"), backlog_in_words(summary.backlog)),
+    const std::string others = other_outcomes(
+        "record", {{summary.repeated, "duplicated"},
+                   {summary.skipped, "skipped"},
+                   {summary.before_start, "written before the group started"},
+                   {summary.never_seen, "deleted or lost before the group got there"},
+                   {summary.behind, "not processed yet"}});
+    return {.text = fmt::format("group {} processed {} exactly once{}{}", summary.group,
+                                count_of(summary.processed_once, "record"), others,
+                                backlog_in_words(summary.backlog)),
             .causes = causes_in_words(summary.causes, "record", "skipped")};
 }
 
 SummaryText in_words(const checkers::PipelineSummary& summary) {
-    std::string words = fmt::format(
-        "{} writes {}: {} took effect once, {} duplicated, {} lost{}{}", summary.group,
-        summary.output, count_of(summary.processed_once, "input"), grouped(summary.repeated),
-        grouped(summary.lost), and_some(summary.behind, "not processed yet"),
-        and_some(summary.wrong_folds, "wrong results"));
-    if (summary.committed + summary.aborted > 0) {
-        words += fmt::format("; {} committed, {} aborted",
-                             count_of(summary.committed, "transaction"), grouped(summary.aborted));
-    }
-    words += backlog_in_words(summary.backlog);
-    return {.of = "pipeline",
-            .text = std::move(words),
+    std::string words =
+        fmt::format("the pipeline {} wrote one result to topic {} for each of {}{}", summary.group,
+                    summary.output, count_of(summary.processed_once, "input"),
+                    other_outcomes("input", {{summary.repeated, "duplicated"},
+                                             {summary.lost, "lost"},
+                                             {summary.behind, "not processed yet"}}));
+    words += other_outcomes("result", {{summary.wrong_folds, "wrong"}});
+    if (summary.wrong_folds > 0)
+        words += ", because each result depends on all earlier inputs with its key";
+    words += other_outcomes("transaction",
+                            {{summary.committed, "committed"}, {summary.aborted, "aborted"}});
+    return {.text = words + backlog_in_words(summary.backlog),
             .causes = causes_in_words(summary.causes, "input", "lost")};
-}
-
-SummaryText in_words(const checkers::ErrorSummary& summary) {
-    return {
-        .of = "errors",
-        .text = fmt::format("{} of {} {} that failed with {} took effect", grouped(summary.applied),
-                            grouped(summary.applied + summary.not_applied + summary.undecided),
-                            requests_in_words(summary.request), summary.error),
-        .causes = {}};
 }
 
 std::vector<SummaryText> summaries_of(const checkers::Verdict& verdict) {
     std::vector<SummaryText> summaries;
     for (const auto& each : verdict.deliveries) summaries.push_back(in_words(each));
-    for (const checkers::GroupSummary& each : verdict.groups) summaries.push_back(in_words(each));
-    for (const checkers::PipelineSummary& each : verdict.pipelines) {
-        summaries.push_back(in_words(each));
-    }
+    for (const auto& each : verdict.groups) summaries.push_back(in_words(each));
+    for (const auto& each : verdict.pipelines) summaries.push_back(in_words(each));
     for (const checkers::ErrorSummary& each : verdict.errors) {
-        if (each.outcome == "fail" && each.applied > 0) summaries.push_back(in_words(each));
+        if (each.outcome != "fail" || each.applied == 0) continue;
+        summaries.push_back(
+            {fmt::format("{} of {} {} that failed with {} took effect", grouped(each.applied),
+                         grouped(each.applied + each.not_applied + each.undecided),
+                         requests_in_words(each.request), each.error)});
     }
     return summaries;
-}
-
-// --- Lines.
-
-namespace {
-
-// The number of causes that are shown of each summary.
-TextWrapper summaries_with_causes(const std::vector<SummaryText>& summaries, std::size_t indent,
-                                  std::size_t columns, std::size_t causes_most) {
-    TextWrapper wrapper(columns);
-    std::size_t left_out = 0;
-    const std::string margin(indent, ' ');
-    for (const SummaryText& summary : summaries) {
-        wrapper.text(padded(summary.of, indent), summary.text);
-        const std::size_t told = std::min(summary.causes.size(), causes_most);
-        for (std::size_t i = 0; i < told; ++i) wrapper.text(margin, summary.causes[i]);
-        left_out += summary.causes.size() - told;
-    }
-    if (left_out > 0) {
-        wrapper.line(fmt::format("{}and {}, in report.html", margin,
-                                 count_of(static_cast<std::int64_t>(left_out), "more cause")));
-    }
-    return wrapper;
-}
-
-}  // namespace
-
-std::vector<std::string> summaries_in_lines(const std::vector<SummaryText>& summaries,
-                                            std::size_t indent, std::size_t columns,
-                                            std::size_t lines_most) {
-    for (std::size_t causes = lines_most + 1; causes > 0; --causes) {
-        const TextWrapper wrapper = summaries_with_causes(summaries, indent, columns, causes - 1);
-        if (wrapper.lines().size() <= lines_most) return wrapper.lines();
-    }
-    TextWrapper wrapper = summaries_with_causes(summaries, indent, columns, 0);
-    wrapper.lines().resize(lines_most - 1);
-    wrapper.line(fmt::format("{}and more, in report.html", std::string(indent, ' ')));
-    return wrapper.lines();
 }
 
 }  // namespace assize::reports

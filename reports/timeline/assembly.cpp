@@ -17,19 +17,6 @@
 
 namespace assize::reports {
 
-namespace {
-
-/// Returns "batch appended" for batch_appended. Kafka's names in capitals stay as they are.
-std::string plain_name(std::string_view name) {
-    std::string text(name);
-    for (std::size_t i = 1; i < text.size(); ++i) {
-        if (text[i] == '_' && text[i - 1] >= 'a' && text[i - 1] <= 'z') text[i] = ' ';
-    }
-    return text;
-}
-
-}  // namespace
-
 Assembly::Assembly(const Parts& parts, const Selection& selection)
     : parts_(parts),
       names_({.log = parts.log,
@@ -69,7 +56,8 @@ std::string Assembly::sends_until(std::size_t index) const {
     const auto after = sends_.upper_bound(index);
     if (after == sends_.begin()) return "";
     const Sends& sends = std::prev(after)->second;
-    return fmt::format("{} of {} acked", grouped(sends.acknowledged), grouped(sends.invoked));
+    return fmt::format("{} of {} sends acknowledged", grouped(sends.acknowledged),
+                       grouped(sends.invoked));
 }
 
 Timeline Assembly::assemble() {
@@ -104,7 +92,7 @@ void Assembly::add_lanes() {
         lanes_.emplace(timeline_.lanes[i].process, i);
     }
     if (lanes.left_out.empty()) return;
-    timeline_.omitted.push_back(fmt::format("lanes of {}", fmt::join(lanes.left_out, ", ")));
+    timeline_.omitted.push_back(fmt::format("the lanes of {}", fmt::join(lanes.left_out, ", ")));
     // Events of these processes only have no lane.
     std::erase_if(rows_, [&](const RowParts& row) {
         return row.main().weight < Weight::kMust &&
@@ -237,7 +225,7 @@ std::string Assembly::words_of_fault(std::size_t index) const {
     const auto began = log.name_of("fault_began");
     for (std::size_t i = index; began && i > 0; --i) {
         if (log[i - 1].kind != *began || log.number(i - 1, "fault") != number) continue;
-        return fmt::format("over: {}", parts_.describer.line(i - 1));
+        return fmt::format("ended: {}", parts_.describer.line(i - 1));
     }
     return parts_.describer.line(index);
 }
@@ -261,6 +249,11 @@ std::string Assembly::note_of(const RowParts& row) const {
         }
     }
     for (const Shown* part : row.parts) {
+        if (part->alike > 1) {
+            const auto until = milliseconds(parts_.log[part->last_alike].at);
+            const auto times = fmt::format("{} times, until {} ms", grouped(part->alike), until);
+            if (std::ranges::count(said, times) == 0) said.push_back(times);
+        }
         said.push_back(parts_.starts.remark_on(part->index));
         said.push_back(remark_on_reassignment(parts_.log, part->index));
     }

@@ -14,11 +14,7 @@ namespace {
 // Returns the kind of an event; for a message its API, in both directions.
 std::string kind_of(const EventLog& log, std::size_t index) {
     const std::string_view kind = log.kind_of(index);
-    if (kind != "message_sent" && kind != "message_received") {
-        std::string plain(kind);
-        std::ranges::replace(plain, '_', ' ');
-        return plain;
-    }
+    if (kind != "message_sent" && kind != "message_received") return plain_name(kind);
     return std::string(log.text(index, "api").value_or("message"));
 }
 
@@ -74,6 +70,19 @@ std::vector<Timeline::Break> breaks_of(const EventLog& log, const Messages& mess
         breaks.push_back(std::move(gap));
     }
     return breaks;
+}
+
+bool has_bar(const Timeline::Break& gap) {
+    const bool is_long = gap.to - gap.from >= sim::Duration::milliseconds(250);
+    return gap.events >= (is_long ? 20 : 1000);
+}
+
+std::string plain_name(std::string_view name) {
+    std::string text(name);
+    for (std::size_t i = 1; i < text.size(); ++i) {
+        if (text[i] == '_' && text[i - 1] >= 'a' && text[i - 1] <= 'z') text[i] = ' ';
+    }
+    return text;
 }
 
 std::vector<Timeline::CountOfKind> sum_of(const std::vector<Timeline::Break>& breaks) {

@@ -1,6 +1,8 @@
 #pragma once
 
 #include <cstddef>
+#include <string>
+#include <string_view>
 #include <vector>
 
 #include "reports/timeline/messages.h"
@@ -14,6 +16,12 @@ namespace assize::reports {
 std::vector<Timeline::Break> breaks_of(const EventLog& log, const Messages& messages,
                                        std::size_t begin, const std::vector<bool>& shown,
                                        const std::vector<std::size_t>& last_of_row);
+
+/// Returns true if a break is drawn as a bar. A short break, or one of few events, is only counted.
+bool has_bar(const Timeline::Break& gap);
+
+/// Returns "batch appended" for batch_appended. Kafka's names in capitals stay as they are.
+std::string plain_name(std::string_view name);
 
 /// Adds up the counts of several breaks. The most frequent kind comes first.
 std::vector<Timeline::CountOfKind> sum_of(const std::vector<Timeline::Break>& breaks);

@@ -50,7 +50,7 @@ std::vector<Timeline> make_timelines(const EventLog& log, const checkers::Verdic
                        .words = describer.words(),
                        .messages = messages,
                        .transactions = transactions,
-                       .zookeeper = describer.zookeeper(),
+                       .describer = describer,
                        .focus = focus,
                        .starts = starts,
                        .property = as_asked ? nullptr : property,

@@ -20,8 +20,6 @@ struct TimelineOptions {
     std::optional<sim::Instant> to = std::nullopt;  // Inclusive.
     /// Shows all events of the window.
     bool all = false;
-    /// For a terminal: leaves out anything but the witness to keep to rows_most.
-    bool brief = false;
     std::size_t rows_most = 60;   // On a page.
     std::size_t lanes_most = 12;  // The lanes with the fewest rows are left out.
     std::string title = {};       // Empty: made from the verdict.

@@ -4,6 +4,7 @@
 #include <string>
 #include <string_view>
 
+#include "reports/timeline/breaks.h"
 #include "reports/timeline/text.h"
 
 namespace assize::reports {
@@ -81,15 +82,15 @@ private:
         if (arrow.fate == Timeline::Fate::kDelayed) line = "-)";
         if (arrow.fate == Timeline::Fate::kChangedNothing) line = "-->>";
         std::string label = arrow.label;
-        if (arrow.count > 1) label += fmt::format(" x{}", arrow.count);
         if (arrow.fate == Timeline::Fate::kLost) label += " lost";
         if (arrow.fate == Timeline::Fate::kRepeated) label += " again";
+        if (arrow.count > 1) label += fmt::format(", {} times", arrow.count);
         add("L{}{}L{}: {}", arrow.from_lane, line, arrow.to_lane, escaped(label));
     }
 
     void write_break(std::size_t before) {
         const auto gap = std::ranges::find(timeline_.breaks, before, &Timeline::Break::before);
-        if (gap == timeline_.breaks.end()) return;
+        if (gap == timeline_.breaks.end() || !has_bar(*gap)) return;
         write_across(fmt::format("... {} left out", counted(gap->events, gap->by_kind)));
     }
 

@@ -149,6 +149,11 @@ bool is_of_replica(std::string_view kind) {
 
 }  // namespace
 
+const Message* Messages::find(std::uint64_t frame) const {
+    const auto found = by_id_.find(frame);
+    return found == by_id_.end() ? nullptr : &messages_[found->second];
+}
+
 std::optional<sim::Duration> Messages::delay_of(const Message& message) const {
     const auto delay = delays_.find(message.id);
     if (delay == delays_.end()) return std::nullopt;
@@ -182,10 +187,8 @@ const Message* Messages::cause_of(std::size_t index) const {
     if (const auto found = znode_messages_.find(index); found != znode_messages_.end())
         return &found->second;
     if (kind == "message_received") {
-        const auto found = by_id_.find(log_[index].message.value_or(0));
-        if (found == by_id_.end()) return nullptr;
-        const Message& message = messages_[found->second];
-        return message.received == index ? &message : nullptr;
+        const Message* message = find(log_[index].message.value_or(0));
+        return message && message->received == index ? message : nullptr;
     }
     if (kind == "batch_appended" && log_.text(index, "origin") == "client") {
         return produce_request_of(index);

@@ -35,6 +35,8 @@ public:
 
     /// Returns all messages, in the order in which they were sent.
     const std::vector<Message>& all() const { return messages_; }
+    /// Returns the message in that frame; null if the log does not have it.
+    const Message* find(std::uint64_t frame) const;
 
     /// Returns the message that led to an event; null if none did. It is the last message that its
     /// process had received of the API that leads to such events (cause_rules.h). The request of an

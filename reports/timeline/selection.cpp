@@ -55,6 +55,7 @@ Selection Selector::select() {
     choose(selection);
     if (!options_.all) choose_struck_messages(selection);
     if (shows_witness() && !options_.all) choose_lost_messages(selection);
+    if (!options_.all) fold_repeats(selection);
     if (!options_.all) make_room(selection);
     add_causes(selection);
     return selection;
@@ -126,7 +127,7 @@ Weight Selector::weigh(std::size_t index) const {
     if (steps_.contains(index)) return Weight::kWitness;
     const EventWords* words = known_.words.find(index);
     if (!words || known_.starts.is_left_out(index)) return Weight::kNone;
-    if (known_.zookeeper.is_repeated(index)) return Weight::kNone;
+    if (known_.describer.zookeeper().is_repeated(index)) return Weight::kNone;
     switch (words->scope) {
         case Scope::kNever: return Weight::kNone;
         case Scope::kAlways: return weight_always(index, words->weight);
@@ -169,9 +170,6 @@ Weight Selector::weight_always(std::size_t index, Weight weight) const {
     // A refused client tries again and again: the first time of each reason stands for all.
     if (std::ranges::count(known_.refusals, known_.log[index].id, &checkers::AccessRefusal::first))
         return Weight::kHigh;
-    // A short timeline needs its rows for other events.
-    const bool is_phase = kind == "phase_began" || kind == "healing_ended";
-    if (options_.brief && is_phase) return Weight::kLow;
     // Faults of the plan have facts of their own.
     if (plan_tells_of_faults_ && is_of_the_world(kind)) return Weight::kNone;
     return weight;
@@ -214,7 +212,7 @@ void Selector::choose_struck_messages(Selection& selection) const {
         shown.weight = std::max(shown.weight, Weight::kHigh);
         told.insert(cause->id);
     }
-    // A real node may repeat a lost request many times a second. Index in the selection.
+    // A node may repeat a lost request many times a second. Index in the selection.
     std::map<MessageFlow, std::size_t> losing;
     for (const Message& message : known_.messages.all()) {
         const MessageFlow flow{message.from, message.to, message.api, message.is_request};
@@ -222,10 +220,10 @@ void Selector::choose_struck_messages(Selection& selection) const {
         if (!known_.messages.was_struck(message) || told.contains(message.id)) continue;
         const std::size_t index = message.received.value_or(message.sent);
         if (index < selection.begin || index >= selection.end || steps_.contains(index)) continue;
-        if (!message.received && !options_.target.empty()) {
+        if (!message.received) {
             const auto [first, is_new] = losing.emplace(flow, selection.events.size());
             if (!is_new) {
-                selection.events[first->second].alike += 1;
+                selection.events[first->second].repeat_at(index);
                 continue;
             }
         }
@@ -256,7 +254,7 @@ void Selector::choose_lost_messages(Selection& selection) const {
         if (message.received) {
             losing.erase(flow);
         } else if (const auto before = losing.find(flow); before != losing.end()) {
-            lost[before->second].alike += 1;
+            lost[before->second].repeat_at(message.sent);
         } else {
             losing.emplace(flow, lost.size());
             // A message to a process that is down is always lost.

@@ -27,7 +27,13 @@ struct Shown {
     std::string role = {};           // Of the witness step.
     const Message* cause = nullptr;  // The message from another process that led to it.
     const Message* lost = nullptr;   // If the event is the sending of a message that never arrived.
-    std::int64_t alike = 1;          // The number of lost messages like that one, in a row.
+    std::int64_t alike = 1;          // The number of equal events that it stands for.
+    std::size_t last_alike = 0;      // The place of the last of them, if there are several.
+
+    void repeat_at(std::size_t place) {
+        alike += 1;
+        last_alike = place;
+    }
 };
 
 /// The events of a log that are shown.
@@ -53,7 +59,7 @@ public:
         const EventWordsTable& words;
         const Messages& messages;
         const TransactionHistory& transactions;
-        const ZooKeeperHistory& zookeeper;
+        const Describer& describer;
         const Focus& focus;
         const FailedStarts& starts;
         const checkers::PropertyVerdict* property;  // Null if no property leads the verdict.
@@ -88,6 +94,7 @@ private:
     void choose_struck_messages(Selection& selection) const;
     void choose_lost_messages(Selection& selection) const;
     void add_causes(Selection& selection) const;
+    void fold_repeats(Selection& selection) const;
     void make_room(Selection& selection) const;
     void keep_nearest(Selection& selection, Weight weight, std::size_t room) const;
 

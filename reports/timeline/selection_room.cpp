@@ -1,36 +1,57 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <set>
 
+#include "reports/timeline/breaks.h"
 #include "reports/timeline/selection.h"
+#include "reports/words/fill.h"
 #include "sim/stable_sort.h"
 
 namespace assize::reports {
 
-namespace {
-
-/// Returns "batch appended" for batch_appended.
-std::string plain_kind(std::string_view kind) {
-    std::string text(kind);
-    std::ranges::replace(text, '_', ' ');
-    return text;
+// Replaces three or more equal events in a row of one process with the first of them. No series
+// continues beyond a fault, a change of role or a step of the witness.
+void Selector::fold_repeats(Selection& selection) const {
+    std::vector<std::vector<Shown*>> all_series;
+    std::map<std::string_view, std::pair<std::string, std::size_t>> open;  // Text and series.
+    for (Shown& shown : selection.events) {
+        if (shown.weight >= Weight::kMust) open.clear();
+        const EventWords* words = known_.words.find(shown.index);
+        if (shown.weight >= Weight::kMust || shown.lost || !words) continue;
+        const std::string text = fmt::format("{}\n{}\n{}\n{}", words->kind,
+                                             fill(words->lane, known_.describer, shown.index),
+                                             fill(words->note, known_.describer, shown.index),
+                                             known_.describer.who(shown.index)) +
+                                 known_.describer.partition_of(shown.index);
+        auto& last = open[known_.log.process_of(shown.index)];
+        if (last.first != text) {
+            last = {text, all_series.size()};
+            all_series.emplace_back();
+        }
+        all_series[last.second].push_back(&shown);
+    }
+    for (const std::vector<Shown*>& series : all_series) {
+        for (std::size_t i = 1; series.size() >= 3 && i < series.size(); ++i) {
+            series.front()->repeat_at(series[i]->index);
+            series[i]->alike = 0;
+        }
+    }
+    std::erase_if(selection.events, [](const Shown& shown) { return shown.alike == 0; });
 }
-
-}  // namespace
 
 void Selector::make_room(Selection& selection) const {
     const std::size_t before = selection.events.size();
     std::map<std::string, std::int64_t> kinds;
     for (const Shown& shown : selection.events)
-        kinds[plain_kind(known_.log.kind_of(shown.index))] += 1;
+        kinds[plain_name(known_.log.kind_of(shown.index))] += 1;
     const auto musts = static_cast<std::size_t>(std::ranges::count_if(
         selection.events, [](const Shown& shown) { return shown.weight >= Weight::kMust; }));
     // If several pages are needed anyway, they have room for important events.
-    const bool several_pages = !options_.brief && musts > options_.rows_most;
-    for (const Weight weight : {Weight::kLow, Weight::kMiddle, Weight::kHigh, Weight::kMust}) {
+    const bool several_pages = musts > options_.rows_most;
+    for (const Weight weight : {Weight::kLow, Weight::kMiddle, Weight::kHigh}) {
         if (selection.events.size() <= options_.rows_most) break;
-        if (weight >= Weight::kHigh && several_pages) break;
-        if (weight == Weight::kMust && !options_.brief) break;
+        if (weight == Weight::kHigh && several_pages) break;
         const auto others = static_cast<std::size_t>(std::ranges::count_if(
             selection.events, [&](const Shown& shown) { return shown.weight != weight; }));
         keep_nearest(selection, weight,
@@ -38,14 +59,14 @@ void Selector::make_room(Selection& selection) const {
     }
     if (selection.events.size() == before) return;
     for (const Shown& shown : selection.events)
-        kinds[plain_kind(known_.log.kind_of(shown.index))] -= 1;
+        kinds[plain_name(known_.log.kind_of(shown.index))] -= 1;
     std::vector<Timeline::CountOfKind> counts;
     for (const auto& [kind, count] : kinds) {
         if (count > 0) counts.push_back({kind, count});
     }
     sim::stable_sort(counts, std::ranges::greater(), &Timeline::CountOfKind::count);
     selection.omitted.push_back(
-        fmt::format("for want of room: {}",
+        fmt::format("for lack of space: {}",
                     counted(static_cast<std::int64_t>(before - selection.events.size()), counts)));
 }
 

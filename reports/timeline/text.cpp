@@ -14,13 +14,13 @@ namespace {
 constexpr std::string_view kUnicodeLegend =
     "┃ leader   │ in sync, client   ┊ out of ISR   ║ active controller   ░ paused   (blank: down)\n"
     "● sent   ▶ arrived   ═▶ sent again   ╌✕ lost   ✖ down   ◉ up again   ‖ paused   ▷ resumed\n"
-    "≈12: so many events left out before the row   ═══ about several processes, or all\n"
-    "(1)...: the witness, step by step   #3: the other end of a slow message\n";
+    "≈12: 12 events are left out before this row   ═══ a fault or phase   @41: offset 41\n"
+    "(1): evidence for the violation   #3: the other end of a slow message\n";
 constexpr std::string_view kAsciiLegend =
     "# leader   | in sync, client   : out of ISR   % active controller   z paused   (blank: down)\n"
     "* sent   > arrived   => sent again   .x lost   X down   O up again   \" paused   > resumed\n"
-    "~12: so many events left out before the row   === about several processes, or all\n"
-    "(1)...: the witness, step by step   #3: the other end of a slow message\n";
+    "~12: 12 events are left out before this row   === a fault or phase   @41: offset 41\n"
+    "(1): evidence for the violation   #3: the other end of a slow message\n";
 
 constexpr std::string_view kUnicodeGroupLegend =
     "┃ has the partition for its group   ▒ rebalance   (blank: the group has no coordinator)\n";
@@ -50,7 +50,7 @@ std::string footer(const Timeline& timeline, std::size_t width) {
         text += paragraph(fmt::format("left out {}", what), width);
     }
     if (left > 0 && !timeline.command.empty()) {
-        text += fmt::format("all of them  {}\n", timeline.command);
+        text += fmt::format("To see all events: {}\n", timeline.command);
     }
     return text;
 }
@@ -59,18 +59,14 @@ std::string footer(const Timeline& timeline, std::size_t width) {
 
 std::string to_text(const Timeline& timeline, const TextOptions& options) {
     const TextRows rows(timeline, options);
-    std::string text;
-    if (options.heading) {
-        std::string title = on_one_line(timeline.title);
-        if (timeline.pages > 1) {
-            title = fmt::format("page {} of {}: {}", timeline.page, timeline.pages, title);
-        }
-        text += paragraph(title, options.width) + '\n';
+    std::string title = on_one_line(timeline.title);
+    if (timeline.pages > 1) {
+        title = fmt::format("page {} of {}: {}", timeline.page, timeline.pages, title);
     }
-    text += rows.heads();
+    std::string text = paragraph(title, options.width) + '\n' + rows.heads();
     for (std::size_t row = 0; row < timeline.rows.size(); ++row) text += rows.row(row);
     text += rows.last_break();
-    if (options.heading) text += '\n' + footer(timeline, options.width);
+    text += '\n' + footer(timeline, options.width);
     if (options.legend) text += fmt::format("\n{}", options.ascii ? kAsciiLegend : kUnicodeLegend);
     const auto is_of_group = [](const auto& period) {
         return !is_of_transaction(period.kind) && period.kind != Timeline::PeriodKind::kController;

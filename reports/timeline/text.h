@@ -11,7 +11,6 @@ struct TextOptions {
     bool ascii = false;       // Only ASCII characters.
     std::size_t width = 100;  // Columns, at least 40.
     bool legend = false;      // Explains the signs at the end.
-    bool heading = true;      // A title above, and the events that were left out below.
 };
 
 /// Returns the timeline as lines of text, each with a newline.

@@ -4,6 +4,8 @@
 
 #include <algorithm>
 
+#include "reports/timeline/breaks.h"
+
 namespace assize::reports {
 
 namespace {
@@ -11,10 +13,6 @@ namespace {
 constexpr std::size_t kLaneWidthLeast = 5;
 constexpr std::size_t kLaneWidthMost = 16;
 constexpr std::size_t kBesideLanes = 30;
-
-// A shorter break is a count beside its row.
-constexpr sim::Duration kWide = sim::Duration::milliseconds(50);
-constexpr std::int64_t kMany = 1000;
 
 // The columns between two lanes that an arrow needs for its ends, and a space.
 constexpr std::size_t kAroundWords = 3;
@@ -107,12 +105,12 @@ std::string TextRows::row(std::size_t row) const {
     const Timeline::Row& shown = timeline_.rows[row];
     std::string text;
     const Timeline::Break* gap = break_before(row);
-    const bool wide = gap && is_wide(*gap);
+    const bool wide = gap && has_bar(*gap);
     if (wide) text += break_line(*gap);
     if (row == 0) {
         for (const Timeline::Band& band : timeline_.bands) {
             if (band.from == 0 && band.began < shown.event) {
-                text += banner(shown, fmt::format("already: {}", band.text), false);
+                text += banner(shown, fmt::format("still active: {}", band.text), false);
             }
         }
     }
@@ -236,27 +234,16 @@ const Timeline::Break* TextRows::break_before(std::size_t row) const {
     return found == timeline_.breaks.end() || found->before != row ? nullptr : &*found;
 }
 
-bool TextRows::is_wide(const Timeline::Break& gap) const {
-    return gap.before >= timeline_.rows.size() || lasted(gap) >= kWide || gap.events >= kMany;
-}
-
-/// Returns the line for a break between two rows.
-sim::Duration TextRows::lasted(const Timeline::Break& gap) const {
-    const auto& rows = timeline_.rows;
-    if (gap.before == 0 || gap.before >= rows.size()) return gap.to - gap.from;
-    return rows[gap.before].at - rows[gap.before - 1].at;
-}
-
 std::string TextRows::last_break() const {
     const Timeline::Break* gap = break_before(timeline_.rows.size());
-    return gap ? break_line(*gap) : "";
+    return gap && has_bar(*gap) ? break_line(*gap) : "";
 }
 
 std::string TextRows::break_line(const Timeline::Break& gap) const {
     const std::string lost =
         gap.lost_messages > 0 ? fmt::format(", {} lost", grouped(gap.lost_messages)) : "";
     const auto words = [&](std::size_t kinds) {
-        return fmt::format("{}, {}{}", short_duration(lasted(gap)),
+        return fmt::format("{}, {}{}", short_duration(gap.to - gap.from),
                            counted(gap.events, gap.by_kind, kinds), lost);
     };
     const std::size_t room = layout_.width - TextLayout::kFolds - 4;
@@ -452,7 +439,6 @@ std::size_t TextRows::number_of(const Timeline::Arrow& arrow) const {
 
 std::string TextRows::label_of(const Timeline::Arrow& arrow) const {
     std::string label = arrow.label;
-    if (arrow.count > 1) label += fmt::format(" x{}", arrow.count);
     if (arrow.fate == Timeline::Fate::kDelayed) {
         label += fmt::format(" +{}", short_duration(arrow.arrived_at - arrow.sent_at));
     }

@@ -34,7 +34,6 @@ class TextRows {
 public:
     TextRows(const Timeline& timeline, const TextOptions& options);
 
-    const TextLayout& layout() const { return layout_; }
     /// Returns the names above the lanes.
     std::string heads() const;
     /// Returns the lines of a row, and of the break before it.
@@ -57,8 +56,6 @@ private:
     std::string lines_below(std::size_t row, const Below& below) const;
     std::span<const Timeline::Mark> marks_of(std::size_t row) const;
     const Timeline::Break* break_before(std::size_t row) const;
-    bool is_wide(const Timeline::Break& gap) const;
-    sim::Duration lasted(const Timeline::Break& gap) const;
     std::string break_line(const Timeline::Break& gap) const;
     std::string banner(const Timeline::Row& row, std::string_view text, bool with_time) const;
     void draw_lanes(TextLine& line, std::size_t row) const;

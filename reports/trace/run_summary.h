@@ -58,6 +58,11 @@ struct RunSummary {
     std::vector<std::int64_t> faults_fired = {};
     std::optional<RealTarget> target = std::nullopt;  // None: the model.
     bool completed = true;                            // False if a limit or a signal ended the run.
+    /// The faults without which the headline of the run does not occur, by their places in the
+    /// plan, from 0. Empty if it also occurs without any fault. None if this is not known.
+    std::optional<std::vector<std::int64_t>> needed_faults = std::nullopt;
+    /// The exit code of the command, if this run decides it. It is not written to files.
+    std::optional<int> exit_code = std::nullopt;
 
     /// Returns "real Kafka 4.4.0", or nothing for the model.
     std::string target_name() const { return target ? "real Kafka " + target->version : ""; }

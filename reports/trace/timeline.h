@@ -96,7 +96,7 @@ struct Timeline {
         RowIndex row;
         std::optional<LaneIndex> lane;  // None: about all lanes, or about the network.
         MarkKind kind;
-        std::string text;  // Short: "+@41", "ISR {1}", "cut 42>41", "crash".
+        std::string text;  // Short: "appends @41", "ISR {1}", "crash".
         sim::EventId event;
         std::optional<int> step = {};  // Of the witness, from 1.
     };
@@ -121,7 +121,7 @@ struct Timeline {
         sim::EventId sent;
         std::optional<sim::EventId> arrived;
         std::optional<std::uint64_t> message = {};  // The frame's id.
-        std::int64_t count = 1;                     // Equal messages in a row, shown as "x6".
+        std::int64_t count = 1;                     // Equal messages in a row, shown as "6 times".
     };
 
     /// The state of a lane's process, with its role for the partition that the timeline is about.

@@ -16,6 +16,7 @@ assize_sources(
   processes.h
   quotas.h
   quoting.h
+  sentences.h
   replicas.h
   security.h
   table.h
@@ -25,4 +26,5 @@ assize_sources(
   describe.cpp
   event_words.cpp
   fill.cpp
-  quoting.cpp)
+  quoting.cpp
+  sentences.cpp)

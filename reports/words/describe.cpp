@@ -9,6 +9,7 @@
 
 #include "reports/words/fill.h"
 #include "reports/words/quoting.h"
+#include "reports/words/sentences.h"
 
 namespace assize::reports {
 
@@ -166,6 +167,10 @@ std::optional<std::string> Describer::place(std::string_view place, std::size_t 
         std::string partition = partition_of(index);
         return partition.empty() ? std::nullopt : std::optional(std::move(partition));
     }
+    if (place == "who") {
+        const std::string_view process = log_.process_of(index);
+        return process.starts_with("reader-") ? "the final read" : std::string(process);
+    }
     if (place == "began") return fault_ended_by(index);
     if (place == "moved") return moved_to(index);
     if (const std::size_t dots = place.find(".."); dots != std::string_view::npos) {
@@ -182,11 +187,14 @@ std::optional<std::string> Describer::place(std::string_view place, std::size_t 
 
 std::optional<std::string> Describer::range(std::string_view from, std::string_view to,
                                             std::size_t index) const {
+    const bool in_words = to.ends_with(":offsets");
+    to = to.substr(0, to.find(':'));
     const bool closed = to.starts_with('=');
     const auto begin = log_.number(index, from);
     auto last = log_.number(index, closed ? to.substr(1) : to);
     if (!begin || !last) return std::nullopt;
     if (!closed) *last -= 1;
+    if (in_words) return offsets_in_words(*begin, *last + 1);
     return *begin >= *last ? fmt::format("@{}", *begin) : fmt::format("@{}..{}", *begin, *last);
 }
 
@@ -197,10 +205,14 @@ std::optional<std::string> Describer::shown(const EventLog::Value& value,
     if (value.type == Type::kNumbers) {
         const auto numbers = log_.numbers_of(value);
         if (numbers.empty()) return std::nullopt;
-        return fmt::format("{{{}}}", fmt::join(numbers, ","));
+        if (form != "nodes") return fmt::format("{{{}}}", fmt::join(numbers, ","));
+        std::vector<std::string> names;
+        for (const std::int64_t each : numbers) names.push_back(node_name(each));
+        return listed(names);
     }
     if (value.type == Type::kNumber) {
         if (form == "node") return node_name(value.number);
+        if (form == "last") return std::to_string(value.number - 1);
         if (form == "host") return host_name(value.number);
         if (form == "producer") return producers_.name(value.number);
         if (form == "session") return zookeeper_.owner_of(value.number);

@@ -53,6 +53,8 @@ enum class Scope : std::uint8_t {
 ///     {of}            the topic-partition that the fact is about
 ///     {began}         the description of the fault that the fact ends
 ///     {moved}         the replicas of a partition whose reassignment the fact completes
+///     {who}, {isr:nodes}, {end:last}, {base..end:offsets}   only in stories: the process, a list
+///                     of names, the offset before `end`, and "offsets 41 to 43"
 ///     [... {x} ...]   left out if {x} holds nothing, is empty or zero-length
 ///     [?flag ...]     left out unless the flag is set;  [!flag ...]  unless it is not
 struct EventWords {

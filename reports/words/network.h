@@ -29,13 +29,13 @@ inline constexpr EventWords kNetworkWords[] = {
     {"frame_delayed", "", "a frame is delayed by {by_ns:time}", "", Mark::kNetworkFault},
     {"frame_held", "", "a frame is held back", "", Mark::kNetworkFault},
     {"frame_released", "", "a frame that was held back is delivered", "", Mark::kConnection},
-    {"frame_dropped", "", "a frame is lost, and connection {connection} with it", "",
+    {"frame_dropped", "", "a frame is dropped, and connection {connection} is reset", "",
      Mark::kNetworkFault},
     {"frame_corrupted", "", "{bits} bits of a frame flipped", "", Mark::kNetworkFault},
     {"answer_invented", "",
-     "answers {api}[ for {partition}] of {peer:host} with an invented {error}[ in place of "
+     "responds to {api}[ for {partition}] from {peer:host} with an injected {error}[ instead of "
      "{replaced}]",
-     "invented {error}", Mark::kNetworkFault, kMiddle, kAlways},
+     "injected {error}", Mark::kNetworkFault, kMiddle, kAlways},
 };
 
 }  // namespace assize::reports::words

@@ -13,7 +13,7 @@ inline constexpr EventWords kQuotaWords[] = {
     {"quota_charged", "throttle_ns=0", "counted {amount} for {key} of {user}[ ({client_id})]", "",
      Mark::kMessage},
     {"quota_charged", "",
-     "throttled a request of {user}[ ({client_id})] for {throttle_ns:time}[?refused , and refused "
+     "throttled a request of {user}[ ({client_id})] for {throttle_ns:time}[?refused , and rejected "
      "it]: "
      "{key} is {quota}",
      "throttles", Mark::kRefusal, kLow, kCluster, "{throttle_ns:time}"},

@@ -6,10 +6,10 @@
 namespace assize::reports {
 
 std::string for_shell(const std::string& word) {
-    constexpr std::string_view kPlain = "+-./:=@_,";
+    constexpr std::string_view kUnquoted = "+-./:=@_,";
     const bool is_plain = std::ranges::all_of(word, [&](char c) {
         return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
-               kPlain.find(c) != std::string_view::npos;
+               kUnquoted.find(c) != std::string_view::npos;
     });
     if (is_plain && !word.empty()) return word;
     std::string quoted = "'";

@@ -47,7 +47,7 @@ inline constexpr EventWords kSecurityWords[] = {
     {"security_change_acknowledged", "",
      "was told that the {kind} of {name}[ for {resource}] is [?removed removed][!removed set]",
      "{kind} changed", Mark::kPromise},
-    {"client_refused", "", "was refused: {error}", "refused", Mark::kRefusal},
+    {"client_refused", "", "was denied access: {error}", "access denied", Mark::kRefusal},
 };
 
 }  // namespace assize::reports::words

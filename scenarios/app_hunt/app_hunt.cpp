@@ -81,9 +81,9 @@ sim::Result<HuntResult, NoHunt> ApplicationHunt::go() {
     pool_.cancel();
     for (const auto& [kind, tried] : kept_) {
         if (tried.held_alone == 0) continue;
-        result().sessions->notes.insert(
-            fmt::format("{}: no fault of the plan caused it alone; sessions with each: {}",
-                        result().kinds[kind].failure.property, tried.held_alone));
+        result().sessions->notes.insert(fmt::format(
+            "No single fault of the plan violated {}. Sessions tried with each fault: {}",
+            result().kinds[kind].failure.property, tried.held_alone));
     }
     result().wall_ns = stopwatch_.elapsed_ns();
     result().parts.front().has_ended = true;
@@ -98,8 +98,8 @@ std::optional<NoHunt> ApplicationHunt::learn() {
     if (!result().errors.empty()) return NoHunt{result().errors.front(), kCannotWriteStatus};
     if (!first || !first->exit_status) {
         return NoHunt{
-            "the session without added faults did not end in time. COMMAND has to exit, or to "
-            "catch up with a [[producer]]; or the hunt needs a longer --budget",
+            "the first session, which has no added faults, did not end in time. COMMAND must exit, "
+            "or catch up with a [[producer]]. If it only needs more time, raise --budget",
             kUndecidedStatus};
     }
     longest_ns_ = first_ns_ = first->wall_ns;
@@ -120,7 +120,7 @@ std::optional<NoHunt> ApplicationHunt::learn() {
         return std::nullopt;
     }
     if (outcome.ending != Outcome::Ending::kHeld) {
-        return refuse("the session without added faults proves nothing: " + outcome.why,
+        return refuse("the first session, which has no added faults, is undecided: " + outcome.why,
                       kUndecidedStatus);
     }
     if (seen->written.empty() && seen->read.empty()) {
@@ -133,11 +133,11 @@ std::optional<NoHunt> ApplicationHunt::learn() {
                                                   budget_seconds_ / kBudgetsForFault);
     if (longer != kFaultSeconds.end()) {
         result().sessions->unchecked.insert(
-            fmt::format("faults of more than {} s; --budget {}m has some of {} s", *(longer - 1),
+            fmt::format("faults of more than {} s. --budget {}m adds faults of {} s", *(longer - 1),
                         (*longer * kBudgetsForFault + 59) / 60, *longer));
     }
     if (!allows_broker_faults(first->plan)) {
-        result().sessions->unchecked.insert("faults of brokers beyond those of the scenario");
+        result().sessions->unchecked.insert("broker faults other than those in the scenario");
     }
     return std::nullopt;
 }
@@ -234,7 +234,7 @@ void ApplicationHunt::shrink(std::size_t kind, const TriedPlan& found) {
                                 int rounds) { return left_ns() > like.example->wall_ns * rounds; },
                 .at_once = hunt_.workers});
     if (best.sessions < kConfirmingSessions && !result().interrupted) {
-        result().sessions->notes.insert("the budget ended while a failure was shrunk");
+        result().sessions->notes.insert("the budget ended before a failure was fully shrunk");
     }
     if (best.failed <= result().kinds[kind].failed_tries && result().kinds[kind].tries > 0) return;
     if (best.sessions == 0) return;
@@ -291,7 +291,7 @@ bool ApplicationHunt::has_to_stop() {
     result().wall_ns = stopwatch_.elapsed_ns();
     if (double load = 0; getloadavg(&load, 1) == 1 && load > 2 * number_of_cores()) {
         result().sessions->notes.insert(
-            "the machine was overloaded, which can cause timeouts of the application: lower -j");
+            "the machine was overloaded, which can cause timeouts in the application. Lower -j");
     }
     if (hunt_.on_progress) hunt_.on_progress(result());
     if (hunt_.interrupted && hunt_.interrupted()) result().interrupted = true;

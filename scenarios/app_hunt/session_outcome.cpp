@@ -61,9 +61,9 @@ Outcome outcome_of(const HuntedSession& session, const AttemptLimits& limits) {
     });
     const reports::Headline headline = reports::headline_of(verdict);
     for (Failure& each : outcome.failures) {
-        if (!headline.about || headline.about->name != each.property || headline.detail.empty())
-            continue;
-        each.summary = fmt::format("{}: {}", headline.sentence, headline.detail);
+        if (!headline.impact || headline.impact->property != each.property) continue;
+        each.summary =
+            fmt::format("{}: {}", reports::in_words(*headline.impact), headline.about->summary);
     }
     if (!outcome.failures.empty()) {
         outcome.ending = kViolated;

@@ -19,6 +19,11 @@ list(TRANSFORM packages REPLACE "^(.+)$" "\"\\1\",")
 list(JOIN packages "\n" packages)
 file(CONFIGURE OUTPUT packages.inc CONTENT "${packages}\n")
 
+# The scenario that `assize init` writes, as a string literal.
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS commands/init.toml)
+file(READ commands/init.toml first_scenario)
+file(CONFIGURE OUTPUT init_toml.inc CONTENT "R\"toml(@first_scenario@)toml\"\n" @ONLY)
+
 # Contains all files except main() and the revision, of which each program has its own.
 add_library(
   assize_cli OBJECT
@@ -33,6 +38,7 @@ add_library(
   commands/diff.cpp
   commands/doctor.cpp
   commands/hunt.cpp
+  commands/init.cpp
   commands/list.cpp
   commands/log.cpp
   commands/merge.cpp
@@ -49,7 +55,6 @@ add_library(
   confirm/confirmation.cpp
   confirm/differences.cpp
   confirm/story.cpp
-  confirm/story_page.cpp
   confirm/trial.cpp
   crash_guard.cpp
   examined_run.cpp
@@ -77,10 +82,8 @@ add_library(
   output/first_difference.cpp
   output/history_report.cpp
   output/hunt_files.cpp
-  output/hunt_html.cpp
   output/hunt_output.cpp
   output/hunt_report.cpp
-  output/hunt_words.cpp
   output/print_document.cpp
   output/print_error.cpp
   output/progress.cpp

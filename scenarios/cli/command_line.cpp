@@ -1,26 +1,81 @@
 #include "scenarios/cli/command_line.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <cstdio>
 #include <exception>
+#include <memory>
 #include <sstream>
 #include <string>
 #include <vector>
 
+#include "reports/document/text_wrapper.h"
 #include "scenarios/cli/build_info.h"
 #include "scenarios/cli/command.h"
 #include "scenarios/cli/output/color.h"
+#include "scenarios/cli/output/print_document.h"
 #include "scenarios/cli/output/print_error.h"
 #include "scenarios/cli/output/progress.h"
 #include "scenarios/cli/output/safe_streams.h"
 #include "scenarios/plan/suggest.h"
-#include "scenarios/cli/output/print_document.h"
 
 namespace assize::scenarios {
 
 namespace {
+
+constexpr const char* kHowToStart = R"(Examples to start with:
+  assize run leader_crash           Run a scenario of the library
+  assize list scenarios             See the other scenarios
+  assize init                       Write your own scenario
+  assize audit server.properties    Find out which faults lose data with your settings
+
+Each command has its own options: assize COMMAND --help)";
+
+/// Keeps the help within 100 columns, and lists the commands before the options.
+class HelpFormatter final : public CLI::Formatter {
+public:
+    std::string make_help(const CLI::App* app, std::string name,
+                          CLI::AppFormatMode mode) const override {
+        std::string text = make_description(app) + make_usage(app, name) + make_positionals(app) +
+                           make_subcommands(app, mode) + make_groups(app, mode);
+        if (!app->get_footer().empty()) text += "\n" + app->get_footer();
+        return text.erase(text.find_last_not_of('\n') + 1) + "\n";
+    }
+    std::string make_option_desc(const CLI::Option* option) const override {
+        return wrapped(option->get_description());
+    }
+    std::string make_subcommand(const CLI::App* command) const override {
+        std::ostringstream row;
+        CLI::detail::format_help(row, command->get_name(), wrapped(command->get_description()),
+                                 get_column_width());
+        return row.str();
+    }
+
+private:
+    std::string wrapped(const std::string& description) const {
+        reports::TextWrapper wrapper(100 - get_column_width());
+        wrapper.text("", description);
+        return fmt::format("{}", fmt::join(wrapper.lines(), "\n"));
+    }
+};
+
+void add_common_options(CLI::App& line, CommonOptions& common) {
+    line.add_flag("-v,--verbose", common.verbose, "Also print details and timings");
+    line.add_flag("-q,--quiet", common.quiet, "Print only errors");
+    line.add_flag("--json", common.json, "Print the result as JSON, for scripts");
+    line.add_option("--summary", common.summary,
+                    "Also append the result to this file as Markdown, such as $GITHUB_STEP_SUMMARY")
+        ->type_name("FILE");
+    line.add_option("--color", common.color, "Use colours: auto (default), always or never")
+        ->type_name("WHEN");
+    line.add_option("--progress", common.progress,
+                    "Show progress: auto (default), bar, plain or none")
+        ->type_name("HOW");
+    line.set_version_flag("--version", version_line(), "Print the version and exit");
+    line.fallthrough();  // Allows the common options after the command.
+}
 
 bool is_option(const std::string& argument) {
     return argument.starts_with('-');
@@ -68,19 +123,14 @@ ExitCode refuse(const CLI::App& line, const CLI::ParseError& error) {
     return print_error(ExitCode::kUsage, error.what());
 }
 
-ExitCode parse_and_run(int argc, const char* const* argv, const std::vector<AddCommand*>& table) {
-    CLI::App line("Assize puts a Kafka on trial, in a deterministic simulation.", "assize");
+ExitCode parse_and_run(int argc, const char* const* argv, const std::vector<CommandGroup>& table) {
+    CLI::App line(
+        "Assize simulates a Kafka cluster with faults, and shows what happens to your data.",
+        "assize");
+    line.formatter(std::make_shared<HelpFormatter>());
+    line.get_formatter()->label("SUBCOMMAND", "COMMAND");
     CommonOptions common;
-    line.add_flag("--json", common.json, "Print only JSON to standard output");
-    line.add_option("--color", common.color, "Colours: auto, always, never")->type_name("WHEN");
-    line.add_flag("-q,--quiet", common.quiet, "Print only errors");
-    line.add_flag("-v,--verbose", common.verbose, "Also print details and timings");
-    line.add_option("--summary", common.summary, "Append the result to this file as Markdown")
-        ->type_name("FILE");
-    line.add_option("--progress", common.progress, "Progress: auto, bar, plain, none")
-        ->type_name("HOW");
-    line.set_version_flag("--version", version_line());
-    line.fallthrough();  // Allows the common options after the command.
+    add_common_options(line, common);
     line.require_subcommand(0, 1);
 
     // The words after "serve ... --" or "hunt ... --" belong to another program.
@@ -92,7 +142,13 @@ ExitCode parse_and_run(int argc, const char* const* argv, const std::vector<AddC
         std::find(std::find_if(argv, end, takes_command), end, std::string_view("--"));
     common.client_command.assign(std::min(own_end + 1, end), end);
     std::vector<Command> commands;
-    for (AddCommand* add : table) commands.push_back(add(line, common));
+    for (const CommandGroup& group : table) {
+        for (AddCommand* add : group.commands) {
+            commands.push_back(add(line, common));
+            commands.back().parser->group(group.heading);
+        }
+    }
+    line.footer(kHowToStart);  // Commands that are added later would inherit it.
 
     // "help run" means "run --help". Without the option, an unknown command is reported as such.
     std::vector<const char*> words(argv, own_end);
@@ -115,8 +171,9 @@ ExitCode parse_and_run(int argc, const char* const* argv, const std::vector<AddC
     const auto chosen =
         std::ranges::find_if(commands, [](const Command& each) { return each.parser->parsed(); });
     if (chosen == commands.end()) {
-        return print_error(ExitCode::kUsage, fmt::format("which command? {} (see assize --help)",
-                                                         fmt::join(command_names(line), ", ")));
+        return print_error(
+            ExitCode::kUsage,
+            "a command is missing; try `assize run leader_crash`, or see `assize --help`");
     }
     if (const auto wrong = check_color(common)) return print_error(ExitCode::kUsage, *wrong);
     if (const auto wrong = check_progress(common)) return print_error(ExitCode::kUsage, *wrong);
@@ -126,7 +183,7 @@ ExitCode parse_and_run(int argc, const char* const* argv, const std::vector<AddC
 
 }  // namespace
 
-int run_command_line(int argc, const char* const* argv, const std::vector<AddCommand*>& table) {
+int run_command_line(int argc, const char* const* argv, const std::vector<CommandGroup>& table) {
     install_safe_streams();
     ExitCode code = ExitCode::kInternal;
     try {

@@ -24,6 +24,7 @@ AddCommand add_ctl;
 AddCommand add_diff;
 AddCommand add_doctor;
 AddCommand add_hunt;
+AddCommand add_init;
 AddCommand add_list;
 AddCommand add_log;
 AddCommand add_merge;
@@ -38,8 +39,14 @@ AddCommand add_sweep;
 AddCommand add_timeline;
 AddCommand add_why;
 
+/// The commands that --help lists under one heading.
+struct CommandGroup {
+    const char* heading;
+    std::vector<AddCommand*> commands;
+};
+
 /// Parses the command line, runs its command, and returns the exit code. Errors in the command line
 /// are reported with one line on standard error. `table` has the commands in the order of --help.
-int run_command_line(int argc, const char* const* argv, const std::vector<AddCommand*>& table);
+int run_command_line(int argc, const char* const* argv, const std::vector<CommandGroup>& table);
 
 }  // namespace assize::scenarios

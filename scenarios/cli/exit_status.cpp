@@ -10,8 +10,9 @@ namespace assize::scenarios {
 
 void add_strict(CLI::App& parser, bool& strict) {
     parser.add_flag("--strict", strict,
-                    "Exit code 1 also for harm that no promise covers: records that were lost, "
-                    "torn, skipped, duplicated or reordered, and what is stuck");
+                    "Also fail (exit code 1) if records were lost, duplicated, skipped or "
+                    "reordered, a transaction was torn, or a client is stuck, even if Kafka allows "
+                    "that with these settings");
 }
 
 void add_caveat_policy(CLI::App& parser, checkers::CaveatPolicy& policy) {
@@ -25,8 +26,10 @@ void add_caveat_policy(CLI::App& parser, checkers::CaveatPolicy& policy) {
             ->allow_extra_args(false)
             ->check([](const std::string& id) { return check_caveat_id(id).value_or(""); });
     };
-    add("--allow", policy.allowed, "Accept violations with this known cause: assize list caveats");
-    add("--deny", policy.denied, "Fail on violations with this known cause, even if it is allowed");
+    add("--allow", policy.allowed,
+        "Accept violations that have this known cause (see assize list caveats)");
+    add("--deny", policy.denied,
+        "Fail on violations that have this known cause, even if it is allowed");
 }
 
 void print_plan_errors(const std::string& path, const RunResult& result) {
@@ -52,15 +55,16 @@ ExitCode print_run_error(const Plan& plan, const std::string& path, const RunRes
                          const std::string& reproduce) {
     const ExitCode code = exit_code_of(result);
     if (result.crash) {
-        print_error(code,
-                    fmt::format("the code under test crashed, with seed {}: {}\nreproduce  {}",
-                                seed_text(plan.seed), *result.crash, reproduce));
+        print_error(code, fmt::format("the simulation crashed with seed {}: {}\nReproduce:  {}",
+                                      seed_text(plan.seed), *result.crash, reproduce));
     }
-    if (result.interrupted) print_error(code, "interrupted: there is no verdict and no report");
+    if (result.interrupted)
+        print_error(code, "the run was interrupted, so it has no result and no report");
     print_plan_errors(path, result);
     if (code == ExitCode::kNothingRan) {
-        print_error(code,
-                    fmt::format("{}: nothing ran: no producer has any records to send", path));
+        print_error(
+            code,
+            fmt::format("{}: nothing ran, because no producer has any records to send", path));
     }
     return code;
 }

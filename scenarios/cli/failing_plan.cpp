@@ -49,18 +49,18 @@ LoadError no_failure(const std::string& path, const std::string& property, const
     }
     if (outcome.failures.empty() && !outcome.caveats.empty()) {
         return {ExitCode::kNothingRan,
-                fmt::format("{}: all violations of its run have known causes that are accepted; "
-                            "--deny {} includes one",
+                fmt::format("{}: every violation in this run has a known cause that is accepted. "
+                            "Add --deny {} to treat it as a failure",
                             path, outcome.caveats.front())};
     }
     if (outcome.failures.empty()) {
         return {ExitCode::kNothingRan,
-                fmt::format("{}: its run breaks no promised guarantee ({}); --strict includes "
-                            "violations that no promise covers",
+                fmt::format("{}: this run violates no guarantee (result: {}). Add --strict to "
+                            "include losses and duplicates that Kafka allows",
                             path, to_string(outcome.ending))};
     }
-    return {ExitCode::kNothingRan, fmt::format("{}: its run does not violate {}, but {}", path,
-                                               property, outcome.failures.front().property)};
+    return {ExitCode::kNothingRan, fmt::format("{}: this run does not violate {}. It violates {}",
+                                               path, property, outcome.failures.front().property)};
 }
 
 }  // namespace

@@ -52,8 +52,8 @@ LimitGuard::LimitGuard(const Limits& limits, const std::string& reproduce,
       memory_name_("--max-memory " + file::bytes_to_text(limits.memory_bytes)),
       events_name_(fmt::format("--max-events {}", limits.events)),
       wall_name_("--max-wall " + file::to_text(limits.wall)),
-      last_words_(fmt::format(" while virtual time stood still: there is no verdict\n"
-                              "reproduce  {}\n",
+      last_words_(fmt::format(" while simulated time stood still, so there is no result\n"
+                              "Reproduce:  {}\n",
                               reproduce)),
       half_written_(std::move(half_written)) {
     check_memory();

@@ -32,8 +32,8 @@ public:
     ~HistoryKeeper() override {
         if (!recorder_.is_whole()) {
             outcome_.notes.push_back(
-                fmt::format("no history.jsonl for more than {} sends; assize replay RUN --history "
-                            "FILE writes it",
+                fmt::format("history.jsonl was not written, because the run has more than {} "
+                            "sends; to write it, use: assize replay RUN --history FILE",
                             options_.history_sends_max));
             return;
         }
@@ -68,8 +68,9 @@ public:
         const auto written = OutputFile::create(path_).and_then(
             [&](OutputFile&& file) { return history_.write(file); });
         if (!written) outcome_.file_errors.push_back(written.error());
-        outcome_.notes.push_back(fmt::format("metrics of each {} s of virtual time are in {}",
-                                             history_.interval_seconds(), path_));
+        outcome_.notes.push_back(
+            fmt::format("metrics for every {} s of simulated time were written to {}",
+                        history_.interval_seconds(), path_));
     }
     MetricsKeeper(const MetricsKeeper&) = delete;
     MetricsKeeper& operator=(const MetricsKeeper&) = delete;
@@ -160,7 +161,7 @@ LiveRun run_live(const Plan& plan, const LiveOptions& options, const CommonOptio
         progress.show([&] {
             return fmt::format("{} events, {} s of {} time", outline->events,
                                outline->last_ns / sim::Duration::seconds(1).nanoseconds(),
-                               options.run_on_nodes ? "real" : "virtual");
+                               options.run_on_nodes ? "real" : "simulated");
         });
         return InterruptGuard::is_interrupt_requested();
     };
@@ -170,7 +171,7 @@ LiveRun run_live(const Plan& plan, const LiveOptions& options, const CommonOptio
     if (origin->owner) half_written.push_back(origin->file.parent_path().string());
     const InterruptGuard interrupt_guard;
     const CrashGuard crash_guard(
-        fmt::format("assize: the code under test crashed, with seed {}\nreproduce  {}\n",
+        fmt::format("assize: the simulation crashed with seed {}\nReproduce:  {}\n",
                     seed_text(plan.seed), options.reproduce),
         half_written);
     LimitGuard limit_guard(options.limits, options.reproduce, half_written);

@@ -40,7 +40,7 @@ std::string_view words_of_end(model::AppEnd end) {
         case model::AppEnd::kFailed: return "has failed";
         case model::AppEnd::kInterrupted: break;
     }
-    return "is stopped before its end";
+    return "is being stopped before it has finished";
 }
 
 }  // namespace
@@ -84,7 +84,8 @@ void LiveSession::publish_addresses() {
 }
 
 void LiveSession::start_command() {
-    if (options_.command.empty()) return say("Ctrl-C ends the session and prints the verdict.");
+    if (options_.command.empty())
+        return say("The cluster is ready. Press Ctrl-C to end the session and see the result.");
     std::error_code error;
     app_folder_ = std::filesystem::absolute(path_, error).replace_filename("app");
     std::filesystem::remove_all(app_folder_, error);
@@ -111,7 +112,8 @@ void LiveSession::publish_control() {
     // The output of a session with a command is often kept, as in the log of a CI job.
     const bool shows_token =
         options_.command.empty() || isatty(common_.json ? STDERR_FILENO : STDOUT_FILENO) == 1;
-    say("The live page: " + (shows_token ? page : options_.url + "/ (COMMAND has its token)"));
+    say("The live page: " +
+        (shows_token ? page : options_.url + "/ (your command has the token in ASSIZE_TOKEN)"));
     if (options_.opens_page) {
         auto link = open_in_browser(page);
         if (link) page_link_ = std::move(*link);
@@ -124,14 +126,14 @@ void LiveSession::publish_control() {
 void LiveSession::on_event(const sim::Event& event) {
     if (const auto* began = event.as<model::FaultBegan>()) {
         active_faults_[began->fault] = fmt::format("{} (id {})", began->what, began->fault + 1);
-        say_now("fault: " + active_faults_[began->fault]);
+        say_now("Fault started: " + active_faults_[began->fault]);
     }
     if (const auto* ended = event.as<model::FaultEnded>()) {
         if (const auto words = active_faults_.extract(ended->fault))
-            say_now("ended: " + words.mapped());
+            say_now("Fault ended: " + words.mapped());
     }
     if (const auto* end = event.as<model::AppEnded>())
-        say_now(fmt::format("the application {}", words_of_end(end->reason)));
+        say_now(fmt::format("The application {}", words_of_end(end->reason)));
     // The gateway has subscribed earlier, so it has already seen this event.
     if (event.as<model::RequestRefused>()) {
         for (const std::string& each : clients_->rejected().in_words())
@@ -240,7 +242,7 @@ void LiveSession::note_interruption() {
                       : was_interrupted_        ? ExitCode::kInterrupted
                                                 : ExitCode::kHeld;
     command_failure_ = {static_cast<int>(code),
-                        options_.command.front() + " was stopped before it had ended"};
+                        options_.command.front() + " was stopped before it had finished"};
 }
 
 bool LiveSession::is_asked_to_end(sim::Duration elapsed) const {

@@ -4,7 +4,10 @@ int main(int argc, char** argv) {
     using namespace assize::scenarios;
     return run_command_line(
         argc, argv,
-        {add_audit,  add_bench, add_check, add_confirm, add_corpus, add_ctl,      add_diff,
-         add_doctor, add_hunt,  add_list,  add_log,     add_merge,  add_replay,   add_run,
-         add_schema, add_serve, add_show,  add_shrink,  add_sweep,  add_timeline, add_why});
+        {{"Run a scenario", {add_init, add_run, add_list, add_sweep}},
+         {"Test your configuration or your application", {add_audit, add_serve, add_ctl}},
+         {"Search for failures", {add_hunt, add_shrink, add_corpus, add_merge}},
+         {"Understand a run", {add_why, add_timeline, add_replay, add_diff, add_log, add_show}},
+         {"Check a real Kafka", {add_confirm, add_check}},
+         {"Other commands", {add_doctor, add_schema, add_bench}}});
 }

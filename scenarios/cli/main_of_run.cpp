@@ -3,5 +3,5 @@
 // The program of the first verdict (docs/adr/0020).
 int main(int argc, char** argv) {
     using namespace assize::scenarios;
-    return run_command_line(argc, argv, {add_run_on_model});
+    return run_command_line(argc, argv, {{"Run a scenario", {add_run_on_model}}});
 }

@@ -7,7 +7,7 @@
 
 #include "scenarios/cli/output/fault_list.h"
 #include "scenarios/cli/saved_run.h"
-#include "scenarios/hunt/why/plan_variations.h"
+#include "scenarios/run/needed_faults.h"
 
 namespace assize::scenarios {
 

@@ -24,7 +24,7 @@ namespace fs = std::filesystem;
 std::string why_no_folder(const std::string& folder) {
     std::error_code ignored;
     if (!fs::exists(folder, ignored)) {
-        return fmt::format("there is no run folder {}; assize run makes one, below out/", folder);
+        return fmt::format("there is no run folder {}; `assize run` creates one in out/", folder);
     }
     return fmt::format("{} is not a run folder; name the folder that assize run wrote", folder);
 }
@@ -75,8 +75,8 @@ std::optional<LoadError> refuse_real_run(const fs::path& folder) {
         return std::nullopt;
     return LoadError{
         ExitCode::kBadInput,
-        fmt::format("{} is a run on a real Kafka, which cannot be run again exactly; timeline, log "
-                    "and show read its trace. For its plan on the model: assize run {}",
+        fmt::format("{} is a run on a real Kafka, which cannot be run again exactly; use timeline, "
+                    "log or show to read its events, or simulate its plan with: assize run {}",
                     folder.string(), for_shell(plan.string()))};
 }
 

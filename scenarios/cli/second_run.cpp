@@ -13,10 +13,11 @@ ExitCode compare_runs(const Plan& plan, const LiveRun& first, const LiveRun& sec
     if (second.result.trace_hash == first.result.trace_hash) return ExitCode::kHeld;
     return print_error(
         ExitCode::kNonDeterminism,
-        fmt::format("two runs of the same plan differ, with seed {}: {}\nreproduce  {} "
+        fmt::format("two runs of the same plan differ, with seed {}: {}\nReproduce:  {} "
                     "--check-determinism",
                     seed_text(plan.seed),
-                    first_difference(first.log, second.log).value_or("in their hashes alone"),
+                    first_difference(first.log, second.log)
+                        .value_or("their trace hashes differ, but their events do not"),
                     reproduce));
 }
 

@@ -35,15 +35,6 @@ namespace assize::scenarios {
 
 namespace {
 
-/// Example: "LOST 143 of 161 acknowledged records (not promised)".
-std::string result_in_one_line(const checkers::Verdict& verdict) {
-    const reports::Headline headline = reports::headline_of(verdict);
-    const bool is_unpromised = headline.has_impact && headline.about &&
-                               headline.about->promise == checkers::Promise::kNone;
-    return fmt::format("{}{} {}{}", headline.label, headline.has_impact ? "" : ":",
-                       headline.sentence, is_unpromised ? " (not promised)" : "");
-}
-
 /// The parts of `assize serve` that outlive a reset.
 class ServedSession {
 public:
@@ -62,6 +53,7 @@ private:
     serve::LiveSourceOptions source_options();
     void amend(RunResult& result);
     void expect_as_test_states(checkers::Verdict& verdict);
+    std::string page_for_test(std::string page) const;
     bool has_run() const { return options_.traffic || requests_ > 0; }
     ExitCode with_command(ExitCode judged) const;
 
@@ -221,6 +213,8 @@ void ServedSession::amend(RunResult& result) {
         verdict.unknowns.clear();
     }
     if (is_of_test) expect_as_test_states(verdict);
+    // A test has assertions of its own, and often no scenario file to add a check to.
+    if (is_of_test && !plan_.app) verdict.missing_checks.clear();
     if (source_.is_resetting() || options_.command.empty()) return;
     if (session_.was_interrupted()) verdict.unknowns.emplace_back("the session was interrupted");
     if (!has_run()) verdict.unknowns.push_back(options_.command.front() + " sent no request");
@@ -242,6 +236,15 @@ void ServedSession::expect_as_test_states(checkers::Verdict& verdict) {
     plan_text_ = to_toml(plan);
     std::erase_if(verdict.expectations, [&](auto& each) { return each.property == about->name; });
     verdict.expectations.push_back({about->name, plan.expect[about->name]});
+}
+
+/// Names the test as the source of an expectation that expect_as_test_states() has added.
+std::string ServedSession::page_for_test(std::string page) const {
+    constexpr std::string_view kOfScenario = "the scenario expects";
+    if (plan_text_ == to_toml(plan_)) return page;
+    for (std::size_t at = 0; (at = page.find(kOfScenario, at)) != page.npos;)
+        page.replace(at, kOfScenario.size(), "the test expects");
+    return page;
 }
 
 sim::Result<ExitCode, ExitCode> ServedSession::report(RunFolder& folder, LiveRun& live_run,
@@ -273,6 +276,9 @@ sim::Result<ExitCode, ExitCode> ServedSession::report(RunFolder& folder, LiveRun
     }
     reports::RunSummary summary = summary_of(plan_, path_, result, reproduce_);
     if (session_.was_interrupted()) summary.completed = false;
+    // The status of COMMAND can replace the exit code of the verdict: see with_command().
+    if (session_.command_failure() || (!options_.command.empty() && !has_run()))
+        summary.exit_code.reset();
     const std::vector<FaultStatus> faults = clients_->faults();
     for (std::size_t i = 0; plan_.app && i < faults.size(); ++i) {
         if (faults[i].hits > 0) summary.faults_fired.push_back(static_cast<std::int64_t>(i + 1));
@@ -281,6 +287,7 @@ sim::Result<ExitCode, ExitCode> ServedSession::report(RunFolder& folder, LiveRun
     if (!result.file_errors.empty())
         print_error(ExitCode::kCannotWrite, result.file_errors.front());
     const ExitCode judged = exit_code_of(result);
+    if (summary.folder.empty()) summary.reproduce.clear();  // Nothing was saved to replay.
     if (!source_.is_resetting()) {
         print_report(summary, live_run, common_);
         return judged;
@@ -288,13 +295,15 @@ sim::Result<ExitCode, ExitCode> ServedSession::report(RunFolder& folder, LiveRun
     // Standard output has one JSON document: that of the last cluster.
     if (!live_run.is_brief && !common_.json) print_report(summary, live_run, common_);
     const auto code = static_cast<int>(judged);
-    session_.say(fmt::format("reset: {} has the exit code {}", summary.folder, code));
+    session_.say(fmt::format("The cluster was reset. Its run is in {} (exit code {}).",
+                             summary.folder, code));
     std::error_code ignored;
-    steering_.on_reset({.folder = std::filesystem::absolute(folder.path(), ignored).string(),
-                        .exit_code = code,
-                        .headline = result_in_one_line(result.verdict),
-                        .page = reports::terminal_report(summary, live_run.log, {.ascii = true}),
-                        .verdict = reports::to_verdict_json(summary)});
+    steering_.on_reset(
+        {.folder = std::filesystem::absolute(folder.path(), ignored).string(),
+         .exit_code = code,
+         .headline = reports::headline_of(result.verdict).line(),
+         .page = page_for_test(to_text(reports::run_document(summary, live_run.log))),
+         .verdict = reports::to_verdict_json(summary)});
     return judged;
 }
 

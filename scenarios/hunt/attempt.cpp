@@ -7,7 +7,7 @@
 #include <memory>
 #include <utility>
 
-#include "reports/story/run_impact_text.h"
+#include "reports/story/headline.h"
 #include "scenarios/hunt/crash_failure.h"
 #include "scenarios/hunt/probes.h"
 #include "scenarios/hunt/trace_features.h"

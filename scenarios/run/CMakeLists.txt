@@ -9,6 +9,7 @@ assize_sources(
   fault_driver.h
   final_read.h
   history_file.h
+  needed_faults.h
   run.h
   run_config.h
   run_folder.h
@@ -19,6 +20,7 @@ assize_sources(
   fault_driver.cpp
   final_read.cpp
   history_file.cpp
+  needed_faults.cpp
   run.cpp
   run_config.cpp
   run_folder.cpp

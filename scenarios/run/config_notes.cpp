@@ -76,7 +76,7 @@ std::vector<std::string> notes_on_replicas(const checkers::RunConfig& setup) {
         const bool is_internal = topic.name.starts_with("__");
         if (is_internal || topic.min_insync_replicas <= topic.replication_factor) continue;
         notes.push_back(fmt::format(
-            "{} has min.insync.replicas={} and {} replica{}: Kafka uses {} instead, so with "
+            "{} has min.insync.replicas={} and {} replica{}. Kafka uses {} instead, so with "
             "acks=all a record may be on {} only",
             topic.name, topic.min_insync_replicas, topic.replication_factor,
             topic.replication_factor == 1 ? "" : "s", topic.replication_factor,
@@ -90,8 +90,8 @@ std::vector<std::string> notes_on_replicas(const checkers::RunConfig& setup) {
 std::vector<std::string> notes_on_heartbeats(const checkers::ClusterSetup& cluster) {
     if (cluster.heartbeat_interval * 2 <= cluster.session_timeout) return {};
     return {fmt::format(
-        "broker.heartbeat.interval.ms={} is more than half of broker.session.timeout.ms={}: the "
-        "controller fences a broker {}, and others lead its partitions",
+        "broker.heartbeat.interval.ms={} is more than half of broker.session.timeout.ms={}, so the "
+        "controller fences a broker {}, and other brokers take over its partitions",
         cluster.heartbeat_interval / sim::Duration::milliseconds(1),
         cluster.session_timeout / sim::Duration::milliseconds(1),
         cluster.has_too_rare_heartbeats() ? "between two heartbeats"
@@ -129,10 +129,10 @@ std::vector<std::string> notes_on_added_users(const Plan& plan) {
     }
     const std::string added = used["super.users"].substr(given["super.users"].size());
     if (!added.empty()) {
-        notes.push_back(fmt::format(
-            "Assize adds {} to `super.users`: the run does not show whether your nodes have the "
-            "rights that they need",
-            added.substr(added.starts_with(';') ? 1 : 0)));
+        notes.push_back(
+            fmt::format("Assize adds {} to `super.users`, so the run does not show whether your "
+                        "nodes have the rights that they need",
+                        added.substr(added.starts_with(';') ? 1 : 0)));
     }
     return notes;
 }
@@ -181,7 +181,7 @@ std::vector<std::string> config_notes(const Plan& plan) {
     };
     if (!setup.has_zookeeper() && plan.cluster.settings.contains("zookeeper.connect")) {
         notes.push_back(
-            "the settings are those of a cluster with ZooKeeper, but this run has KRaft: for "
+            "the settings are for a cluster with ZooKeeper, but this run uses KRaft. For "
             "ZooKeeper, add `--set cluster.zookeepers=3`");
     }
     add_keys(NoteWeight::kOtherMode);

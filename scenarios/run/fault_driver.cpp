@@ -385,7 +385,8 @@ void FaultDriver::note_if_cut_short(const FaultProgress& course) {
     const sim::Duration lasted = world_.simulation().now() - course.began_at;
     if (*plan.lasts <= (plan.drawn ? world_.plan().phases.faults : lasted)) return;
     notes_.push_back(fmt::format(
-        "fault {} ({}) lasted {} instead of {}: it ended with the faults phase (phases.faults)",
+        "fault {} ({}) lasted {} instead of {}, because it ended with the faults phase "
+        "(phases.faults)",
         course.number + 1, name_of(plan.action), to_words(lasted), to_words(*plan.lasts)));
 }
 
@@ -417,13 +418,13 @@ std::string FaultDriver::absent_client(const FaultProgress& course) const {
 std::optional<std::string> FaultDriver::why_idle(const FaultProgress& course) const {
     const char* const too_late = world_.external_clients()
                                      ? "the session or the fault was ended before it could begin"
-                                     : "the phase of faults ended before it could begin";
+                                     : "the faults phase ended before the fault could start";
     const auto* event = std::get_if<AtEvent>(&course.plan->begins);
     switch (course.state) {
         case FaultProgress::State::kToCome: {
             if (!event) return too_late;
             const auto matches = course.when ? course.when->matches() : 0;
-            return fmt::format("no {} occurred in the phase of faults{}", to_words(event->when),
+            return fmt::format("no {} occurred in the faults phase{}", to_words(event->when),
                                matches > 0 ? fmt::format(" (only {})", matches) : "");
         }
         case FaultProgress::State::kForbidden:

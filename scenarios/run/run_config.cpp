@@ -309,6 +309,8 @@ public:
     explicit KeyValues(const Plan& plan)
         : brokers_(plan.cluster.settings), release_(plan.cluster.release()) {
         using enum checkers::KeyOwner;
+        for (const model::NodeConfig& each : plan.cluster.nodes)
+            own_[{kBrokers, each.name()}] = each.settings;
         for (const TopicPlan& each : topics_ever(plan.topics, plan.faults))
             own_[{kTopic, each.name}] = each.config;
         for (const ProducerPlan& each : plan.producers)
@@ -329,7 +331,8 @@ public:
         using enum checkers::KeyOwner;
         const config::Settings none;
         const config::BrokerSettings brokers{none, none, brokers_, release_};
-        if (owner == kBrokers) return config::value_at_broker(key, brokers).value_or("");
+        if (owner == kBrokers && name.empty())
+            return config::value_at_broker(key, brokers).value_or("");
         const auto own = own_.find({owner, std::string(name)});
         if (own == own_.end()) return "";  // Real clients do not show their settings.
         if (owner == kTopic) {
@@ -339,6 +342,7 @@ public:
         }
         if (const auto set = own->second.find(std::string(key)); set != own->second.end())
             return set->second;
+        if (owner == kBrokers) return "";  // For one node, only its own settings are returned.
         const config::KeyFacts* facts = config::find_key(
             owner == kProducer ? config::Scope::kProducer : config::Scope::kConsumer, key);
         return std::string(facts ? facts->default_text.value_or("") : "");

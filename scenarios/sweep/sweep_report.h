@@ -3,6 +3,7 @@
 #include <string>
 #include <string_view>
 
+#include "reports/document/document.h"
 #include "scenarios/sweep/sweep.h"
 
 // The results of a sweep, as docs/throughput.md#the-results describes them. Runs that have not
@@ -10,13 +11,11 @@
 
 namespace assize::scenarios {
 
-/// Returns a table with a row for each run, and below it the reasons of the verdicts.
-std::string sweep_table(const Sweep& sweep);
+/// Returns a table with a row for each run, the reasons for failures, and a plot of each figure
+/// against the first key.
+reports::Document sweep_document(const Sweep& sweep);
 
 /// Returns the text of sweep.json.
 std::string sweep_json(const Sweep& sweep, std::string_view git_revision);
-
-/// Returns a page that plots each figure of that text against the first key.
-std::string sweep_html(std::string_view json);
 
 }  // namespace assize::scenarios

@@ -28,14 +28,21 @@ PlanCheck failed_check(std::string message) {
     return {.result = PlanCheck::Result::kFailed, .message = std::move(message)};
 }
 
-/// Returns the path of the report of a plan file. Empty if its run has none.
-std::string write_report_of(const std::filesystem::path& plan, const std::string& program) {
-    const std::filesystem::path folder = plan.parent_path();
+/// Runs a plan file, which writes its report to the folder `latest` beside the file. Returns the
+/// explanation that the program prints. It is empty if the run has no result.
+std::string explain_by_program(const std::filesystem::path& plan, const PlanCheckOptions& options) {
     std::error_code ignored;
-    std::filesystem::remove(folder / "latest", ignored);
-    run_and_capture({program, "run", plan.string(), "--quiet", "--out", folder.string()},
-                    StandardError::kDropped);
-    return std::filesystem::canonical(folder / "latest" / "report.html", ignored).string();
+    std::filesystem::remove(plan.parent_path() / "latest", ignored);
+    std::vector<std::string> command{options.program, "run",   plan.string(),
+                                     "--color=never", "--out", plan.parent_path().string()};
+    if (!options.property.empty()) command.emplace_back("--strict");
+    for (const std::string& id : options.caveats.allowed) command.push_back("--allow=" + id);
+    for (const std::string& id : options.caveats.denied) command.push_back("--deny=" + id);
+    const auto finished = run_and_capture(command, StandardError::kDropped);
+    if (!finished) return "";
+    // The last section has paths and commands, which the message gives with the program's path.
+    const std::size_t end = finished->standard_output.rfind("\n\n");
+    return end == std::string::npos ? "" : finished->standard_output.substr(0, end + 2);
 }
 
 PlanCheck keep_for_test(const Shrunk& shrunk, const std::string& note,
@@ -45,13 +52,17 @@ PlanCheck keep_for_test(const Shrunk& shrunk, const std::string& note,
     if (const auto written = write_whole_file(path, text); !written) {
         return failed_check(fmt::format("{}\n{}", text, written.error()));
     }
-    PlanCheck check = failed_check(comment_at_top(text));
-    check.report = write_report_of(path, options.program);
+    const std::string story = explain_by_program(path, options);
+    PlanCheck check =
+        failed_check(story.empty() ? comment_at_top(text)
+                                   : story + sentence_about(shrunk.failure) + "\n" + note);
+    std::error_code ignored;
+    check.report = std::filesystem::canonical(path.parent_path() / "latest/report.html", ignored);
     check.reproduce =
         fmt::format("{} replay {}{}", for_shell(options.program), for_shell(path.string()),
                     policy_options(options.caveats, !options.property.empty()));
-    if (!check.report.empty()) check.message += fmt::format("report     {}\n", check.report);
-    check.message += fmt::format("reproduce  {}\n", check.reproduce);
+    if (!check.report.empty()) check.message += fmt::format("Report:     {}\n", check.report);
+    check.message += fmt::format("Reproduce:  {}\n", check.reproduce);
     return check;
 }
 

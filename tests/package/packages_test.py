@@ -116,7 +116,7 @@ class Deb(unittest.TestCase):
     def test_the_manual_and_the_completion_have_each_option_of_each_command(self):
         manual = run("zcat", "deb/usr/share/man/man1/assize.1.gz").stdout.replace("\\-", "-")
         self.assertIn("\\fB65\\fR\nInvalid scenario", manual)
-        commands = run("deb/usr/bin/assize", "--help").stdout.split("Subcommands:")[1]
+        commands = run("deb/usr/bin/assize", "--help").stdout.split("\nOptions:")[0]
         self.assertEqual(self.completed(""), re.findall(r"^  (\w+)", commands, re.M))
         for command in self.completed(""):
             text = run("deb/usr/bin/assize", command, "--help").stdout

@@ -36,8 +36,8 @@ class OutsideTests(unittest.TestCase):
         recorded = {each.get("name"): each.get("value")
                     for each in ElementTree.parse(self.folder / "result.xml").iter("property")}
         self.assertRegex(output, r"properties\.cpp:\d+: Failure")
-        self.assertIn("Shrunk in", output)
-        self.assertIn(f"reproduce  {recorded['reproduce']}\n", output)
+        self.assertRegex(output, r"(?s)DATA LOST: .*What happened\n +1 .*Shrunk in")
+        self.assertIn(f"Reproduce:  {recorded['reproduce']}\n", output)
         self.assertIn("durability.acked-survives", Path(recorded["report"]).read_text())
         replay = subprocess.run(recorded["reproduce"], shell=True, capture_output=True, text=True)
         self.assertEqual(replay.returncode, 1, replay.stdout + replay.stderr)

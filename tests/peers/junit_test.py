@@ -59,13 +59,13 @@ class Extension(ServeTest):
         cases = ElementTree.parse(self.folder / "TEST-junit-jupiter.xml").iter("testcase")
         problems = {(case.get("name"), each.tag): each.text for case in cases for each in case
                     if each.tag != "system-out"}
-        expected = {("violates()", "failure"): "(?s)LOST 1 of 2.*How it happened.*report.html",
-                    ("failsByItself()", "error"): "(?s)its own mistake.*HELD.*report.html",
+        expected = {("violates()", "failure"): "(?s)LOST: 1 of 2.*What happened.*report.html",
+                    ("failsByItself()", "error"): "(?s)its own mistake.*PASSED.*report.html",
                     ("namesNoScenario()", "error"): "(?s)did not start.*no_such_scenario"}
         self.assertEqual(problems.keys(), expected.keys(), said)
         for key, words in expected.items():
             self.assertRegex(problems[key], words)
-        shown = re.findall(r"(?m)^report +(/.*)", "".join(problems.values()))
+        shown = re.findall(r"(?m)^Report: +(/.*)", "".join(problems.values()))
         kept = [each.with_name("report.html") for each in self.folder.glob("runs/*/*/plan.toml")]
         self.assertCountEqual([Path(each).resolve() for each in shown],
                               [each.resolve(strict=True) for each in kept])

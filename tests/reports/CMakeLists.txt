@@ -8,21 +8,25 @@ assize_test(
   reports_pages_test
   LABEL reports
   SOURCES
-  terminal/caveat_text_test.cpp
-  terminal/summary_text_test.cpp
+  story/caveat_text_test.cpp
+  story/summary_text_test.cpp
+  story/story_picture_test.cpp
+  words/sentences_test.cpp
+  document/document_test.cpp
   words/describe_test.cpp
   trace/event_filter_test.cpp
   outline/excerpt_test.cpp
   trace/group_history_test.cpp
   html/html_report_test.cpp
   trace/replica_state_test.cpp
-  terminal/run_impact_text_test.cpp
-  terminal/terminal_test.cpp
+  story/run_impact_text_test.cpp
+  story/run_document_test.cpp
   trace/transaction_history_test.cpp
   json/verdict_json_test.cpp
   words/event_words_test.cpp
   DEPENDS
   assize_sample_run
+  GTest::gmock
   nlohmann_json::nlohmann_json)
 
 assize_test(

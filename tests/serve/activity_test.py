@@ -45,8 +45,8 @@ class Activity(ServeTest):
         page = in_one_line(page_of(server))
         self.assertIn("3 committed (7 records), 1 aborted by the client (2 records), 1 timed out "
                       "(5 records), 1 aborted by a successor (3 records), 1 still open (1 record), "
-                      "1 with a refused commit (5 records)", page)
-        self.assertRegex(page, r"transaction.timeout.ms=\d+ instead of 8000 \(late\)")
+                      "1 rejected at the commit (5 records)", page)
+        self.assertRegex(page, r"transaction.timeout.ms=\d+ on late \(it is 8000 now\)")
 
     def test_a_client_that_lets_its_transaction_time_out_is_stuck_also_in_the_replay(self):
         server = self.run_cases("hangs_in_transaction", "--strict")
@@ -59,7 +59,7 @@ class Activity(ServeTest):
         server = self.run_cases("stops_reading")
         progress = property_of(server.stop(INTERRUPTED), PROGRESS)
         self.assertEqual((progress["status"], progress["promised"]), ("violated", False))
-        self.assertRegex(page_of(server), r"STUCK 1 of 2 real clients")
+        self.assertRegex(page_of(server), r"STUCK: |1 of 2 real clients was stuck")
         self.assertIn("billing owns input-0 in group billing", progress["summary"])
 
     def test_only_an_idempotent_producer_that_gives_no_retry_is_stuck(self):
@@ -92,7 +92,7 @@ class Activity(ServeTest):
             message = { api = "EndTxn", fate = "drop" }
             for = "10ms"
             optional = true"""))
-        server.wait_for("ended: ")
+        server.wait_for("Fault ended: ")
         server.stop()
         self.assertRegex(assize("log", server.run).stdout, "message fault ended: .*EndTxn")
 
@@ -104,8 +104,8 @@ class Activity(ServeTest):
                          [("commit_unfetched", 4)] + [("commit_unfetched", 0)] * 8)
         self.assertEqual([each["before_start"] for each in clients["groups"]], [0] + [3] * 8)
         page = page_of(server)
-        self.assertIn("billing: committed input-0@7, lag 0", page)
-        self.assertIn("and 6 more in report.html", page)
+        self.assertIn("billing committed offset 7 of input-0, and its lag is 0", page)
+        self.assertIn("report.html lists 6 more groups", page)
         self.assertLessEqual(len(page.splitlines()), 40)
 
     def test_offsets_beside_a_transaction_get_a_warning_that_fails_no_session(self):

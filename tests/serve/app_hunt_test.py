@@ -50,7 +50,7 @@ class AppHuntTest(ServeTest):
                                  "--junit", junit, "--", *SENDER, *"abcdef")
         (kind,) = result["kinds"]
         self.assertEqual((kind["property"], kind["faults"]), ("app.at-most-once", 1))
-        self.assertRegex(done.stdout, r"DUPLICATED \d of 6 (?s:.*)fails in \d+ of 10 sessions")
+        self.assertRegex(done.stdout, r"DUPLICATED: \d of 6 (?s:.*)failed in \d+ of 10 sessions")
         self.assertEqual(len(xml.parse(junit).findall(".//failure")), 1)
         run = Path(kind["run"])
         self.assertEqual(list((self.folder / "out").glob("sessions-*/*")), [run.parent])
@@ -68,9 +68,9 @@ class AppHuntTest(ServeTest):
     def test_a_hunt_that_holds_says_what_it_tried_and_keeps_no_session(self):
         done, result = self.hunt(0, "at-least-once", "--runs", "4", "--", *SENDER, *"abcdef")
         self.assertEqual(result["endings"], {"held": 4})
-        self.assertRegex(done.stdout, r"fired .*of a copy \(\d\)")
-        self.assertRegex(done.stdout, r"reproduce  assize hunt .* --runs 4 -- ")
-        self.assertIn("unchecked  faults of more than 48 s", done.stdout)
+        self.assertRegex(done.stdout, r"had an effect: (?s:.*)of\s+a\s+copy\s+\(\d\)")
+        self.assertRegex(done.stdout, r"Reproduce:  assize hunt .* --runs 4 -- ")
+        self.assertIn("Not checked: faults of more than 48 s", done.stdout)
         self.assertEqual(list((self.folder / "out").glob("sessions-*")), [])
 
     def test_a_failure_without_faults_is_the_finding(self):
@@ -82,7 +82,7 @@ class AppHuntTest(ServeTest):
                                      (4, ["echo", "usage"], "usage"),
                                      (7, ["sh", "-c", "echo broken >&2; exit 7"], "broken")):
             done, _ = self.hunt(code, "exactly-once", "--", *command)
-            self.assertRegex(done.stderr, f"{words}(?s:.*)no hunt: COMMAND sent no request")
+            self.assertRegex(done.stderr, f"{words}(?s:.*)cannot start: COMMAND sent no request")
 
     def test_an_option_that_cannot_work_is_refused(self):
         for words, arguments in (("--all-probes", ["--all-probes", "--", "true"]),

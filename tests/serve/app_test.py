@@ -91,7 +91,7 @@ class Application(ServeTest):
                 "[app]\ncopies = 2\n" + fault(action, 'request = "Produce"', "30m"),
                 "while copy == '2' and not os.path.exists(notes.name + '.go'): time.sleep(0.02)\n"
                 "write(); print('written', flush=True)")
-            server.wait_for("fault:")
+            server.wait_for("Fault started:")
             (server.run / "app/2.go").touch()
             server.wait_for("written")
             server.api("DELETE", "/api/faults")
@@ -125,7 +125,7 @@ class Application(ServeTest):
         path.write_text('[phases]\nwarm_up = "0s"\n[[fault]]\nat = "0s"\npause = "random leader"')
         server = self.serve(path, "--", "sh", "-c",
                             "echo x | kcat -P -b $KAFKA_BOOTSTRAP_SERVERS -t made")
-        server.wait_for("fault: pause broker-")
+        server.wait_for("Fault started: pause broker-")
         self.assert_replays(server, server.stop(INTERRUPTED))
 
     def test_a_slow_application_has_caught_up_only_after_its_last_output(self):
@@ -134,7 +134,7 @@ class Application(ServeTest):
                             "cluster.config.group.initial.rebalance.delay.ms=0", "--",
                             DEBIAN_PYTHON, "-c", SLOW_CONSUMER)
         verdict = server.verdict()
-        self.assertIn("the application has caught up", server.said)
+        self.assertIn("The application has caught up", server.said)
         self.assertEqual(property_of(verdict, "app.at-least-once")["status"], "held")
         self.assert_replays(server, verdict)
 

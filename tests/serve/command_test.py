@@ -4,6 +4,7 @@
     command_test.py PROGRAM
 """
 
+import json
 import os
 import signal
 import time
@@ -37,7 +38,7 @@ class Command(ServeTest):
 
     def test_a_port_in_use_is_named_even_while_its_broker_is_down(self):
         server = self.serve(self.scenario('[[fault]]\nat = "0s"\ncrash = "broker-1"'))
-        server.wait_for("fault: crash broker-1")
+        server.wait_for("Fault started: crash broker-1")
         for port in server.ports:
             self.assert_refused(74, f"port {port} ", "serve", "--port", port, "--out", self.folder)
 
@@ -114,7 +115,8 @@ class Command(ServeTest):
         server = self.serve(self.scenario())
         write_to_leader(server.ports, batch(b"x"))
         server.kill()
-        self.assertIn("1 acknowledged", assize("replay", server.run).stdout)
+        replayed = json.loads(assize("replay", server.run, "--json").stdout)
+        self.assertEqual(replayed["account"]["acknowledged"], 1)
 
 
 if __name__ == "__main__":

@@ -30,12 +30,13 @@ class CtlTest(ServeTest):
         server = self.start("--speed", 10)
         self.assertRegex(self.ctl("status"), r"orders-0 +leader 1, replicas \S+ ISR \[1,2,3\]")
         self.assertRegex(self.ctl("crash", "leader(orders-0)"), r"fault 1 +active: .*broker-1")
-        self.assertRegex(self.ctl("status"), r"(?s)broker-1 +down.*fault 1 +active")
+        self.assertRegex(self.ctl("status"),
+                         r"(?s)\A3 of 4 nodes are up.*broker-1 +down.*fault 1 +active")
         self.ctl("wait", "healthy", "--timeout", "10ms", code=1)
         self.assertRegex(self.ctl("heal", 1), r"fault 1 +over")
-        server.wait_for("ended: crash broker-1 (id 1)")
+        server.wait_for("Fault ended: crash broker-1 (id 1)")
         self.ctl("pause", "broker-3", "--for", "10ms", "--when", '{ event = "fault_ended" }')
-        self.assertEqual(self.ctl("heal"), "All faults are over.\n")
+        self.assertEqual(self.ctl("heal"), "All faults have ended.\n")
         self.ctl("wait")
         # The pause was still waiting for its event, so the session has not tested it.
         self.assertIn("UNDECIDED", self.ctl("verdict", code=IDLE_FAULT))
@@ -98,7 +99,7 @@ class CtlTest(ServeTest):
         self.ctl("heal")
         self.assertIn("create topic payments", self.ctl("create_topic", "payments"))
         self.assertIn("shut down broker-1", self.ctl("restart", "broker-1"))
-        server.wait_for("ended: shut down broker-1")
+        server.wait_for("Fault ended: shut down broker-1")
         self.ctl("wait")
         self.assertRegex(self.ctl("status"), r"(?s)broker-1 +up.*orders-0 +leader 2.*payments-0")
 
@@ -109,7 +110,7 @@ class CtlTest(ServeTest):
         self.ctl("crash", "broker-1")
         self.assertEqual(write_to_leader(server.ports, batch(b"next")), 0)
         self.assertRegex(self.ctl("verdict", code=1),
-                         "violated  durability.acked-survives: record .* and then lost\n +expected")
+                         "durability.acked-survives is violated: record .* lost\n +expected")
 
     def test_a_command_of_serve_needs_no_options(self):
         answer = assize("serve", "--port", 0, "--out", self.folder, "--", PROGRAM, "ctl", "status")
@@ -136,7 +137,7 @@ class CtlTest(ServeTest):
         self.ctl("crash", "broker-1")
         self.assertEqual(write_to_leader(server.ports, batch(b"next")), 1)
         self.assertIn("LOST", self.ctl("verdict", code=1))
-        self.assertIn("LOST 1 of 3 acknowledged records (not promised)", self.ctl("reset"))
+        self.assertIn("DATA LOST: 1 of 3 acknowledged records", self.ctl("reset"))
 
     def test_a_request_of_the_operator_returns_with_its_answer(self):
         self.start("--speed", 10)
@@ -153,7 +154,7 @@ class CtlTest(ServeTest):
                 (["crash", "broker-1", "broker-2"], 64, "expected one value"),
                 (["heal", "1", "2"], 64, "takes no argument '2'"),
                 (["restart"], 64, "restart needs a target"),
-                (["cut", "{ from = "], 64, "no value of TOML"),
+                (["cut", "{ from = "], 64, "not valid TOML"),
                 (["status", "--for", "1s"], 64, "neither --for nor --when"),
                 (["status", "--url", "https://localhost:1"], 64, "expected http://HOST:PORT"),
                 (["crash", "broker-9"], 65, "broker-9"),

@@ -61,9 +61,10 @@ class Delivery(ServeTest):
         verdict = self.judge(pipeline("key", "key"), 1, *TWO_ORDERS, "send orders big c",
                              "consume 3", "abort invoices 1", "send invoices 2 b",
                              *["send invoices big c"] * 3)
-        self.assertIn("LOST 1 of 3 records of orders never reached invoices", self.words)
-        self.assertIn("1 duplicated (2 extra copies), 1 lost", self.words)
-        self.assertIn("the transaction was aborted", self.words)
+        self.assertIn("DATA LOST: 1 of 3 records of orders never reached invoices", self.words)
+        self.assertIn("1 record was duplicated and 1 record was lost. There are 2 extra copies",
+                      self.words)
+        self.assertIn("The transaction was aborted", self.words)
         self.assertRegex(property_of(verdict, "app.at-most-once")["summary"],
                          r'^record "(\\xff\\x1b){3}\.\.\.#\w{16}" at orders-0@2 is in invoices 3 ')
         self.assertIn("aborted", (self.folder / "latest/timeline.txt").read_text())
@@ -84,7 +85,7 @@ class Delivery(ServeTest):
         self.judge(tables, 0, *first, "sleep 8", BOTH_INVOICES[1])
         self.assertIn("although the first send had succeeded", self.words)
         self.judge(tables.replace("[app]", '[app]\ntimeout = "5s"'), 1, *first, "sleep 1000")
-        self.assertIn("LOST 1 of 2", self.words)
+        self.assertIn("DATA LOST: 1 of 2", self.words)
         self.assertIn("Assize stopped the idle application: raise app.timeout", self.words)
 
     def test_an_output_of_an_aborted_input_breaks_at_most_once(self):
@@ -97,14 +98,14 @@ class Delivery(ServeTest):
 
     def test_processed_lines_need_no_scenario(self):
         self.judge("", 1, *TWO_ORDERS, "consume 2", "report processed billing orders 0 1|")
-        self.assertIn("SKIPPED 1 of 2 records of orders were never processed by group billing",
+        self.assertIn("SKIPPED: 1 of 2 records of orders were never processed by group billing",
                       self.words)
 
     def test_accepted_lines_are_compared_with_the_keys_or_values_of_the_only_topic(self):
         for first, second in "12", "ab":
             self.judge("", 1, f"report accepted {first}|accepted x y\r||", *TWO_ORDERS,
                        f"report accepted {second}|")
-            self.assertIn("LOST 1 of 3 accepted records never reached orders", self.words)
+            self.assertIn("DATA LOST: 1 of 3 accepted records never reached orders", self.words)
         verdict = self.judge("", 0, *TWO_ORDERS, "report accepted elsewhere|")
         self.assertEqual(status_of(verdict, "app.at-least-once"), ["undecided"])
         self.assertIn('delivery = [{ to = "orders"', self.words)

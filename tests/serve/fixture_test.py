@@ -72,12 +72,13 @@ class Fixture(ServeTest):
             "test_fails_in_unittest": "failure", "test_outlives_its_server": "failure",
             "test_names_no_scenario": "error", "test_has_a_keyword": "error"}, self.said)
         self.assertIn("4 failed, 9 passed", self.said)
-        for name, words in [("test_violates", "(?s)LOST 1 of 3.*How it happened.*report.html$"),
-                            ("test_outlives_its_server", "assize serve does not answer"),
+        for name, words in [("test_violates", "(?s)LOST: 1 of 3.*What happened.*report.html\n"),
+                            ("test_outlives_its_server", "assize serve stopped responding"),
                             ("test_names_no_scenario", "(?s)did not start.*no_such_scenario"),
                             ("test_has_a_keyword", "no keywords")]:
             self.assertRegex(problems[name][1], words)
-        shown = [Path(each).resolve() for each in re.findall(r"(?m)^report +(/.*)", self.said)]
+        shown = [Path(each).resolve()
+                 for each in re.findall(r"(?m)^(?:Report|Files): +(/.*)", self.said)]
         self.assertEqual([each.name == "report.html" for each in shown], [True, True, False])
         self.assertTrue(all(each.exists() for each in shown))
         # The server that ended by itself has kept its last run, too.
@@ -86,19 +87,20 @@ class Fixture(ServeTest):
     def test_a_fault_that_never_starts_and_a_missing_loss_fail_the_test(self):
         self.pytest(SUITE, "-k", "in_vain or misspells")
         problems = self.problems()
-        self.assertIn("expects it violated", problems["test_expects_a_loss_in_vain"][1])
+        self.assertRegex(problems["test_expects_a_loss_in_vain"][1], "the test expects .* violated")
         self.assertRegex(problems["test_misspells_its_fault"][1], "UNDECIDED.*never fired.*order-0")
 
     def test_the_run_of_a_test_that_lost_a_record_also_fails_in_a_replay(self):
         self.pytest(SUITE, "-k", "violates")
         self.assertIn("kafka.expect_loss()", self.problems()["test_violates"][1])
+        self.assertNotRegex(self.problems()["test_violates"][1], r"the scenario|\[app\]")
         self.assertEqual([assize("replay", each).returncode for each in self.kept()], [1])
 
     def test_each_worker_of_xdist_has_its_own_cluster_also_inside_a_session(self):
         self.pytest(SUITE, "-n", "2", "-k", "is_clean or violates",
                     before=[PROGRAM, "serve", "--port", "0", "--"])
         self.assertIn("1 failed, 4 passed", self.said)
-        self.assertIn("How it happened", self.problems()["test_violates"][1])
+        self.assertIn("What happened", self.problems()["test_violates"][1])
         self.assertEqual(len(self.kept()), 1)
 
     def test_a_command_of_serve_uses_that_session_and_is_warned_of_open_clients(self):
@@ -120,7 +122,8 @@ class Fixture(ServeTest):
         suite.write_text("def test_with(kafka): pass\ndef test_without(): pass\n")
         self.pytest(suite, program="/no/assize")
         self.assertIn("1 passed, 1 error", self.said)
-        self.assertIn("/no/assize, which is no program", self.problems()["test_with"][1])
+        self.assertIn("/no/assize, which is not an executable file",
+                      self.problems()["test_with"][1])
 
     def test_the_types_of_the_package_are_right(self):
         # Debian's pluggy has no types for the decorator of hooks.
@@ -151,7 +154,7 @@ class Fixture(ServeTest):
         wipe.write_text(WIPED)
         failed = go_test(wipe)
         self.assertEqual(failed.returncode, 1, failed)
-        self.assertIn("LOST 1 of 2 acknowledged", failed.stdout)
+        self.assertIn("DATA LOST: 1 of 2 acknowledged", failed.stdout)
 
 
 if __name__ == "__main__":

@@ -216,7 +216,7 @@ class History(ServeTest):
         self.assertEqual(times, list(range(times[0], times[-1] + 1, step)))
         self.assertGreater(step, 1)
         self.assertGreaterEqual(times[-1], 60)
-        self.assertIn(f"metrics of each {step} s", run.stdout)
+        self.assertIn(f"Metrics for every {step} s", run.stdout)
 
     def test_a_shrunk_isr_and_an_unclean_election_fire_their_alerts(self):
         scenario = self.scenario("""

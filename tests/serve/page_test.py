@@ -39,7 +39,7 @@ class Page(ServeTest):
         self.assertEqual(page.texts("#story.bad"), [])
         page.lose_records()
         page.wait_for(".tile.down", "broker-1")
-        page.wait_for("#story .steps li", "crashed")
+        page.wait_for("#story .steps li", "crashes")
         page.wait_for("#event-list td", "crashed")
         page.wait_for("#lanes .span.down")
         page.wait_for("#plots h3", "Sends a second")

@@ -46,7 +46,7 @@ class Programs(ServeTest):
                             "python3", ROOT / "docs/examples/producer.py")
         verdict = server.verdict()
         self.assertIn("1000 of 1000 orders", server.said)
-        self.assertIn("fault: crash broker-", server.said)
+        self.assertIn("Fault started: crash broker-", server.said)
         self.assertGreaterEqual(verdict["stats"]["records_acked"], 1000)
         self.assertEqual(property_of(verdict, "durability.acked-survives")["status"], "held")
         self.assert_replays(server, verdict)

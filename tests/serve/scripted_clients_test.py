@@ -173,7 +173,7 @@ class Versions(ScriptedTest):
         self.assertEqual(set(understood["observed"].split("; ")), set(cases))
         self.assert_replays(server, verdict)
         page = " ".join(assize("replay", server.run).stdout.split())
-        self.assertIn("UNDECIDED", page)
+        self.assertIn("The result is undecided", page)
         self.assertIn(next(iter(cases)), page)
 
     def test_a_client_that_probes_and_then_finds_a_version_is_not_rejected(self):

@@ -136,7 +136,7 @@ class SecureTest(ServeTest):
         # A client without idempotence repeats the record that the crash has left unanswered.
         verdict = self.finish(server, "a-wrong-guess",
                               unpromised=["delivery.at-most-once", "delivery.exactly-once"])
-        self.assertIn("fault: crash broker-", server.said)
+        self.assertIn("Fault started: crash broker-", server.said)
         self.assertIn(why, server.said)
         self.assertRegex(server.said, r"denied: User:(CN=)?mallory")
         self.assertGreaterEqual(verdict["stats"]["records_acked"], 20)

@@ -242,7 +242,7 @@ class Hostile(SecureTest):
         self.assertLess(int(re.search(r"VmHWM:\s+(\d+) kB", status)[1]), 300_000)
         self.finish(server, "a-wrong-guess", "sent too early")
         page = assize("replay", server.run).stdout
-        self.assertIn("set security.protocol of the client", page)
+        self.assertIn("Set security.protocol of the client", page)
         self.assertNotIn("real TLS", page)
         self.assertEqual(server.said.count("did not finish"), 1)
 
@@ -250,7 +250,7 @@ class Hostile(SecureTest):
         answer = assize("serve", "--port", 0, "--out", self.folder, "--security", "ssl", "--",
                         "sh", "-c", 'kcat -b "$KAFKA_BOOTSTRAP_SERVERS" -X security.protocol=ssl '
                         "-L -m 2; true")
-        self.assertIn("a client refused the certificate of a broker", answer.stdout)
+        self.assertIn("A client rejected the certificate of a broker", answer.stdout)
         self.assertIn("to a broker; its connections were refused", answer.stderr)
 
     def test_tls_on_a_plain_port_is_told(self):
@@ -310,7 +310,7 @@ class OwnFiles(SecureTest):
             server.wait_for("certificate is not trusted")
             verdict = self.finish(server, *private_keys(Path("broker.key").read_text()),
                                   Path("broker.key").read_text().splitlines()[2])
-            self.assertIn("a broker refused the certificate of a client", str(verdict))
+            self.assertIn("a broker rejected the certificate of a client", str(verdict))
             self.assertNotIn("reads such files", str(verdict["notes"]))
             self.assertIn("User:CN=carol,O=Shop", assize("log", server.run).stdout)
 

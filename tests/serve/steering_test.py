@@ -243,7 +243,7 @@ class Session(ServeTest):
             second = server.api("POST", "/api/reset")
         self.assertEqual([each["exit_code"] for each in (first, second)], [1, 0])
         self.assertEqual([each["open_connections"] for each in (first, second)], [1, 0])
-        self.assertIn("How it happened", first["page"])
+        self.assertIn("What happened", first["page"])
         self.assertIn(SURVIVES, violated(first["verdict"]))
         self.assertEqual(second["verdict"]["stats"]["records_acked"], 1)
         self.assertEqual(server.api("GET", "/api/clock")["resets"], 2)

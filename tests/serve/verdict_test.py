@@ -50,7 +50,7 @@ class Verdict(ServeTest):
         server = self.serve(self.scenario(LOSS), "--speed", 10, *options)
         records = batch(b"same", b"same", b"same")
         self.assertEqual(write_to_leader(server.ports, records, acks), 0)
-        server.wait_for("fault: crash broker-1")
+        server.wait_for("Fault started: crash broker-1")
         self.assertEqual(write_to_leader(server.ports, records, acks), 0)
         return server
 
@@ -162,7 +162,7 @@ class VerdictSoFar(ServeTest):
         write_to_leader(server.ports, batch(b"a", b"b", b"c"), acks=1)
         before = server.api("GET", "/api/verdict")
         self.assertEqual((before["provisional"], before["result"]), (True, "held"))
-        self.assertEqual(before["report"]["headline"]["label"], "HELD SO FAR")
+        self.assertEqual(before["report"]["headline"]["label"], "PASSED SO FAR")
         self.assertIn("liveness.cluster-recovers", before["awaits_end"])
 
         server.api("POST", "/api/faults", {"crash": "broker-1"})
@@ -171,12 +171,12 @@ class VerdictSoFar(ServeTest):
         self.assertEqual(violated(now), {SURVIVES})
         headline = now["report"]["headline"]
         self.assertEqual((headline["tone"], headline["label"], headline["sentence"]),
-                         ("bad", "LOST", "3 of 4 acknowledged records"))
-        story = [f"{step['who']} {step['line']}" for step in now["report"]["story"]]
-        self.assertIn("cut {broker-1}", story[-5])
-        self.assertIn("is acknowledged at orders-0@1", story[-3])
-        self.assertEqual(story[-2], "broker-1 crashed")
-        self.assertRegex(story[-1], "broker-[23] is the leader of orders-0 in epoch 1")
+                         ("bad", "DATA LOST", "3 of 4 acknowledged records"))
+        story = [step["sentence"] for step in now["report"]["story"]]
+        self.assertIn("A network partition separates broker-1", story[-4])
+        self.assertIn("acknowledgement for offset 1", story[-3])
+        self.assertIn("broker-1 crashes", story[-2])
+        self.assertRegex(story[-1], "broker-[23] becomes the leader of orders-0 in epoch 1")
 
         final = server.stop()
         self.assertEqual(property_of(final, SURVIVES)["cases"], 3)

@@ -10,6 +10,7 @@
 
 #include "checkers/core/witness.h"
 #include "checkers/explain/advice/changes.h"
+#include "checkers/properties/refusals.h"
 
 namespace assize::checkers {
 
@@ -119,17 +120,20 @@ struct Row {
     Changes (*find)(const Outage& outage, const RunConfig& setup);
 };
 
-constexpr std::string_view kOfCopies = "as many brokers, and another copy of each record";
+constexpr std::string_view kOfCopies =
+    "each replica needs its own broker, disk space and network traffic";
 constexpr std::string_view kOfInSync = "an acknowledged record may be on two replicas only";
 constexpr std::string_view kOfSession = "a broker that pauses for longer loses its partitions";
-constexpr std::string_view kOfVoters = "more machines, and a larger majority for each change";
+constexpr std::string_view kOfVoters = "the quorum needs more machines";
 
 constexpr auto kRows = std::to_array<Row>({
     {"replication.factor", kOfCopies, more_replicas},
     {"offsets.topic.replication.factor",
-     "as many brokers; a topic that exists has to be reassigned", more_replicas},
+     "each replica needs its own broker, and an existing topic has to be reassigned",
+     more_replicas},
     {"transaction.state.log.replication.factor",
-     "as many brokers; a topic that exists has to be reassigned", more_replicas},
+     "each replica needs its own broker, and an existing topic has to be reassigned",
+     more_replicas},
     {"min.insync.replicas", kOfInSync, lower_min_isr},
     {"transaction.state.log.min.isr", kOfInSync, lower_min_isr},
     {"broker.session.timeout.ms", kOfSession, broker_session},
@@ -137,17 +141,33 @@ constexpr auto kRows = std::to_array<Row>({
     {"replica.lag.time.max.ms", "a slow follower leaves the ISR sooner", replica_lag},
     {"controller.quorum.voters", kOfVoters, more_voters},
     {"zookeeper.connect", kOfVoters, more_voters},
-    {"group.instance.id", "each member needs an id of its own that outlasts its restarts",
+    {"group.instance.id", "each member needs a unique id that stays the same when it restarts",
      instance_id},
     {"session.timeout.ms",
-     "a longer pause causes a rebalance; heartbeat.interval.ms has to be a third of it or less",
+     "a longer pause causes a rebalance, and heartbeat.interval.ms must be at most a third of the "
+     "timeout",
      member_session},
     {"group.consumer.session.timeout.ms",
-     "a longer pause causes a rebalance; group.consumer.min.session.timeout.ms has to be as low",
+     "a longer pause causes a rebalance, and group.consumer.min.session.timeout.ms must be lowered "
+     "too",
      member_session},
-    {"max.poll.records", "more calls of poll(), and more commits", fewer_records},
+    {"max.poll.records", "the application calls poll() and commits more often", fewer_records},
     {"transaction.timeout.ms", "a transaction that takes longer is aborted", transaction_timeout},
 });
+
+/// Advises the own host name to each broker that advertises an address that clients cannot reach.
+void add_addresses(std::vector<Advice>& advice, const RunConfig& setup) {
+    constexpr const char* kKey = "advertised.listeners";
+    for (const NodeSetup& node : setup.nodes) {
+        const std::string address = unreachable_address(node.id, setup);
+        if (!node.is_broker || address.empty()) continue;
+        const std::string present = setup.value_of(KeyOwner::kBrokers, node.name, kKey);
+        std::string proposed = present;
+        proposed.replace(present.find(address), address.rfind(':'), node.name);
+        advice.push_back({"", node.name, kKey, present, std::move(proposed),
+                          "clients that cannot resolve that host name need a separate listener"});
+    }
+}
 
 }  // namespace
 
@@ -156,6 +176,8 @@ constexpr auto kRows = std::to_array<Row>({
 void add_advice_for_outages(std::vector<Advice>& advice, const RunImpact& run_impact,
                             const RunConfig& setup) {
     using changes_for_outages::kRows;
+    if (run_impact.longest_write_outage || run_impact.longest_read_outage)
+        changes_for_outages::add_addresses(advice, setup);
     for (const Outage& outage : run_impact.cluster_outages) {
         const auto row = std::ranges::find(kRows, outage.setting, &changes_for_outages::Row::key);
         if (row == kRows.end()) continue;

@@ -14,12 +14,15 @@
 
 namespace assize::checkers {
 
+class ImpactCollector;
+
 /// A run with an impact, as the table of advice looks at it.
 struct Situation {
     const Verdict& verdict;
     const RunConfig& setup;
     const AffectedSends& affected;
     const RunState& state;
+    const ImpactCollector& impacts;
     std::string_view key;  // Of the row.
 };
 

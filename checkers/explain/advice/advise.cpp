@@ -10,7 +10,7 @@
 namespace assize::checkers {
 
 std::vector<Advice> advise(const Verdict& verdict, const RunState& state,
-                           const AffectedSends& affected) {
+                           const AffectedSends& affected, const ImpactCollector& impacts) {
     std::vector<Advice> all;
     std::set<std::tuple<std::string, std::string_view, std::string>> given;
     std::set<Impact> treated;
@@ -20,7 +20,8 @@ std::vector<Advice> advise(const Verdict& verdict, const RunState& state,
         if (impact.impact == Impact::kRefused && !verdict.run_impact.refusals.empty()) continue;
         for (const AdviceRow& row : advice_table()) {
             if (row.impact != impact.impact) continue;
-            for (Change& change : row.find({verdict, state.setup(), affected, state, row.key})) {
+            for (Change& change :
+                 row.find({verdict, state.setup(), affected, state, impacts, row.key})) {
                 if (!given.emplace(change.where, row.key, change.present).second) continue;
                 all.push_back(
                     {.property = std::string(row.property ? to_string(*row.property) : ""),

@@ -9,10 +9,12 @@
 
 namespace assize::checkers {
 
+class ImpactCollector;
+
 /// Returns the changes of the configuration that would have prevented the impacts of a run, those
 /// for the worst impact first, and each value of a client, topic or cluster once.
 /// Requires: the verdict has its RunImpact.
 std::vector<Advice> advise(const Verdict& verdict, const RunState& state,
-                           const AffectedSends& affected);
+                           const AffectedSends& affected, const ImpactCollector& impacts);
 
 }  // namespace assize::checkers

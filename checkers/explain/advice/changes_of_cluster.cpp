@@ -80,17 +80,30 @@ std::vector<Change> heartbeat_interval(const Situation& run) {
 
 /// With them, replicas that left an ISR below min.insync.replicas may still lead (KIP-966).
 std::vector<Change> eligible_leader_replicas(const Situation& run) {
-    if (run.setup.elr || run.setup.has_zookeeper()) return {};
+    const auto is_of_election = [](const Loss& loss) {
+        return loss.cause == Loss::Cause::kAllLost || loss.cause == Loss::Cause::kUncleanElection;
+    };
+    if (run.setup.elr || run.setup.has_zookeeper() ||
+        std::ranges::none_of(run.state.losses().losses(), is_of_election))
+        return {};
     return {{"cluster", "0", "1"}};
 }
 
 std::vector<Change> transaction_version(const Situation& run) {
-    if (run.setup.transaction_version >= 2 || run.setup.has_zookeeper()) return {};
+    const auto is_fixed_by_it = [&](const CaveatInfo* each) {
+        return each->workaround.find(run.key) != std::string_view::npos;
+    };
+    if (run.setup.transaction_version >= 2 || run.setup.has_zookeeper() ||
+        std::ranges::none_of(run.verdict.caveats(), is_fixed_by_it))
+        return {};
     return {{"cluster", std::to_string(run.setup.transaction_version), "2"}};
 }
 
 std::vector<Change> transaction_verification(const Situation& run) {
     if (run.setup.verifies_transactions || run.setup.transaction_version >= 2) return {};
+    if (std::ranges::count(run.verdict.run_impact.impacts, to_string(Property::kTransactionsClose),
+                           &ImpactTotal::property) == 0)
+        return {};
     return {{"brokers", "false", "true"}};
 }
 

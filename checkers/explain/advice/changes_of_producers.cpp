@@ -54,7 +54,9 @@ std::vector<Change> max_in_flight(const Situation& run) {
     const PropertyVerdict* order = run.verdict.find(Property::kOrderProducer);
     if (!order || order->status != Status::kViolated) return changes;
     for (const ProducerSetup& producer : run.setup.producers) {
-        if (producer.enable_idempotence || producer.max_in_flight == 1) continue;
+        // With acks=0 a request is complete once it is sent, so the limit has no effect.
+        if (producer.enable_idempotence || producer.max_in_flight == 1 || producer.acks == 0)
+            continue;
         changes.push_back({producer.name, std::to_string(producer.max_in_flight), "1"});
     }
     return changes;

@@ -9,6 +9,7 @@
 
 #include "checkers/core/witness.h"
 #include "checkers/explain/advice/changes.h"
+#include "checkers/explain/impact/impact_collector.h"
 #include "checkers/properties/property.h"
 
 namespace assize::checkers {
@@ -107,6 +108,15 @@ bool was_lost_everywhere(const Situation& run, const std::string& partition) {
            (losses.may_be_gone_from(partition) && std::ranges::all_of(state->replicas, was_struck));
 }
 
+/// Returns true if records were lost because of a bug of Kafka, which has its own workaround.
+bool is_lost_by_bug(const Situation& run) {
+    return std::ranges::any_of(run.verdict.run_impact.impacts, [&](const ImpactTotal& each) {
+        const PropertyVerdict* property = run.verdict.find(each.property);
+        return each.impact == Impact::kLost && property && property->caveat &&
+               property->caveat->kind == CaveatKind::kKafkaBug;
+    });
+}
+
 /// Returns the topics with a lost record that one more copy would have saved.
 std::set<std::string> lost_with_few_copies(const Situation& run) {
     const ledger::Ledger& ledger = run.state.ledger();
@@ -115,7 +125,12 @@ std::set<std::string> lost_with_few_copies(const Situation& run) {
         for (std::uint32_t number = 0; number < ledger.sends().of(producer).size(); ++number) {
             if (!ledger.record_index().is_lost({producer, number})) continue;
             for (const auto& location : ledger.record_index().locations_of({producer, number})) {
-                if (location.written != ledger::kNoNumber) partitions.insert(location.partition);
+                if (location.written == ledger::kNoNumber) continue;
+                // The operator may have raised min.insync.replicas before the acknowledgement.
+                const sim::EventId ended = ledger.sends().at({producer, number}).ended;
+                if (run.impacts.min_isr_at(ledger.partition_name(location.partition), ended) <
+                    kInSync)
+                    partitions.insert(location.partition);
             }
         }
     }
@@ -197,18 +212,24 @@ std::vector<Change> unclean_election(const Situation& run) {
 }
 
 std::vector<Change> replication_factor_for_lost(const Situation& run) {
+    if (is_lost_by_bug(run)) return {};
     return for_each(run, run.affected.lost.topics, more_replicas);
 }
 
 std::vector<Change> replication_factor_for_stuck(const Situation& run) {
+    // Another replica helps only a partition without a leader, and only if it can be elected.
+    if (!run.state.has_quorum() || run.state.white_box().metadata_lost()) return {};
     std::set<std::string> topics;
     for (const PartitionOutage& outage : run.verdict.run_impact.outages) {
-        topics.emplace(topic_of(outage.partition));
+        const LossOracle::PartitionState* state = run.state.losses().in_force(outage.partition);
+        if (state && !(state->leader && run.state.is_running(*state->leader)))
+            topics.emplace(topic_of(outage.partition));
     }
     return for_each(run, topics, more_replicas);
 }
 
 std::vector<Change> min_insync_replicas(const Situation& run) {
+    if (is_lost_by_bug(run)) return {};
     return for_each(run, lost_with_few_copies(run), [](const TopicSetup& topic) -> Values {
         if (topic.min_insync_replicas >= kInSync) return std::nullopt;
         return std::pair(std::to_string(topic.min_insync_replicas), std::to_string(kInSync));

@@ -2,9 +2,11 @@
 
 #include <algorithm>
 #include <array>
+#include <cstdlib>
 #include <optional>
 
 #include "checkers/core/witness.h"
+#include "checkers/properties/refusals.h"
 #include "sim/stable_sort.h"
 
 namespace assize::checkers {
@@ -16,6 +18,38 @@ std::optional<sim::Instant> running_since(const Outages::Stopwatch& watch, sim::
     if (watch.since && *watch.since <= at) return watch.since;
     const auto span = std::ranges::lower_bound(watch.ended, at, {}, &TimeSpan::to);
     return span != watch.ended.end() && span->from <= at ? std::optional(span->from) : std::nullopt;
+}
+
+/// Returns true if a send timed out after max.block.ms, within a millisecond.
+bool was_blocked(const std::string& client, const ledger::Send& send,
+                 const OutageEvidence& evidence) {
+    if (evidence.run.ledger().word(send.error) != "REQUEST_TIMED_OUT") return false;
+    const std::string limit =
+        evidence.run.setup().value_of(KeyOwner::kProducer, client, "max.block.ms");
+    const sim::Duration took = evidence.times.of(send.ended) - evidence.times.of(send.invoked);
+    return !limit.empty() &&
+           std::llabs(took / sim::Duration::milliseconds(1) - std::atoll(limit.c_str())) <= 1;
+}
+
+/// Returns true if the application had asked to abort the transaction of a send before it ended.
+bool was_aborted(const ledger::Send& send, const ledger::Ledger& ledger) {
+    if (send.transaction == ledger::kNoNumber) return false;
+    const ledger::Transaction& transaction = ledger.transactions().all()[send.transaction];
+    return transaction.asked == ledger::Transaction::End::kAbort &&
+           transaction.end_began < send.ended;
+}
+
+/// Returns true if a producer was fenced after another one had started with its transactional id.
+bool was_replaced(const ClientError& error, const OutageEvidence& evidence) {
+    if (error.error != "PRODUCER_FENCED" && error.error != "INVALID_PRODUCER_EPOCH") return false;
+    const ProducerSetup* own = evidence.run.setup().producer(error.client);
+    if (!own || own->transactional_id.empty()) return false;
+    return std::ranges::any_of(evidence.run.setup().producers, [&](const ProducerSetup& other) {
+        const sim::Instant start = evidence.times.start_of(other.name);
+        return other.transactional_id == own->transactional_id &&
+               evidence.times.start_of(own->name) < start &&
+               start <= evidence.times.of(error.first);
+    });
 }
 
 }  // namespace
@@ -79,6 +113,8 @@ Circumstance ClientErrors::circumstance_of_timeout(const std::string& client,
         const Outages::Partition* partition = evidence.outages.find(name);
         if (!partition) return Circumstance::kNone;
         if (running_since(partition->without_leader, at)) return Circumstance::kNoLeader;
+        if (!unreachable_address(partition->state_at(at).leader, evidence.run.setup()).empty())
+            return Circumstance::kUnreachable;
         if (send.acks >= 0) return Circumstance::kNone;
         if (running_since(partition->uncommitted, at)) return Circumstance::kStalledIsr;
         const auto since = running_since(partition->below_min_isr, at);
@@ -101,6 +137,7 @@ std::vector<ClientError> ClientErrors::summarize(const OutageEvidence& evidence)
     std::map<std::array<std::string, 5>, ClientError> by_cause;
     std::map<std::pair<std::array<std::string, 4>, Circumstance>, ClientError*> known;
     const auto count = [&](ClientError error, Circumstance circumstance) {
+        if (was_replaced(error, evidence)) circumstance = Circumstance::kReplaced;
         const auto fault = invented_.find({run.processes().find(error.client).host, error.error});
         if (fault != invented_.end() && fault->second < error.first)
             circumstance = Circumstance::kInvented;
@@ -126,7 +163,10 @@ std::vector<ClientError> ClientErrors::summarize(const OutageEvidence& evidence)
                                             ? circumstance_of_timeout(name, send, evidence)
                                             : Circumstance::kNone;
             if (circumstance == Circumstance::kNone && send.batch == ledger::kNoNumber)
-                circumstance = Circumstance::kNeverSent;
+                circumstance = was_blocked(name, send, evidence) ? Circumstance::kBlocked
+                                                                 : Circumstance::kNeverSent;
+            if (error == "TRANSACTION_ABORTABLE" && was_aborted(send, ledger))
+                circumstance = Circumstance::kAborted;
             count({.client = name,
                    .call = "send",
                    .error = error,
@@ -143,7 +183,7 @@ std::vector<ClientError> ClientErrors::summarize(const OutageEvidence& evidence)
 }
 
 std::string told_in_words(const ClientError& error) {
-    return error.client + " was told " + error.error + (error.cause.empty() ? "" : ": ") +
+    return error.client + " got the error " + error.error + (error.cause.empty() ? "" : ": ") +
            error.cause;
 }
 

@@ -11,6 +11,7 @@
 #include <utility>
 
 #include "checkers/core/witness.h"
+#include "checkers/properties/refusals.h"
 #include "checkers/state/offset_map.h"
 
 namespace assize::checkers {
@@ -128,6 +129,49 @@ private:
         return false;
     }
 
+    /// Returns the leader at the start of a wait; several if the client had chosen no partition.
+    std::vector<std::int32_t> leaders_of(const ClientOutage& wait) const {
+        std::vector<std::int32_t> leaders;
+        for (const std::string& name : wait.partition == wait.topic
+                                           ? run.setup().partitions_of(wait.topic)
+                                           : std::vector{wait.partition}) {
+            if (const Outages::Partition* partition = outages.find(name))
+                leaders.push_back(partition->state_at(wait.span.from).leader);
+        }
+        return leaders;
+    }
+
+    /// Returns why the client could not connect or was rejected; empty if neither is known.
+    std::string why_shut_out(const ClientOutage& wait, const WaitingClient& client) const {
+        for (const std::int32_t leader : leaders_of(wait)) {
+            const std::string broker = unreachable_broker(leader, run.setup());
+            if (!broker.empty()) return client.name + " could not connect to " + broker;
+        }
+        for (const std::string& name : client.processes) {
+            if (const auto* rejection = times.rejection_of(name, wait.topic, wait.span))
+                return rejection->text;
+        }
+        return "";
+    }
+
+    /// Returns a clause if a producer spent most of a wait on one request to a leader that did not
+    /// respond, and that request timed out after `since`. Otherwise returns an empty text.
+    std::string request_timeout_of(const ClientOutage& wait, sim::Instant since) const {
+        const ProducerSetup* producer = run.setup().producer(wait.client);
+        if (!producer) return "";
+        for (const std::int32_t leader : leaders_of(wait)) {
+            const std::string name = run.setup().node_name(leader);
+            const auto at = times.last_timeout(producer->name, name, {since, wait.span.to});
+            if (!at ||
+                std::min(*at - wait.span.from, producer->request_timeout) * 2 < wait.length())
+                continue;
+            return fmt::format(
+                "{} waited for a response from {} until request.timeout.ms={} had passed",
+                producer->name, name, producer->request_timeout / sim::Duration::milliseconds(1));
+        }
+        return "";
+    }
+
     void explain(ClientOutage& wait, const WaitingClient& client) const {
         const bool follows_fault = faults.period_of(wait.span.to) != FaultPeriod::kBefore;
         const Outage* most = nullptr;
@@ -135,24 +179,35 @@ private:
         for (const OutageTime& time : outage_times_) {
             const sim::Duration its = overlap(time.outage.longest, wait.span);
             if (its <= shared || !holds_up(time, client, wait)) continue;
-            if (!follows_fault && !time.is_listed()) continue;
+            // Without a fault, the short rebalances of a group are the only other cause.
+            const bool is_rebalance = time.outage.kind == OutageKind::kRebalance ||
+                                      time.outage.kind == OutageKind::kDeadMember;
+            if (!follows_fault && !time.is_listed() &&
+                !(is_rebalance && wait.length() > client.busy_for))
+                continue;
             most = &time.outage;
             shared = its;
         }
         const bool was_absent = std::ranges::all_of(client.processes, [&](const std::string& name) {
             return times.was_mostly_absent(name, wait.span);
         });
+        if (!was_absent) wait.cause = why_shut_out(wait, client);
+        if (!wait.cause.empty()) return;
         if (most && (!was_absent || most->kind == OutageKind::kDeadMember)) {
             wait.kind = most->kind;
-            const std::string part =
-                shared * 4 >= wait.length() * 3 ? "" : " for a part of that time";
-            wait.cause = fmt::format("{}{}: {}", most->what, part, most->cause);
+            const bool is_partial = shared * 4 < wait.length() * 3;
+            wait.cause = fmt::format("{}{}, because {}", most->what,
+                                     is_partial ? " for a part of that time" : "", most->cause);
+            const std::string timeout = request_timeout_of(wait, most->longest.to + kNoticedWait);
+            if (!timeout.empty()) wait.cause += "; " + timeout;
         } else if (was_absent) {
             wait.cause = times.absence_of(client.processes.front(), wait.span)->text;
         } else if (is_deleted(wait)) {
             wait.cause = wait.partition + " was deleted";
         } else if (follows_fault && wait.length() > client.busy_for) {
-            wait.cause = "it was held up" + faults.during(wait.span);
+            const std::string timeout = request_timeout_of(wait, wait.span.from);
+            wait.cause = timeout.empty() ? "the wait occurred" + faults.during(wait.span)
+                                         : timeout + "," + faults.during(wait.span);
         }
     }
 

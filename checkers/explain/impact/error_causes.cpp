@@ -69,6 +69,10 @@ bool is_of_real_producer(const ErrorCase& one) {
     return producer && producer->is_real;
 }
 
+bool never_retries(const ErrorCase& one) {
+    return one.value(KeyOwner::kProducer, one.error.client, "retries") == "0";
+}
+
 bool is_for_compacted_topic(const ErrorCase& one) {
     const TopicSetup* topic = one.setup.topic(one.error.topic);
     return topic && topic->compacts;
@@ -98,22 +102,27 @@ struct ErrorRow {
     bool (*applies)(const ErrorCase&) = nullptr;
 };
 
+constexpr std::string_view kRetriable =
+    "NOT_LEADER_OR_FOLLOWER LEADER_NOT_AVAILABLE NETWORK_EXCEPTION KAFKA_STORAGE_ERROR "
+    "CORRUPT_MESSAGE";
 constexpr std::string_view kEvicted =
     "UNKNOWN_MEMBER_ID ILLEGAL_GENERATION STALE_MEMBER_EPOCH FENCED_MEMBER_EPOCH";
 
 constexpr auto kErrorTable = std::to_array<ErrorRow>({
     // --- Sends.
-    {"send", "MESSAGE_TOO_LARGE", ErrorRow::kRefusal, "they exceed {producer buffer.memory}",
+    {"send", "MESSAGE_TOO_LARGE", ErrorRow::kRefusal, "the records exceed {producer buffer.memory}",
      exceeds_buffer},
-    {"send", "MESSAGE_TOO_LARGE", ErrorRow::kRefusal, "they exceed {producer max.request.size}",
-     was<Circumstance::kNeverSent>},
-    {"send", "MESSAGE_TOO_LARGE", ErrorRow::kRefusal, "they exceed {topic max.message.bytes}"},
+    {"send", "MESSAGE_TOO_LARGE", ErrorRow::kRefusal,
+     "the records exceed {producer max.request.size}", was<Circumstance::kNeverSent>},
+    {"send", "MESSAGE_TOO_LARGE", ErrorRow::kRefusal,
+     "the records exceed {topic max.message.bytes}"},
     {"send", "RECORD_LIST_TOO_LARGE", ErrorRow::kRefusal, "a batch exceeds {topic segment.bytes}"},
     {"send", "INVALID_RECORD", ErrorRow::kRefusal, "{topic cleanup.policy} needs keys",
      is_for_compacted_topic},
     {"send", "INVALID_TIMESTAMP", ErrorRow::kRefusal,
-     "with {topic message.timestamp.type}, their timestamps differ from the leader's clock by more "
-     "than {topic message.timestamp.after.max.ms} or {topic message.timestamp.before.max.ms}"},
+     "with {topic message.timestamp.type}, the timestamps of the records differ from the leader's "
+     "clock by more than {topic message.timestamp.after.max.ms} or {topic "
+     "message.timestamp.before.max.ms}"},
     {"send",
      "INVALID_RECORD INVALID_REQUIRED_ACKS INVALID_TOPIC_EXCEPTION UNSUPPORTED_VERSION "
      "UNSUPPORTED_FOR_MESSAGE_FORMAT",
@@ -135,27 +144,42 @@ constexpr auto kErrorTable = std::to_array<ErrorRow>({
      "delivery.timeout.ms} passed",
      was<Circumstance::kBelowMinIsr>},
     {"send", "REQUEST_TIMED_OUT", ErrorRow::kFault,
-     "their partition had no leader when {producer delivery.timeout.ms} passed",
+     "the partition had no leader when {producer delivery.timeout.ms} passed",
      was<Circumstance::kNoLeader>},
     {"send", "REQUEST_TIMED_OUT", ErrorRow::kFault,
-     "their leader was waiting for an in-sync replica when {producer delivery.timeout.ms} passed",
+     "the producer could not connect to the leader's advertised address within {producer "
+     "delivery.timeout.ms}",
+     was<Circumstance::kUnreachable>},
+    {"send", "REQUEST_TIMED_OUT", ErrorRow::kFault,
+     "the leader was waiting for an in-sync replica when {producer delivery.timeout.ms} passed",
      was<Circumstance::kStalledIsr>},
     {"send", "REQUEST_TIMED_OUT", ErrorRow::kFault,
-     "they could not be sent within {producer max.block.ms} or {producer delivery.timeout.ms}",
+     "send() waited for {producer max.block.ms}, for metadata or for room in {producer "
+     "buffer.memory}",
+     was<Circumstance::kBlocked>},
+    {"send", "REQUEST_TIMED_OUT", ErrorRow::kFault,
+     "the records could not be sent within {producer max.block.ms} or {producer "
+     "delivery.timeout.ms}",
      was<Circumstance::kNeverSent>},
     {"send", "REQUEST_TIMED_OUT", ErrorRow::kFault,
-     "no leader acknowledged them within {producer delivery.timeout.ms}, with {producer retries}"},
-    {"send",
-     "NOT_LEADER_OR_FOLLOWER LEADER_NOT_AVAILABLE NETWORK_EXCEPTION KAFKA_STORAGE_ERROR "
-     "CORRUPT_MESSAGE",
-     ErrorRow::kFault, "{producer retries} or {producer delivery.timeout.ms} allowed no retry"},
+     "no leader acknowledged the records within {producer delivery.timeout.ms}, with {producer "
+     "retries}"},
+    {"send", kRetriable, ErrorRow::kFault, "{producer retries} allows no retry", never_retries},
+    {"send", kRetriable, ErrorRow::kFault,
+     "{producer retries} or {producer delivery.timeout.ms} allowed no retry"},
     {"", "OUT_OF_ORDER_SEQUENCE_NUMBER UNKNOWN_PRODUCER_ID", ErrorRow::kFault,
-     "the leader did not know the producer's previous batch: it was lost, or older than {brokers "
+     "the leader did not know the producer's previous batch, which was lost or older than {brokers "
      "producer.id.expiration.ms}"},
 
     // --- Transactions.
+    {"send", "TRANSACTION_ABORTABLE", ErrorRow::kFault,
+     "the application aborted the transaction before these records were sent",
+     was<Circumstance::kAborted>},
     {"", "INVALID_TRANSACTION_TIMEOUT", ErrorRow::kRefusal,
      "{producer transaction.timeout.ms} is above {brokers transaction.max.timeout.ms}"},
+    {"", "PRODUCER_FENCED INVALID_PRODUCER_EPOCH", ErrorRow::kFault,
+     "a newer producer had started with the same {producer transactional.id}",
+     was<Circumstance::kReplaced>},
     {"", "PRODUCER_FENCED INVALID_PRODUCER_EPOCH", ErrorRow::kFault,
      "a transaction took longer than {producer transaction.timeout.ms}, or a newer producer has "
      "{producer transactional.id}"},
@@ -168,9 +192,9 @@ constexpr auto kErrorTable = std::to_array<ErrorRow>({
      "{consumer session.timeout.ms} is not between {brokers group.min.session.timeout.ms} and "
      "{brokers group.max.session.timeout.ms}"},
     {"", "GROUP_MAX_SIZE_REACHED", ErrorRow::kRefusal,
-     "its group is full: {brokers group.consumer.max.size}", has_consumer_protocol},
+     "the group is full ({brokers group.consumer.max.size})", has_consumer_protocol},
     {"", "GROUP_MAX_SIZE_REACHED", ErrorRow::kRefusal,
-     "its group is full: {brokers group.max.size}"},
+     "the group is full ({brokers group.max.size})"},
     {"", "INCONSISTENT_GROUP_PROTOCOL", ErrorRow::kRefusal,
      "the members have no assignor in common: {members partition.assignment.strategy}"},
     {"", "UNSUPPORTED_ASSIGNOR", ErrorRow::kRefusal,
@@ -182,24 +206,25 @@ constexpr auto kErrorTable = std::to_array<ErrorRow>({
     {"", "FENCED_INSTANCE_ID", ErrorRow::kFault,
      "a later request has joined with {consumer group.instance.id}"},
     {"", "UNRELEASED_INSTANCE_ID", ErrorRow::kFault,
-     "its predecessor keeps {consumer group.instance.id} for {brokers "
+     "the previous member keeps {consumer group.instance.id} for {brokers "
      "group.consumer.session.timeout.ms}"},
 
     // --- Reading and committing.
     {"poll", "OFFSET_OUT_OF_RANGE", ErrorRow::kRefusal,
-     "it has no offset, or one that is not in the log, and {consumer auto.offset.reset}"},
+     "the consumer has no valid offset, and {consumer auto.offset.reset} allows no reset"},
     {"poll", "CORRUPT_MESSAGE", ErrorRow::kFault, "{consumer check.crcs} found a damaged batch"},
     {"", kEvicted, ErrorRow::kFault,
-     "it had left its group: a poll() of up to {consumer max.poll.records} took longer than "
-     "{consumer max.poll.interval.ms}",
+     "the consumer had left its group after the processing of one poll() ({consumer "
+     "max.poll.records}) took longer than {consumer max.poll.interval.ms}",
      was<Circumstance::kPolledTooLate>},
     {"", kEvicted, ErrorRow::kFault,
-     "its group had gone on without it, after a rebalance or {brokers "
+     "the group had continued without this member after a rebalance or {brokers "
      "group.consumer.session.timeout.ms}",
      has_consumer_protocol},
     {"", kEvicted, ErrorRow::kFault,
-     "its group had gone on without it, after a rebalance or {consumer session.timeout.ms}"},
-    {"commit", "REBALANCE_IN_PROGRESS", ErrorRow::kFault, "its group was in a rebalance"},
+     "the group had continued without this member after a rebalance or {consumer "
+     "session.timeout.ms}"},
+    {"commit", "REBALANCE_IN_PROGRESS", ErrorRow::kFault, "the group was in a rebalance"},
     {"commit", "OFFSET_METADATA_TOO_LARGE", ErrorRow::kRefusal,
      "the metadata of an offset exceeds {brokers offset.metadata.max.bytes}"},
     {"commit", "REQUEST_TIMED_OUT", ErrorRow::kFault,
@@ -219,7 +244,7 @@ std::string setting_in_words(const KeySetting& setting, bool names_owner) {
 
 void add_cause(ClientError& error, Circumstance circumstance, const RunConfig& setup) {
     if (circumstance == Circumstance::kInvented) {
-        error.cause = "a fault invented that error";
+        error.cause = "a fault injected this error";
         return;
     }
     const ErrorCase one{error, circumstance, setup};

@@ -1,10 +1,43 @@
 #include "checkers/explain/impact/fault_times.h"
 
+#include <fmt/format.h>
+
+#include "checkers/core/field.h"
+
 #include <utility>
 
 #include "model/facts.h"
 
 namespace assize::checkers {
+
+namespace {
+
+/// The names of faults in a sentence, by their actions. "{}" stands for the targets.
+constexpr std::pair<std::string_view, std::string_view> kFaultNouns[] = {
+    {"crash", "the crash of {}"},
+    {"power_loss", "the power loss of {}"},
+    {"wipe", "the disk loss of {}"},
+    {"pause", "the pause of {}"},
+    {"shut_down", "the shutdown of {}"},
+    {"slow_processing", "the slowdown of {}"},
+    {"disk disk_full rot_log", "a fault of the disk of {}"},
+    {"cut partition ring", "a network partition"},
+    {"slow_link", "a slowdown of the network"},
+    {"stall", "a stall of the network"},
+    {"refuse reset corrupt message", "a network fault"},
+    {"reassign", "a reassignment"},
+};
+
+std::string name_of_fault(const model::FaultBegan& fault) {
+    for (const auto& [actions, noun] : kFaultNouns) {
+        if (!names_in(actions).contains(fault.action)) continue;
+        const bool is_one = fault.targets.find(' ') == std::string::npos;
+        return fmt::format(fmt::runtime(noun), is_one ? fault.targets : "several processes");
+    }
+    return fmt::format("the fault \"{}\"", fault.what);
+}
+
+}  // namespace
 
 void FaultTimes::on_event(const Events& event) {
     if (const auto* began = event.as<model::FaultBegan>()) {
@@ -16,7 +49,8 @@ void FaultTimes::on_event(const Events& event) {
         const bool lasts = began->lasting == model::Lasting::kUntilEnd;
         if (lasts) open_.insert(began->fault);
         faults_.insert_or_assign(
-            began->fault, Fault{{event.at, lasts ? sim::Instant::never() : event.at}, began->what});
+            began->fault,
+            Fault{{event.at, lasts ? sim::Instant::never() : event.at}, name_of_fault(*began)});
     } else if (const auto* ended = event.as<model::FaultEnded>()) {
         last_at_ = event.at;
         if (open_.erase(ended->fault) > 0) faults_.at(ended->fault).span.to = event.at;
@@ -34,7 +68,7 @@ std::string FaultTimes::during(TimeSpan span) const {
         if (!most || rank(fault) > rank(*most)) most = &fault;
     }
     if (!most) return {};
-    return (most->span.to <= span.from ? " after \"" : " during \"") + most->what + "\"";
+    return (most->span.to <= span.from ? " after " : " during ") + most->name;
 }
 
 FaultPeriod FaultTimes::period_of(sim::Instant at) const {

@@ -31,14 +31,14 @@ public:
     FaultPeriod period_of(sim::Instant at) const;
     /// Returns true if no fault had begun before the event.
     bool is_before_faults(sim::EventId event) const { return !first_ || event < *first_; }
-    /// Returns ` during "cut broker-1 | broker-2"`, for the fault that shares most time with a
-    /// span, or ` after "..."` for the nearest one if that had ended; else an empty text.
+    /// Returns " during the crash of broker-1", for the fault that shares the most time with a
+    /// span. It says "after" if the nearest fault had ended, and is empty if no fault had started.
     std::string during(TimeSpan span) const;
 
 private:
     struct Fault {
         TimeSpan span;
-        std::string what;
+        std::string name;  // "the crash of broker-1"
     };
 
     std::map<std::int64_t, Fault> faults_;  // By their numbers in the plan.

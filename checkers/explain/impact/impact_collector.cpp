@@ -123,11 +123,10 @@ std::optional<ImpactTotal> ImpactCollector::instability(const RunConfig& setup) 
         .of = outages_.elections(),
         .what = "elections without any fault",
         .property = {},
-        .sentence = fmt::format(
-            "controllers took running brokers for dead: broker.heartbeat.interval.ms={}, "
-            "broker.session.timeout.ms={}",
-            cluster.heartbeat_interval / sim::Duration::milliseconds(1),
-            cluster.session_timeout / sim::Duration::milliseconds(1))};
+        .sentence = fmt::format("the controller fenced running brokers, with "
+                                "broker.heartbeat.interval.ms={} and broker.session.timeout.ms={}",
+                                cluster.heartbeat_interval / sim::Duration::milliseconds(1),
+                                cluster.session_timeout / sim::Duration::milliseconds(1))};
 }
 
 }  // namespace assize::checkers

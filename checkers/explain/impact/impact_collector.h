@@ -46,6 +46,13 @@ public:
     /// Compares the run so far with RunConfig::limits.
     std::vector<LimitVerdict> check_limits(const RunState& run) const;
 
+    /// Returns the min.insync.replicas of a partition's leader at the time of an event of a send;
+    /// 0 if the partition never had a leader.
+    std::int32_t min_isr_at(std::string_view partition, sim::EventId event) const {
+        const Outages::Partition* found = outages_.find(partition);
+        return found ? found->state_at(times_.of(event)).min_isr : 0;
+    }
+
 private:
     std::optional<ImpactTotal> instability(const RunConfig& setup) const;
 

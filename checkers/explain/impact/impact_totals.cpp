@@ -87,7 +87,7 @@ private:
              .what = "acknowledged records",
              .property = explained_by(
                  {Property::kAckedSurvives, Property::kAtLeastOnce, Property::kExactlyOnce}),
-             .sentence = "they were acknowledged, and are in no log"});
+             .sentence = "the records were acknowledged, but no log contains them"});
     }
 
     void find_torn() {
@@ -118,13 +118,13 @@ private:
              .of = exposure_of(verdict_, Property::kAtLeastOnce, "for_consumers"),
              .what = "records that consumers had to read",
              .property = explained_by({Property::kNoSkip, Property::kAtLeastOnce}),
-             .sentence = "consumers went on past them"});
+             .sentence = "consumers moved past these records without receiving them"});
         add({.impact = Impact::kSkipped,
              .records = exposure_of(verdict_, Property::kAtLeastOnce, "expired_for_consumers"),
              .of = run_impact_.acknowledged,
              .what = "acknowledged records",
              .property = {},
-             .sentence = "retention deleted them before a consumer came to them"});
+             .sentence = "retention deleted the records before a consumer read them"});
     }
 
     void find_repeated() {
@@ -133,7 +133,7 @@ private:
              .of = run_impact_.sent,
              .what = "records sent",
              .property = explained_by({Property::kAtMostOnce, Property::kExactlyOnce}),
-             .sentence = "they are in the log more than once"});
+             .sentence = "the records are in the log more than once"});
     }
 
     void find_reordered() {

@@ -121,6 +121,18 @@ private:
 
     // --- Controllers.
 
+    /// Returns true if the controller was lost in a span, and the quorum was back for most of a
+    /// session before its end. ZooKeeper renews all sessions when it gets a leader.
+    bool waited_for_controller_session(TimeSpan span) const {
+        const TimeSpan last{span.to - setup_.cluster.session_timeout * 3 / 4, span.to};
+        const std::vector<std::string> voters = run.voters();
+        const auto down = std::ranges::count_if(voters, [&](const std::string& name) {
+            return times.absence_of(name, last) != nullptr;
+        });
+        return span.to < run.now() && down * 2 < std::ssize(voters) &&
+               times.absence_of(outages.controller_at(span.from), span);
+    }
+
     void find_controller(TimeSpan span) {
         const std::vector<std::string> voters = run.voters();
         const bool has_zookeeper = setup_.has_zookeeper();
@@ -131,9 +143,15 @@ private:
         OutageCause cause;
         if (!has_quorum) {
             cause.text = fmt::format("{} of {} {} {} down", down, voters.size(),
-                                     has_zookeeper ? "ZooKeeper servers" : "voters",
+                                     has_zookeeper ? "ZooKeeper servers" : "controllers",
                                      down == 1 ? "was" : "were");
             if (has_zookeeper) cause.text += ", so the ensemble had no quorum";
+            if (has_zookeeper && waited_for_controller_session(span)) {
+                cause.text = until_session_ends(
+                                 cause.text +
+                                 ", and afterwards the old controller's session expired only after")
+                                 .text;
+            }
             // With more than two down, no usual number of voters has a majority left.
             if (down <= 2) {
                 cause.setting = has_zookeeper ? "zookeeper.connect" : "controller.quorum.voters";
@@ -141,8 +159,8 @@ private:
         } else if (absence && has_zookeeper && is_within_session(span)) {
             cause = until_session_ends(absence->text + ", and a controller is replaced only after");
         } else {
-            cause.text = (absence ? absence->text + ", and " : "") + "no other one was elected" +
-                         faults.during(span);
+            cause.text = (absence ? absence->text + ", and " : "") +
+                         "no other controller was elected" + faults.during(span);
         }
         add(Kind::kNoController, "", span, "no controller was active", std::move(cause), "",
             has_quorum ? kOrdinaryWait : kNoticedWait);
@@ -178,10 +196,18 @@ private:
         std::string text = absent_at_begin({state.leader}, span);
         const bool was_absent = !text.empty();
         if (!was_absent) {
-            text = setup_.node_name(state.leader) + " gave up the lead" + faults.during(span);
+            text =
+                setup_.node_name(state.leader) + " stopped being the leader" + faults.during(span);
         }
+        const std::string leader = setup_.node_name(state.leader);
+        const std::string rejoin =
+            !times.waited_for_old_session(leader, span)
+                ? ""
+                : until_session_ends("; after its restart " + leader +
+                                     " could not register until its old session had expired, after")
+                      .text;
         if (state.replicas.size() == 1) {
-            return {fmt::format("{}, and {} has no other replica", text, partition.name),
+            return {fmt::format("{}, and {} has no other replica{}", text, partition.name, rejoin),
                     keys.replicas};
         }
         const bool has_successor = std::ranges::any_of(state.isr, [&](std::int32_t broker) {
@@ -189,13 +215,22 @@ private:
                    !times.was_mostly_absent(setup_.node_name(broker), span);
         });
         if (!has_successor) {
-            return {text + ", and no other in-sync replica was running", keys.replicas};
+            return {text + ", and no other in-sync replica was running" + rejoin, keys.replicas};
         }
         if (was_absent && span.length() > kNoticedWait && is_within_session(span)) {
             return until_session_ends(text + ", and a leader is replaced only after");
         }
-        const bool lacks_controller = is_mostly(Kind::kNoController, "", span);
-        return {lacks_controller ? text + ", and no controller could elect another leader" : text};
+        if (!is_mostly(Kind::kNoController, "", span)) return {text};
+        text += ", and no controller could elect another leader";
+        // A new controller, or a new leader of ZooKeeper, renews the sessions of all brokers.
+        const bool waited_for_session =
+            std::ranges::any_of(outages.without_controller(), [&](TimeSpan each) {
+                const TimeSpan rest{each.to, span.to};
+                return rest.length() >= setup_.cluster.session_timeout * 3 / 4 &&
+                       is_within_session(rest) && times.was_mostly_absent(leader, rest);
+            });
+        if (!waited_for_session || span.to == run.now()) return {text};
+        return {until_session_ends(text + "; afterwards its session expired only after").text};
     }
 
     OutageCause why_below_min_isr(const Outages::State& state, const ReplicationKeys& keys,
@@ -209,10 +244,10 @@ private:
             who = fmt::format("{} {} out of the ISR{}", fmt::join(names, " and "),
                               names.size() == 1 ? "was" : "were", faults.during(span));
         }
-        return {
-            fmt::format("{}{} of {} in sync, with {}={}", who.empty() ? "" : who + ", which left ",
-                        state.isr.size(), state.replicas.size(), keys.min_isr, state.min_isr),
-            state.min_isr > 2 ? keys.min_isr : keys.replicas};
+        return {fmt::format("{}{} of {} replicas in sync, with {}={}",
+                            who.empty() ? "" : who + ", which left ", state.isr.size(),
+                            state.replicas.size(), keys.min_isr, state.min_isr),
+                state.min_isr > 2 ? keys.min_isr : keys.replicas};
     }
 
     OutageCause why_stalled(const Outages::State& state, TimeSpan span) const {
@@ -229,7 +264,7 @@ private:
         }
         if (span.length() > lag * 3 / 2 + kNoticedWait)
             return {text + ", and the ISR did not shrink"};
-        if (!is_fenced && span.length() < lag * 3 / 4) return {text};
+        if (!is_fenced && span.length() < lag / 2) return {text};
         return until_timeout(text + ", and a replica leaves the ISR only after",
                              "replica.lag.time.max.ms", lag);
     }
@@ -248,8 +283,9 @@ private:
                               partition ? partition->states.front().since : run.now()};
         if (before.length() > kOrdinaryWait) {
             add(kind, subject, before, fmt::format("{} had no {}", who, noun),
-                {fmt::format("{} did not exist; it needs a controller and {}={} brokers",
-                             keys.topic, keys.replicas, topic->replication_factor)},
+                {fmt::format(
+                    "{} did not exist, and creating it requires a controller and {}={} brokers",
+                    keys.topic, keys.replicas, topic->replication_factor)},
                 "", kOrdinaryWait);
         }
         if (!partition) return;
@@ -295,7 +331,11 @@ private:
         if (absence) {
             OutageCause cause = why_member_is_awaited(group, owner, span, absence);
             if (cause.setting.empty() && is_mostly(Kind::kNoGroupCoordinator, group, span)) {
-                cause.text += ", and the group had no coordinator to assign it anew";
+                cause.text +=
+                    ", and the group had no coordinator that could reassign the partition";
+            } else if (cause.setting.empty() && span.length() > kOrdinaryWait &&
+                       !times.was_mostly_absent(owner, span)) {
+                cause.text += " at first, and afterwards no member took over the partition";
             }
             return add(Kind::kDeadMember, group, span,
                        fmt::format("group {} had no running owner of {}", group, partition),
@@ -303,6 +343,7 @@ private:
                        absence->is_in_order ? kOrdinaryWait : kNoticedWait);
         }
         if (is_mostly(Kind::kNoGroupCoordinator, group, span)) return;
+        if (times.rejection_of(owner, topic_of(partition), span)) return;
         add(Kind::kRebalance, group, span, fmt::format("group {} was in a rebalance", group),
             why_member_is_awaited(group, owner, span, nullptr), partition, kOrdinaryWait);
     }
@@ -315,7 +356,7 @@ private:
                 times.absence_of(each.name, {span.to - member.session_timeout, span.to});
             if (absence && !absence->is_in_order) return absence->text;
         }
-        return "a member did not answer" + faults.during(span);
+        return "a member did not respond" + faults.during(span);
     }
 
     OutageCause why_member_is_awaited(const std::string& group, const std::string& owner,
@@ -330,7 +371,10 @@ private:
         if (has_expired && span.length() <= member.session_timeout * 5 / 4 + kOrdinaryWait) {
             OutageCause cause = until_timeout(
                 (absence ? absence->text : why_member_was_silent(member, span)) +
-                    ", and the group waited for that member's",
+                    (absence && absence->is_in_order && known.is_static
+                         ? ". A static member (group.instance.id) does not leave its group, so the "
+                           "group waited for its"
+                         : ", and the group waited for that member's"),
                 known.is_classic ? "session.timeout.ms" : "group.consumer.session.timeout.ms",
                 member.session_timeout);
             // A static member takes its old place at once, but only in a classic group.
@@ -339,12 +383,16 @@ private:
                 cause.setting = "group.instance.id";
             return cause;
         }
+        if (absence && absence->is_in_order && !known.is_static && span.length() <= kOrdinaryWait)
+            return {owner + " had left the group, and the rebalance had not finished yet"};
         if (absence) return {absence->text};
         if (member.longest_processing * 2 < span.length()) {
-            return {"not all members had joined" + faults.during(span)};
+            return {"not all members had rejoined the group" + faults.during(span)};
         }
-        return {"a member joins only after it has processed the records of its last poll()",
-                "max.poll.records"};
+        return {
+            "a member joins the rebalance only after it has processed the records of its last "
+            "poll()",
+            "max.poll.records"};
     }
 
     // --- Transactions.
@@ -366,6 +414,17 @@ private:
         }
     }
 
+    /// Returns when the application asked to end the transaction of a batch; else the present time.
+    sim::Instant end_requested_at(const ledger::WrittenBatch& batch) const {
+        const auto& all = ledger_.transactions().all();
+        const auto own = std::find_if(
+            std::make_reverse_iterator(
+                std::ranges::upper_bound(all, batch.written, {}, &ledger::Transaction::began)),
+            all.rend(), [&](const auto& each) { return each.producer_id == batch.producer_id; });
+        const bool has_asked = own != all.rend() && own->end_began != ledger::kNoEvent;
+        return has_asked ? times.of(own->end_began) : run.now();
+    }
+
     void find_open_transaction(const ledger::WrittenBatch& first) {
         const bool is_closed = first.closed_by != ledger::kNoNumber;
         const auto* marker = is_closed ? &ledger_.logs().written()[first.closed_by] : nullptr;
@@ -378,22 +437,28 @@ private:
         const ProducerSetup* producer = setup_.producer(name);
         const auto* absence =
             times.was_mostly_absent(name, span) ? times.absence_of(name, span) : nullptr;
-        OutageCause cause{absence ? absence->text : name + " did not end it" + faults.during(span)};
+        OutageCause cause{absence ? absence->text
+                                  : name + " did not end the transaction" + faults.during(span)};
         const bool is_committed = marker && marker->part == ledger::TransactionPart::kCommitMarker;
         if (is_mostly(Kind::kNoTransactionCoordinator, name, span)) {
-            cause.text = fmt::format("{} had no coordinator that could end it", name);
+            cause.text = fmt::format("{} had no coordinator that could end the transaction", name);
         } else if (is_mostly(Kind::kNoLeader, partition, span) ||
                    is_mostly(Kind::kBelowMinIsr, partition, span) ||
                    is_mostly(Kind::kStalledIsr, partition, span)) {
             return;
         } else if (!marker) {
             cause.text = fmt::format("no marker ever ended the transaction of {}", name);
+        } else if (const TimeSpan wait{end_requested_at(first), span.to};
+                   !absence && wait.length() > kOrdinaryWait) {
+            cause.text =
+                fmt::format("{} had asked to end the transaction, but the marker was late{}", name,
+                            faults.during(wait));
         } else if (producer && !is_committed) {
             cause = until_timeout(cause.text + ", and a transaction stays open for up to",
                                   "transaction.timeout.ms", producer->transaction_timeout);
         }
         add(Kind::kOpenTransaction, name, span,
-            fmt::format("read_committed readers of {} were behind an open transaction", partition),
+            fmt::format("read_committed consumers of {} waited for an open transaction", partition),
             std::move(cause), partition, absence ? kNoticedWait : kOrdinaryWait);
     }
 

@@ -11,7 +11,11 @@ namespace assize::checkers {
 void RunTimes::on_event(const Events& event) {
     times_.grow_to(event.id.value(), times_.empty() ? sim::Instant::never() : times_.back());
     times_.grow_to(event.any().last_id().value() + 1, event.at);
-    if (!event.emitter || !event.name().starts_with("process_")) return;
+    if (!event.emitter) return;
+    if (event.as<model::ClientRefused>() || event.as<model::LoginFailed>() ||
+        event.as<model::RequestTimedOut>() || event.as<model::BrokerRegistrationFailed>())
+        return on_failure(event);
+    if (!event.name().starts_with("process_")) return;
     const std::string name(run_.trace().name(event.emitter->process));
     Process& process = processes_.try_emplace(name, Process{event.at}).first->second;
     std::vector<Absence>& absences = process.absences;
@@ -24,6 +28,43 @@ void RunTimes::on_event(const Events& event) {
         {{event.at, sim::Instant::never()},
          state.paused ? name + " was paused" : fmt::format("{} was down ({})", name, why),
          !state.paused && state.ended_in_order});
+}
+
+void RunTimes::on_failure(const Events& event) {
+    // A client that keeps trying is rejected more often than this.
+    constexpr sim::Duration kBetweenRejectionsMost = sim::Duration::seconds(5);
+    constexpr sim::Duration kBackoffAfterRejection = sim::Duration::seconds(1);
+    const auto found = processes_.find(run_.trace().name(event.emitter->process));
+    if (found == processes_.end()) return;
+    auto& [name, process] = *found;
+    if (const auto* failed = event.as<model::BrokerRegistrationFailed>()) {
+        if (failed->error == "DUPLICATE_BROKER_REGISTRATION")
+            process.duplicate_registrations.push_back(event.at);
+    } else if (run_.setup().is_node(name)) {
+        return;
+    } else if (const auto* timeout = event.as<model::RequestTimedOut>()) {
+        process.timeouts.emplace_back(event.at, timeout->peer.value());
+    } else if (!process.rejections.empty() &&
+               event.at - process.rejections.back().span.to <= kBetweenRejectionsMost) {
+        process.rejections.back().span.to = event.at + kBackoffAfterRejection;
+    } else if (const std::string why = why_rejected(name, event); !why.empty()) {
+        process.rejections.push_back({{event.at, event.at + kBackoffAfterRejection},
+                                      name + " had no access: " + why,
+                                      false});
+    }
+}
+
+std::string RunTimes::why_rejected(const std::string& client, const Events& event) const {
+    const AccessRefusals& refusals = run_.access_refusals();
+    if (event.as<model::ClientRefused>()) {
+        const auto why = refusals.why_refused(client, run_.processes());
+        return why ? why->substr(why->find(": ") + 2) : "";
+    }
+    // The client itself has rejected the certificate of a broker.
+    const auto own = std::find_if(
+        refusals.all().rbegin(), refusals.all().rend(),
+        [&](const AccessRefusal& each) { return each.reason.starts_with(client + " "); });
+    return own == refusals.all().rend() ? "" : own->reason;
 }
 
 sim::Instant RunTimes::of(sim::EventId event) const {
@@ -54,6 +95,39 @@ const RunTimes::Absence* RunTimes::absence_of(std::string_view process, TimeSpan
 bool RunTimes::was_mostly_absent(std::string_view process, TimeSpan span) const {
     const Absence* absence = absence_of(process, span);
     return absence && overlap(absence->span, span) * 2 >= span.length();
+}
+
+const RunTimes::Absence* RunTimes::rejection_of(std::string_view client, std::string_view topic,
+                                                TimeSpan span) const {
+    const auto found = processes_.find(client);
+    if (found == processes_.end()) return nullptr;
+    for (const Absence& each : found->second.rejections) {
+        const auto has = [&](const std::string& words) {
+            return each.text.find(words) != each.text.npos;
+        };
+        if (has(" Topic:") && !has(fmt::format(" Topic:{},", topic))) continue;
+        if (overlap(each.span, span) * 2 >= span.length()) return &each;
+    }
+    return nullptr;
+}
+
+std::optional<sim::Instant> RunTimes::last_timeout(std::string_view client, const std::string& node,
+                                                   TimeSpan span) const {
+    const auto found = processes_.find(client);
+    if (found == processes_.end()) return std::nullopt;
+    std::optional<sim::Instant> last;
+    const std::int64_t host = run_.processes().find(node).host;
+    for (const auto& [at, peer] : found->second.timeouts) {
+        if (peer == host && span.from < at && at <= span.to) last = at;
+    }
+    return last;
+}
+
+bool RunTimes::waited_for_old_session(std::string_view broker, TimeSpan span) const {
+    const auto found = processes_.find(broker);
+    return found != processes_.end() &&
+           std::ranges::any_of(found->second.duplicate_registrations,
+                               [&](sim::Instant at) { return span.from <= at && at <= span.to; });
 }
 
 }  // namespace assize::checkers

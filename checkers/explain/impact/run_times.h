@@ -2,8 +2,10 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "checkers/core/event_of.h"
@@ -16,13 +18,16 @@
 namespace assize::checkers {
 
 /// The times of the events that the ledger has by their ids, and the times in which processes did
-/// not run. Memory: about half a byte an event, and some bytes for each time that has Events.
+/// not run or were rejected. Memory: about half a byte an event, and some bytes for each time that
+/// has Events.
 class RunTimes {
 public:
-    using Events = EventOf<WorldFacts, model::SendInvoked, model::SendEnded, model::BatchAppended,
-                           model::RecordDelivered, model::RecordProcessed, model::RecordTransformed,
-                           model::PartitionAssigned, model::PartitionRevoked,
-                           model::TransactionEndBegan, model::TransactionEnded>;
+    using Events =
+        EventOf<WorldFacts, model::SendInvoked, model::SendEnded, model::BatchAppended,
+                model::RecordDelivered, model::RecordProcessed, model::RecordTransformed,
+                model::PartitionAssigned, model::PartitionRevoked, model::TransactionEndBegan,
+                model::TransactionEnded, model::ClientRefused, model::LoginFailed,
+                model::RequestTimedOut, model::BrokerRegistrationFailed>;
 
     struct Absence {
         TimeSpan span;     // Up to never() if it lasts.
@@ -46,12 +51,28 @@ public:
     /// Returns true if one absence covers half of the span or more.
     bool was_mostly_absent(std::string_view process, TimeSpan span) const;
 
+    /// Returns the series of rejected logins or requests of a client that covers most of a span, if
+    /// that is half or more. Its text has the first reason. Denials for other topics do not count.
+    const Absence* rejection_of(std::string_view client, std::string_view topic,
+                                TimeSpan span) const;
+    /// Returns the last time within a span at which a request of a client to a node timed out.
+    std::optional<sim::Instant> last_timeout(std::string_view client, const std::string& node,
+                                             TimeSpan span) const;
+    /// Returns true if a broker could not register within a span, because of its old session.
+    bool waited_for_old_session(std::string_view broker, TimeSpan span) const;
+
 private:
     struct Process {
         sim::Instant started;
         std::vector<Absence> absences = {};
         std::vector<sim::Instant> deaths = {};
+        std::vector<Absence> rejections = {};
+        std::vector<std::pair<sim::Instant, std::int64_t>> timeouts = {};  // With the peer's host.
+        std::vector<sim::Instant> duplicate_registrations = {};
     };
+
+    void on_failure(const Events& event);
+    std::string why_rejected(const std::string& client, const Events& event) const;
 
     const RunState& run_;
     /// By event id: the time of the last of the Events up to it; never() before the first.

@@ -36,7 +36,7 @@ LimitVerdict of_outage(const ServiceLimit& limit, const OutageEvidence& evidence
     }
     return {limit, longest->length().nanoseconds(),
             fmt::format("{} {} {}{}{}", longest->client,
-                        is_of_writes ? "could not write to" : "got nothing from",
+                        is_of_writes ? "could not write to" : "received nothing from",
                         longest->partition, longest->cause.empty() ? "" : ": ", longest->cause)};
 }
 
@@ -50,7 +50,7 @@ LimitVerdict of_latency(const ServiceLimit& limit, const DurationCounts& times,
 
 LimitVerdict of_rebalances(const ServiceLimit& limit, const OutageEvidence& evidence) {
     if (!evidence.run.setup().sees_nodes)
-        return {limit, std::nullopt, "only nodes show the rebalances of a group"};
+        return {limit, std::nullopt, "rebalances can be counted only in a simulated cluster"};
     const auto counts = evidence.outages.rebalances();
     const auto most = std::ranges::max_element(counts, {}, [](auto& each) { return each.second; });
     if (most == counts.end()) return {limit, std::nullopt, "no consumer joined a group"};

@@ -5,25 +5,25 @@
 namespace assize::checkers {
 
 std::string Loss::cause_in_words() const {
-    const std::string elected =
-        fmt::format("broker {} was elected in epoch {} of {}", leader, leader_epoch, partition);
+    const std::string elected = fmt::format("broker-{} became the leader of {} in epoch {}", leader,
+                                            partition, leader_epoch);
     switch (cause) {
         case Cause::kNone: break;
         case Cause::kUncleanElection:
             return elected + ", although it was neither in the ISR nor in the ELR";
         case Cause::kStaleMinIsr:
             return elected +
-                   " from the ELR, but the last leader had not learnt that min.insync.replicas was "
-                   "raised";
+                   " from the ELR, but the previous leader did not know that min.insync.replicas "
+                   "was raised";
         case Cause::kAllLost:
-            return elected + " after faults had taken records from all members of ISR and ELR";
+            return elected +
+                   " after faults had destroyed records on all members of the ISR and the ELR";
         case Cause::kUndetectedDivergence:
             return fmt::format("{}; {}", elected, to_string(difference->cause));
         case Cause::kUnnoticedRestart:
             return fmt::format(
-                "broker {} lost records of {} and leads it again: the controller changed "
-                "meanwhile, "
-                "and left it in the ISR",
+                "broker-{} lost records of {} and leads it again, because the controller changed "
+                "meanwhile, and left it in the ISR",
                 leader, partition);
         case Cause::kStaleIsrExpansion:
             return elected + "; it had joined the ISR by a request from before it lost its records";

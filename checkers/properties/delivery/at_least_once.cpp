@@ -104,7 +104,7 @@ private:
         if (survives && last && run_.is_too_late_to_check(ledger_.sends().at(send).ended)) {
             found_.unchecked += 1;
             if (found_.why_unchecked.empty())
-                found_.why_unchecked = "they came after the final read";
+                found_.why_unchecked = "the records were acknowledged after the final read";
             return;
         }
         if ((!last && !nobody_has(row.fate)) || may_survive_unread(send, run_)) {
@@ -117,7 +117,7 @@ private:
         if (row.fate == SendFate::kOpen && !ledger_.sees_nodes()) {
             found_.unchecked += 1;
             if (found_.why_unchecked.empty())
-                found_.why_unchecked = "they have no offset, and may have been deleted";
+                found_.why_unchecked = "the records have no offset, and may have been deleted";
             return;
         }
         const auto locations = ledger_.record_index().locations_of(send);
@@ -278,8 +278,8 @@ void describe_reset(PropertyVerdict& verdict, const Ledger& ledger, const Missin
     const std::string& partition = builder.partition(missing.read_span->partition);
     const ReadSpan::Turn& reset = *missing.reset;
     verdict.summary = fmt::format(
-        "{} skipped records of {}: its position {} was out of range, and auto.offset.reset took it "
-        "to {}",
+        "{} skipped records of {}: its position {} was out of range, and auto.offset.reset moved "
+        "it to offset {}",
         reader, partition, missing.position_before_reset, reset.position);
     verdict.expected =
         fmt::format("{} = {}", builder.location(*missing.location), builder.name(missing.send));
@@ -320,7 +320,7 @@ void tell(PropertyVerdict& verdict, const Ledger& ledger, const Missing& missing
         verdict.expected = fmt::format("{} = {}", location, name);
         verdict.summary =
             is_final ? fmt::format("record {} of {} {}, but is missing", name, partition, promise)
-                     : fmt::format("{} was never given record {} of {}",
+                     : fmt::format("{} never received record {} of {}",
                                    builder.reader(*missing.read_span), name, partition);
         if (is_final) builder.lost(missing.send, *missing.location);
         builder.about(missing.location->partition, missing.location->offset);
@@ -372,7 +372,7 @@ Violation violation_of(const Missing& missing, const RunState& run) {
 Violation doubt_about_late_consumer(const MissingSends& missing, const Ledger& ledger) {
     const auto describe = [&ledger, late = missing.late,
                            behind = missing.behind](PropertyVerdict& verdict) {
-        verdict.summary = fmt::format("{} had not come to the end of {} when the run ended",
+        verdict.summary = fmt::format("{} had not reached the end of {} when the run ended",
                                       ledger.read_spans().reader_name(late->reader),
                                       ledger.partition_name(late->partition));
         verdict.expected = "all that the final read found";

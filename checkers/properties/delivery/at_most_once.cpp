@@ -140,18 +140,19 @@ void tell(PropertyVerdict& verdict, const Ledger& ledger, const Duplicate& found
     if (!found.read_span) {
         const bool same = found.one.partition == found.other.partition;
         verdict.summary =
-            same ? fmt::format("record {} of {} was written twice, at {} and {}", name,
+            same ? fmt::format("record {} of {} was written twice, at offsets {} and {}", name,
                                builder.partition(found.one.partition), found.one.offset,
                                found.other.offset)
                  : fmt::format("record {} was written twice, at {} and {}", name,
-                               builder.location(found.one), builder.location(found.other));
+                               builder.place(found.one.partition, found.one.offset),
+                               builder.place(found.other.partition, found.other.offset));
         verdict.observed = fmt::format("{} and {} are both {}", builder.location(found.one),
                                        builder.location(found.other), name);
     } else {
         const std::string& reader = builder.reader(*found.read_span);
-        verdict.summary = fmt::format("{} read record {} of {} twice, at {} and {}", reader, name,
-                                      builder.partition(found.one.partition), found.one.offset,
-                                      found.other.offset);
+        verdict.summary = fmt::format("{} read record {} of {} twice, at offsets {} and {}", reader,
+                                      name, builder.partition(found.one.partition),
+                                      found.one.offset, found.other.offset);
         verdict.observed = fmt::format("{} read {} at {}, and again at {}", reader, name,
                                        builder.location(found.one), builder.location(found.other));
     }

@@ -55,8 +55,9 @@ std::vector<FalseFailure> find_false_failures(const Ledger& ledger) {
 void tell(PropertyVerdict& verdict, const Ledger& ledger, const FalseFailure& found) {
     WitnessBuilder builder(verdict, ledger);
     const std::string name = builder.name(found.send);
-    verdict.summary = fmt::format("record {} failed for certain, but is in {}", name,
-                                  builder.partition(found.location.partition));
+    verdict.summary =
+        fmt::format("the send of record {} definitely failed, but the record is in {}", name,
+                    builder.partition(found.location.partition));
     verdict.expected = fmt::format("no {} anywhere: {}", name, builder.outcome(found.send));
     verdict.observed = fmt::format("{} = {}", builder.location(found.location), name);
     builder.invoked(found.send);
@@ -75,7 +76,7 @@ std::string key_text(const std::optional<std::string>& key) {
 
 void describe_never_sent(PropertyVerdict& verdict, WitnessBuilder& builder,
                          const std::string& reader, const Phantom& found) {
-    verdict.summary = fmt::format("{} read '{}', which was never sent", reader, found.value);
+    verdict.summary = fmt::format("{} received '{}', which was never sent", reader, found.value);
     verdict.expected =
         fmt::format("a record of {} that was sent before", builder.partition(found.partition));
     verdict.observed =
@@ -94,7 +95,8 @@ void tell(PropertyVerdict& verdict, const Ledger& ledger, const Phantom& found) 
         if (found.kind == Phantom::Kind::kOtherKey) {
             const auto key =
                 send.key == kNoNumber ? std::nullopt : std::optional(ledger.word(send.key));
-            verdict.summary = fmt::format("record {} has another key than it was sent with", name);
+            verdict.summary =
+                fmt::format("record {} was read with a different key than it was sent with", name);
             verdict.expected = fmt::format("{} with {}", name, key_text(key));
             verdict.observed = fmt::format("{} = {} with {}", location, name, key_text(found.key));
         } else {

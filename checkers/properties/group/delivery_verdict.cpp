@@ -93,7 +93,7 @@ Violation violation_of(const Incident& incident, const RunState& run) {
 Violation doubt_about(const GroupDelivery::Part& part) {
     const auto describe = [&part](PropertyVerdict& verdict) {
         verdict.summary =
-            fmt::format("{} {} had not come to the end of {} when the run ended",
+            fmt::format("{} {} had not reached the end of {} when the run ended",
                         part.pipeline ? "pipeline" : "group", part.group, part.partition);
         verdict.expected =
             part.pipeline ? "a committed result of each input" : "all that the final read found";

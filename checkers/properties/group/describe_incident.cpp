@@ -21,8 +21,9 @@ struct Words {
     Words(const Incident& incident, const Ledger& ledger)
         : partition(ledger.partition_name(incident.partition)),
           records(incident.first == incident.last
-                      ? fmt::format("{}@{}", partition, incident.first)
-                      : fmt::format("{}@{}..{}", partition, incident.first, incident.last)),
+                      ? fmt::format("offset {} of {}", incident.first, partition)
+                      : fmt::format("offsets {} to {} of {}", incident.first, incident.last,
+                                    partition)),
           one(name_of(incident.one, ledger)),
           other(name_of(incident.other, ledger)),
           committer(incident.request ? ledger.read_spans().reader_name(incident.request->reader)
@@ -57,9 +58,9 @@ std::string_view how_it_ended(const ReadSpan* read_span) {
     switch (read_span->end) {
         case ReadSpanEnd::kDied: return "crashed";
         case ReadSpanEnd::kStopped: return "stopped";
-        case ReadSpanEnd::kRevoked: return "gave the partition back";
+        case ReadSpanEnd::kRevoked: return "gave up the partition";
         case ReadSpanEnd::kLost: return "lost the partition";
-        case ReadSpanEnd::kAssigned: return "was assigned the partition anew";
+        case ReadSpanEnd::kAssigned: return "was assigned the partition again";
         case ReadSpanEnd::kNone: break;
     }
     return "was replaced";
@@ -78,43 +79,48 @@ std::string_view role_of_end(CauseKind kind) {
 
 std::string repeat_in_words(const Incident& incident, const Ledger& ledger, const Words& words) {
     const std::string_view end = how_it_ended(incident.one);
-    const std::string next = fmt::format("{} began at {}", words.other, incident.began_at);
+    const std::string next = fmt::format("{} started at offset {}", words.other, incident.began_at);
     switch (incident.kind) {
         case CauseKind::kCrashBeforeCommit:
             return fmt::format("{} {} after it had processed {} and before it committed", words.one,
                                end, words.records);
         case CauseKind::kMovedBeforeCommit:
+            if (words.one == words.other) {
+                return fmt::format(
+                    "{} was assigned {} again after it had processed {} and before it committed",
+                    words.one, words.partition, words.records);
+            }
             return fmt::format(
                 "{} moved from {} to {} after {} had processed {} and before it "
                 "committed",
                 words.partition, words.one, words.other, words.one, words.records);
         case CauseKind::kNeverCommits:
-            return fmt::format("group {} commits no offsets: {} although {} had processed {}",
+            return fmt::format("group {} commits no offsets, and {} although {} had processed {}",
                                ledger.group_name(incident.group), next, words.one, words.records);
         case CauseKind::kCommitRefused:
-            return fmt::format("{} had processed {}, and its commit of offset {} was refused ({})",
+            return fmt::format("{} had processed {}, and its commit of offset {} was rejected ({})",
                                words.one, words.records, words.commit,
                                incident.request->error == ledger::kNoNumber
                                    ? "no error"
                                    : ledger.word(incident.request->error));
         case CauseKind::kCommitUnanswered:
             return fmt::format(
-                "{} had processed {}, and its commit of offset {} was not answered "
-                "before {}",
+                "{} had processed {}, and its commit of offset {} had no response before {}",
                 words.one, words.records, words.commit, next);
         case CauseKind::kZombie:
-            return fmt::format("{} processed {} after {} had taken {} over", words.one,
+            return fmt::format("{} processed {} after {} had taken over {}", words.one,
                                words.records, words.other, words.partition);
         case CauseKind::kOffsetLost:
-            return fmt::format("the committed offset {} was lost: {}", words.commit, next);
+            return fmt::format("the committed offset {} was lost, and {}", words.commit, next);
         case CauseKind::kOffsetExpired:
-            return fmt::format("the committed offset {} had expired: {}", words.commit, next);
+            return fmt::format("the committed offset {} had expired, and {}", words.commit, next);
         case CauseKind::kOffsetDeleted:
-            return fmt::format("the committed offset {} was deleted: {}", words.commit, next);
+            return fmt::format("the committed offset {} was deleted, and {}", words.commit, next);
         case CauseKind::kOffsetWentBack:
-            return fmt::format("a lower offset was committed after {}: {}", words.commit, next);
+            return fmt::format("a lower offset was committed after offset {}, and {}", words.commit,
+                               next);
         case CauseKind::kPositionSetBack:
-            return fmt::format("the position of {} was set back to {} ({})", words.other,
+            return fmt::format("the position of {} was set back to offset {} ({})", words.other,
                                incident.began_at, to_string(*incident.position_by));
         case CauseKind::kTornTransaction:
             return fmt::format("{} was torn: the result of {} is committed, and its offset is not",
@@ -129,27 +135,27 @@ std::string repeat_in_words(const Incident& incident, const Ledger& ledger, cons
 }
 
 std::string skip_in_words(const Incident& incident, const Words& words) {
-    const std::string next = incident.other
-                                 ? fmt::format("{} began at {}", words.other, incident.began_at)
-                                 : std::string("nobody will read them again");
+    const std::string next =
+        incident.other ? fmt::format("{} started at offset {}", words.other, incident.began_at)
+                       : std::string("no member will read these records again");
     switch (incident.kind) {
         case CauseKind::kCommitBeforeProcessing:
             return fmt::format("{} committed offset {}, and {} before it had processed {}",
                                words.committer, words.commit, how_it_ended(incident.one),
                                words.records);
         case CauseKind::kCommitAhead:
-            return fmt::format("{} committed offset {} although it had not been given {}: {}",
+            return fmt::format("{} committed offset {} although it had not received {}, and {}",
                                words.committer, words.commit, words.records, next);
         case CauseKind::kCommittedFromOutside:
             return fmt::format("no member committed offset {}, and {}", incident.began_at, next);
         case CauseKind::kNoCommittedOffset:
-            return fmt::format("{} found no committed offset, and began at {}", words.other,
-                               incident.began_at);
+            return fmt::format("{} found no committed offset, and started at offset {}",
+                               words.other, incident.began_at);
         case CauseKind::kOutOfRange:
-            return fmt::format("the position of {} was out of range, and it went on at {}",
+            return fmt::format("the position of {} was out of range, and it continued at offset {}",
                                words.other, incident.began_at);
         case CauseKind::kPositionMoved:
-            return fmt::format("the position of {} was set to {} ({})", words.other,
+            return fmt::format("the position of {} was set to offset {} ({})", words.other,
                                incident.began_at, to_string(*incident.position_by));
         case CauseKind::kNotProcessed:
             return fmt::format("{} read {}, and processed only later records", words.one,
@@ -161,8 +167,7 @@ std::string skip_in_words(const Incident& incident, const Words& words) {
                 words.transaction, words.records);
         case CauseKind::kResultAborted:
             return fmt::format(
-                "{} with the result of {} was aborted, and the offset past it "
-                "was committed all the same",
+                "{} with the result of {} was aborted, and the offset past it was still committed",
                 words.transaction, words.records);
         case CauseKind::kResultLost:
             return fmt::format("{} had the result of {}, which is in no log", words.transaction,
@@ -209,7 +214,7 @@ void tell(PropertyVerdict& verdict, const Ledger& ledger, const Incident& incide
     const std::string record =
         incident.send.known()
             ? fmt::format("record {} of {}", ledger.name_of(incident.send), partition)
-            : fmt::format("{}@{}", partition, incident.first);
+            : fmt::format("offset {} of {}", incident.first, partition);
     verdict.group = group;
     verdict.summary = repeated ? fmt::format("group {} processed {} more than once", group, record)
                                : fmt::format("group {} skipped {}", group, record);

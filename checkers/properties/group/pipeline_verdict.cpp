@@ -33,8 +33,8 @@ void describe_input(PropertyVerdict& verdict, const ledger::Ledger& ledger,
     const std::string& partition = ledger.partition_name(incident.partition);
     const std::string input = fmt::format("{}@{}", partition, incident.first);
     const bool is_repeated = incident.anomaly == GroupAnomaly::kRepeated;
-    verdict.summary = fmt::format("pipeline {} has {} committed result of {}", group,
-                                  is_repeated ? "more than one" : "no", input);
+    verdict.summary = fmt::format("pipeline {} has {} committed result for offset {} of {}", group,
+                                  is_repeated ? "more than one" : "no", incident.first, partition);
     verdict.expected = fmt::format("one committed result of {}", input);
     if (incident.transaction == ledger::kNoNumber) return;
     const ledger::Transaction& transaction = ledger.transactions().all()[incident.transaction];
@@ -46,9 +46,9 @@ void describe_fold(PropertyVerdict& verdict, const ledger::Ledger& ledger,
                    const PipelinePart& part) {
     const WrongFolds::Case& found = *part.wrong_folds.first;
     verdict.group = part.group;
-    verdict.summary =
-        fmt::format("the result of {}@{} in pipeline {} does not follow from the inputs before it",
-                    part.partition, found.offset, part.group);
+    verdict.summary = fmt::format(
+        "the result for offset {} of {} in pipeline {} does not follow from the inputs before it",
+        found.offset, part.partition, part.group);
     verdict.expected = fmt::format("count and fold {}", found.expected);
     verdict.observed = fmt::format("{} in record {}", found.observed, ledger.name_of(found.result));
     verdict.witness = {{ledger.sends().at(found.input).invoked, "the input is sent"},

@@ -160,8 +160,8 @@ void SingleOwner::check(const std::string& group_id, const std::string& partitio
 
 void SingleOwner::tell(PropertyVerdict& verdict, const Case& found) {
     const auto& [group, partition, one, other, event, is_by_timeouts] = found;
-    verdict.summary =
-        fmt::format("{} and {} both had {} for group {}", one.first, other.first, partition, group);
+    verdict.summary = fmt::format("{} and {} both owned {} in group {}", one.first, other.first,
+                                  partition, group);
     verdict.expected = fmt::format("one member of group {} that has {}", group, partition);
     verdict.observed =
         fmt::format("{} had it since generation {}, and {} got it in generation {}", one.first,

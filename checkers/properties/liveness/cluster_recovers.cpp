@@ -57,7 +57,7 @@ ClusterRecovers::Names ClusterRecovers::leaderless() const {
 void ClusterRecovers::tell(PropertyVerdict& verdict, const Scope& scope) const {
     const Healing& healing = run_.healing();
     const std::string lacks =
-        healing.has_failed() ? healing.lacks : "there is no leader of " + scope.partition;
+        healing.has_failed() ? healing.lacks : scope.partition + " has no leader";
     verdict.summary = "the cluster did not recover: " + lacks;
     verdict.expected = fmt::format("a recovery of the cluster after {}, when healing began",
                                    in_ms(healing.began_at));
@@ -92,7 +92,7 @@ std::vector<ControlChecker::Disagreement> ClusterRecovers::disagreements() const
 Violation ClusterRecovers::violation_of(const ControlChecker::Disagreement& disagreement) const {
     const auto describe = [this, disagreement](PropertyVerdict& verdict) {
         tell(verdict, disagreement.scope);
-        verdict.summary = "the cluster violates Z11: " + disagreement.text;
+        verdict.summary = "the cluster did not recover: " + disagreement.text;
         verdict.observed = fmt::format("at {}: {}", in_ms(run_.now()), disagreement.text);
     };
     return {Anomaly::kNoRecovery, disagreement.scope, run_.last_event(), describe};

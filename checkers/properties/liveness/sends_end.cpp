@@ -7,6 +7,7 @@
 
 #include "checkers/core/witness.h"
 #include "checkers/properties/loss_witness.h"
+#include "checkers/properties/refusals.h"
 
 namespace assize::checkers {
 
@@ -128,6 +129,10 @@ Findings SendsEnd::finish(const RunState& run) {
         const std::uint32_t number = send.known() ? sends.at(send).partition : ledger::kNoNumber;
         const bool is_known = number != ledger::kNoNumber;
         each.stuck_in = is_known ? run.ledger().partition_name(number) : kEachPartition;
+        const auto* failed_in =
+            run.losses().in_force(is_known ? each.stuck_in : each.send.failed_in);
+        if (failed_in && failed_in->leader)
+            each.unreachable = unreachable_broker(*failed_in->leader, setup_);
         // The cluster also counts as recovered with too few replicas for acks=all.
         const auto is_writable = [&](const std::string& partition) {
             // A batch may wait for a partition of an earlier topic with that name.
@@ -188,8 +193,14 @@ void SendsEnd::explain(const Late& late, PropertyVerdict& verdict) const {
     verdict.observed = late.ended_at ? fmt::format("an end after {} ms", whole_ms(late.took))
                                      : fmt::format("none after {} ms", whole_ms(late.took));
     if (!late.stuck_in.empty()) {
-        verdict.summary = fmt::format("the send of {} timed out long after {} had recovered",
-                                      late.send.value, late.stuck_in);
+        const std::string& partition =
+            late.stuck_in == kEachPartition ? late.send.failed_in : late.stuck_in;
+        verdict.summary =
+            late.unreachable.empty()
+                ? fmt::format(
+                      "the sends of {}{} still time out long after the cluster has recovered",
+                      late.producer, partition.empty() ? "" : " to " + partition)
+                : fmt::format("{} cannot connect to {}", late.producer, late.unreachable);
         verdict.expected = "a producer that writes again after healing";
     }
     verdict.witness = {{late.send.invoked_at, "the send"},

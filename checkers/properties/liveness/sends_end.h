@@ -54,7 +54,8 @@ private:
         std::int64_t number;
         std::optional<sim::EventId> ended_at;
         sim::Duration took;
-        std::string stuck_in = {};  // The partition, if the send has timed out after healing.
+        std::string stuck_in = {};     // The partition, if the send has timed out after healing.
+        std::string unreachable = {};  // Its leader, if that advertises an unreachable address.
     };
     using Key = std::pair<std::string, std::int64_t>;  // Producer and send.
 

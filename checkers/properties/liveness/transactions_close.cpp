@@ -137,7 +137,7 @@ Findings TransactionsClose::seen_by_reader(const RunState& run) const {
         const std::string& name = ledger_.partition_name(i);
         const auto describe = [name, first, waiting, &run](PropertyVerdict& verdict) {
             verdict.summary = fmt::format(
-                "a transaction never ends in {}: no consumer with read_committed gets offset {}",
+                "a transaction never ends, and blocks read_committed consumers of {} at offset {}",
                 name, first);
             verdict.expected = "an end within transaction.timeout.ms";
             verdict.observed = fmt::format("{} still waits there", kCommittedReader);
@@ -165,10 +165,9 @@ void TransactionsClose::tell(PropertyVerdict& verdict, const Hanging& hanging) c
     if (hanging.partition.empty()) {
         verdict.summary = fmt::format("the {} never ends", name);
     } else {
-        verdict.summary = fmt::format(
-            "the {} never ends in {}: no consumer with read_committed "
-            "gets beyond offset {}",
-            name, hanging.partition, hanging.first);
+        verdict.summary =
+            fmt::format("the {} never ends, and blocks read_committed consumers of {} at offset {}",
+                        name, hanging.partition, hanging.first);
         verdict.subjects = {{"records", hanging.partition, hanging.first, hanging.first + 1}};
     }
     verdict.expected = is_overdue_only ? "an end within transaction.timeout.ms"

@@ -132,7 +132,8 @@ void tell(PropertyVerdict& verdict, const Ledger& ledger, const Skip& found) {
     const std::string& reader = builder.reader(*found.read_span);
     const std::string location = builder.location(found.read_span->partition, found.offset);
     const std::string name = found.send.known() ? builder.name(found.send) : "a record";
-    verdict.summary = fmt::format("{} passed over {}, where {} is", reader, location, name);
+    verdict.summary = fmt::format("{} skipped {}, which holds {}", reader,
+                                  builder.place(found.read_span->partition, found.offset), name);
     verdict.expected = fmt::format("{} = {} for each reader that passes it", location, name);
     if (found.before) {
         verdict.observed =

@@ -137,8 +137,9 @@ void tell(PropertyVerdict& verdict, const Ledger& ledger, const Conflict& found)
     const std::string location = builder.location(found.partition, found.offset);
     const std::string one = builder.name(found.one);
     const std::string other = builder.name(found.other);
-    verdict.summary = fmt::format("{} is {} to {}, and {} to {}", location, one, found.one_by,
-                                  other, found.other_by);
+    verdict.summary =
+        fmt::format("{} saw record {} at {}, but {} saw record {} there", found.one_by, one,
+                    builder.place(found.partition, found.offset), found.other_by, other);
     verdict.expected = fmt::format("{} = {} for all readers, always", location, one);
     verdict.observed = fmt::format("{} = {} as {} has it", location, other, found.other_by);
     const RecordLocation* const nowhere = nullptr;

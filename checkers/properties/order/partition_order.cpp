@@ -30,15 +30,15 @@ void tell(PropertyVerdict& verdict, const Ledger& ledger, const OffsetRegression
     builder.step(found.read_span->assigned, fmt::format("{} begins to read {}", reader, partition));
     verdict.expected = fmt::format("{} at {} or above", partition, found.at_least);
     if (found.before) {
-        verdict.summary = fmt::format("{} read {} of {} after {}", reader, found.delivery.offset,
-                                      partition, found.before->offset);
+        verdict.summary = fmt::format("{} read offset {} of {} after offset {}", reader,
+                                      found.delivery.offset, partition, found.before->offset);
         verdict.observed = fmt::format("{} read {} and then {}", reader, found.before->offset,
                                        found.delivery.offset);
         builder.step(found.before->event, fmt::format("{} reads {}", reader, found.before->offset));
         builder.about(found.read_span->partition, found.before->offset);
     } else {
-        verdict.summary = fmt::format("{} was to begin at {} of {} and read {}", reader,
-                                      found.at_least, partition, found.delivery.offset);
+        verdict.summary = fmt::format("{} had to start at offset {} of {}, but read offset {}",
+                                      reader, found.at_least, partition, found.delivery.offset);
         verdict.observed = fmt::format("{} read {} first", reader, found.delivery.offset);
     }
     for (const ReadSpan::Turn& turn : found.read_span->turns) {

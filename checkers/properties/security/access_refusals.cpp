@@ -15,7 +15,7 @@ namespace {
 constexpr std::size_t kReasonsKept = 100;
 constexpr std::size_t kLongestText = 500;
 /// A denial is often what the operator wanted.
-constexpr std::string_view kIfIntended = "if this access is intended: ";
+constexpr std::string_view kIfIntended = "if this access is intended, run: ";
 
 /// Quotes a name for a shell, unless it needs no quotes.
 std::string shell_word(std::string_view name) {
@@ -46,15 +46,16 @@ AccessRefusal explain_login(const model::LoginFailed& fact, std::string_view by)
     const auto login = [&](std::string_view why, std::string remedy) {
         return AccessRefusal{.principal = fact.name.empty() ? "" : user,
                              .operation = "login",
-                             .reason = fmt::format("{} could not log in: {}", user, why),
+                             .reason = fmt::format("{} could not log in, because {}", user, why),
                              .remedy = std::move(remedy)};
     };
     const auto handshake = [&](std::string_view why, std::string remedy) {
-        return AccessRefusal{.principal = std::string(fact.name),
-                             .operation = "handshake",
-                             .reason = fmt::format("{} refused the certificate{}{}: {}", by,
-                                                   fact.name.empty() ? "" : " ", fact.name, why),
-                             .remedy = std::move(remedy)};
+        return AccessRefusal{
+            .principal = std::string(fact.name),
+            .operation = "handshake",
+            .reason = fmt::format("{} rejected the certificate{}{}, because {}", by,
+                                  fact.name.empty() ? "" : " ", fact.name, why),
+            .remedy = std::move(remedy)};
     };
     const std::string detail = fact.detail.empty() ? "" : fmt::format(" ({})", fact.detail);
     switch (fact.reason) {
@@ -84,7 +85,7 @@ AccessRefusal explain_login(const model::LoginFailed& fact, std::string_view by)
                                      fact.detail.substr(asked.size())));
         }
         case kWrongPassword:
-            return login("wrong password or unknown user" + detail,
+            return login("the password is wrong or the user is unknown" + detail,
                          fact.detail == "PLAIN" ? "correct the client's password, or user_NAME in "
                                                   "sasl.jaas.config of the listener"
                                                 : "correct the client's password, or set it with "
@@ -106,18 +107,20 @@ AccessRefusal explain_real_tls(model::LoginFailed fact) {
     const bool is_of_client = std::exchange(fact.detail, {}).ends_with("of the client");
     AccessRefusal refusal = explain_login(fact, "a broker");
     if (is_of_client) {
-        refusal.reason = "a client refused the certificate of a broker";
+        refusal.reason = "a client rejected the certificate of a broker";
         refusal.remedy =
             "give the client $ASSIZE_CLIENT_CONFIG/ca.pem as ssl.ca.location or "
             "ssl.truststore.location; a certificate of your own must be valid for the host, and "
             "now";
     } else if (fact.reason == model::LoginFailure::kCertificateNotTrusted) {
-        refusal.reason = "a broker refused the certificate of a client: its issuer is not trusted";
+        refusal.reason =
+            "a broker rejected the certificate of a client, because its issuer is not trusted";
         refusal.remedy =
             "give the client a client.pem of $ASSIZE_CLIENT_CONFIG, or add its issuer to the "
             "truststore in --broker-config";
     } else if (fact.reason == model::LoginFailure::kCertificateExpired) {
-        refusal.reason = "a broker refused the certificate of a client: it is not valid now";
+        refusal.reason =
+            "a broker rejected the certificate of a client, because it is not valid now";
         refusal.remedy = "renew the client's certificate";
     }
     return refusal;
@@ -168,9 +171,9 @@ AccessRefusal AccessRefusals::explain(const model::AccessDecided& fact, const Ev
                                      acl_options(needed, fact.resource_type, fact.resource));
     if (right.allowed) {
         why = "the ACLs allow it, but the node does not";
-        remedy = "none: see security.authorized";
+        remedy = "see the guarantee security.authorized, because no change of the ACLs helps";
     } else if (const SecurityLog::Entry* deny = right.acl) {
-        why = fmt::format("the ACL \"{}\" keeps it out", deny->text());
+        why = fmt::format("the ACL \"{}\" denies it", deny->text());
         remedy = fmt::format(
             "{}kafka-acls --remove --deny-principal {} {}{}{}", kIfIntended,
             shell_word(deny->principal), acl_options(deny->operation, deny->type, deny->resource),
@@ -179,7 +182,7 @@ AccessRefusal AccessRefusals::explain(const model::AccessDecided& fact, const Ev
             deny->host == "*" ? "" : " --deny-host " + shell_word(deny->host));
     } else if (log_.answer(fact, node, INT64_MAX).allowed) {
         why = fmt::format("{} did not have the ACL yet", trace_.name(event.emitter->process));
-        remedy = "try again: a new ACL reaches the brokers after its acknowledgement";
+        remedy = "try again, because a new ACL reaches the brokers after its acknowledgement";
     } else if (fact.api == "Metadata" && fact.operation == model::AclAction::kDescribe) {
         remedy += " (in place of Describe: Write for a producer, Read for a consumer)";
     } else if (fact.operation == model::AclAction::kClusterAction) {
@@ -189,7 +192,7 @@ AccessRefusal AccessRefusals::explain(const model::AccessDecided& fact, const Ev
         .principal = std::string(fact.principal),
         .operation = std::string(to_string(fact.operation)),
         .resource = fmt::format("{}:{}", to_string(fact.resource_type), fact.resource),
-        .reason = fmt::format("{} was denied {}: {}", fact.principal,
+        .reason = fmt::format("{} was denied {}, because {}", fact.principal,
                               right_text(fact.operation, fact.resource_type, fact.resource), why),
         .remedy = std::move(remedy)};
 }
@@ -217,7 +220,7 @@ std::optional<std::string> AccessRefusals::why_refused(const std::string& proces
     const auto why = by_host_.find(processes.find(process).host);
     if (error == by_process_.end() || why == by_host_.end() || error->second < since)
         return std::nullopt;
-    return process + " is refused: " + why->second;
+    return process + " has no access: " + why->second;
 }
 
 }  // namespace assize::checkers

@@ -53,7 +53,7 @@ void AclsSurvive::check_nodes() {
         if (!run_.processes().is_running(name)) continue;
         if (node.applied_end > due.offset && is_loaded) continue;
         add(node.applied_end > due.offset ? Anomaly::kWrongAccess : Anomaly::kNoRecovery, name,
-            name + " lacks a change of the ACLs or credentials after healing",
+            name + " is missing a change of the ACLs or credentials after healing",
             fmt::format("the record at offset {} of the metadata log in force", due.offset),
             {{due.decided_at, "the change"}, {run_.last_event(), "the end of the run"}});
     }

@@ -116,10 +116,10 @@ public:
 private:
     static std::string_view in_words(Breach breach) {
         switch (breach) {
-            case Breach::kTorn: return " is committed in part only";
+            case Breach::kTorn: return " is only partly committed";
             case Breach::kNotCommitted: return " was reported as committed, but is aborted";
             case Breach::kNotAborted: return " was reported as aborted, but is committed";
-            case Breach::kFalselyRefused: return " was refused, but is committed";
+            case Breach::kFalselyRefused: return " was rejected, but is committed";
         }
         return "?";
     }

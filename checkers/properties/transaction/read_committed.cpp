@@ -10,6 +10,7 @@
 
 #include "checkers/core/witness.h"
 #include "checkers/properties/witness_builder.h"
+#include "sim/stable_sort.h"
 
 namespace assize::checkers {
 namespace {
@@ -212,7 +213,9 @@ void tell(PropertyVerdict& verdict, const Ledger& ledger, const DirtyRead& found
         const auto first = ledger.record_index().offsets(read_span.partition).find(opened.first);
         const std::string name =
             about_transaction(verdict, ledger, first ? first->send : ledger::SendRef{});
-        verdict.summary = fmt::format("{} read {} before {} had ended", reader, location, name);
+        verdict.summary =
+            fmt::format("{} read {} before {} had ended", reader,
+                        builder.place(read_span.partition, found.delivery.offset), name);
         verdict.expected = fmt::format("nothing from {} on, the last stable offset",
                                        builder.location(read_span.partition, opened.first));
         builder.step(opened.began, "the transaction begins there");
@@ -260,6 +263,9 @@ Findings ReadCommitted::finish(const RunState& run) {
     Findings findings{.property = Property::kReadCommitted};
     for (const DirtyRead& each : search.search())
         findings.violations.push_back(violation_of(each, run));
+    // The first case is the example in the output. An aborted read is worse than an early read.
+    sim::stable_sort(findings.violations, {},
+                     [](const Violation& each) { return each.anomaly != Anomaly::kAbortedRead; });
     findings.was_tested = search.delivered() > 0 && !ledger_.transactions().all().empty();
     findings.exposure["delivered"] = search.delivered();
     if (!findings.violations.empty()) findings.exposure["aborted"] = search.aborted();

@@ -37,7 +37,7 @@ struct LaterProtection {
 /// Protections against a loss that the simulation has, whatever the release.
 constexpr LaterProtection kLaterProtections[] = {
     {{0, 11}, "truncation by leader epochs (KIP-101)"},
-    {{2, 0}, "truncation after fast changes of the leader (KIP-279)"},
+    {{2, 0}, "truncation after fast leader changes (KIP-279)"},
     {{2, 1}, "the fencing of fetches from an old epoch (KIP-320)"},
     {{2, 2}, "broker epochs (KIP-380)"},
     {{2, 7}, "ISR changes by the controller (KIP-497)"},
@@ -71,8 +71,8 @@ void assume_nodes(Deployment& deployment) {
              .config = {{"default.replication.factor", "3"}, {"min.insync.replicas", "2"}}});
         grow_to(deployment, kBroker, 3);
         add_assumption(deployment, Note::Weight::kLoss,
-                       "No cluster is given: 3 brokers with volumes, default.replication.factor=3 "
-                       "and min.insync.replicas=2, so that the clients decide the answer.");
+                       "No cluster is given, so a safe one is used: 3 brokers with volumes, "
+                       "default.replication.factor=3 and min.insync.replicas=2.");
     }
     const std::int64_t given = std::ssize(brokers_in(deployment));
     const std::int64_t brokers =
@@ -82,8 +82,9 @@ void assume_nodes(Deployment& deployment) {
         grow_to(deployment, kBroker, brokers);
         add_assumption(
             deployment, Note::Weight::kLoss,
-            fmt::format("{} of {} brokers are not described: they have {}.", brokers - given,
-                        brokers, given > 0 ? "the settings of the first" : "Kafka's defaults"));
+            fmt::format("{} of {} brokers are not described, so they get {}.", brokers - given,
+                        brokers,
+                        given > 0 ? "the settings of the first broker" : "Kafka's defaults"));
     }
     if (deployment.zookeepers > 0 || !controllers_in(deployment).empty()) return;
     // KRaft became ready for production in 3.3.
@@ -91,7 +92,7 @@ void assume_nodes(Deployment& deployment) {
     if (is_kraft) grow_to(deployment, kController, 3);
     deployment.zookeepers = is_kraft ? 0 : 3;
     add_assumption(deployment, Note::Weight::kOutage,
-                   fmt::format("No quorum is described: 3 {} on hosts of their own.",
+                   fmt::format("No quorum is described, so 3 {} run on separate hosts.",
                                is_kraft ? "controllers" : "ZooKeeper servers"));
 }
 
@@ -100,7 +101,7 @@ void assume_release(Deployment& deployment) {
     if (!deployment.version || (deployment.zookeepers > 0 && *deployment.version > simulated)) {
         add_assumption(
             deployment, Note::Weight::kOutage,
-            fmt::format("{}: Kafka {}.{}.",
+            fmt::format("{}, so Kafka {}.{} is assumed.",
                         deployment.version ? "Kafka 4 cannot use ZooKeeper" : "No release is given",
                         simulated.major, simulated.minor));
         deployment.version = simulated;
@@ -127,8 +128,9 @@ void assume_release(Deployment& deployment) {
         if (features < each.since) lacking.emplace_back(each.name);
     }
     if (!lacking.empty()) {
-        text += fmt::format(". It can lose more than the simulation shows, since it lacks {}",
-                            fmt::join(lacking, ", "));
+        text +=
+            fmt::format(". It can lose more than the simulation shows, because it does not have {}",
+                        fmt::join(lacking, ", "));
     }
     const bool matters = !lacking.empty() || features < std::min(version, simulated);
     add_assumption(deployment, matters ? Note::Weight::kLoss : Note::Weight::kNone, text + ".");
@@ -159,9 +161,10 @@ void assume_earlier_defaults(Deployment& deployment) {
         }
     }
     if (used.empty()) return;
-    add_assumption(deployment, Note::Weight::kOutage,
-                   fmt::format("Defaults of Kafka {}.{}: {}.", deployment.version->major,
-                               deployment.version->minor, fmt::join(used, ", ")));
+    add_assumption(
+        deployment, Note::Weight::kOutage,
+        fmt::format("These defaults of Kafka {}.{} are used: {}.", deployment.version->major,
+                    deployment.version->minor, fmt::join(used, ", ")));
 }
 
 void assume_clients(Deployment& deployment) {
@@ -169,12 +172,13 @@ void assume_clients(Deployment& deployment) {
     for (const auto scope : {kProducer, kConsumer}) {
         if (std::ranges::count(deployment.clients, scope, &Client::scope) > 0) continue;
         deployment.clients.push_back({.scope = scope, .source = deployment.sources.size()});
-        add_assumption(deployment, Note::Weight::kLoss,
-                       scope == kProducer
-                           ? "No producer is given: Java's defaults since 3.0, acks=all and "
-                             "enable.idempotence=true. Older ones, and librdkafka, are weaker."
-                           : "No consumer is given: a group with Java's defaults, "
-                             "enable.auto.commit=true and auto.offset.reset=latest.");
+        add_assumption(
+            deployment, Note::Weight::kLoss,
+            scope == kProducer
+                ? "No producer is given, so Java's defaults since 3.0 are used (acks=all, "
+                  "enable.idempotence=true). Older clients and librdkafka have weaker defaults."
+                : "No consumer is given, so a group with Java's defaults is used "
+                  "(enable.auto.commit=true, auto.offset.reset=latest).");
     }
 }
 
@@ -223,8 +227,8 @@ void assume_weakest_broker(Deployment& deployment) {
         deployment.assumed.insert(
             deployment.assumed.begin(),
             {Note::Weight::kLoss,
-             fmt::format("The brokers disagree on {} ({}): all are simulated with the weakest.",
-                         key, fmt::join(parts, "; "))});
+             fmt::format("The brokers disagree on {} ({}). All get the weakest value.", key,
+                         fmt::join(parts, "; "))});
     }
 }
 

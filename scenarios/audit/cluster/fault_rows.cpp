@@ -398,7 +398,7 @@ struct RowKind {
 using RowDeath = RowFaults::Death;
 constexpr RowKind kRowKinds[] = {
     {"crash", Frequency::kCommon, "One crash", &RowFaults::one_death<RowDeath::kCrash>,
-     "The process of {victim} is killed, and is away for {away}. {behind}"},
+     "The process of {victim} is killed, and is down for {away}. {behind}"},
     {"rolling-restart", Frequency::kCommon, "A rolling restart", &RowFaults::rolling_restart,
      "Each node in turn is shut down for 3s, and has time to catch up before the next."},
     {"consumer-crash", Frequency::kCommon, "A crash of a consumer", &RowFaults::consumer_crash,
@@ -413,7 +413,7 @@ constexpr RowKind kRowKinds[] = {
      "{more}."},
     {"power-loss", Frequency::kCommon, "One power loss",
      &RowFaults::one_death<RowDeath::kPowerLoss>,
-     "The host of {victim} loses what it has not synced, and is away for {away}. {behind}"},
+     "The host of {victim} loses its unsynced writes, and is down for {away}. {behind}"},
     {"disk-full", Frequency::kCommon, "One full disk", &RowFaults::full_disk,
      "The disk of {victim} is full for {away}; then the node is restarted."},
     {"disk-loss", Frequency::kCommon, "One lost disk", &RowFaults::one_death<RowDeath::kDiskLoss>,
@@ -425,7 +425,7 @@ constexpr RowKind kRowKinds[] = {
      "All nodes of a rack lose power for {away}. Voters without a known rack are not affected.",
      RowKind::Needs::kRacks},
     {"quorum-loss", Frequency::kOccasional, "A lost quorum", &RowFaults::quorum_loss,
-     "So many voters crash that the others are no majority, for {more}."},
+     "So many voters crash that the quorum has no majority for {more}."},
     {"restart-all", Frequency::kOccasional, "A restart of all brokers at once",
      &RowFaults::all_deaths<RowDeath::kReplacement>,
      "All brokers, in half of the runs also all voters, are killed and started 2s to 6s later."},
@@ -481,8 +481,8 @@ std::vector<Row> rows_of(const SmallCluster& cluster) {
             fmt::runtime(kind.description),
             fmt::arg("victim", "a leader, a follower, a coordinator or the active controller"),
             fmt::arg("behind",
-                     "Before some faults of a leader its followers are 1s behind, as under load; "
-                     "around that of a coordinator the consumers restart."),
+                     "In some runs the followers are 1s behind, as under load. If the node is a "
+                     "coordinator, the consumers also restart."),
             fmt::arg("out", "One follower is cut off until it has left the ISR. Then the leader"),
             fmt::arg("away", "1s to " + to_words(lengths.down)),
             fmt::arg("more", "up to " + to_words(lengths.session + sim::Duration::seconds(6))));

@@ -50,18 +50,19 @@ std::optional<WhyDropped> why_dropped(model::config::Release release, model::con
     }
     if (!config::find_key(scope, key) && !config::reason_retired(key)) {
         const auto meant = config::nearest_key(scope, key);
-        if (!meant) return WhyDropped(kNone, "Not keys of Kafka 4.4");
-        return WhyDropped(kLoss, fmt::format("Kafka has no such key, but {}", *meant));
+        if (!meant) return WhyDropped(kNone, "Kafka 4.4 does not have these keys");
+        return WhyDropped(kLoss, fmt::format("These keys are probably misspellings of {}", *meant));
     }
     if (config::why_unavailable(release, scope, key, value)) {
-        return WhyDropped(
-            kOutage, release == config::Release::k4_4 ? "Only for ZooKeeper" : "Only for KRaft");
+        return WhyDropped(kOutage, release == config::Release::k4_4
+                                       ? "These keys apply only to ZooKeeper"
+                                       : "These keys apply only to KRaft");
     }
     if (scope == config::Scope::kTopic && broker_key_for("", key).empty()) {
         return WhyDropped(kNone, "Sizes, retention and other keys of topics do not affect a run");
     }
     if (config::reason_retired(key) || config::reason_without_effect(scope, key)) {
-        return WhyDropped(kNone, "Without effect in the simulation");
+        return WhyDropped(kNone, "These keys have no effect in the simulation");
     }
     return std::nullopt;
 }

@@ -31,7 +31,8 @@ constexpr std::size_t kSimulatedClientsMost = 3;  // Producers, and consumers.
 constexpr const char* kWhenDiskIsErased[] = {
     ("when its container is removed, as by docker compose down. That happens in rolling-restart "
      "and restart-all, but not in a crash"),
-    "when its pod is replaced: by a planned restart or after a power loss, but not after a crash",
+    "when its pod is replaced. That happens in a planned restart and after a power loss, but not "
+    "after a crash",
     "at each restart, because they are in memory",
 };
 
@@ -143,8 +144,8 @@ private:
 void SmallClusterWriter::bound_groups() {
     if (!topics_.front().listed) {
         say(Note::Weight::kLoss,
-            "No topic is given: one with the defaults of the brokers. The "
-            "output of kafka-topics --describe tells the real ones.");
+            "No topic is given, so one with the broker defaults is used. To audit your topics, add "
+            "a file with the output of kafka-topics --describe.");
     } else if (!deployment_.has_known_defaults) {
         cluster_.ignored.push_back({Note::Weight::kLoss,
                                     "New topics are not simulated, because no file has the "
@@ -157,8 +158,8 @@ void SmallClusterWriter::bound_groups() {
     if (topics_.back().name != name && (is_listed || key != defaults_.end())) {
         cluster_.ignored.push_back(
             {Note::Weight::kOutage,
-             fmt::format("{} (replication.factor={}) and the keys transaction.*: give a producer "
-                         "with a transactional.id to simulate them.",
+             fmt::format("{} (replication.factor={}) and the transaction.* settings are not "
+                         "simulated, because no producer has a transactional.id.",
                          name,
                          is_listed ? std::to_string(listed->replication_factor) : key->second)});
     }
@@ -213,15 +214,16 @@ void SmallClusterWriter::choose_brokers() {
         static_cast<std::size_t>(std::ranges::count_if(brokers_in(deployment_), &Node::has_volume));
     if (durable > 0 && durable < brokers) {
         say(Note::Weight::kLoss,
-            fmt::format("{} of {} brokers have no volume. These were taken first, since Kafka "
+            fmt::format("{} of {} brokers have no volume. They are simulated first, because Kafka "
                         "places replicas without regard to volumes.",
                         brokers - durable, brokers));
     }
     say(Note::Weight::kNone,
-        fmt::format("{} brokers are simulated as {}{}: a fault reaches a partition only through "
-                    "its replicas.",
-                    brokers, chosen,
-                    racks == 1 ? "" : fmt::format(", in {} of {} racks", racks_.size(), racks)));
+        fmt::format(
+            "{} brokers are simulated as {}{}, because a fault reaches a partition only through "
+            "its replicas.",
+            brokers, chosen,
+            racks == 1 ? "" : fmt::format(", in {} of {} racks", racks_.size(), racks)));
 }
 
 void SmallClusterWriter::write_cluster() {
@@ -382,9 +384,10 @@ void SmallClusterWriter::add_group(const AlikeTopics& group, const std::string& 
                         name, min_isr, topic.replicas()));
     }
     if (topic.is_internal() && topic.is_badly_spread) {
-        say(Note::Weight::kOutage, name +
-                                       " is simulated with its replicas spread evenly over the "
-                                       "racks, but some of its partitions are not: move them.");
+        say(Note::Weight::kOutage,
+            name +
+                " is simulated with its replicas spread evenly over the "
+                "racks, but some of its real partitions are not. Move them.");
     }
 }
 
@@ -401,8 +404,8 @@ void SmallClusterWriter::write_clients(model::config::Scope scope) {
     for (const Client* left : keep_each_kind(clients, kSimulatedClientsMost, weakness_of_client)) {
         cluster_.ignored.push_back(
             {Note::Weight::kLoss,
-             fmt::format("Only {} clients of a kind are simulated, the weakest that differ: audit "
-                         "this one separately.",
+             fmt::format("Only {} clients of a kind are simulated, the weakest that differ. Audit "
+                         "this client separately.",
                          kSimulatedClientsMost),
              deployment_.sources[left->source].path});
     }

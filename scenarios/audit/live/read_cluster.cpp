@@ -128,9 +128,11 @@ sim::Result<void, std::string> read_through(AdminClient& client, Reading& readin
     std::vector<Configuration> nodes;
     for (const auto& each : *brokers) nodes.push_back(configuration_of_broker(each, path));
     add_nodes(nodes, reading);
-    reading.assume(Note::Weight::kLoss, "All nodes have volumes: a cluster does not tell that.");
+    reading.assume(Note::Weight::kLoss,
+                   "All nodes have volumes. A running cluster does not report this.");
     if (!described_value(brokers->front(), "authorizer.class.name").empty()) {
-        reading.assume(Note::Weight::kLoss, "The user may describe all topics: others are hidden.");
+        reading.assume(Note::Weight::kLoss,
+                       "The user may describe all topics. Topics that ACLs hide are not audited.");
     }
     return {};
 }

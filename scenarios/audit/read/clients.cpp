@@ -139,8 +139,8 @@ void read_java_clients(const std::vector<InputFile>& files, Reading& reading) {
     for (const InputFile& file : files) {
         if (count_client_keys(file).of_java == 0) {
             reading.assume(Note::Weight::kLoss,
-                           "The client is Java's. librdkafka has the same keys with other "
-                           "defaults: to read the file so, put \"rdkafka\" into its name.",
+                           "The file is read as the settings of a Java client. For librdkafka, "
+                           "which has other defaults, put \"rdkafka\" into the file name.",
                            file.path);
         }
         std::vector<ClientSetting> settings;

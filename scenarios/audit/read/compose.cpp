@@ -93,7 +93,7 @@ void note_lost_folder(const ComposeService& service, const std::string& folder, 
         source_of(folder, service.mounts(reading)) == ComposeService::kInMemory;
     if (is_in_memory) reading.deployment.erased_by = ErasedBy::kEachRestart;
     reading.assume(Note::Weight::kLoss,
-                   fmt::format("Data is {}: no named volume keeps {}.",
+                   fmt::format("The data is {}, because {} is not on a named volume.",
                                is_in_memory ? "in memory" : "inside a container", folder),
                    service.parts.back().file->path, service.parts.back().node->line);
 }
@@ -406,14 +406,14 @@ void read_compose(const std::vector<InputFile>& files, Reading& reading) {
         const std::string command = command_of(service);
         if (!read_topics_of_command(service, command, reading)) {
             reading.ignore(Note::Weight::kLoss,
-                           fmt::format("The topics that {} creates are not known: give the output "
-                                       "of kafka-topics --describe too.",
+                           fmt::format("The topics that {} creates are not known. Add a file with "
+                                       "the output of kafka-topics --describe.",
                                        service.name),
                            service.parts.back().file->path, service.parts.back().node->line);
         }
         if (kind(service) == ServiceKind::kOther || (starts_brokers && is_optional(service))) {
-            reading.ignored_names["Other services, and those that need a profile"].insert(
-                service.name);
+            reading.ignored_names["Other services, and those that need a profile, are not read"]
+                .insert(service.name);
             continue;
         }
         const std::string image = service.text_of("image", reading);

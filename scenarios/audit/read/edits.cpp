@@ -148,11 +148,11 @@ void add_change(const Change& change, std::span<const Change> all, const Deploym
     };
     if (is_placed && change.key.ends_with(Change::kReplicationFactor)) {
         instruct(
-            "Topics that exist keep their replicas: add more with kafka-reassign-partitions.sh");
+            "Topics that exist keep their replicas. Add more with kafka-reassign-partitions.sh");
     }
     if (change.key == Change::kVolumes) {
         instruct(
-            "The present data is not moved: copy it to the new volume while its node is stopped");
+            "The present data is not moved. Copy it to the new volume while its node is stopped");
     }
     // Source: KIP-966. The controller stores the value when eligible leader replicas are enabled.
     if (change.scope == Scope::kBroker && change.key == "min.insync.replicas" &&

@@ -107,7 +107,8 @@ public:
             if (&root == &file.documents[0]) continue;
             for (const Yaml& each : file.documents[0].children) {
                 if (&each != &root)
-                    reading.ignored_names["Values of other charts"].insert(each.key);
+                    reading.ignored_names["The values of other charts are not read"].insert(
+                        each.key);
             }
         }
     }

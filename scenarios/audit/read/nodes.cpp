@@ -40,7 +40,8 @@ Node configured_node(const Configuration& configuration, Reading& reading) {
             const auto id = model::config::read_number(model::config::trimmed(setting.value));
             if (id && *id >= 0 && *id <= INT32_MAX) node.id = static_cast<std::int32_t>(*id);
             if (name.empty()) continue;
-            reading.assume(Note::Weight::kNone, fmt::format("{} is a free id.", name), setting.path,
+            reading.assume(Note::Weight::kNone,
+                           fmt::format("{} is an id that no other node has.", name), setting.path,
                            setting.line);
         } else if (key == "process.roles") {
             model::config::Settings valid;
@@ -55,7 +56,8 @@ Node configured_node(const Configuration& configuration, Reading& reading) {
             reading.ignored_names["A simulated node has one disk, which fails as a whole"].insert(
                 key);
         } else if (key == "inter.broker.protocol.version") {
-            reading.ignored_names["Only used to tell which features the cluster has"].insert(key);
+            reading.ignored_names["These keys only determine the features of the cluster"].insert(
+                key);
         } else if (key != "zookeeper.connect" && key != "controller.quorum.voters" &&
                    key != "controller.quorum.bootstrap.servers") {
             reading.set(Scope::kBroker, setting, node.config);
@@ -131,7 +133,7 @@ void add_quorum(const std::vector<Configuration>& configurations, Reading& readi
         deployment.zookeepers = quorum.size;
         reading.assume(
             Note::Weight::kOutage,
-            fmt::format("zookeeper.connect names all servers of ZooKeeper: {}.", quorum.size),
+            fmt::format("ZooKeeper has only the {} servers in zookeeper.connect.", quorum.size),
             quorum.setting->path, quorum.setting->line);
     }
     if (deployment.zookeepers > 0) return;
@@ -153,10 +155,9 @@ void add_quorum(const std::vector<Configuration>& configurations, Reading& readi
     }
     reading.assume(
         Note::Weight::kLoss,
-        fmt::format("The quorum has as many controllers as {} names: {}. Those without "
-                    "a file are taken to exist elsewhere, with the same settings{}.",
+        fmt::format("{} names {} controllers. Those without a file have the same settings{}.",
                     quorum.setting->key, quorum.size,
-                    added.roles == ProcessRoles::kController ? "" : ", and to be brokers too"),
+                    added.roles == ProcessRoles::kController ? "" : ", and are brokers too"),
         quorum.setting->path, quorum.setting->line);
 }
 
@@ -273,8 +274,9 @@ void add_topic(const InputFile& file, const Yaml& declaration, const std::string
     topic.replication_factor = static_cast<std::int16_t>(
         std::min(number(replicas_key, "default.replication.factor"), kMostNodesRead));
     if (!declaration[replicas_key] && reading.deployment.nodes.empty()) {
-        reading.assume(Note::Weight::kLoss, "A topic without a number of replicas has one.",
-                       file.path, declaration.line);
+        reading.assume(Note::Weight::kLoss,
+                       "A topic that sets no replication factor has one replica.", file.path,
+                       declaration.line);
     }
     if (name.empty()) reading.refuse(file.path, declaration.line, "the topic has no name");
     reading.ignore_unread(file, declaration, "name topicName partitions config " + replicas_key);
@@ -320,11 +322,12 @@ std::string key_of_variable(std::string_view name) {
 
 void ignore_variable(const std::string& name, const std::string& path, int line, Reading& reading) {
     if (decides_loss(key_of_variable(name)) || name == "KAFKA_CREATE_TOPICS") {
-        reading.ignore(
-            Note::Weight::kLoss,
-            fmt::format("The image ignores {}{}.", name,
-                        name == "KAFKA_CREATE_TOPICS" ? "" : ": it lacks the prefix of settings"),
-            path, line);
+        reading.ignore(Note::Weight::kLoss,
+                       fmt::format("The image ignores {}{}.", name,
+                                   name == "KAFKA_CREATE_TOPICS"
+                                       ? ""
+                                       : ", because the prefix for settings is missing"),
+                       path, line);
     } else if (name.find_first_not_of("ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_") == name.npos) {
         reading.ignored_names["Variables that are not settings of Kafka"].insert(name);
     } else {

@@ -104,7 +104,7 @@ void Reading::ignore_unread(const InputFile& file, const Yaml& map, std::string_
                                "expected such settings where this format has those of Kafka",
                                path));
         } else {
-            ignored_names["Keys of " + file.path + " that are not read"].insert(path);
+            ignored_names["These keys of " + file.path + " are not read"].insert(path);
         }
     }
 }
@@ -135,7 +135,7 @@ void Reading::set(model::config::Scope scope, const Written& setting,
     const bool is_text = facts->type == KeyType::kString || facts->type == KeyType::kList ||
                          facts->type == KeyType::kClass;
     if (is_text && facts->documentation.empty()) {
-        ignored_names["Keys whose text is not read"].insert(key);
+        ignored_names["The values of these keys are not read"].insert(key);
     } else if (const std::string name = unresolved_in(value); name.empty()) {
         if (const auto text = model::config::canonical_text(*facts, value))
             config[key] = *text;

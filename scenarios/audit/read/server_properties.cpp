@@ -45,13 +45,14 @@ void infer_brokers(const std::string& path, std::ptrdiff_t files, Reading& readi
         if (std::ranges::count(nodes, added.id, &Node::id) == 0) nodes.push_back(added);
     }
     const auto brokers = std::ranges::count_if(nodes, is_broker);
-    reading.assume(Note::Weight::kLoss,
-                   brokers == files && files > 1
-                       ? fmt::format("The {} brokers that have a file are all brokers.", brokers)
-                       : fmt::format("The number of brokers is {}, judging by the quorum and the "
-                                     "replication factors. One file for each would tell it.",
-                                     brokers),
-                   path);
+    reading.assume(
+        Note::Weight::kLoss,
+        brokers == files && files > 1
+            ? fmt::format("The cluster has only the {} brokers that have a file.", brokers)
+            : fmt::format("The number of brokers is {}, judging by the quorum and the "
+                          "replication factors. To be exact, give one file for each broker.",
+                          brokers),
+        path);
     if (added.rack && files == 1 && brokers > 1) {
         assume_three_racks("broker.rack is known for only one broker", path, 0, reading);
     }

@@ -195,12 +195,13 @@ void read_strimzi(const std::vector<InputFile>& files, Reading& reading) {
             return reading.refuse(file.path, root.line,
                                   "no file has the resource of kind Kafka; expected it too");
         }
-        if (kind != "KafkaNodePool") reading.ignored_names["Other resources"].insert(kind);
+        if (kind != "KafkaNodePool")
+            reading.ignored_names["Other resources are not read"].insert(kind);
     }
     for (const InputFile& file : files) {
         for (const Yaml& each : file.documents) {
             if (each["items"] || each["apiVersion"].text.starts_with("kafka.strimzi.io/")) continue;
-            reading.ignored_names["Other resources"].insert(fmt::format(
+            reading.ignored_names["Other resources are not read"].insert(fmt::format(
                 "{} in line {}", each["kind"] ? each["kind"].text : "the document", each.line));
         }
     }

@@ -157,11 +157,12 @@ void read_topic_descriptions(const std::vector<InputFile>& files, Reading& readi
     for (const std::int32_t id : ids) nodes.push_back({.id = id});
     if (ids.empty()) return;
     reading.deployment.has_known_defaults = false;
-    reading.assume(Note::Weight::kLoss,
-                   fmt::format("The replicas show the number of brokers, {}. They have volumes, no "
-                               "racks, and Kafka's defaults.",
-                               ids.size()),
-                   files.front().path);
+    reading.assume(
+        Note::Weight::kLoss,
+        fmt::format("The number of brokers is {}, judging by the replicas. They have volumes, no "
+                    "racks, and Kafka's defaults.",
+                    ids.size()),
+        files.front().path);
 }
 
 }  // namespace

@@ -19,7 +19,7 @@ std::string junit_body(const AuditResult& result, wording::Place place,
             text += fmt::format("{}\n{}\n", edit.instruction, edit.text);
         }
         if (advice.shares_lines) text += "Other fixes change these lines too: see audit.html.\n";
-        text += cell.fix->price + "\n";
+        text += "Cost: " + cell.fix->price + "\n";
     }
     return cell.plan.empty() ? text : text + wording::replay_command(cell.plan) + "\n";
 }

@@ -21,48 +21,6 @@ namespace {
 
 using Texts = std::vector<std::string>;
 
-/// Returns "a, b and c", or "a, b and 7 more" for more than `most`.
-std::string listed(Texts texts, std::size_t most) {
-    if (texts.size() > most) {
-        texts[most - 1] = fmt::format("{} more", texts.size() - most + 1);
-        texts.resize(most);
-    }
-    if (texts.size() < 2) return texts.empty() ? "" : texts.front();
-    return fmt::format("{} and {}", fmt::join(texts.begin(), texts.end() - 1, ", "), texts.back());
-}
-
-std::string cluster_sentence(const Deployment& deployment) {
-    using model::config::ProcessRoles;
-    std::int64_t brokers = 0, controllers = 0, without_volume = 0;
-    std::set<std::string> racks;
-    for (const Node& node : deployment.nodes) {
-        brokers += node.roles != ProcessRoles::kController;
-        controllers += node.roles != ProcessRoles::kBroker;
-        without_volume += !node.has_volume;
-        if (node.rack) racks.insert(*node.rack);
-    }
-    Texts parts;
-    const auto add = [&](std::int64_t number, std::string_view thing, std::string_view rest = "") {
-        if (number > 0) parts.push_back(amount(number, thing) += rest);
-    };
-    if (const auto version = deployment.version) {
-        parts.push_back(fmt::format("Kafka {}.{}", version->major, version->minor));
-    }
-    const std::int64_t combined = brokers + controllers - std::ssize(deployment.nodes);
-    add(combined, "node", " as broker and controller");
-    add(brokers - combined, "broker");
-    add(controllers - combined, "controller");
-    if (without_volume > 0) parts.push_back(fmt::format("{} without a volume", without_volume));
-    add(std::ssize(racks), "rack");
-    add(deployment.zookeepers, "ZooKeeper server",
-        deployment.zookeepers_have_volumes ? "" : " without a volume");
-    for (const auto scope : {model::config::Scope::kProducer, model::config::Scope::kConsumer}) {
-        add(std::ranges::count(deployment.clients, scope, &Client::scope),
-            scope == model::config::Scope::kProducer ? "producer" : "consumer");
-    }
-    return fmt::format("{}", fmt::join(parts, ", "));
-}
-
 /// Returns " of 14 topics". Internal topics are named only if no other topic is harmed.
 std::string of_topics(const AuditResult& result, const Cell& cell) {
     Texts own, internal, parts;
@@ -75,12 +33,18 @@ std::string of_topics(const AuditResult& result, const Cell& cell) {
     }
     if (own.size() == 1) parts.push_back("topic " + own.front());
     if (own.size() > 1) parts.push_back(amount(std::ssize(own), "topic"));
+    // Without any listed topic, the default settings stand for all topics.
+    const auto is_listed = [](const TopicGroup& each) {
+        return !each.is_internal && !each.names.empty();
+    };
+    if (has_defaults && std::ranges::none_of(result.groups, is_listed)) return "";
     if (has_defaults) parts.push_back("topics with default settings");
     if (parts.empty()) parts = internal;
     return parts.empty() ? "" : " of " + listed(parts, 3);
 }
 
-/// Returns ": 7 topics in all", if all rows together do the harm of a cell to more than its topics.
+/// Returns " (7 topics in total)", if all rows together do the harm of a cell to more than its
+/// topics.
 std::string topics_in_all(const AuditResult& result, Place place) {
     std::int64_t own = 0, all = 0;
     for (std::size_t index = 0; index < result.groups.size(); ++index) {
@@ -92,7 +56,7 @@ std::string topics_in_all(const AuditResult& result, Place place) {
         if (harms(*place.row)) own += std::ssize(group.names);
         if (std::ranges::any_of(result.rows, harms)) all += std::ssize(group.names);
     }
-    return all > own ? ": " + amount(all, "topic") + " in all" : "";
+    return all > own ? " (" + amount(all, "topic") + " in total)" : "";
 }
 
 /// Returns the harmed cells, the most urgent first.
@@ -117,10 +81,10 @@ Texts other_harm(const AuditResult& result, const std::vector<Place>& places) {
         faults[place.harm].push_back(place.row->fault);
     Texts sentences;
     if (const auto same = faults.extract(first.harm)) {
-        sentences.push_back("Also by " + listed(same.mapped(), 4) + topics_in_all(result, first) +
-                            ".");
+        sentences.push_back("The same happens after " + listed(same.mapped(), 4) +
+                            topics_in_all(result, first) + ".");
     }
-    for (const auto& [harm, what] : {std::pair(Harm::kLost, "Acknowledged records are lost by "),
+    for (const auto& [harm, what] : {std::pair(Harm::kLost, "Acknowledged records are lost after "),
                                      {Harm::kNotRecovered, "The cluster does not recover from "}}) {
         const Texts& names = faults[static_cast<std::size_t>(harm)];
         if (!names.empty()) sentences.push_back(what + listed(names, 4) + ".");
@@ -164,7 +128,7 @@ std::string change_text(const Change& change) {
 std::string fix_title(const Fix& fix) {
     Texts parts;
     for (const Change& change : fix.changes) parts.push_back(change_text(change));
-    return fmt::format("{}", fmt::join(parts, ", "));
+    return "Use " + listed(parts, parts.size());
 }
 
 }  // namespace
@@ -188,35 +152,45 @@ std::string_view format_name(Format format) {
     return "live cluster";
 }
 
-std::vector<Entry> understood(const AuditResult& result) {
-    Texts sources, topics;
-    for (const Source& source : result.deployment.sources) {
-        sources.push_back(fmt::format("{} ({})", source.path, format_name(source.format)));
+std::string listed(Texts texts, std::size_t most) {
+    if (texts.size() > most) {
+        texts[most - 1] = fmt::format("{} more", texts.size() - most + 1);
+        texts.resize(most);
     }
-    for (const bool is_internal : {false, true}) {
-        for (const TopicGroup& group : result.groups) {
-            if (group.is_internal != is_internal) continue;
-            std::string names = listed(group.names, 3);
-            if (group.has_new_topics) names += names.empty() ? "by default" : ", and by default";
-            topics.push_back(fmt::format("{}: {}", names, group.description));
-        }
-    }
-    const std::string cluster = cluster_sentence(result.deployment);
-    return {{"read", sources},
-            {"found", cluster.empty() ? Texts{} : Texts{cluster}},
-            {"topics", topics}};
+    if (texts.size() < 2) return texts.empty() ? "" : texts.front();
+    return fmt::format("{} and {}", fmt::join(texts.begin(), texts.end() - 1, ", "), texts.back());
 }
 
-std::vector<std::string> note_texts(const std::vector<Note>& notes, const Deployment& deployment) {
-    Texts texts;
-    for (const Note& note : notes) {
-        Texts place;
-        if (!note.path.empty() && deployment.sources.size() > 1) place.push_back(note.path);
-        if (note.line > 0) place.push_back(fmt::format("line {}", note.line));
-        texts.push_back(place.empty() ? note.text
-                                      : fmt::format("{} ({})", note.text, fmt::join(place, ", ")));
+std::string cluster_text(const Deployment& deployment) {
+    using model::config::ProcessRoles;
+    std::int64_t brokers = 0, controllers = 0, without_volume = 0;
+    std::set<std::string> racks;
+    for (const Node& node : deployment.nodes) {
+        brokers += node.roles != ProcessRoles::kController;
+        controllers += node.roles != ProcessRoles::kBroker;
+        without_volume += !node.has_volume;
+        if (node.rack) racks.insert(*node.rack);
     }
-    return texts;
+    Texts parts;
+    const auto add = [&](std::int64_t number, std::string_view thing, std::string_view rest = "") {
+        if (number > 0) parts.push_back(amount(number, thing) += rest);
+    };
+    if (const auto version = deployment.version) {
+        parts.push_back(fmt::format("Kafka {}.{}", version->major, version->minor));
+    }
+    const std::int64_t combined = brokers + controllers - std::ssize(deployment.nodes);
+    add(combined, "node", " as broker and controller");
+    add(brokers - combined, "broker");
+    add(controllers - combined, "controller");
+    if (without_volume > 0) parts.push_back(fmt::format("{} without a volume", without_volume));
+    add(std::ssize(racks), "rack");
+    add(deployment.zookeepers, "ZooKeeper server",
+        deployment.zookeepers_have_volumes ? "" : " without a volume");
+    for (const auto scope : {model::config::Scope::kProducer, model::config::Scope::kConsumer}) {
+        add(std::ranges::count(deployment.clients, scope, &Client::scope),
+            scope == model::config::Scope::kProducer ? "producer" : "consumer");
+    }
+    return fmt::format("{}", fmt::join(parts, ", "));
 }
 
 Answer answer_of(const AuditResult& result) {
@@ -230,7 +204,7 @@ Answer answer_of(const AuditResult& result) {
         if (why_unchecked.empty()) why_unchecked = row.why_unchecked;
     }
     const std::vector<Place> places = harmed_places(result);
-    Answer answer{reports::Tone::kGood, "No fault did harm in " + amount(runs, "run"), ""};
+    Answer answer{reports::Tone::kGood, "No fault had an impact in " + amount(runs, "run"), ""};
     if (runs == 0) {
         answer = {reports::Tone::kUnsure, "No run ended with a verdict", ""};
         untried.clear();
@@ -252,12 +226,12 @@ Answer answer_of(const AuditResult& result) {
         details.push_back(fmt::format("Records could not be checked after {} ({}).",
                                       listed(unchecked, 4), why_unchecked));
     }
-    if (!untried.empty()) details.push_back("Nothing is known of " + listed(untried, 4) + ".");
+    if (!untried.empty()) details.push_back("There is no result for " + listed(untried, 4) + ".");
     if (!result.topics_left_out.empty()) {
-        details.push_back("Topics that were not simulated: " + listed(result.topics_left_out, 4) +
+        details.push_back("These topics were not simulated: " + listed(result.topics_left_out, 4) +
                           ".");
     }
-    if (!result.known_bugs.empty()) details.push_back("Some runs met a bug.");
+    if (!result.known_bugs.empty()) details.push_back("Some runs triggered a bug.");
     if (places.empty() && !details.empty()) answer.tone = reports::Tone::kUnsure;
     answer.detail = fmt::format("{}", fmt::join(details, " "));
     return answer;
@@ -289,10 +263,12 @@ std::string table_legend(const AuditResult& result) {
     for (const Row& row : result.rows) undecided += row.undecided;
     const bool has_unknown = std::ranges::any_of(result.rows, &Row::unchecked);
     return fmt::format(
-        "Runs with the harm / all runs: 0 is no proof. Outages: the longest; harm if over {}.{}{}",
+        "1/5 means that 1 of 5 runs had the impact; 0/5 does not prove that it is impossible. A "
+        "time is the longest outage, which counts as an impact above {}.{}{}",
         reports::short_duration(kLongestFailover),
-        has_unknown ? " ?: in some runs the records could not be checked." : "",
-        undecided > 0 ? " Not counted: " + amount(undecided, "run") + " without a verdict." : "");
+        has_unknown ? " ? means that records could not be checked." : "",
+        undecided > 0 ? " The table leaves out " + amount(undecided, "run") + " without a verdict."
+                      : "");
 }
 
 std::vector<Advice> advice_of(const AuditResult& result) {
@@ -300,18 +276,18 @@ std::vector<Advice> advice_of(const AuditResult& result) {
     int fixes = 0;
     for (const Place place : harmed_places(result)) {
         const Cell& cell = place.cell();
-        Advice own{"?", "No fix was found in time: try a larger --budget"};
+        Advice own{0, "No fix was found in time; try a larger --budget"};
         if (cell.fix) {
-            own = {std::to_string(fixes + 1), fix_title(*cell.fix), &*cell.fix};
+            own = {fixes + 1, fix_title(*cell.fix), &*cell.fix};
             // Later cells of the same fix are no more common than its first one.
-            if (place.row->frequency == Frequency::kRare) own.title += ", only for rare faults";
+            if (place.row->frequency == Frequency::kRare) own.title += ", for rare faults only";
         } else if (cell.remedy == Cell::Remedy::kNone) {
-            own = {"-", "No setting helps: the harm remained with each change that was tried"};
+            own = {0, "No setting helps"};
         } else if (cell.remedy == Cell::Remedy::kConflict) {
-            own = {"x", "A change helps, but not together with the other fixes"};
+            own = {0, "A change helps, but not together with the other fixes"};
         }
         auto same = std::ranges::find_if(advice, [&](const Advice& each) {
-            if (!each.fix || !own.fix) return each.mark == own.mark;
+            if (!each.fix || !own.fix) return each.title == own.title;
             return std::ranges::is_permutation(each.fix->changes, own.fix->changes);
         });
         if (same == advice.end()) {
@@ -339,14 +315,14 @@ const Advice* advice_for(const std::vector<Advice>& advice, Place place) {
     return nullptr;
 }
 
-std::vector<std::string> cells_by_harm(const Advice& advice) {
+std::string impacts_text(const Advice& advice) {
     std::map<std::size_t, Texts> faults;
     for (const Place place : advice.places) faults[place.harm].push_back(place.row->fault);
     Texts phrases;
     for (const auto& [harm, names] : faults) {
-        phrases.push_back(fmt::format("{}: {}", kHarmNames[harm].heading, fmt::join(names, ", ")));
+        phrases.push_back(fmt::format("{} ({})", kHarmNames[harm].noun, fmt::join(names, ", ")));
     }
-    return phrases;
+    return listed(phrases, kHarms);
 }
 
 std::string evidence_of(const Advice& advice) {
@@ -364,7 +340,8 @@ std::string evidence_of(const Advice& advice) {
         runs += count;
         has_few |= count < kFewRuns;
     }
-    return "gone in " + amount(runs, "repeated run") + (has_few ? ", which may be chance" : "");
+    return fmt::format("It worked in {}{}.", amount(runs, "run"),
+                       has_few ? ", too few to rule out chance" : "");
 }
 
 std::string all_fixes_sentence(const AuditResult& result, const std::vector<Advice>& advice) {
@@ -372,7 +349,7 @@ std::string all_fixes_sentence(const AuditResult& result, const std::vector<Advi
     if (!result.all_fixes)
         return "The audit was stopped, by its budget or by a signal, before it had tried the fixes "
                "together.";
-    return fmt::format("All fixes together kept their cells clear in {}.",
+    return fmt::format("The fixes also worked together, in {}.",
                        amount(result.all_fixes->runs, "run"));
 }
 
@@ -393,10 +370,10 @@ std::vector<Edit> shared_edits(const AuditResult& result, std::vector<Advice> ad
 std::string shared_edits_title(const std::vector<Advice>& advice) {
     Texts marks;
     for (const Advice& each : advice) {
-        if (each.shares_lines) marks.push_back("[" + each.mark + "]");
+        if (each.shares_lines) marks.push_back(std::to_string(each.number));
     }
     if (marks.empty()) return "";
-    return "The edit for " + listed(marks, marks.size()) + ", which change the same lines";
+    return "Edits for fixes " + listed(marks, marks.size()) + ", which change the same lines";
 }
 
 std::vector<EditText> edit_texts(const std::vector<Edit>& edits) {
@@ -419,8 +396,9 @@ std::vector<EditText> edit_texts(const std::vector<Edit>& edits) {
         const std::string where =
             (lines.size() > 1 || (replaces && edit->lines > 1) ? "lines " : "line ") +
             listed(lines, lines.size());
-        std::string instruction = replaces ? fmt::format("{}: replace {} by", edit->path, where)
-                                           : fmt::format("{}: add after {}", edit->path, where);
+        std::string instruction = replaces
+                                      ? fmt::format("In {}, replace {} with:", edit->path, where)
+                                      : fmt::format("In {}, add after {}:", edit->path, where);
         texts.push_back({edit->kind == Edit::Kind::kManual ? "" : instruction, edit->text});
     }
     return texts;
@@ -428,13 +406,14 @@ std::vector<EditText> edit_texts(const std::vector<Edit>& edits) {
 
 std::string_view bugs_title(const AuditResult& result) {
     return std::ranges::count(result.known_bugs, "", &KnownBug::caveat) == 0
-               ? "Known bugs of Kafka that the simulation met"
-               : "Guarantees that broke, by a bug of Kafka or of Assize";
+               ? "Known Kafka bugs that the simulation triggered"
+               : "Guarantees that were violated because of a bug in Kafka or in Assize";
 }
 
 std::string bug_sentence(const KnownBug& bug) {
-    return fmt::format("{}, in {} of {}: {}", bug.caveat.empty() ? "Unknown cause" : bug.caveat,
-                       amount(bug.runs, "run"), bug.fault, bug.summary);
+    return fmt::format("{} occurred in {} of {}.",
+                       bug.caveat.empty() ? "An unexplained violation" : bug.caveat,
+                       amount(bug.runs, "run"), bug.fault);
 }
 
 std::string replay_command(const std::string& plan) {
@@ -460,7 +439,8 @@ sim::Result<std::set<Harm>, std::string> parse_harms(std::string_view names) {
             is_known = true;
         }
         if (!is_known) {
-            return sim::Failure(fmt::format("\"{}\" is no harm; expected {}or any", name, known));
+            return sim::Failure(
+                fmt::format("\"{}\" is not an impact; expected {}or any", name, known));
         }
     }
     return harms;

@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "reports/story/headline.h"
+#include "reports/document/document.h"
 #include "scenarios/audit/audit_result.h"
 
 /// The sentences that all reports of an audit share. Results point into the AuditResult.
@@ -17,17 +17,19 @@ struct HarmNames {
     std::string_view option;   // For --fail-on.
     std::string_view heading;  // Of its column.
     std::string_view verb;     // Between a Row::subject and topics.
+    std::string_view noun;
 };
 
 /// By Harm.
 inline constexpr std::array<HarmNames, kHarms> kHarmNames{{
-    {"lost", "lost", "loses acknowledged records"},
-    {"not-recovered", "not recovered", "leaves a cluster that does not recover"},
-    {"duplicated", "duplicated", "duplicates records"},
-    {"reordered", "reordered", "reorders records"},
-    {"skipped", "skipped", "makes consumers skip records"},
-    {"write-outage", "write outage", "stops the producers"},
-    {"read-outage", "read outage", "stops the consumers"},
+    {"lost", "lost", "loses acknowledged records", "lost records"},
+    {"not-recovered", "not recovered", "leaves a cluster that does not recover",
+     "a failure to recover"},
+    {"duplicated", "duplicated", "duplicates records", "duplicates"},
+    {"reordered", "reordered", "reorders records", "reordering"},
+    {"skipped", "skipped", "makes consumers skip records", "skipped records"},
+    {"write-outage", "write outage", "stops the producers", "write outages"},
+    {"read-outage", "read outage", "stops the consumers", "read outages"},
 }};
 
 /// A cell of the table.
@@ -44,23 +46,17 @@ struct Place {
     bool is_outage() const { return harm >= static_cast<std::size_t>(Harm::kWriteOutage); }
 };
 
-/// A name and its paragraphs: "assumed", and a sentence for each assumption.
-struct Entry {
-    std::string_view name;
-    std::vector<std::string> texts;
-};
-
 /// Equal edits at several lines of a file.
 struct EditText {
-    std::string instruction;  // "in compose.yml, replace lines 16, 33 and 50 by"; or empty.
+    std::string instruction;  // "In a.yml, replace lines 16 and 33 with:", or empty.
     std::string text;
 };
 
-/// Harmed cells that one fix clears, or that lack a fix for the same reason.
+/// The cells whose impact one fix prevents, or that have no fix for the same reason.
 struct Advice {
-    std::string mark;          // In the table: "1" for the first fix; "-", "x" or "?" without one.
-    std::string title;         // "min.insync.replicas=2 (now 1)", "No setting helps"
-    const Fix* fix = nullptr;  // That of the first cell, or null.
+    int number;                      // Of the fix, from 1. It is 0 if there is no fix.
+    std::string title;               // "Set min.insync.replicas=2 (now 1)", "No setting helps"
+    const Fix* fix = nullptr;        // That of the first cell, or null.
     std::vector<Place> places = {};  // The most urgent first. Never empty.
     /// True if the edits of the fix and of another fix would undo or repeat each other.
     bool shares_lines = false;
@@ -76,10 +72,10 @@ struct Answer {
 std::string amount(std::int64_t number, std::string_view thing);
 std::string_view format_name(Format format);
 
-/// Returns "read", "found" and "topics".
-std::vector<Entry> understood(const AuditResult& result);
-/// Returns the notes with their files and lines.
-std::vector<std::string> note_texts(const std::vector<Note>& notes, const Deployment& deployment);
+/// Returns "a, b and c", or "a, b and 7 more" for more than `most` texts.
+std::string listed(std::vector<std::string> texts, std::size_t most);
+/// Returns "Kafka 4.0, 3 brokers, 3 controllers".
+std::string cluster_text(const Deployment& deployment);
 
 Answer answer_of(const AuditResult& result);
 /// Returns "One crash duplicates records of 2 topics". Requires: the cell is harmed.
@@ -95,9 +91,9 @@ std::string table_legend(const AuditResult& result);
 std::vector<Advice> advice_of(const AuditResult& result);
 /// Returns the advice that has a cell, or null.
 const Advice* advice_for(const std::vector<Advice>& advice, Place place);
-/// Returns a phrase for each harm: "lost: power-loss, disk-loss".
-std::vector<std::string> cells_by_harm(const Advice& advice);
-/// Returns "gone in 60 repeated runs". Requires: the advice has a fix.
+/// Returns "lost records (power-loss, disk-loss) and duplicates (crash)".
+std::string impacts_text(const Advice& advice);
+/// Returns a sentence on the runs that tested the fix. Requires: the advice has a fix.
 std::string evidence_of(const Advice& advice);
 /// Returns whether the fixes were tried together. Empty if there are fewer than two.
 std::string all_fixes_sentence(const AuditResult& result, const std::vector<Advice>& advice);
@@ -108,7 +104,7 @@ std::vector<Edit> shared_edits(const AuditResult& result, std::vector<Advice> ad
 /// Returns the sentence above shared_edits(). Empty if there are none.
 std::string shared_edits_title(const std::vector<Advice>& advice);
 std::string_view bugs_title(const AuditResult& result);
-/// Returns "stale-min-isr, in 2 runs of crash: ...".
+/// Returns "stale-min-isr occurred in 2 runs of crash.".
 std::string bug_sentence(const KnownBug& bug);
 /// Returns the shell command that replays a plan.
 std::string replay_command(const std::string& plan);

@@ -110,15 +110,13 @@ sim::Result<void, std::string> Examples::write_next(std::int64_t tries,
     return {};
 }
 
-/// The timeline of a run shows its worst violation, which may not be the harm of the cell.
+/// The picture of a run shows its worst impact, which may not be the impact of the cell.
 void Examples::queue_timeline(Cell& cell, const RunHarm::Column& shown,
                               const std::filesystem::path& run) {
     if (shown.property.empty()) return;
-    const char* dash = shown.partition.empty() ? "" : "-";
-    const std::string path = run / fmt::format("{}{}{}.svg", shown.property, dash, shown.partition);
-    std::vector<std::string> arguments{"timeline", "--property", shown.property, "-o", path};
-    if (!shown.partition.empty()) arguments.push_back("--slice=" + shown.partition);
-    arguments.insert(arguments.end(), {"--", run.string()});
+    const std::string path = run / (shown.property + ".svg");
+    std::vector<std::string> arguments{"timeline", "--view", "story", "--property", shown.property,
+                                       "-o",       path,     "--",    run.string()};
     waiting_.push_front({std::move(arguments), [&cell, path] { cell.timeline = path; }});
 }
 

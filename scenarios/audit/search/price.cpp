@@ -12,18 +12,18 @@ namespace {
 
 using PricedRuns = std::span<const RunHarm* const>;
 
-std::string median_latency_text(PricedRuns runs) {
+/// Units: tenths of a millisecond. Returns none if no send was acknowledged before the fault.
+std::optional<std::int64_t> median_latency_of(PricedRuns runs) {
     std::vector<sim::Duration> all;
     for (const RunHarm* run : runs) {
         if (run->latency) all.push_back(*run->latency);
     }
-    if (all.empty()) return "unknown";
+    if (all.empty()) return std::nullopt;
     std::ranges::sort(all);
-    const std::int64_t tenths = all[all.size() / 2] / sim::Duration::microseconds(100);
-    return fmt::format("{}.{} ms", tenths / 10, tenths % 10);
+    return all[all.size() / 2] / sim::Duration::microseconds(100);
 }
 
-std::string failed_share_text(PricedRuns runs) {
+std::int64_t failed_percent_of(PricedRuns runs) {
     std::int64_t sent = 0;
     std::int64_t failed = 0;
     for (const RunHarm* run : runs) {
@@ -31,44 +31,47 @@ std::string failed_share_text(PricedRuns runs) {
         failed += run->unacknowledged;
     }
     // Rounded up, so that 0% means none.
-    return fmt::format("{}%", failed == 0 ? 0 : (100 * failed + sent - 1) / sent);
+    return failed == 0 ? 0 : (100 * failed + sent - 1) / sent;
 }
 
-template <Harm kOutage>
-std::string longest_outage_text(PricedRuns runs) {
+std::int64_t longest_seconds_of(PricedRuns runs, Harm outage) {
     sim::Duration longest = sim::Duration::zero();
-    for (const RunHarm* run : runs) longest = std::max(longest, run->of(kOutage).longest);
-    return fmt::format("{} s", longest / sim::Duration::seconds(1));
+    for (const RunHarm* run : runs) longest = std::max(longest, run->of(outage).longest);
+    return longest / sim::Duration::seconds(1);
 }
 
 }  // namespace
 
 std::string price_of(PricedRuns before, PricedRuns after) {
-    std::vector<std::string> parts;
-    const auto compare = [&](std::string_view what, std::string (*measure)(PricedRuns)) {
-        const std::string was = measure(before);
-        const std::string is = measure(after);
-        if (was != is) parts.push_back(fmt::format("{} {} instead of {}", what, is, was));
+    const auto new_runs_with = [&](Harm harm) {
+        const auto has_it = [&](const RunHarm* run) { return run->has(harm); };
+        return std::ranges::any_of(before, has_it) ? 0 : std::ranges::count_if(after, has_it);
     };
-    compare("median latency of a send", median_latency_text);
-    compare("failed sends", failed_share_text);
-    compare("longest write outage", longest_outage_text<Harm::kWriteOutage>);
-    compare("longest read outage", longest_outage_text<Harm::kReadOutage>);
+    std::vector<std::string> impacts, others;
+    for (const auto& [harm, verb] : kHarmsToRecords) {
+        if (const auto runs = new_runs_with(harm); runs > 0)
+            impacts.push_back(fmt::format("Records are now {} in {} of the runs.", verb, runs));
+    }
+    if (const auto was = median_latency_of(before), is = median_latency_of(after);
+        was && is && *is > *was) {
+        others.push_back(fmt::format("The median send latency rises from {}.{} to {}.{} ms.",
+                                     *was / 10, *was % 10, *is / 10, *is % 10));
+    }
+    if (const auto was = failed_percent_of(before), is = failed_percent_of(after); is > was)
+        others.push_back(fmt::format("Failed sends rise from {}% to {}%.", was, is));
     for (const Harm outage : {Harm::kWriteOutage, Harm::kReadOutage}) {
-        const auto has_it = [&](const RunHarm* run) { return run->has(outage); };
-        if (std::ranges::none_of(after, has_it) || std::ranges::any_of(before, has_it)) continue;
-        parts.insert(parts.begin(), fmt::format("it brings new harm, a {} outage of over {} s",
-                                                outage == Harm::kReadOutage ? "read" : "write",
-                                                kLongestFailover / sim::Duration::seconds(1)));
+        const std::int64_t was = longest_seconds_of(before, outage);
+        const std::int64_t is = longest_seconds_of(after, outage);
+        const bool is_new = new_runs_with(outage) > 0;
+        if (is <= was && !is_new) continue;
+        (is_new ? impacts : others)
+            .push_back(fmt::format("The longest {} outage grows from {} to {} s{}.",
+                                   outage == Harm::kReadOutage ? "read" : "write", was, is,
+                                   is_new ? ", which is a new impact" : ""));
     }
-    for (const auto& [column, verb] : kHarmsToRecords) {
-        const auto has_it = [harm = column](const RunHarm* run) { return run->has(harm); };
-        const auto runs = std::ranges::count_if(after, has_it);
-        if (runs == 0 || std::ranges::any_of(before, has_it)) continue;
-        parts.push_back(fmt::format("records {} in {} of the runs instead of none", verb, runs));
-    }
-    if (parts.empty()) return "none in these runs: latency, failed sends and outages are the same";
-    return fmt::format("{}", fmt::join(parts, "; "));
+    impacts.insert(impacts.end(), others.begin(), others.end());
+    if (impacts.empty()) return "Latency, failed sends and outages were no worse in these runs.";
+    return fmt::format("{}", fmt::join(impacts, " "));
 }
 
 }  // namespace assize::scenarios::audit

@@ -7,8 +7,8 @@
 
 namespace assize::scenarios::audit {
 
-/// Returns a sentence with the differences between runs before and after a change: in the latency
-/// of sends, failed sends and the longest outages, and any harm to records that is new.
+/// Returns sentences on the figures that are worse after a change than before it: new impacts, the
+/// latency of sends, failed sends, and the longest outages.
 std::string price_of(std::span<const RunHarm* const> before, std::span<const RunHarm* const> after);
 
 }  // namespace assize::scenarios::audit

@@ -71,9 +71,7 @@ RunHarm::Column outage_column(const std::optional<checkers::ClientOutage>& outag
                                  outage->cause),
             .topics = {outage->topic},
             .longest = outage->length(),
-            .property = std::string(to_string(checkers::Property::kClusterRecovers)),
-            // Sends that never got a partition wait for their topic.
-            .partition = outage->partition == outage->topic ? "" : outage->partition};
+            .property = std::string(to_string(checkers::Property::kClusterRecovers))};
 }
 
 void add_recovery(const Outcome& outcome, RunHarm& run) {
@@ -106,14 +104,15 @@ RunHarm harm_of(const Outcome& outcome, KafkaVersion release) {
         const std::optional<bool> has_bug = release_has_bug(release, caveat);
         if (has_bug == false) return {};
         const std::string doubt =
-            has_bug ? ""
-                    : fmt::format("; it is not known whether {}.{} has it, and its harm is counted",
-                                  release.major, release.minor);
-        run.bugs.push_back(
-            {.caveat = id,
-             .summary = fmt::format("{} (known of: {}{})", caveat.summary, caveat.versions, doubt),
-             .workaround = std::string(caveat.workaround),
-             .fault = {}});
+            has_bug
+                ? ""
+                : fmt::format("; it is not known whether {}.{} has it, so its impact is counted",
+                              release.major, release.minor);
+        run.bugs.push_back({.caveat = id,
+                            .summary = fmt::format("{} (affected releases: {}{})", caveat.summary,
+                                                   caveat.versions, doubt),
+                            .workaround = std::string(caveat.workaround),
+                            .fault = {}});
     }
     const auto unexplained = std::ranges::find_if(outcome.failures, [](const Failure& each) {
         return each.caveat.empty() && each.unpromised.empty();

@@ -31,7 +31,6 @@ struct RunHarm {
         std::set<std::string> topics = {};              // Harmed.
         sim::Duration longest = sim::Duration::zero();  // Of an outage, also of a harmless one.
         std::string property = {};                      // That explains it, if any.
-        std::string partition = {};                     // Of an outage, if it has one.
     };
 
     /// False if the run is no evidence about the user's cluster. It then has no harm.

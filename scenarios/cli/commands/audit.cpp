@@ -11,15 +11,17 @@
 #include <string>
 #include <vector>
 
+#include "reports/html/document_html.h"
 #include "scenarios/audit/live/read_cluster.h"
 #include "scenarios/audit/read/read_files.h"
 #include "scenarios/audit/report/audit_report.h"
+#include "scenarios/audit/report/audit_words.h"
 #include "scenarios/audit/search/run_audit.h"
 #include "scenarios/cli/build_info.h"
 #include "scenarios/cli/command.h"
 #include "scenarios/cli/interrupt.h"
 #include "scenarios/cli/options/hunt_settings.h"
-#include "scenarios/cli/output/color.h"
+#include "scenarios/cli/output/print_document.h"
 #include "scenarios/cli/output/print_error.h"
 #include "scenarios/cli/output/progress.h"
 #include "scenarios/os/output_file.h"
@@ -58,7 +60,7 @@ sim::Result<audit::AuditOptions, std::string> audit_options(AuditSettings settin
     const bool is_check = !settings.fail_on.empty() || !settings.junit.empty();
     if (hunt.limits.runs == 0 && (settings.emit_scenario.empty() || is_check)) {
         return sim::Failure(
-            "--runs 0 needs --emit-scenario, and takes neither --fail-on nor --junit");
+            "--runs 0 requires --emit-scenario, and cannot be used with --fail-on or --junit");
     }
     audit::AuditOptions options{.seed = hunt.seed,
                                 .runs = hunt.limits.runs,
@@ -85,17 +87,19 @@ sim::Result<void, std::string> write_audit(const audit::AuditResult& result,
                                            const std::filesystem::path& folder,
                                            const std::string& junit,
                                            const std::set<audit::Harm>& fail_on) {
-    std::map<std::string, std::string> timelines;
+    audit::ExampleFiles files{.folder = folder};
     for (const audit::Row& row : result.rows) {
         for (const audit::Cell& cell : row.cells) {
             std::ifstream file(cell.timeline);
-            if (file) timelines[cell.timeline].assign(std::istreambuf_iterator<char>(file), {});
+            if (file)
+                files.pictures[cell.timeline].assign(std::istreambuf_iterator<char>(file), {});
         }
     }
     const std::string git(build_info().git_revision);
     auto written = write_whole_file(folder / "audit.json", audit_json(result, git));
     if (written) {
-        written = write_whole_file(folder / "audit.html", audit_html(result, timelines, folder));
+        written = write_whole_file(folder / "audit.html",
+                                   to_html(audit_document(result, files), "assize audit"));
     }
     if (!written || junit.empty()) return written;
     return write_whole_file(junit, audit_junit(result, fail_on, git));
@@ -119,19 +123,14 @@ ExitCode exit_code_of_audit(const audit::AuditResult& result,
 ExitCode audit_and_report(const audit::Deployment& deployment, const audit::SmallCluster& cluster,
                           audit::AuditOptions options, const std::string& junit,
                           const std::set<audit::Harm>& fail_on, const CommonOptions& common) {
-    const reports::Color color = color_for(common);
-    const auto print = [&](const std::string& text) {
-        if (!common.quiet && !common.json) fmt::print("{}", text);
-        std::fflush(stdout);
-    };
     const InterruptGuard interrupt_guard;
     const audit::AuditResult before = result_before_runs(deployment, cluster);
     // These files remain if the audit is killed. They also show a wrong path before the long work.
     auto written = write_audit(before, options.folder, junit, fail_on);
     if (!written && !is_out_of_space(written.error()))
         return print_error(ExitCode::kCannotWrite, written.error());
-    print(understood_text(before, color));
 
+    const std::string page = options.folder / "audit.html";
     std::optional<ProgressLine> progress(std::in_place, common, "auditing");
     options.interrupted = InterruptGuard::is_interrupt_requested;
     options.on_progress = [&](const std::string& step, std::size_t runs) {
@@ -140,19 +139,25 @@ ExitCode audit_and_report(const audit::Deployment& deployment, const audit::Smal
     options.on_first_table = [&](const audit::AuditResult& so_far) {
         if (!options.budget_seconds || options.interrupted()) return;
         progress.emplace(common, "auditing");
-        print("\n" + table_text(so_far, color) + "\nMore runs and the search for fixes follow.\n");
         written = write_audit(so_far, options.folder, junit, fail_on);
+        if (!written || common.quiet || common.json) return;
+        fmt::print(stderr, "{}.\nThe first results are in {}. More runs and the fixes follow.\n\n",
+                   audit::wording::answer_of(so_far).sentence, page);
     };
     const auto result = run_audit(deployment, cluster, options);
     progress.reset();
     if (!result) return print_error(ExitCode::kCannotWrite, result.error());
 
-    print("\n" + table_text(*result, color) + details_text(*result, color));
-    if (common.json) fmt::print("{}", audit_json(*result, std::string(build_info().git_revision)));
     written = write_audit(*result, options.folder, junit, fail_on);
+    reports::Document document = audit_document(*result);
+    if (written) document.code("Report", page);
+    if (fail_on.empty() && result->is_completed && document.tone() != reports::Tone::kGood)
+        document.paragraph(
+            "The exit code is 0. Use --fail-on to choose the impacts that make it 1.");
+    print_document(document, common);
+    if (common.json) fmt::print("{}", audit_json(*result, std::string(build_info().git_revision)));
     if (!written) return print_error(ExitCode::kCannotWrite, written.error());
     if (result->file_error) return print_error(ExitCode::kCannotWrite, *result->file_error);
-    print(fmt::format("written   {0}.html, {0}.json\n", (options.folder / "audit").string()));
     return exit_code_of_audit(*result, fail_on);
 }
 
@@ -180,7 +185,7 @@ void remove_earlier_audit(const std::filesystem::path& folder, const std::string
     const std::pair<std::filesystem::path, const char*> results[] = {
         {junit, "<testsuite name=\"assize.audit\""},
         {folder / "audit.json", "\"schema\""},
-        {folder / "audit.html", "<title>Assize audit"}};
+        {folder / "audit.html", "<title>Assize"}};
     for (const auto& [path, mark] : results) {
         std::error_code ignored;
         if (!std::filesystem::is_regular_file(path, ignored)) continue;
@@ -214,12 +219,10 @@ ExitCode run_audit_command(const AuditSettings& settings, const CommonOptions& c
     if (options->runs == 0) {
         audit::AuditResult read = result_before_runs(*deployment, *cluster);
         read.is_completed = true;
-        if (common.json) {
-            fmt::print("{}", audit_json(read, std::string(build_info().git_revision)));
-        } else if (!common.quiet) {
-            fmt::print("{}written   {}\n", all_understood_text(read, color_for(common)),
-                       settings.emit_scenario);
-        }
+        print_document(
+            input_document(read, "Wrote the cluster as a scenario to " + settings.emit_scenario),
+            common);
+        if (common.json) fmt::print("{}", audit_json(read, std::string(build_info().git_revision)));
         return ExitCode::kHeld;
     }
     return audit_and_report(*deployment, *cluster, *options, settings.junit, *fail_on, common);
@@ -237,26 +240,31 @@ Command add_audit(CLI::App& line, const CommonOptions& common) {
         return parser->add_option(name, value, meaning)->type_name(type)->take_last();
     };
     parser
-        ->add_option(
-            "file", settings->paths,
-            "server.properties, Compose, Strimzi, Helm values, topics, settings of clients")
+        ->add_option("file", settings->paths,
+                     "Your configuration: server.properties, Docker Compose, Strimzi, Helm values, "
+                     "client settings, or the output of kafka-topics --describe")
         ->type_name("FILE...");
-    CLI::Option* servers =
-        add("--bootstrap-server", settings->bootstrap_server, "Read a running cluster", "HOSTS");
-    add("--command-config", settings->command_config, "The settings of TLS and SASL for it", "FILE")
+    CLI::Option* servers = add("--bootstrap-server", settings->bootstrap_server,
+                               "Read the configuration from a running cluster", "HOSTS");
+    add("--command-config", settings->command_config,
+        "The TLS and SASL settings for --bootstrap-server", "FILE")
         ->needs(servers);
-    add("--budget", settings->budget, "Real time for everything; default without --runs: 60s",
-        "TIME");
-    add("--runs", settings->runs, "Runs of each fault; without --budget exactly repeatable", "N");
-    add("--seed", settings->seed, "The first seed, or 'commit': of the git revision; default: 1",
+    add("--budget", settings->budget,
+        "Finish within this real time. Without --runs, the default is 60s", "TIME");
+    add("--runs", settings->runs,
+        "Run each fault N times. Without --budget, the result is repeatable", "N");
+    add("--seed", settings->seed,
+        "The first seed (default: 1). 'commit' derives it from the git revision", "N");
+    add("-j,--jobs", settings->workers, "The number of parallel runs (default: one for each core)",
         "N");
-    add("-j,--jobs", settings->workers, "Processes; default: all cores", "N");
-    add("--fail-on", settings->fail_on, "Exit with 1 at such harm: lost,not-recovered,... or any",
+    add("--fail-on", settings->fail_on,
+        "Exit with code 1 if a run has one of these impacts: lost, not-recovered, duplicated, "
+        "reordered, skipped, write-outage, read-outage, or any",
         "LIST");
-    add("--out", settings->out, "The folder for the results; default: out/audit-FILE", "DIR");
-    add("--junit", settings->junit, "Write a JUnit file", "FILE");
+    add("--out", settings->out, "The folder for the results (default: out/audit-FILE)", "DIR");
+    add("--junit", settings->junit, "Also write the results as JUnit XML", "FILE");
     add("--emit-scenario", settings->emit_scenario,
-        "Write the cluster as a scenario; with --runs 0 only that", "FILE");
+        "Write the cluster as a scenario file. Add --runs 0 to skip the audit", "FILE");
     return Command{.parser = parser,
                    .run = [settings, &common] { return run_audit_command(*settings, common); }};
 }

@@ -86,9 +86,9 @@ ExitCode run_bench(const BenchOptions& options, const CommonOptions& common) {
 Command add_bench(CLI::App& line, const CommonOptions& common) {
     CLI::App* parser = line.add_subcommand("bench", "Measure the speed of Assize itself");
     const auto options = std::make_shared<BenchOptions>();
-    parser->add_option(
-        "benchmark", options->benchmark,
-        "What to measure: kernel, cluster, checkers, timeline, hunt, serve, audit, scale or proxy");
+    parser->add_option("benchmark", options->benchmark,
+                       "What to measure: kernel, cluster, checkers, timeline, hunt, serve, audit, "
+                       "scale or proxy (default: kernel)");
     parser->add_option("--out", options->out, "Write to FILE instead of standard output")
         ->type_name("FILE");
     std::string group = "Options of hunt and scale";
@@ -99,17 +99,19 @@ Command add_bench(CLI::App& line, const CommonOptions& common) {
         parser->add_option_function<std::string>(name, add, meaning)->type_name(type)->group(group);
     };
     pass_on("--only", "NAME[,NAME]",
-            "Parts of the benchmark: see docs/hunt.md, docs/performance.md");
+            "Run only these parts of the benchmark (see docs/hunt.md and docs/performance.md)");
     group = "Options of hunt";
-    pass_on("--hunts", "N", "For each bug; default: 5");
-    pass_on("--runs", "N", "The most runs of a hunt; default: 10000");
-    pass_on("--keep", "FILE", "Add each hunt to this file, and skip those that it has");
-    pass_on("--page", "DIR", "Write museum.md with its plans and pictures there");
+    pass_on("--hunts", "N", "The number of hunts for each bug (default: 5)");
+    pass_on("--runs", "N", "Stop a hunt after this many runs (default: 10000)");
+    pass_on("--keep", "FILE",
+            "Save each hunt in this file, and skip the hunts that are already in it");
+    pass_on("--page", "DIR", "Write museum.md with its plans and pictures to this folder");
     group = "Options of scale";
-    pass_on("--before", "PROGRAM", "An earlier assize to compare with");
-    pass_on("--kafka", "HOSTS", "A real Kafka of three nodes to compare with");
-    pass_on("--size", "PERCENT", "Of the records, partitions and times; default: 100");
-    pass_on("--pairs", "N", "Measurements for each ratio; default: 5");
+    pass_on("--before", "PROGRAM", "Compare with this earlier build of assize");
+    pass_on("--kafka", "HOSTS", "Compare with this real Kafka cluster of three nodes");
+    pass_on("--size", "PERCENT",
+            "Scale the records, partitions and times by this percentage (default: 100)");
+    pass_on("--pairs", "N", "The number of measurements for each ratio (default: 5)");
     return Command{.parser = parser,
                    .run = [options, &common] { return run_bench(*options, common); }};
 }

@@ -9,6 +9,7 @@
 #include "checkers/jepsen/check.h"
 #include "scenarios/cli/command.h"
 #include "scenarios/cli/output/history_report.h"
+#include "scenarios/cli/output/print_document.h"
 #include "scenarios/cli/output/print_error.h"
 #include "scenarios/os/input_file.h"
 #include "scenarios/plan/suggest.h"
@@ -73,28 +74,30 @@ ExitCode run_check(const CheckOptions& options, const CommonOptions& common) {
     if (!file) return print_error(ExitCode::kBadInput, file.error());
 
     const checkers::HistoryVerdict verdict = checkers::check_history(file->history, setting);
-    const HistoryReport report{
-        .path = options.history, .file = *file, .setting = setting, .verdict = verdict};
-    common.json ? print_json(report) : print_text(report);
+    const HistoryReport report{.file = *file, .setting = setting, .verdict = verdict};
+    if (common.json) print_json(report);
+    print_document(history_document(report), common);
     return exit_code_of(verdict.validity);
 }
 
 }  // namespace
 
 Command add_check(CLI::App& line, const CommonOptions& common) {
-    CLI::App* parser = line.add_subcommand(
-        "check", "Check a client history that something else recorded, such as Jepsen");
+    CLI::App* parser =
+        line.add_subcommand("check", "Check a client history from another tool, such as Jepsen");
     const auto options = std::make_shared<CheckOptions>();
-    parser->add_option("history", options->history, "The history: Jepsen's EDN, or JSON lines")
+    parser
+        ->add_option("history", options->history,
+                     "A file in Jepsen's EDN format, or with JSON lines")
         ->type_name("HISTORY")
         ->required();
     parser->add_option("--sub-via", options->sub_via,
-                       "How consumers selected their partitions: assign, subscribe");
+                       "How consumers selected their partitions: assign (default) or subscribe");
     parser->add_flag("--ww-deps", options->ww_deps,
                      "Also find cycles that depend on the order of the log");
     parser
         ->add_option("--contract", options->contract,
-                     "Kafka's configuration (key=value lines): check its guarantees")
+                     "Check the guarantees of the Kafka settings in this file (key=value lines)")
         ->type_name("FILE");
     return Command{.parser = parser,
                    .run = [options, &common] { return run_check(*options, common); }};

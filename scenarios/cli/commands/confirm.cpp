@@ -10,7 +10,6 @@
 #include <vector>
 
 #include "checkers/caveat_list.h"
-#include "reports/document/text_wrapper.h"
 #include "scenarios/cli/command.h"
 #include "scenarios/cli/confirm/child_runs.h"
 #include "scenarios/cli/confirm/confirmation.h"
@@ -19,6 +18,7 @@
 #include "scenarios/cli/interrupt.h"
 #include "scenarios/cli/options/plan_options.h"
 #include "scenarios/cli/options/scenario_library.h"
+#include "scenarios/cli/output/print_document.h"
 #include "scenarios/cli/output/print_error.h"
 #include "scenarios/cli/real_run.h"
 #include "scenarios/cli/saved_session.h"
@@ -55,14 +55,10 @@ std::string attempt_name(int number) {
     return fmt::format("attempt-{}", number);
 }
 
-/// Prints a paragraph at once, since the next one can take minutes. With --json it is progress.
-void say(const CommonOptions& common, std::string_view head, std::string_view text) {
-    if (common.quiet) return;
-    reports::TextWrapper wrapper(100);
-    wrapper.text(fmt::format("{:<13} ", head), text);
-    std::FILE* stream = common.json ? stderr : stdout;
-    fmt::print(stream, "{}\n", fmt::join(wrapper.lines(), "\n"));
-    std::fflush(stream);
+/// Prints progress to standard error at once, because the next attempt can take minutes.
+void say(const CommonOptions& common, const std::string& text) {
+    if (!common.quiet)
+        fmt::print(stderr, "{}", reports::to_text({reports::Tone::kUnsure, "", text}));
 }
 
 LoadError needs_plan_of_hunt(const std::filesystem::path& folder) {
@@ -82,9 +78,9 @@ LoadError needs_plan_of_hunt(const std::filesystem::path& folder) {
 void say_if_real_run(const std::string& folder, const CommonOptions& common) {
     if (!refuse_real_run(folder)) return;
     const auto run = read_saved_run(folder);
-    say(common, "real run",
-        fmt::format("Only its plan is used: confirm tries the anomaly of the model, which can be "
-                    "another one. On Kafka, {}",
+    say(common,
+        fmt::format("This is a run on a real Kafka, so only its plan is used. The anomaly to "
+                    "confirm is that of the model, which can be another one. On Kafka, {}.",
                     run ? confirm::violations_in_words(run->summary.verdict, "it violated")
                         : "it had no verdict"));
 }
@@ -172,10 +168,7 @@ sim::Result<void, std::string> run_on_kafka(Confirmation& all, const ConfirmOpti
         const bool is_control = run.folder == control.folder;
         Trial trial = confirm::judge_trial(run.folder, status, all.adaptation.anomaly,
                                            is_control ? nullptr : &all.model);
-        say(common, trial.name, fmt::format("{}: {}", trial.outcome(), trial.summary));
-        if (trial.ending != Trial::Ending::kShown) {
-            for (const std::string& hint : trial.hints) say(common, "", hint);
-        }
+        say(common, fmt::format("{}: {}", trial.name, confirm::trial_in_words(trial)));
         if (!trial.run && !std::exchange(has_shown_output, true))
             fmt::print(stderr, "{}",
                        read_whole_file(run.folder / confirm::kOutputFile).value_or(""));
@@ -189,33 +182,27 @@ sim::Result<void, std::string> run_on_kafka(Confirmation& all, const ConfirmOpti
 
 void say_adaptation(const Confirmation& all, const CommonOptions& common) {
     const confirm::Adaptation& adaptation = all.adaptation;
-    say(common, "anomaly", to_words(adaptation.anomaly));
-    for (const std::string& others : adaptation.anomaly.not_tried) say(common, "not tried", others);
-    if (adaptation.changes.empty()) say(common, "plan", "unchanged");
-    for (const std::string& change : adaptation.changes) say(common, "changed", change);
-    say(common, "model",
-        fmt::format("shows it with {} of {} seeds at the pace of JVMs", adaptation.shown,
-                    confirm::kRehearsals));
+    say(common,
+        fmt::format(
+            "Looking for this anomaly on Kafka {}: {}. The model shows it with {} of {} seeds.",
+            all.kafka.version, to_words(adaptation.anomaly), adaptation.shown,
+            confirm::kRehearsals));
+    for (const std::string& change : adaptation.changes)
+        say(common, fmt::format("The plan was changed for real processes: {}.", change));
     if (adaptation.shown * 2 < confirm::kRehearsals) {
-        say(common, "WARNING",
-            "The anomaly depends on exact times, so attempts will probably miss it, and a miss "
-            "says little about the model. If this plan was shrunk, confirm the original run");
+        say(common,
+            "Warning: the anomaly depends on exact timing, so the attempts will probably miss it, "
+            "and a miss says little about the model. If this plan was shrunk, confirm the original "
+            "run instead.");
     }
-    if (const auto& control = adaptation.control)
-        say(common, "decisive", fmt::format("fault {}: {}", control->fault + 1, control->without));
 }
 
 ExitCode say_result(const Confirmation& all, bool is_saved, const CommonOptions& common) {
-    say(common, all.result(), all.attempts_in_words());
-    if (const std::string why = all.promise_in_words(); !why.empty())
-        say(common, "NOT PROMISED", why);
-    say(common, all.is_control_affected() ? "WARNING" : "", all.control_in_words());
-    say(common, all.needs_java_client() ? "WARNING" : "", all.clients_in_words());
-    if (common.json) {
-        fmt::print("{}", all.json());
-    } else if (!common.quiet && is_saved) {
-        fmt::print("wrote         {}/  README.md confirm.html ...\n", all.folder.string());
-    }
+    reports::Document document = confirm::confirm_document(all);
+    if (is_saved) document.code("Report", all.folder / "confirm.html");
+    if (!common.quiet) fmt::print(stderr, "\n");
+    print_document(document, common);
+    if (common.json) fmt::print("{}", all.json());
     if (InterruptGuard::is_interrupt_requested())
         return print_error(ExitCode::kInterrupted, "interrupted: partial results were written");
     if (all.count(Trial::Ending::kShown) > 0) return ExitCode::kHeld;
@@ -260,32 +247,40 @@ ExitCode run_confirm(const ConfirmOptions& options, const CommonOptions& common)
 }  // namespace
 
 Command add_confirm(CLI::App& line, const CommonOptions& common) {
-    CLI::App* parser =
-        line.add_subcommand("confirm", "Try whether a real Kafka shows the anomaly of a run");
+    CLI::App* parser = line.add_subcommand(
+        "confirm", "Check whether a real Kafka shows the same failure as a simulated run");
     const auto options = std::make_shared<ConfirmOptions>();
     parser
-        ->add_option("run", options->path,
-                     "The folder of a run, a plan, a scenario, or the id of a caveat")
+        ->add_option(
+            "run", options->path,
+            "A run folder, a plan, a scenario, or the id of a known bug (see assize list caveats)")
         ->type_name("RUN|PLAN|CAVEAT")
         ->required();
-    parser->add_option("--attempts", options->attempts, "Runs on the real Kafka; default: 5")
+    parser
+        ->add_option("--attempts", options->attempts,
+                     "The number of runs on the real Kafka (default: 5)")
         ->type_name("N")
         ->check(CLI::Range(1, kAttemptsMost));
     parser
         ->add_option("--on", options->on,
-                     "A release, or the folder of a distribution; default: the model's release")
+                     "The Kafka release, or the folder of a distribution (default: the release "
+                     "that the model follows)")
         ->type_name("kafka:VERSION|kafka:FOLDER")
         ->check([](const std::string& on) {
             const auto parsed = real::parse_kafka_choice(on);
             return parsed ? std::string() : parsed.error();
         });
-    parser->add_option("-j,--jobs", options->jobs, "Attempts at a time; default: 1")
+    parser->add_option("-j,--jobs", options->jobs, "The number of parallel attempts (default: 1)")
         ->type_name("N")
         ->check(CLI::Range(1, kWorkersMost));
-    parser->add_option("--seed", options->seed, "Decimal or 0x hex; default: the scenario's own")
+    parser
+        ->add_option("--seed", options->seed,
+                     "The seed, in decimal or as 0x... (default: the scenario's seed)")
         ->type_name("N");
     add_set(*parser, options->settings);
-    parser->add_option("--out", options->out, "Parent of the folder that it writes; default: out")
+    parser
+        ->add_option("--out", options->out,
+                     "Create the result folder in this folder (default: out)")
         ->type_name("DIR");
     return Command{.parser = parser,
                    .run = [options, &common] { return run_confirm(*options, common); }};

@@ -8,14 +8,17 @@
 #include <memory>
 #include <nlohmann/json.hpp>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
 
 #include "reports/json/json_text.h"
+#include "reports/words/sentences.h"
 #include "scenarios/cli/command.h"
 #include "scenarios/cli/failing_plan.h"
 #include "scenarios/cli/interrupt.h"
+#include "scenarios/cli/output/print_document.h"
 #include "scenarios/cli/output/print_error.h"
 #include "scenarios/cli/output/progress.h"
 #include "scenarios/cli/saved_session.h"
@@ -66,7 +69,8 @@ std::optional<std::string> find_smaller(const std::string& folder, const Failing
 
 ExitCode add_to_corpus(const CorpusOptions& options, const CommonOptions& common) {
     if (options.plan.empty()) {
-        return print_error(ExitCode::kUsage, "corpus add: which run or plan? (RUN|PLAN)");
+        return print_error(ExitCode::kUsage,
+                           "corpus add needs a run or a plan (RUN|PLAN), such as out/latest");
     }
     const auto failing = find_failing_plan(
         options.plan, {},
@@ -80,10 +84,14 @@ ExitCode add_to_corpus(const CorpusOptions& options, const CommonOptions& common
     if (!path) return print_error(ExitCode::kCannotWrite, path.error());
     if (common.json) {
         fmt::print("{}", reports::json_text({{"path", *path}}, reports::JsonLayout::kDocument));
-    } else if (!common.quiet) {
-        fmt::print("{}: {}\n{}  {}\n", failing->failure.property, failing->failure.summary,
-                   smaller ? "kept the smaller plan" : "wrote", *path);
     }
+    reports::Document document(
+        reports::Tone::kGood, "",
+        smaller ? "The corpus already has this failure, and kept the smaller plan"
+                : "The failure was added to the corpus");
+    document.paragraph(fmt::format("{}: {}", failing->failure.property, failing->failure.summary));
+    document.code("Plan", *path);
+    print_document(document, common);
     return ExitCode::kHeld;
 }
 
@@ -94,15 +102,20 @@ ExitCode list_corpus(const std::vector<CorpusEntry>& corpus, const CommonOptions
         CorpusJson all = CorpusJson::array();
         for (const CorpusEntry& corpus_entry : corpus) all.push_back(json_of_entry(corpus_entry));
         fmt::print("{}", reports::json_text({{"corpus", all}}, reports::JsonLayout::kDocument));
-        return ExitCode::kHeld;
     }
+    reports::Document document(reports::Tone::kGood, "",
+                               fmt::format("The corpus has {} ({} not fixed yet)",
+                                           reports::count_of(std::ssize(corpus), "failure"),
+                                           std::ranges::count_if(corpus, &CorpusEntry::is_open)));
     for (const CorpusEntry& corpus_entry : corpus) {
-        const char* state = !corpus_entry.error.empty() ? "stale"
-                            : corpus_entry.is_open()    ? "open"
-                                                        : "fixed";
-        fmt::print("{:<5}  {}\n       {}\n", state, corpus_entry.path,
-                   corpus_entry.failure.summary);
+        document.footer();
+        document.code(!corpus_entry.error.empty() ? "Unreadable"
+                      : corpus_entry.is_open()    ? "Not fixed"
+                                                  : "Fixed",
+                      corpus_entry.path);
+        document.paragraph(corpus_entry.failure.summary);
     }
+    if (!corpus.empty()) print_document(document, common);
     return ExitCode::kHeld;
 }
 
@@ -148,6 +161,32 @@ ExitCode exit_code_of_statuses(const std::vector<CorpusStatus>& corpus_statuses)
     return has(CorpusStatus::kStale) ? ExitCode::kBadInput : ExitCode::kHeld;
 }
 
+reports::Document statuses_document(const std::vector<CorpusEntry>& corpus,
+                                    const std::vector<CorpusStatus>& corpus_statuses,
+                                    const CorpusOptions& options) {
+    const auto changed = std::ranges::count_if(corpus_statuses, [&](CorpusStatus each) {
+        return exit_code_of_statuses({each}) != ExitCode::kHeld &&
+               !(options.update && each == CorpusStatus::kFixed);
+    });
+    reports::Document document(
+        changed > 0 ? reports::Tone::kBad : reports::Tone::kGood, changed > 0 ? "FAILED" : "PASSED",
+        changed > 0 ? fmt::format("{} of {} plans had an unexpected result", changed, corpus.size())
+                    : "every plan in the corpus had its expected result");
+    for (const CorpusStatus status : std::set(corpus_statuses.begin(), corpus_statuses.end())) {
+        document.heading(std::string(to_string(status)) +
+                         (status == CorpusStatus::kStale
+                              ? " (this version of Assize cannot run these plans)"
+                              : ""));
+        for (std::size_t i = 0; i < corpus.size(); ++i) {
+            if (corpus_statuses[i] == status) document.code("", corpus[i].path);
+        }
+        if (status == CorpusStatus::kFixed && options.update)
+            document.paragraph("These plans are now regression tests, which must pass.");
+    }
+    return document;
+}
+
+/// Prints the JSON, the errors, and with --quiet the plans that had an unexpected result.
 void print_statuses(const std::vector<CorpusEntry>& corpus,
                     const std::vector<CorpusStatus>& corpus_statuses, const CommonOptions& common) {
     CorpusJson all = CorpusJson::array();
@@ -156,8 +195,7 @@ void print_statuses(const std::vector<CorpusEntry>& corpus,
         if (common.json) {
             all.push_back(json_of_entry(corpus[i]));
             all.back()["standing"] = corpus_status;
-        } else if (!common.quiet ||
-                   exit_code_of_statuses({corpus_statuses[i]}) != ExitCode::kHeld) {
+        } else if (common.quiet && exit_code_of_statuses({corpus_statuses[i]}) != ExitCode::kHeld) {
             fmt::print("{:<20}  {}\n", corpus_status, corpus[i].path);
         }
         if (!corpus[i].error.empty()) print_error_lines(ExitCode::kBadInput, corpus[i].error);
@@ -186,11 +224,13 @@ ExitCode verify_corpus(const std::vector<CorpusEntry>& corpus, const CorpusOptio
     std::vector<CorpusStatus> corpus_statuses = find_statuses(corpus, options, common);
     if (InterruptGuard::is_interrupt_requested())
         return print_error(ExitCode::kInterrupted, "interrupted");
+    print_document(statuses_document(corpus, corpus_statuses, options), common);
     print_statuses(corpus, corpus_statuses, common);
     if (options.update) return update_corpus(corpus, corpus_statuses);
     if (std::ranges::find(corpus_statuses, CorpusStatus::kFixed) != corpus_statuses.end()) {
-        print_error(ExitCode::kViolated,
-                    "some failures are fixed; corpus verify --update makes them regression tests");
+        print_error(
+            ExitCode::kViolated,
+            "some failures no longer happen; add --update to turn them into regression tests");
     }
     return exit_code_of_statuses(corpus_statuses);
 }
@@ -213,26 +253,36 @@ ExitCode run_corpus(const CorpusOptions& options, const CommonOptions& common) {
 }  // namespace
 
 Command add_corpus(CLI::App& line, const CommonOptions& common) {
-    CLI::App* parser =
-        line.add_subcommand("corpus", "Keep the plans of failures, and run them again");
+    CLI::App* parser = line.add_subcommand(
+        "corpus", "Save failures in a folder, and run them again as regression tests");
+    parser->footer(
+        "Examples:\n"
+        "  assize corpus add out/latest\n"
+        "  assize corpus verify");
     const auto options = std::make_shared<CorpusOptions>();
     parser
         ->add_option("action", options->action,
-                     "add: keep the failure of a run; list; verify: whether each still fails")
+                     "`add` saves the failure of a run, `list` shows the saved failures, and "
+                     "`verify` checks that each still has the saved result")
         ->type_name("add|list|verify")
         ->required();
-    parser->add_option("run", options->plan, "For add: the folder of a run, or a plan")
+    parser->add_option("run", options->plan, "The run folder or plan file to add")
         ->type_name("RUN|PLAN");
-    parser->add_option("--corpus", options->folder, "The folder of the corpus; default: corpus")
+    parser
+        ->add_option("--corpus", options->folder,
+                     "The folder of the saved failures (default: corpus)")
         ->type_name("DIR");
-    parser->add_option("-j,--jobs", options->workers, "Processes; default: all cores")
+    parser
+        ->add_option("-j,--jobs", options->workers,
+                     "Run this many plans at a time (default: one for each core)")
         ->type_name("N")
         ->check(CLI::Range(1, kWorkersMost));
     parser->add_flag("--update", options->update,
-                     "For verify: failures that are fixed become regression tests");
+                     "With verify, turn failures that no longer happen into regression tests, "
+                     "which must pass from then on");
     parser->add_flag_callback(
         "--strict", [options] { options->judged = Judged::kAll; },
-        "For add: also keep a violation that no promise covers");
+        "With add, also save a violation that Kafka allows with these settings");
     return Command{.parser = parser,
                    .run = [options, &common] { return run_corpus(*options, common); }};
 }

@@ -53,7 +53,7 @@ sim::Result<http::Json, std::string> ctl_value_of(const std::string& text) {
         return http::Json::parse(json.str()).at("value");
     } catch (const toml::parse_error& error) {
         return sim::Failure(
-            fmt::format("{} is no value of TOML or JSON: {}", text, error.description()));
+            fmt::format("{} is not valid TOML or JSON: {}", text, error.description()));
     }
 }
 
@@ -120,12 +120,12 @@ sim::Result<CtlRequest, std::string> ctl_action_of(CtlOptions options) {
 sim::Result<CtlRequest, std::string> ctl_request_of(const CtlOptions& options) {
     const std::string& verb = options.verb;
     if (options.timeout && verb != "wait")
-        return sim::Failure(std::string("--timeout is an option of wait"));
+        return sim::Failure(std::string("--timeout can be used only with wait"));
     for (const auto& [name, time] :
          {std::pair("--for", options.lasts), {"--timeout", options.timeout}}) {
         if (!time || file::read_duration(*time)) continue;
         return sim::Failure(
-            fmt::format("{} is '{}'; it is a duration such as 5s or 250ms", name, *time));
+            fmt::format("{} is '{}'; expected a duration such as 5s or 250ms", name, *time));
     }
     // With a value, `reset` is the fault that resets connections.
     const bool is_reset = verb == "reset" && !options.value;
@@ -155,7 +155,8 @@ ExitCode print_refusal(int status, const http::Json& error) {
     const http::Json& field = error.at("field");
     const std::string why = (field.is_null() ? "" : field.get<std::string>() + ": ") +
                             error.at("error").get<std::string>();
-    if (status == 401) return print_error(ExitCode::kUsage, "ASSIZE_TOKEN is not this session's");
+    if (status == 401)
+        return print_error(ExitCode::kUsage, "ASSIZE_TOKEN is not the token of this session");
     if (status == 403) return print_error(ExitCode::kUsage, why);
     if (status == 408 || status == 409) return print_error(ExitCode::kViolated, why);
     return print_error(status < 500 ? ExitCode::kBadInput : ExitCode::kInternal, why);
@@ -192,7 +193,7 @@ ExitCode print_reply(const CtlRequest& request, const http::Reply& reply, http::
         fmt::print("{}", text);
     }
     if (has_added && !json.at("error").is_null())
-        return print_error(ExitCode::kBadInput, "the cluster refused the operator's request");
+        return print_error(ExitCode::kBadInput, "the cluster rejected the operator's request");
     if (request.path != "/api/verdict") return ExitCode::kHeld;
     return static_cast<ExitCode>(json.at("exit_code").get<int>());
 }
@@ -220,44 +221,56 @@ ExitCode run_ctl(const CtlOptions& options, const CommonOptions& common) {
                                    has_body ? reports::json_text(request->body) : "");
     if (!reply) {
         return print_error(ExitCode::kInternal,
-                           fmt::format("no session at {}: {}", url, reply.error()));
+                           fmt::format("cannot reach assize serve at {}: {}", url, reply.error()));
     }
     try {
         return print_reply(*request, *reply, client, common);
     } catch (const http::Json::exception&) {
         return print_error(ExitCode::kInternal,
-                           fmt::format("{} does not answer like assize serve", url));
+                           fmt::format("the server at {} is not assize serve", url));
     }
 }
 
 }  // namespace
 
 Command add_ctl(CLI::App& line, const CommonOptions& common) {
-    CLI::App* parser = line.add_subcommand("ctl", "Steer the cluster of a running assize serve");
+    CLI::App* parser = line.add_subcommand(
+        "ctl", "Inject faults into a running `assize serve`, or inspect its cluster");
     parser->footer(
-        "  status           nodes, partitions, groups and faults\n"
-        "  ACTION VALUE     a fault of assize list faults: crash 'leader(orders-0)'\n"
-        "                   further keys follow the value: create_topic payments partitions=3\n"
-        "  restart TARGET   an orderly shutdown, and a new start\n"
-        "  heal [ID]        ends all faults, or one\n"
-        "  wait [UNTIL]     healthy (the default), or '{ group = \"billing\", members = 3 }'\n"
-        "  verdict          the verdict so far, also as the exit code\n"
-        "  reset            a new cluster on the same ports\n"
-        "The token is read from ASSIZE_TOKEN.");
+        "REQUEST is one of these:\n"
+        "  status           Show the nodes, partitions, groups and faults\n"
+        "  FAULT VALUE      Start any fault or operator action of `assize list faults`\n"
+        "  restart TARGET   Shut a node down cleanly, and start it again\n"
+        "  heal [ID]        End all faults, or the fault with this id\n"
+        "  wait [UNTIL]     Wait until the cluster is healthy, or until a condition is met\n"
+        "  verdict          Show the result so far, and exit with its exit code\n"
+        "  reset            Replace the cluster with an empty one on the same ports\n\n"
+        "Set ASSIZE_URL and ASSIZE_TOKEN to the values that `assize serve` prints.\n\n"
+        "Examples:\n"
+        "  assize ctl crash 'leader(orders-0)' --for 10s\n"
+        "  assize ctl create_topic payments partitions=3\n"
+        "  assize ctl wait '{ group = \"billing\", members = 3 }'");
     const auto options = std::make_shared<CtlOptions>();
-    parser->add_option("request", options->verb, "See below")->type_name("REQUEST")->required();
-    parser->add_option("value", options->value, "A target, or a value as in a scenario file")
+    parser->add_option("request", options->verb, "What to do (see below)")
+        ->type_name("REQUEST")
+        ->required();
+    parser
+        ->add_option("value", options->value,
+                     "A target such as broker-1, or the value of the fault as in a scenario")
         ->type_name("VALUE");
-    parser->add_option("keys", options->keys, "Further keys of the action, such as by=50ms")
+    parser->add_option("keys", options->keys, "More settings of the fault, such as by=50ms")
         ->type_name("KEY=VALUE");
     parser->add_option("--for", options->lasts, "End the fault after this time, such as 5s")
         ->type_name("TIME");
     parser
         ->add_option("--when", options->when,
-                     "Begin the fault at this event, such as batch_appended")
+                     "Start the fault at the next event of this kind, such as batch_appended")
         ->type_name("EVENT");
-    parser->add_option("--timeout", options->timeout, "Of wait; default: 30s")->type_name("TIME");
-    parser->add_option("--url", options->url, "Of the session")
+    parser
+        ->add_option("--timeout", options->timeout,
+                     "Let `wait` fail after this time (default: 30s)")
+        ->type_name("TIME");
+    parser->add_option("--url", options->url, "The address of the session")
         ->envname("ASSIZE_URL")
         ->type_name("URL");
     return Command{.parser = parser,

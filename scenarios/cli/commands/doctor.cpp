@@ -13,7 +13,7 @@
 #include "scenarios/cli/command.h"
 #include "scenarios/cli/machine_info.h"
 #include "scenarios/cli/options/scenario_library.h"
-#include "scenarios/cli/output/print_error.h"
+#include "scenarios/cli/output/print_document.h"
 
 namespace assize::scenarios {
 
@@ -54,39 +54,46 @@ Report examine() {
     return report;
 }
 
-std::string_view or_else(std::string_view text, std::string_view when_empty) {
-    return text.empty() ? when_empty : text;
+std::string or_else(std::string_view text, std::string_view when_empty) {
+    return std::string(text.empty() ? when_empty : text);
 }
 
-void print_text(const Report& report) {
-    fmt::print("{}\n\n", version_line());
-    fmt::print("{:<12}{}\n", "compiler", report.build.compiler);
-    fmt::print("{:<12}{}\n", "build", report.build.build_type);
-    fmt::print("{:<12}{}\n", "kernel", report.machine.kernel);
-    fmt::print("{:<12}{}, {} cores\n", "processor", report.machine.processor, report.machine.cores);
-    fmt::print("{:<12}{}\n", "scenarios", or_else(library_folder().string(), "not found"));
-    fmt::print("{:<12}{}\n", "pictures", or_else(report.picture_error, "svg, png, pdf"));
+reports::Document doctor_document(const Report& report) {
+    using reports::Document;
+    const char* const problem = !report.missing.empty()         ? "some packages are not installed"
+                                : !report.picture_error.empty() ? "Assize cannot draw pictures"
+                                                                : nullptr;
+    Document document = problem ? Document(reports::Tone::kBad, "PROBLEM", problem)
+                                : Document(reports::Tone::kGood, "READY",
+                                           "nothing that Assize needs is known to be missing");
+    if (!report.missing.empty())
+        document.code("Install them",
+                      fmt::format("sudo apt-get install {}", fmt::join(report.missing, " ")));
+    if (!report.packages)
+        document.paragraph(
+            "The packages could not be checked, because dpkg-query is not installed.");
+    document.footer();
+    document.table(
+        {},
+        {{"Version", version_line()},
+         {"Build", fmt::format("{}, with {}", report.build.build_type, report.build.compiler)},
+         {"Kernel", report.machine.kernel},
+         {"Processor", fmt::format("{}, {} cores", report.machine.processor, report.machine.cores)},
+         {"Scenarios", or_else(library_folder().string(), "not found")},
+         {"Pictures", or_else(report.picture_error, "svg, png, pdf")}});
 
-    fmt::print("\n{:<26}{:<12}{}\n", "dependency", "found", "needs");
-    for (const Dependency& each : report.build.dependencies) {
-        fmt::print("{:<26}{:<12}{}\n", each.name, or_else(each.found, "unnumbered"),
-                   or_else(each.required, "any"));
-    }
-    if (is_installed()) {
-        fmt::print("\nthis program is installed: the versions above are those of its build\n");
-        return;
-    }
-
-    fmt::print("\n{:<26}{}\n", "package", "installed");
-    if (!report.packages) fmt::print("unknown: dpkg-query is not installed\n");
-    for (const Package& each : report.packages.value_or(std::vector<Package>{})) {
-        fmt::print("{:<25} {}\n", each.name, each.version.value_or("MISSING"));
-    }
-
-    fmt::print("\n{}\n", report.missing.empty()
-                             ? "no package is missing"
-                             : fmt::format("missing; run: sudo apt-get install {}",
-                                           fmt::join(report.missing, " ")));
+    std::vector<Document::Row> libraries;
+    for (const Dependency& each : report.build.dependencies)
+        libraries.push_back({std::string(each.name), or_else(each.found, "unknown"),
+                             or_else(each.required, "any")});
+    document.heading("Libraries that Assize was built with", Document::Level::kDetail);
+    document.table({"library", "version", "required"}, std::move(libraries));
+    std::vector<Document::Row> packages;
+    for (const Package& each : report.packages.value_or(std::vector<Package>{}))
+        packages.push_back({each.name, each.version.value_or("not installed")});
+    document.heading("Packages that the build needs", Document::Level::kDetail);
+    document.table({}, std::move(packages));
+    return document;
 }
 
 using Json = nlohmann::ordered_json;
@@ -132,10 +139,12 @@ void print_json(const Report& report) {
 }  // namespace
 
 Command add_doctor(CLI::App& line, const CommonOptions& common) {
-    CLI::App* parser = line.add_subcommand("doctor", "Show build information and missing packages");
+    CLI::App* parser = line.add_subcommand(
+        "doctor", "Check the installation; with -v, list the versions of all libraries");
     return Command{.parser = parser, .run = [&common] {
                        const Report report = examine();
-                       common.json ? print_json(report) : print_text(report);
+                       print_document(doctor_document(report), common);
+                       if (common.json) print_json(report);
                        const bool is_well = report.missing.empty() && report.picture_error.empty();
                        return is_well ? ExitCode::kHeld : ExitCode::kInternal;
                    }};

@@ -12,7 +12,7 @@
 #include <utility>
 #include <vector>
 
-#include "reports/story/run_document.h"
+#include "reports/words/sentences.h"
 #include "scenarios/app_hunt/app_hunt.h"
 #include "scenarios/cli/build_info.h"
 #include "scenarios/cli/command.h"
@@ -24,10 +24,9 @@
 #include "scenarios/cli/output/hunt_files.h"
 #include "scenarios/cli/output/hunt_output.h"
 #include "scenarios/cli/output/hunt_report.h"
+#include "scenarios/cli/output/print_document.h"
 #include "scenarios/cli/output/print_error.h"
 #include "scenarios/cli/output/progress.h"
-#include "scenarios/cli/output/summary.h"
-#include "scenarios/cli/saved_run.h"
 #include "scenarios/hunt/results/hunt_json.h"
 #include "scenarios/plan/caveat_names.h"
 
@@ -37,21 +36,18 @@ namespace {
 
 constexpr const char* kHuntNotEnded = "the hunt has not ended";
 
-/// Prints the base seed before anything can go wrong.
+/// Prints the first seed before anything can go wrong. Standard output starts with the result.
 void print_head(const HuntSettings& settings, const HuntOptions& options,
                 const CommonOptions& common) {
     if (common.quiet) return;
     const bool has_command = !settings.command.empty();
-    const char* sessions = options.workers == 1 ? "session at a time" : "sessions at a time";
-    fmt::print(common.json ? stderr : stdout, "{}  hunt  {}  seed {}{}  {} {}{}\n\n",
-               version_line(),
-               settings.paths.empty() ? (has_command ? "default cluster" : "default swarm")
-                                      : fmt::format("{}", fmt::join(settings.paths, " ")),
+    fmt::print(stderr, "assize: hunting in {} from seed {}{}, with {} at a time{}\n",
+               settings.paths.empty() ? (has_command ? "the default cluster" : "random clusters")
+                                      : reports::listed(settings.paths),
                seed_text(options.seed),
-               options.shard.count == 1 ? "" : "  shard " + to_string(options.shard),
-               options.workers, has_command ? sessions : "workers",
+               options.shard.count == 1 ? "" : ", shard " + to_string(options.shard),
+               reports::count_of(options.workers, has_command ? "session" : "run"),
                options.ranks ? fmt::format(" on each of {} ranks", options.ranks->count()) : "");
-    std::fflush(stdout);
 }
 
 /// GoogleTest's sign that a program knows about shards.
@@ -92,7 +88,12 @@ AppHuntOptions application_options(const HuntSettings& settings, HuntOptions hun
     if (settings.strict) serve.emplace_back("--strict");
     for (const std::string& id : settings.caveats.allowed) serve.push_back("--allow=" + id);
     for (const std::string& id : settings.caveats.denied) serve.push_back("--deny=" + id);
-    hunt.source.reproduce = [command = hunt.command](std::uint64_t) { return command; };
+    // The faults of a session depend on the requests of a first session, so only a hunt has them.
+    hunt.source.reproduce = [command = hunt.command, first = hunt.seed](std::uint64_t seed) {
+        const std::string option = " --seed " + seed_text(first);
+        return std::string(command).replace(command.find(option), option.size(),
+                                            " --seed " + seed_text(seed) + " --runs 1");
+    };
     SessionPool::Options sessions{
         .serve = std::move(serve),
         .command = settings.command,
@@ -100,16 +101,6 @@ AppHuntOptions application_options(const HuntSettings& settings, HuntOptions hun
                   fmt::format("sessions-{:x}", hunt.seed + hunt.shard.index),
         .size = hunt.workers};
     return {std::move(hunt), std::move(sessions), rest + application_words(settings)};
-}
-
-/// Prints the page of the kept session of each failure.
-void print_stories(const HuntResult& result, const CommonOptions& common) {
-    for (const FailureKind& kind : result.kinds) {
-        const auto run = read_saved_run(kind.run_folder);
-        if (!run) continue;
-        fmt::print("{}\n",
-                   reports::terminal_report(run->summary, run->log, terminal_options(common)));
-    }
 }
 
 ExitCode run_application_hunt(const HuntSettings& settings, const CommonOptions& common) {
@@ -137,16 +128,16 @@ ExitCode run_application_hunt(const HuntSettings& settings, const CommonOptions&
         };
         return hunt_application(options);
     }();
-    if (result) {
-        if (!common.json && !common.quiet && !result->interrupted) print_stories(*result, common);
-        return end_hunt(std::move(*result), {}, files, common);
-    }
+    if (result) return end_hunt(std::move(*result), {}, files, common);
     const NoHunt& refusal = result.error();
     files.write(nothing, refusal.why);
     if (common.json)
         fmt::print("{}", to_hunt_json(nothing, std::string(build_info().git_revision)));
+    const CommonOptions only_summary{.quiet = true, .summary = common.summary};
+    print_document(hunt_document(nothing, {.trouble = refusal.why}), only_summary);
     fmt::print(stderr, "{}", refusal.output);
-    return print_error(static_cast<ExitCode>(refusal.exit_status), "no hunt: " + refusal.why);
+    return print_error(static_cast<ExitCode>(refusal.exit_status),
+                       "the hunt cannot start: " + refusal.why);
 }
 
 ExitCode run_hunt(HuntSettings settings, const CommonOptions& common) {
@@ -164,17 +155,18 @@ ExitCode run_hunt(HuntSettings settings, const CommonOptions& common) {
     // If a rank ended at the SIGTERM of mpirun, rank 0 would be killed before its report.
     const InterruptGuard interrupt_guard;
     if (assist_hunt(*options)) return ExitCode::kHeld;
-    return print_error(ExitCode::kInternal, "rank 0 does not answer");
+    return print_error(ExitCode::kInternal, "rank 0 does not respond");
 }
 
 }  // namespace
 
 Command add_hunt(CLI::App& line, const CommonOptions& common) {
-    CLI::App* parser = line.add_subcommand(
-        "hunt", "Run random clusters, workloads and faults until a guarantee breaks");
+    CLI::App* parser =
+        line.add_subcommand("hunt", "Search for failures in many runs with random faults");
     parser->footer(
-        "After the options: -- COMMAND [ARG...] is an application that runs as with assize serve,\n"
-        "in many sessions whose faults begin at its requests.");
+        "To test your own application, add -- COMMAND [ARG...] after the options. Assize starts "
+        "it\n"
+        "many times, as assize serve does, and injects faults at its requests.");
     const auto settings = std::make_shared<HuntSettings>();
     add_hunt_settings(*parser, *settings);
     return Command{.parser = parser,

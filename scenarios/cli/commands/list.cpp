@@ -15,9 +15,9 @@
 #include "model/planted_bug.h"
 #include "reports/json/json_text.h"
 #include "reports/story/caveat_text.h"
-#include "reports/document/text_wrapper.h"
 #include "scenarios/cli/command.h"
 #include "scenarios/cli/options/scenario_library.h"
+#include "scenarios/cli/output/print_document.h"
 #include "scenarios/cli/output/print_error.h"
 #include "scenarios/hunt/probes.h"
 #include "scenarios/plan/event_kinds.h"
@@ -31,19 +31,29 @@ namespace {
 
 using Json = nlohmann::ordered_json;
 
-const std::vector<std::string> kLists{"scenarios", "properties", "faults",  "variants",
-                                      "events",    "probes",     "caveats", "delays"};
+/// Returns a list that begins with a sentence about its entries.
+reports::Document list_of(std::string introduction) {
+    reports::Document document(reports::Tone::kGood, "", "");
+    document.paragraph(std::move(introduction));
+    document.footer();
+    return document;
+}
+
+/// Adds the name and the meaning of each entry.
+void add_meanings(reports::Document& document, const Json& entries) {
+    std::vector<reports::Document::Row> rows;
+    for (const Json& each : entries) {
+        const std::string source = each.value("source", "");
+        rows.push_back({each.value("name", ""),
+                        each.value("meaning", "") + (source.empty() ? "" : " (" + source + ")")});
+        if (each.contains("example")) rows.push_back({"", "Example: " + each.value("example", "")});
+        for (const Json& field : each.value("fields", Json::array()))
+            rows.push_back({"    " + field.value("name", ""), field.value("meaning", "")});
+    }
+    document.table({}, std::move(rows));
+}
 
 // --- Events.
-
-void print_events() {
-    for (const sim::LegendEntry& entry : event_kinds()) {
-        fmt::print("{:<28} {}\n", entry.name, entry.meaning);
-        for (const sim::LegendEntry::Field& field : entry.fields) {
-            fmt::print("    {:<24} {}\n", field.name, field.meaning);
-        }
-    }
-}
 
 Json events_json() {
     Json events = Json::array();
@@ -71,46 +81,66 @@ std::string subject_of(const LibraryScenario& scenario) {
 }
 
 /// The scenarios for a first look, in the order in which to run them.
-constexpr std::string_view kFirstScenarios[] = {
-    "leader_crash",      "acks_one_loses",      "min_isr_guards",       "rolling_restart",
-    "retries_duplicate", "auto_commit_repeats", "exactly_once_pipeline"};
+constexpr std::string_view kFirstScenarios[] = {"leader_crash", "acks_one_loses", "rolling_restart",
+                                                "auto_commit_repeats", "exactly_once_pipeline"};
 
-/// The folders of the library with their headings, the most common subjects first.
-constexpr std::pair<std::string_view, std::string_view> kSubjectHeadings[] = {
-    {"replication", "Replication"},
-    {"producer", "Producers"},
-    {"groups", "Consumer groups"},
-    {"transactions", "Transactions"},
-    {"storage", "Disks and logs"},
-    {"controller", "Controllers"},
-    {"security", "Security and quotas"},
-    {"throughput", "Throughput"},
-    {"zookeeper", "ZooKeeper"},
-    {"kafka_bugs", "Defects of Kafka"},
-    {"random", "Random faults, for assize hunt"}};
+/// The folders of the library with their descriptions, the most common subjects first.
+constexpr std::pair<const char*, const char*> kScenarioGroups[] = {
+    {"replication", "Crashes, restarts and network partitions of brokers"},
+    {"producer", "How acks, retries and idempotence lose, duplicate or reorder records"},
+    {"groups", "Consumer groups, with their rebalances and offset commits"},
+    {"transactions", "Transactions and exactly-once pipelines"},
+    {"storage", "Power loss, failing disks, retention and compaction"},
+    {"controller", "Failures of the KRaft controllers"},
+    {"security", "Certificates, passwords, ACLs and quotas"},
+    {"throughput", "High load and backlogs; these take longer to run"},
+    {"zookeeper", "Clusters that use ZooKeeper"},
+    {"kafka_bugs", "Bugs in Kafka that Assize has found"},
+    {"random", "Random faults, as a starting point for assize hunt"},
+    {"caveats", "Examples of the known causes of violations (see assize list caveats)"},
+    {kOpenSubject, "Failures whose cause we do not understand yet"}};
 
-void print_scenario(const LibraryScenario& scenario) {
-    fmt::print("  {:<28} {}\n", scenario.name, scenario.title);
-    if (scenario.expect_violated.empty()) return;
-    fmt::print("  {:<28} expects violations of {}\n", "",
-               fmt::join(scenario.expect_violated, ", "));
+std::vector<reports::Document::Row> scenarios_in(std::string_view group,
+                                                 const std::vector<LibraryScenario>& all) {
+    std::vector<reports::Document::Row> rows;
+    for (const LibraryScenario& each : all) {
+        if (subject_of(each) == group) rows.push_back({each.name, each.title});
+    }
+    return rows;
 }
 
-void print_scenarios() {
+/// Returns the scenarios of one group, or an overview if `chosen` is empty.
+reports::Document scenarios_document(const std::string& chosen) {
+    using Level = reports::Document::Level;
     const std::vector<LibraryScenario> all = scenario_library();
-    fmt::print("Start here\n");
+    reports::Document document(reports::Tone::kGood, "", "");
+    std::vector<reports::Document::Row> first;
+    std::vector<reports::Document::Row> groups;
     for (const std::string_view name : kFirstScenarios) {
         const auto found = std::ranges::find(all, name, &LibraryScenario::name);
-        if (found != all.end()) print_scenario(*found);
+        if (found != all.end()) first.push_back({found->name, found->title});
     }
-    for (const auto& [folder, heading] : kSubjectHeadings) {
-        fmt::print("\n{}\n", heading);
-        for (const LibraryScenario& each : all) {
-            if (subject_of(each) == folder) print_scenario(each);
-        }
+    for (const auto& [group, about] : kScenarioGroups)
+        groups.push_back({group, std::to_string(scenarios_in(group, all).size()), about});
+    if (chosen.empty()) {
+        document.heading("Start with these scenarios");
+        document.table({}, std::move(first));
+        document.heading(fmt::format("The library has {} scenarios in these groups", all.size()));
+        document.table({}, std::move(groups));
     }
-    fmt::print("\nFolder: {}; run one with: assize run leader_crash\n", shown(library_folder()));
-    fmt::print("More scenarios show the known causes of violations: assize list caveats\n");
+    for (const auto& [group, about] : kScenarioGroups) {
+        if (!chosen.empty() && chosen != group) continue;
+        document.heading(fmt::format("{}: {}", group, about),
+                         chosen.empty() ? Level::kDetail : Level::kMain);
+        document.table({}, scenarios_in(group, all));
+    }
+    document.footer();
+    const auto listed = scenarios_in(chosen, all);
+    document.code("Run one", "assize run " + (listed.empty() ? "leader_crash" : listed[0][0].text));
+    if (chosen.empty()) document.code("List a group", "assize list scenarios replication");
+    document.code("List all", "assize list scenarios -v");
+    document.code("The files", shown(library_folder() / chosen));
+    return document;
 }
 
 Json scenarios_json() {
@@ -127,24 +157,12 @@ Json scenarios_json() {
 
 // --- Properties and faults.
 
-void print_properties() {
-    for (const checkers::PropertyRow& each : checkers::all_properties()) {
-        fmt::print("{:<32} {}\n", each.name, each.meaning);
-    }
-}
-
 Json properties_json() {
     Json all = Json::array();
     for (const checkers::PropertyRow& each : checkers::all_properties()) {
         all.push_back({{"name", each.name}, {"meaning", each.meaning}});
     }
     return all;
-}
-
-void print_faults() {
-    for (const FaultKind& kind : fault_kinds()) {
-        fmt::print("{:<16} {}\n{:<16} {}\n", kind.name, kind.meaning, "", kind.example);
-    }
 }
 
 Json faults_json() {
@@ -159,11 +177,14 @@ Json faults_json() {
     return all;
 }
 
-void print_delays() {
-    for (const model::DelayPointInfo& each : model::kDelayPoints) {
-        fmt::print("{:<26} {}\n{:<26} Kafka: {}\n", each.name, each.work, "", each.thread);
-    }
-    fmt::print("\nIn a [[fault]]: {}\n", fault::Delay::kKind.example);
+void add_delays(reports::Document& document, const Json&) {
+    std::vector<reports::Document::Row> rows;
+    for (const model::DelayPointInfo& each : model::kDelayPoints)
+        rows.push_back(
+            {std::string(each.name), fmt::format("{} (in Kafka: {})", each.work, each.thread)});
+    document.table({}, std::move(rows));
+    document.footer();
+    document.code("Example", std::string(fault::Delay::kKind.example));
 }
 
 Json delays_json() {
@@ -175,15 +196,6 @@ Json delays_json() {
 }
 
 // --- Planted bugs: historical bugs that can be enabled.
-
-void print_bugs() {
-    for (const model::PlantedBug each : model::all_planted_bugs()) {
-        const std::string_view source = source_of(each);
-        fmt::print("{:<38} {}{}\n", to_string(each), describe(each),
-                   source.empty() ? "" : fmt::format(" ({})", source));
-    }
-    fmt::print("\nEnable one of these bugs with: assize run SCENARIO --bug NAME\n");
-}
 
 Json bugs_json() {
     Json all = Json::array();
@@ -198,10 +210,6 @@ Json bugs_json() {
 
 // --- Coverage probes.
 
-void print_probes() {
-    for (const Probe& each : all_probes()) fmt::print("{:<44} {}\n", each.name, each.meaning);
-}
-
 Json probes_json() {
     Json all = Json::array();
     for (const Probe& each : all_probes()) {
@@ -212,18 +220,19 @@ Json probes_json() {
 
 // --- Caveats.
 
-void print_caveats() {
+void add_caveats(reports::Document& document, const Json&) {
+    // In the order of checkers::Evidence.
+    constexpr const char* kGrounds[] = {"seen only in the simulation",
+                                        "follows from Kafka's source code", "documented by Kafka",
+                                        "reproduced on a real Kafka"};
     std::vector<const checkers::CaveatInfo*> all = checkers::list_caveats();
     sim::stable_sort(all, reports::is_more_urgent);
-    reports::TextWrapper page(100);
     for (const checkers::CaveatInfo* each : all) {
-        page.line(
-            fmt::format("{}   {}, {}", each->id, to_string(each->kind), to_string(each->evidence)));
-        page.text("    ", each->summary);
-        page.line(fmt::format("    assize run {}", each->scenario));
+        document.heading(fmt::format("{} ({}; {})", each->id, to_string(each->kind),
+                                     kGrounds[static_cast<std::size_t>(each->evidence)]));
+        document.paragraph(fmt::format("{}.", each->summary));
+        document.code("Example", fmt::format("assize run {}", each->scenario));
     }
-    fmt::print("{}\n\nWith --json: references, versions and workarounds.\n",
-               fmt::join(page.lines(), "\n"));
 }
 
 Json caveats_json() {
@@ -245,44 +254,70 @@ Json caveats_json() {
 
 // --- The command.
 
-Json json_of(const std::string& what) {
-    if (what == "scenarios") return scenarios_json();
-    if (what == "properties") return properties_json();
-    if (what == "faults") return faults_json();
-    if (what == "delays") return delays_json();
-    if (what == "events") return events_json();
-    if (what == "probes") return probes_json();
-    return bugs_json();
-}
+struct ListKind {
+    std::string name;
+    Json (*entries)();
+    const char* introduction;
+    void (*add_entries)(reports::Document&, const Json&) = add_meanings;
+};
 
-void print(const std::string& what) {
-    if (what == "scenarios") return print_scenarios();
-    if (what == "properties") return print_properties();
-    if (what == "faults") return print_faults();
-    if (what == "delays") return print_delays();
-    if (what == "events") return print_events();
-    if (what == "probes") return print_probes();
-    if (what == "caveats") return print_caveats();
-    print_bugs();
-}
+const ListKind kLists[] = {
+    {"scenarios", scenarios_json, ""},  // See scenarios_document().
+    {"faults", faults_json,
+     "These faults and operator actions can happen in a scenario. Write one in a [[fault]] table, "
+     "with `at` for its start and `for` for its duration. \"The end\" is the end of that "
+     "duration."},
+    {"properties", properties_json,
+     "Assize checks these guarantees in every run. The [expect] table of a scenario uses their "
+     "names. \"After healing\" means after all faults have ended."},
+    {"caveats", caveats_json,
+     "These are the known causes of violations: bugs in Kafka, limits of its guarantees, and gaps "
+     "in the simulation. Add --json for references, affected versions and workarounds.",
+     add_caveats},
+    {"bugs", bugs_json,
+     "To see the effect of one of these bugs, switch it on: assize run SCENARIO --bug NAME"},
+    {"events", events_json,
+     "A run records these kinds of events, with the fields below each. Use their names in `assize "
+     "log --kind`, or in the `when` of a fault."},
+    {"probes", probes_json,
+     "A hunt counts how often its runs reach these rare situations, to show what it has covered."},
+    {"delays", delays_json, "A `delay` fault can hold up the work of a node at these points.",
+     add_delays}};
 
-ExitCode run_list(const std::string& what, const CommonOptions& common) {
+ExitCode run_list(const std::string& what, const std::string& group, const CommonOptions& common) {
+    std::vector<std::string> names;
+    for (const ListKind& each : kLists) names.push_back(each.name);
     if (what.empty()) {
         return print_error(ExitCode::kUsage,
-                           fmt::format("which list? {}", fmt::join(kLists, ", ")));
+                           fmt::format("name one of these lists: {}", fmt::join(names, ", ")));
     }
-    if (std::ranges::find(kLists, what) == kLists.end()) {
-        return print_error(ExitCode::kUsage, unknown_word("list", what, kLists));
-    }
+    const auto* list =
+        std::ranges::find(kLists, what == "variants" ? "bugs" : what, &ListKind::name);
+    if (list == std::end(kLists))
+        return print_error(ExitCode::kUsage, unknown_word("list", what, names));
+    if (what != "scenarios" && !group.empty())
+        return print_error(ExitCode::kUsage,
+                           fmt::format("list {} takes no argument '{}'", what, group));
+    std::vector<std::string> groups;
+    for (const auto& each : kScenarioGroups) groups.emplace_back(each.first);
+    if (!group.empty() && std::ranges::count(groups, group) == 0)
+        return print_error(ExitCode::kUsage, unknown_word("group", group, groups));
     if (what == "scenarios" && library_folder().empty()) {
         return print_error(ExitCode::kInternal,
                            "the folder of the scenario library was moved or deleted");
     }
+
+    Json entries = Json::array();
+    for (const Json& each : list->entries()) {
+        if (group.empty() || each.at("subject") == group) entries.push_back(each);
+    }
+    reports::Document document =
+        what == "scenarios" ? scenarios_document(group) : list_of(list->introduction);
+    if (what != "scenarios") list->add_entries(document, entries);
+    print_document(document, common);
     if (common.json) {
-        const Json json = what == "caveats" ? caveats_json() : Json{{what, json_of(what)}};
+        const Json json = what == "caveats" ? entries : Json{{what, entries}};
         fmt::print("{}", reports::json_text(json, reports::JsonLayout::kDocument));
-    } else {
-        print(what);
     }
     return ExitCode::kHeld;
 }
@@ -290,13 +325,24 @@ ExitCode run_list(const std::string& what, const CommonOptions& common) {
 }  // namespace
 
 Command add_list(CLI::App& line, const CommonOptions& common) {
-    CLI::App* parser = line.add_subcommand(
-        "list",
-        "List scenarios, guarantees, faults, planted bugs (variants), events, probes, caveats "
-        "or points of delays");
+    CLI::App* parser =
+        line.add_subcommand("list", "List the scenarios, faults, guarantees and more");
+    parser->footer(
+        "Examples:\n"
+        "  assize list scenarios\n"
+        "  assize list scenarios transactions\n"
+        "  assize list faults");
     const auto what = std::make_shared<std::string>();
-    parser->add_option("what", *what, fmt::format("The list: {}", fmt::join(kLists, ", ")));
-    return Command{.parser = parser, .run = [what, &common] { return run_list(*what, common); }};
+    const auto group = std::make_shared<std::string>();
+    parser
+        ->add_option("what", *what,
+                     "scenarios, faults, properties (the guarantees), caveats (the known causes of "
+                     "violations), bugs (also called variants), events, probes or delays")
+        ->type_name("LIST");
+    parser->add_option("group", *group, "List only this group of scenarios, such as replication")
+        ->type_name("GROUP");
+    return Command{.parser = parser,
+                   .run = [what, group, &common] { return run_list(*what, *group, common); }};
 }
 
 }  // namespace assize::scenarios

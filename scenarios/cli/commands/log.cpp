@@ -27,7 +27,7 @@ namespace {
 using Json = nlohmann::ordered_json;
 
 struct LogOptions {
-    std::string run;
+    std::vector<std::string> words;  // The run, and the further values of "--kind a b".
     std::vector<std::string> kinds;
     std::vector<std::string> processes;
     std::string about;
@@ -111,7 +111,17 @@ ExitCode print_log(const SavedRun& run, const reports::EventFilter& filter, bool
     return ExitCode::kHeld;
 }
 
-ExitCode run_log(const LogOptions& options, const CommonOptions& common) {
+ExitCode run_log(LogOptions options, const CommonOptions& common) {
+    std::vector<std::string> runs;
+    for (const std::string& word : options.words) {
+        const bool is_kind = !options.kinds.empty() && find_event_kind(word);
+        (is_kind ? options.kinds : runs).push_back(word);
+    }
+    if (runs.size() != 1) {
+        return print_error(ExitCode::kUsage,
+                           "log needs exactly one run folder; separate several kinds or processes "
+                           "with commas: assize log out/latest --process broker-1,broker-2");
+    }
     reports::EventFilter filter{
         .kinds = options.kinds, .processes = options.processes, .changed = options.changed};
     for (const auto& failure : {check_kinds(options.kinds), take_about(options.about, filter),
@@ -119,7 +129,7 @@ ExitCode run_log(const LogOptions& options, const CommonOptions& common) {
                                 parse_time_option("--to", options.to, filter.to)}) {
         if (failure) return print_error(ExitCode::kUsage, *failure);
     }
-    const auto run = read_saved_run(options.run);
+    const auto run = read_saved_run(runs.front());
     if (!run) return print_error(ExitCode::kBadInput, run.error());
     if (const auto failure = check_processes(options.processes, run->log)) {
         return print_error(ExitCode::kUsage, *failure);
@@ -131,22 +141,40 @@ ExitCode run_log(const LogOptions& options, const CommonOptions& common) {
 
 Command add_log(CLI::App& line, const CommonOptions& common) {
     CLI::App* parser = line.add_subcommand("log", "List the events of a run, one per line");
+    parser->footer(
+        "Each line has the time in ms since the cluster started, the event's id, and its "
+        "process.\n\n"
+        "Examples:\n"
+        "  assize log out/latest --kind log_truncated,isr_committed\n"
+        "  assize log out/latest --about orders-0@41 --process broker-1");
     const auto options = std::make_shared<LogOptions>();
-    parser->add_option("run", options->run, "The folder of the run: out/latest")
-        ->type_name("RUN")
+    parser->add_option("run", options->words, "The folder of a run, such as out/latest")
+        ->option_text("RUN REQUIRED")
         ->required();
-    parser->add_option("--kind", options->kinds, "Only events of this kind (assize list events)")
-        ->type_name("KIND")
+    parser
+        ->add_option("--kind", options->kinds,
+                     "Show only these kinds of events (see assize list events)")
+        ->type_name("KIND[,KIND]")
+        ->delimiter(',')
         ->allow_extra_args(false);
-    parser->add_option("--process", options->processes, "Only events of this process: broker-1")
-        ->type_name("NAME")
+    parser
+        ->add_option("--process", options->processes,
+                     "Show only the events of these processes, such as broker-1")
+        ->type_name("NAME[,NAME]")
+        ->delimiter(',')
         ->allow_extra_args(false);
-    parser->add_option("--about", options->about, "Only events about this: orders-0 or orders-0@41")
+    parser
+        ->add_option("--about", options->about,
+                     "Show only the events about a partition, such as orders-0, or about one of "
+                     "its offsets, such as orders-0@41")
         ->type_name("WHAT");
-    parser->add_option("--from", options->from, "Start time: 2943.190 (in ms), 2.9s")
+    parser
+        ->add_option("--from", options->from,
+                     "Start at this time, such as 2.9s. A number without a unit is in ms")
         ->type_name("TIME");
-    parser->add_option("--to", options->to, "End time")->type_name("TIME");
-    parser->add_flag("--changed", options->changed, "Only events that changed a state");
+    parser->add_option("--to", options->to, "Stop at this time")->type_name("TIME");
+    parser->add_flag("--changed", options->changed,
+                     "Show only the events that changed the state of a process");
     return Command{.parser = parser,
                    .run = [options, &common] { return run_log(*options, common); }};
 }

@@ -72,7 +72,7 @@ ExitCode run_merge(const MergeOptions& options, const CommonOptions& common) {
         if (!part) return print_error_lines(part.error().code, part.error().why);
         if (merged && has_same_seeds(*merged, *part)) {
             return print_error(ExitCode::kBadInput,
-                               fmt::format("{} has the same seeds as an earlier part", path));
+                               fmt::format("{} has the same seeds as an earlier shard", path));
         }
         if (merged) {
             merge(*merged, *part);
@@ -91,15 +91,16 @@ ExitCode run_merge(const MergeOptions& options, const CommonOptions& common) {
 }  // namespace
 
 Command add_merge(CLI::App& line, const CommonOptions& common) {
-    CLI::App* parser =
-        line.add_subcommand("merge", "Make one result of the parts of a hunt (hunt --shard)");
+    CLI::App* parser = line.add_subcommand("merge", "Combine the results of the shards of a hunt");
     const auto options = std::make_shared<MergeOptions>();
-    parser->add_option("shard", options->parts, "The folders of the parts, such as out/hunt-1of4")
+    parser->add_option("shard", options->parts, "The folders of the shards, such as out/hunt-1of4")
         ->type_name("SHARD...")
         ->required();
-    parser->add_option("--out", options->out, "The folder for the result; default: out/merged")
+    parser
+        ->add_option("--out", options->out, "Write the result to this folder (default: out/merged)")
         ->type_name("DIR");
-    parser->add_option("--junit", options->junit, "Write a JUnit file")->type_name("FILE");
+    parser->add_option("--junit", options->junit, "Write the result as JUnit XML")
+        ->type_name("FILE");
     add_all_probes(*parser, options->all_probes);
     return Command{.parser = parser,
                    .run = [options, &common] { return run_merge(*options, common); }};

@@ -9,7 +9,6 @@
 
 #include "checkers/caveat_list.h"
 #include "reports/json/verdict_json.h"
-#include "reports/story/run_document.h"
 #include "scenarios/cli/command.h"
 #include "scenarios/cli/exit_status.h"
 #include "scenarios/cli/live_run.h"
@@ -90,15 +89,15 @@ sim::Result<Plan, LoadError> read_saved_plan(const SavedPlan& saved) {
 /// Describes the difference between this run and the last one.
 std::string what_differs(const SavedPlan& saved, const reports::RunSummary& now,
                          const reports::EventLog& log) {
-    std::string what = fmt::format("the trace differs: {} before, {} now",
-                                   reports::hash_text(saved.summary->trace_hash),
-                                   reports::hash_text(now.trace_hash));
+    std::string what = fmt::format(
+        "the replay differs from the saved run (trace hash {} before, {} now)",
+        reports::hash_text(saved.summary->trace_hash), reports::hash_text(now.trace_hash));
     if (saved.summary->git != now.git || saved.summary->version != now.version) {
-        what += fmt::format("; the last run used assize {} ({}), this one {} ({})",
+        what += fmt::format("; the saved run used assize {} ({}), and the replay used {} ({})",
                             saved.summary->version, saved.summary->git, now.version, now.git);
     }
     const auto before = read_events_in(saved.folder, saved.summary->verdict);
-    if (!before) return what + "\n  its trace cannot be read: " + before.error();
+    if (!before) return what + "\n  the saved trace cannot be read: " + before.error();
     return what + "\n  " + first_difference(before->log, log).value_or("all events are the same");
 }
 
@@ -112,9 +111,10 @@ ExitCode run_replay(const ReplayOptions& options, const CommonOptions& common) {
                                   policy_options(options.caveats, options.strict);
     const bool is_served = saved->is_served();
     if (!is_served && !options.as_plan.empty()) {
-        return print_error(ExitCode::kUsage,
-                           fmt::format("--as-plan is for runs of assize serve; {} needs no session",
-                                       saved->plan_path));
+        return print_error(
+            ExitCode::kUsage,
+            fmt::format("--as-plan is only for sessions of assize serve; {} has no real clients",
+                        saved->plan_path));
     }
     const LiveOptions live{
         .reproduce = reproduce,
@@ -141,13 +141,16 @@ ExitCode run_replay(const ReplayOptions& options, const CommonOptions& common) {
     reports::RunSummary summary = summary_of(*plan, saved->plan_path, again.result, reproduce);
     const bool is_same = !saved->summary || saved->summary->trace_hash == summary.trace_hash;
     if (saved->summary && is_same) summary.determinism = reports::Determinism::kChecked;
+    if (!is_same) summary.exit_code.reset();
+    if (!is_served) find_needed_faults(*plan, summary);
     print_report(summary, again, common);
     print_plan_errors(saved->plan_path, again.result);
     // A part of a run has another hash than the whole.
     const bool is_partial =
         again.result.stopped_early || (saved->summary && saved->summary->stopped_early);
     if (!is_same && is_partial) {
-        print_error(ExitCode::kUndecided, "the traces were not compared: a limit stopped a run");
+        print_error(ExitCode::kUndecided,
+                    "the traces were not compared, because a limit stopped one of the runs");
     }
     if (is_same || is_partial) return exit_code_of(again.result);
     return print_error(ExitCode::kNonDeterminism, what_differs(*saved, summary, again.log));
@@ -156,20 +159,27 @@ ExitCode run_replay(const ReplayOptions& options, const CommonOptions& common) {
 }  // namespace
 
 Command add_replay(CLI::App& line, const CommonOptions& common) {
-    CLI::App* parser =
-        line.add_subcommand("replay", "Run a plan again, and verify that all events are the same");
+    CLI::App* parser = line.add_subcommand(
+        "replay", "Repeat an earlier run exactly, and verify that every event is the same");
+    parser->footer("Example:\n  assize replay out/latest");
     const auto options = std::make_shared<ReplayOptions>();
     parser
         ->add_option("--as-plan", options->as_plan,
-                     "Write a plan with simulated clients in place of the real ones")
+                     "For a session of assize serve, also write a plan in which simulated clients "
+                     "replace the real ones")
         ->type_name("FILE");
-    parser->add_option("--history", options->history, "Write history.jsonl, however long it is")
+    parser
+        ->add_option("--history", options->history,
+                     "Write the operations of the clients to FILE, in the format of history.jsonl "
+                     "and without a size limit")
         ->type_name("FILE");
     add_metrics(*parser, options->metrics);
     add_strict(*parser, options->strict);
     add_caveat_policy(*parser, options->caveats);
     add_limits(*parser, options->limits);
-    parser->add_option("run", options->path, "The folder of a run, such as out/latest, or a plan")
+    parser
+        ->add_option("run", options->path,
+                     "The folder of a run, such as out/latest, or a plan file")
         ->type_name("RUN|PLAN")
         ->required();
     return Command{.parser = parser,

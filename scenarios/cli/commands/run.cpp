@@ -101,6 +101,9 @@ ExitCode run_plan(const Plan& plan, const PlanChoice& choice, const RealRun* kaf
         if (is_same) summary.determinism = reports::Determinism::kChecked;
         phases.done("the second run");
     }
+    if (determinism != ExitCode::kHeld) summary.exit_code.reset();
+    if (!kafka) find_needed_faults(plan, summary);
+    phases.done("the runs without each fault");
     write_reports(*folder, summary, live_run, plan_text, phases);
     print_report(summary, live_run, common);
     print_plan_errors(choice.path, live_run.result);
@@ -126,23 +129,31 @@ ExitCode run_run(const RunCommandOptions& options, PrepareRealRun* prepare,
 }  // namespace
 
 Command add_run_with(CLI::App& line, const CommonOptions& common, PrepareRealRun* prepare) {
-    CLI::App* parser = line.add_subcommand("run", "Run a scenario and check which guarantees held");
+    CLI::App* parser =
+        line.add_subcommand("run", "Simulate a scenario, and report what happened to the data");
+    parser->footer(
+        "Examples:\n"
+        "  assize run leader_crash\n"
+        "  assize run leader_crash --set producer.0.config.acks=1 --seed 7\n"
+        "  assize run scenario.toml --broker-config server.properties");
     const auto options = std::make_shared<RunCommandOptions>();
     parser
         ->add_option("scenario", options->path,
-                     "A scenario or plan file, or a name such as leader_crash")
+                     "A scenario file, a name from `assize list scenarios`, or a plan (a file that "
+                     "fixes all choices of one run)")
         ->type_name("SCENARIO|PLAN")
         ->required();
     add_plan_options(*parser, *options);
     add_limits(*parser, options->limits);
     add_metrics(*parser, options->metrics);
     parser->add_flag("--check-determinism", options->check_determinism,
-                     "Run twice, and show the first event that differs, if any");
+                     "Run twice, and fail if any event differs");
     parser->add_flag("--clients-only", options->clients_only,
-                     "Check only what real nodes would show, as --on does");
+                     "Check only the guarantees that clients can observe, as --on does");
     parser
         ->add_option("--on", options->on,
-                     "Run on a real Kafka, in real time: kafka:4.4.0, or kafka:FOLDER")
+                     "Start a real Kafka and run the scenario on it in real time. TARGET is a "
+                     "version, such as kafka:4.4.0, or kafka:FOLDER")
         ->type_name("TARGET")
         ->excludes("--check-determinism", "--metrics", "--clients-only");
     return Command{.parser = parser, .run = [options, prepare, &common] {

@@ -64,23 +64,25 @@ std::optional<std::string> check_serve_options(const ServeOptions& options) {
     for (const auto& [name, port] :
          {std::pair("--port", options.port), {"--http", options.http_port}}) {
         if (port >= 0 && port <= kPortMax) continue;
-        return fmt::format("{} is {}; it is at most {}, or 0 for free ports", name, port, kPortMax);
+        return fmt::format("{} is {}; expected a port up to {}, or 0 for free ports", name, port,
+                           kPortMax);
     }
     if (!(options.speed >= serve::ClockPace::kSpeedMin &&
           options.speed <= serve::ClockPace::kSpeedMax)) {
-        return fmt::format("--speed is {}; it is a number from 0.01 to 1000", options.speed);
+        return fmt::format("--speed is {}; expected a number from 0.01 to 1000", options.speed);
     }
     for (const auto& [name, time] :
          {std::pair("--for", options.length), {"--stuck-after", options.stuck_after}}) {
         if (!time || file::read_duration(*time) > sim::Duration::zero()) continue;
-        return fmt::format("{} is '{}'; it is a duration such as 60s or 5m", name, *time);
+        return fmt::format("{} is '{}'; expected a duration such as 60s or 5m", name, *time);
     }
     if (serve::kind_of_address(options.listen) == serve::AddressKind::kInvalid) {
-        return fmt::format("--listen is '{}'; it is an IP address such as 0.0.0.0", options.listen);
+        return fmt::format("--listen is '{}'; expected an IP address such as 0.0.0.0",
+                           options.listen);
     }
     if (options.security && *options.security != "ssl" && *options.security != "sasl_plaintext" &&
         *options.security != "sasl_ssl") {
-        return fmt::format("--security is '{}'; it is ssl, sasl_plaintext or sasl_ssl",
+        return fmt::format("--security is '{}'; expected ssl, sasl_plaintext or sasl_ssl",
                            *options.security);
     }
     if (!options.advertise) return std::nullopt;
@@ -89,7 +91,7 @@ std::optional<std::string> check_serve_options(const ServeOptions& options) {
         !host.empty() && host.size() <= kHostBytesMax && host.find_first_of(":/, ") == host.npos;
     if (is_name || serve::kind_of_address(host) != serve::AddressKind::kInvalid)
         return std::nullopt;
-    return fmt::format("--advertise is '{}'; it is a host name or an IP address, without a port",
+    return fmt::format("--advertise is '{}'; expected a host name or an IP address, without a port",
                        host);
 }
 
@@ -162,8 +164,8 @@ sim::Result<ServedPorts, LoadError> open_ports(const Plan& plan, const ServeOpti
         const auto number = static_cast<std::uint16_t>(options.port == 0 ? 0 : options.port + i);
         auto port = serve::ListeningPort::open(options.listen, number);
         if (!port) {
-            return sim::Failure(
-                LoadError{ExitCode::kCannotWrite, port.error() + " (--port 0 takes free ports)"});
+            return sim::Failure(LoadError{ExitCode::kCannotWrite,
+                                          port.error() + " (use --port 0 to choose free ports)"});
         }
         std::string& list = i < brokers ? all.bootstrap_servers : all.zookeeper_connect;
         if (!list.empty()) list += ",";
@@ -173,7 +175,9 @@ sim::Result<ServedPorts, LoadError> open_ports(const Plan& plan, const ServeOpti
     }
     auto port =
         serve::ListeningPort::open(options.listen, static_cast<std::uint16_t>(options.http_port));
-    if (!port) return sim::Failure(LoadError{ExitCode::kCannotWrite, port.error() + " (--http)"});
+    if (!port)
+        return sim::Failure(
+            LoadError{ExitCode::kCannotWrite, port.error() + " (choose another port with --http)"});
     const auto token = http::random_token();
     if (!token) return sim::Failure(LoadError{ExitCode::kInternal, token.error()});
     all.url = "http://" + serve::host_and_port(all.header.host, port->port());
@@ -230,7 +234,8 @@ ExitCode run_serve(const ServeOptions& options, const CommonOptions& common) {
     if (!plan) return print_error_lines(plan.error().code, plan.error().why);
     if (plan->app && options.command.empty()) {
         return print_error(ExitCode::kUsage,
-                           "this scenario is about an application; add it: -- COMMAND [ARG...]");
+                           "this scenario tests an application; add its command after the options: "
+                           "-- COMMAND [ARG...]");
     }
     plan->real_clients = options.traffic ? RealClientsRole::kBeside : RealClientsRole::kInstead;
     const auto security = security_of(*plan, std::move(secrets), options);
@@ -257,45 +262,67 @@ sim::Result<Plan, LoadError> load_served_plan(PlanChoice choice, const ServeOpti
 }
 
 Command add_serve(CLI::App& line, const CommonOptions& common) {
-    CLI::App* parser =
-        line.add_subcommand("serve", "Let real clients use a simulated cluster, and check them");
+    CLI::App* parser = line.add_subcommand(
+        "serve", "Start a simulated cluster that real Kafka clients can connect to");
     parser->footer(
-        "After the options: -- COMMAND [ARG...] runs with KAFKA_BOOTSTRAP_SERVERS set.\n"
-        "Its end is the end of the session. With security, ASSIZE_CLIENT_CONFIG is a folder with\n"
-        "java.properties, librdkafka.properties and ca.pem. ASSIZE_URL and ASSIZE_TOKEN are for\n"
-        "assize ctl and the HTTP API.");
+        "To test a program, add -- COMMAND [ARG...] after the options. The session ends when the\n"
+        "command exits. The command gets these environment variables:\n"
+        "  KAFKA_BOOTSTRAP_SERVERS     The addresses of the brokers\n"
+        "  ASSIZE_URL, ASSIZE_TOKEN    Access to the session, for assize ctl and the HTTP API\n"
+        "  ASSIZE_CLIENT_CONFIG        With security, a folder with java.properties,\n"
+        "                              librdkafka.properties and ca.pem\n\n"
+        "Examples:\n"
+        "  assize serve --traffic --open\n"
+        "  assize serve leader_crash -- python3 my_producer.py");
     const auto options = std::make_shared<ServeOptions>();
     options->command = common.client_command;
-    parser->add_option("scenario", options->path, "Default: three brokers without faults")
+    parser
+        ->add_option("scenario", options->path,
+                     "The cluster and its faults (default: three brokers without faults)")
         ->type_name("SCENARIO|PLAN");
-    parser->add_option("--port", options->port, "Of the first broker; default: 9092; 0: free ports")
+    parser
+        ->add_option("--port", options->port,
+                     "The port of the first broker (default: 9092). The other brokers use the next "
+                     "ports. Use 0 to choose free ports")
         ->type_name("N");
     parser
         ->add_option("--http", options->http_port,
-                     "Of the live page and the API; default: a free one")
+                     "The port of the live page and the HTTP API (default: a free port)")
         ->type_name("PORT");
     parser->add_flag("--open", options->opens_page, "Open the live page in a browser");
-    parser->add_option("--speed", options->speed, "Virtual seconds in a real one; default: 1")
+    parser
+        ->add_option("--speed", options->speed,
+                     "Run the clock N times as fast as real time (default: 1)")
         ->type_name("N");
-    parser->add_flag("--paused", options->starts_paused, "Stop the clock until Resume on the page");
-    parser->add_option("--for", options->length, "End after this real time, such as 60s")
+    parser->add_flag("--paused", options->starts_paused,
+                     "Keep the clock stopped until you press Resume on the live page");
+    parser
+        ->add_option("--for", options->length,
+                     "End the session after this much real time, such as 60s")
         ->type_name("TIME");
     parser->add_flag("--until-eof", options->ends_with_input,
-                     "End when the pipe on standard input is closed");
+                     "End the session when the pipe on standard input is closed");
     parser
         ->add_option("--stuck-after", options->stuck_after,
-                     "Real time without progress; default: 60s, or [app] timeout")
+                     "Report a client as stuck after this much real time without progress "
+                     "(default: 60s, or the scenario's [app] timeout)")
         ->type_name("TIME");
-    parser->add_option("--listen", options->listen, "Default: 127.0.0.1, only this machine")
+    parser
+        ->add_option(
+            "--listen", options->listen,
+            "Listen on this IP address (default: 127.0.0.1, which only this machine can reach)")
         ->type_name("ADDRESS");
-    parser->add_option("--advertise", options->advertise, "The host that brokers name to clients")
+    parser
+        ->add_option("--advertise", options->advertise,
+                     "The host name that the brokers advertise to clients")
         ->type_name("HOST");
     parser
-        ->add_option("--security", options->security,
-                     "ssl, sasl_plaintext or sasl_ssl; makes up certificates and a user")
+        ->add_option(
+            "--security", options->security,
+            "Require ssl, sasl_plaintext or sasl_ssl. Assize creates the certificates and a user")
         ->type_name("PROTOCOL");
     parser->add_flag("--traffic", options->traffic,
-                     "The scenario's own clients run too, until the session ends");
+                     "Also run the simulated clients of the scenario, until the session ends");
     add_plan_options(*parser, *options);
     add_limits(*parser, options->limits);
     return Command{.parser = parser,

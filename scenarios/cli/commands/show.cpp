@@ -51,11 +51,12 @@ public:
 private:
     void print_head() const {
         const reports::EventLog::Event& event = log_[index_];
-        fmt::print("#{}   at {} ms", event.id.value(), reports::milliseconds(event.at));
+        fmt::print("Event #{} at {} ms", event.id.value(), reports::milliseconds(event.at));
         if (event.process) {
-            fmt::print("   {}, life {}", log_.text(*event.process), event.incarnation);
+            fmt::print(" in {} (start {} of this process)", log_.text(*event.process),
+                       event.incarnation);
         }
-        fmt::print("\n\n  {}\n\n", describer_.line(index_));
+        fmt::print(":\n  {}\n\n", describer_.line(index_));
         const sim::LegendEntry* kind = find_event_kind(log_.kind_of(index_));
         fmt::print("{}{}{}\n", log_.kind_of(index_), kind ? ": " : "", kind ? kind->meaning : "");
     }
@@ -77,7 +78,7 @@ private:
 
     void print_subjects() const {
         if (log_.subjects_of(index_).empty()) return;
-        fmt::print("\nabout\n");
+        fmt::print("\nThe event is about\n");
         for (const reports::EventLog::Subject& subject : log_.subjects_of(index_)) {
             fmt::print("  {} {} [{}, {})\n", log_.text(subject.kind),
                        reports::on_one_line(std::string(log_.text(subject.name))), subject.begin,
@@ -88,7 +89,7 @@ private:
     void print_changes() const {
         const auto changes = reports::changes_of(log_, index_, describer_.partition_of(index_));
         if (changes.empty()) return;
-        fmt::print("\nstate changes at {}, for {}\n", log_.process_of(index_),
+        fmt::print("\nChanges in the state of {} for {}\n", log_.process_of(index_),
                    describer_.partition_of(index_));
         for (const reports::StateChange& change : changes) {
             fmt::print("  {:<22} {} -> {}\n", change.what,
@@ -101,7 +102,7 @@ private:
         for (const checkers::PropertyVerdict& property : run_.summary.verdict.properties) {
             for (std::size_t i = 0; i < property.witness.size(); ++i) {
                 if (property.witness[i].event != log_[index_].id) continue;
-                fmt::print("\nstep {} of {} of the witness of {}{}{}\n", i + 1,
+                fmt::print("\nThis is event {} of {} in the evidence for {}{}{}\n", i + 1,
                            property.witness.size(), property.name,
                            property.witness[i].role.empty() ? "" : ": ", property.witness[i].role);
             }
@@ -114,9 +115,9 @@ private:
             if (const auto found = log_.find(sim::EventId(cause))) causes.push_back(*found);
         }
         const auto near = reports::neighbours_of(log_, index_, kNeighbours);
-        print_list("causes", causes);
-        print_list("earlier events about the same subjects", near.before);
-        print_list("later events about the same subjects", near.after);
+        print_list("Direct causes", causes);
+        print_list("Earlier events on the same subject", near.before);
+        print_list("Later events on the same subject", near.after);
     }
 
     void print_list(std::string_view heading, const std::vector<std::size_t>& events) const {
@@ -147,10 +148,11 @@ void print_json(const SavedRun& run, std::size_t index) {
 ExitCode run_show(const std::string& folder, const std::optional<std::string>& event,
                   const CommonOptions& common) {
     if (!event) {
-        return print_error(ExitCode::kUsage,
-                           "which event? Write its id without #, which starts a comment in a "
-                           "shell: assize show " +
-                               for_shell(folder) + " 38");
+        return print_error(
+            ExitCode::kUsage,
+            "the event is missing; write its id without #, which starts a comment in a "
+            "shell: assize show " +
+                for_shell(folder) + " 38");
     }
     const auto id = id_in(*event);
     if (!id) {
@@ -180,13 +182,18 @@ ExitCode run_show(const std::string& folder, const std::optional<std::string>& e
 }  // namespace
 
 Command add_show(CLI::App& line, const CommonOptions& common) {
-    CLI::App* parser = line.add_subcommand("show", "Show the details of one event");
+    CLI::App* parser =
+        line.add_subcommand("show", "Show one event of a run in detail, with its causes");
+    parser->footer("Example:\n  assize show out/latest 38");
     const auto folder = std::make_shared<std::string>();
     const auto event = std::make_shared<std::optional<std::string>>();
-    parser->add_option("run", *folder, "The folder of the run: out/latest")
+    parser->add_option("run", *folder, "The folder of a run, such as out/latest")
         ->type_name("RUN")
         ->required();
-    parser->add_option("event", *event, "The id of the event: 38 for #38")->type_name("EVENT");
+    parser
+        ->add_option("event", *event,
+                     "The id of the event, as `assize log` shows it, but without the #")
+        ->type_name("EVENT");
     return Command{.parser = parser,
                    .run = [folder, event, &common] { return run_show(*folder, *event, common); }};
 }

@@ -8,10 +8,12 @@
 #include <string>
 
 #include "reports/json/json_text.h"
+#include "reports/words/sentences.h"
 #include "scenarios/cli/command.h"
 #include "scenarios/cli/exit_status.h"
 #include "scenarios/cli/failing_plan.h"
 #include "scenarios/cli/interrupt.h"
+#include "scenarios/cli/output/print_document.h"
 #include "scenarios/cli/output/print_error.h"
 #include "scenarios/cli/output/progress.h"
 #include "scenarios/hunt/results/corpus.h"
@@ -110,13 +112,24 @@ void print_shrunk_json(const Shrunk& shrunk, const Plan& original, const std::st
     fmt::print("{}", reports::json_text(json, reports::JsonLayout::kDocument));
 }
 
-void print_shrunk(const Shrunk& shrunk, const Plan& original, const std::string& out,
-                  const std::string& policy) {
-    fmt::print("VIOLATED  {}  {}\n", shrunk.failure.property, shrunk.failure.summary);
-    if (!shrunk.failure.caveat.empty()) fmt::print("caveat    {}\n", shrunk.failure.caveat);
-    fmt::print("{}\n", note_of(shrunk, original));
-    if (out.empty()) return;
-    fmt::print("wrote      {}\nreproduce  assize run {}{}\n", out, for_shell(out), policy);
+reports::Document shrunk_document(const Shrunk& shrunk, const Plan& original,
+                                  const std::string& out, const std::string& policy) {
+    reports::Document document(
+        reports::Tone::kBad, "SHRUNK",
+        fmt::format("the failure still occurs with {} of {}", shrunk.plan.faults.size(),
+                    reports::count_of(std::ssize(original.faults), "fault")));
+    document.paragraph(sentence_about(shrunk.failure));
+    if (!shrunk.failure.caveat.empty())
+        document.paragraph(fmt::format("It has the known cause {}.", shrunk.failure.caveat));
+    document.paragraph(reduction_of(shrunk, original));
+    document.footer();
+    if (!shrunk.needed.empty())
+        document.code("The failure needs these faults", needed_faults_of(shrunk));
+    if (out.empty()) return document;
+    document.footer();
+    document.code("Plan", out);
+    document.code("Reproduce", "assize run " + for_shell(out) + policy);
+    return document;
 }
 
 ExitCode run_shrink(const ShrinkCommandOptions& options, const CommonOptions& common) {
@@ -133,37 +146,36 @@ ExitCode run_shrink(const ShrinkCommandOptions& options, const CommonOptions& co
     writer.write(shrunk);
     const std::string saved = writer.error().empty() ? out : "";
     const std::string policy = policy_options(options.limits.caveats, options.limits.strict);
-    if (common.json) {
-        print_shrunk_json(shrunk, failing->plan, saved, stopwatch.elapsed_ns());
-    } else if (!common.quiet) {
-        print_shrunk(shrunk, failing->plan, saved, policy);
-    }
+    if (common.json) print_shrunk_json(shrunk, failing->plan, saved, stopwatch.elapsed_ns());
+    print_document(shrunk_document(shrunk, failing->plan, saved, policy), common);
     if (saved.empty()) return print_error(ExitCode::kCannotWrite, writer.error());
     if (!InterruptGuard::is_interrupt_requested()) return ExitCode::kHeld;
     return print_error(
         ExitCode::kInterrupted,
-        fmt::format("interrupted; to go on: assize shrink {}{}", for_shell(out), policy));
+        fmt::format("interrupted. To continue, run: assize shrink {}{}", for_shell(out), policy));
 }
 
 }  // namespace
 
 Command add_shrink(CLI::App& line, const CommonOptions& common) {
-    CLI::App* parser = line.add_subcommand(
-        "shrink", "Remove everything from a failing run that its failure does not need");
+    CLI::App* parser =
+        line.add_subcommand("shrink", "Reduce a failing run to the smallest plan that still fails");
     const auto options = std::make_shared<ShrinkCommandOptions>();
     parser->add_option("run", options->path, "The folder of a run, such as out/latest, or a plan")
         ->type_name("RUN|PLAN")
         ->required();
-    parser->add_option("-o,--out", options->out, "The plan to write; default: beside the plan")
+    parser
+        ->add_option("-o,--out", options->out,
+                     "Write the plan to this file (default: beside the original)")
         ->type_name("FILE");
-    parser->add_option("-j,--jobs", options->workers, "Processes; default: all cores")
+    parser->add_option("-j,--jobs", options->workers, "Parallel runs (default: one per core)")
         ->type_name("N")
         ->check(CLI::Range(1, kWorkersMost));
     parser
         ->add_option("--property", options->property,
-                     "The guarantee whose violation is kept; default: the leading one")
+                     "Keep the violation of this guarantee (default: the main violation)")
         ->type_name("NAME");
-    parser->add_option("--seconds", options->seconds, "The maximum real time; default: 60")
+    parser->add_option("--seconds", options->seconds, "Stop after N seconds (default: 60)")
         ->type_name("N")
         ->check(CLI::Range(1, 86'400));
     parser->add_flag_callback(
@@ -172,7 +184,7 @@ Command add_shrink(CLI::App& line, const CommonOptions& common) {
             options->limits.judged = Judged::kAll;
             options->limits.strict = true;
         },
-        "Also keep a violation that no promise covers");
+        "Also shrink a failure that Kafka allows, such as a loss with acks=1");
     add_caveat_policy(*parser, options->limits.caveats);
     return Command{.parser = parser,
                    .run = [options, &common] { return run_shrink(*options, common); }};

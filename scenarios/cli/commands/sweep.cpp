@@ -9,10 +9,12 @@
 #include <memory>
 #include <set>
 
+#include "reports/html/document_html.h"
 #include "scenarios/cli/build_info.h"
 #include "scenarios/cli/command.h"
 #include "scenarios/cli/interrupt.h"
 #include "scenarios/cli/options/plan_options.h"
+#include "scenarios/cli/output/print_document.h"
 #include "scenarios/cli/output/print_error.h"
 #include "scenarios/cli/output/progress.h"
 #include "scenarios/cli/saved_session.h"
@@ -78,9 +80,11 @@ void run_swept_plans(Sweep& sweep, const std::vector<Plan>& plans, RunPlansOptio
 }
 
 sim::Result<void, std::string> write_sweep(const std::filesystem::path& folder,
-                                           const std::string& json) {
-    const auto written = write_whole_file(folder / "sweep.json", json);
-    return written ? write_whole_file(folder / "sweep.html", sweep_html(json)) : written;
+                                           const Sweep& sweep) {
+    const auto written =
+        write_whole_file(folder / "sweep.json", sweep_json(sweep, build_info().git_revision));
+    if (!written) return written;
+    return write_whole_file(folder / "sweep.html", to_html(sweep_document(sweep), "assize sweep"));
 }
 
 ExitCode exit_code_of_sweep(const Sweep& sweep) {
@@ -114,7 +118,7 @@ ExitCode run_sweep_command(const SweepOptions& options, const CommonOptions& com
     const InterruptGuard interrupt_guard;
     const auto folder = std::filesystem::path(options.out) / ("sweep-" + sweep->scenario);
     // Replaces the files of an earlier sweep, and finds a wrong path before the long work.
-    auto written = write_sweep(folder, sweep_json(*sweep, build_info().git_revision));
+    auto written = write_sweep(folder, *sweep);
     if (!written && !is_out_of_space(written.error()))
         return print_error(ExitCode::kCannotWrite, written.error());
 
@@ -129,13 +133,13 @@ ExitCode run_sweep_command(const SweepOptions& options, const CommonOptions& com
                      .wall_seconds = static_cast<int>(wall_seconds)},
                     common);
 
-    const std::string json = sweep_json(*sweep, build_info().git_revision);
-    const bool prints_text = !common.json && !common.quiet;
-    if (common.json) fmt::print("{}", json);
-    if (prints_text) fmt::print("{}", sweep_table(*sweep));
-    written = write_sweep(folder, json);
+    written = write_sweep(folder, *sweep);
+    reports::Document document = sweep_document(*sweep);
+    document.footer();
+    if (written) document.code("Plots", folder / "sweep.html");
+    print_document(document, common);
+    if (common.json) fmt::print("{}", sweep_json(*sweep, build_info().git_revision));
     if (!written) return print_error(ExitCode::kCannotWrite, written.error());
-    if (prints_text) fmt::print("\nwrote  {}/  sweep.html sweep.json\n", folder.string());
     return exit_code_of_sweep(*sweep);
 }
 
@@ -145,20 +149,29 @@ Command add_sweep(CLI::App& line, const CommonOptions& common) {
     CLI::App* parser = line.add_subcommand(
         "sweep", "Compare throughput, latency and outages of a scenario with different settings");
     const auto options = std::make_shared<SweepOptions>();
-    parser->add_option("scenario", options->path, "A name of the library, a scenario or a plan")
+    parser
+        ->add_option("scenario", options->path,
+                     "A scenario from the library, a scenario file, or a plan file")
         ->type_name("SCENARIO")
         ->required();
-    parser->add_option("--vary", options->varied, "A key as for --set, and its values; repeatable")
+    parser
+        ->add_option(
+            "--vary", options->varied,
+            "A key, as in --set, and the values to try. Repeat the option to run all combinations")
         ->type_name("KEY=A,B,C")
         ->expected(1)
         ->allow_extra_args(false)
         ->multi_option_policy(CLI::MultiOptionPolicy::TakeAll)
         ->required();
     add_plan_options(*parser, *options);
-    parser->add_option("-j,--jobs", options->workers, "Processes; default: all cores")
+    parser
+        ->add_option("-j,--jobs", options->workers,
+                     "The number of parallel runs (default: one for each core)")
         ->type_name("N")
         ->check(CLI::Range(1, kWorkersMost));
-    parser->add_option("--max-wall", options->max_wall, "Real time of each run; default: 1h")
+    parser
+        ->add_option("--max-wall", options->max_wall,
+                     "Stop a run after this much real time (default: 1h)")
         ->type_name("TIME");
     return Command{.parser = parser,
                    .run = [options, &common] { return run_sweep_command(*options, common); }};

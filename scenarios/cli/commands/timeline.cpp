@@ -13,9 +13,12 @@
 #include "reports/drawing/cause_graph.h"
 #include "reports/drawing/draw.h"
 #include "reports/json/json_text.h"
+#include "reports/story/run_document.h"
+#include "reports/story/story_picture.h"
 #include "reports/timeline/make_timeline.h"
 #include "scenarios/cli/command.h"
 #include "scenarios/cli/options/time_option.h"
+#include "scenarios/cli/output/print_document.h"
 #include "scenarios/cli/output/print_error.h"
 #include "scenarios/cli/output/timeline_output.h"
 #include "scenarios/cli/saved_run.h"
@@ -34,7 +37,7 @@ constexpr std::size_t kWidthLeast = 40;
 
 struct TimelineCommand {
     std::string run;
-    std::string view = "sequence";
+    std::string view;  // Empty: the other options select it.
     std::vector<std::string> outputs;
     std::vector<std::string> slices;
     std::string property;
@@ -138,22 +141,20 @@ std::optional<std::string> keep_property(const std::string& name, checkers::Verd
     return std::nullopt;
 }
 
-void print_json(const std::vector<reports::Timeline>& pages,
-                const std::vector<std::string>& written) {
+Json json_of(const std::vector<reports::Timeline>& pages, const std::vector<std::string>& written) {
     std::int64_t shown = 0;
     std::int64_t window = 0;
     for (const reports::Timeline& page : pages) {
         shown += page.shown_events;
         window += page.window_events;
     }
-    const Json json{{"title", pages.front().title},
-                    {"about", pages.front().about},
-                    {"pages", pages.size()},
-                    {"shown_events", shown},
-                    {"window_events", window},
-                    {"omitted", pages.front().omitted},
-                    {"files", written}};
-    fmt::print("{}", reports::json_text(json, reports::JsonLayout::kDocument));
+    return {{"title", pages.front().title},
+            {"about", pages.front().about},
+            {"pages", pages.size()},
+            {"shown_events", shown},
+            {"window_events", window},
+            {"omitted", pages.front().omitted},
+            {"files", written}};
 }
 
 ExitCode tell(const TimelineCommand& command, const SavedRun& run,
@@ -166,7 +167,8 @@ ExitCode tell(const TimelineCommand& command, const SavedRun& run,
         }
     }
     if (common.json) {
-        print_json(pages, written);
+        fmt::print("{}",
+                   reports::json_text(json_of(pages, written), reports::JsonLayout::kDocument));
     } else if (command.outputs.empty()) {
         fmt::print("{}", pages_as_text(pages, command.text));
     } else if (!common.quiet) {
@@ -175,21 +177,55 @@ ExitCode tell(const TimelineCommand& command, const SavedRun& run,
     return ExitCode::kHeld;
 }
 
-ExitCode draw_causes(const TimelineCommand& command, const CLI::App& parser,
-                     const CommonOptions& common) {
-    for (const std::string option :
-         {"--slice", "--property", "--from", "--to", "--all", "--rows", "--width", "--ascii"}) {
-        if (parser.count(option) == 0) continue;
-        return print_error(ExitCode::kUsage, option + " does not apply to --view causes");
+/// Returns the reason why a view that is one picture cannot be drawn with these options.
+std::optional<std::string> check_picture_view(const TimelineCommand& command,
+                                              const CLI::App& parser) {
+    for (const std::string option : {"--slice", "--property", "--from", "--to", "--all", "--rows",
+                                     "--width", "--ascii", "--legend"}) {
+        if (option == "--property" && command.view == "story") continue;
+        if (parser.count(option) > 0)
+            return fmt::format("{} does not apply to --view {}", option, command.view);
     }
     for (const std::string& path : command.outputs) {
         if (reports::picture_format_of(path)) continue;
-        return print_error(ExitCode::kUsage,
-                           "--view causes writes .svg, .png, .pdf or .dot, not '" + path + "'");
+        return fmt::format("--view {} writes .svg, .png, .pdf or .dot, not '{}'", command.view,
+                           path);
     }
+    return std::nullopt;
+}
+
+ExitCode draw_story(const TimelineCommand& command, const CommonOptions& common) {
+    auto run = read_saved_run(command.run, {.property = command.property});
+    if (!run) return print_error(ExitCode::kBadInput, run.error());
+    if (const auto failure = keep_property(command.property, run->summary.verdict))
+        return print_error(ExitCode::kUsage, *failure);
+    const reports::Story story = reports::make_story(run->summary, run->log);
+    std::vector<std::string> written;
+    for (const std::string& path : command.outputs) {
+        const auto drawn = reports::draw(reports::story_picture(run->summary, run->log),
+                                         *reports::picture_format_of(path));
+        if (!drawn) return print_error(ExitCode::kCannotWrite, path + ": " + drawn.error());
+        if (const auto failure = write_output(path, drawn->bytes, written))
+            return print_error(failure->code, failure->why);
+    }
+    if (common.json) {
+        // Scripts read the members of the message diagram, which was the default view.
+        Json json = json_of(reports::make_timelines(run->log, run->summary.verdict), written);
+        for (const reports::StoryStep& step : story.steps)
+            json["steps"].push_back({{"at_ns", step.at_ns}, {"sentence", step.sentence}});
+        fmt::print("{}", reports::json_text(json, reports::JsonLayout::kDocument));
+    }
+    if (written.empty()) print_document(reports::story_document(story), common);
+    if (!written.empty() && !common.json && !common.quiet)
+        fmt::print("wrote {}\n", fmt::join(written, " "));
+    return ExitCode::kHeld;
+}
+
+ExitCode draw_causes(const TimelineCommand& command, const CommonOptions& common) {
     const auto run = read_saved_run(command.run);
     if (!run) return print_error(ExitCode::kBadInput, run.error());
-    const auto graph = reports::make_cause_graph(run->log, run->summary.verdict);
+    const auto graph =
+        reports::make_cause_graph(run->log, run->summary.verdict, run->summary.needed_faults);
     if (!graph) {
         return print_error(ExitCode::kUsage,
                            "this run has no violation with a witness; omit --view causes");
@@ -226,10 +262,17 @@ reports::Interest interest_of(const TimelineCommand& command,
 
 ExitCode run_timeline(const TimelineCommand& command, const CLI::App& parser,
                       const CommonOptions& common) {
-    if (command.view == "causes") return draw_causes(command, parser, common);
-    if (command.view != "sequence") {
-        return print_error(ExitCode::kUsage,
-                           fmt::format("--view is '{}'; use sequence or causes", command.view));
+    const auto mismatch = check_picture_view(command, parser);
+    if (command.view == "story" || command.view == "causes") {
+        if (mismatch) return print_error(ExitCode::kUsage, *mismatch);
+        return command.view == "story" ? draw_story(command, common) : draw_causes(command, common);
+    }
+    if (command.view.empty() && !mismatch) return draw_story(command, common);
+    // "sequence" is the earlier name of the message diagram.
+    if (!command.view.empty() && command.view != "messages" && command.view != "sequence") {
+        return print_error(
+            ExitCode::kUsage,
+            fmt::format("--view is '{}'; use story, messages or causes", command.view));
     }
     reports::TimelineOptions options{
         .all = command.all,
@@ -281,23 +324,27 @@ Command add_timeline(CLI::App& line, const CommonOptions& common) {
         ->allow_extra_args(false);
     parser
         ->add_option("--slice", command->slices,
-                     "Only events about this: orders-0, orders-0@41, producer-1/41, /controller")
+                     "Show only events about orders-0, orders-0@41, producer-1/41 or /controller")
         ->type_name("WHAT")
         ->allow_extra_args(false);
     parser
         ->add_option("--view", command->view,
-                     "sequence (default), or causes: the happens-before graph")
+                     "story (the default), messages (a message diagram), or causes (a graph)")
         ->type_name("VIEW");
-    parser->add_option("--property", command->property, "Show its violation; default: the worst")
+    parser->add_option("--property", command->property, "Show the violation of this guarantee")
         ->type_name("NAME");
-    parser->add_option("--from", command->from, "Start time: 2943.190 (in ms), 2.9s")
+    parser->add_option("--from", command->from, "Start at this time of the event log, such as 2.9s")
         ->type_name("TIME");
-    parser->add_option("--to", command->to, "End time")->type_name("TIME");
+    parser->add_option("--to", command->to, "End at this time")->type_name("TIME");
     parser->add_flag("--all", command->all, "Show all events");
-    parser->add_option("--rows", command->rows, "Maximum per page; default: 60")->type_name("N");
-    parser->add_option("--width", command->text.width, "Text width; default: 100")->type_name("N");
+    parser->add_option("--rows", command->rows, "Rows on each page (default: 60)")->type_name("N");
+    parser->add_option("--width", command->text.width, "Columns of text (default: 100)")
+        ->type_name("N");
     parser->add_flag("--ascii", command->text.ascii, "Use only ASCII characters in text");
     parser->add_flag("--legend", command->text.legend, "Explain the symbols");
+    parser->footer(
+        "The options from --slice on, except --view, select the message diagram.\n"
+        "Example: assize timeline out/latest -o story.png");
     return Command{.parser = parser, .run = [command, parser, &common] {
                        return run_timeline(*command, *parser, common);
                    }};

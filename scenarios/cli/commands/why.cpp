@@ -9,6 +9,7 @@
 #include "scenarios/cli/command.h"
 #include "scenarios/cli/examined_run.h"
 #include "scenarios/cli/interrupt.h"
+#include "scenarios/cli/output/print_document.h"
 #include "scenarios/cli/output/print_error.h"
 #include "scenarios/cli/output/progress.h"
 #include "scenarios/cli/output/why_report.h"
@@ -42,9 +43,25 @@ std::vector<sim::Instant> times_of(const std::vector<checkers::WitnessStep>& wit
     return times;
 }
 
+/// Returns the story of the run, and sets the steps of the explanation to those of the story.
+reports::Story story_for(ExaminedRun& run, Explanation& explanation,
+                         const ExplainOptions& options) {
+    if (!run.summary.needed_faults) {
+        auto& needed = run.summary.needed_faults.emplace();
+        for (const NeededFault& each : explanation.needed)
+            needed.push_back(static_cast<std::int64_t>(each.fault));
+    }
+    const reports::Story story = reports::make_story(run.summary, run.log);
+    std::vector<sim::Instant> times;
+    for (const reports::StoryStep& step : story.steps)
+        times.push_back(sim::Instant::at(sim::Duration::nanoseconds(story.origin_ns + step.at_ns)));
+    explanation.steps = likelihoods_around(run.plan, explanation.failure.property, times, options);
+    return story;
+}
+
 ExitCode run_why(const WhyCommand& command, const CommonOptions& common) {
     if (const auto real = refuse_real_run(command.run)) return print_error(real->code, real->why);
-    const auto run = examine(command.run, common);
+    auto run = examine(command.run, common);
     if (!run) return print_error_lines(run.error().code, run.error().why);
     const checkers::PropertyVerdict* property = violated_in(*run);
     if (!property) {
@@ -61,20 +78,26 @@ ExitCode run_why(const WhyCommand& command, const CommonOptions& common) {
         progress.show([] { return std::string("running variations of its plan"); });
         return InterruptGuard::is_interrupt_requested();
     };
-    const auto explanation =
-        explain(run->plan, property->name, times_of(property->witness, run->log), options);
+    // The JSON has the steps of the witness, and the document has the steps of the story.
+    const auto witness =
+        common.json ? times_of(property->witness, run->log) : std::vector<sim::Instant>();
+    const auto explanation = explain(run->plan, property->name, witness, options);
+    if (common.json && common.summary.empty()) options.futures = 0;
+    Explanation of_story = explanation.value_or(Explanation{});
+    const reports::Story story =
+        explanation ? story_for(*run, of_story, options) : reports::Story{};
     if (InterruptGuard::is_interrupt_requested()) {
         return print_error(ExitCode::kInterrupted, "interrupted");
     }
     if (!explanation) {
         return print_error(
             ExitCode::kNonDeterminism,
-            fmt::format("{} does not break {} any more; another version of Assize made "
-                        "the run: assize replay {} compares them",
+            fmt::format("{} no longer violates {}, so another version of Assize made "
+                        "the run. To compare them, run: assize replay {}",
                         run->path, property->name, for_shell(run->path)));
     }
-    const WhyReport report{.run = *run, .property = *property, .explanation = *explanation};
-    fmt::print("{}", common.json ? to_json(report) : to_text(report));
+    if (common.json) fmt::print("{}", to_json(WhyReport{*run, *property, *explanation}));
+    print_document(why_document({*run, *property, of_story}, story), common);
     return ExitCode::kHeld;
 }
 
@@ -82,19 +105,20 @@ ExitCode run_why(const WhyCommand& command, const CommonOptions& common) {
 
 Command add_why(CLI::App& line, const CommonOptions& common) {
     CLI::App* parser = line.add_subcommand(
-        "why", "Explain a failure: its events, the faults that it needs, the point of no return");
+        "why", "Explain which faults a failure needs, and when it became certain");
     const auto command = std::make_shared<WhyCommand>();
     command->options.workers = number_of_cores();
     parser->add_option("run", command->run, "The folder of a run, a plan or a scenario")
         ->type_name("RUN")
         ->required();
     parser
-        ->add_option("--futures", command->options.futures,
-                     "The number of runs with other random numbers, from before and after each "
-                     "step: 8; 0: none")
+        ->add_option(
+            "--futures", command->options.futures,
+            "Continue the run N times from each step with other random delays (default: 8)")
         ->type_name("N")
         ->check(CLI::Range(0, 1'000));
-    parser->add_option("-j,--jobs", command->options.workers, "Parallel runs; default: all cores")
+    parser
+        ->add_option("-j,--jobs", command->options.workers, "Parallel runs (default: one per core)")
         ->type_name("N")
         ->check(CLI::Range(1, kWorkersMost));
     return Command{.parser = parser,

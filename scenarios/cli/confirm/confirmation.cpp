@@ -53,7 +53,7 @@ std::string Confirmation::attempts_in_words() const {
         fmt::format("Kafka {} showed the anomaly in {} of {} attempt{}", kafka.version,
                     count(Trial::Ending::kShown), attempts.size(), attempts.size() == 1 ? "" : "s");
     if (const auto idle = count(Trial::Ending::kIdle); idle > 0)
-        words += fmt::format("; in {} a fault hit nothing", idle);
+        words += fmt::format("; in {} a fault had no effect", idle);
     if (const auto open = count(Trial::Ending::kNoVerdict); open > 0)
         words += fmt::format("; {} had no verdict", open);
     return words;
@@ -61,14 +61,16 @@ std::string Confirmation::attempts_in_words() const {
 
 std::string Confirmation::promise_in_words() const {
     const std::string& why = adaptation.anomaly.not_promised;
-    return why.empty() ? why : "This is NO BUG of Kafka, since " + why;
+    return why.empty() ? why : "This is not a Kafka bug, because " + why;
 }
 
 std::string Confirmation::control_in_words() const {
     if (adaptation.shown == 0)
-        return "There is no control run: at the pace of JVMs the model does not show the anomaly";
+        return "There is no control run, because the model does not show the anomaly with the "
+               "timing of real JVMs";
     if (!adaptation.control)
-        return "There is no control run: the model's anomaly needs no single fault of the plan";
+        return "There is no control run, because the anomaly depends on no single fault of the "
+               "plan";
     const std::size_t fault = adaptation.control->fault + 1;
     if (!control) return fmt::format("The control run without fault {} was interrupted", fault);
     if (control->ending == Trial::Ending::kNoVerdict) {
@@ -77,8 +79,8 @@ std::string Confirmation::control_in_words() const {
     }
     if (is_control_affected()) {
         return fmt::format(
-            "THE CONTROL RUN SHOWS THE ANOMALY, TOO: Kafka does not need fault {} for it, so the "
-            "cause may not be the model's",
+            "The control run shows the anomaly too. Kafka does not need fault {} for it, so the "
+            "cause may differ from the cause on the model",
             fault);
     }
     return fmt::format("The control run without fault {} does not show the anomaly: {}", fault,
@@ -100,9 +102,10 @@ std::string Confirmation::clients_in_words() const {
     if (known->cause_in == checkers::CausePlace::kNodes)
         return fmt::format("{}. The cause of {} is in the nodes", words, known->id);
     return fmt::format(
-        "{}. The cause of {} is {}IN THE CLIENT: these runs can show the answers of the nodes, but "
+        "{}. The cause of {} is {}in the client. These runs can show the responses of the nodes, "
+        "but "
         "not that the Java client {}",
-        words, known->id, known->cause_in == checkers::CausePlace::kBoth ? "PARTLY " : "",
+        words, known->id, known->cause_in == checkers::CausePlace::kBoth ? "partly " : "",
         known->client_does);
 }
 

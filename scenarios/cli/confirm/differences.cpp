@@ -25,6 +25,12 @@ struct ValueSequence {
     std::vector<sim::Duration> times;  // Of each value, from the start of the faults.
 };
 
+/// Returns the error that a client got in an event; empty for all other events.
+std::string_view client_error_in(const reports::EventLog& log, std::size_t index) {
+    if (std::ranges::count(kKindsWithErrors, log.kind_of(index)) == 0) return {};
+    return log.text(index, "error").value_or("");
+}
+
 /// Returns the sequences of a run by their titles: "leaders of orders-0", "errors of producer-1".
 std::map<std::string, ValueSequence> sequences_in(const reports::EventLog& log) {
     const sim::Instant start = start_of_faults(log).value_or(sim::Instant::origin());
@@ -80,11 +86,6 @@ std::string values_around(const std::vector<std::string>& values, std::size_t pl
 }
 
 }  // namespace
-
-std::string_view client_error_in(const reports::EventLog& log, std::size_t index) {
-    if (std::ranges::count(kKindsWithErrors, log.kind_of(index)) == 0) return {};
-    return log.text(index, "error").value_or("");
-}
 
 std::vector<std::string> differences(const reports::EventLog& model,
                                      const reports::EventLog& real) {

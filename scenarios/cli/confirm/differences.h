@@ -7,9 +7,6 @@
 
 namespace assize::scenarios::confirm {
 
-/// Returns the error that a client got in an event; empty for all other events.
-std::string_view client_error_in(const reports::EventLog& log, std::size_t index);
-
 /// Compares a simulated and a real run of one plan, from the start of their faults: the leaders
 /// that each partition had, and the errors that each client got, in the order of their first
 /// occurrence. Returns a sentence for each sequence that differs, the earliest difference first and

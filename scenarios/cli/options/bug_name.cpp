@@ -11,7 +11,7 @@ sim::Result<model::PlantedBug, std::string> parse_bug(const std::string& name) {
     std::vector<std::string> names;
     for (const model::PlantedBug each : model::all_planted_bugs())
         names.emplace_back(to_string(each));
-    return sim::Failure(unknown_word("variant", name, names));
+    return sim::Failure(unknown_word("bug", name, names));
 }
 
 }  // namespace assize::scenarios

@@ -196,31 +196,35 @@ void add_hunt_settings(CLI::App& parser, HuntSettings& settings) {
     };
     parser
         .add_option("scenario", settings.paths,
-                    "Scenarios or plans to run with fresh seeds; default: random clusters")
+                    "Scenarios or plans to run with new seeds (default: random clusters)")
         ->type_name("SCENARIO...");
-    add("--budget", settings.budget, "Real time, with shrinking; default without --runs: 5m",
-        "TIME");
-    add("--runs", settings.runs, "End after so many seeds", "N");
-    add("--max-fail", settings.max_fail, "End after so many new kinds of failures", "N");
-    add("--seed", settings.seed, "The first seed, or 'commit': of the git revision; default: new",
-        "N");
-    add("-j,--jobs", settings.workers, "Processes; default: all cores, or 5 sessions for each",
-        "N");
-    add("--shard", settings.shard, "A part of the seeds, such as 2/4; default: of the environment",
-        "I/N");
-    add("--out", settings.out, "The folder for the results; default: out/hunt", "DIR");
+    add("--budget", settings.budget,
+        "Stop after this real time, including shrinking (default without --runs: 5m)", "TIME");
+    add("--runs", settings.runs, "Stop after N runs", "N");
+    add("--max-fail", settings.max_fail, "Stop after N new kinds of failure", "N");
+    add("--seed", settings.seed,
+        "The first seed; 'commit' derives it from the git revision (default: random)", "N");
+    add("-j,--jobs", settings.workers,
+        "Parallel runs (default: one per core, or five per core with COMMAND)", "N");
+    add("--shard", settings.shard,
+        "Run one shard, such as 2/4 (default: read from the CI's environment variables)", "I/N");
+    add("--out", settings.out, "Write the results to this folder (default: out/hunt)", "DIR");
     add("--corpus", settings.corpus,
-        "Plans that are run first; new failures are kept there; default: OUT/corpus", "DIR");
-    add("--new-to", settings.new_to, "Keep new failures there instead", "DIR");
-    add("--junit", settings.junit, "Write a JUnit file", "FILE");
-    add("--bug,--variant", settings.bug, "Plant a historical bug: assize list variants", "NAME");
-    add("--speed", settings.speed, "With COMMAND: virtual seconds in a real one; default: 1", "N");
+        "Run the plans in DIR first, and save new failures in it (default: OUT/corpus)", "DIR");
+    add("--new-to", settings.new_to, "Save new failures in this folder instead of the corpus",
+        "DIR");
+    add("--junit", settings.junit, "Write the result as JUnit XML", "FILE");
+    add("--bug,--variant", settings.bug, "Plant a historical Kafka bug (see assize list variants)",
+        "NAME");
+    add("--speed", settings.speed, "With COMMAND, simulate N seconds per real second (default: 1)",
+        "N");
     add_set(parser, settings.settings);
     // The default swarm takes only a few keys.
     parser.get_option("--set")->description(
         "Override a value, such as phases.faults=20s; may be repeated");
     add_broker_config(parser, settings.broker_config);
-    parser.add_flag("--no-shrink", settings.no_shrink, "Keep plans as they were found");
+    parser.add_flag("--no-shrink", settings.no_shrink,
+                    "Do not reduce failures to their smallest example");
     add_strict(parser, settings.strict);
     add_caveat_policy(parser, settings.caveats);
     add_all_probes(parser, settings.all_probes);

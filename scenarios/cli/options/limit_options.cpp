@@ -16,7 +16,7 @@ CLI::Option* add_limit(CLI::App& parser, const std::string& name, const std::str
                        const char* expected, Take take) {
     const auto take_or_refuse = [=](const std::string& text) {
         if (take(text)) return;
-        throw CLI::ValidationError(fmt::format("{} is '{}'; it is {}", name, text, expected));
+        throw CLI::ValidationError(fmt::format("{} is '{}'; expected {}", name, text, expected));
     };
     return parser.add_option_function<std::string>(name, take_or_refuse, help);
 }
@@ -24,22 +24,25 @@ CLI::Option* add_limit(CLI::App& parser, const std::string& name, const std::str
 }  // namespace
 
 void add_limits(CLI::App& parser, Limits& limits) {
-    add_limit(parser, "--max-memory", "Stop at this memory; default: half of the machine's",
+    add_limit(parser, "--max-memory",
+              "Stop the run when it uses this much memory, such as 4GiB (default: half of the "
+              "machine's memory)",
               "a size such as 500MB or 4GiB",
               [&limits](const std::string& text) {
                   limits.memory_bytes = file::read_bytes(text).value_or(0);
                   return limits.memory_bytes > 0;
               })
         ->type_name("SIZE");
-    add_limit(parser, "--max-events", "Stop after this many events; default: no limit",
-              "a number from 1",
+    add_limit(parser, "--max-events", "Stop the run after this many events (default: no limit)",
+              "a positive number",
               [&limits](const std::string& text) {
                   const char* const end = text.data() + text.size();
                   const auto [last, error] = std::from_chars(text.data(), end, limits.events);
                   return error == std::errc() && last == end && limits.events > 0;
               })
         ->type_name("N");
-    add_limit(parser, "--max-wall", "Stop after this real time; default: no limit",
+    add_limit(parser, "--max-wall",
+              "Stop the run after this much real time, such as 5m (default: no limit)",
               "a duration such as 60s or 5m",
               [&limits](const std::string& text) {
                   limits.wall = file::read_duration(text).value_or(sim::Duration::zero());

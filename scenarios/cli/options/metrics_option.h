@@ -24,7 +24,7 @@ inline void add_metrics(CLI::App& parser, MetricsOption& option) {
     parser
         .add_option_function<std::string>(
             "--metrics", [&option](const std::string& file) { option.file = file; },
-            "Write metrics for Prometheus; default: metrics.txt of the run")
+            "Write metrics for Prometheus to FILE (default: metrics.txt in the folder of the run)")
         ->expected(0, 1)
         ->type_name("[FILE]");
 }

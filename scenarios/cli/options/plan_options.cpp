@@ -11,7 +11,7 @@ namespace assize::scenarios {
 void add_set(CLI::App& parser, std::vector<std::string>& settings) {
     parser
         .add_option("--set", settings,
-                    "Override a value, such as cluster.brokers=5; may be repeated")
+                    "Change a value of the scenario, such as cluster.brokers=5; repeatable")
         ->type_name("KEY=VALUE")
         ->expected(1)
         ->allow_extra_args(false)
@@ -21,20 +21,25 @@ void add_set(CLI::App& parser, std::vector<std::string>& settings) {
 void add_broker_config(CLI::App& parser, std::optional<std::string>& path) {
     parser
         .add_option("--broker-config", path,
-                    "A server.properties for all nodes; overrides [cluster.config]")
+                    "Apply this server.properties to all nodes. It overrides the scenario's "
+                    "[cluster.config]")
         ->type_name("FILE");
 }
 
 void add_plan_options(CLI::App& parser, PlanOptions& options) {
-    parser.add_option("--seed", options.seed, "Decimal or 0x hex; default: the scenario's own")
+    parser
+        .add_option("--seed", options.seed,
+                    "The seed for all random choices, such as 42 or 0x2a. The same seed gives the "
+                    "same run (default: the scenario's seed)")
         ->type_name("N");
     add_set(parser, options.settings);
     add_broker_config(parser, options.broker_config);
-    parser.add_option("--out", options.out, "Parent of the folder of the run; default: out")
+    parser
+        .add_option("--out", options.out, "Write the results to a new folder in DIR (default: out)")
         ->type_name("DIR");
     parser
         .add_option("--bug,--variant", options.bug,
-                    "Enable a historical bug in the cluster (see assize list variants)")
+                    "Switch on a bug in the simulated cluster (see assize list bugs)")
         ->type_name("NAME");
     add_strict(parser, options.strict);
     add_caveat_policy(parser, options.caveats);
@@ -50,7 +55,7 @@ sim::Result<PlanChoice, std::string> choice_of(const PlanOptions& options) {
         choice.seed = parse_seed(options.seed);
         if (!choice.seed) {
             return sim::Failure(
-                fmt::format("--seed is '{}'; it is a number of at most 64 bits, "
+                fmt::format("--seed is '{}'; expected a number of at most 64 bits, "
                             "decimal (42) or hex (0x2a)",
                             options.seed));
         }

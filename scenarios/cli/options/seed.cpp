@@ -20,7 +20,8 @@ std::optional<std::uint64_t> parse_seed(std::string_view text) {
 }
 
 std::string seed_text(std::uint64_t seed) {
-    return fmt::format("0x{:x}", seed);
+    // People choose small seeds and write them in decimal. Random seeds are shorter in hex.
+    return seed < 1'000'000 ? std::to_string(seed) : fmt::format("0x{:x}", seed);
 }
 
 }  // namespace assize::scenarios

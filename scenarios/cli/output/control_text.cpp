@@ -2,6 +2,8 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+
 #include "reports/words/quoting.h"
 
 namespace assize::scenarios {
@@ -18,8 +20,11 @@ std::string member_text(const nlohmann::ordered_json& object, const char* name) 
 }  // namespace
 
 std::string cluster_text(const nlohmann::ordered_json& cluster) {
-    std::string text;
-    for (const auto& node : cluster.at("nodes")) {
+    const auto& nodes = cluster.at("nodes");
+    const auto is_up = [](const auto& node) { return node.at("state") == "up"; };
+    std::string text = fmt::format("{} of {} nodes are up.\n",
+                                   std::count_if(nodes.begin(), nodes.end(), is_up), nodes.size());
+    for (const auto& node : nodes) {
         text += fmt::format("{:<24} {}{}{}{}\n", member_text(node, "name"),
                             member_text(node, "state"), node.at("fenced") == true ? ", fenced" : "",
                             node.at("active_controller") == true ? ", active controller" : "",
@@ -65,27 +70,29 @@ std::string fault_lines(const nlohmann::ordered_json& faults) {
 
 std::string healing_text(const nlohmann::ordered_json& faults) {
     const std::string left = fault_lines(faults);
-    if (left.empty()) return "All faults are over.\n";
-    return "These end when the cluster has answered the operator; all others are over.\n" + left;
+    if (left.empty()) return "All faults have ended.\n";
+    return "All faults have ended, except these, which wait for a response from the cluster:\n" +
+           left;
 }
 
 std::string verdict_so_far_text(const nlohmann::ordered_json& verdict) {
     const auto& headline = verdict.at("report").at("headline");
     std::string text =
-        fmt::format("{}  {}\n", member_text(headline, "label"), member_text(headline, "sentence"));
+        fmt::format("{}: {}\n", member_text(headline, "label"), member_text(headline, "sentence"));
     for (const auto& each : verdict.at("properties")) {
         if (each.at("status") != "violated") continue;
-        text += fmt::format("violated  {}{}: {}\n", member_text(each, "name"),
-                            each.at("promised") == true ? "" : " (not promised)",
-                            member_text(each, "summary"));
+        text += fmt::format(
+            "\n{} is violated{}: {}\n", member_text(each, "name"),
+            each.at("promised") == true ? "" : ", which Kafka allows with these settings",
+            member_text(each, "summary"));
         for (const char* name : {"expected", "observed"})
-            text += fmt::format("{:10}{}  {}\n", "", name, member_text(each, name));
+            text += fmt::format("  {}: {}\n", name, member_text(each, name));
     }
     return text;
 }
 
 std::string reset_text(const nlohmann::ordered_json& reset) {
-    return fmt::format("The cluster is new. The run before it is in {}\n{}\n",
+    return fmt::format("The cluster was reset. The result of the previous cluster is in {}:\n{}\n",
                        member_text(reset, "folder"), member_text(reset, "headline"));
 }
 

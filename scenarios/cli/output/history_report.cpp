@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "reports/json/json_text.h"
-#include "scenarios/cli/build_info.h"
+#include "reports/words/sentences.h"
 
 namespace assize::scenarios {
 
@@ -103,74 +103,83 @@ std::size_t processes_in(const History& history) {
 std::string operation_line(const History& history, OpId id) {
     const History::Operation& op = history[id];
     std::string when;
-    if (op.time) when = fmt::format("  at {}.{:06} ms", *op.time / 1'000'000, *op.time % 1'000'000);
-    if (op.time && *op.time < 0) when = fmt::format("  at {} ns", *op.time);
-    return fmt::format("#{:<8} process {:<5} {:<4} {}{}", op.index, op.process,
-                       to_string(op.outcome), to_string(op.kind), when);
+    if (op.time) when = fmt::format(" at {}.{:06} ms", *op.time / 1'000'000, *op.time % 1'000'000);
+    if (op.time && *op.time < 0) when = fmt::format(" at {} ns", *op.time);
+    return fmt::format("{} by process {}{} ({})", to_string(op.kind), op.process, when,
+                       to_string(op.outcome));
 }
 
-void print_anomaly(const History& history, const HistoryAnomaly& anomaly) {
-    fmt::print("    expected  {}\n    observed  {}\n", anomaly.expected, anomaly.observed);
+void add_anomaly(reports::Document& document, const History& history,
+                 const HistoryAnomaly& anomaly) {
+    std::vector<reports::Document::Row> rows{{"Expected:", anomaly.expected},
+                                             {"Observed:", anomaly.observed}};
     for (std::size_t at = 0; at < std::min(anomaly.ops.size(), kOperationsShown); ++at) {
-        fmt::print("    {}    {}\n", at == 0 ? "ops   " : "      ",
-                   operation_line(history, anomaly.ops[at]));
+        rows.push_back({fmt::format("Operation {}:", history[anomaly.ops[at]].index),
+                        operation_line(history, anomaly.ops[at])});
     }
-    if (anomaly.ops.size() > kOperationsShown) {
-        fmt::print("              and {} more\n", anomaly.ops.size() - kOperationsShown);
-    }
+    if (anomaly.ops.size() > kOperationsShown)
+        rows.push_back({"", fmt::format("and {} more", anomaly.ops.size() - kOperationsShown)});
+    document.table({}, std::move(rows));
 }
 
-void print_group(const History& history, std::string_view heading, checkers::AnomalyKind kind,
-                 const AnomalyGroup& group) {
-    fmt::print("\n{:<9} {}{}\n", heading, to_string(kind),
-               group.count == 1 ? "" : fmt::format("   {} times, the first:", group.count));
-    for (std::size_t at = 0; at < std::min(group.shown.size(), kExamples); ++at) {
-        if (at > 0) fmt::print("\n");
-        print_anomaly(history, group.shown[at]);
-    }
+/// Returns "lost-write (2 cases)".
+std::string with_cases(checkers::AnomalyKind kind, const AnomalyGroup& group) {
+    return fmt::format("{} ({})", to_string(kind),
+                       reports::count_of(static_cast<std::int64_t>(group.count), "case"));
 }
 
-std::string_view words_for(Validity validity) {
-    switch (validity) {
-        case Validity::kValid: return "VALID     no anomaly that these settings forbid";
-        case Validity::kInvalid: return "INVALID   Kafka's guarantees forbid the anomalies below";
-        case Validity::kUnknown: return "UNKNOWN   no send or poll succeeded";
-    }
-    return "";
+std::string with_cases(const AnomalyGroups& groups) {
+    std::vector<std::string> names;
+    for (const auto& [kind, group] : groups) names.push_back(with_cases(kind, group));
+    return reports::listed(names);
 }
 
-std::string skipped_line(const std::map<std::string, std::uint64_t>& skipped) {
-    std::vector<std::string> parts;
-    for (const auto& [f, count] : skipped) parts.push_back(fmt::format("{} {}", count, f));
-    return fmt::format("{}", fmt::join(parts, ", "));
+reports::Document result_of_history(const checkers::HistoryVerdict& verdict) {
+    using reports::Tone;
+    if (verdict.validity == Validity::kValid)
+        return {Tone::kGood, "VALID", "the history has no anomaly that these settings forbid"};
+    if (verdict.validity == Validity::kUnknown)
+        return {Tone::kUnsure, "UNKNOWN", "no send or poll succeeded, so nothing could be checked"};
+    return {Tone::kBad, "INVALID", "the history has " + with_cases(verdict.findings.forbidden())};
 }
 
 }  // namespace
 
-void print_text(const HistoryReport& report) {
+reports::Document history_document(const HistoryReport& report) {
     const History& history = report.file.history;
     const checkers::HistoryFindings& findings = report.verdict.findings;
-    fmt::print("{}: {} operations of {} processes, {} messages of {} keys\n", report.path,
-               history.size(), processes_in(history), history.messages(), history.keys());
-    fmt::print("checked against {}, sub-via {}{}\n",
-               report.setting.contract ? "the given contract" : "Jepsen's rules",
-               report.setting.sub_via == checkers::SubVia::kAssign ? "assign" : "subscribe",
-               report.setting.ww_deps == checkers::WwDeps::kYes ? ", ww-deps" : "");
-    if (!report.file.skipped.empty()) {
-        fmt::print("skipped: {}\n", skipped_line(report.file.skipped));
-    }
-    if (!history.has_invocations()) {
-        fmt::print("there are no invocations, so the real-time order is unknown\n");
-    }
-    fmt::print("\n{}\n", words_for(report.verdict.validity));
+    const auto count = [](auto number, std::string_view thing) {
+        return reports::count_of(static_cast<std::int64_t>(number), thing);
+    };
+    reports::Document document = result_of_history(report.verdict);
+    document.paragraph(fmt::format(
+        "The file has {} from {}, with {} for {}. It was checked against {}, with --sub-via {}{}.",
+        count(history.size(), "operation"), count(processes_in(history), "process id"),
+        count(history.messages(), "message"), count(history.keys(), "key"),
+        report.setting.contract ? "the given contract" : "Jepsen's rules",
+        report.setting.sub_via == checkers::SubVia::kAssign ? "assign" : "subscribe",
+        report.setting.ww_deps == checkers::WwDeps::kYes ? " and --ww-deps" : ""));
+    std::vector<std::string> skipped;
+    for (const auto& [f, times] : report.file.skipped)
+        skipped.push_back(fmt::format("{} ({})", f, times));
+    if (!skipped.empty())
+        document.paragraph("These operations were ignored: " + reports::listed(skipped) + ".");
+    if (!history.has_invocations())
+        document.paragraph("The history has no invocations, so the real-time order is unknown.");
     for (const auto& [kind, group] : findings.forbidden()) {
-        print_group(history, "ANOMALY", kind, group);
+        for (std::size_t at = 0; at < std::min(group.shown.size(), kExamples); ++at) {
+            if (at == 0) document.heading(with_cases(kind, group));
+            if (at > 0)
+                document.heading(fmt::format("Another case of {}", to_string(kind)),
+                                 reports::Document::Level::kDetail);
+            add_anomaly(document, history, group.shown[at]);
+        }
     }
-    if (findings.allowed().empty()) return;
-    fmt::print("\nAllowed anomalies (see --json for details):\n");
-    for (const auto& [kind, group] : findings.allowed()) {
-        fmt::print("    {:<32}{:>10}\n", to_string(kind), group.count);
-    }
+    if (findings.allowed().empty()) return document;
+    document.heading("Anomalies that these settings allow");
+    document.paragraph(fmt::format("The history has {}. --json prints the cases.",
+                                   with_cases(findings.allowed())));
+    return document;
 }
 
 void print_json(const HistoryReport& report) {

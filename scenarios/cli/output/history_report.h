@@ -1,22 +1,20 @@
 #pragma once
 
-#include <string>
-
 #include "checkers/history/read.h"
 #include "checkers/jepsen/check.h"
+#include "reports/document/document.h"
 
 namespace assize::scenarios {
 
 /// The result of `assize check`.
 struct HistoryReport {
-    const std::string& path;
     const checkers::HistoryFile& file;
     const checkers::Setting& setting;
     const checkers::HistoryVerdict& verdict;
 };
 
-/// Prints a few lines for each kind of anomaly, with at most two examples.
-void print_text(const HistoryReport& report);
+/// Returns the result with a section for each kind of anomaly, which has at most two examples.
+reports::Document history_document(const HistoryReport& report);
 
 /// Prints {"valid", "anomalies", "info", ...}, with the first 32 anomalies of each kind.
 void print_json(const HistoryReport& report);

@@ -1,11 +1,10 @@
 #include "scenarios/cli/output/hunt_files.h"
 
-#include <fmt/format.h>
-
 #include <utility>
 
+#include "reports/html/document_html.h"
 #include "scenarios/cli/build_info.h"
-#include "scenarios/cli/output/hunt_html.h"
+#include "scenarios/cli/output/hunt_report.h"
 #include "scenarios/hunt/results/hunt_json.h"
 #include "scenarios/hunt/results/junit.h"
 #include "scenarios/os/output_file.h"
@@ -27,7 +26,8 @@ std::vector<std::string> HuntFiles::write(const HuntResult& result,
             errors.push_back(written.error());
     };
     write(folder_ / kHuntFile, to_hunt_json(result, git));
-    write(page(), hunt_html(result, trouble));
+    write(page(), reports::to_html(hunt_document(result, {.trouble = trouble, .folder = folder_}),
+                                   "assize hunt"));
     if (!junit_.empty()) write(junit_, to_junit(result, file::property_names(), git, trouble));
     return errors;
 }

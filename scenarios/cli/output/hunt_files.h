@@ -19,6 +19,7 @@ public:
     /// to_junit().
     std::vector<std::string> write(const HuntResult& result, const std::string& trouble) const;
 
+    const std::filesystem::path& folder() const { return folder_; }
     std::filesystem::path page() const { return folder_ / "hunt.html"; }
 
 private:

@@ -6,17 +6,22 @@
 #include <algorithm>
 #include <cstdio>
 #include <cstdlib>
+#include <filesystem>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
 
 #include "scenarios/cli/build_info.h"
-#include "scenarios/cli/output/color.h"
+#include "scenarios/cli/interrupt.h"
 #include "scenarios/cli/output/hunt_report.h"
-#include "scenarios/cli/output/hunt_words.h"
+#include "scenarios/cli/output/print_document.h"
 #include "scenarios/cli/output/print_error.h"
+#include "scenarios/cli/saved_run.h"
 #include "scenarios/hunt/results/hunt_json.h"
+#include "scenarios/hunt/results/plan_comment.h"
+#include "scenarios/os/stopwatch.h"
+#include "scenarios/os/subprocess.h"
 
 namespace assize::scenarios {
 
@@ -41,7 +46,7 @@ struct HuntError {
 HuntError trouble_of(const HuntResult& result, const HuntRequirements& demands) {
     using enum Outcome::Ending;
     if (result.interrupted) {
-        return {ExitCode::kInterrupted, "interrupted: the failures that were found are kept"};
+        return {ExitCode::kInterrupted, "the hunt was interrupted"};
     }
     if (std::string gaps = demands.all_parts ? gaps_in(result.parts) : ""; !gaps.empty()) {
         return {ExitCode::kUndecided, std::move(gaps)};
@@ -51,7 +56,7 @@ HuntError trouble_of(const HuntResult& result, const HuntRequirements& demands) 
         return {ExitCode::kBadInput, "no run has a verdict"};
     }
     std::vector<std::string_view> missing;
-    for (const Probe& each : hunt_words::missing_probes(result)) missing.push_back(each.name);
+    for (const Probe& each : missing_probes(result)) missing.push_back(each.name);
     if (demands.all_probes && !missing.empty()) {
         return {ExitCode::kViolated, fmt::format("no run reached {}", fmt::join(missing, ", "))};
     }
@@ -76,25 +81,73 @@ ExitCode exit_code_of_hunt(const HuntResult& result, const HuntError& trouble) {
     return result.kinds.empty() ? trouble.code : ExitCode::kViolated;
 }
 
+/// No further plan is run for its explanation after this time.
+constexpr std::int64_t kExplainingNs = 10'000'000'000;
+
+/// Runs a plan in another process, which may crash, and returns the folder of the run. Returns an
+/// empty path if there is none.
+std::filesystem::path run_example(const std::string& plan, const std::filesystem::path& out) {
+    std::error_code error;
+    std::filesystem::remove(out / "latest", error);
+    run_and_capture({std::filesystem::read_symlink("/proc/self/exe", error), "run", "--quiet",
+                     "--max-wall=10s", "--out=" + out.string(), plan},
+                    StandardError::kDropped);
+    const auto name = std::filesystem::read_symlink(out / "latest", error);
+    return error ? std::filesystem::path() : out / name;
+}
+
+void add_story(FailureKind& kind, const std::filesystem::path& folder) {
+    const auto run = read_saved_run(folder.string());
+    if (!run || run->summary.stopped_early) return;
+    reports::Story story = reports::make_story(run->summary, run->log);
+    const checkers::PropertyVerdict* about = story.headline.about;
+    if (!about || about->name != kind.failure.property) {
+        // The story may be about a known cause that the hunt accepts.
+        if (about && about->caveat && about->caveat->id != kind.failure.caveat) return;
+        if (story.headline.tone == reports::Tone::kGood) return;
+        if (!story.headline.limit) story.reasons.push_back(sentence_about(kind.failure));
+    }
+    story.headline = {story.headline.tone, story.headline.label, story.headline.sentence};
+    kind.story = std::move(story);
+    kind.story_folder = folder.string();
+}
+
+/// Explains the failures that have a recorded session or a small plan, which is cheap to run.
+void add_stories(HuntResult& result, const std::filesystem::path& folder) {
+    const Stopwatch stopwatch;
+    for (std::size_t i = 0; i < result.kinds.size(); ++i) {
+        if (result.interrupted || InterruptGuard::is_interrupt_requested()) return;
+        FailureKind& kind = result.kinds[i];
+        const std::string& property = kind.failure.property;
+        if (property == kCrashProperty || property == kDeterminismProperty) continue;
+        std::filesystem::path run = kind.run_folder;
+        const bool is_small = !kind.plan_file.empty() && (kind.shrink_runs > 0 || kind.was_known);
+        if (run.empty() && is_small && stopwatch.elapsed_ns() < kExplainingNs)
+            run = run_example(kind.plan_file, folder / fmt::format("failure-{}", i + 1));
+        if (!run.empty()) add_story(kind, run);
+    }
+}
+
 }  // namespace
 
 void add_all_probes(CLI::App& parser, bool& all_probes) {
     parser.add_flag("--all-probes", all_probes,
-                    "Exit code 1 also if no run reached one of the coverage probes");
+                    "Also fail if there is a coverage probe that no run reached");
 }
 
 ExitCode end_hunt(HuntResult result, const HuntRequirements& demands, const HuntFiles& files,
                   const CommonOptions& common) {
     const HuntError trouble = trouble_of(result, demands);
+    add_stories(result, files.folder());
     const std::vector<std::string> unwritten = files.write(result, trouble.why);
     result.errors.insert(result.errors.end(), unwritten.begin(), unwritten.end());
     const ExitCode code = exit_code_of_hunt(result, trouble);
-    if (common.json) {
-        fmt::print("{}", to_hunt_json(result, std::string(build_info().git_revision)));
-    } else if (!common.quiet || !result.kinds.empty()) {
-        const std::string page = unwritten.empty() ? files.page().string() : "";
-        fmt::print("{}", hunt_report(result, page, color_for(common)));
-    }
+    if (common.json) fmt::print("{}", to_hunt_json(result, std::string(build_info().git_revision)));
+    CommonOptions output = common;
+    output.quiet = common.quiet && result.kinds.empty();  // A failure is never hidden.
+    const std::string page = unwritten.empty() ? files.page().string() : "";
+    print_document(hunt_document(result, {.trouble = trouble.why, .exit_code = code, .page = page}),
+                   output);
     std::fflush(stdout);
     if (std::getenv("GITHUB_ACTIONS")) fmt::print(stderr, "{}", github_annotations(result));
     for (const std::string& error : result.errors) print_error(code, error);

@@ -16,8 +16,8 @@ struct HuntRequirements {
 /// Adds --all-probes to a command. Requires: `all_probes` outlives the parser.
 void add_all_probes(CLI::App& parser, bool& all_probes);
 
-/// Writes the files, and prints the result as the common options say: the page or the JSON,
-/// annotations for GitHub Actions, and errors.
+/// Explains the shrunk failures, writes the files, and prints the result as the common options say:
+/// the report or the JSON, annotations for GitHub Actions, and errors.
 ///
 /// Returns the exit code: that of the worst failure, unless the hunt was interrupted or could not
 /// write its results. kUndecided if a run exceeded its limits, no run was decided, or a part is

@@ -29,11 +29,13 @@ public:
         : run_(run),
           describer_(run.log),
           from_(place_after(run.log, *comparison.first_difference).value_or(run.log.size())) {
-        const reports::TimelineOptions options{
-            .subjects = comparison.subjects, .brief = true, .rows_most = rows_most};
+        const reports::TimelineOptions options{.subjects = comparison.subjects,
+                                               .rows_most = rows_most};
+        std::size_t rows = 0;  // From the first difference on.
         for (const auto& page : reports::make_timelines(run.log, run.summary.verdict, options)) {
             for (const auto& row : page.rows) {
-                if (const auto index = run.log.find(row.event)) places_.insert(*index);
+                const auto index = run.log.find(row.event);
+                if (index && (*index < from_ || ++rows <= rows_most)) places_.insert(*index);
             }
         }
         const checkers::PropertyVerdict* leading = run.summary.verdict.leading();

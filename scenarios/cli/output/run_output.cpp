@@ -6,6 +6,7 @@
 #include "reports/json/outline_json.h"
 #include "reports/json/verdict_json.h"
 #include "reports/story/run_document.h"
+#include "scenarios/cli/output/print_document.h"
 #include "scenarios/cli/output/timeline_files.h"
 
 namespace assize::scenarios {
@@ -52,6 +53,7 @@ void write_reports(RunFolder& folder, reports::RunSummary& summary, LiveRun& liv
         if (written) return;
         errors.push_back(written.error());
     }
+    summary.exit_code = static_cast<int>(exit_code_of(live_run.result));
     summary.folder.clear();
     summary.files.clear();
     summary.notes.insert(summary.notes.begin(), "the run was not saved: " + errors.front());
@@ -59,12 +61,9 @@ void write_reports(RunFolder& folder, reports::RunSummary& summary, LiveRun& liv
 
 void print_report(const reports::RunSummary& summary, const LiveRun& live_run,
                   const CommonOptions& common) {
-    if (common.json) {
-        fmt::print("{}", reports::to_verdict_json(summary));
-        return;
-    }
-    if (common.quiet) return;
-    fmt::print("{}", reports::terminal_report(summary, live_run.log, terminal_options(common)));
+    if (common.json) fmt::print("{}", reports::to_verdict_json(summary));
+    if ((!common.json && !common.quiet) || !common.summary.empty())
+        print_document(reports::run_document(summary, live_run.log), common);
 }
 
 }  // namespace assize::scenarios

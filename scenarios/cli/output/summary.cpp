@@ -4,7 +4,6 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <cstdlib>
 #include <iterator>
 #include <set>
 #include <string_view>
@@ -13,8 +12,9 @@
 
 #include "scenarios/cli/build_info.h"
 #include "scenarios/cli/exit_status.h"
-#include "scenarios/cli/output/color.h"
+#include "scenarios/cli/interrupt.h"
 #include "scenarios/plan/secured_cluster.h"
+#include "scenarios/run/needed_faults.h"
 
 namespace assize::scenarios {
 
@@ -54,18 +54,6 @@ std::string fault_words(const Plan& plan, const RunResult& result) {
     return fmt::format("{}", fmt::join(kinds, ", "));
 }
 
-bool speaks_utf8() {
-    // Uses the same order as the C library.
-    for (const char* name : {"LC_ALL", "LC_CTYPE", "LANG"}) {
-        const char* value = std::getenv(name);
-        if (!value || *value == '\0') continue;
-        const std::string_view locale = value;
-        return locale.find("UTF-8") != std::string_view::npos ||
-               locale.find("utf8") != std::string_view::npos;
-    }
-    return false;
-}
-
 }  // namespace
 
 reports::RunSummary summary_of(const Plan& plan, const std::string& path, const RunResult& result,
@@ -94,11 +82,19 @@ reports::RunSummary summary_of(const Plan& plan, const std::string& path, const 
             .reproduce = reproduce,
             .stopped_early = result.stopped_early,
             .verdict = result.verdict,
-            .completed = !result.stopped_early};
+            .completed = !result.stopped_early,
+            .exit_code = static_cast<int>(exit_code_of(result))};
 }
 
-reports::TerminalOptions terminal_options(const CommonOptions& common) {
-    return {.color = color_for(common), .ascii = !speaks_utf8()};
+void find_needed_faults(const Plan& plan, reports::RunSummary& summary) {
+    const bool has_effect = reports::has_effect(reports::headline_of(summary.verdict));
+    if (!has_effect || summary.stopped_early || summary.stats.faults == 0) return;
+    const InterruptGuard guard;
+    summary.needed_faults =
+        faults_needed_for(plan, summary.verdict, summary.stats.events, kEventsOfReruns,
+                          {.reproduce = summary.reproduce,
+                           .interrupted = InterruptGuard::is_interrupt_requested,
+                           .sees_nodes = summary.verdict.not_checked.empty()});
 }
 
 }  // namespace assize::scenarios

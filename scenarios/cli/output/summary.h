@@ -14,7 +14,9 @@ namespace assize::scenarios {
 reports::RunSummary summary_of(const Plan& plan, const std::string& path, const RunResult& result,
                                const std::string& reproduce);
 
-/// Returns the options for output on the terminal.
-reports::TerminalOptions terminal_options(const CommonOptions& common);
+/// Sets `needed_faults` of a run that did not simply pass, by running its plan again without each
+/// fault. It does nothing if that would take more than a second or two, or after Ctrl-C.
+/// Requires: `summary` is the result of `plan` on the model, with the clients of the plan.
+void find_needed_faults(const Plan& plan, reports::RunSummary& summary);
 
 }  // namespace assize::scenarios

@@ -4,7 +4,8 @@
 
 #include <vector>
 
-#include "reports/drawing/draw.h"
+#include "reports/drawing/svg.h"
+#include "reports/story/story_picture.h"
 #include "reports/timeline/make_timeline.h"
 #include "reports/timeline/text.h"
 #include "reports/words/quoting.h"
@@ -15,19 +16,12 @@ namespace assize::scenarios {
 sim::Result<void, std::string> write_timelines(RunFolder& folder,
                                                const reports::RunSummary& summary,
                                                const reports::EventLog& log) {
-    const reports::TimelineOptions options{
-        .command = fmt::format("assize timeline {} --all -o timeline.svg",
-                               reports::for_shell(summary.folder)),
-        .target = summary.target_name()};
-    const std::vector<reports::Timeline> pages =
-        reports::make_timelines(log, summary.verdict, options);
-    const auto picture =
-        reports::draw(pages, reports::PictureFormat::kSvg, {.report = std::string(kReportFile)});
-    if (!picture) {
-        return sim::Failure(fmt::format(
-            "cannot write {}: {}", folder.path_of(kTimelineSvgFile).string(), picture.error()));
-    }
-    if (auto written = folder.write(kTimelineSvgFile, picture->bytes); !written) return written;
+    auto written = folder.write(kTimelineSvgFile, to_svg(reports::story_picture(summary, log)));
+    if (!written) return written;
+    const std::vector<reports::Timeline> pages = reports::make_timelines(
+        log, summary.verdict,
+        {.command = fmt::format("assize timeline {} --all", reports::for_shell(summary.folder)),
+         .target = summary.target_name()});
     std::string text;
     for (const reports::Timeline& page : pages) {
         text += (text.empty() ? "" : "\n") + reports::to_text(page, {.legend = true});

@@ -9,7 +9,7 @@
 
 namespace assize::scenarios {
 
-/// Writes timeline.svg, with links to the report beside it, and timeline.txt with all pages.
+/// Writes the story picture as timeline.svg, and the message diagram as timeline.txt.
 sim::Result<void, std::string> write_timelines(RunFolder& folder,
                                                const reports::RunSummary& summary,
                                                const reports::EventLog& log);

@@ -1,7 +1,6 @@
 #include "scenarios/cli/output/why_report.h"
 
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
@@ -10,10 +9,9 @@
 #include <vector>
 
 #include "reports/json/json_text.h"
-#include "reports/story/headline.h"
-#include "reports/document/text_wrapper.h"
+#include "reports/story/run_document.h"
 #include "reports/trace/event_filter.h"
-#include "reports/trace/timeline.h"
+#include "reports/words/sentences.h"
 #include "scenarios/cli/output/fault_list.h"
 #include "scenarios/os/subprocess.h"
 
@@ -22,8 +20,6 @@ namespace assize::scenarios {
 namespace {
 
 using Json = nlohmann::ordered_json;
-
-constexpr std::size_t kReportWidth = 100;
 
 /// A fault with the range of times at which it causes the failure, in virtual time.
 struct FaultRow {
@@ -63,66 +59,60 @@ std::vector<FaultRow> faults_of(const WhyReport& report) {
     return rows;
 }
 
-std::string range_of(const FaultRow& row) {
-    if (!row.earliest) return "at that event";
-    if (*row.earliest == *row.latest) return "only at that time";
-    return fmt::format("any time {}..{} also fails", reports::milliseconds(*row.earliest),
-                       reports::milliseconds(*row.latest));
-}
-
-void write_needs(reports::TextWrapper& wrapper, const WhyReport& report) {
-    const std::vector<FaultRow> faults = faults_of(report);
-    wrapper.blank();
-    wrapper.line(fmt::format("What is needed   {} of {} faults", report.explanation.needed.size(),
-                             faults.size()));
-    std::size_t what = 0;
-    for (const FaultRow& row : faults) {
-        if (row.is_needed) what = std::max(what, row.what.size());
-    }
-    std::vector<std::string> rest;
-    for (const FaultRow& row : faults) {
+void add_needs(reports::Document& document, const WhyReport& report, const reports::Story& story) {
+    const auto time = [&](sim::Instant at) {
+        return reports::story_time(at.since_origin().nanoseconds() - story.origin_ns);
+    };
+    std::vector<reports::Document::Row> rows;
+    std::vector<std::string> others;
+    for (const FaultRow& row : faults_of(report)) {
         if (!row.is_needed) {
-            rest.push_back(row.what);
+            others.push_back(row.what);
             continue;
         }
-        const std::string at = row.at ? reports::milliseconds(*row.at) : "-";
-        wrapper.text(fmt::format("  {:>10}  ", at),
-                     fmt::format("{:<{}}   {}", row.what, what, range_of(row)));
+        std::string range = "is started by an event";
+        if (row.earliest) {
+            range = *row.earliest == *row.latest
+                        ? "was not found to cause the failure at any other time"
+                        : fmt::format("can start between {} and {}", time(*row.earliest),
+                                      time(*row.latest));
+        }
+        const auto step = std::ranges::find_if(story.steps, [&](const reports::StoryStep& each) {
+            return std::ranges::count(each.faults, static_cast<std::int64_t>(row.fault)) > 0;
+        });
+        const std::string name = step == story.steps.end()
+                                     ? fmt::format("\"{}\"", row.what)
+                                     : fmt::format("in step {}", step - story.steps.begin() + 1);
+        rows.push_back({row.at ? time(*row.at) : "", fmt::format("The fault {} {}.", name, range)});
     }
-    if (!rest.empty()) wrapper.phrases("  not needed  ", rest, "; ", 14);
+    document.heading(fmt::format("The failure needs {} of {}", rows.size(),
+                                 reports::count_of(std::ssize(report.run.plan.faults), "fault")));
+    document.table({}, std::move(rows));
+    if (!others.empty()) document.paragraph("Not needed: " + reports::listed(others) + ".");
 }
 
-std::string share_of(const Likelihood& likelihood) {
-    return fmt::format("{}/{}", likelihood.failed, likelihood.futures);
+std::string point_in_words(const Explanation& explanation) {
+    if (const auto point = explanation.point_of_no_return())
+        return fmt::format("After step {}, every run fails.", *point + 1);
+    if (explanation.steps.front().before.is_certain())
+        return "The failure was already certain before the first step.";
+    return "No step makes the failure certain.";
 }
 
-std::string point_in_words(const WhyReport& report) {
-    const auto& steps = report.explanation.steps;
-    if (const auto point = report.explanation.point_of_no_return()) {
-        return fmt::format("step {} (#{}): then all futures fail, before it {} of {}", *point + 1,
-                           report.property.witness[*point].event.value(),
-                           steps[*point].before.failed, steps[*point].before.futures);
-    }
-    if (steps.front().before.is_certain()) {
-        return "before the first step: the plan leads to the failure with any random numbers";
-    }
-    return "none: after each step some futures do not fail";
-}
-
-void write_futures(reports::TextWrapper& wrapper, const WhyReport& report) {
-    const auto& steps = report.explanation.steps;
-    if (steps.empty()) return;
-    wrapper.blank();
-    wrapper.text("Point of no return   ", point_in_words(report));
-    std::string head = "  step         ";
-    std::string before = "  fail before  ";
-    std::string after = "  fail after   ";
-    for (std::size_t i = 0; i < steps.size(); ++i) {
-        head += fmt::format("{:>7}", i + 1);
-        before += fmt::format("{:>7}", share_of(steps[i].before));
-        after += fmt::format("{:>7}", share_of(steps[i].after));
-    }
-    for (const std::string& line : {head, before, after}) wrapper.line(line);
+void add_futures(reports::Document& document, const WhyReport& report) {
+    if (report.explanation.steps.empty()) return;
+    document.heading("When the failure became certain");
+    document.paragraph(fmt::format(
+        "{} Assize continued the run from each step with the same faults but other random delays, "
+        "and counted the runs that violated {}.",
+        point_in_words(report.explanation), report.property.name));
+    const auto share = [](const Likelihood& each) {
+        return fmt::format("{} of {}", each.failed, each.futures);
+    };
+    std::vector<reports::Document::Row> rows;
+    for (const Explanation::Step& step : report.explanation.steps)
+        rows.push_back({std::to_string(rows.size() + 1), share(step.before), share(step.after)});
+    document.table({"Step", "Just before it", "Just after it"}, std::move(rows));
 }
 
 /// The events that changed something about the subject of the failure.
@@ -143,19 +133,6 @@ Slice slice_of(const WhyReport& report) {
             .events = reports::matching(report.run.log, filter)};
 }
 
-/// Commands are never clipped, so that they can be copied.
-void write_commands(reports::TextWrapper& wrapper, const WhyReport& report) {
-    const std::string run = for_shell(report.run.path);
-    wrapper.blank();
-    if (const Slice slice = slice_of(report); !slice.events.empty()) {
-        wrapper.lines().push_back(
-            fmt::format("all {} events about {}   assize log {} --about {} --changed",
-                        slice.events.size(), slice.about, run, for_shell(slice.about)));
-    }
-    wrapper.lines().push_back(
-        fmt::format("the nearest run that does not fail   assize diff {}", run));
-}
-
 Json json_of_likelihood(const Likelihood& likelihood) {
     return {{"from_ns", likelihood.from.since_origin().nanoseconds()},
             {"futures", likelihood.futures},
@@ -168,24 +145,29 @@ Json time_or_null(const std::optional<sim::Instant>& at) {
 
 }  // namespace
 
-std::string to_text(const WhyReport& report) {
-    const reports::RunSummary& summary = report.run.summary;
-    const reports::Headline headline = reports::headline_of(summary.verdict);
-    reports::TextWrapper wrapper(kReportWidth);
-    wrapper.phrases("", {headline.label + " " + headline.sentence, report.property.name}, "  ", 10);
-    if (!headline.detail.empty()) wrapper.text("          ", headline.detail);
-    wrapper.text("expected  ", report.property.expected);
-    wrapper.text("observed  ", report.property.observed);
-    wrapper.blank();
-    reports::write_witness_heading(wrapper, report.property.witness,
-                                   static_cast<std::int64_t>(summary.stats.events),
-                                   report.run.path);
-    reports::write_witness_steps(wrapper, report.property.witness, report.run.log,
-                                 reports::StepLines::kAsItTakes);
-    write_needs(wrapper, report);
-    write_futures(wrapper, report);
-    write_commands(wrapper, report);
-    return fmt::format("{}\n", fmt::join(wrapper.lines(), "\n"));
+reports::Document why_document(const WhyReport& report, const reports::Story& story) {
+    reports::Document document = reports::story_document(story);
+    add_needs(document, report, story);
+    add_futures(document, report);
+    document.heading("Evidence", reports::Document::Level::kDetail);
+    std::vector<reports::Document::Row> rows{{"Expected:", report.property.expected},
+                                             {"Observed:", report.property.observed}};
+    for (std::size_t i = 0; i < story.steps.size(); ++i) {
+        std::vector<std::string> events;
+        for (const sim::EventId id : story.steps[i].events)
+            events.push_back(std::to_string(id.value()));
+        if (!events.empty())
+            rows.push_back({fmt::format("Events of step {}:", i + 1), reports::listed(events)});
+    }
+    document.table({}, std::move(rows));
+    document.footer();
+    const std::string run = for_shell(report.run.path);
+    if (const Slice slice = slice_of(report); !slice.events.empty()) {
+        document.code("Related events", fmt::format("assize log {} --about {} --changed", run,
+                                                    for_shell(slice.about)));
+    }
+    document.code("Compare with a run that passes", "assize diff " + run);
+    return document;
 }
 
 std::string to_json(const WhyReport& report) {

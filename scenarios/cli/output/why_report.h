@@ -3,6 +3,7 @@
 #include <string>
 
 #include "checkers/verdict.h"
+#include "reports/story/story.h"
 #include "scenarios/cli/examined_run.h"
 #include "scenarios/hunt/why/explanation.h"
 
@@ -15,9 +16,10 @@ struct WhyReport {
     const Explanation& explanation;
 };
 
-/// Returns lines of at most 100 columns, each with a newline.
-std::string to_text(const WhyReport& report);
-/// Returns a JSON object with a newline.
+/// Requires: the explanation has no steps, or one for each step of the story.
+reports::Document why_document(const WhyReport& report, const reports::Story& story);
+/// Returns a JSON object with a newline. Requires: the explanation has no steps, or one for each
+/// step of the property's witness.
 std::string to_json(const WhyReport& report);
 
 }  // namespace assize::scenarios

@@ -56,9 +56,15 @@ void Findings::add_fresh(std::uint64_t seed, const Outcome& outcome) {
         if (++result_.probes[probe] == 1) result_.last_new_run = result_.runs;
     }
     growth_.add(outcome.features, result_.growth);
-    for (const std::string& id : outcome.caveats) add_caveat_runs(result_, id, 1, seed);
+    for (const std::string& id : outcome.caveats) {
+        add_caveat_runs(result_, id, 1, seed);
+        add_example(kCaveatExample + id, seed);
+    }
     if (outcome.has_unscoped_caveat) ++result_.runs_with_unscoped_caveat;
-    if (outcome.run_impact.lost > 0) add_loss_runs(result_, 1, {seed});
+    if (outcome.run_impact.lost > 0) {
+        add_loss_runs(result_, 1, {seed});
+        add_example(kLossExample, seed);
+    }
     add_exit_code(result_, options_.source.file(seed),
                   static_cast<int>(exit_code_of(outcome.ending)));
     if (outcome.failures.empty()) {
@@ -82,9 +88,17 @@ void Findings::add_fresh(std::uint64_t seed, const Outcome& outcome) {
     if (kind->runs == 1) report();
 }
 
+void Findings::add_example(const std::string& key, std::uint64_t seed) {
+    const auto [example, is_new] = result_.examples.try_emplace(key);
+    if (is_new || seed < example->second.seed)
+        example->second = {seed, options_.source.reproduce(seed)};
+}
+
 void Findings::add_open(std::uint64_t seed, const Outcome& outcome) {
-    const std::string reason = outcome.why.substr(0, outcome.why.find(": "));
-    OpenRuns& open = result_.open[fmt::format("{}: {}", to_string(outcome.ending), reason)];
+    const std::string key = fmt::format("{}: {}", to_string(outcome.ending),
+                                        outcome.why.substr(0, outcome.why.find(": ")));
+    add_example(key, seed);
+    OpenRuns& open = result_.open[key];
     if (++open.runs == 1) {
         open.seed = seed;
         open.why = outcome.why;

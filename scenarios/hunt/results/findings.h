@@ -52,6 +52,7 @@ private:
     std::string origin_of(const FailureKind& kind) const;
     void keep_plan(FailureKind& kind, const Plan& plan, const std::string& note);
     void report() const;
+    void add_example(const std::string& key, std::uint64_t seed);
     void add_open(std::uint64_t seed, const Outcome& outcome);
 
     const HuntOptions& options_;

@@ -62,6 +62,11 @@ static void members(JsonMembers& json, OpenRuns& open) {
     json.required("why", open.why);
 }
 
+static void members(JsonMembers& json, ExampleRun& example) {
+    json.required("seed", example.seed);
+    json.required("reproduce", example.reproduce);
+}
+
 static void members(JsonMembers& json, SingleFault& fault) {
     json.required("runs", fault.runs);
     json.required("runs_with_loss", fault.runs_with_loss);
@@ -99,6 +104,7 @@ static void members(JsonMembers& json, HuntResult& result) {
     json.optional("runs_with_loss", result.runs_with_loss);
     json.optional("loss_seeds", result.loss_seeds);
     json.optional("single_faults", result.single_faults);
+    json.optional("examples", result.examples);
     json.required("corpus", result.corpus);
     json.required("probes", result.probes);
     json.hash("trace_hash", result.trace_hash);
@@ -127,14 +133,15 @@ sim::Result<HuntResult, std::string> read_hunt_json(std::string_view text,
     try {
         Json json = Json::parse(text);
         if (json.at("schema") != kSchema) {
-            return sim::Failure(fmt::format("{}: schema {} is not supported; this is {}", path,
-                                            json.at("schema").dump(), kSchema));
+            return sim::Failure(
+                fmt::format("{}: schema {} is not supported; this version reads schema {}", path,
+                            json.at("schema").dump(), kSchema));
         }
         HuntResult result;
         JsonMembers(json, JsonMembers::Direction::kRead).transfer(result);
         return result;
     } catch (const std::exception& error) {  // Of the library for JSON, or BadJsonMember.
-        return sim::Failure(fmt::format("{} is no result of a hunt: {}", path, error.what()));
+        return sim::Failure(fmt::format("{} is not the result of a hunt: {}", path, error.what()));
     }
 }
 

@@ -77,6 +77,10 @@ void merge(HuntResult& into, const HuntResult& part) {
         if (known.runs == 0) known = {.seed = open.seed, .why = open.why};
         known.runs += open.runs;
     }
+    for (const auto& [key, example] : part.examples) {
+        ExampleRun& known = into.examples.try_emplace(key, example).first->second;
+        if (example.seed < known.seed) known = example;
+    }
     for (const FailureKind& kind : part.kinds) {
         if (FailureKind* known = find_kind(into.kinds, kind.failure)) {
             merge_kind(*known, kind);

@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "reports/story/story.h"
 #include "scenarios/hunt/outcome.h"
 #include "scenarios/hunt/results/hunt_parts.h"
 #include "sim/time.h"
@@ -35,6 +36,10 @@ struct FailureKind {
     std::string replay = {};        // The command that repeats that session exactly.
     std::int64_t tries = 0;         // Sessions of the shrunk plan ...
     std::int64_t failed_tries = 0;  // ... and those among them with this failure.
+    // Set at the end of a hunt, and not part of hunt.json.
+    /// The explanation of a run of the plan. The pointers of its headline are null.
+    std::optional<reports::Story> story = std::nullopt;
+    std::string story_folder = {};  // The folder of that run.
 };
 inline constexpr std::size_t kSeedsOfKind = 10;
 
@@ -44,6 +49,14 @@ struct OpenRuns {
     std::uint64_t seed = 0;  // Of the first one.
     std::string why = {};    // The same.
 };
+
+/// The run with the lowest seed among those that have some effect.
+struct ExampleRun {
+    std::uint64_t seed = 0;
+    std::string reproduce = {};  // The command that repeats the run, with its faults.
+};
+inline constexpr const char* kLossExample = "loss";
+inline constexpr const char* kCaveatExample = "caveat: ";
 
 /// Runs that had faults of one kind only.
 struct SingleFault {
@@ -99,6 +112,8 @@ struct HuntResult {
     std::optional<SessionCounts> sessions = std::nullopt;
     /// By scenario, which is empty for the swarm: the lowest exit code of one of its runs.
     std::map<std::string, std::int64_t> best_exit_codes = {};
+    /// The keys are kLossExample, kCaveatExample followed by an id, and the keys of `open`.
+    std::map<std::string, ExampleRun> examples = {};
 };
 
 /// Returns the kind with the signature of the failure; null if there is none.

@@ -9,6 +9,7 @@
 #include <string_view>
 #include <utility>
 
+#include "reports/story/run_document.h"
 #include "sim/unicode.h"
 
 namespace assize::scenarios {
@@ -41,7 +42,8 @@ pugi::xml_node add_element(pugi::xml_node parent, const char* name, XmlAttribute
 }
 
 std::string body_of(const FailureKind& kind) {
-    std::string text = kind.failure.summary + "\n";
+    std::string text = kind.story ? to_text(reports::story_document(*kind.story)) + "\n" : "";
+    text += kind.failure.summary + "\n";
     const auto line = [&](std::string_view name, const std::string& value) {
         if (!value.empty()) text += fmt::format("{:<10} {}\n", name, value);
     };
@@ -62,7 +64,9 @@ JunitCase::Outcome junit_outcome_of(const FailureKind& kind) {
     const Failure& failure = kind.failure;
     const bool is_error =
         failure.property == kCrashProperty || failure.property == kDeterminismProperty;
-    return {is_error ? "error" : "failure", failure.summary, failure.signature, body_of(kind)};
+    return {is_error ? "error" : "failure",
+            kind.story ? kind.story->headline.line() : failure.summary, failure.signature,
+            body_of(kind)};
 }
 
 }  // namespace

@@ -7,6 +7,8 @@
 #include <sstream>
 #include <variant>
 
+#include "reports/words/quoting.h"
+#include "reports/words/sentences.h"
 #include "scenarios/format/plan_file.h"
 #include "scenarios/hunt/results/hunt_result.h"
 #include "scenarios/plan/quantity_text.h"
@@ -29,11 +31,6 @@ constexpr std::array kFailureLines{FailureLine{"# violates   ", &Failure::proper
                                    FailureLine{"# caveat     ", &Failure::caveat},
                                    FailureLine{"# signature  ", &Failure::signature}};
 
-std::string on_one_line(std::string text) {
-    std::ranges::replace(text, '\n', ' ');
-    return text;
-}
-
 std::string as_comment(const std::string& note) {
     std::string comment;
     std::istringstream lines(note);
@@ -43,14 +40,15 @@ std::string as_comment(const std::string& note) {
     return comment;
 }
 
-/// "at 2s; also fails if it begins between 1.5s and 2.7s"
+/// Returns "at 2s; it can start between 1.5s and 2.7s".
 std::string when(const FaultPlan& fault, const NeededFault& needed) {
     const auto* begins = std::get_if<AtTime>(&fault.begins);
-    if (!begins) return "";
+    if (!begins) return "at its event";
     const std::string at = "at " + to_words(begins->at);
-    if (needed.earliest == needed.latest) return at + "; not at another time";
-    return fmt::format("{}; also fails if it begins between {} and {}", at,
-                       to_words(needed.earliest), to_words(needed.latest));
+    if (needed.earliest == needed.latest)
+        return at + "; no other time was found that causes the failure";
+    return fmt::format("{}; it can start between {} and {}", at, to_words(needed.earliest),
+                       to_words(needed.latest));
 }
 
 }  // namespace
@@ -61,27 +59,37 @@ std::string commented_plan(const Plan& plan, const Failure& failure, const std::
         // A backtrace is of no use with another build.
         if (failure.property == kCrashProperty && line.field == &Failure::observed) continue;
         const std::string& value = failure.*line.field;
-        if (!value.empty()) text += fmt::format("{}{}\n", line.prefix, on_one_line(value));
+        if (!value.empty()) text += fmt::format("{}{}\n", line.prefix, reports::on_one_line(value));
     }
     return text + as_comment(note) + "\n" + to_toml(plan, Defaults::kOmitted);
 }
 
-std::string note_of(const Shrunk& shrunk, const Plan& original) {
-    std::string note = "\n";
-    if (!shrunk.needed.empty()) note += "It needs\n";
+std::string sentence_about(const Failure& failure) {
+    return reports::as_sentence(
+        fmt::format("The check {} failed: {}", failure.property, failure.summary));
+}
+
+std::string needed_faults_of(const Shrunk& shrunk) {
+    std::string lines;
     for (const NeededFault& needed : shrunk.needed) {
         const FaultPlan& fault = shrunk.plan.faults[needed.fault];
-        note += fmt::format("  {}\n      {}\n", action_line(fault), when(fault, needed));
+        lines += fmt::format("{}\n    {}\n", action_line(fault), when(fault, needed));
     }
-    const auto change = [](auto from, auto to, std::string_view what) {
-        return fmt::format("{} {} -> {}", what, from, to);
-    };
-    note += fmt::format("Shrunk in {} runs: {}, {}, {}\n", shrunk.tries,
-                        change(original.faults.size(), shrunk.plan.faults.size(), "faults"),
-                        change(expected_sends(original.producers),
-                               expected_sends(shrunk.plan.producers), "records"),
-                        change(shrunk.events_at_first, shrunk.events, "events"));
-    return note;
+    return lines;
+}
+
+std::string reduction_of(const Shrunk& shrunk, const Plan& original) {
+    return fmt::format("Shrunk in {}: from {} to {} faults, {} to {} records, and {} to {} events.",
+                       reports::count_of(shrunk.tries, "run"), original.faults.size(),
+                       shrunk.plan.faults.size(), expected_sends(original.producers),
+                       expected_sends(shrunk.plan.producers), shrunk.events_at_first,
+                       shrunk.events);
+}
+
+std::string note_of(const Shrunk& shrunk, const Plan& original) {
+    return fmt::format("\n{}{}{}\n",
+                       shrunk.needed.empty() ? "" : "The failure needs these faults:\n",
+                       needed_faults_of(shrunk), reduction_of(shrunk, original));
 }
 
 std::string comment_at_top(std::string_view text) {

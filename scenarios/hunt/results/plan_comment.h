@@ -14,8 +14,16 @@ namespace assize::scenarios {
 /// lines; then the plan without default values.
 std::string commented_plan(const Plan& plan, const Failure& failure, const std::string& note);
 
-/// Returns a note about a shrunk plan: the faults that the failure needs, each with the times at
-/// which it can begin, and how much was removed from the original plan.
+/// Returns a sentence that names the check that failed, and its first case.
+std::string sentence_about(const Failure& failure);
+
+/// Returns a line for each fault that a shrunk plan needs, followed by the times at which the fault
+/// can start.
+std::string needed_faults_of(const Shrunk& shrunk);
+/// Returns a sentence that says how much was removed from the original plan.
+std::string reduction_of(const Shrunk& shrunk, const Plan& original);
+
+/// Returns both texts as a note for commented_plan().
 std::string note_of(const Shrunk& shrunk, const Plan& original);
 
 /// Returns the lines at the top of a file that begin with '#'.

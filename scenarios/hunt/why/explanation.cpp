@@ -41,9 +41,12 @@ std::vector<Moments> moments_around(const std::vector<sim::Instant>& steps) {
     return moments;
 }
 
-std::vector<Explanation::Step> steps_of(const Plan& plan, const std::string& property,
-                                        const std::vector<sim::Instant>& steps,
-                                        const ExplainOptions& options) {
+}  // namespace
+
+std::vector<Explanation::Step> likelihoods_around(const Plan& plan, const std::string& property,
+                                                  const std::vector<sim::Instant>& steps,
+                                                  const ExplainOptions& options) {
+    if (options.futures == 0 || steps.empty()) return {};
     const std::vector<Moments> moments = moments_around(steps);
     std::vector<sim::Instant> times;
     for (const Moments& each : moments) times.insert(times.end(), {each.before, each.after});
@@ -63,8 +66,6 @@ std::vector<Explanation::Step> steps_of(const Plan& plan, const std::string& pro
     }
     return result;
 }
-
-}  // namespace
 
 std::optional<std::size_t> Explanation::point_of_no_return() const {
     std::optional<std::size_t> point;
@@ -87,9 +88,7 @@ std::optional<Explanation> explain(const Plan& plan, const std::string& property
                                .judged = options.judged};
     Trials trials(property, search);
     explanation.needed = needed_faults(plan, trials);
-    if (options.futures > 0) {
-        explanation.steps = steps_of(plan, property, steps, options);
-    }
+    explanation.steps = likelihoods_around(plan, property, steps, options);
     return explanation;
 }
 

@@ -39,6 +39,11 @@ struct ExplainOptions {
     std::function<bool()> interrupted = {};
 };
 
+/// Returns the likelihood of the failure around each of these times, which must be ascending.
+std::vector<Explanation::Step> likelihoods_around(const Plan& plan, const std::string& property,
+                                                  const std::vector<sim::Instant>& steps,
+                                                  const ExplainOptions& options);
+
 /// Explains why a property breaks in the run of a plan. `steps`: the times of the witness.
 /// Returns none if the property does not break: the run was made by another version.
 std::optional<Explanation> explain(const Plan& plan, const std::string& property,

@@ -372,5 +372,23 @@ TEST(AppVerdict, a_session_that_asks_for_nothing_is_undecided_about_the_applicat
                 HasSubstr("from = \"orders\", to = \"invoices\""));
 }
 
+TEST(AppVerdict, a_topic_that_was_written_before_the_first_fetch_is_not_proposed_as_an_output) {
+    AppScript script({});
+    script.add("orders", {"a"});
+    script.add("invoices", {"a"});
+    script.fetch(0, 1);
+    script.judge();
+    EXPECT_TRUE(script.judged.missing_checks.empty());
+}
+
+TEST(AppVerdict, a_topic_with_far_fewer_records_than_the_input_is_not_proposed_as_an_output) {
+    AppScript script({});
+    script.add("orders", {"a", "b", "c"});
+    script.fetch(0, 3);
+    script.add("invoices", {"a"});
+    script.judge();
+    EXPECT_TRUE(script.judged.missing_checks.empty());
+}
+
 }  // namespace
 }  // namespace assize::checkers::app

@@ -153,7 +153,8 @@ TEST(DamagedMarker, hides_nothing_from_a_consumer_that_reads_uncommitted_records
         HiddenTransaction script(
             {.damage = Damage::kAfterMarker, .reads_committed = false, .is_in_group = is_in_group});
         EXPECT_EQ(script.status(Property::kNoSkip), "violated*");
-        EXPECT_THAT(script.verdict(Property::kNoSkip).summary, testing::HasSubstr("orders-0@0"));
+        EXPECT_THAT(script.verdict(Property::kNoSkip).summary,
+                    testing::HasSubstr("offset 0 of orders-0"));
         EXPECT_EQ(script.status(Property::kAtLeastOnce), "violated*");
     }
 }

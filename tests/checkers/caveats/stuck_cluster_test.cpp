@@ -119,7 +119,8 @@ TEST_F(RecoveryAfterFaults, followers_cannot_copy_a_damaged_record) {
     trial.rot("broker-1");
     const auto verdict = heal(sim::Duration::seconds(60), "the ISR of orders-0 is {1 2}");
     EXPECT_EQ(in_short(verdict), "violated corrupt-record");
-    EXPECT_THAT(verdict.reason, HasSubstr("orders-0@0 is damaged on the disk of its leader"));
+    EXPECT_THAT(verdict.reason,
+                HasSubstr("offset 0 of orders-0 is damaged on the disk of its leader"));
 }
 
 TEST_F(RecoveryAfterFaults, a_damaged_record_on_the_disk_of_a_follower_does_not_block_recovery) {

@@ -56,7 +56,7 @@ TEST_F(Unread, NamesTheReplicasThatAreMissingInTheIsr) {
     trial.decide({.isr = {1}});
     EXPECT_EQ(why(),
               "1 acknowledged record could not be checked: orders-0 has fewer in-sync replicas (1) "
-              "than min.insync.replicas=2, so that its high watermark stays");
+              "than min.insync.replicas=2, so its high watermark does not advance");
 }
 
 TEST_F(Unread, SaysSoWhenThereIsNoLeaderOrNoTime) {

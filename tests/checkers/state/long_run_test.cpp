@@ -128,7 +128,7 @@ protected:
 TEST_F(OneAmongMany, a_changed_record_is_named) {
     const LongRun run(records, [&](std::int64_t offset) { return offset == at ? -at : offset; });
     EXPECT_EQ(run.cases(Property::kNoPhantom),
-              "1: reader-1 read '" + LongRun::value(-at) + "', which was never sent");
+              "1: the final read received '" + LongRun::value(-at) + "', which was never sent");
     EXPECT_EQ(run.cases(Property::kAckedSurvives),
               "1: record " + name + " of orders-0 was acknowledged and then lost");
 }
@@ -144,9 +144,9 @@ TEST_F(OneAmongMany, a_lost_record_is_named) {
 
 TEST_F(OneAmongMany, a_repeated_record_is_named) {
     const LongRun run(records, [&](std::int64_t offset) { return offset == at + 1 ? at : offset; });
-    EXPECT_EQ(
-        run.cases(Property::kAtMostOnce),
-        fmt::format("1: record {} of orders-0 was written twice, at {} and {}", name, at, at + 1));
+    EXPECT_EQ(run.cases(Property::kAtMostOnce),
+              fmt::format("1: record {} of orders-0 was written twice, at offsets {} and {}", name,
+                          at, at + 1));
 }
 
 TEST_F(OneAmongMany, two_swapped_records_are_named) {

@@ -1,5 +1,6 @@
 #include "reports/drawing/cause_graph.h"
 
+#include <fmt/format.h>
 #include <gtest/gtest.h>
 
 #include <algorithm>
@@ -20,6 +21,7 @@ using Parents = std::vector<std::vector<std::size_t>>;
 // A log whose witness is chosen by the test. The id of an event is its place plus 1.
 struct WitnessedLog {
     EventLog log;
+    std::optional<std::vector<std::int64_t>> needed_faults;
     checkers::PropertyVerdict property{.name = "durability.acked-survives",
                                        .promise = checkers::Promise::kPromised,
                                        .reason = {},
@@ -42,10 +44,37 @@ struct WitnessedLog {
     void field(std::string_view name, std::string_view text) {
         log.add_field(log.intern(name), {EventLog::Value::Type::kText, log.intern(text).value()});
     }
+    void number(std::string_view name, std::int64_t value) {
+        log.add_field(log.intern(name), {EventLog::Value::Type::kNumber, value});
+    }
+    void start_brokers() {
+        for (const int id : {1, 2, 3}) {
+            add("broker-" + std::to_string(id), "process_started");
+            number("host", id);
+        }
+    }
+    void fault(std::int64_t id, std::string_view area, std::string_view targets) {
+        add("", "fault_began");
+        number("fault", id);
+        field("area", area);
+        field("targets", targets);
+    }
+    // Returns the labelled arrows, with the ids of their events: "4 drops 7".
+    std::vector<std::string> arrows() const {
+        const CauseGraph all = graph();
+        std::vector<std::string> arrows;
+        for (const CauseGraph::Node& node : all.nodes) {
+            for (const CauseGraph::Cause& cause : node.causes) {
+                arrows.push_back(fmt::format("{} {} {}", all.nodes[cause.fault].event.value(),
+                                             cause.verb, node.event.value()));
+            }
+        }
+        return arrows;
+    }
     CauseGraph graph() const {
         checkers::Verdict verdict;
         verdict.properties = {property};
-        return make_cause_graph(log, verdict).value();
+        return make_cause_graph(log, verdict, needed_faults).value();
     }
     Parents parents() const {
         Parents all;
@@ -85,6 +114,47 @@ TEST(CauseGraph, LinksAFaultOnlyToItsTargets) {
     }
     EXPECT_TRUE(after_fault[after_fault.size() - 2]);
     EXPECT_FALSE(after_fault.back());
+}
+
+TEST(CauseGraph, LinksAPartitionToAMessageAndATimeoutBetweenItsSides) {
+    WitnessedLog run;
+    run.start_brokers();
+    run.fault(0, "network", "broker-1 broker-2 broker-3");
+    run.add("", "rule_installed");
+    run.number("rule", 1);
+    run.field("description", "cut {1} <-> {2, 3}");
+    for (const int peer : {3, 1}) {  // broker-3 is on the same side.
+        run.add("broker-2", "message_sent", static_cast<std::uint64_t>(peer));
+        run.number("peer", peer);
+        run.add("broker-2", "request_timed_out");
+        run.number("peer", peer);
+    }
+    run.step("broker-2");
+    EXPECT_EQ(run.arrows(), (std::vector<std::string>{"4 drops 8", "4 causes 9"}));
+}
+
+TEST(CauseGraph, LinksACrashToTheFencingOfItsTargetOnly) {
+    WitnessedLog run;
+    run.start_brokers();
+    run.fault(0, "death", "broker-1");
+    run.add("broker-1", "process_died");
+    for (const int broker : {2, 1}) {
+        run.add("controller-101", "broker_fencing_changed");
+        run.number("broker", broker);
+        run.field("reason", "session_expired");
+    }
+    run.step("controller-101");
+    EXPECT_EQ(run.arrows(), (std::vector<std::string>{"4 causes 5", "4 causes 7"}));
+}
+
+TEST(CauseGraph, ShowsAFaultWithoutAKnownEffectOnlyIfItIsNeeded) {
+    WitnessedLog run;
+    run.fault(0, "network", "");
+    run.fault(1, "network", "");
+    run.step("a");
+    EXPECT_EQ(run.graph().nodes.size(), 1u);
+    run.needed_faults = std::vector<std::int64_t>{1};
+    EXPECT_EQ(run.arrows(), std::vector<std::string>{"2 is needed for 3"});
 }
 
 TEST(CauseGraph, KeepsToFortyNodesAndSaysHowManyAreLeftOut) {

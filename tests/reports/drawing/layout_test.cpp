@@ -63,8 +63,8 @@ void add_breaks(Timeline& timeline) {
         timeline.breaks.push_back({.before = row,
                                    .from = sim::Instant::origin(),
                                    .to = sim::Instant::origin() + sim::Duration::seconds(1),
-                                   .events = 7,
-                                   .by_kind = {{any_text(), 7}}});
+                                   .events = 70,
+                                   .by_kind = {{any_text(), 70}}});
     }
 }
 
@@ -219,7 +219,7 @@ TEST(Layout, draws_arrows_that_are_alike_once_and_counts_them) {
     timeline.arrows.push_back(timeline.arrows.back());
     const Picture picture = lay_out(timeline);
     EXPECT_EQ(picture.lines.size(), before);
-    EXPECT_NE(shape_of(picture, "nothing, HW 41 ×3"), nullptr);
+    EXPECT_NE(shape_of(picture, "nothing, HW 41, 3 times"), nullptr);
 }
 
 TEST(Layout, counts_what_was_left_out_where_it_was) {
@@ -227,6 +227,18 @@ TEST(Layout, counts_what_was_left_out_where_it_was) {
     EXPECT_NE(
         shape_of(picture, "505 ms · 212 events: 171 Fetch request, 41 heartbeat_sent · 6 lost"),
         nullptr);
+}
+
+TEST(Layout, has_no_bar_for_a_short_gap_or_for_a_few_events) {
+    const auto bars_of = [](const Timeline& timeline) {
+        return std::ranges::count_if(lay_out(timeline).shapes, [](const Shape& shape) {
+            return shape.tag.classes == "break" && shape.text.says.empty();
+        });
+    };
+    Timeline timeline = sample_timeline();
+    EXPECT_EQ(bars_of(timeline), 1);  // The other break lasts 30 ms.
+    timeline.breaks.back().events = 5;
+    EXPECT_EQ(bars_of(timeline), 0);
 }
 
 TEST(Layout, gives_longer_waits_more_room_up_to_a_point) {

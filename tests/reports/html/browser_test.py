@@ -27,12 +27,12 @@ class Report(unittest.TestCase):
         cls.browser.quit()
         cls.folder.cleanup()
 
-    def open(self, run: str, sends: int = 2) -> None:
+    def open(self, run: str, sends: int = 2, shows_diagram: bool = True) -> None:
         file = Path(self.folder.name) / f"{run}-{sends}.html"
         if not file.exists():
             subprocess.run([WRITE_SAMPLE_REPORT, run, file, str(sends)], check=True)
         self.browser.get("about:blank")
-        self.browser.get(file.as_uri())
+        self.browser.get(file.as_uri() + ("#timeline" if shows_diagram else ""))
         self.wait_until("the events are read", lambda: self.run_js(
             "return document.body.dataset.ready === 'yes'"))
 
@@ -74,30 +74,31 @@ class Report(unittest.TestCase):
 
     def test_the_witness_is_told_step_by_step(self):
         self.open("losing")
-        self.assertEqual(self.text("#badge"), "VIOLATED")
-        self.assertEqual(self.text("h1"), "LOST 1 of 42 acknowledged records")
-        self.assertIn("acknowledged and then lost", self.text("#story .detail"))
+        self.assertEqual(self.text("#badge"), "DATA LOST")
+        self.assertEqual(self.text("h1"), "DATA LOST: 1 of 42 acknowledged records")
+        self.assertIn("violates the guarantee", self.text("#story .words"))
         steps = [each.text for each in self.browser.find_elements(By.CSS_SELECTOR, ".steps li")]
         self.assertEqual(len(steps), 5)
-        self.assertIn("ISR {1,2,3} → {1} of orders-0", steps[0])
-        self.assertIn("log end 42 → 41", steps[3])
-        self.assertIn("violated here", steps[4])
+        self.assertIn("A network partition separates broker-1", steps[0])
+        self.assertIn("broker-1 truncates offset 41", steps[4])
 
-    def test_the_timeline_begins_on_the_first_screen_of_a_laptop(self):
+    def test_the_answer_is_on_the_first_screen_and_the_message_diagram_is_collapsed(self):
         for run in ("losing", "harmed", "repeating", "torn", "quiet"):
-            self.open(run)
-            top = self.run_js("return document.getElementById('view').getBoundingClientRect().top")
-            self.assertLess(top, 550, run)
+            self.open(run, shows_diagram=False)
+            for part in ("#picture", "#story .words"):
+                top = self.browser.find_element(By.CSS_SELECTOR, part).rect["y"]
+                self.assertLess(top, 250, run)
+            self.assertFalse(self.run_js("return document.getElementById('timeline').open"))
 
     def test_texts_of_the_run_are_shown_and_nothing_else_is_done_with_them(self):
         self.open("quiet")
         self.assertIn("</script><script>document.title = 'broken'", self.text("#story"))
         self.assertIn('# </script> <!-- & "quotes"', self.text("pre.plan"))
-        self.assertEqual(self.browser.title, "HELD · rolling_crash")
+        self.assertEqual(self.browser.title, "PASSED · rolling_crash")
 
     def test_a_step_of_the_story_is_shown_in_the_timeline_with_all_of_its_fields(self):
         self.open("losing")
-        self.browser.find_elements(By.CSS_SELECTOR, ".steps li")[3].click()
+        self.browser.find_elements(By.CSS_SELECTOR, ".steps li")[4].send_keys(Keys.ENTER)
         details = self.text("#details")
         for words in ("#38", "truncated orders-0 from @42 to @41", "recovery_point",
                       "orders-0 @41"):
@@ -148,7 +149,7 @@ class Report(unittest.TestCase):
     def test_the_account_says_what_became_of_the_records(self):
         self.open("harmed")
         self.assertEqual(self.text(".legend"), "30 acknowledged\n12 acknowledged, then lost\n"
-                                               "5 failed\n1 no answer")
+                                               "5 failed\n1 no response")
         self.assertIn("12 acknowledged, and lost from the log", self.text("#records"))
         self.assertIn("7 deleted by retention.ms before a consumer read them",
                       self.text("#records"))
@@ -180,7 +181,7 @@ class Report(unittest.TestCase):
                       self.text("#waits"))
 
     def test_groups_have_their_account_with_causes_and_their_lag(self):
-        self.open("repeating")
+        self.open("repeating", shows_diagram=False)
         self.assertIn("812 3 0", self.text("#groups"))
         self.assertIn("before it committed", self.text("#groups"))
         plots = [each.text for each in self.browser.find_elements(By.CSS_SELECTOR, ".plot h3")]
@@ -204,7 +205,7 @@ class Report(unittest.TestCase):
 
     def test_a_link_to_an_event_leads_to_it(self):
         self.open("losing")
-        url = self.browser.current_url
+        url = self.browser.current_url.partition("#")[0]
         self.browser.get("about:blank")
         self.browser.get(url + "#e33")
         self.wait_until("it is shown", lambda: "#33" in self.text("#details"))
@@ -229,7 +230,7 @@ class Report(unittest.TestCase):
         self.assertNotEqual(self.run_js(back), before)
 
     def test_commands_can_be_copied(self):
-        self.open("losing")
+        self.open("losing", shows_diagram=False)
         self.assertIn("assize run scenarios/rolling_crash.toml --seed 41",
                       self.text("#reproduction"))
         button = self.browser.find_element(By.CSS_SELECTOR, ".command button")

@@ -89,7 +89,7 @@ TEST(HtmlReport, TextsOfTheRunCannotEndTheirScriptTag) {
     EXPECT_EQ(data["title"], "</script><b>");
     EXPECT_EQ(data["plan"], "<!-- </script>");
     EXPECT_EQ(data["story"].size(), 5u);
-    EXPECT_EQ(data["story"][3]["changes"][0], json({"log end", "42", "41"}));
+    EXPECT_EQ(data["story"][4]["changes"][0], json({"log end", "42", "41"}));
 }
 
 TEST(HtmlReport, ShowsTheCausesOnlyOfAViolation) {

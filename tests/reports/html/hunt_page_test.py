@@ -38,18 +38,19 @@ class HuntPage(unittest.TestCase):
 
     def open(self, report):
         """Opens the page that a report names."""
-        path = next(line.split()[1] for line in report.splitlines() if line.startswith("page "))
+        [path] = [line.split()[1] for line in report.splitlines() if line.startswith("Report:")]
         self.browser.get(f"file://{self.folder / path}")
         self.assertEqual(self.browser.get_log("browser"), [])
 
     def merge(self, *changes):
         """Opens the page of shards that differ from a real hunt; returns the report."""
-        passed = {"kinds": [], "endings": {"held": 1}, "open": {}, "caveats": {}}
+        passed = {"kinds": [], "endings": {"held": 1}, "open": {}, "caveats": {},
+                  "runs_with_loss": 0}
         for index, each in enumerate(changes):
             part = self.result["parts"][0] | {"shard": index, "shards": len(changes)}
             result = self.result | passed | {"parts": [part]} | each
             (self.folder / f"{index}.json").write_text(json.dumps(result))
-        report = self.assize("merge", *(f"{index}.json" for index in range(len(changes))))
+        report = self.assize("merge", "-v", *(f"{index}.json" for index in range(len(changes))))
         self.open(report)
         return " ".join(report.split())
 
@@ -61,10 +62,13 @@ class HuntPage(unittest.TestCase):
         self.open(self.report)
         self.assertIn(" in 1 run", self.browser.title)
         self.assertGreater(self.result["growth"][-1]["features"], 0)
-        self.assertEqual(self.texts(".plot h3")[0], "Features reached")
+        self.browser.find_element(By.XPATH, "//summary[h2='Coverage']").click()
+        self.assertIn("Features reached", self.texts("h3"))
+        self.assertTrue(self.texts(".plot canvas"))
         listed = json.loads(self.assize("list", "probes", "--json"))["probes"]
         probes = {each["name"] for each in listed}
-        self.assertEqual(set(self.texts("#probes b")), probes - set(self.result["probes"]))
+        self.assertEqual(set(self.texts("details:last-of-type td:first-child")),
+                         probes - set(self.result["probes"]))
         self.assertIn(self.texts(".command code")[-1], self.report.splitlines()[-1])
 
     def test_a_merge_has_the_growth_of_the_part_with_the_most_features(self):
@@ -73,17 +77,17 @@ class HuntPage(unittest.TestCase):
                             {"runs": 40, "growth": most}, {"growth": []})
         self.assertEqual(json.loads((self.folder / "out/merged/hunt.json").read_text())["growth"],
                          most)
-        growth = "750 features, 50 of them after run 20 (of the part with the most features)"
+        growth = "The shard with the most features reached 750 features, 50 of them after run 20."
         self.assertIn(growth, report)
-        self.assertIn(growth, self.texts("#verdict dd"))
-        self.assertEqual(self.texts("h1"), ["No failure in 91 runs"])
-        self.assertEqual(self.texts(".plot h3"), ["Features reached"])
+        self.assertIn(growth, self.texts("main")[0])
+        self.assertEqual(self.texts("h1"), ["PASSED: no failure was found in 91 runs"])
+        self.assertIn("Features reached", self.texts("h3"))
 
     def test_a_hunt_that_does_not_pass_without_a_failure_says_why(self):
         self.merge({"endings": {"held": 1, "over limit": 1}})
-        self.assertEqual(self.texts("h1, .detail, .unsure"),
-                         ["HUNT", "No failure in 1 run, but the hunt is incomplete",
-                          "a run exceeded its limits"])
+        self.assertEqual(self.texts("main .unsure"),
+                         ["INCOMPLETE: no failure was found in 1 run, but the hunt did not pass",
+                          "A run exceeded its limits."])
 
     def test_a_failure_has_its_faults_and_its_command_as_text(self):
         kind = {"property": "order.key", "signature": "order.key-1", "summary": MARKUP,
@@ -92,20 +96,28 @@ class HuntPage(unittest.TestCase):
                 "scenario": "", "known": False, "open_plan": "late_commit", "faults": 1,
                 "faults_found": 9, "shrink_runs": 5, "first_run": 1, "fault_lines": [MARKUP]}
         self.merge({"runs": 3, "kinds": [kind]})
-        self.assertEqual(self.texts("h1"), ["1 kind of failure in 3 runs, 1 known and open"])
-        self.assertRegex(self.texts("article")[0], "^VIOLATED +order.key +2 runs.*late_commit")
-        self.assertEqual(self.texts("article code"), [MARKUP, COMMAND + MARKUP])
-        self.assertEqual(self.texts("article button, i"), ["copy"])
+        self.assertEqual(self.texts("h1"), ["FAILED: 2 of 3 runs reordered records"])
+        self.assertRegex(self.texts("main")[0], "(?s)order.key.*late_commit")
+        self.assertEqual(self.texts("main > section code")[:2], [COMMAND + MARKUP, MARKUP])
+        self.assertEqual(set(self.texts(".command button, i")), {"copy"})
 
-    def test_a_caveat_has_its_reference_and_an_undecided_run_its_seed(self):
+        other = kind | {"property": "order.no-skip", "signature": "order.no-skip-1", "runs": 1}
+        self.merge({"runs": 5, "kinds": [kind, other]})
+        self.assertEqual(self.texts("h1"), ["FAILED: 3 of 5 runs failed, in 2 different ways"])
+        self.assertEqual(self.texts("section > h2")[:2], ["Failure 1: 2 runs reordered records",
+                                                          "Failure 2: 1 run skipped records"])
+
+    def test_a_caveat_has_its_reference_and_an_undecided_run_its_command(self):
         caveat = json.loads(self.assize("list", "caveats", "--json"))[0]
+        examples = {f"caveat: {caveat['id']}": {"seed": 42, "reproduce": "assize run x"},
+                    "undecided: order.key": {"seed": 7, "reproduce": COMMAND}}
         self.merge({"runs": 9, "caveats": {caveat["id"]: 4}, "caveat_seeds": {caveat["id"]: 42},
-                    "open": {"undecided: order.key": {"runs": 1, "seed": 7, "why": "no read"}}})
-        [row] = self.texts("#caveats tbody tr")
-        self.assertTrue(row.startswith("4"), row)
-        for words in (caveat["summary"], caveat["reference"], "seed 0x2a"):
-            self.assertIn(words, row)
-        self.assertRegex(self.texts("#undecided tbody tr")[0], "no read.*first with seed 0x7")
+                    "open": {"undecided: order.key": {"runs": 1, "seed": 7, "why": "no read"}},
+                    "examples": examples})
+        *_, known, undecided, _ = self.texts("main > section")
+        for words in ("4 runs", caveat["summary"][1:], caveat["reference"], "assize run x"):
+            self.assertIn(words, known)
+        self.assertRegex(undecided, f"(?s)no read.*{COMMAND}")
 
 
 if __name__ == "__main__":

@@ -27,11 +27,14 @@ class SweepPage(unittest.TestCase):
             def texts(selector):
                 return [each.text for each in browser.find_elements(By.CSS_SELECTOR, selector)]
             self.assertEqual(browser.get_log("browser"), [])
-            self.assertIn("Lost records", texts(".plot h3"))
-            self.assertEqual(texts(".plot:first-child .dygraph-axis-label-x"), TITLES)
-            self.assertEqual(texts("#lines li"),
+            self.assertIn("Lost records", texts("h3:has(+ .plot)"))
+            first = "h2 + h3 + .plot"
+            self.assertEqual(texts(f"{first} .dygraph-axis-label-x"), TITLES)
+            self.assertEqual(texts(f"{first} .legend li"),
                              ["producer.0.config.acks=1", "producer.0.config.acks=all"])
-            self.assertEqual(texts("#runs .status"), ["held, but lost 76"] * 3 + ["held"] * 3)
+            self.assertEqual(texts(".matrix td:last-child"), ["lost 76"] * 3 + ["passed"] * 3)
+            self.assertEqual(texts("h1"),
+                             ["DATA LOST: 3 of 6 runs of acks_one_loses lost acknowledged records"])
 
 
 if __name__ == "__main__":

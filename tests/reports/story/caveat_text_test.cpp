@@ -51,57 +51,54 @@ RunSummary caused_by(const CaveatInfo& caveat, CaveatChoice choice = CaveatChoic
     return run;
 }
 
-// Returns the lines from the headline to the witness, without those about the first case.
-std::string explanation_of(const RunSummary& run) {
-    std::string text = terminal_report(run, losing_events());
-    EXPECT_LE(std::ranges::count(text, '\n'), 40);
-    text.erase(0, text.find("\n\n") + 1);
-    text.erase(text.find("\n\n") + 1);
-    const std::size_t first_case = text.find("          record producer-1/41");
-    return text.erase(first_case, text.find('\n', text.find("observed")) + 1 - first_case);
+using Lines = std::vector<std::string>;
+
+Story story_of(RunSummary& run) {
+    run.exit_code = static_cast<int>(run.verdict.result);
+    return make_story(run, losing_events());
+}
+
+std::string details_of(const RunSummary& run) {
+    return to_text(run_document(run, losing_events()), {.level = Document::Level::kDetail});
 }
 
 TEST(CaveatText, ABugOfKafkaIsAViolationWithItsWorkaround) {
-    EXPECT_EQ(explanation_of(caused_by(kSampleBug)), R"(
-VIOLATED  durability.acked-survives   LOST 1 of 42 acknowledged records
-          known Kafka bug a-bug: broker-2 was elected
-cause      A replica is elected too early
-evidence   reproduced on a real Kafka: KIP-966
-versions   4.4.0
-workaround wait
-to accept  --allow a-bug
-)");
+    RunSummary run = caused_by(kSampleBug);
+    const Story story = story_of(run);
+    EXPECT_EQ(story.reasons,
+              (Lines{"broker-2 was elected.",
+                     "The cause is the known Kafka bug a-bug. A replica is elected too early."}));
+    EXPECT_EQ(story.about_exit_code,
+              "The exit code is 1, because a guarantee was violated. "
+              "--allow a-bug accepts this cause.");
+    EXPECT_EQ(story.advice, Lines{"Wait."});
+    EXPECT_NE(details_of(run).find("reproduced on a real Kafka: KIP-966"), std::string::npos);
+    EXPECT_NE(details_of(run).find("4.4.0"), std::string::npos);
 }
 
-TEST(CaveatText, ALimitIsNotPromised) {
-    EXPECT_EQ(explanation_of(caused_by(kSampleLimit)), R"(
-LOST 1 of 42 acknowledged records  durability.acked-survives
-          not promised: a-limit: broker-2 was elected
-cause      A replica is elected too early
-evidence   documented: KIP-966
-workaround wait
-)");
+TEST(CaveatText, ALimitIsNotCoveredByTheGuarantees) {
+    RunSummary run = caused_by(kSampleLimit);
+    const Story story = story_of(run);
+    EXPECT_TRUE(
+        story.reasons.at(1).starts_with("Kafka's guarantees do not cover this case (a-limit)"));
+    EXPECT_TRUE(story.about_exit_code.starts_with("The exit code is 0"));
 }
 
 TEST(CaveatText, ABugWithoutEvidenceIsUndecidedAndNotBlamedOnKafka) {
-    EXPECT_EQ(explanation_of(caused_by(kSampleGuess)), R"(
-LOST 1 of 42 acknowledged records  durability.acked-survives
-          undecided: a-guess: broker-2 was elected
-also      UNDECIDED record producer-1/41 of orders-0 was acknowledged and then lost
-cause      A replica is elected too early
-evidence   only the model is known to do this: KIP-966
-workaround wait
-to accept  --allow a-guess
-)");
+    RunSummary run = caused_by(kSampleGuess);
+    const Story story = story_of(run);
+    EXPECT_TRUE(story.reasons.at(1).starts_with("The cause is a-guess, which no real Kafka has"));
+    EXPECT_EQ(story.about_exit_code, "The exit code is 2, because the result is undecided.");
 }
 
-TEST(CaveatText, TheHeadlineNamesTheChoiceOfTheUser) {
+TEST(CaveatText, TheExitCodeNamesTheChoiceOfTheUser) {
     RunSummary run = caused_by(kSampleLimit, CaveatChoice::kDenied);
-    EXPECT_EQ(headline_of(run.verdict).label, "VIOLATED, denied");
+    EXPECT_EQ(story_of(run).about_exit_code, "The exit code is 1, because --deny names a-limit.");
     run = caused_by(kSampleBug, CaveatChoice::kAllowed);
-    EXPECT_EQ(headline_of(run.verdict).sentence, "1 of 42 acknowledged records, allowed");
+    EXPECT_EQ(story_of(run).about_exit_code, "The exit code is 0, because --allow names a-bug.");
     run.verdict.expectations = {{"", checkers::Status::kViolated, true, "a-bug"}};
-    EXPECT_EQ(headline_of(run.verdict).sentence, "1 of 42 acknowledged records, as expected");
+    EXPECT_EQ(story_of(run).about_exit_code,
+              "The exit code is 0, because the scenario expects this result.");
 }
 
 TEST(CaveatText, AViolationWithAKnownCauseIsNeverGreen) {
@@ -111,8 +108,7 @@ TEST(CaveatText, AViolationWithAKnownCauseIsNeverGreen) {
             EXPECT_NE(headline_of(run.verdict).tone, Tone::kGood) << caveat->id;
             run.verdict.run_impact.impacts.clear();
             EXPECT_NE(headline_of(run.verdict).tone, Tone::kGood) << caveat->id;
-            EXPECT_NE(terminal_report(run, losing_events()).find(caveat_label(*caveat)),
-                      std::string::npos);
+            EXPECT_NE(to_text(story_document(story_of(run))).find(caveat->id), std::string::npos);
         }
     }
 }
@@ -120,10 +116,12 @@ TEST(CaveatText, AViolationWithAKnownCauseIsNeverGreen) {
 TEST(CaveatText, OtherCausesFollowAnUnexplainedViolationWithBugsFirst) {
     RunSummary run = losing_run();
     run.verdict.properties[1].caveats = {&kSampleLimit, &kSampleGuess, &kSampleBug};
-    EXPECT_EQ(explanation_of(run), R"(
-VIOLATED  durability.acked-survives   LOST 1 of 42 acknowledged records
-also      known Kafka bug a-bug, undecided: a-guess, not promised: a-limit
-)");
+    const Lines reasons = story_of(run).reasons;
+    ASSERT_EQ(reasons.size(), 4u);
+    EXPECT_EQ(reasons[0], "This violates the guarantee durability.acked-survives.");
+    EXPECT_NE(reasons[1].find("a-bug"), std::string::npos);
+    EXPECT_NE(reasons[2].find("a-guess"), std::string::npos);
+    EXPECT_NE(reasons[3].find("a-limit"), std::string::npos);
 }
 
 TEST(CaveatText, AnExpectedCaveatThatCausedNothingIsNotAsExpected) {
@@ -131,10 +129,9 @@ TEST(CaveatText, AnExpectedCaveatThatCausedNothingIsNotAsExpected) {
     run.verdict.result = checkers::Result::kViolated;
     run.verdict.expectations = {{"", checkers::Status::kViolated, false, "a-bug"}};
     EXPECT_EQ(headline_of(run.verdict).tone, Tone::kBad);
-    EXPECT_NE(terminal_report(run, losing_events())
-                  .find("\nNOT AS EXPECTED the scenario expects a violation caused by a-bug, and "
-                        "the run has none"),
-              std::string::npos);
+    EXPECT_EQ(headline_of(run.verdict).line(),
+              "NOT AS EXPECTED: the scenario expects a violation caused by a-bug, but the run has "
+              "none");
 }
 
 TEST(CaveatText, IsTheSameAfterTheVerdictWasWrittenAndRead) {
@@ -150,7 +147,7 @@ TEST(CaveatText, IsTheSameAfterTheVerdictWasWrittenAndRead) {
         const auto again = read_verdict_json(text, "verdict.json", {&kSampleBug, &kSampleLimit});
         ASSERT_TRUE(again) << again.error();
         EXPECT_TRUE(again->verdict.has_unscoped_caveat);
-        EXPECT_EQ(terminal_report(*again, losing_events()), terminal_report(run, losing_events()));
+        EXPECT_EQ(details_of(*again), details_of(run));
         EXPECT_EQ(
             read_verdict_json(text, "verdict.json", {&kSampleBug}).error(),
             "verdict.json: properties[1].caveats[1] is not a caveat of this version of Assize");

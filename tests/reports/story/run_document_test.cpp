@@ -1,394 +1,200 @@
 #include "reports/story/run_document.h"
 
+#include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include <algorithm>
 #include <sstream>
 #include <string>
 
-#include "reports/story/headline.h"
 #include "reports/document/text_wrapper.h"
 #include "tests/reports/sample_events.h"
 #include "tests/reports/sample_group.h"
 #include "tests/reports/sample_run.h"
-#include "tests/reports/sample_transaction.h"
 
 namespace assize::reports {
 namespace {
 
-// Without room for a timeline, which has tests of its own.
-std::string report(const RunSummary& run) {
-    return terminal_report(run, losing_events(), {.lines = 20});
+using checkers::Impact;
+using checkers::Result;
+using checkers::Status;
+using testing::HasSubstr;
+using testing::Not;
+using testing::StartsWith;
+
+std::string output_of(RunSummary run, const EventLog& log = losing_events(), TextStyle style = {}) {
+    if (!run.exit_code) run.exit_code = static_cast<int>(run.verdict.result);
+    return to_text(run_document(run, log), style);
 }
 
-TEST(Terminal, ABrokenPromiseIsToldFirstAndHowToReproduceItLast) {
-    EXPECT_EQ(
-        report(losing_run()),
-        R"(assize 0.1.0 (1f3c9aa)  scenarios/rolling_crash.toml  seed 41  3 brokers, 3 controllers
-          faults: cut, crash
-
-VIOLATED  durability.acked-survives   LOST 1 of 42 acknowledged records
-          record producer-1/41 of orders-0 was acknowledged and then lost
-          expected  orders-0@41 = producer-1/41, readable from 2192.880 ms on (acks=all,
-                    min.insync.replicas=1)
-          observed  reader-1 read all of orders-0 up to 41: producer-1/41 is nowhere
-
-How it happened   5 of 39 events; details: assize show out/rolling_crash-41 28
-  1  2191.402  #28  broker-1        ISR {1,2,3} -> {1} of orders-0
-                                    while cut off from broker-2 and broker-3
-  2  2192.880  #30  producer-1      producer-1/41 is acknowledged at orders-0@41   the promise
-  3  2700.011  #33  controller-101  leader of orders-0 broker-1 -> broker-2, epoch 6, ISR {2},
-                                    UNCLEAN
-                                    UNCLEAN: broker-2 was not in ISR {1}
-  4  2943.190  #38  broker-1        truncated orders-0 from @42 to @41   drops producer-1/41
-  5  3101.204  #39  reader-1        read orders-0 from @0 to its end @41           violated here
-
-records   42 acknowledged, 1 lost
-2 other promised guarantees held   determinism checked, trace 9c1f04e2a77b0d15
-wrote      out/rolling_crash-41/  report.html timeline.svg timeline.txt plan.toml
-reproduce  assize run scenarios/rolling_crash.toml --seed 41
-)");
-}
-
-TEST(Terminal, ARunThatHoldsTakesAFewLines) {
-    EXPECT_EQ(report(quiet_run()),
-              R"(assize 0.1.0 (1f3c9aa)  scenarios/rolling_crash.toml  seed 41  faults: cut, crash
-HELD      all 3 promised guarantees held   2 faults, determinism checked
-records   42 acknowledged
-wrote      out/rolling_crash-41/   reproduce  assize run scenarios/rolling_crash.toml --seed 41
-)");
-}
-
-TEST(Terminal, TheMostFrequentRefusalsAreNamedWithTheirRemedies) {
-    RunSummary run = quiet_run();
-    auto& refusals = run.verdict.run_impact.refusals;
-    refusals.assign(4, {.reason = "rare", .remedy = "wait", .first = sim::EventId(5)});
-    refusals.back() = {
-        .reason = "often", .remedy = "add an ACL", .times = 12, .first = sim::EventId(9)};
-    EXPECT_NE(report(run).find(R"(
-refused   often (12 times from #9)
-remedy    add an ACL
-refused   rare (#5)
-remedy    wait
-refused   rare (#5)
-remedy    wait
-refused   and 1 more in verdict.json
-)"),
-              std::string::npos)
-        << report(run);
-}
-
-TEST(Terminal, ABugThatWasPlantedIsNamedAtTheTop) {
-    RunSummary run = quiet_run();
-    run.bug = "elect_outside_isr";
-    const std::string text = report(run);
-    EXPECT_EQ(text.substr(0, text.find("HELD")),
-              R"(assize 0.1.0 (1f3c9aa)  scenarios/rolling_crash.toml  seed 41  faults: cut, crash
-          planted bug: elect_outside_isr
-)");
-}
-
-TEST(Terminal, FaultsThatStruckNothingAreCountedAndNotesSayWhy) {
-    RunSummary run = quiet_run();
-    run.stats.faults_idle = 1;
-    run.notes = {"fault 2 (disk), drawn at random, struck nothing: why", "b", "c"};
-    EXPECT_EQ(report(run),
-              R"(assize 0.1.0 (1f3c9aa)  scenarios/rolling_crash.toml  seed 41  faults: cut, crash
-HELD      all 3 promised guarantees held   2 faults (1 struck nothing), determinism checked
-records   42 acknowledged
-note       fault 2 (disk), drawn at random, struck nothing: why
-note       b
-note       c
-wrote      out/rolling_crash-41/   reproduce  assize run scenarios/rolling_crash.toml --seed 41
-)");
-    run.notes.push_back("d");
-    run.notes.push_back("e");
-    EXPECT_NE(report(run).find("note       c\nnote       and 2 more in verdict.json\nwrote"),
-              std::string::npos);
-}
-
-TEST(Terminal, WhatBrokeAsExpectedIsExplainedTheSameWay) {
+RunSummary allowed_loss() {
     RunSummary run = losing_run();
-    run.verdict.result = checkers::Result::kHeld;
+    run.verdict.result = Result::kHeld;
     run.verdict.properties[1].promise = checkers::Promise::kNone;
-    run.verdict.properties[1].reason = "acks=1: the leader alone had it when it answered";
-    run.verdict.properties[1].cases = 12;
-    run.verdict.expectations = {{"durability.acked-survives", checkers::Status::kViolated, true}};
-    EXPECT_EQ(
-        report(run),
-        R"(assize 0.1.0 (1f3c9aa)  scenarios/rolling_crash.toml  seed 41  3 brokers, 3 controllers
-          faults: cut, crash
+    run.verdict.properties[1].reason = "acks=1 does not wait for followers";
+    return run;
+}
 
-LOST 1 of 42 acknowledged records, as expected  durability.acked-survives
-          not promised: acks=1: the leader alone had it when it answered
-          first     record producer-1/41 of orders-0 was acknowledged and then lost
-          expected  orders-0@41 = producer-1/41, readable from 2192.880 ms on (acks=all,
-                    min.insync.replicas=1)
-          observed  reader-1 read all of orders-0 up to 41: producer-1/41 is nowhere
+checkers::ClientOutage outage_of_seconds(std::int64_t seconds) {
+    const auto end = sim::Instant::at(sim::Duration::seconds(seconds));
+    return {{sim::Instant::origin(), end}, "producer-1", "orders", "orders-0", "it was paused"};
+}
 
-How it happened   5 of 39 events; details: assize show out/rolling_crash-41 28
-  1  2191.402  #28  broker-1        ISR {1,2,3} -> {1} of orders-0
-                                    while cut off from broker-2 and broker-3
-  2  2192.880  #30  producer-1      producer-1/41 is acknowledged at orders-0@41   the promise
-  3  2700.011  #33  controller-101  leader of orders-0 broker-1 -> broker-2, epoch 6, ISR {2},
-                                    UNCLEAN
-                                    UNCLEAN: broker-2 was not in ISR {1}
-  4  2943.190  #38  broker-1        truncated orders-0 from @42 to @41   drops producer-1/41
-  5  3101.204  #39  reader-1        read orders-0 from @0 to its end @41           violated here
+TEST(RunDocument, AViolationHasItsResultFirstAndItsFaultsAsSteps) {
+    EXPECT_EQ(output_of(losing_run()), R"(DATA LOST: 1 of 42 acknowledged records
+This violates the guarantee durability.acked-survives.
+The exit code is 1, because a guarantee was violated.
 
-records   42 acknowledged, 1 lost
-2 other promised guarantees held   determinism checked, trace 9c1f04e2a77b0d15
-wrote      out/rolling_crash-41/  report.html timeline.svg timeline.txt plan.toml
-reproduce  assize run scenarios/rolling_crash.toml --seed 41
+What happened
+  1  2.139 s  A network partition separates broker-1 (the leader of orders-0) from broker-2 and
+              broker-3 for 798 ms.
+  2  2.190 s  The ISR of orders-0 changes to broker-1. producer-1 receives the acknowledgement for
+              offset 41.
+  3  2.194 s  broker-1 (the leader of orders-0) crashes. It is the only replica that has offset 41.
+              It restarts 745 ms later.
+  4  2.699 s  The controller elects broker-2 as the leader of orders-0. The election is unclean.
+  5  2.942 s  broker-1 truncates offset 41 of orders-0.
+
+What clients saw
+  No send failed.
+
+A second run had the same trace, so this run is deterministic.
+Report:     out/rolling_crash-41/report.html
+Reproduce:  assize run scenarios/rolling_crash.toml --seed 41
 )");
 }
 
-TEST(Terminal, TheRecordsOfAGroupAreAccountedForWithTheirCauses) {
-    const std::string text = terminal_report(repeating_run(), repeating_events());
-    EXPECT_NE(text.find(R"(
-group     billing: 812 records processed once, 3 duplicated, 0 skipped, 2 not processed yet
-          consumer-1 crashed after it had processed orders-0@41..43 and before it committed: 3
-          records duplicated
-)"),
-              std::string::npos)
-        << text;
-    EXPECT_LE(std::ranges::count(text, '\n'), 40);
-}
-
-TEST(Terminal, ATornTransactionIsToldOnOnePageWithTheAccountOfAPipeline) {
-    const std::string text = terminal_report(torn_run(), torn_events());
-    EXPECT_NE(text.find(R"(
-pipeline  enrich writes totals: 812 inputs took effect once, 3 duplicated, 0 lost; 80 transactions
-          committed, 2 aborted
-          enrich-1 crashed after it had committed its outputs and before it committed its offsets: 3
-          inputs duplicated
-errors    1 of 17 sends that failed with NOT_ENOUGH_REPLICAS took effect
-)"),
-              std::string::npos)
-        << text;
-    EXPECT_NE(text.find("EndTxn of transaction 1"), std::string::npos) << text;
-    EXPECT_LE(std::ranges::count(text, '\n'), 40);
-}
-
-TEST(Terminal, ARunThatHoldsHasTheAccountOfItsGroups) {
-    RunSummary run = quiet_run();
-    run.verdict.groups = {{.group = "billing", .processed_once = 812}};
-    EXPECT_EQ(report(run),
-              R"(assize 0.1.0 (1f3c9aa)  scenarios/rolling_crash.toml  seed 41  faults: cut, crash
-HELD      all 3 promised guarantees held   2 faults, determinism checked
-records   42 acknowledged
-group     billing: 812 records processed once, 0 duplicated, 0 skipped
-wrote      out/rolling_crash-41/   reproduce  assize run scenarios/rolling_crash.toml --seed 41
-)");
-}
-
-TEST(Terminal, ALossLeadsThoughNothingPromisedToPreventIt) {
+TEST(RunDocument, OnlyTheNeededFaultsAreStepsIfTheyAreKnown) {
     RunSummary run = losing_run();
-    run.verdict.result = checkers::Result::kHeld;
-    run.verdict.properties[1].promise = checkers::Promise::kNone;
-    run.verdict.properties[1].reason = "acks=1: the leader alone had it when it answered";
-    run.verdict.advice = {{.property = "durability.acked-survives",
-                           .where = "producer-1",
-                           .key = "acks",
-                           .present = "1",
-                           .proposed = "all",
-                           .cost = "a send waits for all in-sync replicas"}};
-    const std::string text = report(run);
-    EXPECT_NE(
-        text.find("\nLOST 1 of 42 acknowledged records  durability.acked-survives\n"
-                  "          not promised: acks=1: the leader alone had it when it answered\n"
-                  "          record producer-1/41 of orders-0 was acknowledged and then lost\n"),
-        std::string::npos)
-        << text;
-    EXPECT_NE(
-        text.find("advice    acks=all instead of 1 (producer-1): a send waits for all in-sync "
-                  "replicas\n"),
-        std::string::npos)
-        << text;
-    EXPECT_NE(text.find("How it happened"), std::string::npos) << text;
+    run.needed_faults = {{1}};
+    EXPECT_THAT(output_of(run), Not(HasSubstr("network partition")));
+    EXPECT_THAT(output_of(run), HasSubstr("(the leader of orders-0) crashes"));
+    run.needed_faults.emplace();
+    EXPECT_THAT(output_of(run), HasSubstr("The run has the same result without its faults."));
 }
 
-TEST(Terminal, ARefusalIsExplainedWithoutAProperty) {
+TEST(RunDocument, APassHasNoAdviceAndNoSentenceAboutTheExitCode) {
     RunSummary run = quiet_run();
-    run.verdict.run_impact = {
-        .sent = 40,
-        .failed = {{"MESSAGE_TOO_LARGE", 40, 0}},
-        .impacts = {{.impact = checkers::Impact::kRefused,
-                     .records = 40,
-                     .of = 40,
-                     .what = "records sent",
-                     .property = "",
-                     .sentence = "they exceed max.request.size of producer-1"}}};
-    EXPECT_EQ(
-        report(run),
-        R"(assize 0.1.0 (1f3c9aa)  scenarios/rolling_crash.toml  seed 41  3 brokers, 3 controllers
-          faults: cut, crash
-
-REFUSED 40 of 40 records sent
-          they exceed max.request.size of producer-1
-
-records   0 of 40 acknowledged
-sends     40 failed with MESSAGE_TOO_LARGE
-3 promised guarantees held   determinism checked, trace 9c1f04e2a77b0d15
-wrote      out/rolling_crash-41/  report.html timeline.svg timeline.txt plan.toml
-reproduce  assize run scenarios/rolling_crash.toml --seed 41
-)");
+    run.verdict.advice = {{"", "brokers", "broker.session.timeout.ms", "9000", "6000", "a cost"}};
+    const std::string text = output_of(run);
+    EXPECT_THAT(text, StartsWith("PASSED: none of the 42 acknowledged records was lost, duplicated "
+                                 "or reordered\n\n"));
+    EXPECT_THAT(text, Not(HasSubstr("How to prevent it")));
 }
 
-TEST(Terminal, TheHeadlineUsesTheStandardNameOfTheAnomaly) {
-    const auto expect_label = [](checkers::Impact impact, const char* property, std::string label) {
+TEST(RunDocument, DetailsAreOnlyShownOnRequest) {
+    const std::string details =
+        output_of(losing_run(), losing_events(), {.level = Document::Level::kDetail});
+    for (const char* each : {"9c1f04e2a77b0d15", "assize show out/rolling_crash-41 38",
+                             "2 guarantees held", "reader-1", "3 brokers, 3 controllers"}) {
+        EXPECT_THAT(details, HasSubstr(each));
+        EXPECT_THAT(output_of(losing_run()), Not(HasSubstr(each)));
+    }
+}
+
+TEST(RunDocument, AnAllowedLossHasItsReasonAndOneAdviceForAllProducers) {
+    RunSummary run = allowed_loss();
+    for (const char* where : {"producer-1", "producer-2"})
+        run.verdict.advice.push_back({"", where, "acks", "1", "all", "each send waits longer"});
+    const std::string text = output_of(run);
+    EXPECT_THAT(text, HasSubstr("\nKafka allows this: acks=1 does not wait for followers.\n"));
+    EXPECT_THAT(text, HasSubstr("no guarantee was violated. --strict makes this a failure."));
+    EXPECT_THAT(text,
+                HasSubstr("How to prevent it\n  Set acks=all on producer-1 and producer-2 (it "
+                          "is 1 now). Cost: each send waits longer.\n\n"));
+}
+
+TEST(RunDocument, ALossIsRedEvenIfItIsExpected) {
+    RunSummary run = allowed_loss();
+    run.verdict.expectations = {{"durability.acked-survives", Status::kViolated, true}};
+    EXPECT_EQ(headline_of(run.verdict).tone, Tone::kBad);
+    EXPECT_THAT(output_of(run), HasSubstr("is 0, because the scenario expects this result."));
+}
+
+TEST(RunDocument, FailedSendsAndLongOutagesAreYellowButAFailoverIsGreen) {
+    RunSummary run = quiet_run();
+    run.verdict.run_impact.longest_write_outage = outage_of_seconds(9);
+    EXPECT_EQ(headline_of(run.verdict).tone, Tone::kGood);
+    run.verdict.run_impact.longest_write_outage = outage_of_seconds(13);
+    run.verdict.run_impact.failed = {{"REQUEST_TIMED_OUT", 5, 0}};
+    EXPECT_EQ(headline_of(run.verdict).tone, Tone::kUnsure);
+    EXPECT_EQ(headline_of(run.verdict).line(),
+              "NO DATA LOST, BUT 5 of 42 sends failed and writes stopped for 13 s");
+}
+
+TEST(RunDocument, AStandstillOutranksADuplicateButNotALoss) {
+    RunSummary run = quiet_run();
+    run.verdict.run_impact.longest_read_outage = outage_of_seconds(60);
+    run.verdict.run_impact.impacts = {{Impact::kRepeated, 1, 42, "records", "", "a retry"}};
+    EXPECT_EQ(headline_of(run.verdict).line(),
+              "OUTAGE: reads stopped for 60 s, and 1 of 42 records was duplicated");
+    EXPECT_EQ(headline_of(run.verdict).tone, Tone::kBad);
+    run.verdict.run_impact.impacts.front().impact = Impact::kLost;
+    EXPECT_EQ(headline_of(run.verdict).label, "DATA LOST");
+}
+
+TEST(RunDocument, TheHeadlineUsesTheStandardNameOfTheAnomaly) {
+    const auto label = [](Impact impact, const char* property) {
         RunSummary run = quiet_run();
         run.verdict.run_impact.impacts = {{impact, 1, 2, "records", property, "the reason"}};
-        EXPECT_EQ(headline_of(run.verdict).label, label);
+        return headline_of(run.verdict).label;
     };
-    expect_label(checkers::Impact::kRepeated, "delivery.at-most-once", "DUPLICATED");
-    expect_label(checkers::Impact::kTorn, "atomicity.transaction", "TORN");
-    expect_label(checkers::Impact::kTorn, "isolation.read-committed", "ABORTED READ");
-    expect_label(checkers::Impact::kReordered, "order.partition", "REORDERED");
-    expect_label(checkers::Impact::kReordered, "order.offset-stable", "OFFSET CONFLICT");
+    EXPECT_EQ(label(Impact::kRepeated, "delivery.at-most-once"), "DUPLICATED");
+    EXPECT_EQ(label(Impact::kTorn, "atomicity.transaction"), "TORN TRANSACTION");
+    EXPECT_EQ(label(Impact::kTorn, "isolation.read-committed"), "ABORTED READ");
+    EXPECT_EQ(label(Impact::kReordered, "order.offset-stable"), "OFFSET CONFLICT");
 }
 
-TEST(Terminal, WhatElseHappenedStandsBelowTheHeadline) {
+TEST(RunDocument, AnotherImpactFollowsTheHeadline) {
     RunSummary run = losing_run();
     run.verdict.run_impact.impacts.front().property = "";
     run.verdict.properties[1].name = "control.metadata-durable";
-    const std::string text = report(run);
-    EXPECT_NE(text.find("VIOLATED  control.metadata-durable"), std::string::npos) << text;
-    EXPECT_NE(text.find("\nalso      LOST 1 of 42 acknowledged records\n"), std::string::npos)
-        << text;
+    EXPECT_THAT(output_of(run), StartsWith("VIOLATED: "));
+    EXPECT_THAT(output_of(run), HasSubstr("In addition, 1 of 42 acknowledged records was lost."));
 }
 
-TEST(Terminal, AnExpectationThatIsNotMetIsSaidToBeOne) {
+TEST(RunDocument, AnUnmetExpectationAndAnUndecidedResultSayWhy) {
     RunSummary run = quiet_run();
-    run.verdict.result = checkers::Result::kViolated;
-    run.verdict.expectations = {{"durability.acked-survives", checkers::Status::kViolated, false}};
-    EXPECT_EQ(
-        report(run),
-        R"(assize 0.1.0 (1f3c9aa)  scenarios/rolling_crash.toml  seed 41  3 brokers, 3 controllers
-          faults: cut, crash
-
-NOT AS EXPECTED  durability.acked-survives   the scenario expects it violated, and it held
-
-records   42 acknowledged
-2 other promised guarantees held   determinism checked, trace 9c1f04e2a77b0d15
-wrote      out/rolling_crash-41/  report.html timeline.svg timeline.txt plan.toml
-reproduce  assize run scenarios/rolling_crash.toml --seed 41
-)");
+    run.verdict.result = Result::kViolated;
+    run.verdict.expectations = {{"order.partition", Status::kViolated, false}};
+    EXPECT_THAT(output_of(run), StartsWith("NOT AS EXPECTED: the scenario expects order.partition "
+                                           "to be violated, but it was held\n"));
+    run = quiet_run();
+    run.verdict.result = Result::kUndecided;
+    run.verdict.properties[1].status = Status::kUndecided;
+    run.verdict.properties[1].summary = "orders-0 could not be read";
+    EXPECT_THAT(output_of(run),
+                StartsWith("UNDECIDED: orders-0 could not be read\nThe exit code is "
+                           "2, because the result is undecided.\n"));
 }
 
-TEST(Terminal, WhatIsUndecidedSaysWhy) {
+TEST(RunDocument, APlantedBugAndTheNotesAreShown) {
     RunSummary run = quiet_run();
-    run.verdict.result = checkers::Result::kUndecided;
-    run.verdict.properties[1].status = checkers::Status::kUndecided;
-    run.verdict.properties[1].summary = "orders-0 could not be read to its end";
-    run.verdict.properties[1].expected = "a leader within 60 s of healing";
-    run.verdict.properties[1].observed =
-        "no leader: both members of ISR {2,3} are down, and so is the only one of the ELR";
-    EXPECT_EQ(
-        report(run),
-        R"(assize 0.1.0 (1f3c9aa)  scenarios/rolling_crash.toml  seed 41  3 brokers, 3 controllers
-          faults: cut, crash
-
-UNDECIDED  durability.acked-survives   orders-0 could not be read to its end
-          expected  a leader within 60 s of healing
-          observed  no leader: both members of ISR {2,3} are down, and so is the only one of the ELR
-
-records   42 acknowledged
-2 other promised guarantees held   determinism checked, trace 9c1f04e2a77b0d15
-wrote      out/rolling_crash-41/  report.html timeline.svg timeline.txt plan.toml
-reproduce  assize run scenarios/rolling_crash.toml --seed 41
-)");
+    run.bug = "elect_outside_isr";
+    run.notes = {"fault 2 had no effect", "b", "c", "d", "e"};
+    run.exit_code = 65;
+    const std::string text = output_of(run);
+    EXPECT_THAT(text, HasSubstr("This run has the planted bug elect_outside_isr."));
+    EXPECT_THAT(text, HasSubstr("The exit code is 65"));
+    EXPECT_THAT(text, HasSubstr("Fault 2 had no effect.\n  B.\n  C.\n  -v prints 2 more notes.\n"));
 }
 
-TEST(Terminal, ATimelineFollowsWithEachStepOfTheWitness) {
-    const std::string text = terminal_report(losing_run(), losing_events());
-    const std::size_t timeline = text.find("Timeline (folded; full: report.html)");
-    ASSERT_NE(timeline, std::string::npos);
-    for (const char* step : {"(1)", "(2)", "(3)", "(4)", "(5)"}) {
-        EXPECT_NE(text.find(step, timeline), std::string::npos) << step << "\n" << text;
-    }
-    EXPECT_LT(timeline, text.find("reproduce"));
-    EXPECT_LE(std::ranges::count(text, '\n'), 40);
-    const std::string ascii = terminal_report(losing_run(), losing_events(), {.ascii = true});
-    EXPECT_TRUE(std::ranges::all_of(ascii, [](char c) { return c > 0; }));
+TEST(RunDocument, TheRecordsOfAGroupAreAccountedForWithTheirCauses) {
+    const std::string text = output_of(repeating_run(), repeating_events());
+    EXPECT_THAT(text, HasSubstr("Group billing processed 812 records exactly once."));
+    EXPECT_THAT(text, HasSubstr("consumer-1 crashed after it had processed"));
+    EXPECT_THAT(text, HasSubstr("consumer-1 crashes."));
 }
 
-// How many lines the steps of the witness take.
-std::ptrdiff_t lines_of_steps(const std::string& text) {
-    const std::size_t begin = text.find('\n', text.find("How it happened")) + 1;
-    const std::size_t end = text.find("\n\n", begin) + 1;
-    return std::count(text.begin() + static_cast<std::ptrdiff_t>(begin),
-                      text.begin() + static_cast<std::ptrdiff_t>(end), '\n');
+TEST(RunDocument, OnlyCommandsAreWiderThanATerminal) {
+    RunSummary run = allowed_loss();
+    run.verdict.properties[1].reason += " and " + std::string(150, 'z') + " and some more words";
+    std::istringstream lines(output_of(run, losing_events(), {.level = Document::Level::kDetail}));
+    for (std::string line; std::getline(lines, line);) EXPECT_LE(columns_of(line), 100u) << line;
 }
 
-TEST(Terminal, EachStepTakesOneLineWhereTheTimelineWouldHaveNoRoom) {
-    std::string tight;
-    // Without a picture it takes 23.
-    for (std::size_t lines = 23; lines <= 40; ++lines) {
-        const std::string text = terminal_report(losing_run(), losing_events(), {.lines = lines});
-        EXPECT_LE(std::ranges::count(text, '\n'), static_cast<std::ptrdiff_t>(lines));
-        const bool has_timeline = text.find("Timeline") != std::string::npos;
-        if (!has_timeline) {
-            EXPECT_EQ(lines_of_steps(text), 8) << "shortening them would be for nothing\n" << text;
-        } else if (tight.empty()) {
-            tight = text;
-        }
-    }
-    EXPECT_EQ(lines_of_steps(tight), 5) << tight;
-    EXPECT_NE(tight.find("UNCLEAN: broker-2 was not in ISR {1}\n"), std::string::npos)
-        << "what it means is whole\n"
-        << tight;
-    EXPECT_EQ(lines_of_steps(terminal_report(losing_run(), losing_events())), 8);
-}
-
-TEST(Terminal, NothingIsWiderThanAPageHoweverLongTheNames) {
-    RunSummary run = losing_run();
-    run.path = "some/where/" + std::string(120, 'x') + "/scenario.toml";
-    run.folder = "out/" + std::string(90, 'y');
-    checkers::PropertyVerdict& property = run.verdict.properties[1];
-    for (std::string* text : {&property.summary, &property.expected, &property.observed}) {
-        *text += " and " + std::string(150, 'z') + " and then some more words, and more, and more";
-    }
-    for (checkers::WitnessStep& step : property.witness) step.role += " " + std::string(60, 'w');
-    std::istringstream lines(terminal_report(run, losing_events()));
-    int count = 0;
-    for (std::string line; std::getline(lines, line); ++count) {
-        // A command is never clipped, because it could not be pasted then.
-        if (line.find("details: assize show " + run.folder) != line.npos) continue;
-        EXPECT_LE(columns_of(line), 100u) << line;
-    }
-    EXPECT_LE(count, 40);
-}
-
-TEST(Terminal, HarmIsNotGreenEvenIfItIsExpected) {
-    const auto is_green = [](const RunSummary& run) {
-        return terminal_report(run, losing_events(), {.color = Color::kYes}).find("\x1b[1;32m") !=
-               std::string::npos;
-    };
-    EXPECT_TRUE(is_green(quiet_run()));
-    RunSummary run = losing_run();
-    run.verdict.result = checkers::Result::kHeld;
-    run.verdict.expectations = {{"durability.acked-survives", checkers::Status::kViolated, true}};
-    EXPECT_FALSE(is_green(run));
-    run.verdict.properties[1].promise = checkers::Promise::kNone;
-    EXPECT_FALSE(is_green(run));
-}
-
-TEST(Terminal, ColoursAddNothingButEscapes) {
-    const std::string plain = report(losing_run());
-    std::string colored =
-        terminal_report(losing_run(), losing_events(), {.color = Color::kYes, .lines = 20});
-    EXPECT_NE(colored, plain);
-    for (std::size_t at; (at = colored.find('\x1b')) != std::string::npos;) {
-        colored.erase(at, colored.find('m', at) - at + 1);
-    }
-    EXPECT_EQ(colored, plain);
-}
-
-TEST(Terminal, WithoutEventsTheWitnessIsToldByItsIds) {
-    const std::string text = terminal_report(losing_run(), EventLog());
-    EXPECT_NE(text.find("#28"), std::string::npos);
-    EXPECT_NE(text.find("(not kept)"), std::string::npos);
+TEST(RunDocument, WithoutEventsTheFirstCaseIsDescribed) {
+    EXPECT_THAT(output_of(losing_run(), EventLog()),
+                HasSubstr("Record producer-1/41 of orders-0 was acknowledged and then lost."));
 }
 
 }  // namespace

@@ -88,7 +88,7 @@ TEST(MakeTimeline, WhatIsAboutOtherRecordsIsNotShown) {
         EXPECT_FALSE(shown_ids(timeline).contains(log[i].id.value()));
     }
     EXPECT_TRUE(has_mark(timeline, Kind::kSend, "send producer-1/41"));
-    EXPECT_TRUE(has_mark(timeline, Kind::kAppend, "+@41"));
+    EXPECT_TRUE(has_mark(timeline, Kind::kAppend, "appends @41"));
     EXPECT_TRUE(has_mark(timeline, Kind::kPromise, "acked @41"));
 }
 
@@ -164,8 +164,8 @@ TEST(MakeTimeline, ARunThatHeldIsTheStoryOfItsFaults) {
     EXPECT_TRUE(has_mark(timeline, Kind::kNetworkFault, "cut {broker-1} | {broker-2 broker-3}"));
     EXPECT_TRUE(has_mark(timeline, Kind::kCrash, "crash"));
     EXPECT_TRUE(has_mark(timeline, Kind::kRestart, "up"));
-    EXPECT_TRUE(has_mark(timeline, Kind::kLeader, "leads e6"));
-    EXPECT_FALSE(has_mark(timeline, Kind::kAppend, "+@41"));
+    EXPECT_TRUE(has_mark(timeline, Kind::kLeader, "leader, epoch 6"));
+    EXPECT_FALSE(has_mark(timeline, Kind::kAppend, "appends @41"));
     EXPECT_FALSE(has_mark(timeline, Kind::kViolation, "read @0..40"));
 }
 
@@ -173,7 +173,7 @@ TEST(MakeTimeline, ARunThatHeldSaysHowMuchWasAcknowledgedMeanwhile) {
     const std::vector<Timeline> pages = make_timelines(losing_events(), quiet_run().verdict);
     const auto crash = std::ranges::find(pages.front().marks, Kind::kCrash, &Timeline::Mark::kind);
     ASSERT_NE(crash, pages.front().marks.end());
-    EXPECT_EQ(pages.front().rows[crash->row].note, "crash broker-1; 3 of 3 acked");
+    EXPECT_EQ(pages.front().rows[crash->row].note, "crash broker-1; 3 of 3 sends acknowledged");
 }
 
 TEST(MakeTimeline, ASliceThatIsAskedForOutweighsTheVerdict) {
@@ -210,28 +210,15 @@ TEST(MakeTimeline, WhatGivesWayForWantOfRoomIsSaid) {
     const Timeline timeline = losing_timeline({.rows_most = 12});
     EXPECT_LE(timeline.rows.size(), 12u);
     ASSERT_EQ(timeline.omitted.size(), 1u);
-    EXPECT_TRUE(timeline.omitted.front().starts_with("for want of room: "));
+    EXPECT_TRUE(timeline.omitted.front().starts_with("for lack of space: "));
     EXPECT_EQ(row_of(timeline, 5), timeline.rows.size() - 1);
-}
-
-TEST(MakeTimeline, ABriefTimelineKeepsTheWitnessWhateverElseThereIs) {
-    const Timeline timeline = losing_timeline({.brief = true, .rows_most = 6});
-    EXPECT_LE(timeline.rows.size(), 6u);
-    for (int step = 1; step <= 5; ++step) row_of(timeline, step);
-}
-
-TEST(MakeTimeline, ABriefTimelineTellsNoPhases) {
-    const std::vector<Timeline> pages =
-        make_timelines(losing_events(), quiet_run().verdict, {.brief = true, .rows_most = 5});
-    ASSERT_EQ(pages.size(), 1u);
-    EXPECT_FALSE(has_mark(pages.front(), Kind::kPhase, "phase: faults"));
 }
 
 TEST(MakeTimeline, LanesThatDoLeastGiveWayAndAreNamed) {
     const Timeline timeline = losing_timeline({.lanes_most = 5});
     EXPECT_EQ(names(timeline), (std::vector<std::string>{"producer-1", "controller-101", "broker-1",
                                                          "broker-2", "reader-1"}));
-    EXPECT_EQ(timeline.omitted, (std::vector<std::string>{"lanes of broker-3"}));
+    EXPECT_EQ(timeline.omitted, (std::vector<std::string>{"the lanes of broker-3"}));
 }
 
 TEST(MakeTimeline, OfAnEmptyLogThereIsAnEmptyPage) {

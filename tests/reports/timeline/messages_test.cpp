@@ -172,6 +172,18 @@ TEST_F(MessagesTest, AMessageThatAFaultDropsIsToldEvenWhenAllHeld) {
     EXPECT_EQ(told.arrows.front().sent, log_[sent].id);
 }
 
+TEST_F(MessagesTest, MessagesThatAFaultDropsRepeatedlyAreOneRow) {
+    for (std::uint64_t id = 21; id < 43; ++id) {
+        now_ = now_ + 100_ms;
+        send(kFollower, kLeader, "WriteTxnMarkers", kRequest, id);
+        tell(kFollower, sim::FrameDropped{sim::RuleId(1), sim::ConnectionId(1), 0}, id);
+    }
+    const Timeline told = make_timelines(log_, {}).front();
+    ASSERT_EQ(told.arrows.size(), 1u);
+    EXPECT_EQ(told.arrows.front().count, 22);
+    EXPECT_EQ(told.rows[told.arrows.front().to_row].note, "22 times, until 2201.000 ms");
+}
+
 TEST_F(MessagesTest, AnAnswerWithAnErrorIsLabelledWithIt) {
     send(kLeader, kProducerProcess, "Produce", kResponse, 21, "NOT_LEADER_OR_FOLLOWER");
     tell(kLeader, sim::FrameDropped{sim::RuleId(1), sim::ConnectionId(1), 0}, 21);

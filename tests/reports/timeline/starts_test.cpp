@@ -183,6 +183,21 @@ TEST(ConsumerPositions, AJumpHasARowAndTheFirstPositionHasNone) {
     EXPECT_EQ(rows, (Rows{"ISR {1}; create topics", "reset to @335; from @58, auto.offset.reset"}));
 }
 
+TEST(RepeatedEvents, AreOneRowUntilAFaultComesBetweenThem) {
+    const Rows rows = rows_after(
+        [](Teller& teller) {
+            const sim::Subject sends = teller.subject("send", "producer-1", 0, 9);
+            const model::ProducerBatchRetried retried{"orders-0", 2, "TIMEOUT", 1};
+            for (const std::int64_t at : {100, 200, 300})
+                teller.tell(at, kConsumer, retried, {sends});
+            stop(teller, 350, kFirstBroker, sim::Death::kCrash);
+            for (const std::int64_t at : {400, 500}) teller.tell(at, kConsumer, retried, {sends});
+        },
+        {.subjects = {{"send", "producer-1", 0, 1}}});
+    EXPECT_EQ(rows, (Rows{"attempt failed; TIMEOUT; 3 times, until 300.000 ms", "crash",
+                          "attempt failed; TIMEOUT", "attempt failed; TIMEOUT"}));
+}
+
 TEST(SplitBatches, HaveARowBesideTheBatchThatIsSentAtOnce) {
     const Rows rows = rows_after(
         [](Teller& teller) {
@@ -192,7 +207,7 @@ TEST(SplitBatches, HaveARowBesideTheBatchThatIsSentAtOnce) {
                         {sends});
         },
         {.subjects = {{"send", "producer-1", 0, 1}}});
-    EXPECT_EQ(rows, (Rows{"splits batch 1; too large: 9 records", "try failed; TIMEOUT"}));
+    EXPECT_EQ(rows, (Rows{"splits batch 1; too large: 9 records", "attempt failed; TIMEOUT"}));
 }
 
 }  // namespace

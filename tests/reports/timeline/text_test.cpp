@@ -68,8 +68,8 @@ TEST(TimelineText, KeepsToItsWidth) {
         for (const Timeline& timeline : {losing_in_text(), sample_timeline()}) {
             const std::size_t least =
                 std::max<std::size_t>(width, 17 + 5 * timeline.lanes.size() + 4);
-            const std::string text = to_text(timeline, {.width = width, .heading = false});
-            for (const std::string& line : lines_of(text)) {
+            for (const std::string& line : lines_of(to_text(timeline, {.width = width}))) {
+                if (line.starts_with("To see all events: ")) continue;  // It must stay one line.
                 EXPECT_LE(columns(line), least) << line;
             }
         }

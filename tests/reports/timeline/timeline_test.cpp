@@ -26,15 +26,15 @@ TEST(Timeline, SaysHowLongABreakIsInTwoOrThreeDigits) {
 TEST(Timeline, CountsByKindAndSumsUpTheRest) {
     EXPECT_EQ(counted(1, {}), "1 event");
     EXPECT_EQ(counted(4'118, {{"fetch", 4'000}, {"beat", 100}, {"a", 10}, {"b", 8}}, 2),
-              "4 118 events: 4 000 fetch, 100 beat, 18 others");
+              "4,118 events: 4,000 fetch, 100 beat, 18 others");
     EXPECT_EQ(counted(3, {{"fetch", 3}}), "3 events: 3 fetch");
 }
 
 TEST(Timeline, GroupsDigitsByThousands) {
     EXPECT_EQ(grouped(0), "0");
     EXPECT_EQ(grouped(999), "999");
-    EXPECT_EQ(grouped(-123'456), "-123 456");
-    EXPECT_EQ(grouped(1'234'567), "1 234 567");
+    EXPECT_EQ(grouped(-123'456), "-123,456");
+    EXPECT_EQ(grouped(1'234'567), "1,234,567");
 }
 
 }  // namespace

@@ -51,7 +51,7 @@ TEST(TransactionTimeline, TheLateRequestNamesTheTransactionThatItWasSentFor) {
         return found == timeline.marks.end() ? "" : found->text;
     };
     EXPECT_EQ(mark(late->from_row, late->from_lane), "asks to commit");
-    EXPECT_EQ(mark(late->to_row, late->to_lane), "decides commit");
+    EXPECT_EQ(mark(late->to_row, late->to_lane), "decides to commit");
 }
 
 TEST(TransactionTimeline, AStoryAboutRecordsAloneTellsNothingOfTransactions) {

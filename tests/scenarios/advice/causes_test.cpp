@@ -21,12 +21,12 @@ using testing::HasSubstr;
 using testing::Not;
 using testing::StartsWith;
 
-/// Returns the terminal's report from its headline on, in one line.
+/// Returns the output of `assize run`, in one line.
 std::string page_of(const Plan& plan) {
     reports::RunSummary summary;
     summary.verdict = run(plan).verdict;
-    const std::string text = reports::terminal_report(summary, reports::EventLog(), {});
-    std::istringstream words(text.substr(text.find("\n\n")));
+    const std::string text = to_text(reports::run_document(summary, reports::EventLog()));
+    std::istringstream words(text);
     std::string page;
     for (std::string word; words >> word;) page += word + " ";
     return page;
@@ -40,7 +40,8 @@ TEST(Incident, a_member_without_a_common_assignor_is_refused_with_both_values) {
     EXPECT_THAT(
         page_of(plan_of_incident("two_assignors")),
         AllOf(
-            StartsWith("REFUSED 1 of 2 consumers consumer-2 was told INCONSISTENT_GROUP_PROTOCOL"),
+            StartsWith(
+                "REJECTED: 1 of 2 consumers consumer-2 got the error INCONSISTENT_GROUP_PROTOCOL"),
             HasSubstr("RoundRobinAssignor of consumer-2"),
             HasSubstr("RangeAssignor of consumer-1")));
 }
@@ -49,9 +50,10 @@ TEST(Incident, a_slow_poll_leads_before_the_duplicates_that_it_causes) {
     EXPECT_THAT(
         page_of(plan_of_incident("poll_interval")),
         AllOf(StartsWith("STUCK"),
-              HasSubstr("300 ms each, which is longer than max.poll.interval.ms=10000"),
-              HasSubstr("DUPLICATED 50 of 100 records"), HasSubstr("got UNKNOWN_MEMBER_ID (commit"),
-              HasSubstr("max.poll.records=16 instead of 50")));
+              HasSubstr("(300 ms per record), which is longer than max.poll.interval.ms=10000"),
+              HasSubstr("In addition, 50 of 100 records"),
+              HasSubstr("failed with UNKNOWN_MEMBER_ID"),
+              HasSubstr("Set max.poll.records=16 on consumer-1")));
 }
 
 TEST(Incident, a_missing_offsets_topic_leads_before_the_doubt_that_it_causes) {
@@ -59,28 +61,29 @@ TEST(Incident, a_missing_offsets_topic_leads_before_the_doubt_that_it_causes) {
         page_of(plan_of_incident("one_broker")),
         AllOf(StartsWith("STUCK"),
               HasSubstr("__consumer_offsets cannot be created: offsets.topic.replication.factor=3"),
-              HasSubstr("offsets.topic.replication.factor=1 instead of 3")));
+              HasSubstr("Set offsets.topic.replication.factor=1 on the brokers (it is 3 now)")));
 }
 
 TEST(Incident, a_loss_in_one_rack_names_the_rack_and_its_brokers) {
     EXPECT_THAT(page_of(plan_of_incident("one_rack")),
                 AllOf(HasSubstr("broker-1 and broker-3 lost power, both in rack a"),
-                      HasSubstr("replicas=[1, 2] instead of [1, 3] (topic t)")));
+                      HasSubstr("Set replicas=[1, 2] on topic t (it is [1, 3] now)")));
 }
 
 TEST(Incident, expired_offsets_are_not_taken_for_missing_commits) {
     EXPECT_THAT(page_of(plan_of_incident("offsets_expire")),
-                AllOf(HasSubstr("for longer than offsets.retention.minutes=1 "),
-                      Not(HasSubstr("what was not committed"))));
+                AllOf(HasSubstr("for longer than offsets.retention.minutes=1."),
+                      Not(HasSubstr("since the last commit"))));
 }
 
 TEST(Incident, partitions_with_the_same_lack_are_counted_and_not_listed) {
-    EXPECT_THAT(page_of(plan_of_incident("brokers_removed")),
-                AllOf(StartsWith("STUCK 12 of 51 partitions"),
-                      HasSubstr("__consumer_offsets-3 (and 11 more) has no leader"),
-                      Not(HasSubstr("__consumer_offsets-47")),
-                      HasSubstr("STUCK 1 of 4 consumer groups (group "),
-                      HasSubstr("replicas=[1, 2] instead of [3, 4] (topic __consumer_offsets)")));
+    EXPECT_THAT(
+        page_of(plan_of_incident("brokers_removed")),
+        AllOf(StartsWith("STUCK: the cluster did not recover"),
+              HasSubstr("__consumer_offsets-3 (and 11 more) has no leader"),
+              Not(HasSubstr("__consumer_offsets-47")),
+              HasSubstr("In addition, 1 of 4 consumer groups (group "),
+              HasSubstr("Set replicas=[1, 2] on topic __consumer_offsets (it is [3, 4] now)")));
 }
 
 TEST(Incident, records_without_keys_are_refused_with_the_cleanup_policy) {

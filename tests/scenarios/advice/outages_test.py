@@ -63,7 +63,7 @@ CASES = {
         "no_transaction_coordinator", "__transaction_state-0 has no other replica", 40, 10),
     "min.insync.replicas": (
         FOLLOWER_DIES, ["topic.0.config.min.insync.replicas=3"], "below_min_isr",
-        "broker-2 was down (crashed), which left 2 of 3 in sync", 20, 0),
+        "broker-2 was down (crashed), which left 2 of 3 replicas in sync", 20, 0),
     "transaction.state.log.min.isr": (
         TRANSACTIONS + faults(45, crash("broker-2", 40)),
         ["cluster.config.transaction.state.log.min.isr=3"],
@@ -76,7 +76,7 @@ CASES = {
         WRITER + faults(60, 'at = "5s", cut = { from = ["broker-1"], to = ["broker-2"] }'),
         [], "stalled_isr", "a follower did not fetch", 30, 16),
     "controller.quorum.voters": (
-        NO_MAJORITY, [], "no_controller", "2 of 3 voters were down", 150, 10),
+        NO_MAJORITY, [], "no_controller", "2 of 3 controllers were down", 150, 10),
     "zookeeper.connect": (
         WRITER + faults(35, crash(["zookeeper-1", "zookeeper-2"], 30)), ZOOKEEPER, "no_controller",
         "2 of 3 ZooKeeper servers were down, so the ensemble had no quorum", 30, 10),
@@ -115,14 +115,14 @@ def settings_for(advice):
     return [f"{table}.config.{key}={value}"]
 
 
-def run(scenario, settings=()):
+def run(scenario, settings=(), exit_code=0):
     """Returns the page as one line, and verdict.json."""
     with tempfile.TemporaryDirectory() as folder:
         pathlib.Path(folder, "s.toml").write_text(scenario)
         arguments = [f"--set={each}" for each in FEW_PARTITIONS + list(settings)]
         done = subprocess.run([ASSIZE, "run", "s.toml", "--seed", "1", *arguments], cwd=folder,
                               capture_output=True, text=True)
-        assert done.returncode == 0, done.stdout + done.stderr
+        assert done.returncode == exit_code, done.stdout + done.stderr
         verdict = json.loads(pathlib.Path(folder, "out/s-1/verdict.json").read_text())
     return " ".join(done.stdout.split()), verdict
 
@@ -158,8 +158,8 @@ class Outages(unittest.TestCase):
 
     def test_a_group_without_a_coordinator_reads_nothing_while_producers_write(self):
         page, verdict = run(NO_COORDINATOR, ["cluster.config.offsets.topic.replication.factor=1"])
-        self.assertIn("group g had no coordinator for 50 s", page)
-        self.assertIn("offsets.topic.replication.factor=3 instead of 1", page)
+        self.assertIn("reads stopped for 41 s Group g had no coordinator, because", page)
+        self.assertIn("Set offsets.topic.replication.factor=3 on the brokers (it is 1 now)", page)
         wait = verdict["account"]["longest_read_outage"]
         self.assertEqual((wait["client"], wait["topic"], wait["kind"]),
                          ("group g", "t", "no_group_coordinator"))
@@ -167,10 +167,11 @@ class Outages(unittest.TestCase):
 
     def test_without_a_controller_no_leader_is_elected_and_no_isr_shrinks(self):
         page, verdict = run(NO_MAJORITY)
-        self.assertRegex(page, r"no controller was active for 15\d s: 2 of 3 voters were down")
-        self.assertRegex(page, r"t-0 had no leader for 1[56]\d s: [^:]* no controller could elect")
-        self.assertRegex(page, r"t-1 acknowledged nothing with acks=all for 1\d\d s: "
-                               r"[^:]* the ISR cannot shrink")
+        self.assertRegex(page, r"No controller was active for 15\d s, because 2 of 3 controllers")
+        self.assertRegex(page, r"writes stopped for 1[56]\d s t-0 had no leader, because "
+                               r"[^.]* no controller could elect")
+        self.assertRegex(page, r"t-1 acknowledged nothing with acks=all for 1\d\d s, "
+                               r"because [^.]* the ISR cannot shrink")
         wait = verdict["account"]["longest_write_outage"]
         self.assertGreater(seconds(wait["span_ms"]), 145)
 
@@ -181,15 +182,15 @@ class Outages(unittest.TestCase):
     def test_a_wait_for_a_deleted_topic_is_not_blamed_on_another_fault(self):
         page, _ = run(WRITER + faults(10, 'at = "4s", delete_topic = "t"', crash("broker-3", 2)),
                       ["cluster.config.auto.create.topics.enable=false"])
-        self.assertRegex(page, r"could not write to t(-0)? for [\d.]+ s: t(-0)? was deleted")
+        self.assertRegex(page, r"writes stopped for [\d.]+ s t(-0)? was deleted")
 
     def test_a_cluster_whose_controller_zookeeper_has_lost_is_stuck(self):
         page, _ = run(WRITER + faults(5, 'at = "1s", wipe = "zookeepers", for = "1s"'), ZOOKEEPER)
-        self.assertRegex(page, "STUCK .* zookeeper-data-lost .* ZooKeeper has lost /controller")
+        self.assertRegex(page, "^STUCK: .* ZooKeeper has lost /controller.*zookeeper-data-lost")
 
     def test_records_that_no_replica_has_are_lost_even_without_a_leader(self):
         page, verdict = run(WRITER + faults(5, 'at = "1s", wipe = "brokers", for = "1s"'))
-        self.assertRegex(page, r"LOST (\d+) of \1 acknowledged records durability.acked-survives")
+        self.assertRegex(page, r"^DATA LOST: (\d+) of \1 acknowledged records")
         self.assertNotIn("could not be checked", page)
         self.assertNotIn("min.insync.replicas", [each["key"] for each in verdict["advice"]])
 
@@ -215,6 +216,61 @@ pipeline = [{ name = "p", from = ["t"], to = "u" }]
         wait = verdict["account"]["longest_read_outage"]
         self.assertEqual((wait["topic"], wait["cause"]), ("t", "p-1 was paused"))
         self.assertLess(seconds(wait["span_ms"]), 3.5)
+
+    def test_a_consumer_with_an_expired_certificate_waits_for_that_and_not_for_a_rebalance(self):
+        scenario = WRITER + """consumer = [{ group = "g", topics = ["t"], user = "app" }]
+security.protocol = "ssl"
+security.user = [{ name = "app" }]
+security.certificate = [{ of = "app", lifetime = "6s" }]
+""" + faults(40, 'at = "8s", reset = { from = ["consumer-1"], to = ["brokers"] }')
+        account = run(scenario)[1]["account"]
+        self.assertRegex(account["longest_read_outage"]["cause"],
+                         "^consumer-1 had no access: .* certificate CN=app, because it expired")
+        self.assertEqual(account["cluster_outages"], [])
+
+    def test_an_advertised_address_that_clients_cannot_reach_is_named_and_fixed(self):
+        scenario = WRITER + """[cluster.nodes.broker-1.config]
+"advertised.listeners" = "PLAINTEXT://%s:9092"
+"""
+        one_replica = ["topic.0.assignment=[[1]]"]
+        _, verdict = run(scenario % "localhost", one_replica, exit_code=1)
+        cause = "broker-1, which advertises the unreachable address localhost:9092"
+        self.assertIn(cause, verdict["account"]["longest_write_outage"]["cause"])
+        sends = next(each for each in verdict["properties"] if each["name"] == "liveness.sends-end")
+        self.assertIn(cause, sends["summary"])
+        self.assertEqual([(each["where"], each["proposed"]) for each in verdict["advice"]],
+                         [("broker-1", "PLAINTEXT://broker-1:9092")])
+        self.assertEqual(run(scenario % "broker-1", one_replica)[1]["advice"], [])
+
+    def test_a_producer_stays_on_a_leader_that_it_cannot_reach_until_its_request_times_out(self):
+        cut = 'at = "5s", cut = { from = ["broker-1"], to = ["controllers", "producer-1"] }'
+        _, verdict = run(WRITER + faults(50, cut))
+        self.assertIn("from broker-1 until request.timeout.ms=30000",
+                      verdict["account"]["longest_write_outage"]["cause"])
+
+    def test_a_broker_that_restarts_at_once_waits_for_its_old_session(self):
+        _, verdict = run(WRITER + faults(20, crash("broker-1", 1)), ["topic.0.assignment=[[1]]"])
+        self.assertIn("could not register until its old session had expired",
+                      longest(verdict, "no_leader")["cause"])
+
+    def test_a_session_of_zookeeper_starts_again_when_the_quorum_is_back(self):
+        scenario = WRITER + faults(70, crash(["zookeeper-1", "zookeeper-2"], 30),
+                                   crash("controller", 60))
+        self.assertIn("the old controller's session expired only after zookeeper.session",
+                      longest(run(scenario, ZOOKEEPER)[1], "no_controller")["cause"])
+
+    def test_the_partitions_of_a_member_that_leaves_wait_for_a_rebalance(self):
+        _, verdict = run(GROUP + 'phases = { faults = "20s" }\n',
+                         TWO_MEMBERS + ['consumer.0.leaves=["8s", "19s"]'])
+        self.assertIn("rebalance", verdict["account"]["longest_read_outage"]["cause"])
+
+    def test_no_setting_is_advised_that_the_operator_has_already_made(self):
+        raised = 'at = "1s", alter_topic = { topic = "t", config = { "min.insync.replicas" = 2 } }'
+        loss = ['at = "3s", cut = { from = ["broker-1"], to = ["broker-2", "broker-3"] }',
+                'at = "4s", crash = "broker-1", for = "15s"']
+        _, verdict = run(WRITER + faults(25, raised, *loss), ["producer.0.config.acks=1"])
+        self.assertGreater(verdict["account"]["lost"], 0)
+        self.assertNotIn("min.insync.replicas", [each["key"] for each in verdict["advice"]])
 
     def test_joins_transactions_and_slow_applications_are_no_outages(self):
         joining = ["consumer.0.count=3", 'consumer.0.joins=["0s", "5s", "10s"]',

@@ -139,9 +139,15 @@ class EveryFile(unittest.TestCase):
             self.assertLessEqual(len(lines), 125)
             self.assertEqual([line for line in lines if len(line) > 100 and "assize " not in line],
                              [])
-            self.assertIn(audit.json["answer"], " ".join(lines))
+            self.assertTrue(" ".join(lines).startswith("AT RISK: " + audit.json["answer"]))
+            words = " ".join(audit.done.stdout.split())
+            for note in audit.json["assumed"] + audit.json["ignored"]:
+                self.assertEqual(note["text"] in words, note["affects"] != "nothing", note)
             for fault, row in audit.rows.items():
-                cell = f"{row['lost']}/{row['runs']}" if row["runs"] else "not applicable"
+                if row["not_applicable"]:
+                    self.assertRegex(words, rf"Not applicable to this cluster:[^.]* {fault}[,.]")
+                    continue
+                cell = f"{row['lost']}/{row['runs']}"
                 if row["unchecked"] and not row["lost"]:
                     cell = r"\?"
                 self.assertRegex(audit.done.stdout, rf"(?m)^{fault} +{cell}")
@@ -225,6 +231,15 @@ class Command(unittest.TestCase):
         self.assertIn("strimzi.yaml (Strimzi)", done.stdout)
         self.assertEqual({file.name for file in folder.path.iterdir()}, {"strimzi.yaml", "e.toml"})
         self.assertEqual(folder.assize(*command, "--fail-on=lost").returncode, USAGE)
+
+    def test_the_summary_is_markdown_and_a_file_name_controls_no_terminal(self):
+        folder, name = Folder(PROGRAM), "\x1b[2J.properties"
+        (folder.path / name).write_text("broker.id=1\nlog.dirs=/data\n")
+        done = folder.assize("audit", name, "--runs=0", "--emit-scenario=e.toml", "-v",
+                             "--summary=step-summary")
+        self.assertIn("log.dirs", done.stdout)
+        self.assertNotIn("\x1b", done.stdout)
+        self.assertIn("## Assumptions", (folder.path / "step-summary").read_text())
 
     def test_a_wrong_command_line_is_refused_before_any_run(self):
         folder = Folder(PROGRAM, FILES / "strimzi.yaml")

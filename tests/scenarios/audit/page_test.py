@@ -14,6 +14,7 @@ sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "reports/html"))
 
 from audits import FILES, Folder
 from chromium import By, Keys, open_browser
+from selenium.webdriver import ActionChains
 
 PROGRAM = Path(sys.argv.pop(1)).resolve()
 NAME = "<img src=x onerror=alert(1)>\"'&.yml"
@@ -43,9 +44,10 @@ class Page(unittest.TestCase):
         return self.browser.execute_script(f"return {expression}")
 
     def test_it_begins_with_the_answer_and_the_table(self):
-        self.assertEqual(self.all("h1")[0].text, self.audit.json["answer"])
-        self.assertEqual(len(self.all("#faults tbody tr")), len(self.audit.rows))
-        self.assertEqual(len(self.all("#faults td.harm")), len(self.audit.cells))
+        self.assertEqual(self.all("h1")[0].text, "AT RISK: " + self.audit.json["answer"])
+        self.assertEqual([each.text for each in self.all("#faults td:first-child")],
+                         [name for name, row in self.audit.rows.items() if row["runs"]])
+        self.assertEqual(len(self.all("#faults td:is(.bad, .unsure) a")), len(self.audit.cells))
 
     def test_it_has_all_notes_and_edits(self):
         text = self.value("document.querySelector('main').textContent")
@@ -53,12 +55,13 @@ class Page(unittest.TestCase):
         for each in notes + self.audit.json["all_fixes"]["edits"]:
             self.assertIn(each["text"], text)
 
-    def test_the_keyboard_leads_from_a_cell_to_its_timeline(self):
-        for _ in range(10):
-            self.browser.switch_to.active_element.send_keys(Keys.TAB)
-            if self.value("document.activeElement.closest('td.harm')"):
-                break
-        self.browser.switch_to.active_element.send_keys(Keys.ENTER)
+    def test_the_keyboard_leads_from_a_cell_to_its_fix_and_to_the_picture_of_an_example(self):
+        for link in ("#faults td a", ":target .links a[href^='#']:not([href='#shared-edits'])"):
+            for _ in range(20):
+                ActionChains(self.browser).send_keys(Keys.TAB).perform()
+                if self.value(f'document.activeElement.matches("{link}")'):
+                    break
+            self.browser.switch_to.active_element.send_keys(Keys.ENTER)
         [picture] = self.all("details[open] img")
         self.assertTrue(picture.is_displayed())
         self.assertLess(self.value("document.querySelector('details[open]')"
@@ -76,7 +79,7 @@ class Page(unittest.TestCase):
                 self.assertTrue((self.audit.path / unquote(urlparse(link).path)).exists(), link)
 
     def test_the_name_of_a_file_is_text(self):
-        self.assertIn(NAME, self.all("#read")[0].text)
+        self.assertIn(NAME, self.all("#input")[0].text)
         self.assertEqual(self.all("[onerror]"), [])
 
     def test_the_button_changes_between_light_and_dark(self):
@@ -91,7 +94,8 @@ class Page(unittest.TestCase):
         self.addCleanup(self.browser.execute_cdp_cmd, "Emulation.clearDeviceMetricsOverride", {})
         self.value("document.querySelectorAll('details').forEach((each) => { each.open = true; })")
         self.assertLessEqual(self.value("document.documentElement.scrollWidth"), 390)
-        self.assertLessEqual(self.value("byId('faults').getBoundingClientRect().right"), 390)
+        table = "document.querySelector('#faults table')"
+        self.assertLessEqual(self.value(table + ".getBoundingClientRect().right"), 390)
 
 
 if __name__ == "__main__":

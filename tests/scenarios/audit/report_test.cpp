@@ -4,12 +4,11 @@
 #include <sstream>
 #include <string>
 
+#include "reports/html/document_html.h"
 #include "scenarios/audit/report/audit_report.h"
 
 namespace assize::scenarios::audit {
 namespace {
-
-using reports::Color;
 
 #define EXPECT_SHOWN(text, part) EXPECT_PRED_FORMAT2(::testing::IsSubstring, part, text)
 #define EXPECT_NOT_SHOWN(text, part) EXPECT_PRED_FORMAT2(::testing::IsNotSubstring, part, text)
@@ -31,24 +30,28 @@ Cell& do_harm(AuditResult& result, std::size_t row, Harm harm) {
     return result.rows[row].cells[static_cast<std::size_t>(harm)] = {.runs = 3, .groups = {0, 1}};
 }
 
+std::string audit_text(const AuditResult& result) {
+    return to_text(audit_document(result));
+}
+
 std::string answer_line(const AuditResult& result) {
-    const std::string text = table_text(result, Color::kNo);
+    const std::string text = audit_text(result);
     return text.substr(0, text.find('\n'));
 }
 
 TEST(AuditReport, TheAnswerIsTheWorstHarmOfTheMostCommonFault) {
     AuditResult result = harmless_audit();
-    EXPECT_EQ(answer_line(result), "No fault did harm in 60 runs");
+    EXPECT_EQ(answer_line(result), "PASSED: No fault had an impact in 60 runs");
     do_harm(result, 0, Harm::kReadOutage).longest = sim::Duration::seconds(70);
-    EXPECT_EQ(answer_line(result), "One crash stops the consumers of 3 topics for 70 s");
+    EXPECT_EQ(answer_line(result), "AT RISK: One crash stops the consumers of 3 topics for 70 s");
     do_harm(result, 2, Harm::kLost);
-    EXPECT_EQ(answer_line(result), "One lost disk loses acknowledged records of 3 topics");
+    EXPECT_EQ(answer_line(result), "AT RISK: One lost disk loses acknowledged records of 3 topics");
     do_harm(result, 1, Harm::kLost).groups = {1};
     EXPECT_EQ(answer_line(result),
-              "One power loss loses acknowledged records of __consumer_offsets");
-    EXPECT_SHOWN(table_text(result, Color::kNo), "Also by disk-loss: 3 topics in all.");
+              "AT RISK: One power loss loses acknowledged records of __consumer_offsets");
+    EXPECT_SHOWN(audit_text(result), "The same happens after disk-loss (3 topics in total).");
     do_harm(result, 1, Harm::kLost);
-    EXPECT_SHOWN(table_text(result, Color::kNo), "Also by disk-loss.");
+    EXPECT_SHOWN(audit_text(result), "The same happens after disk-loss.");
 }
 
 TEST(AuditReport, ACommonFaultComesBeforeARareOneWhoseLossIsStillNamed) {
@@ -60,10 +63,11 @@ TEST(AuditReport, ACommonFaultComesBeforeARareOneWhoseLossIsStillNamed) {
     Cell& outage = do_harm(result, 2, Harm::kWriteOutage);
     outage.longest = sim::Duration::seconds(70);
     outage.fix = Fix{{{Scope::kBroker, "least", "3", "2"}}, {}, ""};
-    EXPECT_EQ(answer_line(result), "One lost disk stops the producers of 3 topics for 70 s");
-    EXPECT_SHOWN(table_text(result, Color::kNo), "Acknowledged records are lost by power-loss.");
-    EXPECT_SHOWN(details_text(result, Color::kNo), "[1] least=2 (now 3)\n");
-    EXPECT_SHOWN(details_text(result, Color::kNo), "[2] sync=1 (now 0), only for rare faults\n");
+    EXPECT_EQ(answer_line(result),
+              "AT RISK: One lost disk stops the producers of 3 topics for 70 s");
+    EXPECT_SHOWN(audit_text(result), "Acknowledged records are lost after power-loss.");
+    EXPECT_SHOWN(audit_text(result), "Fix 1: Use least=2 (now 3)\n");
+    EXPECT_SHOWN(audit_text(result), "Fix 2: Use sync=1 (now 0), for rare faults only\n");
 }
 
 TEST(AuditReport, RecordsThatCouldNotBeCheckedDoNotLookClean) {
@@ -71,9 +75,8 @@ TEST(AuditReport, RecordsThatCouldNotBeCheckedDoNotLookClean) {
     result.rows[2].unchecked = 1;
     result.rows[2].why_unchecked = "no leader";
     do_harm(result, 2, Harm::kNotRecovered).groups = {};
-    const std::string text = table_text(result, Color::kNo);
-    EXPECT_THAT(text,
-                testing::ContainsRegex("disk-loss +\\? +3/20 \\[\\?\\] +\\? +\\? +\\? +0/20"));
+    const std::string text = audit_text(result);
+    EXPECT_THAT(text, testing::ContainsRegex("disk-loss +\\? +3/20 +\\? +\\? +\\? +0/20"));
     EXPECT_SHOWN(text, "Records could not be checked after disk-loss (no leader).");
     EXPECT_NOT_SHOWN(text, "No acknowledged record was lost");
     EXPECT_TRUE(may_have_harm(result.rows[2], {Harm::kLost}));
@@ -90,42 +93,47 @@ TEST(AuditReport, TheTableFitsTheTerminalWithHarmInEveryColumn) {
         cell.runs = 20;
         cell.longest = sim::Duration::seconds(119);
     }
-    std::istringstream lines(table_text(result, Color::kNo));
+    std::istringstream lines(audit_text(result));
     for (std::string line; std::getline(lines, line);) EXPECT_LE(line.size(), 100U) << line;
 }
 
-TEST(AuditReport, TheTerminalCutsNoGroupNoNoteOnLossAndNoEdit) {
+TEST(AuditReport, TheTerminalHasEachGroupEachImportantNoteAndEachEdit) {
     AuditResult result = harmless_audit();
     result.groups.resize(6, result.groups[0]);
-    result.deployment.ignored.assign(5, {Note::Weight::kLoss, "It matters."});
-    EXPECT_NOT_SHOWN(understood_text(result, Color::kNo), "more in audit.html");
-    result.deployment.ignored.resize(7, {Note::Weight::kOutage, "It matters less."});
-    EXPECT_SHOWN(understood_text(result, Color::kNo), "and 2 more in audit.html");
-    EXPECT_NOT_SHOWN(all_understood_text(result, Color::kNo), "more in audit.html");
+    result.groups.back().names = {"last"};
+    result.deployment.ignored.assign(20, {Note::Weight::kLoss, "It matters."});
+    result.deployment.ignored.push_back({Note::Weight::kOutage, "It matters less."});
+    result.deployment.ignored.push_back({Note::Weight::kNone, "It does not matter."});
+    EXPECT_SHOWN(audit_text(result), "last: 1 replica");
+    EXPECT_SHOWN(audit_text(result), "It matters less.");
+    EXPECT_NOT_SHOWN(audit_text(result), "It does not matter.");
+    EXPECT_SHOWN(to_text(audit_document(result), {.level = reports::Document::Level::kDetail}),
+                 "It does not matter.");
     do_harm(result, 0, Harm::kLost).fix = Fix{{},
                                               {{Edit::Kind::kInsert, "1\n2\n3\n4", "a", 1},
                                                {Edit::Kind::kInsert, "5", "b", 1},
                                                {Edit::Kind::kManual, "Beware"}},
                                               ""};
-    EXPECT_SHOWN(details_text(result, Color::kNo),
-                 "b: add after line 1\n          5\n          Beware");
+    EXPECT_SHOWN(audit_text(result), "    4\n  In b, add after line 1:\n    5\n  Beware.");
 }
 
 TEST(AuditReport, ARowWithoutAVerdictDoesNotLookClean) {
     AuditResult result = harmless_audit();
     result.rows[2].runs = 0;
     result.rows[2].undecided = 5;
-    EXPECT_SHOWN(table_text(result, Color::kNo), "Nothing is known of disk-loss.");
-    EXPECT_SHOWN(table_text(result, Color::kNo), "not applicable: no racks");
+    EXPECT_SHOWN(audit_text(result), "There is no result for disk-loss.");
+    EXPECT_SHOWN(audit_text(result), "Not applicable to this cluster: rack-loss.");
+    EXPECT_SHOWN(to_text(audit_document(result), {.level = reports::Document::Level::kDetail}),
+                 "not applicable: no racks");
     EXPECT_SHOWN(audit_junit(result, {}, ""), "<skipped message=\"5 runs without a verdict\"");
     result.rows[0].runs = result.rows[1].runs = 0;
-    EXPECT_EQ(answer_line(result), "No run ended with a verdict");
+    EXPECT_EQ(answer_line(result), "UNDECIDED: No run ended with a verdict");
 }
 
 TEST(AuditReport, ATopicThatWasNotSimulatedDoesNotLookClean) {
     AuditResult result = harmless_audit();
     result.topics_left_out = {"ledger"};
-    EXPECT_SHOWN(table_text(result, Color::kNo), "Topics that were not simulated: ledger.");
+    EXPECT_SHOWN(audit_text(result), "These topics were not simulated: ledger.");
     EXPECT_SHOWN(audit_junit(result, {}, ""), "not simulated: 1 topic");
 }
 
@@ -142,26 +150,29 @@ TEST(AuditReport, AFixIsShownOnceWithAllItsCellsAndLines) {
     do_harm(result, 0, Harm::kDuplicated).remedy = Cell::Remedy::kNone;
     do_harm(result, 1, Harm::kDuplicated).remedy = Cell::Remedy::kOutOfTime;
     result.known_bugs = {{"stale-min-isr", "It is stale", "Restart", "crash", 2, "my plan.toml"}};
-    EXPECT_EQ(details_text(result, Color::kNo), R"(
-[1] min.insync.replicas=2 (now 1)
-  clears  lost: power-loss, disk-loss; skipped: disk-loss; gone in 40 repeated runs
-  edit    compose.yml: replace lines 7 and 19 by
-            ISR: 2
-  price   Writes stop earlier.
+    const std::string text = audit_text(result);
+    EXPECT_THAT(text, testing::ContainsRegex("power-loss +3/20 [^\n]* 1,none\n"));
+    EXPECT_EQ(text.substr(text.find("\nFix 1")), R"(
+Fix 1: Use min.insync.replicas=2 (now 1)
+  This prevents lost records (power-loss, disk-loss) and skipped records (disk-loss). It worked in
+  40 runs.
+  Cost: Writes stop earlier.
+  In compose.yml, replace lines 7 and 19 with:
+      ISR: 2
 
-[-] No setting helps: the harm remained with each change that was tried
-  harm    duplicated: crash
+No setting helps
+  This concerns duplicates (crash).
 
-[?] No fix was found in time: try a larger --budget
-  harm    duplicated: power-loss
+No fix was found in time; try a larger --budget
+  This concerns duplicates (power-loss).
 
-Known bugs of Kafka that the simulation met
-  stale-min-isr, in 2 runs of crash: It is stale
-  avoid   Restart
-  example assize replay 'my plan.toml'
+Known Kafka bugs that the simulation triggered
+  stale-min-isr occurred in 2 runs of crash.
 
-reproduce assize audit compose.yml
+Reproduce:  assize audit compose.yml
 )");
+    EXPECT_SHOWN(to_text(audit_document(result), {.level = reports::Document::Level::kDetail}),
+                 "It is stale.\n  Workaround: Restart\n  Replay:  assize replay 'my plan.toml'\n");
 }
 
 TEST(AuditReport, NamesOfTheUserBecomeNeitherMarkupNorEscapeSequences) {
@@ -176,20 +187,18 @@ TEST(AuditReport, NamesOfTheUserBecomeNeitherMarkupNorEscapeSequences) {
     cell.fix = {{{model::config::Scope::kTopic, "k", name, name, {name}}},
                 {{Edit::Kind::kInsert, name, name, 1}},
                 name};
-    const std::string html = audit_html(result, {{name, name}}, "");
+    const std::string html =
+        to_html(audit_document(result, {.pictures = {{name, name}}}), "assize audit");
     EXPECT_SHOWN(html, "&lt;i&gt;");
     EXPECT_NOT_SHOWN(html, "<i>");
-    for (const auto text : {understood_text, table_text, details_text}) {
-        EXPECT_SHOWN(text(result, Color::kNo), "<i>");
-        EXPECT_NOT_SHOWN(text(result, Color::kYes), "\x1b[2J");
-    }
+    EXPECT_NOT_SHOWN(html, "\x1b[2J");
     EXPECT_NOT_SHOWN(audit_json(result, "") + audit_junit(result, {Harm::kLost}, ""), "\xff");
 }
 
 TEST(AuditReport, HarmsAreParsedByTheirNames) {
     EXPECT_EQ(parse_harms("read-outage,lost").value(), (std::set{Harm::kLost, Harm::kReadOutage}));
     EXPECT_EQ(parse_harms("any").value().size(), kHarms);
-    EXPECT_SHOWN(parse_harms("lost,loss").error(), "\"loss\" is no harm; expected lost, not");
+    EXPECT_SHOWN(parse_harms("lost,loss").error(), "\"loss\" is not an impact; expected lost, not");
     EXPECT_FALSE(parse_harms(""));
 }
 

@@ -88,7 +88,8 @@ TEST(HarmOfRun, ABugOfKafkaCountsOnlyInTheReleasesThatHaveIt) {
 TEST(HarmOfRun, ABugThatWasSeenInAnotherReleaseCountsAndThatIsSaid) {
     Outcome outcome = outcome_with_loss();
     outcome.caveats = {"wiped-replica-not-elected"};
-    EXPECT_TRUE(harm_of(outcome, {4, 4}).bugs.at(0).summary.ends_with("(known of: 4.4.0)"));
+    EXPECT_TRUE(
+        harm_of(outcome, {4, 4}).bugs.at(0).summary.ends_with("(affected releases: 4.4.0)"));
     const RunHarm earlier = harm_of(outcome, {3, 6});
     EXPECT_TRUE(earlier.has(Harm::kLost));
     EXPECT_NE(earlier.bugs.at(0).summary.find("not known whether 3.6 has it"), std::string::npos);
@@ -109,8 +110,8 @@ TEST(PriceOfFix, NamesFailedSendsAndNewHarm) {
     RunHarm after{.sent = 1000, .unacknowledged = 1, .latency = sim::Duration::microseconds(4'000)};
     after.columns[static_cast<std::size_t>(Harm::kDuplicated)].cause = "a retry";
     EXPECT_EQ(price_of(std::vector{&before}, std::vector<const RunHarm*>{&after}),
-              "median latency of a send 4.0 ms instead of 1.5 ms; failed sends 1% instead of 0%; "
-              "records duplicated in 1 of the runs instead of none");
+              "Records are now duplicated in 1 of the runs. The median send latency rises from 1.5 "
+              "to 4.0 ms. Failed sends rise from 0% to 1%.");
 }
 
 TEST(PriceOfFix, BeginsWithAnOutageThatIsNewHarm) {
@@ -119,8 +120,9 @@ TEST(PriceOfFix, BeginsWithAnOutageThatIsNewHarm) {
     after.columns[static_cast<std::size_t>(Harm::kReadOutage)] = {
         .cause = "no leader", .longest = sim::Duration::seconds(116)};
     EXPECT_EQ(price_of(std::vector{&before}, std::vector<const RunHarm*>{&after}),
-              "it brings new harm, a read outage of over 55 s; longest read outage 116 s instead "
-              "of 0 s");
+              "The longest read outage grows from 0 to 116 s, which is a new impact.");
+    EXPECT_EQ(price_of(std::vector<const RunHarm*>{&after}, std::vector{&before}),
+              "Latency, failed sends and outages were no worse in these runs.");
 }
 
 TEST(SearchOnLastReplica, TwoChangesArePreferredToASyncOfEachWrite) {

@@ -59,7 +59,7 @@ class Outcomes(unittest.TestCase):
         self.assertEqual(audit.rows["last-replica-disk-loss"]["lost"], 1)
         # The common faults come first, but the loss is named.
         self.assertNotIn("loses", audit.json["answer"])
-        self.assertRegex(audit.done.stdout, r"records\sare\slost\sby\s[^.]*power-loss-all")
+        self.assertRegex(audit.done.stdout, r"records\sare\slost\safter\s[^.]*power-loss-all")
 
     def test_new_topics_are_audited_beside_a_declared_one(self):
         audit = audit_of("one-declared-topic.yaml")
@@ -72,7 +72,7 @@ class Outcomes(unittest.TestCase):
             "default.replication.factor=3\nmin.insync.replicas=3\n")
         audit = folder.audit("server.properties", seed=0, runs=1)
         self.assertRegex(audit.json["answer"], "^One crash stops the producers")
-        self.assertIn("\n[1] min.insync.replicas=2 (now 3)\n", audit.done.stdout)
+        self.assertIn("\nFix 1: Use min.insync.replicas=2 (now 3)\n", audit.done.stdout)
         self.assertIn(("power-loss-all", "lost"), audit.cells)
 
     def test_terraform_is_rejected(self):
@@ -108,6 +108,13 @@ class Endings(unittest.TestCase):
         self.addCleanup(process.kill)
         return process
 
+    def is_running(self) -> bool:
+        """Returns true if an audit has replaced the JUnit file, which it writes last."""
+        try:
+            return "audit" in cases_in(self.results[2])
+        except FileNotFoundError:
+            return False
+
     def complete_one(self) -> None:
         self.assertEqual(self.start("a.properties", "--budget=1s").wait(60), HELD)
         self.assertIs(json.loads(self.results[0].read_text())["completed"], True)
@@ -118,7 +125,9 @@ class Endings(unittest.TestCase):
             with self.subTest(number):
                 self.complete_one()
                 process = self.start("a.properties", "--runs=1000")
-                process.stdout.readline()
+                while not self.is_running():
+                    self.assertIsNone(process.poll())
+                    time.sleep(0.05)
                 time.sleep(0.5)
                 process.send_signal(number)
                 self.assertEqual(process.wait(30), code)

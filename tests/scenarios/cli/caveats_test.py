@@ -88,7 +88,8 @@ class Catalogue(WithProgram):
             optional = {"versions"} if each["evidence"] == "model-only" else set()
             self.assertLessEqual({key for key in each if not each[key]}, optional, each["id"])
         page = self.assize("list caveats", HELD)
-        self.assertIn("kafka-bug", page.splitlines()[0])
+        first = min(self.catalogue, key=lambda name: page.find(f"\n{name} ") % (len(page) + 1))
+        self.assertEqual(self.catalogue[first]["kind"], "kafka-bug")
         self.assertLessEqual(self.catalogue.keys(), set(page.split()))
 
     def test_no_bug_of_kafka_needs_an_internal_setting(self):
@@ -112,14 +113,15 @@ class Runs(WithProgram):
         page = self.assize("run bug.toml", VIOLATED)
         self.assertLessEqual(len(page.splitlines()), 40, page)
         html = (self.folder / "out/latest/report.html").read_text(encoding="utf-8")
-        self.assertIn("\nVIOLATED", page)
+        self.assertTrue(page.startswith("DATA LOST"), page)
+        page = " ".join(self.assize("run bug.toml -v", VIOLATED).split())
         for text in (f"known Kafka bug {BUG}", f"--allow {BUG}", self.catalogue[BUG]["versions"]):
             self.assertIn(text, page)
             self.assertTrue(text in html, text)
         self.assize("timeline out/latest -o again.html", HELD)
         self.assertTrue(f"known Kafka bug {BUG}" in (self.folder / "again.html").read_text("utf-8"))
         self.assize("replay out/latest", VIOLATED)
-        self.assertIn(f"reproduce  assize replay out/latest --allow {BUG}",
+        self.assertIn(f"Reproduce:  assize replay out/latest --allow {BUG}",
                       self.assize(f"replay --allow {BUG} out/latest", HELD))
         self.assize(f"run bug.toml --allow {LIMIT}", VIOLATED)
         self.assize(f"run bug.toml --allow {BUG} --deny {BUG}", VIOLATED)
@@ -139,20 +141,21 @@ class Runs(WithProgram):
                        "split-batch-overtaken"):
             with self.subTest(caveat):
                 self.write_example(caveat, "limit.toml")
-                self.assertIn(f"not promised: {caveat}", self.assize("run limit.toml", HELD))
+                self.assertIn(f"do not cover this case ({caveat})",
+                              " ".join(self.assize("run limit.toml", HELD).split()))
 
     def test_a_limit_passes_unless_it_is_denied(self):
         self.write_example(LIMIT, "limit.toml")
-        self.assertIn(f"not promised: {LIMIT}", self.assize("run limit.toml", HELD))
+        self.assertIn(f"cover this case ({LIMIT})", self.assize("run limit.toml", HELD))
         self.assertIn(f"--deny {LIMIT}", self.assize("shrink out/latest", NOTHING_RAN))
         page = self.assize(f"run limit.toml --deny {LIMIT}", VIOLATED)
-        self.assertIn("VIOLATED, denied", page)
-        self.assize(page.rpartition("reproduce  ")[2], VIOLATED)
+        self.assertIn(f"because --deny names {LIMIT}", page)
+        self.assize(page.rpartition("Reproduce:  ")[2], VIOLATED)
 
     def test_an_expected_caveat_is_allowed_and_must_occur(self):
         self.write_example(BUG, "bug.toml")
         expect = f"""--set 'expect.caveats=["{BUG}"]'"""
-        self.assertIn("as expected", self.assize(f"run bug.toml {expect}", HELD))
+        self.assertIn("expects this result", self.assize(f"run bug.toml {expect}", HELD))
         self.assize("replay out/latest", HELD)
         for command in ("run", "hunt --runs 1"):
             self.assertIn("NOT AS EXPECTED", self.assize(f"{command} quiet {expect}", VIOLATED))
@@ -160,7 +163,7 @@ class Runs(WithProgram):
     def test_a_strict_failure_is_reproduced_by_its_command(self):
         self.write_example(LIMIT, "limit.toml")
         page = self.assize("run limit.toml --strict", VIOLATED)
-        self.assize(page.rpartition("reproduce  ")[2], VIOLATED)
+        self.assize(page.rpartition("Reproduce:  ")[2], VIOLATED)
         result = self.json("hunt limit.toml --strict --seed 1 --runs 1 -j 1 --no-shrink", VIOLATED)
         self.assize(result["kinds"][0]["reproduce"], VIOLATED)
 
@@ -168,7 +171,8 @@ class Runs(WithProgram):
         self.write_example(BUG, "bug.toml")
         with open(self.folder / "bug.toml", "a", encoding="utf-8") as file:
             file.write(f'\n[expect]\ncaveats = ["{BUG}"]\n"durability.acked-survives" = "held"\n')
-        self.assertIn("not as expected", self.assize("run bug.toml", VIOLATED).lower())
+        self.assertIn("expects durability.acked-survives to be held",
+                      self.assize("run bug.toml", VIOLATED))
 
     def test_a_misspelt_id_is_refused_with_the_nearest_one(self):
         for command in ("run quiet", "replay x", "serve", "hunt", "shrink x"):
@@ -190,9 +194,11 @@ class Hunts(WithProgram):
 
     def test_a_hunt_counts_the_runs_of_a_caveat_and_passes(self):
         self.write_example(BUG, "bug.toml")
-        page = self.assize(f"{self.HUNT} --junit hunt.xml", HELD)
-        self.assertRegex(page, rf"kafka-bug +2  0x1 +{BUG}\n")
-        self.assertIn("unscoped   0 runs (0.00%)", page)
+        page = self.assize(f"{self.HUNT} --junit hunt.xml -v", HELD)
+        self.assertIn(f"2 runs (known Kafka bug {BUG})", page)
+        self.assertIn("0 of 2 runs had a known cause that could hide any later violation", page)
+        command = page.partition("Violations with a known cause")[2].split("Example:  ")[1]
+        self.assertIn(BUG, caveats_in(self.json(command.splitlines()[0], VIOLATED)))
         self.assertIn(f'name="caveat.{BUG}" value="2"', (self.folder / "hunt.xml").read_text())
         for part in (1, 2):
             self.assize(f"{self.HUNT} --shard {part}/2 --out part{part}", HELD)
@@ -213,7 +219,8 @@ class Hunts(WithProgram):
         kind = result["kinds"][0]
         self.assertEqual((kind["caveat"], kind["runs"]), (BUG, 2))
         self.assertIn(f"--deny {BUG}", result["parts"][0]["command"])
-        self.assertIn("denied", self.assize(kind["reproduce"], VIOLATED))
+        self.assertIn(f"--deny names {BUG}",
+                      " ".join(self.assize(kind["reproduce"], VIOLATED).split()))
         self.assize(f"replay {kind['plan']}", HELD)
         self.assertIn("still fails", self.assize("corpus verify --corpus out/hunt/corpus", HELD))
         self.assertEqual(self.json(self.HUNT, HELD)["replayed"], 0)
@@ -235,7 +242,7 @@ class Hunts(WithProgram):
         shutil.copy(self.folder / kind["plan"], library / "open/riddle.toml")
         (self.folder / "bin").mkdir()
         self.program = shutil.copy(PROGRAM, self.folder / "bin")
-        self.assertIn("known and open: the plan riddle", self.assize(f"{hunt} second", VIOLATED))
+        self.assertIn("see the plan riddle", self.assize(f"{hunt} second", VIOLATED))
 
 
 if __name__ == "__main__":

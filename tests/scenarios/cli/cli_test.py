@@ -4,6 +4,7 @@
     cli_test.py PROGRAM
 """
 
+import contextlib
 import json
 import os
 import re
@@ -68,7 +69,7 @@ class CommandLine(unittest.TestCase):
 
     def commands(self):
         """The names of all commands, as the help says them."""
-        lines = assize("--help").stdout.split("Subcommands:\n")[1].splitlines()
+        lines = assize("--help").stdout.split("\nOptions:\n")[0].splitlines()
         return ", ".join(line.split()[0] for line in lines if re.match(r"  \w", line))
 
     def test_a_misspelt_word_is_refused_and_the_right_one_named(self):
@@ -98,14 +99,15 @@ class CommandLine(unittest.TestCase):
 
     def test_too_little_or_too_much_is_refused(self):
         self.assert_refused(
-            [], f"which command? {self.commands()} (see assize --help)")
+            [], "a command is missing; try `assize run leader_crash`, or see `assize --help`")
         self.assert_refused(["doctor", "nurse"], "doctor takes no argument 'nurse'")
         self.assert_refused(["bench", "kernel", "more"], "bench takes no argument 'more'")
         self.assert_refused(["bench", "--out"], "--out: 1 required FILE missing")
 
     def test_a_list_of_nothing_known_is_refused(self):
-        lists = "scenarios, properties, faults, variants, events, probes, caveats, delays"
-        self.assert_refused(["list"], f"which list? {lists}")
+        lists = "scenarios, faults, properties, caveats, bugs, events, probes, delays"
+        self.assert_refused(["list"], f"name one of these lists: {lists}")
+        self.assert_refused(["list", "faults", "crash"], "list faults takes no argument 'crash'")
         self.assert_refused(["list", "event"],
                             f"unknown list 'event' (did you mean events?); the lists are {lists}")
 
@@ -123,6 +125,20 @@ class CommandLine(unittest.TestCase):
             answer = assize(*arguments)
             self.assertEqual((answer.returncode, answer.stderr), (HELD, ""))
             self.assertIn(words, answer.stdout)
+
+    def test_the_help_has_the_commands_in_groups_and_says_how_to_start(self):
+        text = assize("--help").stdout
+        groups = {heading: re.findall(r"(?m)^  (\w+)", rows)
+                  for heading, rows in re.findall(r"(?m)^(\w.*):\n((?: .*\n)+)", text)}
+        self.assertEqual(list(groups)[0], "Run a scenario")
+        self.assertEqual(groups["Run a scenario"][:2], ["init", "run"])
+        self.assertIn("hunt", groups["Search for failures"])
+        self.assertIn("\n  assize run leader_crash ", text)
+
+    def test_each_help_fits_into_100_columns(self):
+        for command in [[], *([name] for name in self.commands().split(", "))]:
+            lines = assize(*command, "--help").stdout.splitlines()
+            self.assertEqual([line for line in lines if len(line) > 100], [])
 
     def test_a_full_disk_under_standard_output_is_told(self):
         for arguments in (["doctor"], ["--help"]):
@@ -142,15 +158,16 @@ class Doctor(unittest.TestCase):
             self.assertIn("ninja-build", [each["name"] for each in report["packages"]])
 
     def test_the_text_output_names_the_same_as_the_json(self):
-        answer = assize("doctor")
-        for words in ("compiler", "Boost", "libboost-fiber-dev"):
+        answer = assize("doctor", "-v")
+        self.assertRegex(answer.stdout, r"\AREADY: ")
+        for words in ("Build", "Boost", "libboost-fiber-dev"):
             self.assertIn(words, answer.stdout)
 
     def test_a_graphviz_without_its_plugins_is_reported(self):
-        self.assertIn("pictures    svg, png, pdf\n", assize("doctor").stdout)
+        self.assertIn("Pictures   svg, png, pdf\n", assize("doctor").stdout)
         answer = assize("doctor", GVBINDIR="/nonexistent")
         self.assertEqual(answer.returncode, INTERNAL)
-        self.assertIn("pictures    Graphviz cannot draw it as svg", answer.stdout)
+        self.assertIn("Pictures   Graphviz cannot draw it as svg", answer.stdout)
 
     def with_dpkg_query(self, script: str):
         with tempfile.TemporaryDirectory() as folder:
@@ -167,20 +184,17 @@ class Doctor(unittest.TestCase):
     def test_without_dpkg_nothing_is_known_to_be_missing(self):
         text = assize("doctor", PATH="/nonexistent")
         self.assertEqual(text.returncode, HELD)
-        self.assertIn("unknown: dpkg-query", text.stdout)
+        self.assertIn("dpkg-query is not installed", text.stdout)
 
 
 class List(unittest.TestCase):
     def listed(self, what):
         answer = assize("list", what, "--json")
         self.assertEqual((answer.returncode, answer.stderr), (HELD, ""))
-        text = assize("list", what).stdout
+        text = assize("list", what, "-v").stdout
         entries = json.loads(answer.stdout)[what]
         for entry in entries:
-            # The examples of caveats have a list of their own, and hunts name the open plans.
-            is_apart = Path(entry.get("path", "")).parent.name in ("caveats", "open")
-            if not is_apart:
-                self.assertIn(entry["name"], text)
+            self.assertIn(entry["name"], text)
         return entries
 
     def test_the_scenarios_that_come_with_it_are_listed_with_their_titles(self):
@@ -216,11 +230,11 @@ class List(unittest.TestCase):
         meanings = {each["name"]: each["meaning"] for each in listed}
         self.assertEqual(meanings["acknowledge_before_isr"],
                          "acks=all is answered before the ISR has the records")
-        text = assize("list", "variants").stdout
+        self.assertEqual(self.listed("bugs"), listed)
+        text = " ".join(assize("list", "bugs").stdout.split())
         for each in listed:
             source = f" ({each['source']})" if each["source"] else ""
-            line = re.escape(each["meaning"] + source)
-            self.assertRegex(text, f"(?m)^{each['name']} +{line}$")
+            self.assertIn(f"{each['name']} {each['meaning']}{source}", text)
 
     def test_facts_of_the_model_are_events_too(self):
         names = {each["name"] for each in self.listed("events")}
@@ -231,10 +245,55 @@ class List(unittest.TestCase):
         died = next(each for each in events if each["name"] == "process_died")
         self.assertIn("death", [field["name"] for field in died["fields"]])
 
-        text = assize("list", "events").stdout
+        text = " ".join(assize("list", "events").stdout.split())
         for event in events:
             self.assertIn(f"{event['name']} ", text)
             self.assertIn(event["meaning"], text)
+
+
+class Init(unittest.TestCase):
+    def setUp(self):
+        self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.enterContext(contextlib.chdir(self.folder))
+        self.answer = assize("init")
+        self.file = self.folder / "scenario.toml"
+
+    def enable(self, table: str):
+        """Removes the comment signs from a table, as the comments suggest."""
+        text, count = re.subn(rf"(?m)^# {re.escape(table)}\n(# .*\n)+",
+                              lambda found: re.sub(r"(?m)^# ", "", found[0]), self.file.read_text())
+        self.assertEqual(count, 1)
+        self.file.write_text(text)
+
+    def test_the_printed_command_runs_the_scenario_and_it_passes(self):
+        self.assertEqual((self.answer.returncode, self.answer.stderr), (HELD, ""))
+        answer = assize(*self.answer.stdout.rpartition(" assize ")[2].split())
+        self.assertEqual((answer.returncode, answer.stderr), (HELD, ""))
+        self.assertRegex(answer.stdout, r"\APASSED")
+
+    def test_the_network_partition_loses_records_only_with_acks_1(self):
+        self.enable("[[fault]]")
+        self.assertEqual(assize("run", self.file).returncode, HELD)
+        self.file.write_text(self.file.read_text().replace('acks = "all"', 'acks = "1"'))
+        answer = assize("run", self.file, "--json")
+        self.assertEqual(answer.returncode, VIOLATED)
+        self.assertGreater(json.loads(answer.stdout)["account"]["lost"], 0)
+
+    def test_the_limits_are_met_and_the_random_faults_happen(self):
+        self.enable("[expect.limits]")
+        verdict = json.loads(assize("run", self.file, "--json").stdout)
+        self.assertEqual([each["met"] for each in verdict["limits"]], [True] * 3)
+        self.enable("[[random_faults]]")
+        verdict = json.loads(assize("run", self.file, "--json").stdout)
+        self.assertGreater(verdict["stats"]["faults"], 1)
+
+    def test_an_existing_file_is_never_replaced(self):
+        self.file.write_text("mine")
+        answer = assize("init")
+        self.assertEqual((answer.returncode, self.file.read_text()), (CANNOT_WRITE, "mine"))
+        self.assertIn("scenario.toml already exists", answer.stderr)
+        self.assertEqual(assize("init", "missing/a.toml").returncode, CANNOT_WRITE)
+        self.assertEqual(json.loads(assize("init", "a.toml", "--json").stdout), {"path": "a.toml"})
 
 
 class Check(unittest.TestCase):
@@ -266,8 +325,8 @@ class Check(unittest.TestCase):
         path = self.history([0, 41], [1, 42])
         answer = assize("check", path)
         self.assertEqual((answer.returncode, answer.stderr), (HELD, ""))
-        self.assertIn("3 operations of 2 processes, 2 messages of 1 keys", answer.stdout)
-        self.assertIn("VALID ", answer.stdout)
+        self.assertIn("3 operations from 2 process ids, with 2 messages for 1 key.", answer.stdout)
+        self.assertRegex(answer.stdout, r"\AVALID: ")
         report = json.loads(assize("check", path, "--json").stdout)
         self.assertEqual((report["valid"], report["anomalies"], report["info"]), (True, {}, {}))
 
@@ -275,9 +334,10 @@ class Check(unittest.TestCase):
         path = self.history([1, 42])
         answer = assize("check", path)
         self.assertEqual((answer.returncode, answer.stderr), (VIOLATED, ""))
-        for words in ("ANOMALY   lost-write\n", "expected  41 of key 1 is polled at offset 0",
-                      "observed  nobody polled it", "#1        process 0     ok   send",
-                      "at 0.001000 ms"):
+        for words in ("INVALID: the history has lost-write (1 case)",
+                      "Expected:     41 of key 1 is polled at offset 0",
+                      "Observed:     nobody polled it",
+                      "Operation 1:  send by process 0 at 0.001000 ms (ok)"):
             self.assertIn(words, answer.stdout)
 
         answer = assize("check", path, "--json")

@@ -80,9 +80,7 @@ class Confirm(WithStandIn):
         self.assertIn("delivery.at-most-once", [each["property"] for each in found["anomaly"]])
         self.assertEqual(found["control"]["outcome"], "held")
         self.assertIn('fate = "drop"', found["control"]["without"])
-        self.assertRegex(answer.stderr, r"attempt-2 +shown: record .* was written twice")
-        self.assertIn("the clients were models", answer.stderr)
-        self.assertRegex(answer.stderr, "NOT PROMISED +This is NO BUG of Kafka")
+        self.assertRegex(answer.stderr, r"attempt-2: Anomaly shown: record .* was written twice")
         self.assertFalse(found["promised"])
         self.assertEqual(shlex.split(found["reproduce"]),
                          ["assize", "confirm", "out/latest", "--on", self.on, "--attempts", "2"])
@@ -94,10 +92,12 @@ class Confirm(WithStandIn):
                        for name in ("README.md", "confirm.html"))
         for text in (story, page):
             for part in ("in 2 of 2 attempts", "written twice", "the clients were models",
-                         "NO BUG of Kafka", "the faults start at", "0.000 ms is 2",
+                         "not a Kafka bug", "the faults start at", "0.000 ms is 2",
                          *found["versions"].values()):
                 self.assertIn(part, text)
-        self.assertIn(r"# Confirmed: \<b>One\</b> \| two", story)
+        self.assertTrue(story.startswith("# CONFIRMED: Kafka 4.4.0 showed the anomaly in 2 of 2"))
+        self.assertIn(r"Scenario: \<b>One\</b> \| two", story)
+        self.assertIn("**This is not a Kafka bug", story)
         self.assertNotIn("<b>One", page)
         links = re.findall(r"\]\(<?(.*?)>?\)", story)
         self.assertLessEqual({"model.svg", "kafka.svg"}, set(links))
@@ -107,27 +107,30 @@ class Confirm(WithStandIn):
     def test_a_cause_in_the_client_is_a_warning(self):
         self.environment["STAND_IN_FAILURE"] = "the warning needs no run"
         answer = self.confirm("split-batch-overtaken", code=UNDECIDED)
-        for text in (answer.stdout, self.written("README.md").read_text("utf-8")):
-            self.assertRegex(" ".join(text.split()), r"(WARNING |\*\*)The nodes were real, .* is "
-                             r"IN THE CLIENT: .* not that the Java client sends the parts of a")
+        warning = (r"The nodes were real, .* is in the client\. "
+                   r".* not that the Java client sends the parts of a")
+        self.assertRegex(" ".join(answer.stdout.split()), warning)
+        self.assertRegex(self.written("README.md").read_text("utf-8"), r"\*\*" + warning)
         found = json.loads(self.written("confirm.json").read_bytes())
         self.assertEqual(found["cause_in"], "client")
 
     def test_an_attempt_with_another_anomaly_is_a_miss(self):
         answer = self.confirm(self.plan(DUPLICATE + CRASH), code=NOT_SHOWN)
-        self.assertRegex(answer.stdout, r"attempt-1 +missed: other violations: ")
-        self.assertRegex(answer.stdout, r"(leaders of orders-0|errors of \S+): |those of the model")
-        self.assertRegex(answer.stdout, r"not confirmed Kafka 4.4.0 .* in 0 of 1 attempt\n")
+        self.assertRegex(answer.stdout, r"attempt-1 +Anomaly not shown: other violations: ")
+        self.assertRegex(" ".join(answer.stdout.split()),
+                         r"(leaders of orders-0|errors of \S+): |those of the model")
+        self.assertRegex(answer.stdout, r"^NOT CONFIRMED: Kafka 4.4.0 .* in 0 of 1 attempt\n")
 
     def test_an_attempt_whose_fault_hit_nothing_is_counted_apart(self):
         answer = self.confirm(self.plan(AT_HEARTBEAT), code=NOT_SHOWN)
-        self.assertRegex(answer.stdout, r"attempt-1 +idle: .*\n +fault 1 \(message\) never fired")
-        self.assertIn("; in 1 a fault hit nothing", answer.stdout)
+        self.assertRegex(" ".join(answer.stdout.split()),
+                         r"attempt-1 A fault had no effect: .* fault 1 \(message\) never fired")
+        self.assertIn("; in 1 a fault had no effect", answer.stdout)
 
     def test_a_control_run_with_the_anomaly_is_a_warning(self):
         answer = self.confirm(self.plan(CRASH + WIPE), code=SHOWN)
-        self.assertRegex(answer.stdout, r"WARNING +THE CONTROL RUN SHOWS THE ANOMALY, TOO")
-        self.assertIn("**THE CONTROL RUN", self.written("README.md").read_text("utf-8"))
+        self.assertIn("\nThe control run shows the anomaly too.", answer.stdout)
+        self.assertIn("**The control run shows", self.written("README.md").read_text("utf-8"))
 
     def test_a_node_that_does_not_start_decides_nothing_and_no_earlier_attempt_stays(self):
         self.environment["STAND_IN_FAILURE"] = "the last words of the node"
@@ -142,10 +145,10 @@ class Confirm(WithStandIn):
     def test_an_interrupt_keeps_the_attempts_that_have_ended(self):
         command = [PROGRAM, "confirm", self.plan(DUPLICATE), "--on", self.on, "--attempts=100"]
         with subprocess.Popen(command, cwd=self.folder, env=self.environment, text=True,
-                              stdout=subprocess.PIPE, stderr=subprocess.DEVNULL) as process:
-            next(line for line in process.stdout if line.startswith("attempt-1"))
+                              stdout=subprocess.PIPE, stderr=subprocess.PIPE) as process:
+            next(line for line in process.stderr if line.startswith("attempt-1"))
             process.send_signal(signal.SIGINT)
-            self.assertIn("was interrupted", process.stdout.read())
+            self.assertIn("was interrupted", process.communicate()[0])
         self.assertEqual(process.returncode, 130)
         self.assertGreater(json.loads(self.written("confirm.json").read_bytes())["shown"], 0)
 
@@ -204,8 +207,8 @@ class Fidelity(WithStandIn):
 
     def test_a_refusal_is_listed_by_its_reason_and_not_measured_again(self):
         self.assertIn("exit code 65", self.fidelity("scenarios", "ignored_sync").stdout)
-        self.assertRegex(self.page(), r"Refused: 1\..*### Refused - The nodes use the disk of this "
-                                      r"machine \(1\): `ignored_sync`")
+        self.assertRegex(self.page(), r"rejected 1 because.*### Rejected - The nodes use the disk "
+                                      r"of this machine \(1\): `ignored_sync`")
         self.assertNotIn("ignored_sync", self.fidelity("scenarios", "ignored_sync").stdout)
 
     def test_a_finding_has_a_page_only_while_its_control_holds(self):
@@ -226,7 +229,7 @@ class Fidelity(WithStandIn):
         found["control"]["outcome"] = "shown"
         (results / "kafka.json").write_text(json.dumps({"output": found}), "utf-8")
         self.fidelity("page")
-        self.assertIn("**shows it too** | **unexplained**", self.page())
+        self.assertIn("**also shows the anomaly** | **unexplained**", self.page())
         self.assertFalse(own.exists())
 
     def test_a_difference_is_unexplained_until_it_has_a_sentence(self):
@@ -242,7 +245,7 @@ class Fidelity(WithStandIn):
         self.assertRegex(self.page(), r"`leader_crash` \| none \| [^|]*durability.acked-survives"
                                       r"[^|]* \| \*\*no\*\*: \*\*unexplained\*\* \|")
         self.fidelity("page", explanations='scenarios.leader_crash = "It has no disk."')
-        self.assertIn("of which unexplained: 0", self.page())
+        self.assertIn("we have no explanation for 0 of", self.page())
         self.assertIn("**no**: It has no disk.", self.page())
         self.assertIn("why.toml: not among the scenarios: crash",
                       self.fidelity("page", explanations='scenarios.crash = "x"', code=1).stderr)

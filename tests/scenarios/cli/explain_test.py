@@ -5,6 +5,7 @@
 """
 
 import json
+import re
 import subprocess
 import sys
 import tempfile
@@ -98,10 +99,20 @@ class Explain(unittest.TestCase):
 
     def test_why_prints_a_page(self):
         text = self.assize("why", self.run_folder, "--futures", "0").stdout
-        for words in ("LOST", "How it happened", "What is needed   2 of 3 faults", "crash broker-1",
-                      "not needed  pause consumer-1", "assize diff"):
+        self.assertRegex(text, r"\ADATA LOST: ")
+        for words in ("What happened", "The failure needs 2 of 3 faults", "can start between",
+                      "Not needed: pause consumer-1", "assize diff"):
             self.assertIn(words, text)
         self.assertLessEqual(max(map(len, text.splitlines())), 100)
+
+    def test_why_has_the_likelihood_of_each_step_that_the_run_shows(self):
+        text = self.assize("why", self.run_folder, "--futures", "1").stdout
+        steps = re.findall(r"(?m)^  \d +-?[\d.]+ s .*", text)
+        self.assertGreater(len(steps), 3)
+        replay = self.assize("replay", self.run_folder).stdout
+        self.assertEqual([step for step in steps if step not in replay], [])
+        rows = re.findall(r"(?m)^ +\d +([01]) of 1 +([01]) of 1$", text)
+        self.assertEqual((len(rows), rows[-1][1]), (len(steps), "1"))
 
     # --- diff
 
@@ -166,12 +177,12 @@ class Causes(unittest.TestCase):
 
     def test_brokers_log_in_as_their_file_says_and_a_note_names_what_is_added(self):
         right = self.said("", login='username="admin" password="right"')
-        self.assertIn("HELD", right)
+        self.assertRegex(right, r"\APASSED: ")
         self.assertNotIn("Assize adds", right)
-        self.assertIn("User:admin could not log in: wrong password",
+        self.assertIn("User:admin could not log in, because the password",
                       self.said("", login='username="admin" password="wrong"'))
         without = self.said("", login="")
-        self.assertIn("nodes log in at IN as `node`", without)
+        self.assertIn("Nodes log in at IN as `node`", without)
         self.assertIn("Assize adds User:node to `super.users`", without)
 
     def test_a_start_that_fails_names_the_fault_of_the_certificate(self):
@@ -205,7 +216,7 @@ class Causes(unittest.TestCase):
             authorizer = true
             user = [{ name = "shop" }]
             acl = [{ user = "shop", allow = ["Read"], topic = "orders" }]"""),
-            r"when the run ended; \S+ is refused: User:shop was denied Describe on Group:g")
+            r"when the run ended; \S+ has no access: User:shop was denied Describe on Group:g")
 
     def test_a_recovery_that_had_less_time_than_a_session_names_the_setting(self):
         for zookeepers, key in ((0, "broker.session.timeout.ms=9000"),
@@ -226,7 +237,8 @@ class LongRun(unittest.TestCase):
         scenario = Path(cls.folder.name) / "loses.toml"
         scenario.write_text(SCENARIO.replace('up = "500ms"', 'up = "5m"'), encoding="utf-8")
         cls.long, cls.whole = (Path(cls.folder.name) / name / "latest" for name in ("a", "b"))
-        cls.pages = [cls.assize("run", scenario, "--out", run.parent, "--max-memory", most).stdout
+        cls.pages = [cls.assize("run", scenario, "-v", "--out", run.parent,
+                                "--max-memory", most).stdout
                      for run, most in ((cls.long, "90MiB"), (cls.whole, "1GiB"))]
 
     @classmethod
@@ -239,7 +251,13 @@ class LongRun(unittest.TestCase):
     def test_the_loss_has_the_same_story_as_with_all_events(self):
         self.assertTrue((self.long / "outline.json").exists())
         self.assertFalse((self.whole / "outline.json").exists())
-        long, whole = ([line for line in page.splitlines() if " #" in line] for page in self.pages)
+        long, whole = (" ".join(re.search(r"(?s)\nWhat happened\n(.*?)\n\n", page)[1].split())
+                       for page in self.pages)
+        # Only a run that has all events knows the log of each replica.
+        self.assertEqual(
+            long, re.sub(r" It is the only replica that has offsets \d+ to \d+\.", "", whole))
+        long, whole = (re.findall(r"Step \d+: +assize show .* (\d+)\n", page)
+                       for page in self.pages)
         self.assertGreater(len(long), 3)
         self.assertEqual(long, whole)
 

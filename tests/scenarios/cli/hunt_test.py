@@ -8,6 +8,7 @@ import json
 import os
 import re
 import resource
+import shlex
 import shutil
 import signal
 import subprocess
@@ -108,7 +109,9 @@ class Hunts(unittest.TestCase):
             cwd=self.folder, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True)
         self.enterContext(process)
         self.addCleanup(process.terminate)
-        process.stdout.readline()  # The head: the hunt begins.
+        for line in process.stderr:
+            if line.startswith("assize: hunting in"):
+                break
         return process
 
     def failures_of_junit(self):
@@ -120,10 +123,11 @@ class Hunts(unittest.TestCase):
 class Hunt(Hunts):
     def test_a_hunt_that_finds_nothing_says_so(self):
         answer = self.hunt("--runs", "4", "--junit", "junit.xml")
-        self.assertEqual((answer.returncode, answer.stderr), (HELD, ""), answer.stdout)
-        self.assertIn("seed 0x1", answer.stdout.splitlines()[0])
+        self.assertEqual(answer.returncode, HELD, answer.stdout)
+        self.assertRegex(answer.stderr, r"\Aassize: hunting in small.toml from seed 1, .*\n\Z")
+        self.assertEqual(answer.stdout.splitlines()[0], "PASSED: no failure was found in 4 runs")
         self.assertEqual(answer.stdout.splitlines()[-1],
-                         "reproduce  assize hunt small.toml --seed 0x1 --runs 4")
+                         "Reproduce:  assize hunt small.toml --seed 1 --runs 4")
         self.assertEqual((self.kept()["runs"], self.kept()["kinds"]), (4, []))
         self.assertEqual(self.failures_of_junit(), {})
 
@@ -131,7 +135,7 @@ class Hunt(Hunts):
         answer = self.hunt("--runs", "6", "--max-fail", "1", "--junit", "junit.xml", *BUG)
         self.assertEqual(answer.returncode, VIOLATED, answer.stdout + answer.stderr)
         kind = self.kept()["kinds"][0]
-        self.assertIn(f"VIOLATED  {kind['property']}", answer.stdout)
+        self.assertRegex(answer.stdout, rf"\AFAILED: \d of \d runs? .*{kind['property']}")
         self.assertEqual(self.failures_of_junit()[kind["property"]], ["failure"])
         self.assertIn(kind["first_run"], range(1, self.kept()["runs"] + 1))
         self.assertEqual(self.assize(*kind["reproduce"].split()[1:]).returncode, VIOLATED)
@@ -140,7 +144,7 @@ class Hunt(Hunts):
         self.assertIn(kind["signature"], (self.folder / "shrunk.toml").read_text())
         again = self.hunt("--runs", "0", *BUG)
         self.assertEqual(again.returncode, VIOLATED, "the corpus is run first")
-        self.assertIn("known from the corpus", again.stdout)
+        self.assertIn("The corpus had this failure before the hunt.", again.stdout)
         self.assertEqual(self.kept()["kinds"][0]["fault_lines"],
                          ['at = "1s", crash = "leader(orders-0)", for = "2s"'])
         self.assertEqual(self.hunt("--runs", "1").returncode, HELD, "without the bug")
@@ -153,14 +157,54 @@ class Hunt(Hunts):
                                                        "log.flush.interval.messages=1\n")
         answer = self.hunt("--runs", "2", "--no-shrink", "--broker-config", "server.properties")
         text = " ".join(answer.stdout.split())
-        self.assertIn("lost acknowledged records in 2 of 2 runs, first with seed 0x1", text)
-        self.assertRegex(text, "wipe alone loses records, in 2 of 2 runs.*replication.factor=3")
-        self.assertIn("no loss with only crash (2 runs)", text)
+        self.assertRegex(text, "^DATA LOST: 2 of 2 runs lost acknowledged records.*code is 0")
+        self.assertRegex(text, "only wipe faults, 2 of 2 runs lost records.*replication.factor=3")
+        self.assertIn("Nothing was lost with only crash faults (2 runs)", text)
         self.assertEqual(self.kept()["single_faults"]["wipe"]["runs_with_loss"], 2)
         self.hunt("--runs", "1", "--strict", "--no-shrink", "--broker-config", "server.properties")
         kind = self.kept()["kinds"][0]
         self.assertIn("--broker-config server.properties", kind["reproduce"])
         self.assertIn("log.flush.interval.messages", (self.folder / kind["plan"]).read_text())
+
+    def test_a_loss_that_does_not_fail_the_hunt_has_a_command_with_its_random_faults(self):
+        one_replica = SCENARIO.replace("replication_factor = 3", "assignment = [[1]]")
+        (self.folder / "small.toml").write_text(
+            '[hunt]\nfaults = ["wipe"]\n' + one_replica.partition("[[fault]]")[0])
+        for part in ("1/2", "2/2"):
+            self.hunt("--runs", "8", "--shard", part)
+        merged = self.assize("merge", "out/hunt-2of2", "out/hunt-1of2")
+        self.assertEqual(merged.returncode, HELD, merged.stdout + merged.stderr)
+        command = re.search(r"(?s)Lost records.*?Example: +assize ([^\n]*)", merged.stdout)[1]
+        seed = json.loads((self.folder / "out/merged/hunt.json").read_text())["loss_seeds"][0]
+        self.assertIn(f"--seed {seed} ", command)
+        self.assertRegex(self.assize(*shlex.split(command)).stdout, r"\ADATA LOST")
+
+    def test_the_terminal_the_summary_the_page_and_junit_have_the_same_explanation(self):
+        (self.folder / "step-summary").write_text("An earlier step.\n")
+        answer = self.hunt("--runs", "1", "--strict", "--junit", "junit.xml", "--summary",
+                           "step-summary", "--set", "producer.0.config.acks=1", "--set",
+                           'fault.1={at="500ms", cut={from=["leader(orders-0)"], to=["brokers"]}}')
+        result, example = answer.stdout.splitlines()[:2]
+        self.assertEqual(result, "FAILED: 1 of 1 run lost acknowledged records")
+        command = re.fullmatch(r"Smallest example, \d faults?: +assize (replay .*)", example)[1]
+        replay = self.assize(*shlex.split(command)).stdout
+        headline = replay.splitlines()[0]
+        self.assertRegex(headline, "^DATA LOST")
+        step = re.search(r"(?m)^  1 +\S+ s +(.{20})", replay)[1]
+        failure = ElementTree.parse(self.folder / "junit.xml").find(".//failure")
+        self.assertEqual(failure.get("message"), headline)
+        summary = (self.folder / "step-summary").read_text()
+        self.assertTrue(summary.startswith(f"An earlier step.\n# {result}\n"), summary)
+        self.assertIn(f"```\nassize {command}\n```", summary)
+        page = (self.result / "hunt.html").read_text()
+        for text in (answer.stdout, summary, page, failure.text):
+            self.assertIn(headline, text)
+            self.assertIn(step, text)
+        self.assertTrue((self.result / re.search(r'<img src="(.*?)"', page)[1]).exists())
+
+    def test_a_summary_is_written_with_json_too(self):
+        json.loads(self.hunt("--runs", "1", "--json", "--summary", "step-summary").stdout)
+        self.assertRegex((self.folder / "step-summary").read_text(), r"\A# PASSED: .* 1 run\n")
 
     def test_a_hunt_with_the_same_seed_is_the_same(self):
         first = json.loads(self.hunt("--runs", "5", "--json").stdout)
@@ -230,7 +274,7 @@ class Hunt(Hunts):
     def test_a_hunt_with_a_lost_part_does_not_pass(self):
         first = self.hunt("--runs", "4", "--shard", "1/2")
         self.assertEqual(first.stdout.splitlines()[-1],
-                         "reproduce  assize hunt small.toml --seed 0x1 --runs 4 --shard 1/2")
+                         "Reproduce:  assize hunt small.toml --seed 1 --runs 4 --shard 1/2")
         killed = self.begin("--budget", "5m", "--shard", "2/2")
         killed.kill()
         killed.communicate()
@@ -250,7 +294,7 @@ class Hunt(Hunts):
         for path, text in plans.items():
             path.write_text(text)
         part = self.hunt("--runs", "6", "--corpus", "corpus", "--shard", "1/2", *BUG)
-        self.assertIn("known from the corpus", part.stdout)
+        self.assertIn("The corpus had this failure before the hunt.", part.stdout)
         self.assertEqual({path: path.read_text() for path in plans}, plans)
 
     def test_a_hunt_that_is_strict_keeps_plans_that_still_fail(self):
@@ -301,7 +345,7 @@ class DisturbedHunt(Hunts):
         process.send_signal(signal.SIGINT)
         output, errors = process.communicate(timeout=30)
         self.assertEqual(process.returncode, INTERRUPTED, errors)
-        self.assertIn("VIOLATED", output)
+        self.assertIn("FAILED", output)
         self.assertTrue(self.kept()["interrupted"])
         self.assertGreater(len(self.kept()["kinds"]), 0)
 
@@ -360,8 +404,8 @@ class DisturbedHunt(Hunts):
             resource.setrlimit(resource.RLIMIT_FSIZE, (100, resource.RLIM_INFINITY))
         answer = self.hunt("--runs", "6", *BUG, preexec=no_space)
         self.assertEqual(answer.returncode, CANNOT_WRITE, answer.stdout)
-        self.assertIn("VIOLATED", answer.stdout)
-        self.assertRegex(answer.stdout, "reproduce  assize run small.toml --seed 0x")
+        self.assertIn("FAILED", answer.stdout)
+        self.assertRegex(answer.stdout, "Example, 1 fault:  assize run small.toml --seed ")
         self.assertIn("cannot write", answer.stderr)
         self.assertEqual(list(self.folder.rglob("*.part")), [])
 

@@ -97,7 +97,7 @@ class InventedErrors(unittest.TestCase):
 
     def test_the_report_blames_no_setting_for_an_invented_error(self):
         said = self.run_with(error("JoinGroup", "GROUP_MAX_SIZE_REACHED", "count = 1")).stdout
-        self.assertIn("a fault invented that error", " ".join(said.split()))
+        self.assertIn("a fault injected this error", " ".join(said.split()))
         self.assertNotIn("group.max.size", said)
 
     def test_the_keys_select_the_requests_and_limit_the_hits(self):

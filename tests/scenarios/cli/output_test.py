@@ -71,8 +71,9 @@ class FullDisk(Commands):
             with self.subTest(file_bytes):
                 text = self.assize("run", "acks_one_loses", code=CANNOT_WRITE,
                                    file_bytes=file_bytes)
-                self.assertRegex(text, r"(?s)LOST \d+ of.*not saved.*assize: cannot write out/")
-                self.assertNotIn("wrote ", text)
+                self.assertRegex(text,
+                                 r"(?s)\ADATA LOST: \d+ of.*not saved.*assize: cannot write out/")
+                self.assertNotRegex(text, r"(?m)^(Report|Files):")
                 self.assertEqual(list(self.folder.glob("out/*/verdict.json")), [])
 
     def test_json_is_still_one_document(self):
@@ -88,9 +89,9 @@ class FullDisk(Commands):
             "controller.quorum.voters=1@localhost:9093\n")
         for arguments, result in [
                 (["replay", "out/latest"], "LOST"),
-                (["shrink", "out/latest", "--strict", "--seconds=1", "-j1"], "VIOLATED"),
-                (["serve", "--port=0", "--traffic", "--for=1s"], r"(?s)HELD.*[1-9]\d* acknowl"),
-                (["sweep", "quiet", "--vary", "seed=1,2", "-j1"], "held"),
+                (["shrink", "out/latest", "--strict", "--seconds=1", "-j1"], "SHRUNK"),
+                (["serve", "--port=0", "--traffic", "--for=1s"], r"PASSED: .* [1-9][\d,]* acknowl"),
+                (["sweep", "quiet", "--vary", "seed=1,2", "-j1"], "PASSED"),
                 (["hunt", "quiet", "--runs=1", "-j1"], "1 run"),
                 (["audit", "server.properties", "--runs=1", "-j1"], r"crash +[01]/1")]:
             with self.subTest(arguments[0]):
@@ -128,20 +129,27 @@ class Hints(Commands):
 
     def test_the_command_for_an_event_can_be_pasted_into_a_shell(self):
         for out in "out", "it's a folder with a name that is too long for the line of the heading":
-            text = self.assize("run", "acks_one_loses", "--out", out)
-            command, first = re.search(r"details: (.*)\n +1 +\S+ +(#\d+)", text).groups()
+            text = self.assize("run", "acks_one_loses", "--out", out, "-v")
+            command, first = re.search(r"Step 1: +(assize show .* (\d+))\n", text).groups()
             shown = subprocess.run(command, shell=True, cwd=self.folder, capture_output=True,
                                    text=True, env=os.environ | {"PATH": str(PROGRAM.parent)})
-            self.assertTrue(shown.stdout.startswith(first + " "), shown)
+            self.assertTrue(shown.stdout.startswith(f"Event #{first} "), shown)
         self.assertIn("starts a comment", self.assize("show", "out/latest", code=USAGE))
 
     def test_scenarios_are_listed_by_subject_after_those_for_beginners(self):
-        first, *subjects, _ = [re.findall(r"(?m)^  (\w+)", part)
-                               for part in self.assize("list", "scenarios").split("\n\n")]
-        self.assertEqual((first[0], len(first)), ("leader_crash", 7))
-        self.assertCountEqual(subjects, [sorted(path.stem for path in folder.glob("*.toml"))
-                                         for folder in LIBRARY.iterdir()
-                                         if folder.name not in ("caveats", "open")])
+        def names(*arguments):
+            return [re.findall(r"(?m)^  (\w+)", part)
+                    for part in self.assize("list", "scenarios", *arguments).split("\n\n")]
+
+        files = {folder.name: sorted(path.stem for path in folder.glob("*.toml"))
+                 for folder in LIBRARY.iterdir()}
+        first, groups, _ = names()
+        self.assertEqual((first[0], len(first)), ("leader_crash", 5))
+        self.assertCountEqual(groups, files)
+        self.assertEqual(names("-v")[2:-1], [files[group] for group in groups])
+        self.assertEqual(names("storage")[:-1], [files["storage"]])
+        self.assertIn("did you mean storage?",
+                      self.assize("list", "scenarios", "storag", code=USAGE))
 
     def test_faults_are_described_in_readable_units(self):
         self.assize("run", "leader_crash", "--set", 'fault.1={ at = "1s", for = "1s", message = '

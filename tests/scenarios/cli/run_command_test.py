@@ -101,6 +101,7 @@ PASSWORD_KEYS = """
     sasl.oauthbearer.assertion.private.key.passphrase
     listener.name.x.plain.sasl.jaas.config ldap.bind.password""".split()
 SECRET = "open-sesame"
+DETERMINISTIC = "A second run had the same trace, so this run is deterministic."
 
 NEVER_FIRES = SCENARIO.replace(
     'at = "500ms"', 'when = { event = "batch_appended", partition = "orders-0", offset = 100000 }')
@@ -180,8 +181,8 @@ class Run(Runs):
     def test_a_run_that_holds_says_so_in_a_few_lines_and_keeps_all_of_it(self):
         answer = self.run_it("--seed", "0x2a")
         self.assertEqual((answer.returncode, answer.stderr), (HELD, ""), answer.stdout)
-        self.assertIn("HELD ", answer.stdout)
-        self.assertIn(f"assize run {self.folder}/small.toml --seed 0x2a", answer.stdout)
+        self.assertRegex(answer.stdout, r"\APASSED: ")
+        self.assertIn(f"assize run {self.folder}/small.toml --seed 42", answer.stdout)
         run = self.out / "small-2a"
         self.assertEqual({path.name for path in run.iterdir()},
                          {"verdict.json", "plan.toml", "history.jsonl", "trace.jsonl.zst",
@@ -234,14 +235,15 @@ class Run(Runs):
     def test_a_loss_leads_the_page_whether_or_not_it_was_promised_not_to_happen(self):
         answer = self.run_it(text=LOSES)
         self.assertEqual((answer.returncode, answer.stderr), (HELD, ""), answer.stdout)
-        self.assertRegex(answer.stdout, r"\nLOST \d+ of \d+ acknowledged records  durability")
-        self.assertIn("not promised: with acks=1", answer.stdout)
-        self.assertIn("How it happened", answer.stdout)
-        self.assertNotIn("HELD", answer.stdout)
+        self.assertRegex(answer.stdout, r"\ADATA LOST: \d+ of \d+ acknowledged records")
+        self.assertIn("Kafka allows this: with acks=1", answer.stdout)
+        self.assertIn("What happened", answer.stdout)
+        self.assertNotIn("PASSED", answer.stdout)
         verdict = json.loads((self.out / "latest" / "verdict.json").read_text())
         self.assertEqual(verdict["account"]["harms"][0]["harm"], "lost")
-        answer = self.run_it("--strict", text=LOSES)
+        answer = self.run_it("--strict", "-v", text=LOSES)
         self.assertEqual(answer.returncode, VIOLATED)
+        self.assertRegex(answer.stdout, r"Guarantee +durability\.acked-survives")
         again = assize("replay", "--strict", str(self.out / "latest"))
         self.assertEqual(again.returncode, VIOLATED)
         self.assertEqual(self.run_it("--strict").returncode, HELD)
@@ -260,7 +262,7 @@ class Run(Runs):
     def test_a_run_is_the_same_twice(self):
         answer = self.run_it("--check-determinism")
         self.assertEqual(answer.returncode, HELD)
-        self.assertIn("determinism checked", answer.stdout)
+        self.assertIn(DETERMINISTIC, answer.stdout)
 
     def test_colours_are_as_asked_for(self):
         self.assertIn("\x1b[", self.run_it("--color", "always").stdout)
@@ -281,9 +283,9 @@ class Variant(Runs):
 
         answer = self.run_it("--bug", self.NAME)
         self.assertEqual((answer.returncode, answer.stderr), (VIOLATED, ""), answer.stdout)
-        self.assertIn(f"planted bug: {self.NAME}", answer.stdout)
+        self.assertIn(f"This run has the planted bug {self.NAME}.", answer.stdout)
         self.assertTrue(answer.stdout.rstrip().endswith(
-            f"assize run {self.folder}/small.toml --seed 0x1 --bug {self.NAME}"))
+            f"assize run {self.folder}/small.toml --seed 1 --bug {self.NAME}"))
         run = self.out / "small-1"
         verdict = json.loads((run / "verdict.json").read_text())
         self.assertEqual(verdict["variant"], self.NAME)
@@ -292,7 +294,7 @@ class Variant(Runs):
 
         again = assize("replay", str(run))
         self.assertEqual((again.returncode, again.stderr), (VIOLATED, ""))
-        self.assertIn("determinism checked", again.stdout)
+        self.assertIn(DETERMINISTIC, again.stdout)
         plan = shutil.copy(run / "plan.toml", self.folder / "kept.toml")
         again = json.loads(assize("run", str(plan), "--out", str(self.out), "--json").stdout)
         self.assertEqual(again["trace_hash"], verdict["trace_hash"])
@@ -301,16 +303,16 @@ class Variant(Runs):
         names = [each["name"] for each in
                  json.loads(assize("list", "variants", "--json").stdout)["variants"]]
         self.assertEqual(self.run_it("--bug", "skip_record_on_fetsh").stderr,
-                         "assize: unknown variant 'skip_record_on_fetsh' (did you mean "
-                         f"{self.NAME}?); the variants are {', '.join(names)}\n")
-        self.assert_refused(self.run_it("--bug", "x"), USAGE, "unknown variant 'x'; ")
-        self.assert_refused(self.run_it("--bug", ""), USAGE, "unknown variant ''; ")
+                         "assize: unknown bug 'skip_record_on_fetsh' (did you mean "
+                         f"{self.NAME}?); the bugs are {', '.join(names)}\n")
+        self.assert_refused(self.run_it("--bug", "x"), USAGE, "unknown bug 'x'; ")
+        self.assert_refused(self.run_it("--bug", ""), USAGE, "unknown bug ''; ")
         self.assertFalse(self.out.exists())
 
     def test_a_scenario_can_name_a_planted_bug(self):
         answer = self.run_it(text=f'variant = "{self.NAME}"\n' + SCENARIO)
         self.assertEqual((answer.returncode, answer.stderr), (VIOLATED, ""), answer.stdout)
-        self.assertIn(f"planted bug: {self.NAME}", answer.stdout)
+        self.assertIn(f"This run has the planted bug {self.NAME}.", answer.stdout)
 
 
 class BadInput(Runs):
@@ -428,7 +430,7 @@ class BadInput(Runs):
                 "orders-0@100000")
         self.assertEqual(answer.returncode, BAD_INPUT)
         self.assertIn(idle, answer.stderr)
-        self.assertIn("UNDECIDED ", answer.stdout)
+        self.assertRegex(answer.stdout, r"\AUNDECIDED: ")
         run = self.out / "small-1"
         verdict = json.loads((run / "verdict.json").read_text())
         self.assertEqual(verdict["result"], "undecided")
@@ -439,18 +441,20 @@ class BadInput(Runs):
     def test_a_fault_that_never_fired_does_not_hide_a_broken_promise(self):
         answer = self.run_it("--bug", Variant.NAME, text=NEVER_FIRES)
         self.assertEqual(answer.returncode, VIOLATED)
-        self.assertIn("VIOLATED ", answer.stdout)
+        self.assertRegex(answer.stdout, r"\ADATA LOST: .*\nThis violates the guarantee ")
         self.assertIn("never fired", answer.stderr)
 
     def test_a_random_fault_that_struck_nothing_is_a_note_and_no_error(self):
         answer = self.run_it(text=RANDOM_FAULTS)
         self.assertEqual((answer.returncode, answer.stderr), (HELD, ""), answer.stdout)
-        self.assertRegex(answer.stdout, r"\d+ faults \(\d+ struck nothing\)")
-        self.assertRegex(answer.stdout, r"note       fault \d+ \(disk\), drawn at random, struck")
+        self.assertRegex(answer.stdout, r"\nNotes\n  Fault \d+ \(disk\), drawn at random, struck")
         run = self.out / "small-1"
         verdict = json.loads((run / "verdict.json").read_text())
         self.assertGreater(verdict["stats"]["faults_idle"], 0)
         self.assertEqual(len(verdict["notes"]), verdict["stats"]["faults_idle"])
+        details = assize("replay", str(run), "-v").stdout
+        self.assertRegex(details, rf"Faults +{verdict['stats']['faults']} \(")
+        self.assertEqual(details.count("drawn at random, struck"), verdict["stats"]["faults_idle"])
         # The plan knows that nobody asked for them.
         again = assize("replay", str(run), "--json")
         self.assertEqual((again.returncode, again.stderr), (HELD, ""))
@@ -469,7 +473,7 @@ class BadInput(Runs):
 class BadOutput(Runs):
     def assert_held_but_not_saved(self, answer, file):
         self.assertEqual(answer.returncode, CANNOT_WRITE, answer.stderr)
-        self.assertIn("HELD", answer.stdout)
+        self.assertRegex(answer.stdout, r"\APASSED: ")
         self.assertIn(file, answer.stderr)
 
     def test_a_folder_that_cannot_be_made_is_told(self):
@@ -531,7 +535,7 @@ class Interrupted(Runs):
         for crash in (signal.SIGABRT, signal.SIGSEGV):
             code, errors = self.interrupt(crash)
             self.assertEqual(code, CRASHED, errors)
-            self.assertIn("the code under test crashed, with seed 0x1\nreproduce  assize run ",
+            self.assertIn("the simulation crashed with seed 1\nReproduce:  assize run ",
                           errors)
             kept = {path.name for path in (self.out / "small-1").iterdir()}
             self.assertEqual(kept, {"plan.toml"})
@@ -560,7 +564,7 @@ class Replay(Runs):
         for path in (self.run_folder, self.run_folder / "plan.toml", self.out / "latest"):
             answer = assize("replay", str(path))
             self.assertEqual((answer.returncode, answer.stderr), (HELD, ""), answer.stdout)
-            self.assertIn("determinism checked", answer.stdout)
+            self.assertIn(DETERMINISTIC, answer.stdout)
 
     def test_a_plan_alone_is_run(self):
         plan = shutil.copy(self.run_folder / "plan.toml", self.folder / "alone.toml")
@@ -575,7 +579,7 @@ class Replay(Runs):
         plan.write_text(text.replace('at = "500ms"', 'at = "501ms"'))
         answer = assize("replay", str(self.run_folder))
         self.assertEqual(answer.returncode, NON_DETERMINISM)
-        self.assertRegex(answer.stderr, r"the trace differs: [0-9a-f]{16} before, [0-9a-f]{16} now")
+        self.assertRegex(answer.stderr, r"trace hash [0-9a-f]{16} before, [0-9a-f]{16} now")
         self.assertRegex(answer.stderr, r"event #\d+ is the first that differs")
         self.assertIn("fault_began", answer.stderr)
 

@@ -57,14 +57,14 @@ class BeforeAnythingStarts(InFolder):
 
 class ClientsOnly(InFolder):
     def test_guarantees_of_nodes_are_not_checked_and_never_held(self):
-        page = self.assize("run leader_crash --clients-only", HELD)
-        self.assertIn("about nodes not checked", page)
+        page = self.assize("run leader_crash --clients-only -v", HELD)
+        self.assertIn("guarantees about the inside of nodes could not be checked", page)
         verdict = self.verdict()
         self.assertIn("replication.log-matching", verdict["not_checked"])
         self.assertFalse({each["name"] for each in verdict["properties"]} &
                          set(verdict["not_checked"]))
         self.assertIn("orders-0 had no leader", verdict["account"]["longest_write_outage"]["cause"])
-        self.assertIn("determinism checked", self.assize("replay out/latest", HELD))
+        self.assertIn("this run is deterministic", self.assize("replay out/latest", HELD))
 
     def test_an_expected_caveat_is_met_by_its_effect_but_not_claimed(self):
         page = self.assize("run producer_snapshot_keeps_one_batch --clients-only", HELD)

@@ -52,7 +52,8 @@ class RunProgram(unittest.TestCase):
         self.assertIn(b"--on needs the whole program", answer["stderr"])
 
     def test_the_small_program_has_no_other_command(self):
-        self.assertIn(b"which command? run (", effects(SMALL, "")["stderr"])
+        commands = re.findall(rb"(?m)^  ([a-z]+)  ", effects(SMALL, "--help")["stdout"])
+        self.assertEqual(commands, [b"run"])
 
 
 if __name__ == "__main__":

@@ -45,7 +45,7 @@ class KeptRun(unittest.TestCase):
                       "a replica truncated its log",
                       "recovery_point         41", "records orders-0 [41, 42)",
                       "log end                42 -> 41",
-                      "step 4 of 5 of the witness of durability.acked-survives",
+                      "event 4 of 5 in the evidence for durability.acked-survives",
                       "producer-1/41 is acknowledged", "read orders-0"):
             self.assertIn(words, text)
 
@@ -109,6 +109,12 @@ class KeptRun(unittest.TestCase):
         self.assertEqual(self.ids("--from", "2.94s", "--to", "2943190us"), [36, 37, 38])
         self.assertEqual(self.ids("--about", "orders-0@41", "--process", "broker-1", "--changed"),
                          [29, 38])
+
+    def test_several_kinds_may_follow_one_option(self):
+        self.assertEqual(self.ids("--kind", "log_truncated", "isr_committed"), [28, 38])
+        self.assertEqual(self.ids("--kind", "log_truncated,isr_committed"), [28, 38])
+        self.assert_refused(USAGE, "with commas",
+                            "log", self.run_folder, "--process", "broker-1", "broker-2")
 
     def test_options_may_stand_before_the_run(self):
         answer = assize("log", "--kind", "log_truncated", self.run_folder)

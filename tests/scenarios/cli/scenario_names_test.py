@@ -36,7 +36,7 @@ class ScenarioNames(unittest.TestCase):
     def test_a_name_gives_the_same_run_as_its_file(self):
         by_name = self.verdict_of("leader_crash")
         self.assertEqual(by_name["trace_hash"], self.verdict_of(LEADER_CRASH)["trace_hash"])
-        self.assertEqual(by_name["reproduce"], "assize run leader_crash --seed 0x1")
+        self.assertEqual(by_name["reproduce"], "assize run leader_crash --seed 1")
 
     def test_each_file_of_the_library_is_listed_under_a_name_of_its_own(self):
         listed = json.loads(self.assize("list", "scenarios", "--json").stdout)

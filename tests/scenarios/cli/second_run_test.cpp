@@ -52,20 +52,20 @@ TEST(TwoRunsOfAPlan, ThatDifferNameTheFirstEventThatDoes) {
     const Answer answer = answer_to(run_of(2, 7), run_of(3, 8));
     EXPECT_EQ(answer.code, ExitCode::kNonDeterminism);
     EXPECT_EQ(static_cast<int>(answer.code), 3) << "as the contract says";
-    EXPECT_NE(answer.errors.find("two runs of the same plan differ, with seed 0x2a: event #2 is "
+    EXPECT_NE(answer.errors.find("two runs of the same plan differ, with seed 42: event #2 is "
                                  "the first that differs"),
               std::string::npos)
         << answer.errors;
     EXPECT_NE(answer.errors.find("host=2"), std::string::npos) << answer.errors;
     EXPECT_NE(answer.errors.find("host=3"), std::string::npos) << answer.errors;
-    EXPECT_NE(answer.errors.find("reproduce  assize run x.toml --check-determinism"),
+    EXPECT_NE(answer.errors.find("Reproduce:  assize run x.toml --check-determinism"),
               std::string::npos);
 }
 
 TEST(TwoRunsOfAPlan, ThatDifferInTheirHashesAloneDifferToo) {
     const Answer answer = answer_to(run_of(2, 7), run_of(2, 8));
     EXPECT_EQ(answer.code, ExitCode::kNonDeterminism);
-    EXPECT_NE(answer.errors.find("in their hashes alone"), std::string::npos);
+    EXPECT_NE(answer.errors.find("their trace hashes differ"), std::string::npos);
 }
 
 }  // namespace

@@ -99,13 +99,14 @@ class Shrinking(unittest.TestCase):
         self.assertEqual(self.assize("shrink", "unsafe/latest").returncode, NOTHING_RAN)
         shrunk = self.assize("shrink", "unsafe/latest", "--strict", "--seconds", "2")
         self.assertEqual(shrunk.returncode, HELD, shrunk.stderr)
-        self.assertIn("VIOLATED", shrunk.stdout)
+        self.assertRegex(shrunk.stdout, r"\ASHRUNK: the failure still occurs with \d of 3 faults")
+        self.assertIn("durability.acked-survives", shrunk.stdout)
 
     def test_shrink_keeps_the_plan_in_a_corpus(self):
         plan = json.loads(self.shrunk.stdout)["plan"]
         added = self.assize("corpus", "add", plan)
         self.assertEqual(added.returncode, HELD, added.stderr)
-        self.assertIn("open   corpus/durability.acked-survives/",
+        self.assertIn("Not fixed:  corpus/durability.acked-survives/",
                       self.assize("corpus", "list").stdout)
         verified = self.assize("corpus", "verify")
         self.assertEqual(verified.returncode, HELD, verified.stderr)

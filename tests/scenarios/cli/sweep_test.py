@@ -48,10 +48,11 @@ class Sweep(unittest.TestCase):
 
     def test_each_combination_has_a_row_and_the_figures_of_its_own_run(self):
         table = self.sweep("--vary", f"{LINGER}=0,200", "--vary", "producer.0.every=20ms,10ms")
-        rows = [line.split() for line in table.stdout.splitlines()[:5]]
+        self.assertTrue(table.stdout.startswith("PASSED: 4 of 4 runs of small passed\n"))
+        rows = [line.split() for line in table.stdout.split("\n\n")[1].splitlines()[-5:]]
         values = [["0", "20ms"], ["200", "20ms"], ["0", "10ms"], ["200", "10ms"]]
         self.assertEqual([row[:2] for row in rows], [["linger.ms", "every"], *values])
-        self.assertEqual([row[-1] for row in rows], ["verdict"] + ["held"] * 4)
+        self.assertEqual([row[-1] for row in rows], ["result"] + ["passed"] * 4)
         runs = self.written()["runs"]
         self.assertEqual([run["values"] for run in runs], values)
         for run, row, rate in zip(runs, rows[1:], (50, 50, 100, 100)):
@@ -72,13 +73,14 @@ class Sweep(unittest.TestCase):
     def test_lost_records_are_counted_and_fail_only_a_strict_sweep_without_a_promise(self):
         options = ["--vary", "producer.0.config.acks=1,all", "--set", "expect={}"]
         self.assertRegex(self.sweep(*options, scenario="acks_one_loses").stdout,
-                         r" (\d+)  held, but lost \1\n.* 0  held\n")
+                         r"^DATA LOST: 1 of 2 (?s:.*) (\d+) +lost \1\n.* 0 +passed\n")
         answer = self.sweep(*options, "--strict", scenario="acks_one_loses", code=VIOLATED)
         one, every = self.written("acks_one_loses")["runs"]
         self.assertEqual((one["result"], every["result"], every["lost"]), ("violated", "held", 0))
         self.assertGreater(one["lost"], 0)
         self.assertGreater(every["outage_ms"], 1000)
-        self.assertIn(f"{one['reproduce']}\n  durability.acked-survives: ", answer.stdout)
+        self.assertRegex(answer.stdout, r"^FAILED: (?s:.*)acks=1\n  durability.acked-survives: ")
+        self.assertIn(f"Reproduce:  {one['reproduce']}\n", answer.stdout)
 
     def test_wrong_options_are_refused_before_anything_runs(self):
         many = ",".join(map(str, range(101)))

@@ -28,12 +28,15 @@ class TimelineCommand(unittest.TestCase):
     def path(self, name):
         return str(Path(self.folder.name) / name)
 
-    def timeline(self, *options):
+    def timeline(self, *options, view="messages"):
+        """Runs the command with that view, unless the options have one or `view` is None."""
+        if view and "--view" not in options:
+            options = ("--view", view, *options)
         return subprocess.run([PROGRAM, "timeline", self.path("run"), *options],
                               capture_output=True, text=True)
 
-    def text(self, *options):
-        answer = self.timeline(*options)
+    def text(self, *options, view="messages"):
+        answer = self.timeline(*options, view=view)
         self.assertEqual((answer.returncode, answer.stderr), (HELD, ""))
         return answer.stdout
 
@@ -46,9 +49,29 @@ class TimelineCommand(unittest.TestCase):
     def test_the_timeline_is_printed_when_no_file_is_asked_for(self):
         text = self.text()
         for words in ("record producer-1/41 of orders-0 was acknowledged and then lost",
-                      "send producer-1/41", "acked @41", "(2) the promise", "cut 42>41",
+                      "send producer-1/41", "acked @41", "(2)", "truncates @41",
                       "VIOLATION", "shown 14 of 14 events"):
             self.assertIn(words, text)
+
+    def test_the_default_view_is_the_story(self):
+        self.assertEqual(self.text(view=None), self.text(view="story"))
+        self.assertNotEqual(self.text(view=None), self.text())
+        for view in (None, "story", "messages"):
+            self.text("-o", self.path(f"{view}.svg"), view=view)
+        default, story, messages = (Path(self.path(f"{view}.svg")).read_bytes()
+                                    for view in (None, "story", "messages"))
+        self.assertEqual(default, story)
+        self.assertNotEqual(default, messages)
+
+    def test_the_old_name_of_the_message_diagram_is_accepted(self):
+        self.assertEqual(self.text(view="sequence"), self.text())
+
+    def test_options_and_formats_of_the_message_diagram_select_it(self):
+        for options in (["--all"], ["--slice", "orders-0@40"], ["--from", "2192.880"]):
+            self.assertEqual(self.text(*options, view=None), self.text(*options))
+        self.text("-o", self.path("x.txt"), "-o", self.path("x.mmd"), view=None)
+        self.assertEqual(Path(self.path("x.txt")).read_text(), self.text())
+        self.assertTrue(Path(self.path("x.mmd")).read_text().startswith("sequenceDiagram"))
 
     def test_each_format_is_written_by_the_end_of_the_files_name(self):
         beginnings = {"svg": b"<", "png": b"\x89PNG", "pdf": b"%PDF", "dot": b"digraph",
@@ -95,7 +118,7 @@ class TimelineCommand(unittest.TestCase):
         self.assertIn("acked @41", text)
         self.assertIn("crash", text)
         self.assertNotIn("send producer-1/41", text)
-        self.assertNotIn("leads", text)
+        self.assertNotIn("leader", text)
 
     def test_an_empty_window_is_empty(self):
         self.assertIn("shown 0 of 0 events", self.text("--from", "99s"))
@@ -108,6 +131,7 @@ class TimelineCommand(unittest.TestCase):
     def test_the_causes_are_a_graph_in_each_picture_format(self):
         dot = self.text("--view", "causes")
         self.assertIn("VIOLATION of durability.acked-survives", dot)
+        self.assertIn('[label=" causes"', dot)
         for suffix, start in (("svg", b"<?xml"), ("png", b"\x89PNG"), ("pdf", b"%PDF"),
                               ("dot", dot.encode())):
             path = self.path("causes." + suffix)
@@ -119,7 +143,7 @@ class TimelineCommand(unittest.TestCase):
                          Path(self.path("causes.svg")).read_bytes())
 
     def test_the_causes_refuse_other_formats_and_options_of_the_sequence(self):
-        self.assert_refused(USAGE, "use sequence or causes", "--view", "cause")
+        self.assert_refused(USAGE, "messages or causes", "--view", "cause")
         self.assert_refused(USAGE, "writes .svg, .png, .pdf or .dot",
                             "--view", "causes", "-o", self.path("x.txt"))
         self.assert_refused(USAGE, "--all does not apply", "--view", "causes", "--all")

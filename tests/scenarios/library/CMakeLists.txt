@@ -11,6 +11,7 @@ assize_test(
   security_test.cpp
   sites_test.cpp
   so_far_test.cpp
+  stories_test.cpp
   with_zookeeper_test.cpp
   DEPENDS
   assize::scenarios)

@@ -130,7 +130,7 @@ class Waits(OrdinaryTest):
 class Limits(OrdinaryTest):
     def test_the_example_fails_with_the_default_timeouts_only(self):
         said = self.assize(VIOLATED, "run", LIMITS).stdout
-        self.assertRegex(said, r"LIMIT EXCEEDED +write_outage was .* s \(limit: 5 s\)")
+        self.assertRegex(said, r"\ALIMIT EXCEEDED: write_outage was .* s \(limit: 5 s\)")
         self.verdict(HELD, LIMITS, "cluster.timeouts=short")
 
     def test_a_consumer_also_waits_for_records_that_are_lost_later(self):
@@ -143,7 +143,8 @@ class Limits(OrdinaryTest):
         verdict = self.verdict(VIOLATED, ISOLATED_LEADER, "expect.limits.write_outage=20s")
         self.assertIn("for a part of that time", verdict["limits"][0]["detail"])
         page = self.assize(VIOLATED, "replay", "out/latest").stdout
-        self.assertIn("longer than the outage", page)
+        self.assertRegex(" ".join(page.split()),
+                         r"for a part of that time, because .* until request\.timeout\.ms=30000")
 
     def test_the_figures_are_those_of_the_event_log(self):
         times = ", ".join(f'{name}="1h"' for name in

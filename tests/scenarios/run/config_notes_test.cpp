@@ -28,19 +28,18 @@ TEST(ConfigNotes, SayThatMinInsyncReplicasIsCutDownToTheReplicasThereAre) {
     plan.topics = {
         {.name = "orders", .replication_factor = 1, .config = {{"min.insync.replicas", "2"}}}};
     EXPECT_EQ(config_notes(plan),
-              (Notes{"orders has min.insync.replicas=2 and 1 replica: Kafka uses 1 instead, "
-                     "so with acks=all a record may be on one broker only"}));
+              (Notes{"orders has min.insync.replicas=2 and 1 replica. Kafka uses 1 instead, so "
+                     "with acks=all a record may be on one broker only"}));
 }
 
 TEST(ConfigNotes, SayThatHeartbeatsAreTooRare) {
     Plan plan = small_plan();
     plan.cluster.settings["broker.heartbeat.interval.ms"] = "5000";
     plan.cluster.settings["broker.session.timeout.ms"] = "9000";
-    EXPECT_EQ(
-        config_notes(plan),
-        (Notes{"broker.heartbeat.interval.ms=5000 is more than half of "
-               "broker.session.timeout.ms=9000: the controller fences a broker that misses one "
-               "heartbeat, and others lead its partitions"}));
+    EXPECT_EQ(config_notes(plan),
+              (Notes{"broker.heartbeat.interval.ms=5000 is more than half of "
+                     "broker.session.timeout.ms=9000, so the controller fences a broker that "
+                     "misses one heartbeat, and other brokers take over its partitions"}));
 }
 
 TEST(ConfigNotes, BeginWithWhatCanChangeTheResultMost) {
@@ -50,7 +49,7 @@ TEST(ConfigNotes, BeginWithWhatCanChangeTheResultMost) {
     for (const std::string& key : keys) plan.cluster.settings[key] = key == keys[2] ? "true" : "2";
     const Notes notes = config_notes(plan);
     ASSERT_EQ(notes.size(), keys.size() + 1);
-    EXPECT_TRUE(notes[0].ends_with("KRaft: for ZooKeeper, add `--set cluster.zookeepers=3`"));
+    EXPECT_TRUE(notes[0].ends_with("KRaft. For ZooKeeper, add `--set cluster.zookeepers=3`"));
     for (std::size_t i = 0; i < keys.size(); ++i) {
         EXPECT_TRUE(notes[i + 1].starts_with("`" + keys[i] + "`")) << notes[i + 1];
     }

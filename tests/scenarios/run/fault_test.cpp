@@ -395,7 +395,7 @@ std::string error_of(FaultPlan fault) {
 
 TEST(FaultsThatNeverFire, AreErrorsThatSayWhy) {
     EXPECT_EQ(error_of(fault_at(30_s, fault::Crash{"broker-1"})),
-              "fault 1 (crash) never fired: the phase of faults ended before it could begin");
+              "fault 1 (crash) never fired: the faults phase ended before the fault could start");
     EXPECT_EQ(error_of(fault_at(1_s, fault::Crash{"leader(payments-0)"})),
               "fault 1 (crash) never fired: payments-0 does not exist");
     EXPECT_EQ(error_of(fault_at(1_s, fault::Crash{"broker-9"})),
@@ -406,7 +406,7 @@ TEST(FaultsThatNeverFire, AreErrorsThatSayWhy) {
                                                    .partition = "orders-0",
                                                    .offset = 100'000}}}),
               "fault 1 (crash) never fired: no batch_appended of orders-0@100000 by broker-1 "
-              "occurred in the phase of faults");
+              "occurred in the faults phase");
     EXPECT_EQ(error_of({.action = fault::Crash{"broker-1"},
                         .begins = AtEvent{.when = {.event = "send_ended", .nth = 50},
                                           .before = EventPattern{.event = "send_invoked"}}}),
@@ -425,7 +425,7 @@ TEST(FaultsThatAreCutShort, GetANote) {
     plan.faults = {fault_at(1_s, pause, 3_s), fault_at(1_s, pause, 4_s), fault_at(1_s, pause),
                    fault_at(3_s, pause, 2_s), fault_at(3_s, pause, 5_s)};
     plan.faults[3].drawn = plan.faults[4].drawn = true;
-    const std::string why = ": it ended with the faults phase (phases.faults)";
+    const std::string why = ", because it ended with the faults phase (phases.faults)";
     EXPECT_EQ(run(plan).notes,
               (std::vector<std::string>{"fault 2 (pause) lasted 3s instead of 4s" + why,
                                         "fault 5 (pause) lasted 1s instead of 5s" + why}));

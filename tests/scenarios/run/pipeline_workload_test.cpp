@@ -91,7 +91,8 @@ TEST(PipelineWorkload, IsRefusedWithATimeoutAboveTheMaximum) {
     ASSERT_FALSE(verdict.run_impact.impacts.empty());
     const checkers::ImpactTotal& impact = verdict.run_impact.impacts.back();
     EXPECT_EQ(impact.impact, checkers::Impact::kRefused);
-    EXPECT_TRUE(impact.sentence.starts_with("accounting-1 was told INVALID_TRANSACTION_TIMEOUT"));
+    EXPECT_TRUE(
+        impact.sentence.starts_with("accounting-1 got the error INVALID_TRANSACTION_TIMEOUT"));
 }
 
 TEST(PipelineWorkload, RestoresTheStatesOfKeysThatItTakesOver) {

@@ -34,8 +34,8 @@ public final class AssizeExtension extends Cluster
     @Override
     public Map<String, String> environment() {
         if (test != null && server != null) return server.environment;
-        throw new IllegalStateException("a cluster exists only from @BeforeEach to @AfterEach, "
-                + "and only for a field with @RegisterExtension");
+        throw new IllegalStateException("the cluster exists only from @BeforeEach to @AfterEach, "
+                + "and only if the field is annotated with @RegisterExtension");
     }
 
     /** States that the current test must lose acknowledged records. It fails if it loses none. */
@@ -91,8 +91,7 @@ public final class AssizeExtension extends Cluster
         Path folder = Path.of(member(run, "folder"));
         if (hasFailed || !member(run, "exit_code").equals("0")) {
             // JUnit adds this to a failure of the test itself, as a suppressed exception.
-            throw new AssertionError(
-                    member(run, "page") + "report     " + folder.resolve("report.html"));
+            throw new AssertionError(member(run, "page"));
         }
         Server.remove(folder);
         folder.getParent().toFile().delete();  // Does nothing unless it is empty.
@@ -102,7 +101,7 @@ public final class AssizeExtension extends Cluster
         try {
             return request("POST", "/api/reset?" + query, "");
         } catch (IllegalStateException error) {
-            throw server.ended("does not answer");
+            throw server.ended("stopped responding");
         }
     }
 }

@@ -83,7 +83,7 @@ public abstract class Cluster {
             throw new IllegalStateException(
                     (field == null ? "" : field + ": ") + member(reply.body(), "error"));
         } catch (IOException error) {
-            throw new IllegalStateException("no session answers at " + url, error);
+            throw new IllegalStateException("cannot reach assize serve at " + url, error);
         } catch (InterruptedException error) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted in " + method + " " + path, error);

@@ -30,8 +30,7 @@ class Run(NamedTuple):
     verdict: Json
 
     def __str__(self) -> str:
-        report = self.folder / "report.html"
-        return f"{self.page}report     {report if report.exists() else self.folder}"
+        return self.page
 
 
 class Cluster:
@@ -45,7 +44,7 @@ class Cluster:
         needed = "KAFKA_BOOTSTRAP_SERVERS", "ASSIZE_URL", "ASSIZE_TOKEN"
         for name in needed:
             if name not in variables:
-                raise AssizeError(f"{name} is not set; `assize serve` prints it")
+                raise AssizeError(f"{name} is not set; copy it from the output of `assize serve`")
         names = *needed, "ASSIZE_CLIENT_CONFIG", "ZOOKEEPER_CONNECT"
         self.environment = {name: variables[name] for name in names if name in variables}
         self.bootstrap_servers = variables["KAFKA_BOOTSTRAP_SERVERS"]
@@ -110,7 +109,7 @@ class Cluster:
             with connection.getresponse() as reply:
                 text = reply.read().decode()
         except (OSError, http.client.HTTPException) as error:
-            raise AssizeError(f"no session answers at {url}: {error}") from None
+            raise AssizeError(f"cannot reach assize serve at {url}: {error}") from None
         finally:
             connection.close()
         is_json = reply.getheader("Content-Type") == "application/json"

@@ -53,7 +53,8 @@ class Clusters:
             if run.open_connections or run.verdict["stats"]["faults"]:
                 self._serves = None
         elif run.open_connections:
-            warnings.warn("this test left a Kafka client open, which can write to the next cluster")
+            warnings.warn("this test left a Kafka client open; close it, or it may write to the "
+                          "cluster of the next test")
         return run
 
     def stop(self) -> None:
@@ -122,8 +123,8 @@ def kafka(request: pytest.FixtureRequest, _assize_clusters: Clusters,
     has_passed = TEARDOWNS.pop(request.node, None) is None
     run = _assize_clusters.end(cluster, report=not has_passed)
     if has_passed and run.exit_code != 0:
-        hint = "A test that is meant to lose records must call kafka.expect_loss().\n"
-        pytest.fail(f"{hint if run.verdict['account']['lost'] else ''}{run}", pytrace=False)
+        hint = "\nIf this test is meant to lose records, call kafka.expect_loss() in it."
+        pytest.fail(f"{run}{hint if run.verdict['account']['lost'] else ''}", pytrace=False)
     _assize_runs.append(run)
 
 

@@ -21,7 +21,7 @@ def find_program() -> str:
     """Returns ASSIZE_PROGRAM, or else the program of the wheel, or else the one in PATH."""
     if chosen := os.environ.get("ASSIZE_PROGRAM"):
         found = shutil.which(chosen)
-        missing = f"ASSIZE_PROGRAM is {chosen}, which is no program"
+        missing = f"ASSIZE_PROGRAM is {chosen}, which is not an executable file"
     else:
         found = shutil.which(str(BUNDLED_PROGRAM)) or shutil.which("assize")
         missing = "the program assize is not in PATH; install it, or set ASSIZE_PROGRAM to its path"
@@ -90,7 +90,7 @@ class Server(Cluster):
             return super().request(method, path, body)
         except AssizeError as error:
             if error.status in (None, 503):
-                raise self._ended("does not answer") from None
+                raise self._ended("stopped responding") from None
             raise
 
     def _ended(self, what: str) -> AssizeError:

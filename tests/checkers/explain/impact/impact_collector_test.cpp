@@ -97,8 +97,9 @@ TEST(Account, records_that_are_too_large_are_refused_with_the_limit_that_they_ex
     const ImpactTotal* refused = impact_in(verdict.run_impact, Impact::kRefused);
     ASSERT_TRUE(refused);
     EXPECT_EQ(refused->records, 1);
-    EXPECT_EQ(refused->sentence,
-              "producer-1 was told MESSAGE_TOO_LARGE: they exceed max.request.size=1048576");
+    EXPECT_EQ(
+        refused->sentence,
+        "producer-1 got the error MESSAGE_TOO_LARGE: the records exceed max.request.size=1048576");
     EXPECT_EQ(verdict.advice.front().key, "max.request.size");
 }
 

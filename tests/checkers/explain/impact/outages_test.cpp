@@ -130,7 +130,7 @@ TEST(Outages, a_controller_without_a_majority_is_none_and_a_quick_failover_is_no
     ASSERT_EQ(outages.size(), 1u);
     EXPECT_EQ(outages[0].length(), 5_s);
     EXPECT_EQ(outages[0].times, 1);
-    EXPECT_EQ(outages[0].cause, "2 of 3 voters were down");
+    EXPECT_EQ(outages[0].cause, "2 of 3 controllers were down");
 }
 
 TEST(Outages, sends_that_fail_one_after_another_are_one_wait_of_their_producer) {

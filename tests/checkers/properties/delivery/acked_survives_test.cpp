@@ -247,8 +247,8 @@ TEST_F(UncleanTest, an_unclean_election_voids_the_promise) {
     EXPECT_EQ(answer(trial), "violated unclean-leader-election");
     const auto verdict = trial.about(Property::kAckedSurvives);
     EXPECT_EQ(verdict.reason,
-              "broker 2 was elected in epoch 2 of orders-0, "
-              "although it was neither in the ISR nor in the ELR");
+              "broker-2 became the leader of orders-0 in epoch 2, although it was neither in the "
+              "ISR nor in the ELR");
     EXPECT_EQ(verdict.witness.front().role, "ISR [1 2 3] -> [1]");
     ASSERT_EQ(verdict.witness.size(), 6u);
     EXPECT_EQ(verdict.witness[4].event, elected);
@@ -276,8 +276,8 @@ TEST_F(AckedSurvivesTest, the_last_isr_member_may_lose_records_in_a_power_loss) 
     trial.read({0}, 1);
     EXPECT_EQ(answer(trial), "violated all-replicas-lose-data");
     EXPECT_EQ(trial.about(Property::kAckedSurvives).reason,
-              "broker 1 was elected in epoch 1 of orders-0 after faults had taken records from all "
-              "members of ISR and ELR: broker-1 lost power");
+              "broker-1 became the leader of orders-0 in epoch 1 after faults had destroyed "
+              "records on all members of the ISR and the ELR: broker-1 lost power");
 }
 
 TEST_F(AckedSurvivesTest, a_power_loss_of_one_of_two_isr_members_allows_no_loss) {

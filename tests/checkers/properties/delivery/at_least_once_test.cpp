@@ -134,7 +134,7 @@ TEST(AtLeastOnce, a_reset_of_the_position_to_the_latest_record_skips_those_befor
     EXPECT_EQ(verdict.cases, 2);
     EXPECT_EQ(verdict.summary,
               "consumer-1 skipped records of orders-0: its position 1 was out of range, and "
-              "auto.offset.reset took it to 3");
+              "auto.offset.reset moved it to offset 3");
     EXPECT_EQ(verdict.reason,
               "the position was out of range, and auto.offset.reset=latest goes to the end");
 }
@@ -167,8 +167,8 @@ TEST(AtLeastOnce, a_record_that_a_new_leader_lacks_is_missing_and_the_witness_te
     EXPECT_EQ(script.status(Property::kAtLeastOnce), "violated unclean-leader-election");
     const PropertyVerdict& verdict = script.verdict(Property::kAtLeastOnce);
     EXPECT_EQ(verdict.reason,
-              "broker 2 was elected in epoch 1 of orders-0, "
-              "although it was neither in the ISR nor in the ELR");
+              "broker-2 became the leader of orders-0 in epoch 1, although it was neither in the "
+              "ISR nor in the ELR");
     ASSERT_EQ(verdict.witness.size(), 7u);
     EXPECT_EQ(verdict.witness[4].role, "broker 2 leads, without it");
     EXPECT_EQ(verdict.witness[5].role, "a replica drops producer-1/1");
@@ -203,7 +203,7 @@ TEST(AtLeastOnce, a_running_consumer_has_to_be_given_what_it_passes) {
     script.final_read(0, 3, {{0, 0}, {1, 1}, {2, 2}});
     EXPECT_EQ(script.status(Property::kAtLeastOnce), "violated*");
     EXPECT_EQ(script.verdict(Property::kAtLeastOnce).summary,
-              "consumer-1 was never given record producer-1/1 of orders-0");
+              "consumer-1 never received record producer-1/1 of orders-0");
 }
 
 TEST(AtLeastOnce, a_later_unclean_election_does_not_explain_that_a_committed_record_was_passed) {
@@ -254,7 +254,7 @@ TEST(AtLeastOnce, of_a_consumer_that_is_behind_the_result_is_undecided) {
     script.final_read(0, 2, {{0, 0}, {1, 1}});
     EXPECT_EQ(script.status(Property::kAtLeastOnce), "undecided*");
     EXPECT_EQ(script.verdict(Property::kAtLeastOnce).summary,
-              "consumer-1 had not come to the end of orders-0 when the run ended");
+              "consumer-1 had not reached the end of orders-0 when the run ended");
 }
 
 }  // namespace

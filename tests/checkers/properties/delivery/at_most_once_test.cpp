@@ -352,7 +352,8 @@ TEST(AtMostOnce, a_lost_answer_leads_to_a_duplicate_without_idempotence) {
     script.final_read(0, 2, {{0, 0}, {1, 0}});
     EXPECT_EQ(script.status(Property::kAtMostOnce), "violated");
     const PropertyVerdict& verdict = script.verdict(Property::kAtMostOnce);
-    EXPECT_EQ(verdict.summary, "record producer-1/0 of orders-0 was written twice, at 0 and 1");
+    EXPECT_EQ(verdict.summary,
+              "record producer-1/0 of orders-0 was written twice, at offsets 0 and 1");
     EXPECT_EQ(verdict.observed, "orders-0@0 and orders-0@1 are both producer-1/0");
     EXPECT_EQ(verdict.cases, 1);
     EXPECT_EQ(verdict.exposure.at("answers_lost"), 1);
@@ -396,8 +397,9 @@ TEST(AtMostOnce, a_duplicate_in_two_partitions_is_one) {
     script.final_read(0, 1, {{0, 0}});
     script.partition("orders-1").final_read(0, 1, {{0, 0}});
     EXPECT_EQ(script.status(Property::kAtMostOnce), "violated");
-    EXPECT_EQ(script.verdict(Property::kAtMostOnce).summary,
-              "record producer-1/0 was written twice, at orders-0@0 and orders-1@0");
+    EXPECT_EQ(
+        script.verdict(Property::kAtMostOnce).summary,
+        "record producer-1/0 was written twice, at offset 0 of orders-0 and offset 0 of orders-1");
 }
 
 TEST(AtMostOnce, one_reader_is_given_a_record_at_two_offsets_though_the_log_has_one_of_them) {
@@ -416,7 +418,7 @@ TEST(AtMostOnce, one_reader_is_given_a_record_at_two_offsets_though_the_log_has_
     script.final_read(0, 2, {{0, 1}, {1, 0}});
     EXPECT_EQ(script.status(Property::kAtMostOnce), "violated");
     EXPECT_EQ(script.verdict(Property::kAtMostOnce).summary,
-              "consumer-1 read record producer-1/0 of orders-0 twice, at 0 and 1");
+              "consumer-1 read record producer-1/0 of orders-0 twice, at offsets 0 and 1");
 }
 
 TEST(AtMostOnce, a_reader_that_is_given_an_offset_twice_is_given_a_record_twice) {
@@ -443,7 +445,7 @@ TEST(AtMostOnce, of_two_duplicates_the_one_that_breaks_a_promise_is_reported) {
     script.final_read(2, 4, {{2, 0}, {3, 0}});
     EXPECT_EQ(script.status(Property::kAtMostOnce), "violated*");
     EXPECT_EQ(script.verdict(Property::kAtMostOnce).summary,
-              "record producer-2/0 of orders-0 was written twice, at 2 and 3");
+              "record producer-2/0 of orders-0 was written twice, at offsets 2 and 3");
 }
 
 }  // namespace

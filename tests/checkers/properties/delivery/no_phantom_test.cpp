@@ -71,7 +71,7 @@ TEST(NoPhantom, rejects_a_value_that_nobody_sent) {
     script.read_value("consumer-1", 1, "garbage");
     EXPECT_EQ(script.status(Property::kNoPhantom), "violated*");
     EXPECT_EQ(script.verdict(Property::kNoPhantom).summary,
-              "consumer-1 read 'garbage', which was never sent");
+              "consumer-1 received 'garbage', which was never sent");
     EXPECT_EQ(script.verdict(Property::kNoPhantom).observed, "orders-0@1 = 'garbage'");
 }
 
@@ -136,7 +136,7 @@ TEST(NoPhantom, rejects_a_send_that_surely_failed_and_is_read) {
     script.final_read(0, 1, {{0, 0}});
     EXPECT_EQ(script.status(Property::kNoPhantom), "violated*");
     EXPECT_EQ(script.verdict(Property::kNoPhantom).summary,
-              "record producer-1/0 failed for certain, but is in orders-0");
+              "the send of record producer-1/0 definitely failed, but the record is in orders-0");
     EXPECT_EQ(script.verdict(Property::kNoPhantom).expected,
               "no producer-1/0 anywhere: fail (NOT_ENOUGH_REPLICAS)");
 }

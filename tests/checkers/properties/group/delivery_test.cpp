@@ -221,8 +221,8 @@ TEST(GroupDelivery, a_crash_between_processing_and_commit_repeats_records) {
     EXPECT_EQ(summary.processed_once, 3);
     EXPECT_EQ(summary.repeated, 3);
     EXPECT_EQ(cause_of(summary),
-              "3 crash_before_commit: consumer-1 crashed after it had processed "
-              "orders-0@2..4 and before it committed");
+              "3 crash_before_commit: consumer-1 crashed after it had processed offsets 2 to 4 of "
+              "orders-0 and before it committed");
     EXPECT_EQ(script.status(kAtLeastOnce), "held*");
     EXPECT_EQ(script.status(kAtMostOnce), "violated");
     const PropertyVerdict& verdict = script.verdict(kAtMostOnce);
@@ -289,8 +289,8 @@ TEST(GroupDelivery, a_zombie_repeats_what_the_next_owner_processes) {
     script.end_commit("consumer-1", late, 4, CommitOutcome::kFail, "ILLEGAL_GENERATION");
     script.lose("consumer-1");
     EXPECT_EQ(cause_of(script.end(4)),
-              "4 zombie: consumer-1 processed orders-0@0..3 after "
-              "consumer-2 had taken orders-0 over");
+              "4 zombie: consumer-1 processed offsets 0 to 3 of orders-0 after consumer-2 had "
+              "taken over orders-0");
     EXPECT_EQ(script.status(kAtLeastOnce), "held*");
 }
 
@@ -304,10 +304,9 @@ TEST(GroupDelivery, a_refused_commit_repeats_records) {
     script.give_back("consumer-1");
     script.take("consumer-2", 0, PositionReason::kReset);
     script.work("consumer-2", 0, 3);
-    EXPECT_EQ(
-        cause_of(script.end(3)),
-        "3 commit_refused: consumer-1 had processed orders-0@0..2, and its commit of offset 3 "
-        "was refused (REBALANCE_IN_PROGRESS)");
+    EXPECT_EQ(cause_of(script.end(3)),
+              "3 commit_refused: consumer-1 had processed offsets 0 to 2 of orders-0, and its "
+              "commit of offset 3 was rejected (REBALANCE_IN_PROGRESS)");
 }
 
 TEST(GroupDelivery, an_expired_offset_repeats_records) {
@@ -356,8 +355,8 @@ TEST(GroupDelivery, a_crash_between_commit_and_processing_skips_records) {
     const GroupSummary summary = script.end(6);
     EXPECT_EQ(summary.skipped, 3);
     EXPECT_EQ(cause_of(summary),
-              "3 commit_before_processing: consumer-1 committed offset 4, and "
-              "crashed before it had processed orders-0@1..3");
+              "3 commit_before_processing: consumer-1 committed offset 4, and crashed before it "
+              "had processed offsets 1 to 3 of orders-0");
     EXPECT_EQ(script.status(kAtMostOnce), "held*");
     EXPECT_EQ(script.status(kAtLeastOnce), "violated");
     EXPECT_EQ(script.verdict(kAtLeastOnce).summary,
@@ -442,11 +441,11 @@ TEST(GroupDelivery, a_group_without_committed_offset_skips_records_with_reset_to
     script.take("consumer-2", 5, PositionReason::kReset);
     script.work("consumer-2", 5, 6);
     EXPECT_EQ(cause_of(script.end(6)),
-              "3 no_offset: consumer-2 found no committed offset, and began at 5");
+              "3 no_offset: consumer-2 found no committed offset, and started at offset 5");
     EXPECT_EQ(script.status(kAtLeastOnce), "violated reset-to-latest");
     EXPECT_EQ(script.verdict(kAtLeastOnce).reason,
-              "the group had no committed offset, and "
-              "auto.offset.reset=latest begins at the end");
+              "the group had no committed offset, and auto.offset.reset=latest starts at the end "
+              "of the log");
 }
 
 TEST(GroupDelivery, a_record_that_was_delivered_and_not_processed_is_skipped) {
@@ -456,8 +455,9 @@ TEST(GroupDelivery, a_record_that_was_delivered_and_not_processed_is_skipped) {
     script.poll("consumer-1", 0, 4);
     script.process("consumer-1", 0, 1);
     script.process("consumer-1", 2, 4);
-    EXPECT_EQ(cause_of(script.end(4)),
-              "1 not_processed: consumer-1 read orders-0@1, and processed only later records");
+    EXPECT_EQ(
+        cause_of(script.end(4)),
+        "1 not_processed: consumer-1 read offset 1 of orders-0, and processed only later records");
     EXPECT_EQ(script.status(kAtLeastOnce), "violated*");
 }
 
@@ -469,7 +469,7 @@ TEST(GroupDelivery, a_group_that_is_behind_has_skipped_nothing) {
     EXPECT_EQ(script.end(6).behind, 2);
     EXPECT_EQ(script.status(kAtLeastOnce), "undecided*");
     EXPECT_EQ(script.verdict(kAtLeastOnce).summary,
-              "group billing had not come to the end of orders-0 when the run ended");
+              "group billing had not reached the end of orders-0 when the run ended");
 }
 
 }  // namespace

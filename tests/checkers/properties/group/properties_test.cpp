@@ -227,7 +227,7 @@ TEST_F(GroupPropertiesTest, two_current_members_must_not_have_one_partition) {
     own("consumer-2", 2);
     EXPECT_EQ(status(Property::kSingleOwner), "violated*");
     EXPECT_EQ(verdict(Property::kSingleOwner).summary,
-              "consumer-1 and consumer-2 both had orders-0 for group billing");
+              "consumer-1 and consumer-2 both owned orders-0 in group billing");
 }
 
 TEST_F(GroupPropertiesTest, two_members_of_one_classic_generation_must_not_have_one_partition) {
@@ -309,7 +309,7 @@ TEST_F(GroupPropertiesTest, a_delayed_commit_of_the_same_member_is_accepted) {
     write_offset(3, 1);
     end_commit("consumer-1", late, 3, CommitOutcome::kOk);
     EXPECT_EQ(status(Property::kCommitMonotonic), "violated late-offset-commit");
-    EXPECT_THAT(verdict(Property::kCommitMonotonic).reason, HasSubstr("one was delayed"));
+    EXPECT_THAT(verdict(Property::kCommitMonotonic).reason, HasSubstr("one commit was delayed"));
 }
 
 TEST_F(GroupPropertiesTest, a_commit_of_an_old_generation_must_be_refused) {

@@ -82,8 +82,17 @@ TEST_F(ClusterRecoversTest, rejects_a_replica_that_does_not_come_back) {
     EXPECT_EQ(in_short(verdict()), "violated*");
 
     EXPECT_EQ(verdict().summary,
-              "the cluster did not recover: the ISR of orders-0 is {1 2} of {1 2 3}");
+              "the cluster did not recover: the ISR of orders-0 is missing broker-3");
     EXPECT_EQ(verdict().witness.back().role, "violated here");
+}
+
+TEST_F(ClusterRecoversTest, the_summary_names_the_first_and_the_last_problem) {
+    trial.healed(false,
+                 "broker-1 is running, broker-2 is down, orders-0 has no leader: its ISR is {}, "
+                 "its ELR {2}");
+    EXPECT_EQ(verdict().summary,
+              "the cluster did not recover: broker-1 is fenced or not registered, and orders-0 has "
+              "no leader (there is 1 more problem)");
 }
 
 TEST_F(ClusterRecoversTest, rejects_a_leaderless_partition_with_a_running_isr_member) {
@@ -103,7 +112,7 @@ TEST_F(ClusterRecoversTest, rejects_a_crashed_leader_though_the_metadata_looks_h
     trial.crash("broker-1");
     trial.healed(true);
     EXPECT_EQ(in_short(verdict()), "violated*");
-    EXPECT_THAT(verdict().summary, HasSubstr("there is no leader of orders-0"));
+    EXPECT_THAT(verdict().summary, HasSubstr("orders-0 has no leader"));
 }
 
 TEST_F(ClusterRecoversTest, rejects_a_missing_active_controller_though_a_majority_runs) {
@@ -129,7 +138,8 @@ TEST_F(ClusterRecoversTest, nothing_is_promised_if_all_members_of_isr_and_elr_ar
     trial.healed(false, "orders-0 has no leader");
     EXPECT_EQ(in_short(verdict()), "violated eligible-replicas-stay-down");
     EXPECT_EQ(verdict().reason,
-              "orders-0 has no leader: the only member of ISR and ELR is down (broker-1)");
+              "orders-0 has no leader, because the only member of the ISR and the ELR is down "
+              "(broker-1)");
     EXPECT_EQ(trial.finish().result, Result::kHeld);
 }
 
@@ -146,7 +156,8 @@ TEST_F(ClusterRecoversTest, the_reason_names_both_members_of_isr_and_elr_that_ar
     other.pause("broker-2");
     other.healed(false, "orders-0 has no leader");
     EXPECT_EQ(other.about(Property::kClusterRecovers).reason,
-              "orders-0 has no leader: both members of ISR and ELR are down (broker-1 broker-2)");
+              "orders-0 has no leader, because both members of the ISR and the ELR are down "
+              "(broker-1, broker-2)");
 }
 
 TEST_F(ClusterRecoversTest, is_not_promised_if_most_controllers_are_down) {
@@ -154,7 +165,7 @@ TEST_F(ClusterRecoversTest, is_not_promised_if_most_controllers_are_down) {
     trial.crash("broker-3");
     trial.healed(false, "there is no controller: most of them are down");
     EXPECT_EQ(in_short(verdict()), "violated quorum-stays-down");
-    EXPECT_EQ(verdict().reason, "no majority of controllers: 2 of 3 are down");
+    EXPECT_EQ(verdict().reason, "the controllers have no majority, because 2 of 3 are down");
 }
 
 TEST_F(ClusterRecoversTest, is_not_promised_if_a_broker_runs_without_a_failed_directory) {
@@ -163,7 +174,7 @@ TEST_F(ClusterRecoversTest, is_not_promised_if_a_broker_runs_without_a_failed_di
     trial.decide({.leader = 2, .leader_epoch = 1, .isr = {2, 3}});
     trial.healed(false, "the ISR of orders-0 is {2 3} of {1 2 3}");
     EXPECT_EQ(in_short(verdict()), "violated failed-log-directory");
-    EXPECT_EQ(verdict().reason, "broker-1 goes on without its log directory /a, which failed");
+    EXPECT_EQ(verdict().reason, "broker-1 continues without its log directory /a, which failed");
 }
 
 TEST_F(ClusterRecoversTest, is_promised_for_a_partition_that_such_a_broker_still_leads) {

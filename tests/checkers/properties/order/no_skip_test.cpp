@@ -111,7 +111,7 @@ TEST_F(NoSkipTest, rejects_skipping_a_record_that_the_final_read_finds) {
     read_all_at_last();
     EXPECT_EQ(script.status(Property::kNoSkip), "violated*");
     const PropertyVerdict& verdict = script.verdict(Property::kNoSkip);
-    EXPECT_EQ(verdict.summary, "consumer-1 passed over orders-0@1, where producer-1/1 is");
+    EXPECT_EQ(verdict.summary, "consumer-1 skipped offset 1 of orders-0, which holds producer-1/1");
     EXPECT_EQ(verdict.observed, "consumer-1 read 0 and then 2");
 }
 
@@ -146,7 +146,7 @@ TEST_F(NoSkipTest, rejects_skipping_a_record_that_even_the_final_read_leaves_out
     script.final_read(0, 5, {{0, 0}, {1, 1}, {3, 3}, {4, 4}});
     EXPECT_EQ(script.status(Property::kNoSkip), "violated*");
     EXPECT_EQ(script.verdict(Property::kNoSkip).summary,
-              "reader-1 passed over orders-0@2, where producer-1/2 is");
+              "the final read skipped offset 2 of orders-0, which holds producer-1/2");
 }
 
 TEST(NoSkip, a_replaced_record_may_be_left_out_only_after_a_replica_was_compacted) {

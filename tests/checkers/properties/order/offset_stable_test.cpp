@@ -118,8 +118,8 @@ TEST(OffsetStable, an_offset_may_be_given_anew_after_a_legal_loss) {
         script.final_read(0, 1, {{0, 1}});
         EXPECT_EQ(script.status(Property::kOffsetStable), "violated unclean-leader-election");
         EXPECT_EQ(script.verdict(Property::kOffsetStable).reason,
-                  "broker 2 was elected in epoch 1 of orders-0, although it was neither in the ISR "
-                  "nor in the ELR");
+                  "broker-2 became the leader of orders-0 in epoch 1, although it was neither in "
+                  "the ISR nor in the ELR");
     }
 }
 
@@ -153,7 +153,8 @@ TEST(OffsetStable, an_exempt_disagreement_hides_no_other_at_the_same_offset) {
     script.read("consumer-3", {{0, 2}});
     EXPECT_EQ(script.status(Property::kOffsetStable), "violated*");
     EXPECT_EQ(script.verdict(Property::kOffsetStable).summary,
-              "orders-0@0 is producer-1/1 to consumer-2, and producer-1/2 to consumer-3");
+              "consumer-2 saw record producer-1/1 at offset 0 of orders-0, but consumer-3 saw "
+              "record producer-1/2 there");
 }
 
 TEST(OffsetStable, is_a_violation_if_two_readers_are_given_different_records) {
@@ -164,7 +165,8 @@ TEST(OffsetStable, is_a_violation_if_two_readers_are_given_different_records) {
     script.read("consumer-2", {{0, 1}});
     EXPECT_EQ(script.status(Property::kOffsetStable), "violated*");
     EXPECT_EQ(script.verdict(Property::kOffsetStable).summary,
-              "orders-0@0 is producer-1/0 to consumer-1, and producer-1/1 to consumer-2");
+              "consumer-1 saw record producer-1/0 at offset 0 of orders-0, but consumer-2 saw "
+              "record producer-1/1 there");
 }
 
 TEST(OffsetStable, is_a_violation_if_one_reader_is_given_another_record_later) {
@@ -189,8 +191,8 @@ TEST(OffsetStable, is_a_violation_if_the_final_read_finds_another_record) {
     // Nobody decided that broker 2 is to lead: that is an unclean election.
     EXPECT_EQ(script.status(Property::kOffsetStable), "violated unclean-leader-election");
     EXPECT_EQ(script.verdict(Property::kOffsetStable).reason,
-              "broker 2 was elected in epoch 1 of orders-0, "
-              "although it was neither in the ISR nor in the ELR");
+              "broker-2 became the leader of orders-0 in epoch 1, although it was neither in the "
+              "ISR nor in the ELR");
     EXPECT_EQ(script.verdict(Property::kOffsetStable).witness.size(), 6u);
 }
 
@@ -201,7 +203,8 @@ TEST(OffsetStable, is_a_violation_if_a_user_was_told_that_another_record_is_ther
     script.final_read(0, 1, {{0, 1}});
     EXPECT_EQ(script.status(Property::kOffsetStable), "violated*");
     EXPECT_EQ(script.verdict(Property::kOffsetStable).summary,
-              "orders-0@0 is producer-1/0 to producer-1, and producer-1/1 to reader-1");
+              "producer-1 saw record producer-1/0 at offset 0 of orders-0, but the final read saw "
+              "record producer-1/1 there");
 }
 
 TEST(OffsetStable, each_unstable_offset_is_counted) {

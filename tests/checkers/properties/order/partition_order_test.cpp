@@ -62,7 +62,7 @@ TEST_F(PartitionOrderTest, rejects_a_step_back) {
     const sim::EventId after = script.read("consumer-1", {{1, 1}});
     EXPECT_EQ(script.status(Property::kOrderPartition), "violated*");
     const PropertyVerdict& verdict = script.verdict(Property::kOrderPartition);
-    EXPECT_EQ(verdict.summary, "consumer-1 read 1 of orders-0 after 2");
+    EXPECT_EQ(verdict.summary, "consumer-1 read offset 1 of orders-0 after offset 2");
     EXPECT_EQ(verdict.expected, "orders-0 at 3 or above");
     EXPECT_EQ(verdict.observed, "consumer-1 read 2 and then 1");
     ASSERT_EQ(verdict.witness.size(), 3u);
@@ -80,7 +80,7 @@ TEST_F(PartitionOrderTest, rejects_a_beginning_below_the_one_that_was_asked_for)
     script.read("consumer-1", {{2, 2}, {3, 3}});
     EXPECT_EQ(script.status(Property::kOrderPartition), "violated*");
     EXPECT_EQ(script.verdict(Property::kOrderPartition).summary,
-              "consumer-1 was to begin at 3 of orders-0 and read 2");
+              "consumer-1 had to start at offset 3 of orders-0, but read offset 2");
 }
 
 TEST_F(PartitionOrderTest, rejects_further_back_than_the_position_was_set) {

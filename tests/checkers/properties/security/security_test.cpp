@@ -407,8 +407,9 @@ TEST(AclsSurvive, acknowledged_changes_are_committed_and_reach_each_node) {
           "other credentials"},
          {[](auto& t) { t.remove("0"), t.remove("0"), t.apply(); },
           "which does not exist"},  // KAFKA-13892
-         {[](auto& t) { t.remove("0"), t.apply(), heal(t); }, "broker-1 lacks a change"},
-         {[](auto& t) { t.remove("0"), t.apply("broker-3"), heal(t); }, "broker-1 lacks a change"},
+         {[](auto& t) { t.remove("0"), t.apply(), heal(t); }, "broker-1 is missing a change"},
+         {[](auto& t) { t.remove("0"), t.apply("broker-3"), heal(t); },
+          "broker-1 is missing a change"},
          {[](auto& t) { t.remove("0"), t.apply("broker-3"), t.crash("broker-1"), heal(t); },
           "held"}});
 }
@@ -424,16 +425,16 @@ TEST(AccessRefusals, a_denial_names_the_acl_to_add_or_to_remove) {
     trial.ask({false, "User:bob"}, AccessQuestion::kOptional);
     const std::vector<AccessRefusal>& all = trial.finish().run_impact.refusals;
     ASSERT_EQ(all.size(), 2u);
-    EXPECT_EQ(all[0].reason, "User:alice was denied Write on Topic:orders: no ACL allows it");
+    EXPECT_EQ(all[0].reason,
+              "User:alice was denied Write on Topic:orders, because no ACL allows it");
     EXPECT_EQ(all[0].remedy,
-              "if this access is intended: "
-              "kafka-acls --add --allow-principal User:alice --operation Write --topic orders");
+              "if this access is intended, run: kafka-acls --add --allow-principal User:alice "
+              "--operation Write --topic orders");
     EXPECT_EQ(all[0].times, 2);
     EXPECT_EQ(all[1].principal, "User:CN=a b?");
     EXPECT_EQ(all[1].remedy,
-              "if this access is intended: "
-              "kafka-acls --remove --deny-principal 'User:*' --operation All --topic pay "
-              "--resource-pattern-type prefixed");
+              "if this access is intended, run: kafka-acls --remove --deny-principal 'User:*' "
+              "--operation All --topic pay --resource-pattern-type prefixed");
 }
 
 TEST(AccessRefusals, an_expired_certificate_is_named_with_its_date) {
@@ -442,9 +443,9 @@ TEST(AccessRefusals, an_expired_certificate_is_named_with_its_date) {
                model::LoginFailed{trial.peer, kClientPort, LoginFailure::kCertificateExpired,
                                   "CN=broker-1", "CN=ca", 1'767'225'605'000});
     const AccessRefusal refusal = trial.finish().run_impact.refusals.at(0);
-    EXPECT_EQ(
-        refusal.reason,
-        "producer-1 refused the certificate CN=broker-1: it expired at 2026-01-01 00:00:05 UTC");
+    EXPECT_EQ(refusal.reason,
+              "producer-1 rejected the certificate CN=broker-1, because it expired at 2026-01-01 "
+              "00:00:05 UTC");
     EXPECT_THAT(refusal.remedy, HasSubstr("renew"));
 }
 

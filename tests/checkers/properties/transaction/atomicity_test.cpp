@@ -70,7 +70,7 @@ TEST(Atomicity, rejects_a_transaction_that_is_committed_in_one_partition_only) {
     script.partition("orders-0").marker(1, true);
     EXPECT_EQ(script.status(Property::kAtomicity), "violated*");
     const PropertyVerdict& verdict = script.verdict(Property::kAtomicity);
-    EXPECT_EQ(verdict.summary, "transaction 7 of producer-1 is committed in part only");
+    EXPECT_EQ(verdict.summary, "transaction 7 of producer-1 is only partly committed");
     EXPECT_EQ(verdict.expected,
               "all or nothing of transaction 7 of producer-1 (producer id 1000, epoch 7)");
     EXPECT_EQ(verdict.observed,
@@ -104,7 +104,7 @@ TEST(Atomicity, reports_a_late_request_that_ends_the_next_transaction) {
     script.marker(5, false);
     EXPECT_EQ(script.status(Property::kAtomicity), "violated* late-end-txn");
     const PropertyVerdict& verdict = script.verdict(Property::kAtomicity);
-    EXPECT_THAT(verdict.reason, HasSubstr("a late EndTxn of id of producer-1"));
+    EXPECT_THAT(verdict.reason, HasSubstr("transactional.id id of producer-1 arrived late"));
     std::vector<sim::EventId> witness;
     for (const WitnessStep& step : verdict.witness) witness.push_back(step.event);
     EXPECT_THAT(witness, testing::IsSupersetOf({late, arrived}));
@@ -168,7 +168,7 @@ TEST(Atomicity, rejects_a_definite_failure_that_took_effect) {
     script.marker(1, true);
     EXPECT_EQ(script.status(Property::kAtomicity), "violated*");
     EXPECT_EQ(script.verdict(Property::kAtomicity).summary,
-              "transaction 1 of producer-1 was refused, but is committed");
+              "transaction 1 of producer-1 was rejected, but is committed");
     const auto& errors = script.finish().errors;
     const auto found = std::ranges::find(errors, "commit_transaction", &ErrorSummary::request);
     ASSERT_NE(found, errors.end());

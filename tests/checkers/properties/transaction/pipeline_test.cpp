@@ -103,11 +103,11 @@ TEST(PipelineDelivery, a_torn_transaction_repeats_inputs) {
     EXPECT_EQ(summary.repeated, 2);
     EXPECT_EQ(summary.processed_once, 1);
     EXPECT_EQ(first_cause(summary),
-              "2 torn_transaction: transaction 1 of sums-1 was torn: the result of orders-0@0..1 "
-              "is committed, and its offset is not");
+              "2 torn_transaction: transaction 1 of sums-1 was torn: the result of offsets 0 to 1 "
+              "of orders-0 is committed, and its offset is not");
     EXPECT_EQ(script.status(kExactly), "violated*");
     EXPECT_EQ(script.verdict(kExactly).summary,
-              "pipeline sums has more than one committed result of orders-0@0");
+              "pipeline sums has more than one committed result for offset 0 of orders-0");
     EXPECT_EQ(script.verdict(kExactly).cases, 2);
     EXPECT_LE(script.verdict(kExactly).witness.size(), 7u);
     EXPECT_EQ(script.status(Property::kAtomicity), "violated*");
@@ -146,7 +146,7 @@ TEST(PipelineDelivery, a_torn_transaction_loses_inputs) {
     EXPECT_THAT(first_cause(summary), testing::StartsWith("2 torn_transaction: "));
     EXPECT_EQ(script.status(kExactly), "violated*");
     EXPECT_EQ(script.verdict(kExactly).summary,
-              "pipeline sums has no committed result of orders-0@0");
+              "pipeline sums has no committed result for offset 0 of orders-0");
 }
 
 TEST(PipelineDelivery, offsets_outside_of_the_transaction_repeat_inputs_after_a_crash) {
@@ -164,8 +164,8 @@ TEST(PipelineDelivery, offsets_outside_of_the_transaction_repeat_inputs_after_a_
     script.commit_alone("sums-2", 3);
     const PipelineSummary summary = script.end(3);
     EXPECT_EQ(first_cause(summary),
-              "2 crash_before_commit: sums-1 crashed after it had processed orders-0@0..1 and "
-              "before it committed");
+              "2 crash_before_commit: sums-1 crashed after it had processed offsets 0 to 1 of "
+              "orders-0 and before it committed");
     EXPECT_EQ(script.status(kExactly), "violated");
 }
 
@@ -184,7 +184,8 @@ TEST(PipelineDelivery, a_worker_that_lost_its_partition_commits_all_the_same) {
     script.decide(true);
     const PipelineSummary summary = script.end(2);
     EXPECT_EQ(first_cause(summary),
-              "2 zombie: sums-1 processed orders-0@0..1 after sums-2 had taken orders-0 over");
+              "2 zombie: sums-1 processed offsets 0 to 1 of orders-0 after sums-2 had taken over "
+              "orders-0");
     EXPECT_EQ(script.status(kExactly), "violated");
     EXPECT_THAT(script.verdict(kExactly).reason, testing::HasSubstr("KIP-447"));
 }

@@ -111,8 +111,8 @@ TEST(ReadCommittedTest,
     script.marker(1, true);
     EXPECT_EQ(script.status(kIsolation), "violated*");
     EXPECT_EQ(script.verdict(kIsolation).summary,
-              "consumer-1 read orders-0@0 before transaction 1 of producer-1 (epoch 1) had "
-              "ended");
+              "consumer-1 read offset 0 of orders-0 before transaction 1 of producer-1 (epoch 1) "
+              "had ended");
 }
 
 TEST(ReadCommittedTest, a_marker_counts_when_it_is_committed) {
@@ -187,8 +187,8 @@ TEST(TransactionsCloseTest, rejects_a_transaction_that_a_late_record_opened_agai
     EXPECT_EQ(script.status(Property::kTransactionsClose), "violated*");
     const PropertyVerdict& verdict = script.verdict(Property::kTransactionsClose);
     EXPECT_EQ(verdict.summary,
-              "the transaction of id of producer-1 never ends in orders-0: no consumer with "
-              "read_committed gets beyond offset 2");
+              "the transaction of id of producer-1 never ends, and blocks read_committed consumers "
+              "of orders-0 at offset 2");
     EXPECT_EQ(verdict.observed, "its coordinator has it as CompleteCommit, without this partition");
     EXPECT_EQ(script.verdict(Property::kTransactionProtocol).status, Status::kViolated);
 }

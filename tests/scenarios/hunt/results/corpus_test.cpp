@@ -117,8 +117,7 @@ TEST(PlanComment, NamesTheNeededFaultsAndTheirTimes) {
     shrunk.needed = {{.fault = 0, .earliest = 1500_ms, .latest = 2700_ms}};
     const std::string note = note_of(shrunk, small_plan());
     EXPECT_NE(note.find("crash = \"broker-1\""), std::string::npos) << note;
-    EXPECT_NE(note.find("at 2s; also fails if it begins between 1.5s and 2.7s"), std::string::npos)
-        << note;
+    EXPECT_NE(note.find("at 2s; it can start between 1.5s and 2.7s"), std::string::npos) << note;
 }
 
 TEST(PlanComment, GivesBackTheNote) {

@@ -9,6 +9,7 @@
 
 #include "reports/trace/event_log.h"
 #include "scenarios/hunt/why/plan_variations.h"
+#include "scenarios/run/needed_faults.h"
 #include "scenarios/run/run.h"
 #include "tests/scenarios/run/plans.h"
 

@@ -1,0 +1,237 @@
+#include "reports/drawing/fault_effects.h"
+
+#include <algorithm>
+#include <charconv>
+#include <map>
+#include <optional>
+#include <set>
+#include <span>
+#include <string>
+#include <utility>
+
+#include "reports/timeline/rows.h"
+
+namespace assize::reports {
+
+namespace {
+
+// A message that crosses a network partition and takes longer than this was delayed by it.
+constexpr sim::Duration kLongTransit = sim::Duration::milliseconds(100);
+// The longest time after the end of a fault in which a timeout can still be its effect.
+constexpr sim::Duration kAfterEffects = sim::Duration::seconds(60);
+
+/// Pairs of a fault's area and a kind of event with which such a fault affects its target.
+constexpr std::pair<std::string_view, std::string_view> kDirectEffects[] = {
+    {"death", "process_died"},      {"death", "host_wiped"},
+    {"pause", "process_paused"},    {"disk", "disk_fault_struck"},
+    {"disk", "bytes_corrupted"},    {"delay", "work_delayed"},
+    {"clock", "wall_clock_jumped"}, {"clock", "wall_drift_changed"},
+    {"network", "answer_invented"}};
+
+/// Finds the effects of one fault, in one pass over the events that follow it.
+class FaultEffectFinder {
+public:
+    FaultEffectFinder(const EventLog& log, const Describer& describer, std::size_t fault)
+        : log_(log),
+          describer_(describer),
+          fault_(fault),
+          area_(log.text(fault, "area").value_or("")),
+          targets_(targets_of(log, fault)) {}
+
+    std::vector<FaultEffect> find(const Messages& messages, WitnessRange witness) {
+        auto message = std::ranges::lower_bound(messages.all(), fault_, {}, &Message::sent);
+        for (std::size_t i = fault_ + 1; i <= witness.last; ++i) {
+            while (message != messages.all().end() && message->sent < i) ++message;
+            if (is_active_) ended_at_ = log_[i].at;
+            if (log_.kind_of(i) == "fault_ended" && has_same_number(i)) is_active_ = false;
+            if (!is_active_ && (timeout_ || log_[i].at - ended_at_ > kAfterEffects)) break;
+            if (direct_ && (area_ == "operator" || area_ == "clock")) break;
+            learn_rule(i);
+            learn_direct_effect(i);
+            learn_timeout(i, messages);
+            const std::string_view verb = message == messages.all().end() || message->sent != i
+                                              ? verb_of_frame(i, messages)
+                                              : verb_of_message(*message, messages);
+            if (!verb.empty() && (!message_ || message_->event + 1 < witness.first))
+                message_ = FaultEffect{fault_, i, verb};
+        }
+        for (const auto& effect : {direct_, message_, timeout_ ? timeout_ : request_timeout_}) {
+            if (effect) effects_.push_back(*effect);
+        }
+        return std::move(effects_);
+    }
+
+private:
+    using Link = std::pair<std::string, std::string>;
+
+    bool has_same_number(std::size_t index) const {
+        return log_.number(index, "fault") == log_.number(fault_, "fault");
+    }
+    bool is_target(std::string_view process) const {
+        return std::ranges::find(targets_, process) != targets_.end();
+    }
+
+    // The rules of a fault directly follow it. Those between sides name the hosts of each side in
+    // braces: "cut {0} <-> {1, 2}".
+    void learn_rule(std::size_t index) {
+        const std::string_view kind = log_.kind_of(index);
+        if (kind == "fault_began" || log_[index].at != log_[fault_].at) is_starting_ = false;
+        if (!is_starting_ || kind != "rule_installed") return;
+        rules_.insert(log_.number(index, "rule").value_or(-1));
+        const std::string_view text = log_.text(index, "description").value_or("");
+        std::map<std::string, std::size_t> sides;  // By process.
+        for (std::size_t open = text.find('{'); open != text.npos;
+             open = text.find('{', open + 1)) {
+            const std::size_t close = std::min(text.find('}', open), text.size());
+            for (std::size_t at = open; at < close; at = text.find(' ', at + 1)) {
+                std::int64_t host = -1;
+                std::from_chars(text.data() + at + 1, text.data() + text.size(), host);
+                sides.emplace(describer_.host_name(host), open);
+            }
+        }
+        for (const auto& [one, side] : sides) {
+            for (const auto& [other, other_side] : sides) {
+                if (side != other_side) separated_.emplace(one, other);
+            }
+        }
+    }
+
+    void learn_direct_effect(std::size_t index) {
+        if (direct_ || !is_active_) return;
+        const std::string_view kind = log_.kind_of(index);
+        // Some faults, such as slow processing, have no event of their own in the process.
+        const std::string_view process = log_.process_of(index);
+        const bool is_affected =
+            area_ == "operator" ? process == "operator" : area_ != "network" && is_target(process);
+        if (is_affected && effects_.empty()) effects_.push_back({fault_, index, ""});
+        const bool is_direct = std::ranges::count(kDirectEffects, std::pair(area_, kind)) > 0 &&
+                               rules_.empty() &&
+                               (targets_.empty() || is_target(describer_.who(index)));
+        if (is_direct || (kind == "operator_answered" && has_same_number(index)))
+            direct_ = FaultEffect{fault_, index, "causes"};
+    }
+
+    // Returns what a rule of the fault did to a frame; empty for any other event.
+    std::string_view verb_of_frame(std::size_t index, const Messages& messages) {
+        if (!log_[index].message || !rules_.contains(log_.number(index, "rule").value_or(-2)))
+            return "";
+        if (const Message* message = messages.find(*log_[index].message)) {
+            disturbed_.emplace(message->from, message->to);
+            disturbed_.emplace(message->to, message->from);
+        }
+        const std::string_view kind = log_.kind_of(index);
+        if (kind == "frame_released") return "";
+        return kind == "frame_dropped"     ? "drops"
+               : kind == "frame_corrupted" ? "corrupts"
+                                           : "delays";
+    }
+
+    // Returns what a network partition did to a message; empty if it did nothing.
+    std::string_view verb_of_message(const Message& message, const Messages& messages) const {
+        if (!is_active_ || separated_.empty() || messages.was_struck(message)) return "";
+        if (!separated_.contains({std::string(message.from), std::string(message.to)})) return "";
+        if (!message.received) return messages.is_down(message.to, message.sent) ? "" : "drops";
+        return log_[*message.received].at - log_[message.sent].at > kLongTransit ? "delays" : "";
+    }
+
+    // A fault causes a timeout if it stops the process that the timeout waits for, or the messages
+    // between the two. A timeout that comes after the fault counts if no message came in between.
+    void learn_timeout(std::size_t index, const Messages& messages) {
+        const std::string_view kind = log_.kind_of(index);
+        if (timeout_) return;
+        const std::string observer(log_.process_of(index));
+        if (kind == "message_received" && !is_active_)
+            heard_.emplace(observer, describer_.host_name(log_.number(index, "peer").value_or(-1)));
+        for (const std::string& awaited : awaited_by(index)) {
+            const Link link{observer, awaited};
+            // A process that is down is silent whatever its disk does.
+            const bool is_stopped = area_ != "network" && direct_ && is_target(awaited) &&
+                                    (area_ == "death" || !messages.is_down(awaited, index));
+            if (!is_stopped && !separated_.contains(link) && !disturbed_.contains(link)) continue;
+            if (!is_active_ && !is_silent(link, index)) continue;
+            auto& timeout = kind == "request_timed_out" ? request_timeout_ : timeout_;
+            if (!timeout) timeout = FaultEffect{fault_, index, "causes"};
+        }
+        // The controller moves the partitions of a broker just before it fences the broker.
+        for (std::size_t i = index - 1; timeout_ && log_.kind_of(i) == "partition_changed"; --i)
+            effects_.push_back({fault_, i, ""});
+    }
+
+    // The trace has no messages of ZooKeeper, and an excerpt of it may miss any message.
+    bool is_silent(const Link& link, std::size_t index) const {
+        return !heard_.contains(link) && log_.missing_between(fault_, index) == 0 &&
+               !describer_.zookeeper().servers().contains(link.first);
+    }
+
+    // Returns the processes that a timeout waited for; none if the event is not a timeout.
+    std::vector<std::string> awaited_by(std::size_t index) const {
+        const std::string_view kind = log_.kind_of(index);
+        const auto number = [&](std::string_view field) {
+            return log_.number(index, field).value_or(-1);
+        };
+        const auto has_reason = [&](std::string_view reason) {
+            return log_.text(index, "reason") == reason;
+        };
+        if (kind == "request_timed_out") return {describer_.host_name(number("peer"))};
+        if (kind == "zk_session_expired")
+            return {describer_.zookeeper().owner_of(number("session"))};
+        if (kind == "broker_fencing_changed" && has_reason("session_expired"))
+            return {describer_.node_name(number("broker"))};
+        std::vector<std::string> awaited;
+        if (kind == "isr_change_proposed") {
+            const std::span<const std::int64_t> none;
+            const auto proposed = log_.numbers(index, "proposed").value_or(none);
+            for (const std::int64_t id : log_.numbers(index, "isr").value_or(none)) {
+                if (std::ranges::count(proposed, id) == 0)
+                    awaited.push_back(describer_.node_name(id));
+            }
+        } else if (kind == "transaction_state_changed" && has_reason("it timed out")) {
+            const ProducerIds& producers = describer_.producers();
+            for (const auto& [host, process] : describer_.hosts()) {
+                if (producers.transactional_id_in(process) == log_.text(index, "transactional_id"))
+                    awaited.push_back(process);
+            }
+        } else if (kind == "group_member_removed" &&
+                   (has_reason("session_expired") || has_reason("rebalance_timeout"))) {
+            for (std::size_t i = index; i-- > 0 && awaited.empty();) {
+                if (log_.kind_of(i) == "consumer_rebalance_ended" &&
+                    log_.text(i, "member") == log_.text(index, "member"))
+                    awaited.emplace_back(log_.process_of(i));
+            }
+        }
+        return awaited;
+    }
+
+    const EventLog& log_;
+    const Describer& describer_;
+    const std::size_t fault_;
+    const std::string_view area_;
+    const std::vector<std::string_view> targets_;
+    bool is_starting_ = true;
+    bool is_active_ = true;
+    sim::Instant ended_at_ = sim::Instant::origin();  // Valid once the fault is not active.
+    std::set<std::int64_t> rules_;
+    std::set<Link> separated_;  // Processes on different sides of a rule, in both orders.
+    std::set<Link> disturbed_;  // The two ends of each frame that a rule affected, in both orders.
+    std::set<Link> heard_;      // The receivers and senders of messages after the fault ended.
+    std::optional<FaultEffect> direct_;
+    std::optional<FaultEffect> message_;
+    std::optional<FaultEffect> timeout_;  // Of a session, a follower or a transaction.
+    std::optional<FaultEffect> request_timeout_;
+    std::vector<FaultEffect> effects_;
+};
+
+}  // namespace
+
+std::vector<FaultEffect> find_fault_effects(const EventLog& log, const Describer& describer,
+                                            const Messages& messages, WitnessRange witness) {
+    std::vector<FaultEffect> effects;
+    for (std::size_t i = 0; i < witness.last; ++i) {
+        if (log.kind_of(i) != "fault_began") continue;
+        const auto found = FaultEffectFinder(log, describer, i).find(messages, witness);
+        effects.insert(effects.end(), found.begin(), found.end());
+    }
+    return effects;
+}
+
+}  // namespace assize::reports

@@ -1,0 +1,32 @@
+#pragma once
+
+#include <cstddef>
+#include <string_view>
+#include <vector>
+
+#include "reports/timeline/messages.h"
+#include "reports/trace/event_log.h"
+#include "reports/words/describe.h"
+
+namespace assize::reports {
+
+/// An event that a fault of the plan caused. The trace does not state these links.
+struct FaultEffect {
+    std::size_t fault;      // The place of the fault_began event in the log.
+    std::size_t event;      // A later place.
+    std::string_view verb;  // "drops", "delays", "causes". Empty if the event needs no arrow.
+};
+
+/// The places in the log of the first and the last event of a witness.
+struct WitnessRange {
+    std::size_t first;
+    std::size_t last;
+};
+
+/// Returns the effects that faults had up to the end of the witness. Each fault has at most three
+/// effects with a verb: its first effect on a target, the affected message that is nearest to the
+/// start of the witness, and the first timeout that it caused.
+std::vector<FaultEffect> find_fault_effects(const EventLog& log, const Describer& describer,
+                                            const Messages& messages, WitnessRange witness);
+
+}  // namespace assize::reports

@@ -1,0 +1,403 @@
+#include "reports/story/steps.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cstdlib>
+#include <map>
+
+#include "reports/story/fault_words.h"
+#include "reports/story/replica_logs.h"
+#include "reports/story/step_words.h"
+#include "reports/trace/timeline.h"
+#include "reports/words/sentences.h"
+#include "sim/stable_sort.h"
+
+namespace assize::reports {
+
+namespace {
+
+class StepFinder {
+public:
+    StepFinder(const RunSummary& run, const Headline& headline, const StoryEvents& events)
+        : run_(run), headline_(headline), events_(events) {}
+
+    void fill(Story& story) {
+        add_witness();
+        add_outage();
+        add_reasons_for_stall();
+        add_client_error();
+        add_deletion();
+        story.about_steps = add_faults();
+        add_start_of_outage();
+        sim::stable_sort(candidates_, {}, [](const Candidate& each) {
+            return std::pair(each.step.at_ns, each.event);
+        });
+        join_continuations();
+        // The final read only confirms what the other steps show.
+        if (candidates_.size() > kStepsEnough && candidates_.back().rank == StepRank::kMinor &&
+            candidates_.back().step.process.starts_with("reader-"))
+            candidates_.pop_back();
+        while (candidates_.size() > Story::kStepsMost) shorten();
+        for (Candidate& each : candidates_) story.steps.push_back(std::move(each.step));
+    }
+
+private:
+    using Fault = StoryEvents::Fault;
+    static constexpr std::size_t kActiveFaultsMost = 4;
+    static constexpr std::size_t kStepsEnough = 5;
+    static constexpr std::int64_t kMoment = 100'000'000;  // Steps this close happen together.
+
+    struct Candidate {
+        StoryStep step;
+        StepRank rank;
+        std::size_t event;  // The first one; the size of the log if there is none.
+    };
+
+    void add(std::size_t event, EventSentence sentence) {
+        if (sentence.rank == StepRank::kNever) return;
+        if (std::ranges::count(candidates_, event, &Candidate::event) > 0) return;
+        candidates_.push_back({{.at_ns = events_.time(event) - events_.origin_ns,
+                                .sentence = std::move(sentence.text),
+                                .process = std::string(events_.log.process_of(event)),
+                                .events = {events_.log[event].id}},
+                               sentence.rank,
+                               event});
+    }
+
+    /// Makes a fault a step, and returns the sentences that follow its own.
+    std::string& remark_about(const Fault& fault) {
+        return remarks_[static_cast<std::size_t>(&fault - events_.faults.data())];
+    }
+
+    /// Returns the fault that stopped the process of a process_died event, or null.
+    const Fault* fault_behind(std::size_t event) const {
+        const Fault* found = nullptr;
+        if (events_.log.kind_of(event) != "process_died") return found;
+        for (const Fault& each : events_.faults) {
+            const bool is_active = each.began < event && event < each.ended.value_or(event + 1);
+            if (each.stops_targets && is_active &&
+                std::ranges::count(each.targets, events_.log.process_of(event)) > 0)
+                found = &each;
+        }
+        return found;
+    }
+
+    void add_witness() {
+        for (const auto& [event, role] : events_.witness) {
+            const std::string_view kind = events_.log.kind_of(event);
+            if (kind == "fault_began") continue;  // add_faults() selects them.
+            EventSentence sentence = event_sentence(events_, event, role);
+            if (const Fault* fault = fault_behind(event)) {
+                const std::size_t stop = sentence.text.find(". ");
+                remark_about(*fault) +=
+                    stop == std::string::npos ? "" : sentence.text.substr(stop + 1);
+                continue;
+            }
+            if (kind.ends_with("_awaited")) sentence.text = final_sentence();
+            // An outage that outranks the witness has the first claim to the steps.
+            if (headline_.is_about_service)
+                sentence.rank = std::min(sentence.rank, StepRank::kMinor);
+            add(event, std::move(sentence));
+        }
+    }
+
+    std::string final_sentence() const {
+        return "The run ends. " + as_sentence(headline_.about->summary);
+    }
+
+    /// Returns true if an event during the outage is a step towards its end.
+    bool is_part_of_outage(std::size_t event, bool is_read) const {
+        const std::string_view kind = events_.log.kind_of(event);
+        if (kind == "broker_fencing_changed") return events_.describer.flag("fenced", event);
+        if (kind == "group_member_removed") return is_read;
+        if (kind == "controller_activated" || kind == "zk_session_expired") return true;
+        if (kind == "partition_assigned" && !is_read) return false;
+        // The leader and the ISR of the partition do not matter while a coordinator is the cause.
+        if (kind != "partition_assigned" &&
+            events_.outage->kind >= checkers::OutageKind::kNoGroupCoordinator)
+            return false;
+        return events_.describer.partition_of(event) == events_.partition;
+    }
+
+    /// Adds the marker that ended a wait. Its first append is the leader's.
+    void add_last_marker(checkers::TimeSpan wait) {
+        std::optional<std::size_t> last;
+        for (const std::size_t each : events_.of_partition({"txn_marker_appended"})) {
+            if (events_.log[each].at > wait.to) break;
+            if (!last || events_.number(each, "base") != events_.number(*last, "base")) last = each;
+        }
+        if (last && wait.to - events_.log[*last].at < sim::Duration::seconds(1))
+            add(*last, event_sentence(events_, *last, ""));
+    }
+
+    /// Returns the outage whose course the steps tell, or null. The wait of a consumer that was
+    /// overtaken by retention is only the background of its story.
+    const checkers::ClientOutage* told_outage() const {
+        const bool is_background = !headline_.is_about_service && headline_.impact &&
+                                   headline_.impact->impact == checkers::Impact::kSkipped;
+        return is_background || events_.log.empty() ? nullptr : events_.outage;
+    }
+
+    void add_outage() {
+        const checkers::ClientOutage* outage = told_outage();
+        if (!outage) return;
+        const auto& reads = run_.verdict.run_impact.longest_read_outage;
+        const bool is_read = reads && outage == &*reads;
+        std::map<std::string_view, int> of_kind;
+        for (const std::size_t event :
+             events_.of({"broker_fencing_changed", "controller_activated", "zk_session_expired",
+                         "became_leader", "isr_committed", "group_member_removed",
+                         "partition_assigned"})) {
+            const sim::Instant at = events_.log[event].at;
+            if (at < outage->span.from || at > outage->span.to) continue;
+            if (is_part_of_outage(event, is_read) && ++of_kind[events_.log.kind_of(event)] <= 2)
+                add(event, event_sentence(events_, event, ""));
+        }
+        if (outage->kind == checkers::OutageKind::kOpenTransaction) add_last_marker(outage->span);
+        const bool lasts = outage->span.to >= events_.log[events_.log.size() - 1].at;
+        const std::string sentence = fmt::format(
+            fmt::runtime(lasts ? "the run ends. The {} outage of {} has lasted {}"
+                               : "the {} outage of {} ends after {}"),
+            is_read ? "read" : "write", outage->partition, short_duration(outage->length()));
+        const std::int64_t end = outage->span.to.since_origin().nanoseconds();
+        candidates_.push_back({{end - events_.origin_ns, as_sentence(sentence), outage->client},
+                               StepRank::kMajor,
+                               events_.log.size()});
+    }
+
+    /// An outage usually starts with a fault. If no step is near its start, that is a step too.
+    void add_start_of_outage() {
+        const checkers::ClientOutage* outage = told_outage();
+        if (!outage || outage->length() <= kOrdinaryFailover) return;
+        const std::int64_t start =
+            outage->span.from.since_origin().nanoseconds() - events_.origin_ns;
+        const auto is_near = [&](const Candidate& each) {
+            return std::abs(each.step.at_ns - start) < 20 * kMoment;
+        };
+        if (std::ranges::any_of(candidates_, is_near)) return;
+        const std::string sentence =
+            fmt::format("{} stops making progress with {}", outage->client, outage->partition);
+        candidates_.push_back(
+            {{start, as_sentence(sentence), outage->client}, StepRank::kMinor, events_.log.size()});
+    }
+
+    /// The witness of a stall has only its end. Adds the rejections and the failures of nodes.
+    void add_reasons_for_stall() {
+        const bool is_stall =
+            headline_.impact && headline_.impact->impact >= checkers::Impact::kStuck;
+        if (!is_stall && !headline_.is_about_service) return;
+        const auto& refusals = run_.verdict.run_impact.refusals;
+        if (!refusals.empty()) {
+            if (const auto event = events_.log.find(refusals.front().first))
+                add(*event, {as_sentence(refusals.front().reason), StepRank::kMajor});
+        }
+        const auto failures = events_.of({"node_failed", "kraft_failed", "controller_failed",
+                                          "metadata_refused", "log_directory_failed"});
+        if (!failures.empty()) add(failures.front(), event_sentence(events_, failures.front(), ""));
+    }
+
+    /// Returns true if an error concerns the story: it stops clients, or it is a failed commit of
+    /// a consumer at the time of one of its steps.
+    bool is_relevant(const checkers::ClientError& error, std::size_t event) const {
+        if (headline_.is_about_service) return true;
+        if (!headline_.impact) return false;
+        if (headline_.impact->impact >= checkers::Impact::kStuck) return error.is_refusal;
+        bool is_near = false;
+        for (const auto& [each, role] : events_.witness) {
+            if (events_.log.process_of(each) != error.client ||
+                std::abs(events_.time(event) - events_.time(each)) >= kMoment)
+                continue;
+            if (events_.log.kind_of(each) == "offset_commit_ended") return false;  // It is a step.
+            is_near = true;
+        }
+        return is_near && error.call == "commit" && !error.cause.empty();
+    }
+
+    /// Adds the first error that concerns the story. The reasons of a story explain rejections and
+    /// outages already, so only a failed commit gets its cause here.
+    void add_client_error() {
+        for (const checkers::ClientError& each : run_.verdict.run_impact.client_errors) {
+            const auto event = events_.log.find(each.first);
+            if (!event || !is_relevant(each, *event)) continue;
+            const bool has_cause = each.call == "commit" && !each.cause.empty() && !each.is_refusal;
+            const std::string sentence =
+                fmt::format("a {} of {} fails with {}{}", each.call, each.client, each.error,
+                            has_cause ? ", because " + each.cause : "");
+            return add(*event, {as_sentence(sentence), StepRank::kMinor});
+        }
+    }
+
+    /// Records that were deleted before a consumer read them have no witness.
+    void add_deletion() {
+        if (!events_.witness.empty() || run_.verdict.run_impact.deleted_unread.empty()) return;
+        const auto moves = events_.of_partition({"log_start_moved"});
+        if (!moves.empty()) add(moves.front(), event_sentence(events_, moves.front(), ""));
+    }
+
+    /// Returns the times in the trace between which a fault can have contributed to the story.
+    std::pair<std::int64_t, std::int64_t> window() const {
+        std::vector<std::int64_t> times;
+        if (events_.outage) times.push_back(events_.outage->span.from.since_origin().nanoseconds());
+        for (const Candidate& each : candidates_) {
+            if (each.rank != StepRank::kMinor) times.push_back(each.step.at_ns + events_.origin_ns);
+        }
+        if (times.empty()) return {0, events_.time(events_.log.size() - 1)};
+        return {std::ranges::min(times) - kMoment, std::ranges::max(times)};
+    }
+
+    /// Returns the faults that were active during the story. Faults of its processes come first.
+    std::vector<const Fault*> active_faults() const {
+        const auto [from, to] = window();
+        std::vector<const Fault*> faults;
+        for (const Fault& each : events_.faults) {
+            if (events_.time(each.began) <= to || headline_.tone == Tone::kGood)
+                faults.push_back(&each);
+        }
+        sim::stable_sort(faults, {}, [&, start = from](const Fault* fault) {
+            const bool is_involved = std::ranges::any_of(candidates_, [&](const Candidate& each) {
+                return std::ranges::count(fault->targets, each.step.process) > 0;
+            });
+            const std::int64_t since_end = fault->ended ? start - events_.time(*fault->ended) : 0;
+            return std::pair(std::max<std::int64_t>(since_end, 0), !is_involved);
+        });
+        faults.resize(std::min(faults.size(), kActiveFaultsMost));
+        return faults;
+    }
+
+    /// Returns the last occurrence of each needed fault before the end of the story.
+    std::vector<const Fault*> needed_faults() const {
+        const std::int64_t end = window().second;
+        std::map<std::int64_t, const Fault*> by_number;
+        for (const Fault& each : events_.faults) {
+            if (std::ranges::count(*run_.needed_faults, each.number) == 0) continue;
+            if (!by_number.contains(each.number) || events_.time(each.began) <= end)
+                by_number[each.number] = &each;
+        }
+        std::vector<const Fault*> faults;
+        for (const auto& [number, fault] : by_number) faults.push_back(fault);
+        return faults;
+    }
+
+    /// Returns a sentence about the records that only a broker had when a fault stopped it.
+    std::string unreplicated_at(const Fault& fault) const {
+        const bool is_loss =
+            headline_.impact && headline_.impact->impact == checkers::Impact::kLost;
+        if (!is_loss || !fault.stops_targets || fault.targets.size() != 1) return "";
+        std::int64_t own = 0;
+        std::int64_t others = 0;
+        for (const auto& [broker, replica] : replica_logs_after(events_, fault.began)) {
+            std::int64_t& end = broker == fault.targets.front() ? own : others;
+            end = std::max(end, replica.end());
+        }
+        if (own <= others) return "";
+        return fmt::format(" It is the only replica that has {}.", offsets_in_words(others, own));
+    }
+
+    /// Returns true if a fault stopped a process that the cause of the outage names, when the
+    /// outage started. An earlier fault with a similar outage makes such a fault seem unnecessary.
+    bool starts_outage(const Fault& fault) const {
+        const checkers::ClientOutage* outage = told_outage();
+        if (!outage || !fault.stops_targets) return false;
+        const std::int64_t start = outage->span.from.since_origin().nanoseconds();
+        return std::abs(events_.time(fault.began) - start) < 10 * kMoment &&
+               std::ranges::any_of(fault.targets, [&](const std::string& name) {
+                   return outage->cause.find(name + " was down") != std::string::npos;
+               });
+    }
+
+    /// Adds the faults, and returns the remark about their selection.
+    std::string add_faults() {
+        if (events_.faults.empty()) return "";
+        for (const Fault* each : run_.needed_faults ? needed_faults() : active_faults())
+            remark_about(*each);
+        for (const Fault& each : events_.faults) {
+            if (starts_outage(each)) remark_about(each);
+        }
+        for (const auto& [place, remark] : remarks_) {
+            const Fault* fault = &events_.faults[place];
+            std::string text = fault_sentence(events_, *fault);
+            // The remarks are about the moment of the fault, so they precede the restart.
+            text.insert(text.find(". ") == text.npos ? text.size() : text.find(". ") + 1,
+                        unreplicated_at(*fault) + remark);
+            add(fault->began, {std::move(text), StepRank::kMajor});
+            candidates_.back().step.faults = {fault->number};
+            const bool is_on_process =
+                fault->stops_targets || events_.text(fault->began, "action") == "pause";
+            if (is_on_process && !fault->targets.empty())
+                candidates_.back().step.process = fault->targets.front();
+        }
+        if (run_.needed_faults)
+            return run_.needed_faults->empty() ? "The run has the same result without its faults."
+                                               : "";
+        if (remarks_.size() == events_.faults.size()) return "";
+        return fmt::format("The steps show {} of the {} faults, chosen by their times.{}",
+                           remarks_.size(), events_.faults.size(),
+                           headline_.tone == Tone::kGood
+                               ? ""
+                               : " Assize has not established which faults are needed.");
+    }
+
+    /// Appends a step to the one before it.
+    void join(std::size_t second) {
+        StoryStep& first = candidates_[second - 1].step;
+        const StoryStep next = candidates_[second].step;
+        const bool is_later = next.at_ns - first.at_ns >= kMoment;
+        first.sentence += " " + next.sentence;
+        if (is_later) {
+            const std::size_t start = first.sentence.size() - next.sentence.size();
+            const std::size_t stop = next.sentence.find(". ");
+            first.sentence.insert(start + std::min(stop, next.sentence.size() - 1),
+                                  fmt::format(" (at {})", story_time(next.at_ns)));
+        }
+        first.events.insert(first.events.end(), next.events.begin(), next.events.end());
+        first.faults.insert(first.faults.end(), next.faults.begin(), next.faults.end());
+        candidates_[second - 1].rank = StepRank::kMajor;
+        candidates_.erase(candidates_.begin() + static_cast<std::ptrdiff_t>(second));
+    }
+
+    std::int64_t gap_before(std::size_t step) const {
+        return candidates_[step].step.at_ns - candidates_[step - 1].step.at_ns;
+    }
+
+    void join_continuations() {
+        for (std::size_t i = candidates_.size(); i-- > 1;) {
+            if (candidates_[i].rank == StepRank::kContinues && gap_before(i) < kMoment) join(i);
+        }
+    }
+
+    /// Removes the last minor step. If there is none, joins the two steps that are closest.
+    void shorten() {
+        for (std::size_t i = candidates_.size(); i-- > 0;) {
+            if (candidates_[i].rank != StepRank::kMinor) continue;
+            candidates_.erase(candidates_.begin() + static_cast<std::ptrdiff_t>(i));
+            return;
+        }
+        const auto cost = [&](std::size_t i) {
+            // Steps that are already joined come last, so that no step becomes long.
+            return std::pair(
+                candidates_[i].step.events.size() + candidates_[i - 1].step.events.size(),
+                gap_before(i));
+        };
+        std::size_t best = 1;
+        for (std::size_t i = 2; i < candidates_.size(); ++i) {
+            if (cost(i) < cost(best)) best = i;
+        }
+        join(best);
+    }
+
+    const RunSummary& run_;
+    const Headline& headline_;
+    const StoryEvents& events_;
+    std::vector<Candidate> candidates_;
+    /// The faults that become steps, by their places in `events_.faults`, with further sentences.
+    std::map<std::size_t, std::string> remarks_;
+};
+
+}  // namespace
+
+void find_steps(Story& story, const RunSummary& run, const StoryEvents& events) {
+    StepFinder(run, story.headline, events).fill(story);
+}
+
+}  // namespace assize::reports

@@ -1,0 +1,113 @@
+#include "reports/story/story_events.h"
+
+#include <algorithm>
+#include <iterator>
+#include <sstream>
+
+namespace assize::reports {
+
+StoryEvents::StoryEvents(const EventLog& events, const checkers::Verdict& verdict,
+                         const Headline& headline)
+    : log(events), describer(events) {
+    for (std::size_t i = 0; i < log.size(); ++i) {
+        const std::size_t kind = log[i].kind.value();
+        if (by_kind_.size() <= kind) by_kind_.resize(kind + 1);
+        by_kind_[kind].push_back(i);
+    }
+    for (const std::size_t each : of({"phase_began"})) {
+        if (text(each, "phase") == "faults") origin_ns = time(each);
+    }
+    find_faults();
+    if (headline.about) {
+        for (const checkers::WitnessStep& step : headline.about->witness) {
+            if (const auto event = log.find(step.event)) witness.emplace_back(*event, step.role);
+        }
+    }
+    const bool is_about_records =
+        headline.impact && headline.impact->impact != checkers::Impact::kStuck;
+    if (headline.is_about_service || (witness.empty() && !is_about_records))
+        outage = longest_outage(verdict.run_impact);
+    if (headline.is_about_service && !headline.limit && outage &&
+        outage->length() <= kOrdinaryFailover)
+        outage = outage_with_failed_send(verdict.run_impact);
+    const checkers::ClientOutage* longest = longest_outage(verdict.run_impact);
+    if (witness.empty() && !verdict.run_impact.refusals.empty() && longest &&
+        longest->length() > kOrdinaryFailover)
+        outage = longest;
+    // Records that were deleted unread have no witness. The wait of their reader explains them.
+    const auto& read = verdict.run_impact.longest_read_outage;
+    if (!outage && witness.empty() && !verdict.run_impact.deleted_unread.empty() && read)
+        outage = &*read;
+    partition = find_partition(headline);
+}
+
+std::vector<std::size_t> StoryEvents::of(std::initializer_list<std::string_view> kinds) const {
+    std::vector<std::size_t> events;
+    for (const std::string_view kind : kinds) {
+        const auto name = log.name_of(kind);
+        if (!name || name->value() >= by_kind_.size()) continue;
+        const std::vector<std::size_t>& more = by_kind_[name->value()];
+        const auto middle = events.insert(events.end(), more.begin(), more.end());
+        std::inplace_merge(events.begin(), middle, events.end());
+    }
+    return events;
+}
+
+std::vector<std::size_t> StoryEvents::of_partition(
+    std::initializer_list<std::string_view> kinds) const {
+    std::vector<std::size_t> events = of(kinds);
+    std::erase_if(events,
+                  [&](std::size_t each) { return describer.partition_of(each) != partition; });
+    return events;
+}
+
+void StoryEvents::find_faults() {
+    for (const std::size_t event : of({"fault_began", "fault_ended"})) {
+        const std::int64_t fault = number(event, "fault");
+        if (log.kind_of(event) == "fault_ended") {
+            const auto last = std::find_if(faults.rbegin(), faults.rend(),
+                                           [&](const Fault& each) { return each.number == fault; });
+            if (last != faults.rend() && !last->ended) last->ended = event;
+            continue;
+        }
+        std::istringstream names(text(event, "targets"));
+        faults.push_back({.number = fault,
+                          .began = event,
+                          .ended = std::nullopt,
+                          .targets = {std::istream_iterator<std::string>(names), {}},
+                          .stops_targets = text(event, "area") == "death"});
+    }
+}
+
+/// A short outage belongs to a story about failed sends only if the first of them failed in it.
+const checkers::ClientOutage* StoryEvents::outage_with_failed_send(
+    const checkers::RunImpact& run_impact) const {
+    const auto error =
+        std::ranges::find(run_impact.client_errors, "send", &checkers::ClientError::call);
+    const auto& write = run_impact.longest_write_outage;
+    if (!write || error == run_impact.client_errors.end()) return nullptr;
+    const auto event = log.find(error->first);
+    const bool is_within =
+        event && write->span.from <= log[*event].at && log[*event].at <= write->span.to;
+    return is_within ? &*write : nullptr;
+}
+
+std::string StoryEvents::find_partition(const Headline& headline) const {
+    if (outage) return outage->partition;
+    if (headline.about) {
+        for (const checkers::SubjectRange& subject : headline.about->subjects) {
+            if (subject.kind == "records" || subject.kind == "leader_epoch") return subject.name;
+        }
+    }
+    for (const auto& [event, role] : witness) {
+        std::string name = describer.partition_of(event);
+        if (name.empty()) name = text(event, "partitions");
+        if (!name.empty()) return name.substr(0, name.find(' '));
+    }
+    for (const std::size_t event : of({"send_ended"})) {
+        if (std::string name = text(event, "partition"); !name.empty()) return name;
+    }
+    return "";
+}
+
+}  // namespace assize::reports

@@ -1,0 +1,69 @@
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <initializer_list>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "reports/story/headline.h"
+#include "reports/trace/event_log.h"
+#include "reports/words/describe.h"
+
+namespace assize::reports {
+
+/// The events of a run, indexed for its story. An event is identified by its place in the log.
+/// The log must outlive this object.
+class StoryEvents {
+public:
+    /// One occurrence of a fault of the plan.
+    struct Fault {
+        std::int64_t number;  // Its place in the plan, from 0.
+        std::size_t began;
+        std::optional<std::size_t> ended;
+        std::vector<std::string> targets;  // Processes.
+        bool stops_targets;                // True for a crash, a shutdown, a power loss or a wipe.
+    };
+
+    StoryEvents(const EventLog& events, const checkers::Verdict& verdict, const Headline& headline);
+
+    /// Returns the events of these kinds, in order.
+    std::vector<std::size_t> of(std::initializer_list<std::string_view> kinds) const;
+    /// Returns the events of these kinds that are about the partition of the story.
+    std::vector<std::size_t> of_partition(std::initializer_list<std::string_view> kinds) const;
+
+    /// Returns the time of an event in the trace, in nanoseconds.
+    std::int64_t time(std::size_t event) const {
+        return log[event].at.since_origin().nanoseconds();
+    }
+    /// Returns a field of an event, or 0 if it has no such number.
+    std::int64_t number(std::size_t event, std::string_view field) const {
+        return log.number(event, field).value_or(0);
+    }
+    /// Returns a field of an event, or an empty text.
+    std::string text(std::size_t event, std::string_view field) const {
+        return std::string(log.text(event, field).value_or(""));
+    }
+
+    const EventLog& log;
+    const Describer describer;
+    std::int64_t origin_ns = 0;  // The start of the faults phase.
+    std::vector<Fault> faults;   // In the order of their starts.
+    /// The events of the headline's witness that the log has, each with its role.
+    std::vector<std::pair<std::size_t, std::string>> witness;
+    /// The outage that the story explains. Null if it explains only a witness.
+    const checkers::ClientOutage* outage = nullptr;
+    std::string partition;  // The partition that the story is about; empty if there is none.
+
+private:
+    void find_faults();
+    const checkers::ClientOutage* outage_with_failed_send(
+        const checkers::RunImpact& run_impact) const;
+    std::string find_partition(const Headline& headline) const;
+
+    std::vector<std::vector<std::size_t>> by_kind_;  // By the Name of the kind.
+};
+
+}  // namespace assize::reports

@@ -1,0 +1,348 @@
+#include "reports/story/story_picture.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "reports/drawing/palette.h"
+#include "reports/drawing/text.h"
+#include "reports/story/story_lanes.h"
+#include "reports/trace/timeline.h"
+
+namespace assize::reports {
+
+namespace {
+
+// Units: points, which are 4/3 of a pixel.
+constexpr std::int32_t kStoryWidth = 750;
+constexpr std::int32_t kStoryLeft = 18;
+constexpr std::int32_t kStoryRight = kStoryWidth - 18;
+constexpr std::int32_t kStoryBarsLeft = 126;
+constexpr std::int32_t kStoryBarHeight = 16;
+constexpr std::int32_t kStoryLanePitch = 21;
+constexpr std::int32_t kMarkerSize = 16;
+
+struct LookStyle {
+    std::string_view fill;
+    std::string_view ink;
+    Stroke border;
+};
+
+/// By Look. Brightness and borders differ too, so that the picture can be printed in grey.
+constexpr LookStyle kLookStyles[] = {
+    {"#F1F3F5", kGreyText, {}},
+    {"#0B5C8E", kPaper, {}},
+    {"#B9DCF2", kInk, {}},
+    {"#D5EEE2", kInk, {}},
+    {"#FBD9D5", "#9C1C14", {"#B3261E", 12}},
+    {"#F9E3B0", "#5C4300", {"#C98500", 6}},
+    {kPaper, kInk, {kGrey, 8, Dash::kDashed}},
+};
+constexpr std::string_view kToneInks[] = {kGreenText, "#B3261E", "#7A5A00"};  // By Tone.
+
+/// Maps the clock of a story to x. The scale is linear, except that one long quiet period between
+/// two steps may be folded.
+class TimeAxis {
+public:
+    /// Requires: `times` is sorted, and not empty.
+    explicit TimeAxis(const std::vector<std::int64_t>& times) {
+        constexpr std::int64_t kLeastSpan = 20'000'000;
+        const std::int64_t whole = times.back() - times.front();
+        std::int64_t span = std::max(whole, kLeastSpan);
+        for (std::size_t i = 1; i < times.size(); ++i) {
+            const std::int64_t gap = times[i] - times[i - 1];
+            const std::int64_t rest = whole - gap;
+            if (gap < 4 * rest || rest < 25 * kLeastSpan) continue;
+            fold_ = {times[i - 1] + rest / 3, times[i] - rest / 3};
+            span = whole - (fold_->second - fold_->first);
+        }
+        from_ = times.front() - span / 10;
+        span_ = span + span / 5;
+    }
+
+    std::int32_t x(std::int64_t time) const {
+        const std::int32_t width = kStoryRight - kStoryBarsLeft - (fold_ ? kFoldWidth : 0);
+        const std::int64_t folded =
+            fold_ ? std::clamp(time, fold_->first, fold_->second) - fold_->first : 0;
+        const std::int64_t linear = std::clamp<std::int64_t>(time - folded - from_, 0, span_);
+        const std::int64_t in_fold =
+            fold_ ? folded / ((fold_->second - fold_->first) / kFoldWidth) : 0;
+        return kStoryBarsLeft + static_cast<std::int32_t>(linear / (span_ / width) + in_fold);
+    }
+
+    /// Returns round times, at least 55 points apart, that are not in the fold.
+    std::vector<std::int64_t> ticks() const {
+        std::int64_t step = 1'000'000;
+        for (int i = 0; step * 10 < span_; ++i) step = i % 3 == 1 ? step * 5 / 2 : step * 2;
+        std::vector<std::int64_t> all;
+        const std::int64_t to = from_ + span_ + (fold_ ? fold_->second - fold_->first : 0);
+        for (std::int64_t time = from_ / step * step; time < to; time += step) {
+            if (fold_ && time > fold_->first && time < fold_->second)
+                time = (fold_->second / step + 1) * step;
+            const bool has_room = all.empty() || x(time) - x(all.back()) >= 55;
+            if (time >= from_ && time < to && has_room) all.push_back(time);
+        }
+        return all;
+    }
+
+    const std::optional<std::pair<std::int64_t, std::int64_t>>& fold() const { return fold_; }
+
+private:
+    static constexpr std::int32_t kFoldWidth = 10;
+    std::int64_t from_;
+    std::int64_t span_;  // Without the fold.
+    std::optional<std::pair<std::int64_t, std::int64_t>> fold_;
+};
+
+/// Draws the parts of the picture from top to bottom.
+class StoryPainter {
+public:
+    StoryPainter(const RunSummary& run, const EventLog& log)
+        : run_(run), story_(make_story(run, log)), events_(log, run.verdict, story_.headline) {}
+
+    Picture paint() {
+        picture_.title = clean(story_.headline.line());
+        const std::string_view ink = kToneInks[static_cast<std::size_t>(story_.headline.tone)];
+        paragraph(kStoryLeft, {story_.headline.line(), 15, FontWeight::kBold, ink}, 3);
+        for (const std::string& each : story_.reasons)
+            paragraph(kStoryLeft, {each, 10, FontWeight::kRegular, kGreyText}, 4);
+        y_ += 8;
+        paint_lanes();
+        paint_steps();
+        paint_panel(state_panel_of(story_, run_.verdict, events_));
+        y_ += 6;
+        for (std::size_t i = 0; i < std::min<std::size_t>(story_.advice.size(), 3); ++i) {
+            paragraph(
+                kStoryLeft,
+                {(i == 0 ? "To prevent it: " : "") + story_.advice[i], 9, FontWeight::kBold, kInk},
+                3);
+        }
+        paragraph(kStoryLeft, {run_.reproduce, 8, FontWeight::kRegular, kGreyText}, 2);
+        picture_.width = kStoryWidth;
+        picture_.height = y_ + 10;
+        return std::move(picture_);
+    }
+
+private:
+    /// Writes one line, and shortens it if it is wider than its box.
+    void label(Box box, Text text) {
+        text.says = fitted(clean(text.says), text.size, text.weight, box.width);
+        // Graphviz, which writes PNG and PDF, centres bold text. So the box shrinks to its text.
+        const std::int32_t spare = box.width - width_of(text);
+        if (text.align == Align::kRight) box.left += spare;
+        if (text.align != Align::kMiddle) box.width -= spare;
+        if (!text.says.empty()) picture_.shapes.push_back({.box = box, .text = std::move(text)});
+    }
+
+    /// Writes wrapped text at (left, y_), and moves down.
+    void paragraph(std::int32_t left, const Text& text, std::size_t lines_most,
+                   std::int32_t right = kStoryRight) {
+        const std::int32_t height = text.size * 14 / 10;
+        if (text.says.empty()) return;
+        for (std::string& line :
+             wrapped(clean(text.says), text.size, text.weight, right - left, lines_most)) {
+            label({left, y_, right - left, height},
+                  {std::move(line), text.size, text.weight, text.colour, Align::kLeft});
+            y_ += height;
+        }
+    }
+
+    void bar(const Box& box, Look look, const std::string& tooltip) {
+        const LookStyle& style = kLookStyles[static_cast<std::size_t>(look)];
+        picture_.shapes.push_back({.outline = Outline::kRectangle,
+                                   .box = box,
+                                   .fill = {style.fill},
+                                   .border = style.border,
+                                   .tag = {.tooltip = clean(tooltip)}});
+    }
+
+    static std::string_view ink_of(Look look) {
+        return kLookStyles[static_cast<std::size_t>(look)].ink;
+    }
+
+    void marker(std::int32_t left, std::int32_t top, std::size_t step) {
+        picture_.shapes.push_back({.outline = Outline::kCircle,
+                                   .box = {left, top, kMarkerSize, kMarkerSize},
+                                   .fill = {kInk},
+                                   .border = {kPaper, 12},
+                                   .text = {std::to_string(step + 1), 9, FontWeight::kBold, kPaper},
+                                   .tag = {.tooltip = clean(story_.steps[step].sentence)}});
+    }
+
+    void row_name(const std::string& name, std::int32_t height) {
+        label({kStoryLeft, y_, kStoryBarsLeft - kStoryLeft - 5, height},
+              {name, 9, FontWeight::kBold, kInk, Align::kLeft});
+    }
+
+    std::vector<std::int64_t> key_times() const {
+        std::vector<std::int64_t> times;
+        for (const StoryStep& step : story_.steps) {
+            times.push_back(step.at_ns);
+            for (const sim::EventId id : step.events)
+                times.push_back(events_.time(*events_.log.find(id)) - story_.origin_ns);
+        }
+        if (events_.outage)
+            times.push_back(events_.outage->span.from.since_origin().nanoseconds() -
+                            story_.origin_ns);
+        if (times.size() < 2)
+            times.insert(times.end(), {0, events_.time(events_.log.size() - 1) - story_.origin_ns});
+        std::ranges::sort(times);
+        return times;
+    }
+
+    void paint_lanes() {
+        const std::vector<StoryLane> lanes = lanes_of(story_, run_.verdict, events_);
+        if (lanes.empty()) return;
+        const TimeAxis axis(key_times());
+        const std::int32_t top = y_;
+        const std::int32_t bottom = top + static_cast<std::int32_t>(lanes.size()) * kStoryLanePitch;
+        for (const std::int64_t time : axis.ticks()) {
+            picture_.lines.push_back(
+                {{axis.x(time), top - 2}, {axis.x(time), bottom}, {"#DADDE1", 6}});
+            label({std::min(axis.x(time) - 27, kStoryWidth - 54), bottom, 54, 12},
+                  {fmt::format("{:g} s", static_cast<double>(time) / 1e9), 8, FontWeight::kRegular,
+                   kGreyText});
+        }
+        if (!events_.partition.empty()) {
+            label({kStoryLeft, bottom, kStoryBarsLeft - kStoryLeft - 28, 12},
+                  {events_.partition, 8, FontWeight::kRegular, kGreyText, Align::kLeft});
+        }
+        for (const StoryLane& lane : lanes) paint_lane(lane, axis);
+        y_ = bottom + 12;
+        if (const auto& fold = axis.fold()) {
+            const std::int32_t left = axis.x(fold->first);
+            bar({left + 2, top - 3, 6, bottom - top + 1}, Look::kDown, "");
+            const auto length = sim::Duration::nanoseconds(fold->second - fold->first);
+            label({std::min(left - 55, kStoryWidth - 120), y_, 120, 10},
+                  {short_duration(length) + " not shown", 8, FontWeight::kRegular, kGreyText});
+            y_ += 10;
+        }
+        y_ += 6;
+    }
+
+    void paint_lane(const StoryLane& lane, const TimeAxis& axis) {
+        row_name(lane.name, kStoryBarHeight);
+        // Markers move right to avoid one another, and back where they would leave the picture.
+        std::vector<std::int32_t> markers;
+        for (const std::size_t step : lane.steps) {
+            const std::int32_t wanted = axis.x(story_.steps[step].at_ns) - kMarkerSize / 2;
+            markers.push_back(markers.empty() ? wanted
+                                              : std::max(wanted, markers.back() + kMarkerSize));
+        }
+        for (std::int32_t i = static_cast<std::int32_t>(markers.size()), limit = kStoryRight;
+             i-- > 0;) {
+            std::int32_t& left = markers[static_cast<std::size_t>(i)];
+            limit = left = std::min(left, limit - kMarkerSize);
+        }
+        std::vector<std::int32_t> obstacles = markers;
+        if (axis.fold()) obstacles.push_back(axis.x(axis.fold()->first) - 3);
+        std::ranges::sort(obstacles);
+        for (const StoryLane::Span& span : lane.spans) {
+            const std::int32_t left = axis.x(span.from);
+            const std::int32_t right = std::min(axis.x(span.to), kStoryRight);
+            if (right <= left) continue;
+            bar({left, y_, std::max(right - left - 1, 1), kStoryBarHeight}, span.look, span.text);
+            span_label(span, left, right, obstacles);
+        }
+        for (std::size_t i = 0; i < markers.size(); ++i) marker(markers[i], y_, lane.steps[i]);
+        y_ += kStoryLanePitch;
+    }
+
+    /// Writes the text of a span into its widest part without a marker, if it fits there.
+    void span_label(const StoryLane::Span& span, std::int32_t left, std::int32_t right,
+                    std::vector<std::int32_t> obstacles) {
+        obstacles.push_back(right);
+        Box widest{left, y_, 0, kStoryBarHeight};
+        for (const std::int32_t each : obstacles) {
+            const std::int32_t width = std::min(each, right) - left;
+            if (width > widest.width) widest = {left, y_, width, kStoryBarHeight};
+            left = std::max(left, each + kMarkerSize);
+        }
+        const std::string whole = clean(span.text);
+        for (const std::string& text : {whole, whole.substr(0, whole.find(','))}) {
+            if (width_of(text, 8, FontWeight::kRegular) + 4 > widest.width) continue;
+            return label(widest, {text, 8, FontWeight::kRegular, ink_of(span.look)});
+        }
+    }
+
+    void paint_steps() {
+        constexpr std::int32_t kTextLeft = 100;
+        for (std::size_t i = 0; i < story_.steps.size(); ++i) {
+            marker(kStoryLeft, y_ - 1, i);
+            label({kStoryLeft + kMarkerSize + 2, y_, kTextLeft - kStoryLeft - kMarkerSize - 9, 14},
+                  {story_time(story_.steps[i].at_ns), 9, FontWeight::kRegular, kGreyText,
+                   Align::kRight});
+            paragraph(kTextLeft, {story_.steps[i].sentence, 10, FontWeight::kRegular, kInk}, 12);
+            y_ += 4;
+        }
+        paragraph(kTextLeft, {story_.about_steps, 9, FontWeight::kRegular, kGreyText}, 2);
+        // Without steps, the figures of the clients are the whole story.
+        for (std::size_t i = 0; story_.steps.empty() && i < story_.clients.size() && i < 6; ++i)
+            paragraph(kStoryLeft, {story_.clients[i], 10, FontWeight::kRegular, kInk}, 3);
+    }
+
+    void paint_panel(const StatePanel& panel) {
+        if (panel.rows.empty()) return;
+        picture_.lines.push_back({{kStoryLeft, y_ + 3}, {kStoryRight, y_ + 3}, {kLightGrey, 6}});
+        y_ += 8;
+        paragraph(kStoryLeft, {panel.title, 10, FontWeight::kBold, kInk}, 1);
+        const std::int32_t pitch =
+            (kStoryRight - kStoryBarsLeft + 8) / static_cast<std::int32_t>(panel.moments.size());
+        for (std::int32_t left = kStoryBarsLeft; const std::string& caption : panel.moments) {
+            label({left, y_, pitch - 8, 13},
+                  {caption, 9, FontWeight::kRegular, kGreyText, Align::kLeft});
+            left += pitch;
+        }
+        y_ += panel.moments.front().empty() ? 3 : 15;
+        for (const StatePanel::Row& row : panel.rows) {
+            const std::int32_t top = y_;
+            std::int32_t bottom = top + kStoryLanePitch;
+            row_name(row.name, kStoryLanePitch);
+            for (std::int32_t left = kStoryBarsLeft; const StatePanel::Cell& cell : row.cells) {
+                y_ = top;
+                paint_cell(cell, left, pitch - 8);
+                bottom = std::max(bottom, y_);
+                left += pitch;
+            }
+            y_ = bottom + 3;
+        }
+    }
+
+    void paint_cell(const StatePanel::Cell& cell, std::int32_t left, std::int32_t room) {
+        constexpr std::int32_t kHeight = 22;
+        const auto needed = [](const StatePanel::Chip& chip) {
+            return 8 + std::max(width_of(clean(chip.text), 8, FontWeight::kBold),
+                                width_of(clean(chip.detail), 7, FontWeight::kRegular));
+        };
+        std::int32_t x = left;
+        for (const StatePanel::Chip& chip : cell.chips) {
+            const std::int32_t width = std::min(needed(chip), room);
+            if (x + width > left + room) {
+                x = left;
+                y_ += kHeight + 2;
+            }
+            bar({x, y_, width, kHeight}, chip.look, "");
+            label({x, y_ + 1, width, chip.detail.empty() ? kHeight - 2 : 11},
+                  {chip.text, 8, FontWeight::kBold, ink_of(chip.look)});
+            label({x, y_ + 12, width, 9},
+                  {chip.detail, 7, FontWeight::kRegular, ink_of(chip.look)});
+            x += width + 2;
+        }
+        y_ += kHeight + 1;
+        paragraph(left, {cell.note, 8, FontWeight::kRegular, kGreyText}, 3, left + room);
+    }
+
+    const RunSummary& run_;
+    const Story story_;
+    const StoryEvents events_;
+    Picture picture_;
+    std::int32_t y_ = 14;
+};
+
+}  // namespace
+
+Picture story_picture(const RunSummary& run, const EventLog& log) {
+    return StoryPainter(run, log).paint();
+}
+
+}  // namespace assize::reports

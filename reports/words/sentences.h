@@ -1,0 +1,32 @@
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace assize::reports {
+
+/// Returns a clause as a sentence, with a full stop. The first letter becomes a capital, unless the
+/// first word is a name or a setting, such as broker-1 or acks=all. An empty text stays empty.
+std::string as_sentence(std::string_view clause);
+
+/// Returns "a", "a and b", or "a, b and c".
+std::string listed(const std::vector<std::string>& names);
+
+/// Returns "1 record" or "1,274 records".
+std::string count_of(std::int64_t number, std::string_view thing);
+
+/// Returns "offset 41" or "offsets 41 to 43" for the range [begin, end).
+std::string offsets_in_words(std::int64_t begin, std::int64_t end);
+
+/// Matches a whole text against a pattern, in which each * stands for any text. Returns those
+/// texts, or none if the text does not match.
+std::optional<std::vector<std::string>> match_pattern(std::string_view pattern,
+                                                      std::string_view text);
+
+/// Returns `words` with $1, $2 and so on replaced by the texts that match_pattern() returned.
+std::string with_matches(std::string_view words, const std::vector<std::string>& matches);
+
+}  // namespace assize::reports

@@ -10,8 +10,8 @@ from pathlib import Path
 
 REFUSAL = re.compile(r"cannot be given to a real Kafka: (.*)")
 UNEXPLAINED = "**unexplained**"
-CONTROLS = {None: "none", "shown": "**shows it too**", "no-verdict": "no verdict",
-            "idle": "does not show it; a fault hit nothing",
+CONTROLS = {None: "none", "shown": "**also shows the anomaly**", "no-verdict": "no verdict",
+            "idle": "does not show the anomaly; a fault affected nothing",
             "other-violation": "**has another violation**"}
 HEAD = """# The model and a real Kafka
 
@@ -22,10 +22,10 @@ tests/peers/fidelity.py scenarios
 tests/peers/fidelity.py findings -j 3
 ```
 
-These commands write this page. `docs/confirm.md` explains how a plan runs on real processes.
+These commands generate this page. `docs/confirm.md` explains how a plan runs on real processes.
 
-**The nodes are real, but the clients are our models of the Java clients on both targets.** So this
-page compares the nodes. It does not say whether the Java clients behave like those models.
+**The Kafka runs use real nodes, but both targets use our models of the Java clients.** This page
+therefore compares only the nodes. It does not show whether the Java clients behave like our models.
 """
 
 
@@ -60,7 +60,7 @@ class LeftOut:
         self.refused, self.others = defaultdict(list), defaultdict(list)
 
     def takes(self, name: str, result) -> bool:
-        """Returns true if the result has no verdict. A refusal counts for its first reason."""
+        """Returns true if the result has no verdict. Only the first rejection reason counts."""
         if result and result["output"]:
             return False
         errors = result["errors"] if result else []
@@ -75,10 +75,11 @@ class LeftOut:
 
     def totals(self) -> str:
         refused, others = (sum(map(len, each.values())) for each in (self.refused, self.others))
-        return f"Refused: {refused}. Not run, or without a verdict: {others}."
+        return (f"Assize rejected {refused} because they cannot run on a real Kafka, and {others} "
+                "were not run or have no verdict.")
 
     def lists(self) -> str:
-        return groups("Refused", self.refused) + groups("Not run", self.others)
+        return groups("Rejected", self.refused) + groups("Not run", self.others)
 
 
 def violated(verdict: dict) -> set:
@@ -110,7 +111,7 @@ def scenario_row(name: str, model: dict, kafka: dict, explanations: dict) -> lis
         same += f". {explanations[name]}"
     if idle := [found[0] for error in kafka["errors"]
                 if (found := re.search(r"fault \d+ \(\w+\)(?= never fired)", error))]:
-        same += f"; on Kafka {', '.join(idle)} hit nothing"
+        same += f"; on Kafka {', '.join(idle)} affected nothing"
     return [f"`{name}`", guarantees(one), guarantees(other), same,
             *(f"{outage(one, kind)} / {outage(other, kind)}" for kind in ("write", "read")),
             f"{model['cpu_s']:.2f} / {cpu_of_kafka(other):.0f}"]
@@ -124,7 +125,7 @@ def scenarios_section(folder: Path, names: list, explanations: dict) -> str:
             both[name] = model, kafka
     differing = [name for name, (model, kafka) in both.items()
                  if violated(model["output"]) != violated(kafka["output"])]
-    totals = f"Of the {len(names)} scenarios of the library, {len(both)} ran on both targets."
+    totals = f"Of the {len(names)} scenarios in the library, {len(both)} ran on both targets."
     if both:
         real = [kafka["output"] for _, kafka in both.values()]
         same = len(both) - len(differing)
@@ -134,22 +135,27 @@ def scenarios_section(folder: Path, names: list, explanations: dict) -> str:
                     for each in real}
         overloaded = sum("was overloaded" in " ".join(each["notes"]) for each in real)
         totals += (
-            f" **{same} ({100 * same / len(both):.1f} %) violate the same guarantees**: "
-            f"{with_violation} violate some, and {same - with_violation} none. Different: "
-            f"{len(differing)}, of which unexplained: {len(set(differing) - set(explanations))}. "
-            f"The machine was overloaded in {overloaded} of the real runs. "
-            f"CPU time in all: {sum(model['cpu_s'] for model, _ in both.values()):.1f} s on the "
-            f"model, {sum(map(cpu_of_kafka, real)):.0f} s on Kafka. Versions: "
-            f"{', '.join(sorted(versions))}; Assize {', '.join(sorted({e['git'] for e in real}))}.")
+            f" **{same} ({100 * same / len(both):.1f} %) violate the same guarantees** on both "
+            f"targets. Of these, {with_violation} violate at least one guarantee, and "
+            f"{same - with_violation} violate none. The targets differ in {len(differing)} of the "
+            "scenarios, and we have no explanation for "
+            f"{len(set(differing) - set(explanations))} of the differences. "
+            f"The machine was overloaded in {overloaded} of the real runs. The total "
+            f"CPU time was {sum(model['cpu_s'] for model, _ in both.values()):.1f} s on the "
+            f"model and {sum(map(cpu_of_kafka, real)):.0f} s on Kafka. The runs used "
+            f"{', '.join(sorted(versions))}, and Assize "
+            f"{', '.join(sorted({e['git'] for e in real}))}.")
     rows = [scenario_row(name, *both[name], explanations)
             for name in sorted(both, key=lambda name: (name not in differing, name))]
     return "\n".join([
         "\n## Scenarios\n", paragraph(f"{totals} {left_out.totals()}"),
-        paragraph("Each scenario ran once on each target, unchanged. Both runs are judged only by "
-                  "what clients saw (`--clients-only`), and each violation counts, promised or "
-                  "not. A pair of figures is model / Kafka, in seconds. An outage is the longest "
-                  "of the run; a dash stands for less than a second. The CPU time on Kafka is "
-                  "that of its nodes and of Assize."),
+        paragraph("Each scenario ran once on each target, without changes. Both runs are "
+                  "checked using only what the clients saw (`--clients-only`). Every "
+                  "violation counts, whether or not Kafka gives that guarantee for the "
+                  "scenario. Where a cell has two figures, the first is for the model and the "
+                  "second is for Kafka, both in seconds. The outage columns show the longest "
+                  "outage of the run, and a dash means less than one second. The CPU time on "
+                  "Kafka includes both the Kafka nodes and Assize."),
         table(["scenario", "violated on the model", "violated on Kafka", "same", "write outage",
                "read outage", "CPU"], rows) + left_out.lists()])
 
@@ -181,16 +187,18 @@ def findings_section(folder: Path, names: list, caveats: dict, explanations: dic
             for name in sorted(tried, key=lambda name: (not is_confirmed(tried[name]), name))]
     return "\n".join([
         "\n## Findings\n",
-        paragraph(f"There are {len(names)} findings: bugs of Kafka, some of its limits, gaps of "
-                  f"the model, and open plans. `assize confirm` tried {len(tried)}, and **Kafka "
-                  f"showed the anomaly of {sum(each['shown'] > 0 for each in tried.values())}**. "
-                  f"{left_out.totals()}"),
-        paragraph("The figures say how well a tuned plan hits its moment, not how likely the "
-                  "anomaly is in production. "
-                  "The model's figure is of its seeds, with the plan adapted to the pace of JVMs. "
-                  "An attempt is idle if a fault hit nothing. The control run has the plan without "
-                  "its decisive fault, and holds if it breaks no promise. Of a cause in "
-                  "the client, Kafka shows only the answers of the nodes that lead there."),
+        paragraph(f"There are {len(names)} findings, which include Kafka bugs, some of Kafka's "
+                  "limits, gaps in the model, and open plans. We ran `assize confirm` on "
+                  f"{len(tried)} of them, and **Kafka showed the anomaly for "
+                  f"{sum(each['shown'] > 0 for each in tried.values())}**. {left_out.totals()}"),
+        paragraph("The figures show how reliably a tuned plan triggers the anomaly. They do "
+                  "not show how likely the anomaly is in production. The figure for the model "
+                  "counts seeds, and the model ran the plan with its timing adapted to the "
+                  "speed of JVMs. An attempt is idle if one of its faults affected nothing. "
+                  "The control run uses the same plan without the decisive fault, and it "
+                  "holds if it violates none of the guarantees that Kafka gives. When the "
+                  "cause is in the client, the Kafka runs confirm only that real nodes send "
+                  "the responses that trigger it."),
         table(["finding", "cause in", "Kafka", "anomaly", "shown by the model", "shown by Kafka",
                "idle", "no verdict", "control", "explanation"], rows) + left_out.lists()])
 

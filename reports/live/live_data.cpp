@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <iterator>
 #include <map>
+#include <memory>
 #include <nlohmann/json.hpp>
 #include <utility>
 
@@ -129,6 +130,8 @@ std::vector<std::uint64_t> story_of(const checkers::Verdict& verdict) {
 EventLog read_story(const std::vector<std::uint64_t>& story, const std::filesystem::path& trace,
                     const LiveTimeline& timeline) {
     EventLog log;
+    // The outline marks the log as an excerpt, from which the logs of replicas cannot be derived.
+    log.set_origin({.outline = std::make_shared<RunOutline>()});
     auto file = TraceFrames::open(trace);
     if (!file || story.empty()) return log;
     const EventLog& known = timeline.log();

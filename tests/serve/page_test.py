@@ -40,6 +40,8 @@ class Page(ServeTest):
         page.lose_records()
         page.wait_for(".tile.down", "broker-1")
         page.wait_for("#story .steps li", "crashes")
+        # The page has only some events, so it cannot know which offsets the replicas have.
+        self.assertNotIn("It is the only replica", "".join(page.texts("#story .steps li")))
         page.wait_for("#event-list td", "crashed")
         page.wait_for("#lanes .span.down")
         page.wait_for("#plots h3", "Sends a second")

@@ -190,13 +190,13 @@ void add_advice_without_values(Sentences& all, const checkers::Verdict& verdict,
                    fmt::format("Raise the quota {}, or reduce the traffic. Cost: other "
                                "clients get a smaller share.",
                                client->quota));
-    const bool is_allowed_repeat = is_repeated && !headline.is_about_service && headline.about &&
-                                   !headline.about->group.empty() && !headline.about->caveat &&
-                                   headline.about->promise != checkers::Promise::kPromised;
+    const bool is_allowed_repeat = is_repeated && headline.about && !headline.about->caveat &&
+                                   headline.about->promise != checkers::Promise::kPromised &&
+                                   headline.impact->what.starts_with("records that group ");
     if (all.empty() && is_allowed_repeat) {
         all.emplace_back(
-            "No setting prevents this. Make the processing idempotent, or write its results and "
-            "the offsets in one transaction.");
+            "No setting prevents all such duplicates. Make the processing idempotent, or write its "
+            "results and the offsets in one transaction.");
     }
 }
 

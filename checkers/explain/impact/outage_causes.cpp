@@ -385,6 +385,12 @@ private:
         }
         if (absence && absence->is_in_order && !known.is_static && span.length() <= kOrdinaryWait)
             return {owner + " had left the group, and the rebalance had not finished yet"};
+        if (absence && known.is_static && span.length() <= member.session_timeout) {
+            return until_timeout(
+                absence->text + ", and a static member keeps its partitions for up to",
+                known.is_classic ? "session.timeout.ms" : "group.consumer.session.timeout.ms",
+                member.session_timeout);
+        }
         if (absence) return {absence->text};
         if (member.longest_processing * 2 < span.length()) {
             return {"not all members had rejoined the group" + faults.during(span)};

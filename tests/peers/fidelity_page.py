@@ -195,8 +195,8 @@ def findings_section(folder: Path, names: list, caveats: dict, explanations: dic
                   "not show how likely the anomaly is in production. The figure for the model "
                   "counts seeds, and the model ran the plan with its timing adapted to the "
                   "speed of JVMs. An attempt is idle if one of its faults affected nothing. "
-                  "The control run uses the same plan without the decisive fault, and it "
-                  "holds if it violates none of the guarantees that Kafka gives. When the "
+                  "The control run uses the same plan without the decisive fault. A control "
+                  "run holds if none of Kafka's guarantees is violated. When the "
                   "cause is in the client, the Kafka runs confirm only that real nodes send "
                   "the responses that trigger it."),
         table(["finding", "cause in", "Kafka", "anomaly", "shown by the model", "shown by Kafka",

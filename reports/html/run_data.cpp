@@ -83,7 +83,6 @@ Json headline_json(const Story& story) {
             {"sentence", headline.sentence},
             {"line", headline.line()},
             {"reasons", story.reasons},
-            {"about_exit_code", story.about_exit_code},
             {"about_steps", story.about_steps},
             {"clients", story.clients},
             {"advice", story.advice}};

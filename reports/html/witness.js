@@ -18,7 +18,7 @@ function showStory(run, select) {
   const steps = run.story.map((step, index) => stepItem(step, index, select));
   byId("story").append(element("h1", {class: headline.tone}, headline.line),
     element("div", {class: "answer"}, byId("picture"), element("div", {class: "words"},
-      paragraphs([...headline.reasons, headline.about_exit_code]),
+      paragraphs(headline.reasons),
       part("What clients saw", ...paragraphs(headline.clients)),
       part("How to prevent it", ...paragraphs(headline.advice)),
       run.title ? element("p", {class: "quiet"}, `Scenario: ${run.title}`) : "")));

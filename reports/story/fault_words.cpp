@@ -131,6 +131,17 @@ std::string restart_of(const StoryEvents& events, const StoryEvents::Fault& faul
     return is_one ? " It stays down." : " They stay down.";
 }
 
+/// Returns true if a fault stops one process, which an earlier fault has already stopped.
+bool is_already_down(const StoryEvents& events, const StoryEvents::Fault& fault) {
+    if (!fault.stops_targets || fault.targets.size() != 1) return false;
+    bool is_down = false;
+    for (const std::size_t event : events.of({"process_started", "process_died"})) {
+        if (event < fault.began && events.log.process_of(event) == fault.targets.front())
+            is_down = events.log.kind_of(event) == "process_died";
+    }
+    return is_down;
+}
+
 /// Marks the first mention of the broker that leads the story's partition when a fault starts.
 void mark_leader(std::string& sentence, const StoryEvents& events,
                  const StoryEvents::Fault& fault) {
@@ -161,6 +172,10 @@ const FaultWords& words_of_fault(const std::string& what) {
 std::string fault_sentence(const StoryEvents& events, const StoryEvents::Fault& fault) {
     const std::string what = events.text(fault.began, "what");
     const FaultWords& words = words_of_fault(what);
+    if ((words.label == "crash" || words.label == "shutdown") && is_already_down(events, fault)) {
+        return fmt::format("Another {} keeps {} down.{}", words.label, fault.targets.front(),
+                           restart_of(events, fault));
+    }
     std::vector<std::string> matches = *match_pattern(words.what, what);
     for (std::string& each : matches) each = with_list_in_words(each, fault);
     std::string sentence(words.sentence);

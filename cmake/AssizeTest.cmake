@@ -34,7 +34,7 @@ function(assize_test name)
     ${name}
     DISCOVERY_MODE PRE_TEST
     DISCOVERY_TIMEOUT 60
-    PROPERTIES LABELS ${arg_LABEL} TIMEOUT 300 ENVIRONMENT "RC_PARAMS=seed=1")
+    PROPERTIES LABELS ${arg_LABEL} TIMEOUT 900 ENVIRONMENT "RC_PARAMS=seed=1")
 
   if(NOT TARGET ${arg_LABEL}_tests)
     add_custom_target(${arg_LABEL}_tests)

@@ -27,7 +27,9 @@ final class Server {
     /** Returns when the cluster is ready. */
     Server(List<String> arguments) throws IOException, InterruptedException {
         String parent = System.getProperty("assize.out", System.getProperty("java.io.tmpdir"));
-        out = Files.createTempDirectory(Files.createDirectories(Path.of(parent)), "assize");
+        // The path is absolute, so that the path of a report can be opened from any folder.
+        out = Files.createTempDirectory(Files.createDirectories(Path.of(parent)), "assize")
+                .toAbsolutePath();
         log = out.resolve("serve.log");
         List<String> command = new ArrayList<>(List.of(
                 System.getenv().getOrDefault("ASSIZE_PROGRAM", "assize"),

@@ -153,7 +153,7 @@ class Page(ServeTest):
         page = self.open(path)
         page.resize(360, 800)
         self.addCleanup(self.browser.execute_cdp_cmd, "Emulation.clearDeviceMetricsOverride", {})
-        page.wait_for("#topic-list .pager", "1 to 20 of 2\xa0000")
+        page.wait_for("#topic-list .pager", "1 to 20 of 2,000")
         self.assertEqual(len(page.texts(".brokers .tile")), 50)
         self.assertLess(len(page.texts("main *")), 4000)
         page.until(lambda: self.browser.execute_script(

@@ -25,7 +25,7 @@ Plan without_fault(const Plan& plan, std::size_t fault);
 ///
 /// Returns none if the runs would need more than `events_most` events in all, or if one of them has
 /// no verdict. The limit counts events and not time, so the output is the same on every machine.
-/// `options` are those of the further runs, which should write no files.
+/// `options` apply to the further runs, which should write no files.
 std::optional<std::vector<std::int64_t>> faults_needed_for(const Plan& plan,
                                                            const checkers::Verdict& verdict,
                                                            std::int64_t events,

@@ -56,7 +56,7 @@ struct EditText {
 struct Advice {
     int number;                      // Of the fix, from 1. It is 0 if there is no fix.
     std::string title;               // "Set min.insync.replicas=2 (now 1)", "No setting helps"
-    const Fix* fix = nullptr;        // That of the first cell, or null.
+    const Fix* fix = nullptr;        // The fix for the first cell, or null.
     std::vector<Place> places = {};  // The most urgent first. Never empty.
     /// True if the edits of the fix and of another fix would undo or repeat each other.
     bool shares_lines = false;

@@ -43,7 +43,7 @@ std::vector<sim::Instant> times_of(const std::vector<checkers::WitnessStep>& wit
     return times;
 }
 
-/// Returns the story of the run, and sets the steps of the explanation to those of the story.
+/// Returns the story of the run. Gives the explanation one step for each step of that story.
 reports::Story story_for(ExaminedRun& run, Explanation& explanation,
                          const ExplainOptions& options) {
     if (!run.summary.needed_faults) {

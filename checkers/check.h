@@ -8,8 +8,8 @@
 #include <string_view>
 #include <vector>
 
-#include "checkers/attribution/attribution.h"
 #include "checkers/caveat_list.h"
+#include "checkers/caveats/matching/attribution.h"
 #include "checkers/contract/contract.h"
 #include "checkers/core/router.h"
 #include "checkers/core/run_clock.h"
@@ -92,7 +92,7 @@ private:
     CheckerSetOptions options_;
     RetentionSettings retention_;
     WhiteBox white_box_;
-    ledger::Ledger ledger_;
+    state::Ledger ledger_;
     RunState run_{setup_, trace_, clock_, white_box_, ledger_};
     Contract contract_{setup_, run_.healing()};
     Causes causes_{trace_, run_.processes(), white_box_.shadows(), ledger_};

@@ -3,7 +3,7 @@
 #include <cstdint>
 #include <functional>
 
-#include "checkers/attribution/attribution.h"
+#include "checkers/caveats/matching/attribution.h"
 #include "checkers/contract/contract.h"
 #include "checkers/core/caveat_info.h"
 #include "checkers/properties/property.h"

@@ -5,7 +5,7 @@
 
 #include <vector>
 
-#include "checkers/attribution/attribution.h"
+#include "checkers/caveats/matching/attribution.h"
 #include "checkers/contract/contract.h"
 #include "checkers/properties/property.h"
 #include "checkers/verdict.h"

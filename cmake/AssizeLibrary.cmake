@@ -1,23 +1,46 @@
-# assize_library(NAME [HEADERS ...] [SOURCES ...] [DEPENDS ...])
+# assize_files(VARIABLE SUFFIX <folders>)
+#
+# Stores all files with the suffix that are in the folders or their subfolders. CMake configures
+# again when one of these folders changes, so a new file needs no entry in any list.
+# (CONFIGURE_DEPENDS would do that too, but `ninja -n` could then never report "no work to do".)
+function(assize_files variable suffix)
+  set(all "")
+  foreach(folder IN LISTS ARGN)
+    get_filename_component(folder "${folder}" ABSOLUTE)
+    file(GLOB_RECURSE files "${folder}/*${suffix}")
+    list(APPEND all ${files})
+  endforeach()
+  list(TRANSFORM all REPLACE "/[^/]*$" "" OUTPUT_VARIABLE folders)
+  list(REMOVE_DUPLICATES folders)
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${folders})
+  set(${variable} ${all} PARENT_SCOPE)
+endfunction()
+
+# assize_library(NAME [FOLDERS ...] [DEPENDS ...])
 #
 # Adds the library of a top-level folder: target assize_<NAME>, used as assize::<NAME>, installed
-# and exported with its headers. Includes are relative to the repository root ("sim/time.h"), so
-# they contain the name of the folder. Subfolders add their files with assize_sources().
+# and exported with its headers. It consists of all C++ files in FOLDERS, which is the current
+# folder by default. Includes are relative to the repository root ("sim/time.h").
 #
 # DEPENDS takes the arguments of target_link_libraries, with the scopes PUBLIC and PRIVATE.
 function(assize_library name)
-  cmake_parse_arguments(PARSE_ARGV 1 arg "" "" "HEADERS;SOURCES;DEPENDS")
+  cmake_parse_arguments(PARSE_ARGV 1 arg "" "" "FOLDERS;DEPENDS")
   if(arg_UNPARSED_ARGUMENTS)
-    message(FATAL_ERROR "assize_library(${name}): expected HEADERS, SOURCES or DEPENDS")
+    message(FATAL_ERROR "assize_library(${name}): expected FOLDERS or DEPENDS")
   endif()
+  if(NOT arg_FOLDERS)
+    set(arg_FOLDERS .)
+  endif()
+  assize_files(sources .cpp ${arg_FOLDERS})
+  assize_files(headers .h ${arg_FOLDERS})
 
   set(target assize_${name})
-  add_library(${target} STATIC ${arg_SOURCES})
+  add_library(${target} STATIC ${sources})
   assize_hold_to_house_rules(${target})
   add_library(assize::${name} ALIAS ${target})
 
   target_sources(${target} PUBLIC FILE_SET HEADERS BASE_DIRS "${PROJECT_SOURCE_DIR}"
-                                  FILES ${arg_HEADERS})
+                                  FILES ${headers})
   target_compile_features(${target} PUBLIC cxx_std_20)
   target_link_libraries(${target} ${arg_DEPENDS})
   set_target_properties(${target} PROPERTIES EXPORT_NAME ${name})
@@ -29,37 +52,32 @@ function(assize_library name)
     FILE_SET HEADERS DESTINATION "${CMAKE_INSTALL_INCLUDEDIR}/assize")
 endfunction()
 
-# assize_sources(NAME HEADERS ... SOURCES ...)
+# assize_unit(TARGET NAME <optimisation option> [NOT_FOR_RUN] [FOLDERS ...] [GENERATED <files>])
 #
-# Adds the files of a subfolder to the library of its top-level folder.
-function(assize_sources name)
-  cmake_parse_arguments(PARSE_ARGV 1 arg "" "" "HEADERS;SOURCES")
-  if(arg_UNPARSED_ARGUMENTS)
-    message(FATAL_ERROR "assize_sources(${name}): expected HEADERS and SOURCES")
-  endif()
-  list(TRANSFORM arg_HEADERS PREPEND "${CMAKE_CURRENT_SOURCE_DIR}/")
-  list(TRANSFORM arg_SOURCES PREPEND "${CMAKE_CURRENT_SOURCE_DIR}/")
-  target_sources(assize_${name} PRIVATE ${arg_SOURCES} PUBLIC FILE_SET HEADERS FILES ${arg_HEADERS})
-endfunction()
-
-# assize_unit(TARGET NAME <optimisation option> [NOT_FOR_RUN] [MATCHING <regular expression>])
-#
-# In the preset `release`, compiles the sources of TARGET whose paths match, or else all, as one
-# file. A later call takes sources from an earlier one. The optimiser takes two thirds of a build,
-# so code that runs once for each run or command gets less of it (docs/adr/0014).
+# In the preset `release`, compiles the sources of TARGET that are in FOLDERS or their subfolders as
+# one file. Without FOLDERS and GENERATED, the unit takes all sources. A later call takes sources
+# from an earlier one, so a subfolder must be named after its parent. The optimiser takes two thirds
+# of a build, so code that runs once for each run or command gets less of it (docs/adr/0014).
 #
 # NOT_FOR_RUN leaves the unit out of assize_run_program(), so a first verdict does not wait for it.
 function(assize_unit target name optimisation)
-  cmake_parse_arguments(PARSE_ARGV 3 arg "NOT_FOR_RUN" "MATCHING" "")
+  cmake_parse_arguments(PARSE_ARGV 3 arg "NOT_FOR_RUN" "" "FOLDERS;GENERATED")
   if(NOT CMAKE_UNITY_BUILD_BATCH_SIZE STREQUAL "0")
     return()
   endif()
   if(ASSIZE_COVERAGE AND target STREQUAL "assize_model")
     set(optimisation -Og)
   endif()
-  get_target_property(sources ${target} SOURCES)
-  if(arg_MATCHING)
-    list(FILTER sources INCLUDE REGEX "${arg_MATCHING}")
+  set(sources ${arg_GENERATED})
+  foreach(folder IN LISTS arg_FOLDERS)
+    assize_files(found .cpp "${folder}")
+    if(NOT found)
+      message(FATAL_ERROR "assize_unit(${target} ${name}): the folder ${folder} has no sources")
+    endif()
+    list(APPEND sources ${found})
+  endforeach()
+  if(NOT sources)
+    get_target_property(sources ${target} SOURCES)
   endif()
   set_target_properties(${target} PROPERTIES UNITY_BUILD_MODE GROUP)
   set_source_files_properties(${sources} PROPERTIES UNITY_GROUP ${name})

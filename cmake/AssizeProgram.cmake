@@ -42,7 +42,7 @@ function(assize_run_program name)
   list(JOIN objects "$<SEMICOLON>" objects)
   set(objects "$<REMOVE_DUPLICATES:$<FILTER:${objects},EXCLUDE,${left_out}>>")
 
-  set(revision "${CMAKE_CURRENT_BINARY_DIR}/revision.cpp")
+  set(revision "${CMAKE_CURRENT_BINARY_DIR}/${name}_revision.cpp")
   assize_revision(OUTPUT "${revision}" DEPENDS "${objects}")
   assize_executable(${name} ${arg_SOURCES} "${revision}")
   target_link_options(${name} PRIVATE "${objects}")

@@ -1,5 +1,17 @@
+# Writes a file as a string literal, because the installed program has no source tree.
+function(embed_text file)
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS "${file}")
+  file(READ "${file}" text)
+  file(CONFIGURE OUTPUT "${PROJECT_BINARY_DIR}/generated/scenarios/${file}.inc"
+       CONTENT "R\"text(@text@)text\"\n" @ONLY)
+endfunction()
+embed_text(real/nodes/pom.xml)
+embed_text(cli/commands/init.toml)
+
+# The library that other projects link (docs/embedding.md).
 assize_library(
   scenarios
+  FOLDERS os plan generate format target workloads faults run monitor batch real testing
   DEPENDS
   PUBLIC
   assize::checkers
@@ -12,51 +24,61 @@ assize_library(
   nlohmann_json::nlohmann_json
   OpenSSL::SSL
   prometheus-cpp::core
-  PkgConfig::httplib
   pugixml::pugixml
-  rdkafka::rdkafka
   simdjson::simdjson
-  tomlplusplus::tomlplusplus
-  yaml-cpp)
+  tomlplusplus::tomlplusplus)
 
-# Subfolders add their files to the library. Each depends only on those above it in this list.
-add_subdirectory(os)
-add_subdirectory(plan)
-add_subdirectory(generate)
-add_subdirectory(format)
-add_subdirectory(target)
-add_subdirectory(workloads)
-add_subdirectory(faults)
-add_subdirectory(run)
-add_subdirectory(hunt)
-add_subdirectory(audit)
-add_subdirectory(sweep)
-add_subdirectory(monitor)
-add_subdirectory(serve)
-add_subdirectory(app_hunt)
-add_subdirectory(real)
-add_subdirectory(confirm)
-add_subdirectory(testing)
-add_subdirectory(cli)
+# `./assize run` waits only for the folders that are named here (docs/adr/0020).
+assize_unit(assize_scenarios batch -Og NOT_FOR_RUN)
+assize_unit(assize_scenarios observers -O2 NOT_FOR_RUN FOLDERS batch/observers real/proxy)
+assize_unit(assize_scenarios plans -Og FOLDERS os plan generate format faults monitor)
+assize_unit(assize_scenarios events -O2 FOLDERS target workloads run plan/records faults/triggers
+                                                monitor/counters)
 
-# A new folder is in the unit `tools`, which `./assize run` does not wait for (docs/adr/0020).
-assize_unit(assize_scenarios tools -Og NOT_FOR_RUN)
-assize_unit(assize_scenarios sessions -Og NOT_FOR_RUN MATCHING "/scenarios/(serve|app_hunt)/")
-assize_unit(assize_scenarios real -Og NOT_FOR_RUN MATCHING "/scenarios/real/")
-assize_unit(assize_scenarios proxy -O2 NOT_FOR_RUN MATCHING "/scenarios/real/proxy/")
-assize_unit(assize_scenarios confirm -Og NOT_FOR_RUN MATCHING "/scenarios/confirm/")
-set(of_serve "/serve/(gateway|input_source|live/|live_report|real_clients|recorder|session.cpp)")
-set(of_hunt "/hunt/(probes|trace_features|witness_shape)")
-assize_unit(assize_scenarios observers -O2 NOT_FOR_RUN MATCHING "${of_serve}|${of_hunt}")
+# The rest of the program. It is a library only so that tests can link it, and is not installed.
+include(console/BuildInfo.cmake)
+assize_files(sources .cpp console tools cli)
+assize_files(mpi_sources .cpp tools/hunt/mpi)
+assize_files(main_sources .cpp cli/main)
+list(REMOVE_ITEM sources ${mpi_sources} ${main_sources})
+add_library(assize_tools STATIC ${sources} "${build_info_source}")
+assize_hold_to_house_rules(assize_tools)
+target_link_libraries(
+  assize_tools
+  PUBLIC assize::scenarios nlohmann_json::nlohmann_json
+  PRIVATE CLI11::CLI11 OpenSSL::SSL PkgConfig::httplib rdkafka::rdkafka simdjson::simdjson
+          tomlplusplus::tomlplusplus yaml-cpp)
 
-assize_unit(assize_scenarios plans -Og MATCHING
-            "/scenarios/(os|plan|generate|format|faults|monitor)/")
-set(per_event "/scenarios/(target|workloads|run)/")
-set(more "/(down_counts|event_trigger|node_counters|response_watch|scratch_file|send_stream).cpp")
-assize_unit(assize_scenarios events -O2 MATCHING "${per_event}|${more}")
+assize_unit(assize_tools tools -Og NOT_FOR_RUN)
+assize_unit(assize_tools sessions -Og NOT_FOR_RUN FOLDERS tools/serve tools/confirm)
+assize_unit(assize_tools gateway -O2 NOT_FOR_RUN FOLDERS tools/serve/gateway tools/serve/live
+                                                         tools/serve/recorder)
+assize_unit(assize_tools run -Og FOLDERS console tools/run cli)
+assize_unit(assize_tools commands -Og NOT_FOR_RUN FOLDERS cli/commands)
+assize_unit(assize_tools run -Og FOLDERS cli/commands/run)
 
+# Only the full program links MPI.
+add_library(assize_mpi STATIC ${mpi_sources})
+assize_hold_to_house_rules(assize_mpi)
+target_include_directories(assize_mpi PRIVATE "${PROJECT_SOURCE_DIR}")
+if(ASSIZE_WITH_MPI AND MPI_CXX_FOUND)
+  target_link_libraries(assize_mpi PRIVATE MPI::MPI_CXX)
+  target_compile_definitions(assize_mpi PRIVATE ASSIZE_HAS_MPI)
+endif()
+
+# The packages contain the component `runtime` (cmake/package).
+set(CMAKE_INSTALL_DEFAULT_COMPONENT_NAME runtime)
+install(DIRECTORY library/ DESTINATION "${CMAKE_INSTALL_DATADIR}/assize/scenarios")
+
+set(revision "${CMAKE_CURRENT_BINARY_DIR}/revision.cpp")
+assize_revision(OUTPUT "${revision}" DEPENDS assize_tools assize_scenarios assize_sim)
+assize_program(
+  assize
+  SOURCES cli/main/assize.cpp "${revision}"
+  DEPENDS assize_tools assize_mpi
+  DESTINATION "${CMAKE_INSTALL_BINDIR}")
 assize_link_optimised_units_first(assize)
 assize_run_program(
   assize-run
-  SOURCES cli/main_of_run.cpp
-  FROM assize_cli assize_scenarios assize_reports assize_checkers assize_model assize_sim)
+  SOURCES cli/main/assize_run.cpp
+  FROM assize_tools assize_scenarios assize_reports assize_checkers assize_model assize_sim)

@@ -43,7 +43,7 @@ void AppHistory::on_identified(const model::RecordIdentified& fact) {
     const auto send = parse_send_value(fact.value);
     if (!send || !fact.identity) return;
     std::vector<std::uint32_t>& all = of_sends_[std::string(send->producer)];
-    all.resize(std::max<std::size_t>(all.size(), send->number + 1), ledger::kNoNumber);
+    all.resize(std::max<std::size_t>(all.size(), send->number + 1), state::kNoNumber);
     all[send->number] = identities_.of(*fact.identity);
 }
 
@@ -61,7 +61,7 @@ void AppHistory::on_process(const Events& event) {
 std::uint32_t AppHistory::identity_of(std::string_view producer, std::uint32_t send) const {
     const auto found = of_sends_.find(producer);
     const bool is_known = found != of_sends_.end() && send < found->second.size();
-    return is_known ? found->second[send] : ledger::kNoNumber;
+    return is_known ? found->second[send] : state::kNoNumber;
 }
 
 bool AppHistory::was_accepted(std::string_view identity) const {

@@ -44,7 +44,7 @@ public:
     explicit AppHistory(const sim::Trace& trace) : trace_(trace) {}
     void on_event(const Events& event);
 
-    /// Returns the number of the identity of a send, or ledger::kNoNumber if it has none.
+    /// Returns the number of the identity of a send, or state::kNoNumber if it has none.
     std::uint32_t identity_of(std::string_view producer, std::uint32_t send) const;
     const std::string& text_of(std::uint32_t identity) const { return identities_[identity]; }
     bool was_accepted(std::string_view identity) const;
@@ -69,7 +69,7 @@ private:
     void on_process(const Events& event);
 
     const sim::Trace& trace_;
-    ledger::Names identities_;
+    state::Names identities_;
     std::map<std::string, std::vector<std::uint32_t>, std::less<>> of_sends_;  // By producer.
     std::vector<bool> is_accepted_;                                            // By identity.
     std::vector<Accepted> accepted_;

@@ -345,11 +345,11 @@ const Item* lost_by_cluster(const Case& lost, const Traffic& traffic) {
     const auto found = std::ranges::find_if(lost.outputs, [&](const Item& each) {
         if (!each.send.known()) return false;
         // With acks=0 nobody has promised anything, and a transaction may have been aborted.
-        const ledger::Send send = traffic.book.sends().at(each.send);
+        const state::Send send = traffic.book.sends().at(each.send);
         return send.acks != 0 && traffic.book.record_index().is_lost(each.send) &&
-               (send.transaction == ledger::kNoNumber ||
+               (send.transaction == state::kNoNumber ||
                 traffic.book.transactions().all()[send.transaction].is_told(
-                    ledger::Transaction::End::kCommit));
+                    state::Transaction::End::kCommit));
     });
     return found == lost.outputs.end() ? nullptr : &*found;
 }

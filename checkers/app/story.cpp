@@ -13,8 +13,8 @@ namespace assize::checkers::app {
 
 namespace {
 
-using ledger::kNoEvent;
-using ledger::kNoNumber;
+using state::kNoEvent;
+using state::kNoNumber;
 
 class Story {
 public:
@@ -79,7 +79,7 @@ public:
         verdict_.expected = output_in_words() + " only for a committed input";
         verdict_.observed =
             delivery_.to.empty() ? "such a line" : "it is at " + traffic_.name_of(output);
-        const ledger::WrittenBatch& batch = batch_of(input_);
+        const state::WrittenBatch& batch = batch_of(input_);
         step(batch.written, "the input");
         if (batch.closed_by != kNoNumber)
             step(book_.logs().written()[batch.closed_by].written, "the input is aborted");
@@ -93,7 +93,7 @@ private:
     // --- Losses.
 
     std::string why_cut(const Item& output) {
-        const ledger::Send send = book_.sends().at(output.send);
+        const state::Send send = book_.sends().at(output.send);
         step(send.ended, "its output is acknowledged");
         if (output.written != kNoNumber) step(batch_of(output).cut, "drops the output");
         verdict_.observed =
@@ -107,7 +107,7 @@ private:
         const std::string name = book_.name_of(output.send);
         step(output.event, "its output");
         if (output.presence != Presence::kAborted) {
-            const ledger::SentBatch* batch = book_.sends().batch_of(output.send);
+            const state::SentBatch* batch = book_.sends().batch_of(output.send);
             const sim::EventId failed = batch ? batch->retried : kNoEvent;
             verdict_.observed = fmt::format("its output {} was sent, and is in no log", name);
             if (const AppHistory::Stop* stop = first_stop_between(output.event, failed)) {
@@ -122,7 +122,7 @@ private:
             return "the application went on without an acknowledgement: wait for the result of "
                    "each send, and send again after an error";
         }
-        const ledger::WrittenBatch& batch = batch_of(output);
+        const state::WrittenBatch& batch = batch_of(output);
         const bool is_open = batch.closed_by == kNoNumber;
         verdict_.observed =
             fmt::format("its output {} is in a transaction that {}", traffic_.name_of(output),
@@ -214,10 +214,10 @@ private:
         if (input_.partition == kNoNumber || !traffic_.is_committed(input_, groups))
             return kNoEvent;
         const auto& all = book_.commits().find(groups.front(), input_.partition).written;
-        const auto first = std::ranges::find_if(all, [&](const ledger::CommittedOffset& each) {
+        const auto first = std::ranges::find_if(all, [&](const state::CommittedOffset& each) {
             return each.offset > input_.offset && each.written > input_.event;
         });
-        const auto next = std::find_if(first, all.end(), [&](const ledger::CommittedOffset& each) {
+        const auto next = std::find_if(first, all.end(), [&](const state::CommittedOffset& each) {
             return each.offset != first->offset;
         });
         if (next != all.end()) next_commit_ = next->written;
@@ -227,7 +227,7 @@ private:
 
     void add_final_read() {
         const std::uint32_t partition = book_.find_partition(delivery_.to + "-0");
-        const ledger::ReadSpan* span = book_.read_spans().final_of(partition);
+        const state::ReadSpan* span = book_.read_spans().final_of(partition);
         if (span) step(span->final_read, "it is in no partition");
     }
 
@@ -236,7 +236,7 @@ private:
     std::string why_retried(const Item& first, const Item& second) {
         step(first.event, "the only send");
         step(batch_of(first).written, "the first copy");
-        const ledger::SentBatch& sent = *book_.sends().batch_of(first.send);
+        const state::SentBatch& sent = *book_.sends().batch_of(first.send);
         step(sent.retried, "the producer does not know of it");
         step(batch_of(second).written, "the second copy");
         if (sent.producer_id < 0)
@@ -260,10 +260,10 @@ private:
         if (!is_fetched_again) {
             if (stop)
                 return fmt::format("{}, and the application then did that work again", stop->what);
-            const ledger::SentBatch* batch =
+            const state::SentBatch* batch =
                 first.send.known() ? book_.sends().batch_of(first.send) : nullptr;
             if (!batch) return "the application processed one fetched record twice";
-            const ledger::Send send = book_.sends().at(first.send);
+            const state::Send send = book_.sends().at(first.send);
             if (batch->retried == kNoEvent && send.ok() && send.ended < second.event) {
                 step(send.ended, "the first copy is acknowledged");
                 return "the application sent it again itself, although the first send had "
@@ -311,7 +311,7 @@ private:
     }
 
     void add_resumption(sim::EventId after, std::string role) {
-        for (const ledger::ReadSpan* span : traffic_.spans_of(input_.partition)) {
+        for (const state::ReadSpan* span : traffic_.spans_of(input_.partition)) {
             if (span->assigned > after) return step(span->assigned, std::move(role));
         }
     }
@@ -327,7 +327,7 @@ private:
         if (std::ranges::count(verdict_.subjects, place) == 0) verdict_.subjects.push_back(place);
     }
 
-    const ledger::WrittenBatch& batch_of(const Item& item) const {
+    const state::WrittenBatch& batch_of(const Item& item) const {
         return book_.logs().written().at(item.written);
     }
 
@@ -353,7 +353,7 @@ private:
     const Delivery& delivery_;
     const Traffic& traffic_;
     PropertyVerdict& verdict_;
-    const ledger::Ledger& book_ = traffic_.book;
+    const state::Ledger& book_ = traffic_.book;
     const Item& input_ = case_.input;
     const std::vector<Fetch> fetches_ =
         delivery_.from.empty() ? std::vector<Fetch>() : traffic_.fetches_of(input_);

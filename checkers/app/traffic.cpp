@@ -45,7 +45,7 @@ Traffic::Traffic(const AppSetup& app_setup, const AppHistory& app_history,
       run(run_state),
       book(run.ledger()),
       spans_(book.partitions()) {
-    for (const ledger::ReadSpan& span : book.read_spans().all()) {
+    for (const state::ReadSpan& span : book.read_spans().all()) {
         const std::string& reader = book.read_spans().reader_name(span.reader);
         if (run.setup().consumer(reader) && !setup.simulated_consumers.contains(reader) &&
             !span.deliveries.empty())
@@ -81,19 +81,19 @@ std::vector<Item> Traffic::outputs_of(const Delivery& delivery) const {
 }
 
 std::vector<Item> Traffic::records_of(const std::string& topic, const Delivery& delivery) const {
-    const ledger::Sends& sends = book.sends();
+    const state::Sends& sends = book.sends();
     std::vector<Item> items;
     for (std::uint32_t producer = 0; producer < sends.producers(); ++producer) {
-        for (ledger::SendRef ref{producer, 0}; ref.number < sends.of(producer).size();
+        for (state::SendRef ref{producer, 0}; ref.number < sends.of(producer).size();
              ++ref.number) {
-            const ledger::Send send = sends.at(ref);
+            const state::Send send = sends.at(ref);
             if (!send.invoked_at_all() || book.word(send.topic) != topic) continue;
             const std::uint32_t identity =
                 history.identity_of(sends.producer_name(producer), ref.number);
-            const bool is_identified = delivery.group.empty() && identity != ledger::kNoNumber;
+            const bool is_identified = delivery.group.empty() && identity != state::kNoNumber;
             Item item{is_identified ? std::int64_t{identity} : Item::kNoIdentity,
                       Presence::kUnwritten, send.invoked, ref};
-            book.record_index().for_each_location(ref, [&](const ledger::RecordLocation& at) {
+            book.record_index().for_each_location(ref, [&](const state::RecordLocation& at) {
                 item.presence = presence_of(at);
                 item.partition = at.partition;
                 item.written = at.written;
@@ -109,12 +109,12 @@ std::vector<Item> Traffic::records_of(const std::string& topic, const Delivery& 
     return by_identity(std::move(items));
 }
 
-Presence Traffic::presence_of(const ledger::RecordLocation& location) const {
+Presence Traffic::presence_of(const state::RecordLocation& location) const {
     if (!location.survives && !location.deleted) return Presence::kCut;
-    const ledger::TransactionFate fate = book.fate_of(location);
-    const bool was_read = location.final_read != ledger::kNoEvent;
-    if (fate == ledger::TransactionFate::kAborted) return Presence::kAborted;
-    if (fate == ledger::TransactionFate::kOpen) {
+    const state::TransactionFate fate = book.fate_of(location);
+    const bool was_read = location.final_read != state::kNoEvent;
+    if (fate == state::TransactionFate::kAborted) return Presence::kAborted;
+    if (fate == state::TransactionFate::kOpen) {
         // Without a coordinator, or behind a deletion, a commit may lack its marker.
         return was_read && !run.healing().has_failed() ? Presence::kAborted : Presence::kUnknown;
     }
@@ -126,8 +126,8 @@ Presence Traffic::presence_of(const ledger::RecordLocation& location) const {
 
 std::vector<Fetch> Traffic::fetches_of(const Item& input) const {
     std::vector<Fetch> fetches;
-    if (input.partition == ledger::kNoNumber) return fetches;
-    for (const ledger::ReadSpan* span : spans_[input.partition]) {
+    if (input.partition == state::kNoNumber) return fetches;
+    for (const state::ReadSpan* span : spans_[input.partition]) {
         // The offsets of a real consumer's span increase: each jump begins another.
         std::size_t low = 0;
         for (std::size_t high = span->deliveries.size() - 1; low < high;) {
@@ -138,7 +138,7 @@ std::vector<Fetch> Traffic::fetches_of(const Item& input) const {
                 high = middle;
             }
         }
-        const ledger::Delivery found = span->deliveries[low];
+        const state::Delivery found = span->deliveries[low];
         if (found.offset == input.offset) fetches.push_back({found.event, found.send});
     }
     sim::stable_sort(fetches, {}, &Fetch::event);
@@ -148,7 +148,7 @@ std::vector<Fetch> Traffic::fetches_of(const Item& input) const {
 std::vector<std::uint32_t> Traffic::groups_of(const Delivery& delivery) const {
     std::set<std::uint32_t> groups;
     book.commits().for_each([&](std::uint32_t group, std::uint32_t partition,
-                                const ledger::Commits::OfPartition& commits) {
+                                const state::Commits::OfPartition& commits) {
         const std::string& name = book.group_name(group);
         const bool is_its = delivery.group.empty() ? !setup.simulated_groups.contains(name)
                                                    : name == delivery.group;
@@ -160,10 +160,10 @@ std::vector<std::uint32_t> Traffic::groups_of(const Delivery& delivery) const {
 
 bool Traffic::is_committed(const Item& input, const std::vector<std::uint32_t>& groups) const {
     const auto has_passed = [&](std::uint32_t group) {
-        const ledger::CommittedOffset* last =
+        const state::CommittedOffset* last =
             book.commits().find(group, input.partition).in_force_at(sim::EventId(UINT64_MAX));
         return last && last->offset > input.offset && last->written > input.event &&
-               last->removed == ledger::kNoEvent;
+               last->removed == state::kNoEvent;
     };
     return !groups.empty() && std::ranges::all_of(groups, has_passed);
 }
@@ -187,7 +187,7 @@ std::vector<std::string> Traffic::topics_written() const {
     }
     std::set<std::uint32_t> partitions;
     std::vector<std::pair<sim::EventId, std::string>> uses;
-    for (const ledger::SentBatch& batch : book.sends().batches()) {
+    for (const state::SentBatch& batch : book.sends().batches()) {
         if (real.contains(batch.producer) && partitions.insert(batch.partition).second)
             uses.emplace_back(batch.first_sent, topic_of(book.partition_name(batch.partition)));
     }
@@ -207,15 +207,15 @@ std::optional<Delivery> Traffic::apparent_pipeline() const {
     };
     Uses reads;
     for (const auto& spans : spans_) {
-        for (const ledger::ReadSpan* span : spans)
+        for (const state::ReadSpan* span : spans)
             add(reads, topic_of(book.partition_name(span->partition)), span->deliveries[0].event,
                 span->deliveries.size());
     }
     Uses writes;
     for (std::uint32_t producer = 0; producer < book.sends().producers(); ++producer) {
-        for (ledger::SendRef ref{producer, 0}; ref.number < book.sends().of(producer).size();
+        for (state::SendRef ref{producer, 0}; ref.number < book.sends().of(producer).size();
              ++ref.number) {
-            const ledger::Send send = book.sends().at(ref);
+            const state::Send send = book.sends().at(ref);
             if (send.invoked_at_all()) add(writes, book.word(send.topic), send.invoked, 1);
         }
     }
@@ -236,7 +236,7 @@ std::optional<Delivery> Traffic::apparent_pipeline() const {
 }
 
 std::string Traffic::name_of(const Item& item) const {
-    if (item.partition != ledger::kNoNumber)
+    if (item.partition != state::kNoNumber)
         return fmt::format("{}@{}", book.partition_name(item.partition), item.offset);
     return item.send.known() ? book.name_of(item.send) : "a partition that never existed";
 }

@@ -51,16 +51,16 @@ struct Item {
     std::int64_t identity;  // A number of AppHistory; for a group, partition and offset.
     Presence presence;
     sim::EventId event;  // The begin of its send, or its line.
-    ledger::SendRef send = {};
-    std::uint32_t partition = ledger::kNoNumber;
-    std::uint32_t written = ledger::kNoNumber;  // In Logs::written().
-    std::int64_t offset = ledger::kNoOffset;
+    state::SendRef send = {};
+    std::uint32_t partition = state::kNoNumber;
+    std::uint32_t written = state::kNoNumber;  // In Logs::written().
+    std::int64_t offset = state::kNoOffset;
 };
 
 /// A record in a response to a real consumer.
 struct Fetch {
     sim::EventId event;
-    ledger::SendRef send;
+    state::SendRef send;
 };
 
 /// The records that a real application was given and has produced, from the ledger and the history.
@@ -76,7 +76,7 @@ public:
     /// Returns all fetches of the offset of an input, in the order of time.
     std::vector<Fetch> fetches_of(const Item& input) const;
     /// Returns the read spans of real consumers in a partition.
-    const std::vector<const ledger::ReadSpan*>& spans_of(std::uint32_t partition) const {
+    const std::vector<const state::ReadSpan*>& spans_of(std::uint32_t partition) const {
         return spans_[partition];
     }
     /// Returns the group of a delivery; else the real groups with offsets in its input topic.
@@ -97,13 +97,13 @@ public:
     const AppSetup& setup;
     const AppHistory& history;
     const RunState& run;
-    const ledger::Ledger& book;
+    const state::Ledger& book;
 
 private:
     std::vector<Item> records_of(const std::string& topic, const Delivery& delivery) const;
-    Presence presence_of(const ledger::RecordLocation& location) const;
+    Presence presence_of(const state::RecordLocation& location) const;
 
-    std::vector<std::vector<const ledger::ReadSpan*>> spans_;  // By partition.
+    std::vector<std::vector<const state::ReadSpan*>> spans_;  // By partition.
 };
 
 }  // namespace assize::checkers::app

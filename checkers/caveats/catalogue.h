@@ -2,7 +2,7 @@
 
 #include <span>
 
-#include "checkers/attribution/observation.h"
+#include "checkers/caveats/matching/observation.h"
 
 namespace assize::checkers {
 

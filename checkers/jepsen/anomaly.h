@@ -10,8 +10,8 @@
 #include <variant>
 #include <vector>
 
-#include "checkers/history.h"
 #include "checkers/jepsen/check_options.h"
+#include "checkers/jepsen/history.h"
 
 namespace assize::checkers {
 

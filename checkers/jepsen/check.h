@@ -2,9 +2,9 @@
 
 #include <cstdint>
 
-#include "checkers/history.h"
 #include "checkers/jepsen/anomaly.h"
 #include "checkers/jepsen/check_options.h"
+#include "checkers/jepsen/history.h"
 
 namespace assize::checkers {
 

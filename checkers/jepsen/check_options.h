@@ -6,7 +6,7 @@
 #include <string>
 #include <tl/expected.hpp>
 
-#include "checkers/history/source.h"
+#include "checkers/jepsen/history/source.h"
 
 namespace assize::checkers {
 

@@ -3,7 +3,7 @@
 #include <string>
 #include <vector>
 
-#include "checkers/history.h"
+#include "checkers/jepsen/history.h"
 #include "checkers/jepsen/logs.h"
 
 namespace assize::checkers {

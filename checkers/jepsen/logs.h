@@ -6,7 +6,7 @@
 #include <span>
 #include <vector>
 
-#include "checkers/history.h"
+#include "checkers/jepsen/history.h"
 
 namespace assize::checkers {
 

@@ -16,8 +16,8 @@
 
 namespace assize::checkers {
 
-using ledger::Ledger;
-using ledger::SendRef;
+using state::Ledger;
+using state::SendRef;
 
 std::vector<std::unique_ptr<PropertyChecker>> ledger_properties(const Ledger& ledger,
                                                                 const GroupDelivery& groups) {
@@ -40,31 +40,31 @@ bool saw_records(const Ledger& ledger) {
     return !ledger.logs().written().empty() || ledger.read_spans().delivered() > 0;
 }
 
-bool reads_committed(const RunState& run, const Ledger& ledger, const ledger::ReadSpan& read_span) {
+bool reads_committed(const RunState& run, const Ledger& ledger, const state::ReadSpan& read_span) {
     const ConsumerSetup* consumer =
         run.setup().consumer(ledger.read_spans().reader_name(read_span.reader));
     return consumer && consumer->reads_committed;
 }
 
 Scope scope_of_transaction(const Ledger& ledger, std::uint32_t transaction) {
-    if (transaction == ledger::kNoNumber) return {};
+    if (transaction == state::kNoNumber) return {};
     return {.transactional_id = ledger.word(ledger.transactions().all()[transaction].id),
             .transactions = Range::of(transaction)};
 }
 
 sim::EventId settled_by(std::uint32_t transaction, const RunState& run) {
-    const std::vector<ledger::Transaction>& all = run.ledger().transactions().all();
+    const std::vector<state::Transaction>& all = run.ledger().transactions().all();
     for (std::size_t next = transaction + 1; next < all.size(); ++next) {
         const bool is_own = all[next].id == all[transaction].id;
-        if (is_own && all[next].is_told(ledger::Transaction::End::kCommit)) return all[next].ended;
+        if (is_own && all[next].is_told(state::Transaction::End::kCommit)) return all[next].ended;
     }
     return run.last_event();
 }
 
-Scope scope_of(const Ledger& ledger, SendRef send, const ledger::RecordLocation& location) {
+Scope scope_of(const Ledger& ledger, SendRef send, const state::RecordLocation& location) {
     Scope scope =
         send.known() ? scope_of_transaction(ledger, ledger.sends().at(send).transaction) : Scope();
-    if (location.partition != ledger::kNoNumber)
+    if (location.partition != state::kNoNumber)
         scope.partition = ledger.partition_name(location.partition);
     scope.offsets = Range::of(location.offset);
     scope.leader_epochs = Range::of(epoch_of(ledger, location.written).value_or(-1));
@@ -76,52 +76,52 @@ std::string producer_of(const Ledger& ledger, SendRef send) {
     return send.known() ? ledger.sends().producer_name(send.producer) : std::string();
 }
 
-ledger::RecordLocation location_of(const Ledger& ledger, SendRef send, std::uint32_t partition,
-                                   std::int64_t offset) {
-    ledger::RecordLocation found{.partition = partition, .offset = offset};
+state::RecordLocation location_of(const Ledger& ledger, SendRef send, std::uint32_t partition,
+                                  std::int64_t offset) {
+    state::RecordLocation found{.partition = partition, .offset = offset};
     if (!send.known()) return found;
-    ledger.record_index().for_each_location(send, [&](const ledger::RecordLocation& each) {
+    ledger.record_index().for_each_location(send, [&](const state::RecordLocation& each) {
         if (each.partition == partition && each.offset == offset) found = each;
     });
     return found;
 }
 
-sim::EventId removal_of(const Ledger& ledger, const ledger::RecordLocation& location) {
-    if (location.written == ledger::kNoNumber) return ledger::kNoEvent;
-    const ledger::WrittenBatch& batch = ledger.logs().written()[location.written];
-    const ledger::Logs::Partition& log = ledger.logs().partitions()[location.partition];
+sim::EventId removal_of(const Ledger& ledger, const state::RecordLocation& location) {
+    if (location.written == state::kNoNumber) return state::kNoEvent;
+    const state::WrittenBatch& batch = ledger.logs().written()[location.written];
+    const state::Logs::Partition& log = ledger.logs().partitions()[location.partition];
     // A record can return with a later leader, until it is committed.
-    sim::EventId elected = ledger::kNoEvent;
-    for (const ledger::Logs::Election& each : log.elections) {
+    sim::EventId elected = state::kNoEvent;
+    for (const state::Logs::Election& each : log.elections) {
         if (each.leader_epoch <= batch.leader_epoch || each.log_end > location.offset) continue;
         elected = each.event;
         if (elected > batch.committed) break;
     }
     // A leader that was replaced without knowing it writes after the election.
-    if (elected != ledger::kNoEvent) return std::max(elected, batch.written);
+    if (elected != state::kNoEvent) return std::max(elected, batch.written);
     const auto* deletion = log.deletion_of(location.offset);
-    return deletion && batch.survives ? deletion->event : ledger::kNoEvent;
+    return deletion && batch.survives ? deletion->event : state::kNoEvent;
 }
 
 sim::EventId last_change_of(SendRef send, const RunState& run) {
-    sim::EventId last = ledger::kNoEvent;
+    sim::EventId last = state::kNoEvent;
     if (!send.known()) return last;
     const auto& written = run.ledger().logs().written();
-    run.ledger().record_index().for_each_location(send, [&](const ledger::RecordLocation& each) {
-        if (each.written == ledger::kNoNumber) return;
-        const ledger::WrittenBatch& batch = written[each.written];
+    run.ledger().record_index().for_each_location(send, [&](const state::RecordLocation& each) {
+        if (each.written == state::kNoNumber) return;
+        const state::WrittenBatch& batch = written[each.written];
         last = std::max(last, batch.written);
-        if (batch.closed_by != ledger::kNoNumber)
+        if (batch.closed_by != state::kNoNumber)
             last = std::max(last, written[batch.closed_by].written);
         if (each.survives || each.deleted) return;
         const sim::EventId removed = removal_of(run.ledger(), each);
-        last = std::max(last, removed == ledger::kNoEvent ? run.last_event() : removed);
+        last = std::max(last, removed == state::kNoEvent ? run.last_event() : removed);
     });
     return last;
 }
 
 std::optional<std::int32_t> epoch_of(const Ledger& ledger, std::uint32_t written) {
-    if (written == ledger::kNoNumber) return std::nullopt;
+    if (written == state::kNoNumber) return std::nullopt;
     return ledger.logs().written()[written].leader_epoch;
 }
 
@@ -132,8 +132,8 @@ void count_risks(Findings& findings, const Ledger& ledger) {
     }
     std::int64_t retried = 0;
     std::int64_t lost = 0;
-    for (const ledger::SentBatch& batch : ledger.sends().batches()) {
-        if (batch.retried == ledger::kNoEvent) continue;
+    for (const state::SentBatch& batch : ledger.sends().batches()) {
+        if (batch.retried == state::kNoEvent) continue;
         retried += 1;
         // The connection was closed, or the request timed out: the batch may have been written.
         const std::string& error = ledger.word(batch.retry_error);

@@ -53,7 +53,7 @@ public:
 
     /// Requires: all outlive this.
     RunState(const RunConfig& setup, const sim::Trace& trace, const RunClock& clock,
-             const WhiteBox& white_box, const ledger::Ledger& ledger)
+             const WhiteBox& white_box, const state::Ledger& ledger)
         : setup_(setup), trace_(trace), clock_(clock), white_box_(white_box), ledger_(ledger) {}
 
     /// Adds this and the parts that have their own facts.
@@ -69,7 +69,7 @@ public:
     const sim::Trace& trace() const { return trace_; }
     const WhiteBox& white_box() const { return white_box_; }
     const LossOracle& losses() const { return white_box_.losses(); }
-    const ledger::Ledger& ledger() const { return ledger_; }
+    const state::Ledger& ledger() const { return ledger_; }
     const Processes& processes() const { return processes_; }
     const DownReasons& down_reasons() const { return down_reasons_; }
     const RefusedProducers& refused_producers() const { return refused_producers_; }
@@ -127,7 +127,7 @@ private:
     const sim::Trace& trace_;
     const RunClock& clock_;
     const WhiteBox& white_box_;
-    const ledger::Ledger& ledger_;
+    const state::Ledger& ledger_;
     Processes processes_{trace_};
     DownReasons down_reasons_{trace_};
     RefusedProducers refused_producers_{trace_};

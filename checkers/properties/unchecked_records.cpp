@@ -81,7 +81,7 @@ Violation unchecked_records(std::int64_t records, const std::string& why) {
                     records == 1 ? "" : "s", why.empty() ? "" : ": ", why);
     return {.anomaly = Anomaly::kLostWrite,
             .scope = {},
-            .at = ledger::kNoEvent,
+            .at = state::kNoEvent,
             .describe = [summary](PropertyVerdict& verdict) { verdict.summary = summary; },
             .cases = records};
 }

@@ -9,12 +9,12 @@
 
 namespace assize::checkers {
 
-using ledger::kNoEvent;
-using ledger::kNoNumber;
-using ledger::RecordLocation;
-using ledger::Send;
-using ledger::SendRef;
-using ledger::SentBatch;
+using state::kNoEvent;
+using state::kNoNumber;
+using state::RecordLocation;
+using state::Send;
+using state::SendRef;
+using state::SentBatch;
 
 std::string WitnessBuilder::place(std::uint32_t partition, std::int64_t offset) const {
     return fmt::format("offset {} of {}", offset, ledger_.partition_name(partition));
@@ -81,7 +81,7 @@ void WitnessBuilder::delivered(SendRef send, const RecordLocation& at) {
 
 void WitnessBuilder::lost(SendRef send, const RecordLocation& location) {
     if (location.written == kNoNumber) return;
-    const ledger::WrittenBatch& batch = ledger_.logs().written()[location.written];
+    const state::WrittenBatch& batch = ledger_.logs().written()[location.written];
     const auto& log = ledger_.logs().partitions()[location.partition];
     if (const auto* election = log.election_without(location.offset, batch.leader_epoch)) {
         step(election->event, fmt::format("broker {} leads, without it", election->leader));

@@ -8,8 +8,8 @@
 
 namespace assize::checkers {
 
-using ledger::kNoEvent;
-using ledger::ReadSpan;
+using state::kNoEvent;
+using state::ReadSpan;
 
 namespace {
 
@@ -17,9 +17,9 @@ void add_stretches(const ReadSpan& read_span, std::uint32_t index, std::vector<S
     std::size_t delivery = 0;
     const auto add = [&](const ReadSpan::Turn* turn, bool replaces, std::size_t until) {
         std::int64_t begin = turn ? turn->position : read_span.from;
-        if (begin == ledger::kNoOffset && delivery < until)
+        if (begin == state::kNoOffset && delivery < until)
             begin = read_span.deliveries[delivery].offset;
-        if (begin == ledger::kNoOffset && read_span.processed.empty() &&
+        if (begin == state::kNoOffset && read_span.processed.empty() &&
             read_span.transformed.empty())
             return;
         sim::EventId began = turn ? turn->event : read_span.assigned;
@@ -74,7 +74,7 @@ const Stretch* PartitionHistory::stretch_with(std::size_t read_span, std::int64_
     return found;
 }
 
-std::vector<PartitionHistory> histories_of(const ledger::Ledger& ledger) {
+std::vector<PartitionHistory> histories_of(const state::Ledger& ledger) {
     std::map<std::pair<std::uint32_t, std::uint32_t>, PartitionHistory> all;
     for (const ReadSpan& read_span : ledger.read_spans().all()) {
         if (!read_span.is_of_group()) continue;

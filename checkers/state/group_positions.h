@@ -13,9 +13,9 @@ namespace assize::checkers {
 
 /// A part of a read span in which the consumer went on from record to record.
 struct Stretch {
-    const ledger::ReadSpan* read_span;
-    std::uint32_t read_span_index;                 // In PartitionHistory::read_spans.
-    const ledger::ReadSpan::Turn* turn = nullptr;  // Set its position. Null: that is not known.
+    const state::ReadSpan* read_span;
+    std::uint32_t read_span_index;                // In PartitionHistory::read_spans.
+    const state::ReadSpan::Turn* turn = nullptr;  // Set its position. Null: that is not known.
     bool replaces_turn = false;    // Another position was set just before, and was out of range.
     sim::EventId began;            // When it got its position.
     sim::EventId first_delivered;  // `began` if no record was.
@@ -34,14 +34,14 @@ struct Stretch {
 struct PartitionHistory {
     std::uint32_t group;
     std::uint32_t partition;
-    const ledger::Commits::OfPartition* commits;
-    std::vector<const ledger::ReadSpan*> read_spans = {};
+    const state::Commits::OfPartition* commits;
+    std::vector<const state::ReadSpan*> read_spans = {};
     std::vector<Stretch> stretches = {};
     std::vector<std::vector<std::uint32_t>> stretches_of = {};  // By the index of the read span.
     /// The records that its application processed, in order of time; by the index of the read span.
-    std::vector<const ledger::PackedVector<ledger::Processing>*> processed = {};
+    std::vector<const state::PackedVector<state::Processing>*> processed = {};
     /// The same of a pipeline, if `processed` refers to it.
-    std::vector<ledger::PackedVector<ledger::Processing>> inputs = {};
+    std::vector<state::PackedVector<state::Processing>> inputs = {};
     /// The inputs of a pipeline with a result whose transaction has no marker yet.
     std::set<std::int64_t> undecided = {};
     /// True if its consumers do not get the records of aborted transactions.
@@ -58,6 +58,6 @@ struct PartitionHistory {
 };
 
 /// Returns the histories of all groups, by group and partition.
-std::vector<PartitionHistory> histories_of(const ledger::Ledger& ledger);
+std::vector<PartitionHistory> histories_of(const state::Ledger& ledger);
 
 }  // namespace assize::checkers

@@ -9,7 +9,7 @@
 
 #include "checkers/core/witness.h"
 
-namespace assize::checkers::ledger {
+namespace assize::checkers::state {
 namespace {
 
 /// Hands a fact to one of the ledger's parts if it is one of these.
@@ -105,4 +105,4 @@ std::string Ledger::name_of(SendRef send) const {
     return fmt::format("{}/{}", sends_.producer_name(send.producer), send.number);
 }
 
-}  // namespace assize::checkers::ledger
+}  // namespace assize::checkers::state

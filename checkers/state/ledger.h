@@ -23,7 +23,7 @@
 #include "model/facts.h"
 #include "sim/trace.h"
 
-namespace assize::checkers::ledger {
+namespace assize::checkers::state {
 
 /// The record of every send and offset: the requests of users and their results, what leaders wrote
 /// and replicas dropped, what readers were given, what consumer groups processed and committed; and
@@ -157,4 +157,4 @@ private:
     mutable std::unique_ptr<RecordIndex> record_index_;
 };
 
-}  // namespace assize::checkers::ledger
+}  // namespace assize::checkers::state

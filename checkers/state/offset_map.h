@@ -9,7 +9,7 @@
 
 #include "checkers/state/packed_vector.h"
 
-namespace assize::checkers::ledger {
+namespace assize::checkers::state {
 
 /// A value for each offset that was set: dense where offsets are, and no larger for an offset that
 /// is far beyond all others. The values are in a PackedVector, so they go in and out by value.
@@ -90,4 +90,4 @@ private:
     mutable std::size_t last_page_ = kNoPage;
 };
 
-}  // namespace assize::checkers::ledger
+}  // namespace assize::checkers::state

@@ -12,7 +12,7 @@
 #include <utility>
 #include <vector>
 
-namespace assize::checkers::ledger {
+namespace assize::checkers::state {
 
 /// The sizes of a PackedVector. They decide on memory and time only, never on a value.
 struct Packing {
@@ -240,4 +240,4 @@ private:
     mutable std::size_t opened_ = 0;  // The number of calls of make_plain().
 };
 
-}  // namespace assize::checkers::ledger
+}  // namespace assize::checkers::state

@@ -6,7 +6,7 @@
 #include <tuple>
 #include <utility>
 
-namespace assize::checkers::ledger {
+namespace assize::checkers::state {
 namespace {
 
 /// A send with more places than this is hopeless anyway; it must not cost the square of them.
@@ -431,4 +431,4 @@ SendRow RecordIndex::row_of(SendRef ref) const {
     return {SendFate::kNeverWritten, "no leader ever wrote its batch"};
 }
 
-}  // namespace assize::checkers::ledger
+}  // namespace assize::checkers::state

@@ -14,7 +14,7 @@
 #include "checkers/state/offset_map.h"
 #include "checkers/state/packed_vector.h"
 
-namespace assize::checkers::ledger {
+namespace assize::checkers::state {
 
 /// An offset at which a send's record is or was, as far as anybody says so.
 struct RecordLocation {
@@ -191,4 +191,4 @@ private:
     std::vector<Hole> holes_;
 };
 
-}  // namespace assize::checkers::ledger
+}  // namespace assize::checkers::state

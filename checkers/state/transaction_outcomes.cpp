@@ -2,13 +2,13 @@
 
 namespace assize::checkers {
 
-using ledger::CommitRequest;
-using ledger::kNoNumber;
-using ledger::Ledger;
-using ledger::RecordLocation;
-using ledger::SendFate;
-using ledger::SendRef;
-using ledger::TransactionFate;
+using state::CommitRequest;
+using state::kNoNumber;
+using state::Ledger;
+using state::RecordLocation;
+using state::SendFate;
+using state::SendRef;
+using state::TransactionFate;
 
 namespace {
 
@@ -34,7 +34,7 @@ void count_send(TransactionTally& tally, const Ledger& ledger, SendRef send) {
 
 void count_offsets(std::vector<TransactionTally>& tallies, const Ledger& ledger) {
     ledger.commits().for_each([&](std::uint32_t group, std::uint32_t partition,
-                                  const ledger::Commits::OfPartition& commits) {
+                                  const state::Commits::OfPartition& commits) {
         for (const CommitRequest& request : commits.requests) {
             if (request.transaction == kNoNumber) continue;
             TransactionTally& tally = tallies[request.transaction];

@@ -11,8 +11,8 @@ namespace assize::checkers {
 
 /// Returns the outcome of the transaction that a send was in, at its place in the log; that of a
 /// committed copy, if there are several. None if its record is in no log.
-std::optional<ledger::TransactionFate> fate_of_send(const ledger::Ledger& ledger,
-                                                    ledger::SendRef send);
+std::optional<state::TransactionFate> fate_of_send(const state::Ledger& ledger,
+                                                   state::SendRef send);
 
 /// The outcome of one transaction, part by part: its records in the logs, and the offsets that it
 /// had for groups.
@@ -21,16 +21,16 @@ struct TransactionTally {
     struct Offset {
         std::uint32_t group;
         std::uint32_t partition;
-        const ledger::CommitRequest* request;
+        const state::CommitRequest* request;
     };
 
     std::int64_t committed = 0;
     std::int64_t aborted = 0;
     std::int64_t missing = 0;  // In no log.
     // The first of each.
-    ledger::SendRef first_committed = {};
-    ledger::SendRef first_aborted = {};
-    ledger::SendRef first_missing = {};
+    state::SendRef first_committed = {};
+    state::SendRef first_aborted = {};
+    state::SendRef first_missing = {};
     std::optional<Offset> offset_committed = std::nullopt;
     std::optional<Offset> offset_aborted = std::nullopt;
 
@@ -45,6 +45,6 @@ struct TransactionTally {
 /// Returns a tally for each of Transactions::all(). Time is linear in the sends.
 /// Sends for which `is_left_out` returns true are not counted.
 std::vector<TransactionTally> tally_transactions(
-    const ledger::Ledger& ledger, const std::function<bool(ledger::SendRef)>& is_left_out = {});
+    const state::Ledger& ledger, const std::function<bool(state::SendRef)>& is_left_out = {});
 
 }  // namespace assize::checkers

@@ -10,7 +10,7 @@
 #include "model/broker/topic_creation.h"
 #include "model/config/broker_config.h"
 #include "model/group/group_coordinator.h"
-#include "model/log/log_manager.h"
+#include "model/log/manager/log_manager.h"
 #include "model/metadata/control_plane.h"
 #include "model/replication/fetch_session.h"
 #include "model/replication/replica_manager.h"

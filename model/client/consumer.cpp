@@ -4,7 +4,7 @@
 #include <iterator>
 #include <utility>
 
-#include "model/client/consumer/group_participant.h"
+#include "model/client/consumer/group/group_participant.h"
 #include "sim/invariant.h"
 #include "sim/process.h"
 #include "sim/simulation.h"

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <cstdint>
 
-#include "model/log/checkpoint_files.h"
+#include "model/log/recovery/checkpoint_files.h"
 #include "sim/host.h"
 #include "sim/simulation.h"
 

@@ -2,9 +2,9 @@
 
 #include "model/facts/log.h"
 #include "model/log/append_rules.h"
-#include "model/log/checkpoint_files.h"
-#include "model/log/log_loader.h"
 #include "model/log/partition_log.h"
+#include "model/log/recovery/checkpoint_files.h"
+#include "model/log/recovery/log_loader.h"
 
 namespace assize::model::log {
 

@@ -7,11 +7,11 @@
 #include <vector>
 
 #include "model/broker/cpu.h"
-#include "model/broker/kraft_membership.h"
+#include "model/broker/kraft/kraft_membership.h"
 #include "model/broker/node_authorizer.h"
 #include "model/controller/kraft/raft_node.h"
-#include "model/log/log_manager.h"
-#include "model/node/controller_node.h"
+#include "model/log/manager/log_manager.h"
+#include "model/node/controller/controller_node.h"
 #include "model/node/kraft_control_plane.h"
 #include "model/node/metadata_feed.h"
 #include "model/node/quorum_listeners.h"

@@ -1,7 +1,7 @@
 #include <algorithm>
 
 #include "model/facts/replication.h"
-#include "model/log/log_manager.h"
+#include "model/log/manager/log_manager.h"
 #include "model/log/partition_log.h"
 #include "model/replication/partition.h"
 #include "model/replication/partition_facts.h"

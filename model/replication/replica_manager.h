@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "model/config/broker_config.h"
-#include "model/log/log_manager.h"
+#include "model/log/manager/log_manager.h"
 #include "model/metadata/control_plane.h"
 #include "model/metadata/delta.h"
 #include "model/metadata/image.h"

@@ -1,7 +1,7 @@
 # The messages: schema/generate.py generates C++ from its tables into the build folder. `#include
 # "model/wire/messages/fetch.h"` works as for any other header, also after installation.
 
-set(schema "${CMAKE_CURRENT_SOURCE_DIR}/schema")
+set(schema "${CMAKE_CURRENT_LIST_DIR}/schema")
 set(generated "${PROJECT_BINARY_DIR}/generated")
 set(schema_files
     apis.tsv
@@ -48,11 +48,12 @@ list_generated(
   group_records_later
   share
   streams)
-set(used ${outputs})
-list(REMOVE_ITEM used ${unused})
+set(message_sources ${outputs})
+list(REMOVE_ITEM message_sources ${unused})
+list_generated(data_message_sources data) # Produce and Fetch.
 
 add_dependencies(assize_model assize_messages)
-target_sources(assize_model PRIVATE ${used})
+target_sources(assize_model PRIVATE ${message_sources})
 set_source_files_properties(${outputs} PROPERTIES GENERATED ON)
 target_include_directories(assize_model PUBLIC "$<BUILD_INTERFACE:${generated}>")
 

@@ -12,13 +12,13 @@
 #include <vector>
 
 #include "reports/document/text_wrapper.h"
-#include "scenarios/cli/build_info.h"
 #include "scenarios/cli/command.h"
-#include "scenarios/cli/output/color.h"
-#include "scenarios/cli/output/print_document.h"
-#include "scenarios/cli/output/print_error.h"
-#include "scenarios/cli/output/progress.h"
-#include "scenarios/cli/output/safe_streams.h"
+#include "scenarios/console/build_info.h"
+#include "scenarios/console/color.h"
+#include "scenarios/console/print_document.h"
+#include "scenarios/console/print_error.h"
+#include "scenarios/console/progress.h"
+#include "scenarios/console/safe_streams.h"
 #include "scenarios/plan/suggest.h"
 
 namespace assize::scenarios {

@@ -30,7 +30,7 @@ AddCommand add_log;
 AddCommand add_merge;
 AddCommand add_replay;
 AddCommand add_run;
-AddCommand add_run_on_model;  // The same without a real Kafka: see real_run.h.
+AddCommand add_run_on_model;  // The same without a real Kafka: see run_on_kafka.h.
 AddCommand add_schema;
 AddCommand add_serve;
 AddCommand add_show;

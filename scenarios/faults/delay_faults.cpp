@@ -16,7 +16,7 @@ EffectResult effect_in_family(const fault::DelayFault& action, const FaultTools&
     const World& world = tools.world;
     const auto names = resolve_such(
         world, delay.target, "is no broker or controller",
-        [](const std::string& name) { return file::parse_node_name(name).has_value(); });
+        [](const std::string& name) { return format::parse_node_name(name).has_value(); });
     if (!names) return sim::Failure(names.error());
     const auto rule = std::make_shared<sim::DelayRule>();
     rule->point = static_cast<std::uint8_t>(delay.point);

@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "model/types.h"
-#include "scenarios/faults/down_counts.h"
-#include "scenarios/faults/response_watch.h"
+#include "scenarios/faults/triggers/down_counts.h"
+#include "scenarios/faults/triggers/response_watch.h"
 #include "scenarios/plan/plan.h"
 #include "scenarios/target/fault_targets.h"
 #include "scenarios/target/operator.h"

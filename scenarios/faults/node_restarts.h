@@ -5,7 +5,7 @@
 #include <set>
 #include <string>
 
-#include "scenarios/faults/down_counts.h"
+#include "scenarios/faults/triggers/down_counts.h"
 #include "scenarios/target/world.h"
 #include "sim/time.h"
 

@@ -9,8 +9,8 @@
 #include <string>
 #include <utility>
 
-#include "model/zk/data.h"
-#include "model/zk/paths.h"
+#include "model/znodes/data.h"
+#include "model/znodes/paths.h"
 #include "model/zookeeper/client.h"
 #include "scenarios/faults/effect.h"
 #include "scenarios/plan/topology.h"
@@ -26,7 +26,7 @@ using model::client::ConfigResource;
 constexpr sim::Duration kWaitForZooKeeper = sim::Duration::seconds(30);
 
 sim::Result<model::TopicPartition, std::string> partition_named(const std::string& name) {
-    const auto partition = file::parse_partition(name);
+    const auto partition = format::parse_partition(name);
     if (!partition) return sim::Failure(fmt::format("'{}' is not a partition", name));
     return *partition;
 }
@@ -116,17 +116,17 @@ EffectResult make_effect(const fault::DeleteTopic& del, const FaultTools&) {
 Effect::Answer add_partitions_in_znode(sim::Fiber& fiber, model::zookeeper::Client& client,
                                        const fault::AddPartitions& add) {
     using model::zookeeper::Request;
-    const std::string path = model::zk::topic_path(add.topic);
+    const std::string path = model::znodes::topic_path(add.topic);
     client.wait_until_connected(fiber, fiber.after(kWaitForZooKeeper));
     const auto read = client.call(fiber, Request::get_data(path));
     if (!read.ok()) return {std::string(to_string(read.error)), path};
-    auto topic = model::zk::decode_topic(read.data);
+    auto topic = model::znodes::decode_topic(read.data);
     if (!topic || topic->partitions.empty() || std::ssize(topic->partitions) >= add.count) {
         return {"INVALID_PARTITIONS", "the number of partitions can only be increased"};
     }
     topic->id.reset();
     while (std::ssize(topic->partitions) < add.count) {
-        model::zk::BrokerIds replicas = topic->partitions.back().target();
+        model::znodes::BrokerIds replicas = topic->partitions.back().target();
         std::rotate(replicas.begin(), replicas.begin() + 1, replicas.end());
         topic->partitions.push_back({.replicas = std::move(replicas)});
     }

@@ -7,7 +7,7 @@
 #include "scenarios/format/member_codecs.h"
 #include "scenarios/format/settings_codec.h"
 
-namespace assize::scenarios::file {
+namespace assize::scenarios::format {
 
 namespace {
 
@@ -174,4 +174,4 @@ std::vector<Field<FaultTable>> action_fields() {
     return actions_in(std::type_identity<FaultAction>());
 }
 
-}  // namespace assize::scenarios::file
+}  // namespace assize::scenarios::format

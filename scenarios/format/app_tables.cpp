@@ -10,7 +10,7 @@
 #include "scenarios/format/tables.h"
 #include "scenarios/plan/topology.h"
 
-namespace assize::scenarios::file {
+namespace assize::scenarios::format {
 
 namespace {
 
@@ -219,4 +219,4 @@ void validate_for_app(ParseContext& context, SourceLocation location, const Rand
     }
 }
 
-}  // namespace assize::scenarios::file
+}  // namespace assize::scenarios::format

@@ -9,7 +9,7 @@
 #include "scenarios/plan/topology.h"
 #include "sim/clock.h"
 
-namespace assize::scenarios::file {
+namespace assize::scenarios::format {
 
 namespace {
 
@@ -566,4 +566,4 @@ void validate_cluster(ParseContext& context, const Value& file, const Scenario& 
     }
 }
 
-}  // namespace assize::scenarios::file
+}  // namespace assize::scenarios::format

@@ -5,7 +5,7 @@
 
 #include "scenarios/format/units.h"
 
-namespace assize::scenarios::file {
+namespace assize::scenarios::format {
 
 namespace {
 
@@ -180,11 +180,11 @@ Table bytes_schema() {
 std::optional<sim::Chance> ChanceCodec::read(ParseContext& context, const Value& value) {
     std::optional<sim::Chance> chance;
     if (const std::int64_t* number = value.number()) {
-        chance = file::read_percent(fmt::format("{}%", *number));
+        chance = format::read_percent(fmt::format("{}%", *number));
     } else if (const auto* fraction = std::get_if<Fraction>(&value.is)) {
-        chance = file::read_percent(fraction->text + "%");
+        chance = format::read_percent(fraction->text + "%");
     } else if (const std::string* text = value.text()) {
-        chance = file::read_percent(*text);
+        chance = format::read_percent(*text);
     }
     if (!chance)
         context.expect(value, "a chance in per cent, from 0 to 100, such as 15 or \"0.5%\"");
@@ -215,4 +215,4 @@ Table map_schema(Table of) {
     return schema;
 }
 
-}  // namespace assize::scenarios::file
+}  // namespace assize::scenarios::format

@@ -18,7 +18,7 @@
 #include "sim/random.h"
 #include "sim/time.h"
 
-namespace assize::scenarios::file {
+namespace assize::scenarios::format {
 
 // A codec defines how one type of value is read, written, and described for tools (JSON
 // Schema):
@@ -247,4 +247,4 @@ struct MapCodec {
     static Table schema(Language language) { return KeyRule::schema(Codec::schema(language)); }
 };
 
-}  // namespace assize::scenarios::file
+}  // namespace assize::scenarios::format

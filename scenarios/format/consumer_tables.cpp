@@ -9,7 +9,7 @@
 #include "scenarios/format/settings_codec.h"
 #include "scenarios/format/tables.h"
 
-namespace assize::scenarios::file {
+namespace assize::scenarios::format {
 
 namespace {
 
@@ -133,4 +133,4 @@ void StructValidator<ConsumerScenario>::validate(ParseContext& context, const Va
                               {.count = consumer.count, .noun = "consumer", .key = "count"});
 }
 
-}  // namespace assize::scenarios::file
+}  // namespace assize::scenarios::format

@@ -16,12 +16,12 @@ namespace {
 /// values have lower numbers, so that the first error is the most precise one.
 class JsonTableReader {
 public:
-    JsonTableReader(const nlohmann::ordered_json& json, file::Language language)
+    JsonTableReader(const nlohmann::ordered_json& json, format::Language language)
         : context_(language, "", {}), value_(value_of(json, "", 0)) {
         context_.limit_texts(value_);
     }
 
-    file::Value& value() { return value_; }
+    format::Value& value() { return value_; }
 
     template <class Codec>
     sim::Result<typename Codec::type, FieldError> read(const Scenario& scenario) {
@@ -38,18 +38,19 @@ public:
     }
 
 private:
-    file::Value value_of(const nlohmann::ordered_json& json, const std::string& field, int depth) {
+    format::Value value_of(const nlohmann::ordered_json& json, const std::string& field,
+                           int depth) {
         constexpr int kDepthMost = 8;
         const std::string prefix = field.empty() ? "" : field + ".";
-        file::Value made = file::Value::of(json.is_boolean() && json.get<bool>());
+        format::Value made = format::Value::of(json.is_boolean() && json.get<bool>());
         if (json.is_object() && depth < kDepthMost) {
-            file::Table& table = made.is.emplace<file::Table>();
+            format::Table& table = made.is.emplace<format::Table>();
             for (auto each = json.begin(); each != json.end(); ++each) {
-                file::Value inner = value_of(each.value(), prefix + each.key(), depth + 1);
+                format::Value inner = value_of(each.value(), prefix + each.key(), depth + 1);
                 table.entries.push_back({each.key(), inner.location, std::move(inner)});
             }
         } else if (json.is_array() && depth < kDepthMost) {
-            file::Array& array = made.is.emplace<file::Array>();
+            format::Array& array = made.is.emplace<format::Array>();
             for (const auto& each : json) {
                 array.push_back(value_of(each, prefix + std::to_string(array.size()), depth + 1));
             }
@@ -59,7 +60,7 @@ private:
                    !(json.is_number_unsigned() && json.get<std::int64_t>() < 0)) {
             made.is = json.get<std::int64_t>();
         } else if (json.is_number()) {
-            made.is = file::Fraction{json.dump()};
+            made.is = format::Fraction{json.dump()};
         }
         fields_.push_back(field);
         made.location.line = static_cast<int>(fields_.size());
@@ -70,22 +71,22 @@ private:
         return made;
     }
 
-    file::ParseContext context_;
+    format::ParseContext context_;
     std::vector<std::string> fields_;
-    file::Value value_;
+    format::Value value_;
 };
 
 }  // namespace
 
 sim::Result<FaultPlan, FieldError> read_fault(const nlohmann::ordered_json& fault,
                                               const Scenario& scenario, Secrets& secrets) {
-    JsonTableReader reader(fault, file::Language::kScenario);
-    file::Table* table = reader.value().table();
+    JsonTableReader reader(fault, format::Language::kScenario);
+    format::Table* table = reader.value().table();
     if (table && !table->find("at") && !table->find("when")) {
-        table->add("at", file::Value::of("0s"));
+        table->add("at", format::Value::of("0s"));
     }
-    file::hide_passwords(reader.value(), secrets);
-    auto read = reader.read<file::FaultCodec>(scenario);
+    format::hide_passwords(reader.value(), secrets);
+    auto read = reader.read<format::FaultCodec>(scenario);
     if (read) read->line = 0;
     return read;
 }
@@ -98,12 +99,12 @@ std::optional<FaultPlan> read_fault_text(std::string_view json, const Scenario& 
 
 sim::Result<EventPattern, FieldError> read_event_pattern(const nlohmann::ordered_json& pattern,
                                                          const Scenario& scenario) {
-    return JsonTableReader(pattern, file::Language::kPlan)
-        .read<file::StructCodec<EventPattern>>(scenario);
+    return JsonTableReader(pattern, format::Language::kPlan)
+        .read<format::StructCodec<EventPattern>>(scenario);
 }
 
 nlohmann::ordered_json fault_json(const FaultPlan& fault) {
-    return json_of(file::FaultCodec::write(fault));
+    return json_of(format::FaultCodec::write(fault));
 }
 
 nlohmann::ordered_json actions_json() {
@@ -121,8 +122,8 @@ nlohmann::ordered_json actions_json() {
 }
 
 nlohmann::ordered_json fault_schema() {
-    return json_of(
-        file::Value::of(file::schema_of_fields<file::FaultTable>(file::Language::kScenario)));
+    return json_of(format::Value::of(
+        format::schema_of_fields<format::FaultTable>(format::Language::kScenario)));
 }
 
 }  // namespace assize::scenarios

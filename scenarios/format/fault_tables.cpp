@@ -9,7 +9,7 @@
 #include "scenarios/plan/cluster_mode.h"
 #include "scenarios/plan/event_kinds.h"
 
-namespace assize::scenarios::file {
+namespace assize::scenarios::format {
 
 // --- Disk faults.
 
@@ -431,4 +431,4 @@ Table FaultCodec::schema(Language language) {
     return schema;
 }
 
-}  // namespace assize::scenarios::file
+}  // namespace assize::scenarios::format

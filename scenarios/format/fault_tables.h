@@ -8,7 +8,7 @@
 #include "scenarios/format/tables.h"
 #include "scenarios/plan/plan.h"
 
-namespace assize::scenarios::file {
+namespace assize::scenarios::format {
 
 /// The table of a fault::Disk.
 struct DiskTable {
@@ -51,4 +51,4 @@ struct StructValidator<DiskTable> {
 /// Returns a key of [[fault]] for each action, in the order of FaultAction.
 std::vector<Field<FaultTable>> action_fields();
 
-}  // namespace assize::scenarios::file
+}  // namespace assize::scenarios::format

@@ -10,7 +10,7 @@
 #include "scenarios/format/settings_codec.h"
 #include "scenarios/plan/cluster_mode.h"
 
-namespace assize::scenarios::file {
+namespace assize::scenarios::format {
 
 namespace {
 
@@ -93,4 +93,4 @@ Table FeaturesCodec::schema(Language) {
     return schema;
 }
 
-}  // namespace assize::scenarios::file
+}  // namespace assize::scenarios::format

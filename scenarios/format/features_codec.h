@@ -7,7 +7,7 @@
 #include "scenarios/format/parse_context.h"
 #include "scenarios/format/value.h"
 
-namespace assize::scenarios::file {
+namespace assize::scenarios::format {
 
 /// A table of features and their levels: `eligible.leader.replicas.version = 0`. A feature without
 /// an effect in the simulation is rejected.
@@ -18,4 +18,4 @@ struct FeaturesCodec {
     static Table schema(Language language);
 };
 
-}  // namespace assize::scenarios::file
+}  // namespace assize::scenarios::format

@@ -2,7 +2,7 @@
 
 #include <fmt/ranges.h>
 
-namespace assize::scenarios::file {
+namespace assize::scenarios::format {
 
 namespace field_detail {
 
@@ -33,4 +33,4 @@ Table either(Table a, Table b) {
     return schema;
 }
 
-}  // namespace assize::scenarios::file
+}  // namespace assize::scenarios::format

@@ -12,7 +12,7 @@
 #include "scenarios/format/parse_context.h"
 #include "scenarios/format/value.h"
 
-namespace assize::scenarios::file {
+namespace assize::scenarios::format {
 
 /// Types of files in which a key is allowed.
 enum class In : std::uint8_t { kBoth, kScenarios, kPlans };
@@ -261,4 +261,4 @@ struct ShortCodec {
     }
 };
 
-}  // namespace assize::scenarios::file
+}  // namespace assize::scenarios::format

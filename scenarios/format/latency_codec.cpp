@@ -2,7 +2,7 @@
 #include "scenarios/format/fields.h"
 #include "scenarios/format/units.h"
 
-namespace assize::scenarios::file {
+namespace assize::scenarios::format {
 
 namespace {
 
@@ -139,4 +139,4 @@ Table LatencyCodec::schema(Language language) {
                   either(std::move(range), schema_of_fields<LatencyTable>(language)));
 }
 
-}  // namespace assize::scenarios::file
+}  // namespace assize::scenarios::format

@@ -11,7 +11,7 @@
 #include "scenarios/format/tables.h"
 #include "scenarios/format/units.h"
 
-namespace assize::scenarios::file {
+namespace assize::scenarios::format {
 
 namespace {
 
@@ -109,4 +109,4 @@ void validate_idempotence(ParseContext& context, const Value& table, std::string
         error->message);
 }
 
-}  // namespace assize::scenarios::file
+}  // namespace assize::scenarios::format

@@ -12,7 +12,7 @@
 #include "scenarios/format/value.h"
 #include "sim/time.h"
 
-namespace assize::scenarios::file {
+namespace assize::scenarios::format {
 
 // Codecs and rules shared by [[consumer]], [[producer]] and [[pipeline]].
 
@@ -68,4 +68,4 @@ void validate_joins_and_leaves(ParseContext& context, const Value& table,
 void validate_idempotence(ParseContext& context, const Value& table, std::string_view config,
                           const model::config::Settings& settings);
 
-}  // namespace assize::scenarios::file
+}  // namespace assize::scenarios::format

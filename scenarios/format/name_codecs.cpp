@@ -3,7 +3,7 @@
 #include "scenarios/format/tables.h"
 #include "scenarios/plan/topology.h"
 
-namespace assize::scenarios::file {
+namespace assize::scenarios::format {
 
 namespace {
 
@@ -113,4 +113,4 @@ std::optional<std::int32_t> BrokerCodec::read(ParseContext& context, const Value
     return id;
 }
 
-}  // namespace assize::scenarios::file
+}  // namespace assize::scenarios::format

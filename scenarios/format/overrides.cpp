@@ -16,7 +16,7 @@
 #include "scenarios/format/property_lines.h"
 #include "scenarios/format/toml_text.h"
 
-namespace assize::scenarios::file {
+namespace assize::scenarios::format {
 
 namespace {
 
@@ -238,4 +238,4 @@ std::string without_passwords(const std::string& setting, Secrets& secrets) {
     return setting.substr(0, equals + 1) + (text ? *text : line.substr(line.find('=') + 2));
 }
 
-}  // namespace assize::scenarios::file
+}  // namespace assize::scenarios::format

@@ -10,7 +10,7 @@
 #include "scenarios/format/value.h"
 #include "scenarios/plan/secrets.h"
 
-namespace assize::scenarios::file {
+namespace assize::scenarios::format {
 
 /// Applies the settings of the command line to the tables of a file. Each setting is "key=value".
 /// The key is a path of names and, for arrays, indexes from 0 (one beyond the last appends); the
@@ -36,4 +36,4 @@ std::string without_passwords(std::string_view key, const std::string& value, Se
 /// Does the same for a "key=value" of the command line.
 std::string without_passwords(const std::string& setting, Secrets& secrets);
 
-}  // namespace assize::scenarios::file
+}  // namespace assize::scenarios::format

@@ -8,7 +8,7 @@
 
 #include "sim/stable_sort.h"
 
-namespace assize::scenarios::file {
+namespace assize::scenarios::format {
 
 ParseContext::ParseContext(Language language, std::string path, std::vector<std::string> options,
                            std::size_t broker_file_lines)
@@ -85,4 +85,4 @@ std::vector<FileError> ParseContext::errors() const {
     return errors;
 }
 
-}  // namespace assize::scenarios::file
+}  // namespace assize::scenarios::format

@@ -12,7 +12,7 @@
 #include "scenarios/format/value.h"
 #include "scenarios/plan/scenario.h"
 
-namespace assize::scenarios::file {
+namespace assize::scenarios::format {
 
 /// Kafka's strings have less than 32 KiB, and some are made of a name and more.
 inline constexpr std::size_t kStringBytesMost = 16 << 10;
@@ -103,4 +103,4 @@ private:
     std::size_t discounted_ = 0;
 };
 
-}  // namespace assize::scenarios::file
+}  // namespace assize::scenarios::format

@@ -10,7 +10,7 @@
 #include "scenarios/format/tables.h"
 #include "scenarios/plan/topology.h"
 
-namespace assize::scenarios::file {
+namespace assize::scenarios::format {
 
 namespace {
 
@@ -187,4 +187,4 @@ void StructValidator<PipelinePlan>::validate(ParseContext& context, const Value&
     });
 }
 
-}  // namespace assize::scenarios::file
+}  // namespace assize::scenarios::format

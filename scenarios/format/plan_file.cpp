@@ -64,28 +64,28 @@ ClusterScenario cluster_of(const Plan& plan) {
 }
 
 // Removes the entries that are equal in both tables.
-void omit_defaults(file::Table& table, const file::Table& defaults) {
-    std::erase_if(table.entries, [&](const file::Entry& entry) {
-        const file::Entry* same = defaults.find(entry.key);
-        return same && file::write_line(entry) == file::write_line(*same);
+void omit_defaults(format::Table& table, const format::Table& defaults) {
+    std::erase_if(table.entries, [&](const format::Entry& entry) {
+        const format::Entry* same = defaults.find(entry.key);
+        return same && format::write_line(entry) == format::write_line(*same);
     });
 }
 
 // Removes default values from a table, or from each table of an array.
 template <class S>
-void omit_defaults_of(file::Table& scenario, std::string_view key) {
-    file::Entry* entry = scenario.find(key);
+void omit_defaults_of(format::Table& scenario, std::string_view key) {
+    format::Entry* entry = scenario.find(key);
     if (!entry) return;
-    const file::Table defaults = file::write_fields(S{});
-    if (file::Table* table = entry->value.table()) return omit_defaults(*table, defaults);
-    for (file::Value& each : std::get<file::Array>(entry->value.is)) {
+    const format::Table defaults = format::write_fields(S{});
+    if (format::Table* table = entry->value.table()) return omit_defaults(*table, defaults);
+    for (format::Value& each : std::get<format::Array>(entry->value.is)) {
         omit_defaults(*each.table(), defaults);
     }
 }
 
-file::Table without_defaults(const Scenario& scenario) {
+format::Table without_defaults(const Scenario& scenario) {
     const Scenario defaults;
-    file::Table table = file::write_fields(scenario, &defaults);
+    format::Table table = format::write_fields(scenario, &defaults);
     omit_defaults_of<PhaseScenario>(table, "phases");
     omit_defaults_of<TopicPlan>(table, "topic");
     omit_defaults_of<ProducerScenario>(table, "producer");
@@ -123,18 +123,18 @@ Scenario as_scenario(const Plan& plan) {
     };
     if (plan.schedule != SchedulePlan{}) scenario.schedule = plan.schedule;
     for (const ProducerPlan& each : plan.producers) {
-        scenario.producers.push_back(file::producer_table(each));
+        scenario.producers.push_back(format::producer_table(each));
     }
     for (const ConsumerPlan& each : plan.consumers) {
-        scenario.consumers.push_back(file::consumer_table(each));
+        scenario.consumers.push_back(format::consumer_table(each));
     }
     for (ConsumerScenario& each : scenario.consumers) {
-        for (const auto& own : file::kDefaultsOfConsumers) {
+        for (const auto& own : format::kDefaultsOfConsumers) {
             each.config.emplace(own.key, own.in_kafka);
         }
     }
     for (PipelinePlan& each : scenario.pipelines) {
-        for (const auto& own : file::kDefaultsOfPipelines) {
+        for (const auto& own : format::kDefaultsOfPipelines) {
             each.consumer_config.emplace(own.key, own.in_kafka);
         }
     }
@@ -143,30 +143,30 @@ Scenario as_scenario(const Plan& plan) {
 
 std::string to_toml(const Plan& plan, Defaults defaults) {
     const Scenario scenario = as_scenario(plan);
-    return file::write_toml(defaults == Defaults::kOmitted ? without_defaults(scenario)
-                                                           : file::write_fields(scenario));
+    return format::write_toml(defaults == Defaults::kOmitted ? without_defaults(scenario)
+                                                             : format::write_fields(scenario));
 }
 
 std::string action_line(const FaultPlan& fault) {
-    const file::Value table = file::FaultCodec::write(fault);
-    return file::write_line(*table.table()->find(name_of(fault.action)));
+    const format::Value table = format::FaultCodec::write(fault);
+    return format::write_line(*table.table()->find(name_of(fault.action)));
 }
 
 std::vector<std::string> fault_lines_of(const Plan& plan) {
     std::vector<std::string> lines;
     for (FaultPlan fault : plan.faults) {
         fault.drawn = fault.optional = false;
-        const file::Value table = file::FaultCodec::write(fault);
+        const format::Value table = format::FaultCodec::write(fault);
         std::string& line = lines.emplace_back();
-        for (const file::Entry& entry : table.table()->entries) {
-            line += (line.empty() ? "" : ", ") + file::write_line(entry);
+        for (const format::Entry& entry : table.table()->entries) {
+            line += (line.empty() ? "" : ", ") + format::write_line(entry);
         }
     }
     return lines;
 }
 
 bool is_plan(std::string_view text) {
-    const auto table = file::read_toml(text, "");
+    const auto table = format::read_toml(text, "");
     return table && table->find("plan");
 }
 
@@ -175,7 +175,7 @@ sim::Result<Plan, std::vector<FileError>> read_plan(std::string_view text, std::
                                                     const BrokerFile& broker_file,
                                                     Secrets* secrets) {
     auto scenario =
-        file::read_file(file::Language::kPlan, text, path, settings, broker_file, secrets);
+        format::read_file(format::Language::kPlan, text, path, settings, broker_file, secrets);
     if (!scenario) return sim::Failure(std::move(scenario.error()));
     return plan_of(*scenario, scenario->seed);
 }

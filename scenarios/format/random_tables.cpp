@@ -4,7 +4,7 @@
 #include "scenarios/format/tables.h"
 #include "scenarios/generate/random_faults.h"
 
-namespace assize::scenarios::file {
+namespace assize::scenarios::format {
 
 namespace {
 
@@ -184,4 +184,4 @@ void StructValidator<HuntScenario>::validate(ParseContext& context, const Value&
     validate_random_kinds(context, location_of(value, "faults"), hunt.faults);
 }
 
-}  // namespace assize::scenarios::file
+}  // namespace assize::scenarios::format

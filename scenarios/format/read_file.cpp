@@ -16,7 +16,7 @@
 
 namespace assize::scenarios {
 
-namespace file {
+namespace format {
 
 namespace {
 
@@ -192,7 +192,7 @@ sim::Result<Scenario, std::vector<FileError>> read_file(Language language, std::
     return sim::Failure(std::move(errors));
 }
 
-}  // namespace file
+}  // namespace format
 
 sim::Result<Scenario, std::vector<FileError>> read_scenario(std::string_view text,
                                                             std::string_view path,
@@ -200,13 +200,13 @@ sim::Result<Scenario, std::vector<FileError>> read_scenario(std::string_view tex
                                                             const BrokerFile& broker_file,
                                                             Secrets* secrets) {
     auto read =
-        file::read_file(file::Language::kScenario, text, path, settings, broker_file, secrets);
+        format::read_file(format::Language::kScenario, text, path, settings, broker_file, secrets);
     if (read) return read;
-    const std::vector<std::string> options = file::options_of(settings, {});
+    const std::vector<std::string> options = format::options_of(settings, {});
     for (std::size_t i = 0; i < settings.size(); ++i) {
         const auto error = std::ranges::find(read.error(), options[i], &FileError::path);
         if (error == read.error().end()) continue;
-        const auto keys = file::full_keys_for(settings[i], text, path);
+        const auto keys = format::full_keys_for(settings[i], text, path);
         if (!keys.empty())
             error->message =
                 fmt::format("the key is incomplete; did you mean {}?", fmt::join(keys, " or "));

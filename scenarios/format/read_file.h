@@ -12,7 +12,7 @@
 #include "scenarios/plan/secrets.h"
 #include "sim/result.h"
 
-namespace assize::scenarios::file {
+namespace assize::scenarios::format {
 
 /// Reads a scenario or a plan: the common part of read_scenario() and read_plan().
 sim::Result<Scenario, std::vector<FileError>> read_file(Language language, std::string_view text,
@@ -21,4 +21,4 @@ sim::Result<Scenario, std::vector<FileError>> read_file(Language language, std::
                                                         const BrokerFile& broker_file,
                                                         Secrets* secrets);
 
-}  // namespace assize::scenarios::file
+}  // namespace assize::scenarios::format

@@ -6,7 +6,7 @@
 #include "scenarios/format/toml_text.h"
 #include "sim/stable_sort.h"
 
-namespace assize::scenarios::file {
+namespace assize::scenarios::format {
 
 namespace {
 
@@ -83,4 +83,4 @@ sim::Result<Table, FileError> read_toml(std::string_view text, std::string_view 
     }
 }
 
-}  // namespace assize::scenarios::file
+}  // namespace assize::scenarios::format

@@ -8,7 +8,7 @@
 #include "scenarios/plan/caveat_names.h"
 #include "scenarios/plan/property_names.h"
 
-namespace assize::scenarios::file {
+namespace assize::scenarios::format {
 
 namespace {
 
@@ -360,4 +360,4 @@ const std::vector<Field<Scenario>>& fields() {
     return kFields;
 }
 
-}  // namespace assize::scenarios::file
+}  // namespace assize::scenarios::format

@@ -8,10 +8,10 @@
 
 namespace assize::scenarios {
 
-nlohmann::ordered_json json_of(const file::Value& value);
+nlohmann::ordered_json json_of(const format::Value& value);
 
 /// Returns the JSON Schema (draft 2020-12) of scenario files, or of plans, for editors and other
 /// tools. Generated from the tables that the reader uses.
-std::string json_schema(file::Language language = file::Language::kScenario);
+std::string json_schema(format::Language language = format::Language::kScenario);
 
 }  // namespace assize::scenarios

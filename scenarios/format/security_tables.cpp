@@ -9,7 +9,7 @@
 #include "scenarios/plan/secured_cluster.h"
 #include "scenarios/plan/topology.h"
 
-namespace assize::scenarios::file {
+namespace assize::scenarios::format {
 
 namespace {
 
@@ -296,4 +296,4 @@ void StructValidator<SecurityPlan>::validate(ParseContext& context, const Value&
     require_identity(context, location_of(value, "authorizer"));
 }
 
-}  // namespace assize::scenarios::file
+}  // namespace assize::scenarios::format

@@ -10,7 +10,7 @@
 #include "scenarios/format/tables.h"
 #include "scenarios/plan/cluster_mode.h"
 
-namespace assize::scenarios::file {
+namespace assize::scenarios::format {
 
 namespace {
 
@@ -168,4 +168,4 @@ Table settings_schema(model::config::Scope scope) {
     return schema;
 }
 
-}  // namespace assize::scenarios::file
+}  // namespace assize::scenarios::format

@@ -11,7 +11,7 @@
 #include "scenarios/format/parse_context.h"
 #include "scenarios/format/value.h"
 
-namespace assize::scenarios::file {
+namespace assize::scenarios::format {
 
 /// A flattened table of Kafka's keys: `"min.insync.replicas" = 2` and `min.insync.replicas = 2` are
 /// the same. Values are numbers, booleans, texts and, for lists, arrays of texts.
@@ -106,4 +106,4 @@ void SettingsCodec<C>::note_locations(ParseContext& context, const FlatSettings&
     }
 }
 
-}  // namespace assize::scenarios::file
+}  // namespace assize::scenarios::format

@@ -8,7 +8,7 @@
 #include "scenarios/plan/scenario.h"
 #include "scenarios/plan/target_text.h"
 
-namespace assize::scenarios::file {
+namespace assize::scenarios::format {
 
 /// A target such as "broker-1" or "leader(orders-0)": see TargetText.
 struct TargetCodec {
@@ -236,4 +236,4 @@ void validate_client_name(ParseContext& context, const Value& client,
 void validate_cluster(ParseContext& context, const Value& file, const Scenario& scenario);
 void validate_topic_configs(ParseContext& context, const Value& file, const Scenario& scenario);
 
-}  // namespace assize::scenarios::file
+}  // namespace assize::scenarios::format

@@ -9,7 +9,7 @@
 #include "scenarios/os/input_file.h"
 #include "sim/unicode.h"
 
-namespace assize::scenarios::file {
+namespace assize::scenarios::format {
 
 namespace {
 
@@ -99,4 +99,4 @@ void validate_templates(ParseContext& context, const Value& value, ProducerScena
     }
 }
 
-}  // namespace assize::scenarios::file
+}  // namespace assize::scenarios::format

@@ -6,7 +6,7 @@
 
 #include "scenarios/format/codecs.h"
 
-namespace assize::scenarios::file {
+namespace assize::scenarios::format {
 
 // The keys of a [[producer]] that become a RecordTemplate.
 
@@ -31,4 +31,4 @@ struct FileLinesCodec : ListCodec<TextCodec> {
 /// Checks these keys against each other, and adds the defaults that lines imply.
 void validate_templates(ParseContext& context, const Value& value, ProducerScenario& producer);
 
-}  // namespace assize::scenarios::file
+}  // namespace assize::scenarios::format

@@ -8,7 +8,7 @@
 #include "scenarios/format/value.h"
 #include "sim/result.h"
 
-namespace assize::scenarios::file {
+namespace assize::scenarios::format {
 
 /// Larger texts are rejected without parsing.
 inline constexpr std::size_t kTextBytesMost = 64u << 20;
@@ -23,4 +23,4 @@ std::string write_toml(const Table& table);
 /// Writes a key and its value in one line, without a line feed.
 std::string write_line(const Entry& entry);
 
-}  // namespace assize::scenarios::file
+}  // namespace assize::scenarios::format

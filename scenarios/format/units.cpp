@@ -8,7 +8,7 @@
 
 #include "sim/quantity_text.h"
 
-namespace assize::scenarios::file {
+namespace assize::scenarios::format {
 
 namespace {
 
@@ -131,4 +131,4 @@ std::string to_text(sim::Chance chance) {
     return sim::to_words(chance);
 }
 
-}  // namespace assize::scenarios::file
+}  // namespace assize::scenarios::format

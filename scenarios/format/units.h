@@ -8,7 +8,7 @@
 #include "sim/random.h"
 #include "sim/time.h"
 
-namespace assize::scenarios::file {
+namespace assize::scenarios::format {
 
 // Quantities as text: a number, optionally with a decimal point, and a unit. Uses only integers.
 
@@ -29,4 +29,4 @@ std::string decimal_bytes_to_text(std::int64_t bytes);
 std::optional<sim::Chance> read_percent(std::string_view text);
 std::string to_text(sim::Chance chance);
 
-}  // namespace assize::scenarios::file
+}  // namespace assize::scenarios::format

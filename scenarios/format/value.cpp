@@ -6,7 +6,7 @@
 
 #include "sim/unicode.h"
 
-namespace assize::scenarios::file {
+namespace assize::scenarios::format {
 
 namespace {
 
@@ -62,4 +62,4 @@ std::string describe(const Value& value) {
     return std::visit(Describe{}, value.is);
 }
 
-}  // namespace assize::scenarios::file
+}  // namespace assize::scenarios::format

@@ -8,7 +8,7 @@
 #include <variant>
 #include <vector>
 
-namespace assize::scenarios::file {
+namespace assize::scenarios::format {
 
 /// Position in the file, or number of the option (from 1).
 struct SourceLocation {
@@ -114,4 +114,4 @@ std::optional<std::string> setting_text(const Value& value);
 /// Describes a value for messages: "the text 'abc'", "the number 5", "a table".
 std::string describe(const Value& value);
 
-}  // namespace assize::scenarios::file
+}  // namespace assize::scenarios::format

@@ -13,16 +13,16 @@ namespace assize::scenarios {
 namespace {
 
 /// Returns no position if the key is not in the file, but in an option.
-file::SourceLocation location_of_varied(std::string_view key, std::string_view text,
-                                        std::string_view path) {
-    const auto whole = file::read_toml(text, path);
-    const file::Table* table = whole ? &*whole : nullptr;
-    const file::Entry* entry = nullptr;
+format::SourceLocation location_of_varied(std::string_view key, std::string_view text,
+                                          std::string_view path) {
+    const auto whole = format::read_toml(text, path);
+    const format::Table* table = whole ? &*whole : nullptr;
+    const format::Entry* entry = nullptr;
     for (const std::string_view name : {std::string_view("hunt"), std::string_view("vary"), key}) {
         entry = table ? table->find(name) : nullptr;
         table = entry ? entry->value.table() : nullptr;
     }
-    return entry ? entry->location : file::SourceLocation{};
+    return entry ? entry->location : format::SourceLocation{};
 }
 
 }  // namespace
@@ -46,7 +46,7 @@ std::vector<FileError> check_varied_values(const HuntScenario& hunt, std::string
             return other.first != each.first && read_with({each.second, other.second});
         };
         if (alone || std::ranges::any_of(all, makes_it_valid)) continue;
-        const file::SourceLocation location = location_of_varied(each.first, text, path);
+        const format::SourceLocation location = location_of_varied(each.first, text, path);
         errors.push_back(
             {.path = std::string(path),
              .line = location.line,

@@ -10,7 +10,7 @@
 #include "scenarios/format/units.h"
 #include "scenarios/plan/topology.h"
 
-namespace assize::scenarios::file {
+namespace assize::scenarios::format {
 
 namespace {
 
@@ -482,4 +482,4 @@ void validate_topic_configs(ParseContext& context, const Value& file, const Scen
     }
 }
 
-}  // namespace assize::scenarios::file
+}  // namespace assize::scenarios::format

@@ -4,7 +4,7 @@
 
 #include "scenarios/format/toml_text.h"
 
-namespace assize::scenarios::file {
+namespace assize::scenarios::format {
 
 namespace {
 
@@ -135,4 +135,4 @@ std::string write_toml(const Table& table) {
     return text + sections;
 }
 
-}  // namespace assize::scenarios::file
+}  // namespace assize::scenarios::format

@@ -12,7 +12,7 @@
 #include "scenarios/plan/target_text.h"
 #include "scenarios/plan/topology.h"
 
-namespace assize::scenarios::file {
+namespace assize::scenarios::format {
 
 namespace {
 
@@ -166,4 +166,4 @@ std::vector<Target> draw_core(const Scenario& scenario, sim::Random& random) {
     return core;
 }
 
-}  // namespace assize::scenarios::file
+}  // namespace assize::scenarios::format

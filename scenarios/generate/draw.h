@@ -4,7 +4,7 @@
 #include "scenarios/plan/scenario.h"
 #include "sim/random.h"
 
-namespace assize::scenarios::file {
+namespace assize::scenarios::format {
 
 // Functions that draw the random parts of a scenario.
 
@@ -15,4 +15,4 @@ void draw_targets(FaultPlan& fault, const Scenario& scenario, sim::Random& rando
 /// Draws a majority of the controllers, and enough brokers for writes with acks=all.
 std::vector<Target> draw_core(const Scenario& scenario, sim::Random& random);
 
-}  // namespace assize::scenarios::file
+}  // namespace assize::scenarios::format

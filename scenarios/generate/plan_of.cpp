@@ -7,7 +7,7 @@
 #include "scenarios/generate/random_faults.h"
 #include "scenarios/plan/consumer_defaults.h"
 #include "scenarios/plan/membership.h"
-#include "scenarios/plan/send_stream.h"
+#include "scenarios/plan/records/send_stream.h"
 #include "scenarios/plan/topology.h"
 #include "sim/random.h"
 
@@ -19,7 +19,7 @@ using model::config::Scope;
 
 model::config::Settings client_config(const Scenario& scenario, Scope scope,
                                       const model::config::Settings& own) {
-    return file::with_defaults(scope, scenario.cluster.defaults, own);
+    return format::with_defaults(scope, scenario.cluster.defaults, own);
 }
 
 std::optional<SendRule> rule_of_sends(const ProducerScenario& producer, const Scenario& scenario,
@@ -46,7 +46,7 @@ std::optional<SendRule> rule_of_sends(const ProducerScenario& producer, const Sc
 }
 
 std::vector<ProducerPlan> producers_of(const Scenario& scenario, std::uint64_t seed) {
-    const std::vector<std::string> names = file::names_of_producers(scenario);
+    const std::vector<std::string> names = format::names_of_producers(scenario);
     std::vector<ProducerPlan> producers;
     for (const ProducerScenario& each : scenario.producers) {
         for (int i = 0; i < each.count; ++i) {
@@ -56,7 +56,7 @@ std::vector<ProducerPlan> producers_of(const Scenario& scenario, std::uint64_t s
                 .config = client_config(scenario, Scope::kProducer, each.config),
                 .host = each.host,
                 .starts = each.starts,
-                .transactions = file::transactions_of(each, static_cast<std::size_t>(i)),
+                .transactions = format::transactions_of(each, static_cast<std::size_t>(i)),
                 .timestamps = each.timestamps,
                 .sends = each.sends,
                 .rule = rule_of_sends(each, scenario, seed),
@@ -74,19 +74,19 @@ std::vector<ProducerPlan> producers_of(const Scenario& scenario, std::uint64_t s
 }
 
 std::vector<ConsumerPlan> consumers_of(const Scenario& scenario) {
-    const std::vector<std::string> names = file::names_of_consumers(scenario);
+    const std::vector<std::string> names = format::names_of_consumers(scenario);
     std::vector<ConsumerPlan> consumers;
     for (const ConsumerScenario& each : scenario.consumers) {
         for (int i = 0; i < each.count; ++i) {
             const auto index = static_cast<std::size_t>(i);
-            ConsumerPlan consumer{
-                .name = names[consumers.size()],
-                .config = client_config(scenario, Scope::kConsumer, file::own_config(each, index)),
-                .host = each.host,
-                .topics = each.topics,
-                .membership = file::membership_of(each, index),
-                .user = each.user};
-            for (const auto& own : file::kDefaultsOfConsumers) {
+            ConsumerPlan consumer{.name = names[consumers.size()],
+                                  .config = client_config(scenario, Scope::kConsumer,
+                                                          format::own_config(each, index)),
+                                  .host = each.host,
+                                  .topics = each.topics,
+                                  .membership = format::membership_of(each, index),
+                                  .user = each.user};
+            for (const auto& own : format::kDefaultsOfConsumers) {
                 consumer.config.emplace(own.key, own.in_file);
             }
             consumers.push_back(std::move(consumer));
@@ -100,7 +100,7 @@ std::vector<PipelinePlan> pipelines_of(const Scenario& scenario) {
     for (PipelinePlan& each : pipelines) {
         each.consumer_config = client_config(scenario, Scope::kConsumer, each.consumer_config);
         each.producer_config = client_config(scenario, Scope::kProducer, each.producer_config);
-        for (const auto& own : file::kDefaultsOfPipelines) {
+        for (const auto& own : format::kDefaultsOfPipelines) {
             each.consumer_config.emplace(own.key, own.in_file);
         }
     }
@@ -111,12 +111,12 @@ std::vector<FaultPlan> faults_of(const Scenario& scenario, const sim::Random& ra
     std::vector<FaultPlan> faults = scenario.faults;
     for (std::size_t i = 0; i < scenario.random_faults.size(); ++i) {
         sim::Random own = random.split("random faults", i);
-        std::ranges::move(file::draw_faults(scenario.random_faults[i], scenario, own),
+        std::ranges::move(format::draw_faults(scenario.random_faults[i], scenario, own),
                           std::back_inserter(faults));
     }
     for (std::size_t i = 0; i < faults.size(); ++i) {
         sim::Random own = random.split("targets", i);
-        file::draw_targets(faults[i], scenario, own);
+        format::draw_targets(faults[i], scenario, own);
     }
     return faults;
 }
@@ -129,7 +129,7 @@ HealingPlan healing_of(const Scenario& scenario, const sim::Random& random) {
     healing.core = scenario.phases.heal.core;
     if (scenario.phases.heal.what == What::kRandomCore) {
         sim::Random own = random.split("core");
-        healing.core = file::draw_core(scenario, own);
+        healing.core = format::draw_core(scenario, own);
     }
     return healing;
 }
@@ -143,7 +143,7 @@ Plan plan_of(const Scenario& scenario, std::uint64_t seed) {
         .title = scenario.title,
         .seed = seed,
         .reseed = scenario.reseed,
-        .cluster = file::cluster_of(scenario.cluster),
+        .cluster = format::cluster_of(scenario.cluster),
         .link = scenario.cluster.link,
         .rack_links = scenario.cluster.rack_links,
         .topics = scenario.topics,

@@ -7,7 +7,7 @@
 #include "scenarios/generate/random_kinds.h"
 #include "scenarios/generate/random_moments.h"
 
-namespace assize::scenarios::file {
+namespace assize::scenarios::format {
 
 namespace {
 
@@ -95,4 +95,4 @@ std::vector<FaultPlan> draw_faults(const RandomFaults& process, const Scenario& 
     }
 }
 
-}  // namespace assize::scenarios::file
+}  // namespace assize::scenarios::format

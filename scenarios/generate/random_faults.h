@@ -8,7 +8,7 @@
 #include "scenarios/plan/scenario.h"
 #include "sim/random.h"
 
-namespace assize::scenarios::file {
+namespace assize::scenarios::format {
 
 /// Maximum for the average number of random faults.
 inline constexpr std::int64_t kRandomFaultsMost = 10'000;
@@ -26,4 +26,4 @@ std::string validate_mode_of(const std::vector<std::string>& names, const Cluste
 std::vector<FaultPlan> draw_faults(const RandomFaults& process, const Scenario& scenario,
                                    sim::Random& random);
 
-}  // namespace assize::scenarios::file
+}  // namespace assize::scenarios::format

@@ -9,7 +9,7 @@
 #include "scenarios/plan/target_text.h"
 #include "scenarios/plan/topology.h"
 
-namespace assize::scenarios::file {
+namespace assize::scenarios::format {
 
 namespace {
 
@@ -335,4 +335,4 @@ bool has_consumer_protocol(const model::config::Settings& config) {
     return protocol != config.end() && protocol->second == "consumer";
 }
 
-}  // namespace assize::scenarios::file
+}  // namespace assize::scenarios::format

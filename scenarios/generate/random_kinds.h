@@ -10,7 +10,7 @@
 #include "scenarios/plan/scenario.h"
 #include "sim/random.h"
 
-namespace assize::scenarios::file {
+namespace assize::scenarios::format {
 
 /// The input for drawing one fault.
 struct RandomScene {
@@ -50,4 +50,4 @@ inline constexpr int kOftenSent = 3;
 /// Returns all APIs that the nodes, the clients and the operator of a scenario send.
 std::vector<std::string> apis_of(const Scenario& scenario);
 
-}  // namespace assize::scenarios::file
+}  // namespace assize::scenarios::format

@@ -7,7 +7,7 @@
 #include "scenarios/plan/target_text.h"
 #include "scenarios/plan/topology.h"
 
-namespace assize::scenarios::file {
+namespace assize::scenarios::format {
 
 namespace {
 
@@ -168,4 +168,4 @@ AtEvent draw_moment(std::span<const std::string> moments, Duration since, const 
     return begins;
 }
 
-}  // namespace assize::scenarios::file
+}  // namespace assize::scenarios::format

@@ -9,7 +9,7 @@
 #include "scenarios/plan/scenario.h"
 #include "sim/random.h"
 
-namespace assize::scenarios::file {
+namespace assize::scenarios::format {
 
 /// An event that belongs to a moment of a protocol.
 struct MomentEvent {
@@ -36,4 +36,4 @@ std::span<const RandomMoment> random_moments();
 AtEvent draw_moment(std::span<const std::string> moments, sim::Duration since, const Target& target,
                     const ClusterScenario& cluster, sim::Random& random);
 
-}  // namespace assize::scenarios::file
+}  // namespace assize::scenarios::format

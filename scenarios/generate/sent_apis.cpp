@@ -6,7 +6,7 @@
 #include "scenarios/generate/random_kinds.h"
 #include "scenarios/plan/topology.h"
 
-namespace assize::scenarios::file {
+namespace assize::scenarios::format {
 
 namespace {
 
@@ -110,4 +110,4 @@ std::vector<std::string> apis_of(const Scenario& scenario) {
     return apis;
 }
 
-}  // namespace assize::scenarios::file
+}  // namespace assize::scenarios::format

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/monitor/node_counters.h"
+#include "scenarios/monitor/counters/node_counters.h"
 #include "scenarios/monitor/scrape.h"
 #include "scenarios/os/output_file.h"
 #include "sim/result.h"

@@ -8,7 +8,7 @@
 
 #include "model/types.h"
 #include "scenarios/monitor/cluster_status.h"
-#include "scenarios/monitor/node_counters.h"
+#include "scenarios/monitor/counters/node_counters.h"
 
 namespace assize::scenarios::monitor {
 

@@ -67,8 +67,8 @@ ModeNeed need_of_path(std::string_view pattern) {
 }  // namespace
 
 ModeNeed need_of_node(std::string_view name) {
-    if (file::parse_zookeeper_name(name)) return kZooKeeper;
-    const auto node = file::parse_node_name(name);
+    if (format::parse_zookeeper_name(name)) return kZooKeeper;
+    const auto node = format::parse_node_name(name);
     return node && !node->is_broker ? kKraft : kNone;
 }
 

@@ -2,7 +2,7 @@
 
 #include <array>
 
-namespace assize::scenarios::file {
+namespace assize::scenarios::format {
 
 /// A key of a consumer for which a file has another default than Kafka. A Plan without the key
 /// means Kafka's default, so a plan file always has it.
@@ -21,4 +21,4 @@ inline constexpr ConsumerDefault kOnlyCommitted{"isolation.level", "read_committ
 inline constexpr std::array kDefaultsOfConsumers{kFromEarliest};
 inline constexpr std::array kDefaultsOfPipelines{kFromEarliest, kOnlyCommitted};
 
-}  // namespace assize::scenarios::file
+}  // namespace assize::scenarios::format

@@ -4,7 +4,7 @@
 
 #include <vector>
 
-namespace assize::scenarios::file {
+namespace assize::scenarios::format {
 
 namespace {
 
@@ -96,4 +96,4 @@ ConsumerScenario consumer_table(const ConsumerPlan& consumer) {
     return scenario;
 }
 
-}  // namespace assize::scenarios::file
+}  // namespace assize::scenarios::format

@@ -5,7 +5,7 @@
 
 #include "scenarios/plan/scenario.h"
 
-namespace assize::scenarios::file {
+namespace assize::scenarios::format {
 
 // Conversions: a [[consumer]] has one table of Kafka's keys, a ConsumerPlan a separate value for
 // its membership; likewise for a [[producer]] and its transactions.
@@ -27,4 +27,4 @@ ProducerScenario producer_table(const ProducerPlan& producer);
 /// Returns the [[consumer]] table of this consumer in a plan.
 ConsumerScenario consumer_table(const ConsumerPlan& consumer);
 
-}  // namespace assize::scenarios::file
+}  // namespace assize::scenarios::format

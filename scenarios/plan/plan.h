@@ -13,7 +13,7 @@
 #include "model/config/parse.h"
 #include "scenarios/plan/app_plan.h"
 #include "scenarios/plan/fault.h"
-#include "scenarios/plan/record_template.h"
+#include "scenarios/plan/records/record_template.h"
 #include "scenarios/plan/security_plan.h"
 #include "scenarios/plan/topic_plan.h"
 #include "sim/clock.h"

@@ -2,7 +2,7 @@
 
 #include "checkers/core/property_table.h"
 
-namespace assize::scenarios::file {
+namespace assize::scenarios::format {
 
 const std::vector<std::string>& property_names() {
     static const std::vector<std::string> kNames = [] {
@@ -13,4 +13,4 @@ const std::vector<std::string>& property_names() {
     return kNames;
 }
 
-}  // namespace assize::scenarios::file
+}  // namespace assize::scenarios::format

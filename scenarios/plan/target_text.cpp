@@ -14,7 +14,7 @@
 #include "scenarios/plan/suggest.h"
 #include "scenarios/plan/topology.h"
 
-namespace assize::scenarios::file {
+namespace assize::scenarios::format {
 
 namespace {
 
@@ -346,4 +346,4 @@ std::string validate_partition(std::string_view text, const Scenario& scenario) 
                        partition->topic, count);
 }
 
-}  // namespace assize::scenarios::file
+}  // namespace assize::scenarios::format

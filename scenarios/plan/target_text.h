@@ -8,7 +8,7 @@
 #include "model/types.h"
 #include "scenarios/plan/scenario.h"
 
-namespace assize::scenarios::file {
+namespace assize::scenarios::format {
 
 inline constexpr std::string_view kRandomPartition = "random partition";
 
@@ -76,4 +76,4 @@ std::string validate_group(std::string_view name, const Scenario& scenario);
 /// Returns an error message if no producer has that transactional id.
 std::string validate_transactional_id(std::string_view id, const Scenario& scenario);
 
-}  // namespace assize::scenarios::file
+}  // namespace assize::scenarios::format

@@ -12,7 +12,7 @@
 #include "model/metadata/topic_name.h"
 #include "scenarios/plan/membership.h"
 
-namespace assize::scenarios::file {
+namespace assize::scenarios::format {
 
 namespace {
 
@@ -360,4 +360,4 @@ std::optional<model::TopicPartition> parse_partition(std::string_view text) {
     return model::TopicPartition{std::string(text.substr(0, dash)), *number};
 }
 
-}  // namespace assize::scenarios::file
+}  // namespace assize::scenarios::format

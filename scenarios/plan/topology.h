@@ -11,7 +11,7 @@
 #include "model/types.h"
 #include "scenarios/plan/scenario.h"
 
-namespace assize::scenarios::file {
+namespace assize::scenarios::format {
 
 // Nodes, clients and topics of a scenario.
 
@@ -68,4 +68,4 @@ std::optional<TopicPlan> find_topic(const Scenario& scenario, std::string_view n
 /// Parses a topic-partition such as "orders-0". Returns none if the text is invalid.
 std::optional<model::TopicPartition> parse_partition(std::string_view text);
 
-}  // namespace assize::scenarios::file
+}  // namespace assize::scenarios::format

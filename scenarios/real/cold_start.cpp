@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "model/client/admin.h"
+#include "model/client/admin/admin.h"
 #include "model/wire/messages/fetch.h"
 #include "model/wire/messages/produce.h"
 #include "model/wire/record_batch_builder.h"

@@ -168,11 +168,11 @@ std::vector<std::string> notes_on_ignored_settings(const Plan& plan) {
 
 bool selects_only_clients(const Target& target) {
     return std::ranges::all_of(parts_of(target), [](const Target& part) {
-        using enum file::TargetText::Kind;
-        const auto parsed = file::parse_target(part);
+        using enum format::TargetText::Kind;
+        const auto parsed = format::parse_target(part);
         if (!parsed) return false;
         if (parsed->kind == kName)
-            return !file::parse_node_name(part) && !file::parse_zookeeper_name(part);
+            return !format::parse_node_name(part) && !format::parse_zookeeper_name(part);
         return parsed->kind == kClients || parsed->kind == kMember || parsed->kind == kClientId;
     });
 }

@@ -3,7 +3,7 @@
 #include <map>
 #include <optional>
 
-#include "model/client/admin.h"
+#include "model/client/admin/admin.h"
 #include "model/types.h"
 #include "scenarios/target/operator.h"
 #include "scenarios/target/world.h"

@@ -10,8 +10,8 @@
 #include <vector>
 
 #include "scenarios/faults/effect.h"
-#include "scenarios/faults/event_trigger.h"
 #include "scenarios/faults/node_restarts.h"
+#include "scenarios/faults/triggers/event_trigger.h"
 #include "scenarios/plan/plan.h"
 #include "scenarios/run/run.h"
 #include "scenarios/target/operator.h"

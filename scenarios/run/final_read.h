@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "checkers/core/run_config.h"
-#include "model/client/admin.h"
+#include "model/client/admin/admin.h"
 #include "model/client/consumer.h"
 #include "model/types.h"
 #include "scenarios/target/world.h"

@@ -13,7 +13,7 @@
 #include "model/facts/trial.h"
 #include "scenarios/os/stopwatch.h"
 #include "scenarios/plan/quantity_text.h"
-#include "scenarios/plan/send_stream.h"
+#include "scenarios/plan/records/send_stream.h"
 #include "scenarios/run/config_notes.h"
 #include "scenarios/run/drain.h"
 #include "scenarios/run/fault_driver.h"

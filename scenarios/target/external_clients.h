@@ -38,7 +38,8 @@ constexpr bool is_checked_topic(std::string_view name) {
 }
 
 /// Real clients that take the place of a plan's own clients, or run beside them: see
-/// scenarios/serve/. Simulated consumers get the records of real producers as labelled() has them.
+/// scenarios/tools/serve/. Simulated consumers get the records of real producers as labelled() has
+/// them.
 class ExternalClients : public model::config::ConsumerInterceptor {
 public:
     /// Returns the time from sim::kWallEpoch to the date at which the run starts.

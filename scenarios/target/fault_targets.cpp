@@ -29,8 +29,8 @@ Names names_of(const World& world, model::metadata::BrokerIds brokers) {
 }
 
 /// Requires: the target is a role of a partition.
-NamesResult holders_of(const World& world, const file::TargetText& role) {
-    using enum file::TargetText::Kind;
+NamesResult holders_of(const World& world, const format::TargetText& role) {
+    using enum format::TargetText::Kind;
     const std::string partition = to_string(*role.partition);
     const auto* state = world.registration(*role.partition);
     if (!state) return nobody(partition + " does not exist");
@@ -50,7 +50,7 @@ NamesResult nth_leader(const World& world, std::size_t nth) {
     const std::vector<model::TopicPartition> all = world.partitions();
     if (all.empty()) return nobody("there is no topic");
     return holders_of(
-        world, {.kind = file::TargetText::Kind::kLeader, .partition = all[nth % all.size()]});
+        world, {.kind = format::TargetText::Kind::kLeader, .partition = all[nth % all.size()]});
 }
 
 NamesResult unfinished_copies(const World& world) {
@@ -115,8 +115,8 @@ Names clients_with_id(const World& world, const std::string& id) {
     return names;
 }
 
-NamesResult selected_by(const World& world, const file::TargetText& target, const Target& text) {
-    using enum file::TargetText::Kind;
+NamesResult selected_by(const World& world, const format::TargetText& target, const Target& text) {
+    using enum format::TargetText::Kind;
     switch (target.kind) {
         case kBrokers: return world.brokers();
         case kControllers: return world.controllers();
@@ -153,12 +153,12 @@ NamesResult selected_by(const World& world, const file::TargetText& target, cons
 }  // namespace
 
 NamesResult resolve(const World& world, const Target& target) {
-    using enum file::TargetText::Kind;
+    using enum format::TargetText::Kind;
     if (world.plan().app && target == kAppTarget) return unfinished_copies(world);
     if (world.has_finished(target)) return nobody(target + " has ended");
     if (world.is_node(target) || world.is_client(target)) return Names{target};
     if (const auto parts = parts_of(target); parts.size() > 1) return resolve_all(world, parts);
-    const auto parsed = file::parse_target(target).value_or(file::TargetText{.kind = kName});
+    const auto parsed = format::parse_target(target).value_or(format::TargetText{.kind = kName});
     auto names = selected_by(world, parsed, target);
     if (names && names->empty() && parsed.kind != kMember) {
         return nobody(fmt::format("no process matches '{}'", target));

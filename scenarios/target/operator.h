@@ -3,7 +3,7 @@
 #include <functional>
 #include <string>
 
-#include "model/client/admin.h"
+#include "model/client/admin/admin.h"
 #include "scenarios/target/world.h"
 #include "sim/sync/mutex.h"
 

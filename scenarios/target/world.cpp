@@ -29,10 +29,10 @@ World::World(sim::Simulation& simulation, const Plan& plan,
         if (node.roles != ProcessRoles::kController) brokers_.push_back(name);
         if (node.roles != ProcessRoles::kBroker) controllers_.push_back(name);
     }
-    zookeepers_ = file::names_of_zookeepers(plan.cluster.zookeepers);
-    nodes_ = file::names_of_nodes(plan.cluster);
+    zookeepers_ = format::names_of_zookeepers(plan.cluster.zookeepers);
+    nodes_ = format::names_of_nodes(plan.cluster);
     copies_ = names_of_copies(plan.app);
-    racks_ = file::racks_by_host(plan);
+    racks_ = format::racks_by_host(plan);
     for (const std::string& node : nodes_) link_racks(node);
     for (const FaultPlan& fault : plan.faults) {
         auto topic = topic_changed_by(fault.action);
@@ -159,7 +159,7 @@ sim::HostId World::host_of_real_connection(std::string_view client_id, sim::Host
 bool World::is_absent_client(std::string_view name, sim::Instant until) const {
     if (!is_external_client(name) || name == kExternalClients) return false;
     // Asking must not give an id a part, which would change the trace.
-    const std::string id = file::parse_target(name)->name;
+    const std::string id = format::parse_target(name)->name;
     if (!host_parts_.contains(id) && host_parts_.size() + 1 < sim::kHostPartsMax) return true;
     const auto first = first_requests_.find(host_of_real_client(id));
     return first == first_requests_.end() || first->second > until;
@@ -177,7 +177,7 @@ sim::Host& World::host(std::string_view name) const {
 
 sim::HostId World::host_id(std::string_view name) const {
     if (!is_external_client(name) || name == kExternalClients) return host(name).id();
-    return host_of_real_client(file::parse_target(name)->name);
+    return host_of_real_client(format::parse_target(name)->name);
 }
 
 sim::HostSet World::hosts(const std::vector<std::string>& names) const {
@@ -186,7 +186,7 @@ sim::HostSet World::hosts(const std::vector<std::string>& names) const {
         ids.push_back(host_id(name));
         if (!name.starts_with("client(")) continue;
         for (const std::string& copy : copies_) {
-            ids.push_back(host_of_real_client(file::parse_target(name)->name, host(copy).id()));
+            ids.push_back(host_of_real_client(format::parse_target(name)->name, host(copy).id()));
         }
     }
     return sim::HostSet(std::move(ids));
@@ -196,7 +196,7 @@ sim::ClockOptions World::clock_of(std::string_view name) const {
     for (const model::NodeConfig& node : plan_.cluster.nodes) {
         if (name_of(node.id) == name) return node.clock;
     }
-    if (const auto id = file::parse_zookeeper_name(name)) {
+    if (const auto id = format::parse_zookeeper_name(name)) {
         const auto& servers = plan_.cluster.ensemble.nodes;
         if (*id > std::ssize(servers)) return {};
         return servers[static_cast<std::size_t>(*id - 1)].clock;

@@ -10,11 +10,11 @@
 #include <utility>
 #include <vector>
 
+#include "scenarios/batch/shrink/candidates.h"
 #include "scenarios/format/plan_file.h"
 #include "scenarios/format/read_scenario.h"
 #include "scenarios/generate/plan_of.h"
 #include "scenarios/generate/swarm/swarm.h"
-#include "scenarios/hunt/shrink/candidates.h"
 #include "scenarios/os/input_file.h"
 
 namespace assize::scenarios {

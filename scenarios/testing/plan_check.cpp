@@ -6,13 +6,13 @@
 #include <filesystem>
 #include <utility>
 
+#include "scenarios/batch/results/hunt_result.h"
+#include "scenarios/batch/results/plan_comment.h"
+#include "scenarios/batch/shrink/shrink.h"
+#include "scenarios/batch/workers/run_plans.h"
 #include "scenarios/format/plan_file.h"
 #include "scenarios/format/read_scenario.h"
 #include "scenarios/generate/swarm/swarm.h"
-#include "scenarios/hunt/results/hunt_result.h"
-#include "scenarios/hunt/results/plan_comment.h"
-#include "scenarios/hunt/shrink/shrink.h"
-#include "scenarios/hunt/workers/run_plans.h"
 #include "scenarios/os/input_file.h"
 #include "scenarios/os/output_file.h"
 #include "scenarios/os/subprocess.h"
@@ -79,8 +79,8 @@ PlanCheck check_without_failure(const Outcome& outcome) {
 
 PlanCheck check_plan(const Plan& plan, const PlanCheckOptions& options) {
     const std::string& wanted = options.property;
-    if (!wanted.empty() && std::ranges::count(file::property_names(), wanted) == 0) {
-        return failed_check(unknown_word("guarantee", wanted, file::property_names()));
+    if (!wanted.empty() && std::ranges::count(format::property_names(), wanted) == 0) {
+        return failed_check(unknown_word("guarantee", wanted, format::property_names()));
     }
     for (const auto* ids : {&options.caveats.allowed, &options.caveats.denied}) {
         for (const std::string& id : *ids) {

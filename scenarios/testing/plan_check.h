@@ -3,7 +3,7 @@
 #include <cstdint>
 #include <string>
 
-#include "scenarios/hunt/shrink/candidates.h"
+#include "scenarios/batch/shrink/candidates.h"
 #include "scenarios/plan/plan.h"
 
 namespace assize::scenarios {

@@ -26,7 +26,7 @@ assize_program(
   assize::checkers
   assize::model
   assize::reports
-  assize::scenarios
+  assize_tools
   assize::sim
   assize_legal_history
   assize_legal_run

@@ -14,8 +14,8 @@
 #include <string>
 
 #include "checkers/check.h"
-#include "checkers/history/read.h"
 #include "checkers/jepsen/check.h"
+#include "checkers/jepsen/history/read.h"
 #include "tests/bench/reports.h"
 #include "tests/checkers/history/legal_history.h"
 #include "tests/checkers/state/legal_pipeline.h"

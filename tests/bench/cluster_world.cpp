@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "model/client/admin.h"
+#include "model/client/admin/admin.h"
 #include "scenarios/plan/secured_cluster.h"
 #include "scenarios/target/logins.h"
 #include "sim/disk/disk.h"

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "model/client/admin.h"
+#include "model/client/admin/admin.h"
 #include "model/facts.h"
 #include "sim/invariant.h"
 #include "sim/simulation.h"

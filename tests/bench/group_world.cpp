@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <numeric>
 
-#include "model/client/admin.h"
+#include "model/client/admin/admin.h"
 #include "model/client/consumer.h"
 #include "model/config/parse.h"
 #include "scenarios/os/stopwatch.h"

@@ -21,7 +21,7 @@
 
 #include "scenarios/os/stopwatch.h"
 #include "scenarios/os/subprocess.h"
-#include "scenarios/serve/http/client.h"
+#include "scenarios/tools/serve/http/client.h"
 #include "tests/bench/reports.h"
 
 namespace assize::bench {

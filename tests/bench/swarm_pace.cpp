@@ -1,7 +1,7 @@
 #include "tests/bench/swarm_pace.h"
 
+#include "scenarios/batch/workers/workers.h"
 #include "scenarios/generate/swarm/swarm.h"
-#include "scenarios/hunt/workers/workers.h"
 #include "scenarios/os/stopwatch.h"
 
 namespace assize::bench {

@@ -16,7 +16,7 @@
 #include "model/broker/broker_requests.h"
 #include "model/broker/request_needs.h"
 #include "model/facts/security.h"
-#include "model/node/controller_requests.h"
+#include "model/node/controller/controller_requests.h"
 #include "model/wire/frame.h"
 #include "tests/conformance/message_json.h"
 #include "tests/conformance/player.h"

@@ -4,7 +4,7 @@
 #include <string>
 #include <utility>
 
-#include "model/client/admin.h"
+#include "model/client/admin/admin.h"
 #include "model/client/consumer.h"
 #include "model/client/producer.h"
 #include "model/cluster.h"

@@ -32,10 +32,10 @@ function(assize_fuzz name)
   add_dependencies(fuzz_tests ${name}_fuzz)
 endfunction()
 
-assize_fuzz(audit SOURCES audit_fuzz.cpp DEPENDS assize::scenarios)
-assize_fuzz(control SOURCES control_fuzz.cpp DEPENDS assize::scenarios
+assize_fuzz(audit SOURCES audit_fuzz.cpp DEPENDS assize_tools)
+assize_fuzz(control SOURCES control_fuzz.cpp DEPENDS assize_tools
             nlohmann_json::nlohmann_json)
-assize_fuzz(gateway SOURCES gateway_fuzz.cpp DEPENDS assize::scenarios)
+assize_fuzz(gateway SOURCES gateway_fuzz.cpp DEPENDS assize_tools)
 assize_fuzz(jute SOURCES jute_fuzz.cpp DEPENDS assize::model)
 assize_fuzz(login SOURCES login_fuzz.cpp DEPENDS assize::model)
 assize_fuzz(records SOURCES records_fuzz.cpp DEPENDS assize::model)

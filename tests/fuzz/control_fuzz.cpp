@@ -2,7 +2,7 @@
 
 #include "scenarios/format/fault_json.h"
 #include "scenarios/format/read_scenario.h"
-#include "scenarios/serve/http/message.h"
+#include "scenarios/tools/serve/http/message.h"
 #include "sim/invariant.h"
 #include "tests/fuzz/fuzz_target.h"
 

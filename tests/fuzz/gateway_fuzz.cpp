@@ -8,10 +8,10 @@
 #include <utility>
 
 #include "scenarios/run/run.h"
-#include "scenarios/serve/live/client_socket.h"
-#include "scenarios/serve/live/secret_filter.h"
-#include "scenarios/serve/real_clients.h"
-#include "scenarios/serve/served_plan.h"
+#include "scenarios/tools/serve/gateway/real_clients.h"
+#include "scenarios/tools/serve/live/client_socket.h"
+#include "scenarios/tools/serve/live/secret_filter.h"
+#include "scenarios/tools/serve/served_plan.h"
 #include "sim/simulation.h"
 #include "tests/fuzz/fuzz_target.h"
 

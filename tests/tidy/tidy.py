@@ -18,13 +18,15 @@ from hidden_names import Name, clashes, names, twins
 
 # Functions without state or knowledge of the simulation, for all libraries.
 STATELESS_HEADERS = ["sim/spelling.h", "sim/stable_sort.h", "sim/unicode.h"]
+# The types of the events in a trace.
+EVENT_TYPES = ["model/facts.h", "sim/facts.h", "sim/disk/facts.h", "sim/network/facts.h"]
 # The allowed includes between folders, or from a folder to single headers.
 MAY_INCLUDE = {
     "sim": ["sim/"],
     "model": ["model/", "sim/"],
-    "checkers": ["checkers/", "sim/trace.h", "model/facts.h", *STATELESS_HEADERS],
+    "checkers": ["checkers/", "sim/trace.h", "sim/invariant.h", *EVENT_TYPES, *STATELESS_HEADERS],
     "reports": [
-        "reports/", "sim/trace.h", "model/facts.h", "checkers/verdict.h", "checkers/history.h",
+        "reports/", "sim/trace.h", "checkers/verdict.h", *EVENT_TYPES,
         *STATELESS_HEADERS,
     ],
     "scenarios": ["sim/", "model/", "checkers/", "reports/", "scenarios/"],
@@ -46,26 +48,26 @@ MODEL_ROOMS = {
     "group": ["wire", "config", "metadata", "replication", "coordinator"],
     "transaction": ["wire", "config", "rpc", "metadata", "replication", "coordinator"],
     "zookeeper": ["wire", "rpc", "log"],
-    "zk": ["wire", "config", "metadata", "zookeeper"],
+    "znodes": ["wire", "config", "metadata", "zookeeper"],
     "controller": ["wire", "config", "security", "metadata", "log"],
     "broker": ["wire", "config", "rpc", "metadata", "log", "replication", "coordinator",
-               "group", "transaction", "zookeeper", "zk", "security"],
+               "group", "transaction", "zookeeper", "znodes", "security"],
     "node": ["wire", "config", "rpc", "metadata", "log", "replication", "controller", "broker",
-             "zookeeper", "zk", "security"],
+             "zookeeper", "znodes", "security"],
     "client": ["wire", "config", "security", "rpc", "group"],
 }
 
 # Within these folders: the subfolders and the files beside them (without suffix), lowest first.
 # Each may include itself and those before it; "a+b" is one layer.
 LAYERS = {
-    "checkers": ["core+verdict+caveat_list", "history", "jepsen", "state", "invariants",
-                 "properties", "contract", "attribution", "caveats", "explain", "decision",
-                 "without_nodes", "check", "app"],
+    "checkers": ["core+verdict+caveat_list", "jepsen", "state", "invariants", "properties",
+                 "contract", "caveats", "explain", "decision", "without_nodes", "check", "app"],
+    "checkers/caveats": ["matching+trackers", "catalogue"],
     "reports": ["trace", "words", "outline", "timeline", "drawing", "document", "story", "json",
                 "html", "live"],
     "scenarios": ["os", "plan", "generate", "format", "target", "workloads", "faults", "run",
-                  "hunt", "audit", "sweep", "monitor", "serve", "app_hunt", "real", "confirm",
-                  "testing", "cli"],
+                  "monitor", "batch", "real", "testing", "console", "tools", "cli"],
+    "scenarios/tools": ["run", "check", "serve", "inspect", "hunt", "audit", "sweep", "confirm"],
 }
 
 # Exceptions: the rule, the path or folder, and the reason.
@@ -74,14 +76,14 @@ PLACES = [
     ("wall clock", "tests/conformance/real/socket_cluster.cpp", "a real node has the real date"),
     ("wall clock", "scenarios/os/stopwatch.cpp", "real durations and dates, outside a trace"),
     ("wall clock", "scenarios/os/machine_state.cpp", "the logs of real nodes have its times"),
-    ("wall clock", "scenarios/cli/limits.", "a timer ends a run whose virtual time stands still"),
+    ("wall clock", "scenarios/tools/run/limits.", "a timer ends a run whose virtual time stands still"),
     ("wall clock", "tests/scenarios/cli/limit_guard_test.cpp", "that timer counts processor time"),
     *((rule, place, "HTTP clients have threads and deadlines, outside the simulation")
       for rule in ("thread", "wall clock")
-      for place in ("scenarios/serve/http/", "scenarios/serve/live/mailbox.cpp")),
+      for place in ("scenarios/tools/serve/http/", "scenarios/tools/serve/live/mailbox.cpp")),
     ("thread", "tests/bench/serve_report.cpp", "a page polls while a producer writes"),
     ("thread", "tests/bench/proxy_report.cpp", "a caller stands for a JVM beside the loop"),
-    ("random", "scenarios/serve/http/access.cpp", "the token must not follow from the seed"),
+    ("random", "scenarios/tools/serve/http/access.cpp", "the token must not follow from the seed"),
     ("floating point", "model/wire/float64.h", "Kafka sends quotas so; they become integers"),
     ("wall clock", "sim/kernel/boost_algorithm.", "Boost asks for the type; it is not read"),
     ("name", "model/", "Kafka's own names for its parts: LogManager, ReplicaManager"),
@@ -206,7 +208,7 @@ def check_rooms(path: str, source: CppSource) -> Iterator[Finding]:
         return
     allowed = [room, "types.h", "planted_bug.h", "delay.h", "facts", "facts.h", *MODEL_ROOMS[room]]
     if path.startswith("model/controller/zookeeper/"):
-        allowed += ["rpc", "zookeeper", "zk"]  # This controller sends requests itself.
+        allowed += ["rpc", "zookeeper", "znodes"]  # This controller sends requests itself.
     if path.startswith("model/broker/zookeeper/"):
         allowed.append("controller")  # With ZooKeeper, the controller is a part of each broker.
     for include in source.includes():
@@ -216,27 +218,24 @@ def check_rooms(path: str, source: CppSource) -> Iterator[Finding]:
                           f"may enter only {', '.join(MODEL_ROOMS[room]) or 'itself'}")
 
 
-def layer_of(path: str) -> int | None:
-    """Returns the position of a file in LAYERS, or None if its subfolder is not listed."""
-    folder, entry, *_ = path.split("/")
-    layers = enumerate(LAYERS[folder])
-    return next((at for at, names in layers if Path(entry).stem in names.split("+")), None)
+def layer_of(folder: str, path: str) -> int | None:
+    """Returns the position of a file in LAYERS[folder], or None if its subfolder is not listed."""
+    entry = Path(path.removeprefix(folder + "/").split("/")[0]).stem
+    return next((at for at, names in enumerate(LAYERS[folder]) if entry in names.split("+")), None)
 
 
 def check_layers(path: str, source: CppSource) -> Iterator[Finding]:
-    folder = path.split("/")[0]
-    if folder not in LAYERS:
-        return
-    own = layer_of(path)
-    if own is None:
-        yield Finding(path, 1, f"in no layer of {folder}; move it into one, or add to LAYERS")
-        return
-    for include in source.includes():
-        if not include.path.startswith(folder + "/"):
+    for folder in (folder for folder in LAYERS if path.startswith(folder + "/")):
+        own = layer_of(folder, path)
+        if own is None:
+            yield Finding(path, 1, f"in no layer of {folder}; move it into one, or add to LAYERS")
             continue
-        if (layer_of(include.path) or 0) > own:
-            yield Finding(path, include.line, f"upward include {include.path}; this file may "
-                          f"include only {', '.join(LAYERS[folder][:own + 1])}")
+        for include in source.includes():
+            if not include.path.startswith(folder + "/"):
+                continue
+            if (layer_of(folder, include.path) or 0) > own:
+                yield Finding(path, include.line, f"upward include {include.path}; this file may "
+                              f"include only {', '.join(LAYERS[folder][:own + 1])}")
 
 
 def check_bans(path: str, source: CppSource) -> Iterator[Finding]:
@@ -331,7 +330,7 @@ def check_tree(root: Path) -> Iterator[Finding]:
         path = file.relative_to(root).as_posix()
         text = file.read_text(encoding="utf-8")
         yield from check_text(path, text)
-        if file.suffix == ".cpp":
+        if file.suffix == ".cpp" and path.startswith("tests/"):
             yield from check_is_built(root, file)
         if file.suffix in CPP and path.split("/")[0] in MAY_INCLUDE:
             source = CppSource(text)

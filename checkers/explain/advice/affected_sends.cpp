@@ -6,10 +6,10 @@
 
 namespace assize::checkers {
 
-using ledger::kNoNumber;
-using ledger::Ledger;
-using ledger::Send;
-using ledger::SendRef;
+using state::kNoNumber;
+using state::Ledger;
+using state::Send;
+using state::SendRef;
 
 namespace {
 
@@ -36,9 +36,9 @@ void add_expired(AffectedSends& affected, const Ledger& ledger,
     }
     const auto& logs = ledger.logs().partitions();
     for (std::uint32_t partition = 0; partition < logs.size(); ++partition) {
-        for (const ledger::Logs::Deletion& deletion : logs[partition].deletions) {
+        for (const state::Logs::Deletion& deletion : logs[partition].deletions) {
             if (!deletion.is_by_retention()) continue;
-            const bool by_time = deletion.by == ledger::Logs::DeletedBy::kRetentionMs;
+            const bool by_time = deletion.by == state::Logs::DeletedBy::kRetentionMs;
             (by_time ? affected.expired_by_time : affected.expired_by_size)
                 .emplace(topic_of(ledger.partition_name(partition)));
         }

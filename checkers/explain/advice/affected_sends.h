@@ -27,7 +27,7 @@ struct AffectedSends {
     std::set<std::string> expired_by_time = {};  // retention.ms deleted records ...
     std::set<std::string> expired_by_size = {};  // ... or retention.bytes did.
 };
-AffectedSends find_affected_sends(const ledger::Ledger& ledger,
+AffectedSends find_affected_sends(const state::Ledger& ledger,
                                   const std::vector<GroupDelivery::Part>& parts);
 
 }  // namespace assize::checkers

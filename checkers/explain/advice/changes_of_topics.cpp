@@ -119,13 +119,13 @@ bool is_lost_by_bug(const Situation& run) {
 
 /// Returns the topics with a lost record that one more copy would have saved.
 std::set<std::string> lost_with_few_copies(const Situation& run) {
-    const ledger::Ledger& ledger = run.state.ledger();
+    const state::Ledger& ledger = run.state.ledger();
     std::set<std::uint32_t> partitions;
     for (std::uint32_t producer = 0; producer < ledger.sends().producers(); ++producer) {
         for (std::uint32_t number = 0; number < ledger.sends().of(producer).size(); ++number) {
             if (!ledger.record_index().is_lost({producer, number})) continue;
             for (const auto& location : ledger.record_index().locations_of({producer, number})) {
-                if (location.written == ledger::kNoNumber) continue;
+                if (location.written == state::kNoNumber) continue;
                 // The operator may have raised min.insync.replicas before the acknowledgement.
                 const sim::EventId ended = ledger.sends().at({producer, number}).ended;
                 if (run.impacts.min_isr_at(ledger.partition_name(location.partition), ended) <

@@ -19,7 +19,7 @@ class Causes {
 public:
     /// Requires: the arguments outlive this object.
     Causes(const sim::Trace& trace, const Processes& processes, const Shadows& shadows,
-           const ledger::Ledger& ledger)
+           const state::Ledger& ledger)
         : replication_(trace, processes, shadows), metadata_(trace), transactions_(ledger) {}
 
     /// Requires: the shadows get each event before the router does.

@@ -13,10 +13,10 @@ void TransactionCauses::on_event(const EventOf<model::TransactionStateChanged>& 
     const std::pair owner(decision.producer_id, decision.producer_epoch - 1);
     const auto& transactions = ledger_.transactions().all();
     const auto& requests = ledger_.transactions().end_requests();
-    const ledger::EndRequest* late = nullptr;
+    const state::EndRequest* late = nullptr;
     for (auto each = requests.rbegin(); each != requests.rend(); ++each) {
-        if (each->received == ledger::kNoEvent || each->transaction == ledger::kNoNumber) continue;
-        const ledger::Transaction& meant = transactions[each->transaction];
+        if (each->received == state::kNoEvent || each->transaction == state::kNoNumber) continue;
+        const state::Transaction& meant = transactions[each->transaction];
         if (ledger_.word(meant.id) != decision.transactional_id) continue;
         if (std::pair(meant.producer_id, meant.producer_epoch) >= owner) return;
         if (!late || each->received > late->received) late = &*each;

@@ -14,14 +14,14 @@ namespace assize::checkers {
 class TransactionCauses {
 public:
     /// Requires: the ledger outlives this object.
-    explicit TransactionCauses(const ledger::Ledger& ledger) : ledger_(ledger) {}
+    explicit TransactionCauses(const state::Ledger& ledger) : ledger_(ledger) {}
 
     void on_event(const EventOf<model::TransactionStateChanged>& event);
 
     std::span<const CausalEvent> all() const { return causes_; }
 
 private:
-    const ledger::Ledger& ledger_;
+    const state::Ledger& ledger_;
     std::vector<CausalEvent> causes_;
 };
 

@@ -21,7 +21,7 @@ std::optional<sim::Instant> running_since(const Outages::Stopwatch& watch, sim::
 }
 
 /// Returns true if a send timed out after max.block.ms, within a millisecond.
-bool was_blocked(const std::string& client, const ledger::Send& send,
+bool was_blocked(const std::string& client, const state::Send& send,
                  const OutageEvidence& evidence) {
     if (evidence.run.ledger().word(send.error) != "REQUEST_TIMED_OUT") return false;
     const std::string limit =
@@ -32,10 +32,10 @@ bool was_blocked(const std::string& client, const ledger::Send& send,
 }
 
 /// Returns true if the application had asked to abort the transaction of a send before it ended.
-bool was_aborted(const ledger::Send& send, const ledger::Ledger& ledger) {
-    if (send.transaction == ledger::kNoNumber) return false;
-    const ledger::Transaction& transaction = ledger.transactions().all()[send.transaction];
-    return transaction.asked == ledger::Transaction::End::kAbort &&
+bool was_aborted(const state::Send& send, const state::Ledger& ledger) {
+    if (send.transaction == state::kNoNumber) return false;
+    const state::Transaction& transaction = ledger.transactions().all()[send.transaction];
+    return transaction.asked == state::Transaction::End::kAbort &&
            transaction.end_began < send.ended;
 }
 
@@ -104,9 +104,9 @@ void ClientErrors::on_rebalance(const std::string& client,
 
 /// If the producer had not chosen a partition, all partitions of the topic must be in one state.
 Circumstance ClientErrors::circumstance_of_timeout(const std::string& client,
-                                                   const ledger::Send& send,
+                                                   const state::Send& send,
                                                    const OutageEvidence& evidence) const {
-    const ledger::Ledger& ledger = evidence.run.ledger();
+    const state::Ledger& ledger = evidence.run.ledger();
     const std::string& topic = ledger.word(send.topic);
     const sim::Instant at = evidence.times.of(send.ended);
     const auto state_of = [&](const std::string& name) {
@@ -124,7 +124,7 @@ Circumstance ClientErrors::circumstance_of_timeout(const std::string& client,
         const bool was_rejected = first != times->second.end() && *first <= at;
         return was_rejected ? Circumstance::kBelowMinIsr : Circumstance::kNone;
     };
-    if (send.partition != ledger::kNoNumber) return state_of(ledger.partition_name(send.partition));
+    if (send.partition != state::kNoNumber) return state_of(ledger.partition_name(send.partition));
     std::set<Circumstance> all;
     for (const std::string& each : evidence.run.setup().partitions_of(topic))
         all.insert(state_of(each));
@@ -152,17 +152,17 @@ std::vector<ClientError> ClientErrors::summarize(const OutageEvidence& evidence)
     };
     for (const auto& [error, has_polled_too_late] : told_)
         count(error, has_polled_too_late ? Circumstance::kPolledTooLate : Circumstance::kNone);
-    const ledger::Ledger& ledger = run.ledger();
+    const state::Ledger& ledger = run.ledger();
     for (std::uint32_t producer = 0; producer < ledger.sends().producers(); ++producer) {
         const std::string& name = ledger.sends().producer_name(producer);
-        for (const ledger::Send& send : ledger.sends().of(producer)) {
-            if (send.ok() || send.error == ledger::kNoNumber) continue;
+        for (const state::Send& send : ledger.sends().of(producer)) {
+            if (send.ok() || send.error == state::kNoNumber) continue;
             const std::string &error = ledger.word(send.error), &topic = ledger.word(send.topic);
             if (error.empty() || error == "CLIENT_CRASHED") continue;  // Nobody was told.
             Circumstance circumstance = error == "REQUEST_TIMED_OUT"
                                             ? circumstance_of_timeout(name, send, evidence)
                                             : Circumstance::kNone;
-            if (circumstance == Circumstance::kNone && send.batch == ledger::kNoNumber)
+            if (circumstance == Circumstance::kNone && send.batch == state::kNoNumber)
                 circumstance = was_blocked(name, send, evidence) ? Circumstance::kBlocked
                                                                  : Circumstance::kNeverSent;
             if (error == "TRANSACTION_ABORTABLE" && was_aborted(send, ledger))

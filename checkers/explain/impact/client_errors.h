@@ -44,7 +44,7 @@ private:
     };
 
     void on_rebalance(const std::string& client, const model::ConsumerRebalanceBegan& fact);
-    Circumstance circumstance_of_timeout(const std::string& client, const ledger::Send& send,
+    Circumstance circumstance_of_timeout(const std::string& client, const state::Send& send,
                                          const OutageEvidence& evidence) const;
 
     const sim::Trace& trace_;

@@ -122,7 +122,7 @@ private:
         for (std::uint32_t number = 0; number < logs.size(); ++number) {
             const auto& deletions = logs[number].deletions;
             if (deletions.empty() || run.ledger().partition_name(number) != name) continue;
-            if (deletions.back().by == ledger::Logs::DeletedBy::kTopicDeletion &&
+            if (deletions.back().by == state::Logs::DeletedBy::kTopicDeletion &&
                 times.of(deletions.back().event) <= wait.span.from + wait.length() / 2)
                 return true;
         }
@@ -222,7 +222,7 @@ sim::Instant end_of_wait(const OutageEvidence& evidence, const std::string& prod
     return std::min(times.of(ended), times.death_of(producer, times.of(began)));
 }
 
-void add_send(ClientWaits& waits, const ledger::Send& send, const ledger::Send& before,
+void add_send(ClientWaits& waits, const state::Send& send, const state::Send& before,
               const std::string& producer, const OutageEvidence& evidence) {
     const RunTimes& times = evidence.times;
     const sim::Instant ended = end_of_wait(evidence, producer, send.invoked, send.ended);
@@ -234,37 +234,37 @@ void add_send(ClientWaits& waits, const ledger::Send& send, const ledger::Send& 
     }
     waits.add_wait(wait);
     if (send.ok()) waits.add_progress(ended);
-    if (send.transaction == ledger::kNoNumber) return;
+    if (send.transaction == state::kNoNumber) return;
     if (before.transaction == send.transaction) return;
     const auto& transaction = evidence.run.ledger().transactions().all()[send.transaction];
-    if (transaction.end_began == ledger::kNoEvent) return;
+    if (transaction.end_began == state::kNoEvent) return;
     waits.add_wait({times.of(transaction.end_began),
                     end_of_wait(evidence, producer, transaction.end_began, transaction.ended)});
 }
 
 /// Returns the time from which a reader can be given a record; none if it was not acknowledged.
-std::optional<sim::Instant> due_at(ledger::SendRef ref, const WaitingClient& client,
+std::optional<sim::Instant> due_at(state::SendRef ref, const WaitingClient& client,
                                    const OutageEvidence& evidence) {
-    const ledger::Ledger& ledger = evidence.run.ledger();
+    const state::Ledger& ledger = evidence.run.ledger();
     if (!ref.known() || !ledger.sends().at(ref).ok()) return std::nullopt;
-    const ledger::Send& send = ledger.sends().at(ref);
-    if (!client.reads_committed || send.transaction == ledger::kNoNumber) {
+    const state::Send& send = ledger.sends().at(ref);
+    if (!client.reads_committed || send.transaction == state::kNoNumber) {
         return evidence.times.of(send.ended);
     }
-    const ledger::Transaction& transaction = ledger.transactions().all()[send.transaction];
-    if (!transaction.is_told(ledger::Transaction::End::kCommit)) return std::nullopt;
+    const state::Transaction& transaction = ledger.transactions().all()[send.transaction];
+    if (!transaction.is_told(state::Transaction::End::kCommit)) return std::nullopt;
     return evidence.times.of(transaction.ended);
 }
 
 /// Adds the times in which all that a producer had acknowledged in a partition was lost later.
 void add_waits_for_lost_records(ClientWaits& waits, std::uint32_t partition, sim::Instant began,
                                 const OutageEvidence& evidence) {
-    const ledger::Ledger& ledger = evidence.run.ledger();
+    const state::Ledger& ledger = evidence.run.ledger();
     for (std::uint32_t producer = 0; producer < ledger.sends().producers(); ++producer) {
         std::optional<sim::Instant> first_lost;
         std::uint32_t number = 0;
-        for (const ledger::Send& send : ledger.sends().of(producer)) {
-            const ledger::SendRef ref{producer, number++};
+        for (const state::Send& send : ledger.sends().of(producer)) {
+            const state::SendRef ref{producer, number++};
             if (send.partition != partition || !send.ok()) continue;
             if (!ledger.record_index().is_lost(ref)) {
                 first_lost.reset();
@@ -278,7 +278,7 @@ void add_waits_for_lost_records(ClientWaits& waits, std::uint32_t partition, sim
 }
 
 ClientWaits waits_of_reader(const WaitingClient& client, std::uint32_t partition,
-                            const std::vector<const ledger::ReadSpan*>& read_spans,
+                            const std::vector<const state::ReadSpan*>& read_spans,
                             const OutageEvidence& evidence, Waits counted) {
     const RunTimes& times = evidence.times;
     sim::Instant began = evidence.run.now();
@@ -292,14 +292,14 @@ ClientWaits waits_of_reader(const WaitingClient& client, std::uint32_t partition
     const sim::Instant ended =
         client.is_real && healing.began ? healing.began_at : evidence.run.now();
     ClientWaits found(counted);
-    const auto add = [&](ledger::SendRef send, sim::Instant until) {
+    const auto add = [&](state::SendRef send, sim::Instant until) {
         const std::optional<sim::Instant> due = due_at(send, client, evidence);
         if (due && *due < until) found.add_wait({std::max(*due, began), until});
     };
-    ledger::OffsetMap<ledger::SendRef> given;
+    state::OffsetMap<state::SendRef> given;
     std::int64_t position = 0;
-    for (const ledger::ReadSpan* span : read_spans) {
-        for (const ledger::Delivery& each : span->deliveries) {
+    for (const state::ReadSpan* span : read_spans) {
+        for (const state::Delivery& each : span->deliveries) {
             const sim::Instant delivered = times.of(each.event);
             found.add_progress(delivered);
             if (given.get(each.offset) != each.send) add(each.send, delivered);
@@ -310,12 +310,12 @@ ClientWaits waits_of_reader(const WaitingClient& client, std::uint32_t partition
         for (const auto& each : span->processed) found.add_progress(times.of(each.event));
         for (const auto& each : span->transformed) found.add_progress(times.of(each.event));
     }
-    const ledger::RecordIndex& index = evidence.run.ledger().record_index();
+    const state::RecordIndex& index = evidence.run.ledger().record_index();
     if (partition >= index.partitions()) return found;
     if (counted == Waits::kAll) add_waits_for_lost_records(found, partition, began, evidence);
     index.offsets(partition).for_each_in(
-        position, INT64_MAX, [&](auto, const ledger::OffsetRow& row) {
-            using enum ledger::OffsetFate;
+        position, INT64_MAX, [&](auto, const state::OffsetRow& row) {
+            using enum state::OffsetFate;
             const bool is_in_log = row.fate == kRead || row.fate == kNotCommitted ||
                                    (row.fate == kUnread && counted == Waits::kAll);
             if (is_in_log) add(row.send, ended);
@@ -328,29 +328,29 @@ ClientWaits waits_of_reader(const WaitingClient& client, std::uint32_t partition
 std::optional<ClientOutage> longest_write_outage(const OutageEvidence& evidence,
                                                  const std::vector<OutageTime>& times,
                                                  Waits counted) {
-    const ledger::Ledger& ledger = evidence.run.ledger();
+    const state::Ledger& ledger = evidence.run.ledger();
     LongestStall stall(evidence, times, counted);
     for (std::uint32_t producer = 0; producer < ledger.sends().producers(); ++producer) {
         const std::string& name = ledger.sends().producer_name(producer);
         // By incarnation, topic and partition, with the last send.
         std::map<std::tuple<std::uint32_t, std::uint32_t, std::uint32_t>,
-                 std::pair<ClientWaits, ledger::Send>>
+                 std::pair<ClientWaits, state::Send>>
             streams;
         // A send that expired before it was sent has no partition, but its key has one.
         std::map<std::pair<std::uint32_t, std::uint32_t>, std::uint32_t> of_key;
-        for (const ledger::Send& send : ledger.sends().of(producer)) {
-            if (send.key == ledger::kNoNumber || send.partition == ledger::kNoNumber) continue;
+        for (const state::Send& send : ledger.sends().of(producer)) {
+            if (send.key == state::kNoNumber || send.partition == state::kNoNumber) continue;
             of_key[{send.topic, send.key}] = send.partition;
         }
-        for (const ledger::Send& send : ledger.sends().of(producer)) {
+        for (const state::Send& send : ledger.sends().of(producer)) {
             if (!send.invoked_at_all()) continue;
             std::uint32_t partition = send.partition;
-            if (partition == ledger::kNoNumber && of_key.contains({send.topic, send.key})) {
+            if (partition == state::kNoNumber && of_key.contains({send.topic, send.key})) {
                 partition = of_key.at({send.topic, send.key});
             }
             auto& [waits, last] = streams
                                       .try_emplace({send.incarnation, send.topic, partition},
-                                                   ClientWaits(counted), ledger::Send())
+                                                   ClientWaits(counted), state::Send())
                                       .first->second;
             add_send(waits, send, std::exchange(last, send), name, evidence);
         }
@@ -361,7 +361,7 @@ std::optional<ClientOutage> longest_write_outage(const OutageEvidence& evidence,
             ClientWaits& all = of_topics.try_emplace(topic, counted).first->second;
             std::ranges::copy(stream.first.waits, std::back_inserter(all.waits));
             std::ranges::copy(stream.first.progress, std::back_inserter(all.progress));
-            const bool is_placed = partition != ledger::kNoNumber;
+            const bool is_placed = partition != state::kNoNumber;
 
             stall.offer({name, name, {name}}, ledger.word(topic),
                         is_placed ? std::string_view(ledger.partition_name(partition)) : "",
@@ -375,12 +375,12 @@ std::optional<ClientOutage> longest_read_outage(const OutageEvidence& evidence,
                                                 const std::vector<OutageTime>& times,
                                                 Waits counted) {
     const RunConfig& setup = evidence.run.setup();
-    const ledger::Ledger& ledger = evidence.run.ledger();
+    const state::Ledger& ledger = evidence.run.ledger();
     // Without the facts of their groups, a partition that moved on looks like one that waits.
     if (setup.has_real_clients && counted == Waits::kNoticed) return std::nullopt;
     struct WaitingReader {
         WaitingClient client;
-        std::map<std::uint32_t, std::vector<const ledger::ReadSpan*>> partitions = {};
+        std::map<std::uint32_t, std::vector<const state::ReadSpan*>> partitions = {};
     };
     std::map<std::string, WaitingReader> readers;
     std::map<std::string_view, WaitingReader*> of_process;
@@ -404,7 +404,7 @@ std::optional<ClientOutage> longest_read_outage(const OutageEvidence& evidence,
             }
         }
     }
-    for (const ledger::ReadSpan& span : ledger.read_spans().all()) {
+    for (const state::ReadSpan& span : ledger.read_spans().all()) {
         const auto found = of_process.find(ledger.read_spans().reader_name(span.reader));
         if (found == of_process.end()) continue;
         // A worker of a pipeline also reads its own output, once, to restore its state.
@@ -414,7 +414,7 @@ std::optional<ClientOutage> longest_read_outage(const OutageEvidence& evidence,
     LongestStall stall(evidence, times, counted);
     for (const auto& [name, reader] : readers) {
         for (const auto& [partition, read_spans] : reader.partitions) {
-            if (partition == ledger::kNoNumber) continue;
+            if (partition == state::kNoNumber) continue;
             const std::string& label = ledger.partition_name(partition);
             ClientWaits waits =
                 waits_of_reader(reader.client, partition, read_spans, evidence, counted);

@@ -11,43 +11,43 @@ namespace assize::checkers {
 
 namespace {
 
-using ledger::kNoEvent;
-using ledger::kNoNumber;
-using ledger::OffsetFate;
-using ledger::OffsetRow;
+using state::kNoEvent;
+using state::kNoNumber;
+using state::OffsetFate;
+using state::OffsetRow;
 
-std::string_view limit_of(ledger::Logs::DeletedBy by) {
+std::string_view limit_of(state::Logs::DeletedBy by) {
     switch (by) {
-        case ledger::Logs::DeletedBy::kRetentionMs: return "retention.ms";
-        case ledger::Logs::DeletedBy::kRetentionBytes: return "retention.bytes";
-        case ledger::Logs::DeletedBy::kDeleteRecords: return "DeleteRecords";
-        case ledger::Logs::DeletedBy::kTopicDeletion: return "topic deletion";
+        case state::Logs::DeletedBy::kRetentionMs: return "retention.ms";
+        case state::Logs::DeletedBy::kRetentionBytes: return "retention.bytes";
+        case state::Logs::DeletedBy::kDeleteRecords: return "DeleteRecords";
+        case state::Logs::DeletedBy::kTopicDeletion: return "topic deletion";
     }
     return "?";
 }
 
 /// Whether a consumer could have read the record, and none did.
-bool is_unread(const ledger::Ledger& ledger, const OffsetRow& row) {
+bool is_unread(const state::Ledger& ledger, const OffsetRow& row) {
     if (row.fate != OffsetFate::kDeleted || row.seen != kNoEvent || row.written == kNoNumber) {
         return false;
     }
     if (row.compacted_elsewhere) return false;
-    const ledger::WrittenBatch& batch = ledger.logs().written()[row.written];
+    const state::WrittenBatch& batch = ledger.logs().written()[row.written];
     return batch.by_client && batch.committed != kNoEvent &&
-           ledger.logs().fate_of(batch) != ledger::TransactionFate::kAborted;
+           ledger.logs().fate_of(batch) != state::TransactionFate::kAborted;
 }
 
 }  // namespace
 
-std::vector<DeletedUnread> find_deleted_unread(const ledger::Ledger& ledger) {
-    std::map<ledger::Logs::DeletedBy, std::int64_t> records;
-    const ledger::RecordIndex& record_index = ledger.record_index();
+std::vector<DeletedUnread> find_deleted_unread(const state::Ledger& ledger) {
+    std::map<state::Logs::DeletedBy, std::int64_t> records;
+    const state::RecordIndex& record_index = ledger.record_index();
     const auto& logs = ledger.logs().partitions();
     for (std::uint32_t i = 0; i < record_index.partitions() && i < logs.size(); ++i) {
         if (logs[i].deletions.empty()) continue;
         record_index.offsets(i).for_each([&](std::int64_t offset, const OffsetRow& row) {
             if (!is_unread(ledger, row)) return;
-            if (const ledger::Logs::Deletion* deletion = logs[i].deletion_of(offset)) {
+            if (const state::Logs::Deletion* deletion = logs[i].deletion_of(offset)) {
                 records[deletion->by] += 1;
             }
         });

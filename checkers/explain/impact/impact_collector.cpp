@@ -22,8 +22,8 @@ namespace assize::checkers {
 
 namespace {
 
-using ledger::Ledger;
-using ledger::Send;
+using state::Ledger;
+using state::Send;
 
 void count_sends(RunImpact& run_impact, const RunState& run) {
     const Ledger& ledger = run.ledger();

@@ -56,7 +56,7 @@ public:
 private:
     std::optional<ImpactTotal> instability(const RunConfig& setup) const;
 
-    const ledger::Ledger& ledger_;
+    const state::Ledger& ledger_;
     const GroupDelivery& groups_;
     ClientErrors client_errors_;
     FaultTimes faults_;

@@ -302,9 +302,9 @@ private:
 
     /// Finds the times between two owners of a partition in a group.
     void find_handovers() {
-        std::map<std::pair<std::uint32_t, std::uint32_t>, const ledger::ReadSpan*> owners;
-        for (const ledger::ReadSpan& next : ledger_.read_spans().all()) {
-            if (!next.is_of_group() || next.assigned == ledger::kNoEvent) continue;
+        std::map<std::pair<std::uint32_t, std::uint32_t>, const state::ReadSpan*> owners;
+        for (const state::ReadSpan& next : ledger_.read_spans().all()) {
+            if (!next.is_of_group() || next.assigned == state::kNoEvent) continue;
             const auto* last = std::exchange(owners[{next.group, next.partition}], &next);
             if (last) find_handover(*last, times.of(next.assigned));
         }
@@ -318,7 +318,7 @@ private:
         }
     }
 
-    void find_handover(const ledger::ReadSpan& last, sim::Instant until) {
+    void find_handover(const state::ReadSpan& last, sim::Instant until) {
         const std::string& group = ledger_.group_name(last.group);
         const std::string& partition = ledger_.partition_name(last.partition);
         const std::string& owner = ledger_.read_spans().reader_name(last.reader);
@@ -411,28 +411,28 @@ private:
         }
         if (topics.empty()) return;
         std::set<std::tuple<std::uint32_t, std::int64_t, std::uint32_t>> seen;
-        for (const ledger::WrittenBatch& batch : ledger_.logs().written()) {
-            if (batch.part != ledger::TransactionPart::kRecords || !batch.survives) continue;
+        for (const state::WrittenBatch& batch : ledger_.logs().written()) {
+            if (batch.part != state::TransactionPart::kRecords || !batch.survives) continue;
             if (!topics.contains(topic_of(ledger_.partition_name(batch.partition)))) continue;
             const bool is_first =
                 seen.emplace(batch.partition, batch.producer_id, batch.closed_by).second;
-            if (is_first && batch.sent != ledger::kNoNumber) find_open_transaction(batch);
+            if (is_first && batch.sent != state::kNoNumber) find_open_transaction(batch);
         }
     }
 
     /// Returns when the application asked to end the transaction of a batch; else the present time.
-    sim::Instant end_requested_at(const ledger::WrittenBatch& batch) const {
+    sim::Instant end_requested_at(const state::WrittenBatch& batch) const {
         const auto& all = ledger_.transactions().all();
         const auto own = std::find_if(
             std::make_reverse_iterator(
-                std::ranges::upper_bound(all, batch.written, {}, &ledger::Transaction::began)),
+                std::ranges::upper_bound(all, batch.written, {}, &state::Transaction::began)),
             all.rend(), [&](const auto& each) { return each.producer_id == batch.producer_id; });
-        const bool has_asked = own != all.rend() && own->end_began != ledger::kNoEvent;
+        const bool has_asked = own != all.rend() && own->end_began != state::kNoEvent;
         return has_asked ? times.of(own->end_began) : run.now();
     }
 
-    void find_open_transaction(const ledger::WrittenBatch& first) {
-        const bool is_closed = first.closed_by != ledger::kNoNumber;
+    void find_open_transaction(const state::WrittenBatch& first) {
+        const bool is_closed = first.closed_by != state::kNoNumber;
         const auto* marker = is_closed ? &ledger_.logs().written()[first.closed_by] : nullptr;
         const TimeSpan span{times.of(first.written),
                             marker ? times.of(marker->written) : run.now()};
@@ -445,7 +445,7 @@ private:
             times.was_mostly_absent(name, span) ? times.absence_of(name, span) : nullptr;
         OutageCause cause{absence ? absence->text
                                   : name + " did not end the transaction" + faults.during(span)};
-        const bool is_committed = marker && marker->part == ledger::TransactionPart::kCommitMarker;
+        const bool is_committed = marker && marker->part == state::TransactionPart::kCommitMarker;
         if (is_mostly(Kind::kNoTransactionCoordinator, name, span)) {
             cause.text = fmt::format("{} had no coordinator that could end the transaction", name);
         } else if (is_mostly(Kind::kNoLeader, partition, span) ||
@@ -469,7 +469,7 @@ private:
     }
 
     const RunConfig& setup_ = run.setup();
-    const ledger::Ledger& ledger_ = run.ledger();
+    const state::Ledger& ledger_ = run.ledger();
     std::vector<OutageTime> found_;
 };
 

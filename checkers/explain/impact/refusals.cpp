@@ -17,9 +17,9 @@ namespace assize::checkers {
 
 namespace {
 
-using ledger::kNoNumber;
-using ledger::Ledger;
-using ledger::Send;
+using state::kNoNumber;
+using state::Ledger;
+using state::Send;
 
 /// Counts the sends outside of transactions that failed with an error before the first fault.
 std::int64_t refused_sends(const Ledger& ledger, const FaultTimes& faults,

@@ -16,7 +16,7 @@ namespace assize::checkers {
 /// the configuration, or before the first fault. Records of transactions count only for the former:
 /// they also fail when their transaction is aborted. Then the consumers that a setting keeps
 /// from reading. Requires: `run_impact` has the sends and the errors of clients.
-std::vector<ImpactTotal> find_refusals(const ledger::Ledger& ledger, const FaultTimes& faults,
+std::vector<ImpactTotal> find_refusals(const state::Ledger& ledger, const FaultTimes& faults,
                                        const RunConfig& setup, const RunImpact& run_impact);
 
 /// Returns the transactional producers that Kafka gave no producer id, if there are any.

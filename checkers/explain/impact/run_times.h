@@ -40,7 +40,7 @@ public:
 
     void on_event(const Events& event);
 
-    /// Returns the time of one of the Events, and the present time for ledger::kNoEvent.
+    /// Returns the time of one of the Events, and the present time for state::kNoEvent.
     sim::Instant of(sim::EventId event) const;
     /// Returns the first start of a process; the present time if it never ran.
     sim::Instant start_of(std::string_view process) const;
@@ -76,7 +76,7 @@ private:
 
     const RunState& run_;
     /// By event id: the time of the last of the Events up to it; never() before the first.
-    ledger::PackedVector<sim::Instant> times_ = ledger::PackedVector<sim::Instant>(8);
+    state::PackedVector<sim::Instant> times_ = state::PackedVector<sim::Instant>(8);
     std::map<std::string, Process, std::less<>> processes_;
 };
 

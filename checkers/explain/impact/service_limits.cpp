@@ -10,10 +10,10 @@ namespace assize::checkers {
 
 namespace {
 
-LimitVerdict of_failed_sends(const ServiceLimit& limit, const ledger::Ledger& ledger) {
+LimitVerdict of_failed_sends(const ServiceLimit& limit, const state::Ledger& ledger) {
     std::int64_t sent = 0, failed = 0;
     for (std::uint32_t producer = 0; producer < ledger.sends().producers(); ++producer) {
-        for (const ledger::Send& send : ledger.sends().of(producer)) {
+        for (const state::Send& send : ledger.sends().of(producer)) {
             if (!send.invoked_at_all() || (!send.has_ended && ledger.is_provisional())) continue;
             sent += 1;
             failed += send.ok() ? 0 : 1;

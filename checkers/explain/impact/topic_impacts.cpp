@@ -9,7 +9,7 @@
 
 namespace assize::checkers {
 
-std::vector<TopicImpact> topic_impacts(const ledger::Ledger& ledger,
+std::vector<TopicImpact> topic_impacts(const state::Ledger& ledger,
                                        const std::vector<GroupDelivery::Part>& parts,
                                        const std::vector<Findings>& findings) {
     std::map<std::string_view, TopicImpact> topics;

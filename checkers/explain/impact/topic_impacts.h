@@ -11,7 +11,7 @@ namespace assize::checkers {
 
 /// Returns RunImpact::topics, by the rules of the totals (count_by_verdict).
 /// Requires: `findings` are those of all properties.
-std::vector<TopicImpact> topic_impacts(const ledger::Ledger& ledger,
+std::vector<TopicImpact> topic_impacts(const state::Ledger& ledger,
                                        const std::vector<GroupDelivery::Part>& parts,
                                        const std::vector<Findings>& findings);
 

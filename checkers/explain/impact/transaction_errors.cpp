@@ -12,15 +12,15 @@
 
 namespace assize::checkers {
 
-using ledger::CommitRequest;
-using ledger::CommittedOffset;
-using ledger::kNoEvent;
-using ledger::kNoNumber;
-using ledger::Ledger;
-using ledger::RecordLocation;
-using ledger::Send;
-using ledger::SendRef;
-using ledger::Transaction;
+using state::CommitRequest;
+using state::CommittedOffset;
+using state::kNoEvent;
+using state::kNoNumber;
+using state::Ledger;
+using state::RecordLocation;
+using state::Send;
+using state::SendRef;
+using state::Transaction;
 
 namespace {
 
@@ -32,7 +32,7 @@ constexpr std::size_t kCommitsInBetweenMost = 50;  // Of other members.
 Applied was_written(const Ledger& ledger, SendRef ref) {
     bool is_known = false, is_there = false;
     ledger.record_index().for_each_location(ref, [&](const RecordLocation& location) {
-        const bool is_aborted = ledger.fate_of(location) == ledger::TransactionFate::kAborted;
+        const bool is_aborted = ledger.fate_of(location) == state::TransactionFate::kAborted;
         const bool is_committed = location.written != kNoNumber &&
                                   ledger.logs().written()[location.written].committed != kNoEvent;
         is_known = true;
@@ -74,7 +74,7 @@ const CommitRequest* other_writer(const std::vector<CommitRequest>& requests, st
 }
 
 /// A write does not name its request, and consumers commit the same offset again and again.
-Applied was_committed(const ledger::Commits::OfPartition& commits, std::size_t index) {
+Applied was_committed(const state::Commits::OfPartition& commits, std::size_t index) {
     const CommitRequest& request = commits.requests[index];
     const std::vector<CommittedOffset>& written = commits.written;
     Applied applied = false;
@@ -162,7 +162,7 @@ private:
 
     void add_offsets() {
         ledger_.commits().for_each(
-            [&](std::uint32_t, std::uint32_t, const ledger::Commits::OfPartition& commits) {
+            [&](std::uint32_t, std::uint32_t, const state::Commits::OfPartition& commits) {
                 for (std::size_t i = 0; i < commits.requests.size(); ++i) {
                     const CommitRequest& request = commits.requests[i];
                     if (!request.outcome || request.transaction != kNoNumber) continue;

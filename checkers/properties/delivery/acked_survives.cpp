@@ -17,7 +17,7 @@ namespace {
 
 /// `broker` has answered the producer, or is -1.
 PartitionEvents::Append unknown_append(std::int32_t broker) {
-    return {0, 0, broker, -1, ledger::kNoEvent};
+    return {0, 0, broker, -1, state::kNoEvent};
 }
 
 std::string acks_in_words(std::int32_t acks) {
@@ -81,9 +81,9 @@ void AckedSurvives::on(const model::SendEnded& fact, const sim::Event& event) {
     const Answer told = answer == answers.end() ? Answer{0, 0, -1} : answer->second;
     const PartitionEvents::OfPartition& of_partition = partition_events_.find(fact.partition);
     const Value first = value_of(fact.value);
-    const ledger::Sends& sends = ledger_.sends();
-    const std::uint32_t sender = first.number == ledger::kNoNumber
-                                     ? ledger::kNoNumber
+    const state::Sends& sends = ledger_.sends();
+    const std::uint32_t sender = first.number == state::kNoNumber
+                                     ? state::kNoNumber
                                      : sends.find_producer(texts_[first.text]);
     for (std::uint32_t i = 0; i < event.count; ++i) {
         const std::int64_t offset = *fact.offset + i;
@@ -92,16 +92,16 @@ void AckedSurvives::on(const model::SendEnded& fact, const sim::Event& event) {
             of_partition.append_of(offset, is_told ? std::optional(told.broker) : std::nullopt);
         // The topic was deleted before the producer got the response.
         if (!append && of_partition.was_deleted) continue;
-        const ledger::SendRef ref{sender, first.number + i};
+        const state::SendRef ref{sender, first.number + i};
         const bool has_entry = ref.known() && ref.number < sends.of(sender).size();
-        const ledger::Send send = has_entry ? sends.at(ref) : ledger::Send();
+        const state::Send send = has_entry ? sends.at(ref) : state::Send();
         acked_.push_back({.offset = offset,
                           .send = fact.send + i,
                           .event = sim::EventId(event.id.value() + i),
                           .at = event.at,
                           .append = append ? *append : unknown_append(is_told ? told.broker : -1),
                           .value = {first.text, ref.number},
-                          .ref = send.invoked_at_all() ? ref : ledger::SendRef(),
+                          .ref = send.invoked_at_all() ? ref : state::SendRef(),
                           .producer = producer,
                           .partition = partition,
                           .key = send.key,
@@ -147,7 +147,7 @@ AckedSurvives::Value AckedSurvives::value_of(std::string_view text) {
 }
 
 std::string AckedSurvives::text_of(Value value) const {
-    if (value.number == ledger::kNoNumber) return texts_[value.text];
+    if (value.number == state::kNoNumber) return texts_[value.text];
     return fmt::format("{}/{}", texts_[value.text], value.number);
 }
 
@@ -165,12 +165,12 @@ void AckedSurvives::note_deletions(const RunState& run) {
         partition.is_compacted = !partition.is_deleted && run.may_compact(names_[number]);
         if (!partition.is_compacted) continue;
         partition.read.for_each([&](std::int64_t offset, const Read& read) {
-            if (read.key != ledger::kNoNumber) note(number, texts_[read.key], offset);
+            if (read.key != state::kNoNumber) note(number, texts_[read.key], offset);
         });
     }
     if (std::ranges::none_of(partitions_, &Partition::is_compacted)) return;
     for (const Acked& acked : acked_) {
-        if (acked.key == ledger::kNoNumber || !partitions_[acked.partition].is_compacted) continue;
+        if (acked.key == state::kNoNumber || !partitions_[acked.partition].is_compacted) continue;
         const auto row = row_at(acked.partition, acked.offset);
         if (acked.acks < 0 || (row && row->is_expired_tombstone))
             note(acked.partition, ledger_.word(acked.key), acked.offset);
@@ -178,31 +178,31 @@ void AckedSurvives::note_deletions(const RunState& run) {
     // A tombstone also deletes its key if its producer got no acknowledgement.
     for (const auto& [send, sent] : ledger_.sends().tombstones()) {
         const std::uint32_t key = ledger_.sends().at(send).key;
-        for (const ledger::RecordLocation& each : ledger_.record_index().locations_of(send)) {
+        for (const state::RecordLocation& each : ledger_.record_index().locations_of(send)) {
             const std::string& name = ledger_.partition_name(each.partition);
             const std::uint32_t number = names_.find(name);
-            if (key == ledger::kNoNumber || number == ledger::kNoNumber ||
-                each.written == ledger::kNoNumber || ledger_.find_partition(name) != each.partition)
+            if (key == state::kNoNumber || number == state::kNoNumber ||
+                each.written == state::kNoNumber || ledger_.find_partition(name) != each.partition)
                 continue;
             const auto row = row_at(number, each.offset);
             const bool is_committed =
-                ledger_.logs().written()[each.written].committed != ledger::kNoEvent;
+                ledger_.logs().written()[each.written].committed != state::kNoEvent;
             if (is_committed && row && row->send == send && row->is_expired_tombstone)
                 note(number, ledger_.word(key), each.offset);
         }
     }
 }
 
-std::optional<ledger::OffsetRow> AckedSurvives::row_at(std::uint32_t partition,
-                                                       std::int64_t offset) const {
+std::optional<state::OffsetRow> AckedSurvives::row_at(std::uint32_t partition,
+                                                      std::int64_t offset) const {
     const std::uint32_t number = ledger_.find_partition(names_[partition]);
-    if (number == ledger::kNoNumber) return std::nullopt;
+    if (number == state::kNoNumber) return std::nullopt;
     return ledger_.record_index().offsets(number).find(offset);
 }
 
 bool AckedSurvives::is_aborted(std::uint32_t partition, std::int64_t offset) const {
     const auto row = row_at(partition, offset);
-    return row && ledger_.fate_of(*row) == ledger::TransactionFate::kAborted;
+    return row && ledger_.fate_of(*row) == state::TransactionFate::kAborted;
 }
 
 bool AckedSurvives::is_compacted_away(const Acked& acked) const {
@@ -210,7 +210,7 @@ bool AckedSurvives::is_compacted_away(const Acked& acked) const {
     const auto row = row_at(acked.partition, acked.offset);
     if (row && (row->compacted_before_loss || row->is_expired_tombstone)) return true;
     if (is_aborted(acked.partition, acked.offset)) return true;
-    if (acked.key == ledger::kNoNumber) return false;
+    if (acked.key == state::kNoNumber) return false;
     const auto& last = partitions_[acked.partition].last_offsets;
     const auto found = last.find(ledger_.word(acked.key));
     return found != last.end() && found->second > acked.offset;
@@ -245,11 +245,11 @@ std::optional<AckedSurvives::Lost> AckedSurvives::judge(const Acked& acked, cons
 std::optional<AckedSurvives::Lost> AckedSurvives::lost_earlier(const Acked& acked,
                                                                const RunState& run) const {
     if (!run.setup().has_real_clients || !acked.ref.known()) return std::nullopt;
-    const ledger::Logs& logs = ledger_.logs();
-    const ledger::Logs::Election* election = nullptr;
-    for (const ledger::RecordLocation& location : ledger_.record_index().locations_of(acked.ref)) {
-        if (location.written == ledger::kNoNumber) return std::nullopt;
-        const ledger::Logs::Partition& log = logs.partitions()[location.partition];
+    const state::Logs& logs = ledger_.logs();
+    const state::Logs::Election* election = nullptr;
+    for (const state::RecordLocation& location : ledger_.record_index().locations_of(acked.ref)) {
+        if (location.written == state::kNoNumber) return std::nullopt;
+        const state::Logs::Partition& log = logs.partitions()[location.partition];
         election =
             log.election_without(location.offset, logs.written()[location.written].leader_epoch);
         const auto* deletion = log.deletion_of(location.offset);
@@ -304,7 +304,7 @@ Findings AckedSurvives::finish(const RunState& run) {
 Violation AckedSurvives::violation_of(const Lost& lost, const RunState& run) const {
     const Acked& acked = lost.acked;
     const std::string& partition = names_[acked.partition];
-    const ledger::RecordLocation location =
+    const state::RecordLocation location =
         location_of(ledger_, acked.ref, ledger_.find_partition(partition), acked.offset);
     Scope scope = scope_of(ledger_, acked.ref, location);
     scope.partition = partition;
@@ -314,7 +314,7 @@ Violation AckedSurvives::violation_of(const Lost& lost, const RunState& run) con
     return {
         .anomaly = Anomaly::kLostWrite,
         .scope = scope,
-        .at = removed != ledger::kNoEvent ? removed : lost.read->event,
+        .at = removed != state::kNoEvent ? removed : lost.read->event,
         .describe = [this, lost, &run](PropertyVerdict& verdict) { explain(lost, run, verdict); },
         .producer = scope.client,
         .acks = static_cast<std::int8_t>(acked.acks)};
@@ -332,7 +332,7 @@ Findings AckedSurvives::so_far(const RunState& run) const {
         (is_doubt ? findings.doubts : findings.violations)
             .push_back({.anomaly = Anomaly::kLostWrite,
                         .scope = scope,
-                        .at = removed != ledger::kNoEvent ? removed : run.last_event(),
+                        .at = removed != state::kNoEvent ? removed : run.last_event(),
                         .describe = [this, each, &run](
                                         PropertyVerdict& verdict) { explain(each, run, verdict); },
                         .cases = each.records,
@@ -377,7 +377,7 @@ void AckedSurvives::explain(const Lost& lost, const RunState& run, PropertyVerdi
                         lost.read->from, lost.read->end, acked.offset);
     }
     std::optional<PartitionEvents::Append> append;
-    if (acked.append.event != ledger::kNoEvent) append = acked.append;
+    if (acked.append.event != state::kNoEvent) append = acked.append;
     verdict.witness = witness_of_loss({.partition = where,
                                        .offset = acked.offset,
                                        .append = append,

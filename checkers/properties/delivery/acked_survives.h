@@ -35,7 +35,7 @@ public:
                            model::RecordDelivered, model::FinalReadEnded>>;
 
     /// Requires: the arguments outlive this object; the ledger has seen each event before.
-    AckedSurvives(const sim::Trace& trace, const ledger::Ledger& ledger)
+    AckedSurvives(const sim::Trace& trace, const state::Ledger& ledger)
         : trace_(trace), ledger_(ledger), partition_events_(trace) {}
 
     void on_event(const Events& event);
@@ -46,8 +46,8 @@ public:
 private:
     /// The value "producer-1/41" as a text in `texts_` and a number; any other as a text alone.
     struct Value {
-        std::uint32_t text = ledger::kNoNumber;
-        std::uint32_t number = ledger::kNoNumber;
+        std::uint32_t text = state::kNoNumber;
+        std::uint32_t number = state::kNoNumber;
 
         bool operator==(const Value&) const = default;
     };
@@ -58,7 +58,7 @@ private:
         sim::Instant at;
         PartitionEvents::Append append;  // That was acknowledged; without an event if unknown.
         Value value;
-        ledger::SendRef ref;
+        state::SendRef ref;
         sim::ProcessId producer;
         std::uint32_t partition;  // In `partitions_`.
         std::uint32_t key;        // A word of the ledger.
@@ -73,7 +73,7 @@ private:
     /// A record that the reader got.
     struct Read {
         Value value;
-        std::uint32_t key = ledger::kNoNumber;  // In `texts_`.
+        std::uint32_t key = state::kNoNumber;  // In `texts_`.
     };
     /// The last acknowledged batch of a producer, and the broker that acknowledged it.
     struct Answer {
@@ -83,7 +83,7 @@ private:
     };
     struct Partition {
         std::map<sim::ProcessId, Answer> answers = {};
-        ledger::OffsetMap<Read> read = {};
+        state::OffsetMap<Read> read = {};
         std::optional<FinalRead> final_read = {};
         bool is_deleted = false;  // With its topic. Its name refers to a later one.
 
@@ -96,8 +96,8 @@ private:
     struct Lost {
         Acked acked;
         const FinalRead* read;
-        std::optional<Value> instead;              // The record that the reader found there.
-        sim::EventId election = ledger::kNoEvent;  // If `read` is null: it lost the record.
+        std::optional<Value> instead;             // The record that the reader found there.
+        sim::EventId election = state::kNoEvent;  // If `read` is null: it lost the record.
     };
     struct Tally {
         std::set<std::string_view> unread = {};  // Partitions with unknown records.
@@ -123,7 +123,7 @@ private:
     void note_deletions(const RunState& run);
     /// Returns true for records of aborted transactions, which compaction removes.
     bool is_aborted(std::uint32_t partition, std::int64_t offset) const;
-    std::optional<ledger::OffsetRow> row_at(std::uint32_t partition, std::int64_t offset) const;
+    std::optional<state::OffsetRow> row_at(std::uint32_t partition, std::int64_t offset) const;
     bool is_compacted_away(const Acked& acked) const;
     /// Counts a record, and returns it if it is lost.
     std::optional<Lost> judge(const Acked& acked, const RunState& run, Tally& tally) const;
@@ -136,12 +136,12 @@ private:
     void explain(const MissingBatch& missing, const RunState& run, PropertyVerdict& verdict) const;
 
     const sim::Trace& trace_;
-    const ledger::Ledger& ledger_;
+    const state::Ledger& ledger_;
     PartitionEvents partition_events_;
-    ledger::Names texts_;
-    ledger::Names names_;  // Of `partitions_`.
+    state::Names texts_;
+    state::Names names_;  // Of `partitions_`.
     std::vector<Partition> partitions_;
-    ledger::PackedVector<Acked> acked_;  // In order of time.
+    state::PackedVector<Acked> acked_;  // In order of time.
     std::map<std::pair<ByProducerAndPartition, std::uint64_t>, std::int32_t> sent_to_;  // By batch.
     std::int64_t without_offset_ = 0;
 };

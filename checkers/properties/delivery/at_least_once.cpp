@@ -17,17 +17,17 @@
 namespace assize::checkers {
 namespace {
 
-using ledger::Delivery;
-using ledger::kNoEvent;
-using ledger::kNoNumber;
-using ledger::Ledger;
-using ledger::OffsetFate;
-using ledger::OffsetRow;
-using ledger::ReadSpan;
-using ledger::RecordLocation;
-using ledger::Send;
-using ledger::SendFate;
-using ledger::SendRef;
+using state::Delivery;
+using state::kNoEvent;
+using state::kNoNumber;
+using state::Ledger;
+using state::OffsetFate;
+using state::OffsetRow;
+using state::ReadSpan;
+using state::RecordLocation;
+using state::Send;
+using state::SendFate;
+using state::SendRef;
 
 /// An acknowledged send that a reader did not get.
 struct Missing {
@@ -100,7 +100,7 @@ private:
             found_.deleted += 1;
             return;
         }
-        const ledger::SendRow row = ledger_.record_index().row_of(send);
+        const state::SendRow row = ledger_.record_index().row_of(send);
         if (survives && last && run_.is_too_late_to_check(ledger_.sends().at(send).ended)) {
             found_.unchecked += 1;
             if (found_.why_unchecked.empty())
@@ -139,7 +139,7 @@ private:
     /// Checks that a running consumer got all records that the final read found, from its first
     /// position on, except those that its application skipped.
     void look_at(const ReadSpan& read_span) {
-        ledger::OffsetMap<SendRef> given;
+        state::OffsetMap<SendRef> given;
         const std::int64_t begin = begin_of(read_span);
         const std::int64_t end = end_of(read_span, begin);
         for (const Delivery& delivery : read_span.deliveries)
@@ -175,7 +175,7 @@ private:
     }
 
     static std::int64_t begin_of(const ReadSpan& read_span) {
-        if (read_span.from != ledger::kNoOffset) return std::max<std::int64_t>(read_span.from, 0);
+        if (read_span.from != state::kNoOffset) return std::max<std::int64_t>(read_span.from, 0);
         if (!read_span.turns.empty() && read_span.turns.front().index == 0) {
             return read_span.turns.front().position;
         }
@@ -200,7 +200,7 @@ private:
     /// Adds the records that a consumer skipped because of auto.offset.reset. Marks all records as
     /// delivered that were skipped by setting the position.
     void look_at_jumps(const ReadSpan& read_span, std::int64_t begin,
-                       ledger::OffsetMap<SendRef>& given) {
+                       state::OffsetMap<SendRef>& given) {
         std::int64_t next = begin;
         std::size_t delivery = 0;
         for (const ReadSpan::Turn& turn : read_span.turns) {
@@ -224,13 +224,13 @@ private:
     }
 
     void count_expired(const ReadSpan& read_span, std::int64_t begin, const ReadSpan::Turn& turn,
-                       const ledger::OffsetMap<SendRef>& given) {
+                       const state::OffsetMap<SendRef>& given) {
         const auto& logs = ledger_.logs().partitions();
         if (read_span.partition >= logs.size()) return;
         const auto& rows = ledger_.record_index().offsets(read_span.partition);
         rows.for_each_in(begin, turn.position, [&](std::int64_t offset, const OffsetRow& row) {
             if (row.fate != OffsetFate::kDeleted || !row.send.known() || given.find(offset)) return;
-            const ledger::Logs::Deletion* deletion = logs[read_span.partition].deletion_of(offset);
+            const state::Logs::Deletion* deletion = logs[read_span.partition].deletion_of(offset);
             const bool is_expired = !row.compacted_elsewhere && deletion &&
                                     deletion->is_by_retention() && deletion->event < turn.event;
             found_.expired += is_expired ? 1 : 0;
@@ -243,7 +243,7 @@ private:
                             std::int64_t offset) const {
         const auto& logs = ledger_.logs().partitions();
         if (partition >= logs.size()) return false;
-        const ledger::Logs::Deletion* deletion = logs[partition].deletion_of(offset);
+        const state::Logs::Deletion* deletion = logs[partition].deletion_of(offset);
         return deletion && deletion->event < event;
     }
 
@@ -363,7 +363,7 @@ Violation violation_of(const Missing& missing, const RunState& run) {
     if (violation.at == kNoEvent) violation.at = run.last_event();
     // An unclean election can commit a record at an offset that was passed in another log.
     if (violation.anomaly == Anomaly::kPollSkip && !missing.reset &&
-        location.written != ledger::kNoNumber) {
+        location.written != state::kNoNumber) {
         violation.at = std::max(violation.at, ledger.logs().written()[location.written].committed);
     }
     return violation;

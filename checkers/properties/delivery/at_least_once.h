@@ -14,7 +14,7 @@ void add_missing_sends(Findings& findings, const RunState& run);
 class AtLeastOnce final : public LedgerProperty {
 public:
     /// Requires: the arguments outlive this object.
-    AtLeastOnce(const ledger::Ledger& ledger, const GroupDelivery& groups)
+    AtLeastOnce(const state::Ledger& ledger, const GroupDelivery& groups)
         : LedgerProperty(ledger), groups_(groups) {}
     Findings finish(const RunState& run) override;
     Answers answers() const override { return Answers::kOnlyAtTheEnd; }

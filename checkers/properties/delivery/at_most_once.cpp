@@ -17,13 +17,13 @@
 namespace assize::checkers {
 namespace {
 
-using ledger::Delivery;
-using ledger::kNoEvent;
-using ledger::kNoNumber;
-using ledger::Ledger;
-using ledger::ReadSpan;
-using ledger::RecordLocation;
-using ledger::SendRef;
+using state::Delivery;
+using state::kNoEvent;
+using state::kNoNumber;
+using state::Ledger;
+using state::ReadSpan;
+using state::RecordLocation;
+using state::SendRef;
 
 /// Searches all sends, then all deliveries.
 class DuplicateSearch {
@@ -127,9 +127,9 @@ void count_repeats(Findings& findings, const Ledger& ledger) {
 /// it, or else kNoEvent. That leader was right to write: there is no duplicate before this event.
 sim::EventId return_of_missing_copy(const Duplicate& duplicate, const Ledger& ledger) {
     if (duplicate.one.written == kNoNumber || duplicate.other.written == kNoNumber) return kNoEvent;
-    const ledger::Logs& logs = ledger.logs();
-    const ledger::WrittenBatch& one = logs.written()[duplicate.one.written];
-    const ledger::WrittenBatch& other = logs.written()[duplicate.other.written];
+    const state::Logs& logs = ledger.logs();
+    const state::WrittenBatch& one = logs.written()[duplicate.one.written];
+    const state::WrittenBatch& other = logs.written()[duplicate.other.written];
     if (logs.was_elected_without(other, one)) return one.committed;
     return logs.was_elected_without(one, other) ? other.committed : kNoEvent;
 }

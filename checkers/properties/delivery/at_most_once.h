@@ -9,18 +9,18 @@ namespace assize::checkers {
 
 /// A send that occurs twice, in the log or among the records of one reader.
 struct Duplicate {
-    ledger::SendRef send;
-    ledger::RecordLocation one;
-    ledger::RecordLocation other;
+    state::SendRef send;
+    state::RecordLocation one;
+    state::RecordLocation other;
     /// The reader that got it twice: at the same offset, or at two of which one was truncated.
-    const ledger::ReadSpan* read_span = nullptr;
-    sim::EventId again = ledger::kNoEvent;
+    const state::ReadSpan* read_span = nullptr;
+    sim::EventId again = state::kNoEvent;
     bool is_first = true;  // False for the third copy of a send, and later ones.
 };
 
 /// Returns all duplicates: one for each further copy of a send.
-std::vector<Duplicate> find_duplicates(const ledger::Ledger& ledger);
-Violation violation_of(const Duplicate& duplicate, const ledger::Ledger& ledger);
+std::vector<Duplicate> find_duplicates(const state::Ledger& ledger);
+Violation violation_of(const Duplicate& duplicate, const state::Ledger& ledger);
 
 /// delivery.at-most-once: no send is in the log at two offsets, and no reader gets one twice.
 /// Truncated copies, such as those of a replaced leader, only count if one reader got both.
@@ -28,7 +28,7 @@ Violation violation_of(const Duplicate& duplicate, const ledger::Ledger& ledger)
 class AtMostOnce final : public LedgerProperty {
 public:
     /// Requires: the arguments outlive this object.
-    AtMostOnce(const ledger::Ledger& ledger, const GroupDelivery& groups)
+    AtMostOnce(const state::Ledger& ledger, const GroupDelivery& groups)
         : LedgerProperty(ledger), groups_(groups) {}
     Findings finish(const RunState& run) override;
 

@@ -13,10 +13,10 @@
 namespace assize::checkers {
 namespace {
 
-using ledger::Ledger;
-using ledger::OffsetFate;
-using ledger::OffsetRow;
-using ledger::SendFate;
+using state::Ledger;
+using state::OffsetFate;
+using state::OffsetRow;
+using state::SendFate;
 
 constexpr std::size_t kFates = 8;
 using Counts = std::array<std::int64_t, kFates>;
@@ -36,7 +36,7 @@ Counts count_sends(const Ledger& ledger) {
 
 Counts count_offsets(const Ledger& ledger) {
     Counts counts = {};
-    const ledger::RecordIndex& record_index = ledger.record_index();
+    const state::RecordIndex& record_index = ledger.record_index();
     for (std::uint32_t partition = 0; partition < record_index.partitions(); ++partition) {
         record_index.offsets(partition).for_each([&](std::int64_t, const OffsetRow& row) {
             counts[static_cast<std::size_t>(row.fate)] += 1;

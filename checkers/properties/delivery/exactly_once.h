@@ -10,7 +10,7 @@ namespace assize::checkers {
 class ExactlyOnce final : public LedgerProperty {
 public:
     /// Requires: the arguments outlive this object.
-    ExactlyOnce(const ledger::Ledger& ledger, const GroupDelivery& groups)
+    ExactlyOnce(const state::Ledger& ledger, const GroupDelivery& groups)
         : LedgerProperty(ledger), groups_(groups) {}
     Findings finish(const RunState& run) override;
     Answers answers() const override { return Answers::kOnlyAtTheEnd; }

@@ -14,7 +14,7 @@ public:
     explicit MissingBatchSearch(const RunState& run) : run_(run), logs_(run.ledger().logs()) {}
 
     std::vector<MissingBatch> search() {
-        for (const ledger::Logs::Partition& log : logs_.partitions()) {
+        for (const state::Logs::Partition& log : logs_.partitions()) {
             if (!log.replicas.contains(log.leader)) continue;
             // A log has a prefix of each epoch.
             for (const auto& [epoch, batches] : log.by_epoch) {
@@ -28,8 +28,8 @@ public:
     }
 
     /// Returns a broker that has a batch, and leads or can be elected.
-    std::optional<std::int32_t> keeper_of(const ledger::Logs::Partition& log,
-                                          const ledger::WrittenBatch& batch) const {
+    std::optional<std::int32_t> keeper_of(const state::Logs::Partition& log,
+                                          const state::WrittenBatch& batch) const {
         const std::string& name = run_.ledger().partition_name(batch.partition);
         const LossOracle::PartitionState* state = run_.losses().in_force(name);
         if (log.deletion_of(batch.base) || !log.replicas.contains(log.leader)) return std::nullopt;
@@ -45,16 +45,16 @@ public:
 
 private:
     /// A retry may have written the same batch at the same offset in a later epoch.
-    bool holds(const ledger::Logs::Replica& replica, const ledger::WrittenBatch& batch) const {
+    bool holds(const state::Logs::Replica& replica, const state::WrittenBatch& batch) const {
         const auto end_of = [&](std::uint32_t held) { return logs_.written()[held].end(); };
         const auto found = std::ranges::upper_bound(replica.held, batch.base, {}, end_of);
         if (found == replica.held.end()) return false;
-        const ledger::WrittenBatch& there = logs_.written()[*found];
-        const bool is_retry = there.sent == batch.sent && there.sent != ledger::kNoNumber;
+        const state::WrittenBatch& there = logs_.written()[*found];
+        const bool is_retry = there.sent == batch.sent && there.sent != state::kNoNumber;
         return there.base == batch.base && (there.leader_epoch == batch.leader_epoch || is_retry);
     }
 
-    bool is_missing(const ledger::Logs::Partition& log, const ledger::WrittenBatch& batch) const {
+    bool is_missing(const state::Logs::Partition& log, const state::WrittenBatch& batch) const {
         if (holds(log.replicas.at(log.leader), batch)) return false;
         const auto* election = log.election_without(batch.base, batch.leader_epoch);
         if (const auto* deletion = log.deletion_of(batch.base))
@@ -62,24 +62,24 @@ private:
         return election || batch.base >= log.cleaned_end;
     }
 
-    void add(const ledger::Logs::Partition& log, std::uint32_t written) {
-        const ledger::WrittenBatch& batch = logs_.written()[written];
-        if (batch.sent == ledger::kNoNumber) return;
+    void add(const state::Logs::Partition& log, std::uint32_t written) {
+        const state::WrittenBatch& batch = logs_.written()[written];
+        if (batch.sent == state::kNoNumber) return;
         // A retry has written it at this offset again: it is lost with the copy of the last epoch.
         const auto [met, is_new] = met_.try_emplace({batch.sent, batch.base});
         if (!is_new) {
             if (!met->second) return;
-            ledger::RecordLocation& location = found_[*met->second].location;
+            state::RecordLocation& location = found_[*met->second].location;
             if (location.partition == batch.partition) location.written = written;
             return;
         }
-        const ledger::Sends& sends = run_.ledger().sends();
-        const ledger::SentBatch& sent = sends.batches()[batch.sent];
+        const state::Sends& sends = run_.ledger().sends();
+        const state::SentBatch& sent = sends.batches()[batch.sent];
         if (!sends.is_itemised(sent)) return;
         const auto* deletion = log.deletion_of(batch.base);
         std::optional<MissingBatch> missing;
         sends.for_each_send_in(sent, [&](std::uint32_t index, std::uint32_t number) {
-            const ledger::Send send = sends.at({sent.producer, number});
+            const state::Send send = sends.at({sent.producer, number});
             if (!send.ok() || send.batch != batch.sent || send.offset != batch.base + index) return;
             if (deletion && deletion->event < send.ended) return;
             if (!missing) {
@@ -97,7 +97,7 @@ private:
     }
 
     const RunState& run_;
-    const ledger::Logs& logs_;
+    const state::Logs& logs_;
     /// By sent batch and offset: its index in `found_`, if it has one.
     std::map<std::pair<std::uint32_t, std::int64_t>, std::optional<std::size_t>> met_;
     std::vector<MissingBatch> found_;
@@ -109,10 +109,10 @@ std::vector<MissingBatch> find_missing_batches(const RunState& run) {
     return MissingBatchSearch(run).search();
 }
 
-bool may_survive_unread(ledger::SendRef send, const RunState& run) {
-    const ledger::Ledger& ledger = run.ledger();
-    const auto may_survive_at = [&](const ledger::RecordLocation& location) {
-        const ledger::ReadSpan* read = ledger.record_index().final_read(location.partition);
+bool may_survive_unread(state::SendRef send, const RunState& run) {
+    const state::Ledger& ledger = run.ledger();
+    const auto may_survive_at = [&](const state::RecordLocation& location) {
+        const state::ReadSpan* read = ledger.record_index().final_read(location.partition);
         if (read && location.offset < read->final_end) return false;
         if (!ledger.sees_nodes()) {
             // A record with acks=all was below the high watermark when it was acknowledged.
@@ -120,8 +120,8 @@ bool may_survive_unread(ledger::SendRef send, const RunState& run) {
             return ledger.sends().at(send).acks >= 0 && state &&
                    std::ssize(state->isr) < state->min_isr;
         }
-        if (location.written == ledger::kNoNumber) return false;
-        const ledger::WrittenBatch& batch = ledger.logs().written()[location.written];
+        if (location.written == state::kNoNumber) return false;
+        const state::WrittenBatch& batch = ledger.logs().written()[location.written];
         const auto& log = ledger.logs().partitions()[batch.partition];
         return MissingBatchSearch(run).keeper_of(log, batch).has_value();
     };

@@ -10,8 +10,8 @@ namespace assize::checkers {
 
 /// A batch with acknowledged records that the log of its partition's last leader lacks.
 struct MissingBatch {
-    ledger::SendRef first;            // The first of those records ...
-    ledger::RecordLocation location;  // ... and its place.
+    state::SendRef first;            // The first of those records ...
+    state::RecordLocation location;  // ... and its place.
     std::int64_t records;
     /// A broker that has the batch, and may become the leader before it truncates its log. None:
     /// the records are lost.
@@ -28,6 +28,6 @@ std::vector<MissingBatch> find_missing_batches(const RunState& run);
 /// Returns true if the run does not show that a record is lost, although the final read did not
 /// return it: that read did not reach its offset, and the leader or a replica that can be elected
 /// has it. If nodes are not seen, it is enough that the high watermark cannot pass the record.
-bool may_survive_unread(ledger::SendRef send, const RunState& run);
+bool may_survive_unread(state::SendRef send, const RunState& run);
 
 }  // namespace assize::checkers

@@ -11,12 +11,12 @@
 namespace assize::checkers {
 namespace {
 
-using ledger::kNoEvent;
-using ledger::kNoNumber;
-using ledger::Ledger;
-using ledger::Phantom;
-using ledger::RecordLocation;
-using ledger::SendRef;
+using state::kNoEvent;
+using state::kNoNumber;
+using state::Ledger;
+using state::Phantom;
+using state::RecordLocation;
+using state::SendRef;
 
 /// A send that exists although its producer reported that it was certainly not written.
 struct FalseFailure {
@@ -27,9 +27,9 @@ struct FalseFailure {
 /// Returns true if the record was read or committed. Truncated records that nobody read have no
 /// impact, and neither do the records of aborted transactions.
 bool is_there(const Ledger& ledger, const RecordLocation& location) {
-    const ledger::TransactionFate fate = ledger.fate_of(location);
-    if (fate == ledger::TransactionFate::kAborted) return false;
-    if (fate == ledger::TransactionFate::kOpen && ledger.is_provisional()) return false;
+    const state::TransactionFate fate = ledger.fate_of(location);
+    if (fate == state::TransactionFate::kAborted) return false;
+    if (fate == state::TransactionFate::kOpen && ledger.is_provisional()) return false;
     if (location.delivered != kNoEvent || location.final_read != kNoEvent) return true;
     if (location.written == kNoNumber) return false;
     return ledger.logs().written()[location.written].committed != kNoEvent;
@@ -90,7 +90,7 @@ void tell(PropertyVerdict& verdict, const Ledger& ledger, const Phantom& found) 
         describe_never_sent(verdict, builder, reader, found);
     } else {
         const std::string name = builder.name(found.send);
-        const ledger::Send& send = ledger.sends().at(found.send);
+        const state::Send& send = ledger.sends().at(found.send);
         const std::string location = builder.location(found.partition, found.offset);
         if (found.kind == Phantom::Kind::kOtherKey) {
             const auto key =

@@ -15,12 +15,12 @@
 namespace assize::checkers {
 namespace {
 
-using ledger::CommitRequest;
-using ledger::CommittedOffset;
-using ledger::kNoEvent;
-using ledger::Ledger;
-using ledger::ReadSpan;
 using model::PositionReason;
+using state::CommitRequest;
+using state::CommittedOffset;
+using state::kNoEvent;
+using state::Ledger;
+using state::ReadSpan;
 
 class RegressSearch {
 public:
@@ -28,7 +28,7 @@ public:
 
     std::vector<Regress> search() {
         ledger_.commits().for_each([&](std::uint32_t group, std::uint32_t partition,
-                                       const ledger::Commits::OfPartition& commits) {
+                                       const state::Commits::OfPartition& commits) {
             look_at(group, partition, commits);
         });
         return std::move(found_);
@@ -38,7 +38,7 @@ public:
 
 private:
     void look_at(std::uint32_t group, std::uint32_t partition,
-                 const ledger::Commits::OfPartition& commits) {
+                 const state::Commits::OfPartition& commits) {
         const CommittedOffset* before = nullptr;
         for (const CommittedOffset& each : commits.written) {
             committed_ += 1;
@@ -104,7 +104,7 @@ void tell(PropertyVerdict& verdict, const Ledger& ledger, const Regress& found) 
 /// Returns true if the consumer got a record at or above `offset` between the two events.
 bool got_from(const ReadSpan& read_span, std::int64_t offset, sim::EventId after,
               sim::EventId before) {
-    return std::ranges::any_of(read_span.deliveries, [&](const ledger::Delivery& each) {
+    return std::ranges::any_of(read_span.deliveries, [&](const state::Delivery& each) {
         return each.offset >= offset && after < each.event && each.event < before;
     });
 }

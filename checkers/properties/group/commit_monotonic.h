@@ -13,18 +13,18 @@ namespace assize::checkers {
 struct Regress {
     std::uint32_t group;
     std::uint32_t partition;
-    const ledger::CommittedOffset* before;
-    const ledger::CommittedOffset* after;
-    const ledger::CommitRequest* request;  // Of `after`. Null: unknown.
+    const state::CommittedOffset* before;
+    const state::CommittedOffset* after;
+    const state::CommitRequest* request;  // Of `after`. Null: unknown.
 };
 /// Returns true if a seek, a reset or a truncation moved the consumer to a lower position before
 /// it committed `request`, and after it read the records of `higher` if that is its own.
 /// Null: unknown.
-bool was_set_back(const ledger::Ledger& ledger, const ledger::CommitRequest* higher,
-                  const ledger::CommitRequest& request, std::uint32_t partition);
+bool was_set_back(const state::Ledger& ledger, const state::CommitRequest* higher,
+                  const state::CommitRequest& request, std::uint32_t partition);
 /// Returns those that no change of a position accounts for.
 std::vector<Regress> find_regressions(const RunState& run);
-Violation violation_of(const Regress& found, const ledger::Ledger& ledger);
+Violation violation_of(const Regress& found, const state::Ledger& ledger);
 
 /// group.commit-monotonic: coordinators only accept commits of the current generation (G3), and a
 /// committed offset only decreases if the position of the consumer did (by a seek, a reset, or a
@@ -32,14 +32,14 @@ Violation violation_of(const Regress& found, const ledger::Ledger& ledger);
 class CommitMonotonic final : public PropertyChecker {
 public:
     /// Requires: the arguments outlive this object, and handle each event.
-    CommitMonotonic(const ledger::Ledger& ledger, const WhiteBox& box)
+    CommitMonotonic(const state::Ledger& ledger, const WhiteBox& box)
         : ledger_(ledger), box_(box) {}
 
     Findings finish(const RunState& run) override;
     Answers answers() const override { return Answers::kAfterSearch; }
 
 private:
-    const ledger::Ledger& ledger_;
+    const state::Ledger& ledger_;
     const WhiteBox& box_;
 };
 

@@ -14,17 +14,17 @@
 
 namespace assize::checkers {
 
-using ledger::kNoEvent;
-using ledger::kNoNumber;
-using ledger::Ledger;
-using ledger::OffsetFate;
-using ledger::OffsetRow;
+using state::kNoEvent;
+using state::kNoNumber;
+using state::Ledger;
+using state::OffsetFate;
+using state::OffsetRow;
 
 namespace {
 
-const ledger::ReadSpan* owner_in(const PartitionHistory& history) {
-    const ledger::ReadSpan* owner = nullptr;
-    for (const ledger::ReadSpan* read_span : history.read_spans) {
+const state::ReadSpan* owner_in(const PartitionHistory& history) {
+    const state::ReadSpan* owner = nullptr;
+    for (const state::ReadSpan* read_span : history.read_spans) {
         if (read_span->over == kNoEvent) owner = read_span;
     }
     return owner;
@@ -197,7 +197,7 @@ GroupDelivery::Part GroupDelivery::analyse(PartitionHistory& history, const RunS
     history.reads_committed = reads_committed(run.setup(), part.group);
     if (part.pipeline) take_results(history, ledger_);
     part.repeats = find_repeats(history);
-    if (const ledger::ReadSpan* owner = owner_in(history)) {
+    if (const state::ReadSpan* owner = owner_in(history)) {
         part.owner = ledger_.read_spans().reader_name(owner->reader);
         part.owned_since = owner->assigned;
     }

@@ -30,7 +30,7 @@ using PromiseOfIncident = std::function<Promise(const Incident&)>;
 class GroupDelivery {
 public:
     /// Requires: the ledger outlives this.
-    explicit GroupDelivery(const ledger::Ledger& ledger) : ledger_(ledger) {}
+    explicit GroupDelivery(const state::Ledger& ledger) : ledger_(ledger) {}
 
     /// The result of one group in one partition.
     struct Part {
@@ -44,7 +44,7 @@ public:
         WrongFolds wrong_folds = {};
         /// The consumer that has the partition at the end, and since when. Empty if none does.
         std::string owner = {};
-        sim::EventId owned_since = ledger::kNoEvent;
+        sim::EventId owned_since = state::kNoEvent;
         /// The time that the owner needs for a record, if the group is behind only because its
         /// application is slow: the owner has processed new records up to the end of the run.
         std::optional<sim::Duration> slow_interval = std::nullopt;
@@ -71,15 +71,14 @@ private:
     Part analyse(PartitionHistory& history, const RunState& run) const;
     void add_unread(const RunState& run) const;
 
-    const ledger::Ledger& ledger_;
+    const state::Ledger& ledger_;
     mutable bool is_analysed_ = false;
     mutable std::vector<Part> parts_;
 };
 
 /// Sums up the causes of incidents by their kinds, the one of most records first.
 std::vector<GroupCause> causes_of(const std::vector<const Incident*>& incidents,
-                                  const ledger::Ledger& ledger,
-                                  const PromiseOfIncident& promise_of);
+                                  const state::Ledger& ledger, const PromiseOfIncident& promise_of);
 
 Violation violation_of(const Incident& incident, const RunState& run);
 /// Returns the doubt about the records of a part that its group has yet to process.

@@ -14,33 +14,33 @@ namespace {
 
 /// Returns the event that committed the first skipped record, or kNoEvent. An unclean election can
 /// commit a record long after its append, at an offset that the group has passed in another log.
-sim::EventId commit_of_skipped(const Incident& incident, const ledger::Ledger& ledger) {
+sim::EventId commit_of_skipped(const Incident& incident, const state::Ledger& ledger) {
     const std::uint32_t written =
         location_of(ledger, incident.send, incident.partition, incident.first).written;
-    return written == ledger::kNoNumber ? ledger::kNoEvent
-                                        : ledger.logs().written()[written].committed;
+    return written == state::kNoNumber ? state::kNoEvent
+                                       : ledger.logs().written()[written].committed;
 }
 
 /// Returns the deletion of the topic of a partition, or kNoEvent.
-sim::EventId deletion_of_topic(std::uint32_t partition, const ledger::Ledger& ledger) {
+sim::EventId deletion_of_topic(std::uint32_t partition, const state::Ledger& ledger) {
     const auto& logs = ledger.logs().partitions();
     const auto* deletion = partition < logs.size() ? logs[partition].topic_deletion() : nullptr;
-    return deletion ? deletion->event : ledger::kNoEvent;
+    return deletion ? deletion->event : state::kNoEvent;
 }
 
 /// Returns the event with which a group repeated the records, or went on behind them.
 sim::EventId time_of(const Incident& incident, const RunState& run) {
     sim::EventId at = std::max(incident.again, incident.began);
-    if (incident.transaction != ledger::kNoNumber)
+    if (incident.transaction != state::kNoNumber)
         at = std::max(at, settled_by(incident.transaction, run));
-    if (at == ledger::kNoEvent && incident.kind == CauseKind::kNotDelivered) {
+    if (at == state::kNoEvent && incident.kind == CauseKind::kNotDelivered) {
         at = incident.one->first_delivery_above(incident.last);
     }
     // No consumer began behind the commit, and none can read the records after their deletion.
-    if (at == ledger::kNoEvent && incident.anomaly == GroupAnomaly::kSkipped && incident.request) {
+    if (at == state::kNoEvent && incident.anomaly == GroupAnomaly::kSkipped && incident.request) {
         at = deletion_of_topic(incident.partition, run.ledger());
     }
-    if (at == ledger::kNoEvent) return run.last_event();
+    if (at == state::kNoEvent) return run.last_event();
     // A record may be written at an offset that the group has passed, and a result may be lost.
     if (incident.anomaly == GroupAnomaly::kSkipped) {
         at = std::max(
@@ -70,8 +70,8 @@ std::string fate_of_commit(const Incident& incident, const std::string& group,
 }  // namespace
 
 Violation violation_of(const Incident& incident, const RunState& run) {
-    const ledger::Ledger& ledger = run.ledger();
-    const auto name_of = [&](const ledger::ReadSpan* read_span) {
+    const state::Ledger& ledger = run.ledger();
+    const auto name_of = [&](const state::ReadSpan* read_span) {
         return read_span ? ledger.read_spans().reader_name(read_span->reader) : std::string();
     };
     Scope scope = scope_of_transaction(ledger, incident.transaction);
@@ -102,7 +102,7 @@ Violation doubt_about(const GroupDelivery::Part& part) {
     };
     return {.anomaly = Anomaly::kSkippedProcessing,
             .scope = {.partition = part.partition, .group = part.group},
-            .at = ledger::kNoEvent,
+            .at = state::kNoEvent,
             .describe = describe,
             .cases = part.skips.behind};
 }

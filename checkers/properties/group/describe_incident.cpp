@@ -9,10 +9,10 @@
 
 namespace assize::checkers {
 
-using ledger::kNoEvent;
-using ledger::Ledger;
-using ledger::ReadSpan;
-using ledger::ReadSpanEnd;
+using state::kNoEvent;
+using state::Ledger;
+using state::ReadSpan;
+using state::ReadSpanEnd;
 
 namespace {
 
@@ -34,8 +34,8 @@ struct Words {
           transaction(name_of_transaction(incident, ledger)) {}
 
     static std::string name_of_transaction(const Incident& incident, const Ledger& ledger) {
-        if (incident.transaction == ledger::kNoNumber) return "no transaction";
-        const ledger::Transaction& found = ledger.transactions().all()[incident.transaction];
+        if (incident.transaction == state::kNoNumber) return "no transaction";
+        const state::Transaction& found = ledger.transactions().all()[incident.transaction];
         return fmt::format("transaction {} of {}", found.number,
                            ledger.transactions().producer_name(found));
     }
@@ -100,7 +100,7 @@ std::string repeat_in_words(const Incident& incident, const Ledger& ledger, cons
         case CauseKind::kCommitRefused:
             return fmt::format("{} had processed {}, and its commit of offset {} was rejected ({})",
                                words.one, words.records, words.commit,
-                               incident.request->error == ledger::kNoNumber
+                               incident.request->error == state::kNoNumber
                                    ? "no error"
                                    : ledger.word(incident.request->error));
         case CauseKind::kCommitUnanswered:
@@ -192,7 +192,7 @@ std::vector<WitnessStep> witness_of(const Incident& incident) {
     };
     // Reports show the event itself beside the role: the role says what it means here.
     add(incident.processed, repeated ? "the first time" : "delivered");
-    if (const ledger::CommitRequest* request = incident.request) {
+    if (const state::CommitRequest* request = incident.request) {
         const bool is_passed = request->offset > incident.first;
         add(request->began, is_passed ? "a commit past the record" : "a commit before the record");
         add(request->ended, request->ok()        ? "in force from here on"

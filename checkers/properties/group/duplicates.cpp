@@ -8,13 +8,13 @@
 
 namespace assize::checkers {
 
-using ledger::CommitRequest;
-using ledger::CommittedOffset;
-using ledger::kNoEvent;
-using ledger::Processing;
-using ledger::ReadSpan;
-using ledger::ReadSpanEnd;
 using model::PositionReason;
+using state::CommitRequest;
+using state::CommittedOffset;
+using state::kNoEvent;
+using state::Processing;
+using state::ReadSpan;
+using state::ReadSpanEnd;
 
 namespace {
 

@@ -11,12 +11,12 @@ namespace assize::checkers {
 
 /// The number of times that a group processed the record at an offset.
 struct Processed {
-    ledger::SendRef send = {};
+    state::SendRef send = {};
     std::int64_t times = 0;
-    sim::EventId last = ledger::kNoEvent;
+    sim::EventId last = state::kNoEvent;
     const Stretch* stretch = nullptr;  // Of the last time.
 };
-using ProcessedOffsets = ledger::OffsetMap<Processed>;
+using ProcessedOffsets = state::OffsetMap<Processed>;
 
 /// The records of a partition that a group processed, and those that it processed more than once.
 /// A record is counted for the cause of its first repeat.

@@ -53,20 +53,20 @@ struct Incident {
     std::int64_t first;  // The lowest of their offsets ...
     std::int64_t last;   // ... and the highest.
     std::int64_t records = 0;
-    ledger::SendRef send = {};  // Of the first record.
+    state::SendRef send = {};  // Of the first record.
     /// The read span of the consumer that had processed them, or was to process them. May be null.
-    const ledger::ReadSpan* one = nullptr;
+    const state::ReadSpan* one = nullptr;
     /// The read span that began before or after them. Null: none did.
-    const ledger::ReadSpan* other = nullptr;
-    const ledger::CommitRequest* request = nullptr;    // The commit that is to blame, if any.
-    const ledger::CommittedOffset* written = nullptr;  // The same, as a coordinator wrote it.
-    sim::EventId processed = ledger::kNoEvent;         // The first record, the first time ...
-    sim::EventId again = ledger::kNoEvent;             // ... and the second.
-    sim::EventId began = ledger::kNoEvent;             // When `other` got its position ...
-    std::int64_t began_at = 0;                         // ... and which.
+    const state::ReadSpan* other = nullptr;
+    const state::CommitRequest* request = nullptr;    // The commit that is to blame, if any.
+    const state::CommittedOffset* written = nullptr;  // The same, as a coordinator wrote it.
+    sim::EventId processed = state::kNoEvent;         // The first record, the first time ...
+    sim::EventId again = state::kNoEvent;             // ... and the second.
+    sim::EventId began = state::kNoEvent;             // When `other` got its position ...
+    std::int64_t began_at = 0;                        // ... and which.
     std::optional<model::PositionReason> position_by = std::nullopt;  // What set that position.
-    ledger::SendRef result = {};  // Of a pipeline: the last result of the first input ...
-    std::uint32_t transaction = ledger::kNoNumber;  // ... and its transaction.
+    state::SendRef result = {};  // Of a pipeline: the last result of the first input ...
+    std::uint32_t transaction = state::kNoNumber;  // ... and its transaction.
 };
 
 }  // namespace assize::checkers

@@ -12,9 +12,9 @@ namespace assize::checkers {
 
 namespace {
 
-using ledger::CommitRequest;
-using ledger::ReadSpan;
 using model::PositionReason;
+using state::CommitRequest;
+using state::ReadSpan;
 
 /// The commits of one group in one partition, as its members saw them.
 class SeenCommits {
@@ -54,7 +54,7 @@ public:
         const CommitRequest* acknowledged = nullptr;
         for (const CommitRequest& each : requests_) {
             // A transaction is reported as committed before its offsets take effect.
-            if (each.ok() && each.ended < answer.asked && each.transaction == ledger::kNoNumber)
+            if (each.ok() && each.ended < answer.asked && each.transaction == state::kNoNumber)
                 acknowledged = &each;
         }
         if (!acknowledged) return;
@@ -145,7 +145,7 @@ void OffsetsOfOperator::add_stale(Findings& findings, const RunState& run) const
     for (const auto& [names, answers] : answers_) {
         const std::uint32_t group = run.ledger().find_group(names.first);
         const std::uint32_t partition = run.ledger().find_partition(names.second);
-        if (group == ledger::kNoNumber || partition == ledger::kNoNumber) continue;
+        if (group == state::kNoNumber || partition == state::kNoNumber) continue;
         SeenCommits commits(findings, run, group, partition);
         for (const Answer& each : answers) commits.check_answer(each);
     }

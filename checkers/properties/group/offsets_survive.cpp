@@ -11,8 +11,8 @@
 
 namespace assize::checkers {
 
-using ledger::CommittedOffset;
-using ledger::kNoEvent;
+using state::CommittedOffset;
+using state::kNoEvent;
 
 namespace {
 
@@ -87,7 +87,7 @@ void OffsetsSurvive::on(const model::CommittedOffsetFetched& fact, const sim::Ev
     fetched_ += 1;
     const std::uint32_t group = ledger_.find_group(fact.group);
     const std::uint32_t partition = ledger_.find_partition(fact.partition);
-    if (group == ledger::kNoNumber || partition == ledger::kNoNumber) return;
+    if (group == state::kNoNumber || partition == state::kNoNumber) return;
     const auto* missed = missed_by(fact.offset, ledger_.commits().find(group, partition).written);
     if (!missed) return;
     stale_.push_back({.group = std::string(fact.group),

@@ -20,7 +20,7 @@ namespace assize::checkers {
 struct StaleFetch {
     std::string group;
     std::string partition;
-    ledger::CommittedOffset committed;
+    state::CommittedOffset committed;
     std::optional<std::int64_t> fetched;
     std::int32_t coordinator_epoch;
     bool require_stable;
@@ -41,7 +41,7 @@ public:
                                       model::LogLoaded, model::CoordinatorLoaded>>;
 
     /// Requires: the arguments outlive this object, and handle each event before it does.
-    OffsetsSurvive(const sim::Trace& trace, const ledger::Ledger& ledger, const WhiteBox& box)
+    OffsetsSurvive(const sim::Trace& trace, const state::Ledger& ledger, const WhiteBox& box)
         : trace_(trace), ledger_(ledger), box_(box) {}
 
     void on_event(const Events& event);
@@ -61,7 +61,7 @@ private:
     std::int64_t high_watermark_of(std::string_view group, const sim::Event& event) const;
 
     const sim::Trace& trace_;
-    const ledger::Ledger& ledger_;
+    const state::Ledger& ledger_;
     const WhiteBox& box_;
     OffsetsTopic topic_;
     std::map<std::pair<sim::ProcessId, std::string>, HighWatermark> high_watermarks_;

@@ -7,8 +7,8 @@
 namespace assize::checkers {
 
 Findings OrderlyHandover::finish(const RunState& run) {
-    const auto is_handed_over = [](const ledger::ReadSpan& read_span) {
-        return read_span.end == ledger::ReadSpanEnd::kRevoked && !read_span.processed.empty();
+    const auto is_handed_over = [](const state::ReadSpan& read_span) {
+        return read_span.end == state::ReadSpanEnd::kRevoked && !read_span.processed.empty();
     };
     const std::int64_t handovers =
         std::ranges::count_if(ledger_.read_spans().all(), is_handed_over);

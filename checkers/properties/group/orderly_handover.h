@@ -11,7 +11,7 @@ namespace assize::checkers {
 class OrderlyHandover final : public LedgerProperty {
 public:
     /// Requires: the arguments outlive this object.
-    OrderlyHandover(const ledger::Ledger& ledger, const GroupDelivery& groups)
+    OrderlyHandover(const state::Ledger& ledger, const GroupDelivery& groups)
         : LedgerProperty(ledger), groups_(groups) {}
     Findings finish(const RunState& run) override;
 

@@ -7,14 +7,14 @@
 
 namespace assize::checkers {
 
-using ledger::CommitRequest;
-using ledger::kNoNumber;
-using ledger::Ledger;
-using ledger::ReadSpan;
-using ledger::Send;
-using ledger::SendRef;
-using ledger::TransactionFate;
-using ledger::Transformation;
+using state::CommitRequest;
+using state::kNoNumber;
+using state::Ledger;
+using state::ReadSpan;
+using state::Send;
+using state::SendRef;
+using state::TransactionFate;
+using state::Transformation;
 
 namespace {
 
@@ -23,11 +23,11 @@ namespace {
 SendRef last_result(const PartitionHistory& history, const Ledger& ledger, std::int64_t offset,
                     sim::EventId made_at) {
     SendRef found;
-    sim::EventId latest = ledger::kNoEvent;
+    sim::EventId latest = state::kNoEvent;
     for (const ReadSpan* read_span : history.read_spans) {
         for (const Transformation& made : read_span->transformed) {
             const bool is_meant = made.offset == offset && made.event > latest &&
-                                  (made_at == ledger::kNoEvent || made.event == made_at);
+                                  (made_at == state::kNoEvent || made.event == made_at);
             if (!is_meant) continue;
             const std::string& worker = ledger.read_spans().reader_name(read_span->reader);
             const std::uint32_t producer = ledger.sends().find_producer(worker);
@@ -63,7 +63,7 @@ void explain_repeat(Incident& incident, const PartitionHistory& history, const L
 }
 
 void explain_skip(Incident& incident, const PartitionHistory& history, const Ledger& ledger) {
-    const SendRef result = last_result(history, ledger, incident.first, ledger::kNoEvent);
+    const SendRef result = last_result(history, ledger, incident.first, state::kNoEvent);
     if (!result.known()) return;
     incident.result = result;
     incident.transaction = ledger.sends().at(result).transaction;

@@ -9,6 +9,6 @@ namespace assize::checkers {
 /// Names the transaction of a repeated or skipped input of a pipeline. Replaces the cause if the
 /// transaction was torn, or was aborted though the offset is committed, or if the result is lost.
 void explain_by_transaction(Incident& incident, const PartitionHistory& history,
-                            const ledger::Ledger& ledger);
+                            const state::Ledger& ledger);
 
 }  // namespace assize::checkers

@@ -11,23 +11,23 @@
 
 namespace assize::checkers {
 
-using ledger::Ledger;
-using ledger::OffsetFate;
-using ledger::OffsetRow;
-using ledger::ReadSpan;
-using ledger::RecordLocation;
-using ledger::SendRef;
-using ledger::TransactionFate;
-using ledger::Transformation;
+using state::Ledger;
+using state::OffsetFate;
+using state::OffsetRow;
+using state::ReadSpan;
+using state::RecordLocation;
+using state::SendRef;
+using state::TransactionFate;
+using state::Transformation;
 
 namespace {
 
 /// Returns the send that has a result; unknown if there is no such send.
 SendRef result_of(const Ledger& ledger, const ReadSpan& read_span, const Transformation& made) {
-    const ledger::Sends& sends = ledger.sends();
+    const state::Sends& sends = ledger.sends();
     const std::uint32_t producer =
         sends.find_producer(ledger.read_spans().reader_name(read_span.reader));
-    if (producer == ledger::kNoNumber || made.output >= sends.of(producer).size()) return {};
+    if (producer == state::kNoNumber || made.output >= sends.of(producer).size()) return {};
     return {producer, made.output};
 }
 
@@ -97,13 +97,13 @@ void take_results(PartitionHistory& history, const Ledger& ledger) {
 
 WrongFolds find_wrong_folds(const PartitionHistory& history, const Ledger& ledger) {
     const std::vector<CommittedResult> results = committed_results(history, ledger);
-    std::map<std::uint32_t, ledger::Fold> folds;  // By key.
+    std::map<std::uint32_t, state::Fold> folds;  // By key.
     WrongFolds wrong;
     auto next = results.begin();
     const auto& rows = ledger.record_index().offsets(history.partition);
     rows.for_each([&](std::int64_t offset, const OffsetRow& row) {
         if (next == results.end() || !is_input(history, ledger, offset, row)) return;
-        ledger::Fold& fold = folds[ledger.sends().at(row.send).key];
+        state::Fold& fold = folds[ledger.sends().at(row.send).key];
         fold.add(ledger.name_of(row.send));
         while (next != results.end() && next->made->offset < offset) ++next;
         for (; next != results.end() && next->made->offset == offset; ++next) {
@@ -114,8 +114,8 @@ WrongFolds find_wrong_folds(const PartitionHistory& history, const Ledger& ledge
             wrong.first = {.offset = offset,
                            .input = row.send,
                            .result = next->result,
-                           .expected = ledger::in_digits(fold.count(), fold.value()),
-                           .observed = ledger::in_digits(made.count, made.fold),
+                           .expected = state::in_digits(fold.count(), fold.value()),
+                           .observed = state::in_digits(made.count, made.fold),
                            .event = made.event,
                            .restored = next->read_span->transformed.front().event};
         }

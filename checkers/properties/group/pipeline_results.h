@@ -11,19 +11,19 @@ namespace assize::checkers {
 
 /// Returns how many copies of a result its readers get: those in the log that are in no transaction
 /// or in a committed one.
-std::int64_t committed_copies(const ledger::Ledger& ledger, ledger::SendRef result);
+std::int64_t committed_copies(const state::Ledger& ledger, state::SendRef result);
 
 /// Sets which inputs the application of a pipeline processed: those that have a committed result,
 /// once for each copy of it.
-void take_results(PartitionHistory& history, const ledger::Ledger& ledger);
+void take_results(PartitionHistory& history, const state::Ledger& ledger);
 
 /// The committed results of a partition whose fold is not that of all inputs of their key, in the
 /// order of the log.
 struct WrongFolds {
     struct Case {
         std::int64_t offset;  // Of the input.
-        ledger::SendRef input;
-        ledger::SendRef result;
+        state::SendRef input;
+        state::SendRef result;
         std::string expected;  // "3/00c0ffee00c0ffee"
         std::string observed;
         sim::EventId event;     // When the result was made.
@@ -35,6 +35,6 @@ struct WrongFolds {
 
 /// Requires: the pipeline began with the first record of the partition, and has seen all that was
 /// deleted since.
-WrongFolds find_wrong_folds(const PartitionHistory& history, const ledger::Ledger& ledger);
+WrongFolds find_wrong_folds(const PartitionHistory& history, const state::Ledger& ledger);
 
 }  // namespace assize::checkers

@@ -26,7 +26,7 @@ void count_inputs(Findings& findings, const PipelinePart& part) {
 }
 
 /// Describes an input with two committed results or none.
-void describe_input(PropertyVerdict& verdict, const ledger::Ledger& ledger,
+void describe_input(PropertyVerdict& verdict, const state::Ledger& ledger,
                     const Incident& incident) {
     tell(verdict, ledger, incident);
     const std::string& group = ledger.group_name(incident.group);
@@ -36,13 +36,13 @@ void describe_input(PropertyVerdict& verdict, const ledger::Ledger& ledger,
     verdict.summary = fmt::format("pipeline {} has {} committed result for offset {} of {}", group,
                                   is_repeated ? "more than one" : "no", incident.first, partition);
     verdict.expected = fmt::format("one committed result of {}", input);
-    if (incident.transaction == ledger::kNoNumber) return;
-    const ledger::Transaction& transaction = ledger.transactions().all()[incident.transaction];
+    if (incident.transaction == state::kNoNumber) return;
+    const state::Transaction& transaction = ledger.transactions().all()[incident.transaction];
     verdict.subjects.push_back({"transaction", ledger.word(transaction.id),
                                 transaction.producer_epoch, transaction.producer_epoch + 1});
 }
 
-void describe_fold(PropertyVerdict& verdict, const ledger::Ledger& ledger,
+void describe_fold(PropertyVerdict& verdict, const state::Ledger& ledger,
                    const PipelinePart& part) {
     const WrongFolds::Case& found = *part.wrong_folds.first;
     verdict.group = part.group;
@@ -58,7 +58,7 @@ void describe_fold(PropertyVerdict& verdict, const ledger::Ledger& ledger,
                          found.result.number, std::int64_t{found.result.number} + 1}};
 }
 
-Violation wrong_result_of(const PipelinePart& part, const ledger::Ledger& ledger) {
+Violation wrong_result_of(const PipelinePart& part, const state::Ledger& ledger) {
     const WrongFolds::Case& wrong = *part.wrong_folds.first;
     return {.anomaly = Anomaly::kWrongResult,
             .scope = {.partition = part.partition,
@@ -73,7 +73,7 @@ Violation wrong_result_of(const PipelinePart& part, const ledger::Ledger& ledger
 }  // namespace
 
 void check_pipelines(Findings& findings, const GroupDelivery& delivery, const RunState& run) {
-    const ledger::Ledger& ledger = run.ledger();
+    const state::Ledger& ledger = run.ledger();
     std::vector<Violation> wrong_results;
     for (const PipelinePart& part : delivery.parts(run)) {
         if (!part.pipeline) continue;
@@ -101,7 +101,7 @@ void check_pipelines(Findings& findings, const GroupDelivery& delivery, const Ru
 std::vector<PipelineSummary> summaries_of_pipelines(const GroupDelivery& delivery,
                                                     const RunState& run,
                                                     const PromiseOfIncident& promise_of) {
-    const ledger::Ledger& ledger = run.ledger();
+    const state::Ledger& ledger = run.ledger();
     std::vector<PipelineSummary> summaries;
     if (run.setup().pipelines.empty()) return summaries;
     const std::vector<TransactionTally> tallies = tally_transactions(ledger);

@@ -9,13 +9,13 @@
 
 namespace assize::checkers {
 
-using ledger::CommitRequest;
-using ledger::Delivery;
-using ledger::kNoEvent;
-using ledger::OffsetFate;
-using ledger::OffsetRow;
-using ledger::ReadSpan;
 using model::PositionReason;
+using state::CommitRequest;
+using state::Delivery;
+using state::kNoEvent;
+using state::OffsetFate;
+using state::OffsetRow;
+using state::ReadSpan;
 
 namespace {
 
@@ -27,7 +27,7 @@ struct FirstDelivery {
 
 class SkippedRecords {
 public:
-    SkippedRecords(const ledger::Ledger& ledger, const PartitionHistory& history,
+    SkippedRecords(const state::Ledger& ledger, const PartitionHistory& history,
                    const ProcessedOffsets& processed)
         : ledger_(ledger), history_(history), processed_(processed) {}
 
@@ -52,7 +52,7 @@ public:
             if (row.fate != OffsetFate::kRead && row.fate != OffsetFate::kDeleted) return;
             if (row.compacted_elsewhere && passed_after_cleaning(history_.stretches[*last], offset))
                 return;
-            const ledger::Logs::Deletion* deletion = deletion_of(offset);
+            const state::Logs::Deletion* deletion = deletion_of(offset);
             // Without a deletion it was compacted: a later record has its key.
             if (row.fate == OffsetFate::kDeleted && (!deletion || row.compacted_elsewhere)) return;
             if (deletion && !was_passed(offset, *last, *deletion)) {
@@ -105,13 +105,13 @@ private:
         return nullptr;
     }
 
-    const ledger::Logs::Deletion* deletion_of(std::int64_t offset) const {
+    const state::Logs::Deletion* deletion_of(std::int64_t offset) const {
         const auto& logs = ledger_.logs().partitions();
         if (history_.partition >= logs.size()) return nullptr;
         return logs[history_.partition].deletion_of(offset);
     }
 
-    const ledger::Logs::Deletion* topic_deletion() const {
+    const state::Logs::Deletion* topic_deletion() const {
         const auto& logs = ledger_.logs().partitions();
         return history_.partition < logs.size() ? logs[history_.partition].topic_deletion()
                                                 : nullptr;
@@ -131,7 +131,7 @@ private:
 
     /// Whether the group had been given a record, or had gone on behind it, before it was deleted.
     bool was_passed(std::int64_t offset, std::size_t last,
-                    const ledger::Logs::Deletion& deletion) const {
+                    const state::Logs::Deletion& deletion) const {
         const Stretch* next = after(last, offset);
         return given_.find(offset) || (next && next->began < deletion.event);
     }
@@ -261,8 +261,8 @@ private:
 
     void note_processed() {
         for (const auto* processed : history_.processed) {
-            std::optional<ledger::Processing>& highest = highest_.emplace_back();
-            for (const ledger::Processing& each : *processed) {
+            std::optional<state::Processing>& highest = highest_.emplace_back();
+            for (const state::Processing& each : *processed) {
                 if (!highest || each.offset > highest->offset) highest = each;
             }
         }
@@ -270,23 +270,23 @@ private:
 
     using Key = std::tuple<std::size_t, int>;
 
-    const ledger::Ledger& ledger_;
+    const state::Ledger& ledger_;
     const PartitionHistory& history_;
     const ProcessedOffsets& processed_;
     const ReadSpan* const final_read_ = ledger_.read_spans().final_of(history_.partition);
     Skips found_;
     std::map<Key, Incident> incidents_;  // By the last stretch, and the kind of the cause.
     std::vector<std::size_t> last_;      // Stretches, whose begins get lower.
-    ledger::OffsetMap<FirstDelivery> given_;
-    std::vector<std::optional<ledger::Processing>> highest_;  // By read span.
-    const CommitRequest* last_commit_ = nullptr;              // That was acknowledged.
+    state::OffsetMap<FirstDelivery> given_;
+    std::vector<std::optional<state::Processing>> highest_;  // By read span.
+    const CommitRequest* last_commit_ = nullptr;             // That was acknowledged.
     const Stretch* request_of_ = nullptr;  // The stretch that `request_` is about.
     const CommitRequest* request_ = nullptr;
 };
 
 }  // namespace
 
-Skips find_skips(const ledger::Ledger& ledger, const PartitionHistory& history,
+Skips find_skips(const state::Ledger& ledger, const PartitionHistory& history,
                  const ProcessedOffsets& processed) {
     return SkippedRecords(ledger, history, processed).search();
 }

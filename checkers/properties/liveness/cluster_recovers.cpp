@@ -111,7 +111,7 @@ Findings ClusterRecovers::finish(const RunState& run) {
             verdict.observed = "none";
         };
         if (healing.began)
-            findings.doubts.push_back({Anomaly::kNoRecovery, {}, ledger::kNoEvent, describe});
+            findings.doubts.push_back({Anomaly::kNoRecovery, {}, state::kNoEvent, describe});
         return findings;
     }
     std::vector<Violation>& found = findings.violations;

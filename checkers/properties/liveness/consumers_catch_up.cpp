@@ -104,13 +104,13 @@ std::optional<ConsumersCatchUp::Due> ConsumersCatchUp::due_in(std::string_view p
                                                               bool reads_committed) const {
     const std::uint32_t number = ledger_.find_partition(partition);
     if (from >= end) return std::nullopt;
-    if (number == ledger::kNoNumber) return Due{from, end - 1};
+    if (number == state::kNoNumber) return Due{from, end - 1};
     const auto& rows = ledger_.record_index().offsets(number);
     const auto last = rows.find(end - 1);
     if (!reads_committed && !(last && last->compacted_elsewhere)) return Due{from, end - 1};
     std::optional<Due> found;
-    rows.for_each_in(from, end, [&](std::int64_t offset, const ledger::OffsetRow& row) {
-        if (row.fate != ledger::OffsetFate::kRead || row.may_be_left_out(reads_committed)) return;
+    rows.for_each_in(from, end, [&](std::int64_t offset, const state::OffsetRow& row) {
+        if (row.fate != state::OffsetFate::kRead || row.may_be_left_out(reads_committed)) return;
         if (!reads_committed || ledger_.is_for_committed_readers(number, offset, row))
             found = Due{found ? found->first : offset, offset};
     });
@@ -146,8 +146,7 @@ void ConsumersCatchUp::add_consumers(Findings& findings, const RunState& run) co
                 verdict.expected = "a final read of the partition";
                 verdict.observed = "no final read that was completed";
             };
-            findings.doubts.push_back(
-                {Anomaly::kConsumerBehind, {}, ledger::kNoEvent, describe, 0});
+            findings.doubts.push_back({Anomaly::kConsumerBehind, {}, state::kNoEvent, describe, 0});
         } else if (const auto due = missed(key, entry.second, run)) {
             findings.violations.push_back(
                 {.anomaly = Anomaly::kConsumerBehind,

@@ -32,7 +32,7 @@ public:
                            model::FinalReadEnded, model::ConsumerPositionSet, model::QuotaCharged>;
 
     /// Requires: the arguments outlive this object.
-    ConsumersCatchUp(const sim::Trace& trace, const ledger::Ledger& ledger,
+    ConsumersCatchUp(const sim::Trace& trace, const state::Ledger& ledger,
                      const GroupDelivery& groups)
         : trace_(trace), ledger_(ledger), groups_(groups) {}
 
@@ -74,7 +74,7 @@ private:
                  PropertyVerdict& verdict) const;
 
     const sim::Trace& trace_;
-    const ledger::Ledger& ledger_;
+    const state::Ledger& ledger_;
     const GroupDelivery& groups_;
     std::map<Key, Position> positions_;
     sim::Instant throttled_until_ = sim::Instant::origin();

@@ -124,10 +124,10 @@ Violation SendsEnd::violation_of(const Late& late) const {
 
 Findings SendsEnd::finish(const RunState& run) {
     for (Late& each : stuck_) {
-        const ledger::Sends& sends = run.ledger().sends();
-        const ledger::SendRef send = sends.find(each.send.value);
-        const std::uint32_t number = send.known() ? sends.at(send).partition : ledger::kNoNumber;
-        const bool is_known = number != ledger::kNoNumber;
+        const state::Sends& sends = run.ledger().sends();
+        const state::SendRef send = sends.find(each.send.value);
+        const std::uint32_t number = send.known() ? sends.at(send).partition : state::kNoNumber;
+        const bool is_known = number != state::kNoNumber;
         each.stuck_in = is_known ? run.ledger().partition_name(number) : kEachPartition;
         const auto* failed_in =
             run.losses().in_force(is_known ? each.stuck_in : each.send.failed_in);
@@ -180,7 +180,7 @@ Findings SendsEnd::finish(const RunState& run) {
         verdict.observed = fmt::format("none by {}", in_ms(clock_.now()));
         verdict.witness = {{first_not_due->invoked_at, "the send"}};
     };
-    findings.doubts.push_back({Anomaly::kLateSend, {}, ledger::kNoEvent, describe, not_due});
+    findings.doubts.push_back({Anomaly::kLateSend, {}, state::kNoEvent, describe, not_due});
     return findings;
 }
 

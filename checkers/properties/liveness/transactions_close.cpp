@@ -9,7 +9,7 @@
 
 namespace assize::checkers {
 
-using ledger::kNoNumber;
+using state::kNoNumber;
 
 namespace {
 
@@ -61,8 +61,8 @@ bool TransactionsClose::is_overdue(const Known& known) const {
 }
 
 std::optional<TransactionsClose::Hanging> TransactionsClose::judge(
-    std::uint32_t partition, const ledger::Logs::OpenedTransaction& open) const {
-    const ledger::WrittenBatch& batch = ledger_.logs().written()[open.opened_by];
+    std::uint32_t partition, const state::Logs::OpenedTransaction& open) const {
+    const state::WrittenBatch& batch = ledger_.logs().written()[open.opened_by];
     const std::string& name = ledger_.partition_name(partition);
     const auto found = known_.find(batch.producer_id);
     const Known* known = found == known_.end() ? nullptr : &found->second;
@@ -97,7 +97,7 @@ Findings TransactionsClose::finish(const RunState& run) {
     for (std::uint32_t i = 0; i < partitions.size(); ++i) {
         opened += std::ssize(partitions[i].transactions);
         if (partitions[i].topic_deletion()) continue;
-        for (const ledger::Logs::OpenedTransaction& each : partitions[i].transactions) {
+        for (const state::Logs::OpenedTransaction& each : partitions[i].transactions) {
             if (each.marker != kNoNumber) continue;
             open += 1;
             if (const auto found = judge(i, each)) add(*found);
@@ -124,16 +124,16 @@ Findings TransactionsClose::seen_by_reader(const RunState& run) const {
     }
     for (std::uint32_t i = 0; i < ledger_.record_index().partitions(); ++i) {
         const std::int64_t first = ledger_.logs().partitions()[i].stable_end;
-        sim::EventId waiting = ledger::kNoEvent;
+        sim::EventId waiting = state::kNoEvent;
         ledger_.record_index().offsets(i).for_each_in(
-            first, INT64_MAX, [&](std::int64_t, const ledger::OffsetRow& row) {
-                const ledger::TransactionFate fate = ledger_.fate_of(row);
-                const bool is_due = fate == ledger::TransactionFate::kCommitted ||
-                                    fate == ledger::TransactionFate::kNone;
-                if (is_due && row.fate == ledger::OffsetFate::kRead && waiting == ledger::kNoEvent)
+            first, INT64_MAX, [&](std::int64_t, const state::OffsetRow& row) {
+                const state::TransactionFate fate = ledger_.fate_of(row);
+                const bool is_due = fate == state::TransactionFate::kCommitted ||
+                                    fate == state::TransactionFate::kNone;
+                if (is_due && row.fate == state::OffsetFate::kRead && waiting == state::kNoEvent)
                     waiting = ledger_.sends().at(row.send).invoked;
             });
-        if (waiting == ledger::kNoEvent) continue;
+        if (waiting == state::kNoEvent) continue;
         const std::string& name = ledger_.partition_name(i);
         const auto describe = [name, first, waiting, &run](PropertyVerdict& verdict) {
             verdict.summary = fmt::format(

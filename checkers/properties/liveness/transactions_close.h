@@ -29,7 +29,7 @@ public:
     using Events = EventOf<model::TransactionStateChanged, model::HealingEnded>;
 
     /// Requires: all outlive this; the ledger sees each event.
-    TransactionsClose(const TransactionChecker& coordinators, const ledger::Ledger& ledger,
+    TransactionsClose(const TransactionChecker& coordinators, const state::Ledger& ledger,
                       const RunClock& clock)
         : coordinators_(coordinators), ledger_(ledger), clock_(clock) {}
 
@@ -64,12 +64,12 @@ private:
     void forget_truncated();
     bool is_overdue(const Known& known) const;
     std::optional<Hanging> judge(std::uint32_t partition,
-                                 const ledger::Logs::OpenedTransaction& open) const;
+                                 const state::Logs::OpenedTransaction& open) const;
     Findings seen_by_reader(const RunState& run) const;
     void tell(PropertyVerdict& verdict, const Hanging& hanging) const;
 
     const TransactionChecker& coordinators_;
-    const ledger::Ledger& ledger_;
+    const state::Ledger& ledger_;
     const RunClock& clock_;
     std::map<std::int64_t, Known> known_;               // By producer id.
     std::map<std::int64_t, std::deque<Known>> before_;  // Its most recent states before that.

@@ -14,11 +14,11 @@
 namespace assize::checkers {
 namespace {
 
-using ledger::kNoNumber;
-using ledger::Ledger;
-using ledger::RecordLocation;
-using ledger::Send;
-using ledger::SendRef;
+using state::kNoNumber;
+using state::Ledger;
+using state::RecordLocation;
+using state::Send;
+using state::SendRef;
 
 /// Two sends with one key to different partitions, although their number had not changed.
 struct PartitionMismatch {

@@ -16,15 +16,15 @@
 namespace assize::checkers {
 namespace {
 
-using ledger::Delivery;
-using ledger::kNoEvent;
-using ledger::kNoNumber;
-using ledger::Ledger;
-using ledger::OffsetFate;
-using ledger::OffsetRow;
-using ledger::ReadSpan;
-using ledger::RecordLocation;
-using ledger::SendRef;
+using state::Delivery;
+using state::kNoEvent;
+using state::kNoNumber;
+using state::Ledger;
+using state::OffsetFate;
+using state::OffsetRow;
+using state::ReadSpan;
+using state::RecordLocation;
+using state::SendRef;
 
 struct Skip {
     const ReadSpan* read_span;
@@ -43,7 +43,7 @@ public:
     void search() {
         for (const ReadSpan& read_span : ledger_.read_spans().all()) {
             // If the first position is unknown, any is correct.
-            bool known = read_span.from != ledger::kNoOffset || begins_with_turn(read_span);
+            bool known = read_span.from != state::kNoOffset || begins_with_turn(read_span);
             hides_aborted_ = reads_committed(run_, ledger_, read_span);
             for_each_delivery(read_span, [&](const Delivery& delivery, std::int64_t at_least,
                                              const std::optional<Delivery>& before) {
@@ -117,7 +117,7 @@ private:
         if (row.fate == OffsetFate::kRead) return true;
         if (row.written == kNoNumber) return row.seen != kNoEvent;
         // Readers do not get markers. One can have the offset of a lost record that was read.
-        const ledger::WrittenBatch& batch = ledger_.logs().written()[row.written];
+        const state::WrittenBatch& batch = ledger_.logs().written()[row.written];
         return !batch.control && (row.seen != kNoEvent || batch.committed != kNoEvent);
     }
 

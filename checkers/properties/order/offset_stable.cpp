@@ -17,13 +17,13 @@
 namespace assize::checkers {
 namespace {
 
-using ledger::Disagreement;
-using ledger::kNoEvent;
-using ledger::kNoNumber;
-using ledger::Ledger;
-using ledger::RecordLocation;
-using ledger::Send;
-using ledger::SendRef;
+using state::Disagreement;
+using state::kNoEvent;
+using state::kNoNumber;
+using state::Ledger;
+using state::RecordLocation;
+using state::Send;
+using state::SendRef;
 
 /// Two observations of different records at the same offset.
 struct Conflict {
@@ -87,7 +87,7 @@ private:
     }
 
     void compare_told(SendRef ref, const Send& send) {
-        if (!send.ok() || send.offset == ledger::kNoOffset || send.partition == kNoNumber) return;
+        if (!send.ok() || send.offset == state::kNoOffset || send.partition == kNoNumber) return;
         const auto row = ledger_.record_index().offsets(send.partition).find(send.offset);
         if (!row || row->read_span == kNoNumber || row->send == ref) return;
         const sim::EventId seen = seen_at(row->send, send.partition, send.offset);
@@ -126,7 +126,7 @@ std::int32_t older_epoch(const Conflict& found, const Ledger& ledger) {
         const RecordLocation location = location_of(ledger, send, found.partition, found.offset);
         if (location.written == kNoNumber) return -1;
         // A record can be written at the same offset again, after it was read and lost.
-        const ledger::WrittenBatch& batch = ledger.logs().written()[location.written];
+        const state::WrittenBatch& batch = ledger.logs().written()[location.written];
         return location.was_read_before(batch) ? -1 : batch.leader_epoch;
     };
     return std::min(epoch(found.one), epoch(found.other));
@@ -189,7 +189,7 @@ Findings OffsetStable::finish(const RunState&) {
         ConflictSearch(ledger_, report).search();
     });
     // The ledger keeps only the first disagreements.
-    const ledger::RecordIndex& index = ledger_.record_index();
+    const state::RecordIndex& index = ledger_.record_index();
     if (!findings.violations.empty()) {
         findings.violations.front().cases +=
             index.disagreement_count() - std::ssize(index.disagreements());

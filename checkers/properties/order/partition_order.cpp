@@ -12,9 +12,9 @@
 namespace assize::checkers {
 namespace {
 
-using ledger::Delivery;
-using ledger::Ledger;
-using ledger::ReadSpan;
+using state::Delivery;
+using state::Ledger;
+using state::ReadSpan;
 
 struct OffsetRegression {
     const ReadSpan* read_span;

@@ -12,14 +12,14 @@
 namespace assize::checkers {
 namespace {
 
-using ledger::kNoEvent;
-using ledger::kNoNumber;
-using ledger::Ledger;
-using ledger::OffsetFate;
-using ledger::OffsetRow;
-using ledger::RecordLocation;
-using ledger::Send;
-using ledger::SendRef;
+using state::kNoEvent;
+using state::kNoNumber;
+using state::Ledger;
+using state::OffsetFate;
+using state::OffsetRow;
+using state::RecordLocation;
+using state::Send;
+using state::SendRef;
 
 /// Searches the offsets of each partition, and stores the latest send of each stream.
 class ReorderingSearch {
@@ -36,7 +36,7 @@ public:
             latest_.clear();
             record_index.offsets(partition).for_each([&](std::int64_t offset,
                                                          const OffsetRow& row) {
-                const bool is_aborted = ledger_.fate_of(row) == ledger::TransactionFate::kAborted;
+                const bool is_aborted = ledger_.fate_of(row) == state::TransactionFate::kAborted;
                 if (!row.send.known() || is_aborted) return;
                 if (is_there(row)) return look_at(partition, offset, row.send);
                 // After a copy that was deleted unread, the next one is a duplicate.
@@ -61,7 +61,7 @@ private:
     /// A deletion also covers offsets whose records had been cut off before.
     bool was_cut_off(const OffsetRow& row) const {
         if (row.written == kNoNumber) return false;
-        const ledger::WrittenBatch& batch = ledger_.logs().written()[row.written];
+        const state::WrittenBatch& batch = ledger_.logs().written()[row.written];
         return batch.cut != kNoEvent && !batch.survives;
     }
 
@@ -148,7 +148,7 @@ std::vector<Reordering> find_reorderings(const Ledger& ledger, OrderOf order) {
     std::vector<Reordering> found = ReorderingSearch(ledger, order).search();
     if (!ledger.is_provisional()) return found;
     const auto may_be_undone = [&](const RecordLocation& at) {
-        return at.delivered == kNoEvent || ledger.fate_of(at) == ledger::TransactionFate::kOpen;
+        return at.delivered == kNoEvent || ledger.fate_of(at) == state::TransactionFate::kOpen;
     };
     std::erase_if(found, [&](const Reordering& each) {
         return may_be_undone(each.earlier_at) || may_be_undone(each.later_at);

@@ -12,17 +12,17 @@ enum class OrderOf : std::uint8_t { kPartition, kKey };
 
 /// Two sends of one incarnation of a producer whose offsets are in the reverse order.
 struct Reordering {
-    ledger::SendRef earlier;
-    ledger::RecordLocation earlier_at;
-    ledger::SendRef later;
-    ledger::RecordLocation later_at;
+    state::SendRef earlier;
+    state::RecordLocation earlier_at;
+    state::SendRef later;
+    state::RecordLocation later_at;
     OrderOf order;
 };
 
 /// Returns the sends whose offset is higher than that of a later send. If a send was written
 /// several times, the first copy counts: with retries, a batch may legally occur again.
-std::vector<Reordering> find_reorderings(const ledger::Ledger& ledger, OrderOf order);
-Violation violation_of(const Reordering& found, const ledger::Ledger& ledger);
+std::vector<Reordering> find_reorderings(const state::Ledger& ledger, OrderOf order);
+Violation violation_of(const Reordering& found, const state::Ledger& ledger);
 
 /// order.producer: the records that one incarnation of a producer sends to a partition are there in
 /// the order of their sends. Source: P7 and C6.

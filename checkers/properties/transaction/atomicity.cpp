@@ -16,13 +16,13 @@
 namespace assize::checkers {
 namespace {
 
-using ledger::kNoEvent;
-using ledger::kNoNumber;
-using ledger::Ledger;
-using ledger::RecordLocation;
-using ledger::SendRef;
-using ledger::Transaction;
-using ledger::WrittenBatch;
+using state::kNoEvent;
+using state::kNoNumber;
+using state::Ledger;
+using state::RecordLocation;
+using state::SendRef;
+using state::Transaction;
+using state::WrittenBatch;
 
 /// Violations of the atomicity of a transaction.
 enum class Breach : std::uint8_t {
@@ -43,7 +43,7 @@ struct BrokenTransaction {
 /// acknowledgement before the EndTxn.
 bool is_abandoned_send(SendRef ref, const RunState& run) {
     const Ledger& ledger = run.ledger();
-    const ledger::Send send = ledger.sends().at(ref);
+    const state::Send send = ledger.sends().at(ref);
     if (!send.has_ended || send.told != model::SendOutcome::kInfo) return false;
     const ProducerSetup* producer =
         run.setup().producer(ledger.sends().producer_name(ref.producer));

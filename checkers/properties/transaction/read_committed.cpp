@@ -15,15 +15,15 @@
 namespace assize::checkers {
 namespace {
 
-using ledger::Delivery;
-using ledger::kNoEvent;
-using ledger::kNoNumber;
-using ledger::Ledger;
-using ledger::OffsetRow;
-using ledger::ReadSpan;
-using ledger::Transaction;
-using ledger::TransactionFate;
-using ledger::WrittenBatch;
+using state::Delivery;
+using state::kNoEvent;
+using state::kNoNumber;
+using state::Ledger;
+using state::OffsetRow;
+using state::ReadSpan;
+using state::Transaction;
+using state::TransactionFate;
+using state::WrittenBatch;
 
 constexpr sim::EventId kNever{std::numeric_limits<std::uint64_t>::max()};
 
@@ -36,7 +36,7 @@ struct Opened {
     sim::EventId stable;  // Not before this may consumers pass it. kNever if it stays open.
 };
 
-Opened opened_by(const WrittenBatch& batch, std::uint32_t marker, const ledger::Logs& logs) {
+Opened opened_by(const WrittenBatch& batch, std::uint32_t marker, const state::Logs& logs) {
     Opened opened{batch.base, batch.producer_id, batch.written, kNoEvent, kNever};
     if (marker == kNoNumber) return opened;
     opened.ended = logs.written()[marker].written;
@@ -47,7 +47,7 @@ Opened opened_by(const WrittenBatch& batch, std::uint32_t marker, const ledger::
 
 /// Returns the committed marker after a batch of a deleted topic, or kNoNumber. Its last leader may
 /// have lost the marker, and no election has shown whether the other replicas had it.
-std::uint32_t marker_before_deletion(const WrittenBatch& batch, const ledger::Logs& logs) {
+std::uint32_t marker_before_deletion(const WrittenBatch& batch, const state::Logs& logs) {
     if (!logs.partitions()[batch.partition].topic_deletion()) return kNoNumber;
     const auto found = std::ranges::find_if(logs.written(), [&](const WrittenBatch& each) {
         return each.partition == batch.partition && each.is_marker() &&
@@ -66,7 +66,7 @@ Opened opened_at(std::int64_t offset, const OffsetRow& row, const Ledger& ledger
         const WrittenBatch& batch = ledger.logs().written()[row.written];
         return opened_by(batch, batch.closed_by, ledger.logs());
     }
-    const ledger::Send& send = ledger.sends().at(row.send);
+    const state::Send& send = ledger.sends().at(row.send);
     const Transaction& transaction = ledger.transactions().all()[send.transaction];
     return {offset, transaction.producer_id, send.invoked, transaction.end_began,
             transaction.end_began == kNoEvent ? kNever : transaction.end_began};
@@ -76,8 +76,8 @@ Opened opened_at(std::int64_t offset, const OffsetRow& row, const Ledger& ledger
 class StableOffsets {
 public:
     StableOffsets(const Ledger& ledger, std::uint32_t partition) {
-        const ledger::Logs& logs = ledger.logs();
-        for (const ledger::Logs::OpenedTransaction& each :
+        const state::Logs& logs = ledger.logs();
+        for (const state::Logs::OpenedTransaction& each :
              logs.partitions()[partition].transactions) {
             const WrittenBatch& first = logs.written()[each.opened_by];
             add(opened_by(
@@ -89,7 +89,7 @@ public:
         const std::int64_t log_start = ledger.log_start_seen(partition);
         ledger.record_index().offsets(partition).for_each(
             [&](std::int64_t offset, const OffsetRow& row) {
-                const bool was_in_log = row.fate == ledger::OffsetFate::kRead || offset < log_start;
+                const bool was_in_log = row.fate == state::OffsetFate::kRead || offset < log_start;
                 if (row.seen_fate != TransactionFate::kCommitted || !was_in_log) return;
                 const Transaction& transaction =
                     ledger.transactions().all()[ledger.sends().at(row.send).transaction];
@@ -179,10 +179,9 @@ private:
 };
 
 /// Adds the transaction of a send to the subjects of the verdict. Returns its name.
-std::string about_transaction(PropertyVerdict& verdict, const Ledger& ledger,
-                              ledger::SendRef send) {
+std::string about_transaction(PropertyVerdict& verdict, const Ledger& ledger, state::SendRef send) {
     const std::uint32_t number =
-        send.known() ? ledger.sends().at(send).transaction : ledger::kNoNumber;
+        send.known() ? ledger.sends().at(send).transaction : state::kNoNumber;
     if (number == kNoNumber) return "a transaction";
     const Transaction& transaction = ledger.transactions().all()[number];
     verdict.subjects.push_back({"transaction", ledger.word(transaction.id),
@@ -212,7 +211,7 @@ void tell(PropertyVerdict& verdict, const Ledger& ledger, const DirtyRead& found
     } else {
         const auto first = ledger.record_index().offsets(read_span.partition).find(opened.first);
         const std::string name =
-            about_transaction(verdict, ledger, first ? first->send : ledger::SendRef{});
+            about_transaction(verdict, ledger, first ? first->send : state::SendRef{});
         verdict.summary =
             fmt::format("{} read {} before {} had ended", reader,
                         builder.place(read_span.partition, found.delivery.offset), name);
@@ -236,7 +235,7 @@ Violation violation_of(const DirtyRead& found, const RunState& run) {
     const std::uint32_t partition = found.read_span->partition;
     const auto first = ledger.record_index().offsets(partition).find(opened.first);
     Scope scope = scope_of(
-        ledger, first ? first->send : ledger::SendRef{},
+        ledger, first ? first->send : state::SendRef{},
         {.partition = partition, .offset = found.delivery.offset, .written = found.row.written});
     scope.peer =
         std::exchange(scope.client, ledger.read_spans().reader_name(found.read_span->reader));

@@ -4,7 +4,7 @@
 #include <iterator>
 #include <string_view>
 
-namespace assize::checkers::ledger {
+namespace assize::checkers::state {
 namespace {
 
 /// Returns the record that a successful request was answered for, or null. Several requests may
@@ -240,4 +240,4 @@ Commits::OfPartition& Commits::of(std::string_view group, std::string_view parti
     return all_[{groups_.of(group), partitions_.first_of(partitions_.of(partition))}];
 }
 
-}  // namespace assize::checkers::ledger
+}  // namespace assize::checkers::state

@@ -16,7 +16,7 @@
 #include "model/facts.h"
 #include "sim/trace.h"
 
-namespace assize::checkers::ledger {
+namespace assize::checkers::state {
 
 /// The offsets that consumer groups committed: as consumers asked and were answered, and as
 /// coordinators wrote them. Offsets in a transaction count as written when it is committed.
@@ -112,4 +112,4 @@ private:
         pending_;  // By group and producer id.
 };
 
-}  // namespace assize::checkers::ledger
+}  // namespace assize::checkers::state

@@ -4,7 +4,7 @@
 
 #include "checkers/core/run_config.h"
 
-namespace assize::checkers::ledger {
+namespace assize::checkers::state {
 
 CommittedRead::CommittedRead(const Sends& sends, const Transactions& transactions,
                              const ReadSpans& read_spans, std::uint32_t partitions,
@@ -47,4 +47,4 @@ TransactionFate CommittedRead::fate_of(SendRef send, std::uint32_t partition, st
     return is_passed || is_refused ? kAborted : kOpen;
 }
 
-}  // namespace assize::checkers::ledger
+}  // namespace assize::checkers::state

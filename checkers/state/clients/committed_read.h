@@ -8,7 +8,7 @@
 #include "checkers/state/clients/sends.h"
 #include "checkers/state/clients/transactions.h"
 
-namespace assize::checkers::ledger {
+namespace assize::checkers::state {
 
 /// The outcomes of transactions as clients show them, for runs without facts of brokers.
 ///
@@ -41,4 +41,4 @@ private:
     std::vector<bool> is_visible_;  // By transaction: the reader got one of its records.
 };
 
-}  // namespace assize::checkers::ledger
+}  // namespace assize::checkers::state

@@ -6,7 +6,7 @@
 
 #include "checkers/state/clients/entries.h"
 
-namespace assize::checkers::ledger {
+namespace assize::checkers::state {
 
 /// Finds the batches of a producer by partition and checksum: those that are alike form a list,
 /// the youngest first (SentBatch::alike). Open addressing: 8 bytes a batch.
@@ -54,4 +54,4 @@ private:
     std::size_t used_ = 0;
 };
 
-}  // namespace assize::checkers::ledger
+}  // namespace assize::checkers::state

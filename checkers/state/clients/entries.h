@@ -10,7 +10,7 @@
 #include "model/facts.h"
 #include "sim/trace.h"
 
-namespace assize::checkers::ledger {
+namespace assize::checkers::state {
 
 // The entries of the ledger hold numbers only, since a run may have millions of them. A text is its
 // number in Names, or kNoNumber; an event is its id, or kNoEvent. Those that exist for each record
@@ -278,4 +278,4 @@ struct Phantom {
     std::optional<std::string> key;
 };
 
-}  // namespace assize::checkers::ledger
+}  // namespace assize::checkers::state

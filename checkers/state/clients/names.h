@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-namespace assize::checkers::ledger {
+namespace assize::checkers::state {
 
 /// The number of a text, send or batch that does not exist.
 inline constexpr std::uint32_t kNoNumber = 0xffffffff;
@@ -54,4 +54,4 @@ private:
     std::map<std::string, std::uint32_t, std::less<>> numbers_;
 };
 
-}  // namespace assize::checkers::ledger
+}  // namespace assize::checkers::state

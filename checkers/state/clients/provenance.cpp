@@ -5,7 +5,7 @@
 #include <charconv>
 #include <system_error>
 
-namespace assize::checkers::ledger {
+namespace assize::checkers::state {
 
 namespace {
 
@@ -56,4 +56,4 @@ std::string in_digits(std::uint32_t count, std::uint64_t fold) {
     return fmt::format("{}/{:016x}", count, fold);
 }
 
-}  // namespace assize::checkers::ledger
+}  // namespace assize::checkers::state

@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-namespace assize::checkers::ledger {
+namespace assize::checkers::state {
 
 /// The origin of a result of a pipeline, as the result states it: "orders-0@5/3/<fold>". The fold
 /// depends on all inputs of the key up to this one, and on their order.
@@ -36,4 +36,4 @@ private:
 /// "3/00c0ffee00c0ffee": a count and a fold.
 std::string in_digits(std::uint32_t count, std::uint64_t fold);
 
-}  // namespace assize::checkers::ledger
+}  // namespace assize::checkers::state

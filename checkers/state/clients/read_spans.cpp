@@ -5,7 +5,7 @@
 #include "checkers/core/field.h"
 #include "checkers/state/clients/provenance.h"
 
-namespace assize::checkers::ledger {
+namespace assize::checkers::state {
 
 void ReadSpans::on(const model::ReaderAssigned& fact, const sim::Event& event) {
     if (!event.emitter) return;
@@ -217,4 +217,4 @@ void ReadSpans::add_phantom(Phantom::Kind kind, const model::RecordDelivered& fa
                          .key = fact.key});
 }
 
-}  // namespace assize::checkers::ledger
+}  // namespace assize::checkers::state

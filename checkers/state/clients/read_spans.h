@@ -11,7 +11,7 @@
 #include "model/facts.h"
 #include "sim/trace.h"
 
-namespace assize::checkers::ledger {
+namespace assize::checkers::state {
 
 /// The records that readers received, from assignment to assignment, and those of them that the
 /// applications of consumer groups processed.
@@ -80,4 +80,4 @@ private:
     std::int64_t processed_ = 0;
 };
 
-}  // namespace assize::checkers::ledger
+}  // namespace assize::checkers::state

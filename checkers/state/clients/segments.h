@@ -12,8 +12,8 @@ namespace assize::checkers {
 /// Calls visit(delivery, minimum offset, previous delivery) for each delivery of a read span. A
 /// reader continues at its position. If that was changed, there is no previous delivery.
 template <class Visit>
-void for_each_delivery(const ledger::ReadSpan& read_span, Visit visit) {
-    std::optional<ledger::Delivery> before;
+void for_each_delivery(const state::ReadSpan& read_span, Visit visit) {
+    std::optional<state::Delivery> before;
     std::int64_t at_least = std::max<std::int64_t>(read_span.from, 0);
     std::size_t turn = 0;
     for (std::size_t i = 0; i < read_span.deliveries.size(); ++i) {
@@ -21,7 +21,7 @@ void for_each_delivery(const ledger::ReadSpan& read_span, Visit visit) {
             at_least = read_span.turns[turn].position;
             before.reset();
         }
-        const ledger::Delivery delivery = read_span.deliveries[i];
+        const state::Delivery delivery = read_span.deliveries[i];
         visit(delivery, at_least, before);
         at_least = std::max(at_least, delivery.offset + 1);
         before = delivery;

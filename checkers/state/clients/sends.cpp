@@ -5,7 +5,7 @@
 
 #include "checkers/core/send_value.h"
 
-namespace assize::checkers::ledger {
+namespace assize::checkers::state {
 namespace {
 
 /// Sends are numbered from 0 without large gaps; a number far beyond is none of ours.
@@ -257,4 +257,4 @@ SentBatch* Sends::batch_of(const sim::Event& event, std::uint64_t number) {
     return batch == kNoNumber ? nullptr : &batches_[batch];
 }
 
-}  // namespace assize::checkers::ledger
+}  // namespace assize::checkers::state

@@ -13,7 +13,7 @@
 #include "model/facts.h"
 #include "sim/trace.h"
 
-namespace assize::checkers::ledger {
+namespace assize::checkers::state {
 
 /// The sends of applications, their results, and the batches that carried them.
 class Sends {
@@ -120,4 +120,4 @@ private:
     CrcIndex by_crc_;
 };
 
-}  // namespace assize::checkers::ledger
+}  // namespace assize::checkers::state

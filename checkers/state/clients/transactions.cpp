@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <cstddef>
 
-namespace assize::checkers::ledger {
+namespace assize::checkers::state {
 
 namespace {
 
@@ -100,4 +100,4 @@ const EndRequest* Transactions::end_request_before(sim::ProcessId producer,
     return last;
 }
 
-}  // namespace assize::checkers::ledger
+}  // namespace assize::checkers::state

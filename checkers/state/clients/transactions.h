@@ -12,7 +12,7 @@
 #include "model/facts.h"
 #include "sim/trace.h"
 
-namespace assize::checkers::ledger {
+namespace assize::checkers::state {
 
 /// A transaction as the user of its producer knows it.
 struct Transaction {
@@ -82,4 +82,4 @@ private:
     std::map<sim::MessageId, std::uint32_t> under_way_;  // In requests_.
 };
 
-}  // namespace assize::checkers::ledger
+}  // namespace assize::checkers::state

@@ -5,7 +5,7 @@
 #include <map>
 #include <utility>
 
-namespace assize::checkers::ledger {
+namespace assize::checkers::state {
 
 LostMarkers find_lost_markers(std::span<const WrittenBatch> written) {
     using ByOffset = std::map<std::int64_t, LostEnds>;
@@ -32,4 +32,4 @@ LostMarkers find_lost_markers(std::span<const WrittenBatch> written) {
     return found;
 }
 
-}  // namespace assize::checkers::ledger
+}  // namespace assize::checkers::state

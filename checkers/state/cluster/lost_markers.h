@@ -5,7 +5,7 @@
 
 #include "checkers/state/clients/entries.h"
 
-namespace assize::checkers::ledger {
+namespace assize::checkers::state {
 
 /// The kinds of the markers that ended the transaction of a batch in some log, were committed
 /// there, and were lost afterwards. After two losses it may have both.
@@ -22,4 +22,4 @@ using LostMarkers = std::vector<LostEnds>;
 /// Requires: `written` is in the order of time, and WrittenBatch::survives is set.
 LostMarkers find_lost_markers(std::span<const WrittenBatch> written);
 
-}  // namespace assize::checkers::ledger
+}  // namespace assize::checkers::state

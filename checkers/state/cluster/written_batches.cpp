@@ -5,7 +5,7 @@
 #include <limits>
 #include <utility>
 
-namespace assize::checkers::ledger {
+namespace assize::checkers::state {
 
 namespace {
 
@@ -434,4 +434,4 @@ void Logs::cut(Replica& replica, std::int64_t to, sim::EventId event) {
     replica.committed = std::min(replica.committed, replica.held.size());
 }
 
-}  // namespace assize::checkers::ledger
+}  // namespace assize::checkers::state

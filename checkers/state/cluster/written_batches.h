@@ -13,7 +13,7 @@
 #include "model/facts.h"
 #include "sim/trace.h"
 
-namespace assize::checkers::ledger {
+namespace assize::checkers::state {
 
 /// The batches that leaders wrote, and the replicas that still have them. Internal topics, whose
 /// names begin with "__", are left out. If a topic is deleted and created again, its partitions get
@@ -189,4 +189,4 @@ private:
     std::vector<WrittenBatch> written_;
 };
 
-}  // namespace assize::checkers::ledger
+}  // namespace assize::checkers::state

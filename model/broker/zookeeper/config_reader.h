@@ -6,7 +6,7 @@
 
 #include "model/broker/zookeeper/metadata_cache.h"
 #include "model/metadata/control_plane.h"
-#include "model/zk/kafka_zk_client.h"
+#include "model/znodes/kafka_zk_client.h"
 #include "sim/fiber.h"
 #include "sim/sync/mutex.h"
 
@@ -20,7 +20,7 @@ class ConfigReader {
 public:
     /// Requires: the references outlive this object. `on_unclean_enabled` is called after a
     /// notification about settings that allow unclean elections; it cannot wait.
-    ConfigReader(BrokerId broker, zk::KafkaZkClient& zookeeper, ZkMetadataCache& cache,
+    ConfigReader(BrokerId broker, znodes::KafkaZkClient& zookeeper, ZkMetadataCache& cache,
                  metadata::MetadataPublisher& publisher, std::function<void()> on_unclean_enabled);
 
     // Both return false if the session has expired.
@@ -38,7 +38,7 @@ private:
     void purge(sim::Fiber& fiber, const std::vector<std::string>& names);
 
     const BrokerId broker_;
-    zk::KafkaZkClient& zookeeper_;
+    znodes::KafkaZkClient& zookeeper_;
     ZkMetadataCache& cache_;
     metadata::MetadataPublisher& publisher_;
     const std::function<void()> on_unclean_enabled_;

@@ -7,7 +7,7 @@
 #include "model/broker/zookeeper/config_reader.h"
 #include "model/broker/zookeeper/metadata_cache.h"
 #include "model/facts/zk.h"
-#include "model/log/log_manager.h"
+#include "model/log/manager/log_manager.h"
 #include "model/replication/replica_manager.h"
 #include "model/wire/messages/leader_and_isr.h"
 #include "model/wire/messages/stop_replica.h"

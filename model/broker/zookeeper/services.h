@@ -1,7 +1,7 @@
 #pragma once
 
 #include "model/controller/zookeeper/kafka_controller.h"
-#include "model/zk/kafka_zk_client.h"
+#include "model/znodes/kafka_zk_client.h"
 #include "sim/sync/condition.h"
 
 namespace assize::model::broker {
@@ -11,7 +11,7 @@ class ZkMetadataCache;
 
 /// The parts that only a broker with ZooKeeper has, for its handlers: BrokerServices::zookeeper.
 struct ZkServices {
-    zk::KafkaZkClient& client;
+    znodes::KafkaZkClient& client;
     zk_controller::KafkaController& controller;  // This broker's, active or not.
     sim::Condition& image_changed;               // Notified after each change of the cache.
     ControlRequests& control_requests;

@@ -5,13 +5,13 @@
 #include <utility>
 
 #include "model/broker/broker_requests.h"
-#include "model/zk/paths.h"
+#include "model/znodes/paths.h"
 #include "sim/simulation.h"
 
 namespace assize::model::broker {
 
 ZkMembership::ZkMembership(sim::Fiber& owner, const NodeSetup& setup, log::LogManager& logs,
-                           Cpu& cpu, zk::KafkaZkClient& zookeeper)
+                           Cpu& cpu, znodes::KafkaZkClient& zookeeper)
     : setup_(setup),
       logs_(logs),
       zookeeper_(zookeeper),
@@ -66,7 +66,7 @@ bool ZkMembership::start(sim::Fiber& fiber) {
     logs_loaded_ = broker_.load_logs(fiber, cache_.image());
     if (!logs_loaded_) return false;
     if (!register_broker(fiber)) {
-        return fail(fmt::format("it cannot create {}", zk::broker_path(setup_.config.node_id)));
+        return fail(fmt::format("it cannot create {}", znodes::broker_path(setup_.config.node_id)));
     }
     broker_.replicas().start(broker_.tasks(), *epoch_);
     controller_runs_ = true;
@@ -79,7 +79,7 @@ bool ZkMembership::start(sim::Fiber& fiber) {
 }
 
 bool ZkMembership::register_broker(sim::Fiber& fiber) {
-    zk::BrokerInfo info{.endpoints = {}, .rack = setup_.config.broker_rack};
+    znodes::BrokerInfo info{.endpoints = {}, .rack = setup_.config.broker_rack};
     for (const BrokerListener& each : setup_.listeners) info.endpoints.push_back(each.advertised);
     const auto registered = zookeeper_.register_broker(fiber, info);
     const std::int32_t id = setup_.config.node_id.value();
@@ -120,9 +120,9 @@ void ZkMembership::on_metadata(sim::Fiber& fiber, const metadata::MetadataDelta&
 // The notification names no partitions. The controller finds them by the errors of a LeaderAndIsr
 // for all replicas of this broker.
 void ZkMembership::watch_directories(sim::Fiber& fiber) {
-    const zk::Request notification =
-        zk::Request::create(zk::kLogDirEventPrefix, zk::encode_log_dir_event(setup_.config.node_id),
-                            zookeeper::CreateMode::kPersistentSequential);
+    const znodes::Request notification = znodes::Request::create(
+        znodes::kLogDirEventPrefix, znodes::encode_log_dir_event(setup_.config.node_id),
+        zookeeper::CreateMode::kPersistentSequential);
     std::size_t online = logs_.online_directories();
     while (!logs_.all_directories_failed()) {
         if (std::exchange(online, logs_.online_directories()) > logs_.online_directories()) {

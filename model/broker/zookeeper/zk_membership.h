@@ -27,7 +27,7 @@ public:
     /// Requires: the arguments outlive this object; the directories of `logs` are open;
     /// `setup.cluster_id` is the one in ZooKeeper; `owner` calls run() and destroys this object.
     ZkMembership(sim::Fiber& owner, const NodeSetup& setup, log::LogManager& logs, Cpu& cpu,
-                 zk::KafkaZkClient& zookeeper);
+                 znodes::KafkaZkClient& zookeeper);
 
     void run(sim::Fiber& fiber) override;
     /// Does nothing unless the state is kRunning.
@@ -56,7 +56,7 @@ private:
 
     const NodeSetup& setup_;
     log::LogManager& logs_;
-    zk::KafkaZkClient& zookeeper_;
+    znodes::KafkaZkClient& zookeeper_;
     const sim::Incarnation incarnation_;
     BrokerState state_ = BrokerState::kStarting;
     std::optional<BrokerEpoch> epoch_;

@@ -4,7 +4,7 @@
 #include <string>
 #include <utility>
 
-#include "model/client/consumer/group_facts.h"
+#include "model/client/consumer/group/group_facts.h"
 #include "model/client/versions.h"
 #include "model/wire/topic_entry.h"
 #include "sim/process.h"

@@ -6,7 +6,7 @@
 #include "model/controller/zookeeper/state_machines.h"
 #include "model/facts/controller.h"
 #include "model/wire/messages/leader_and_isr.h"
-#include "model/zk/paths.h"
+#include "model/znodes/paths.h"
 
 namespace assize::model::zk_controller {
 
@@ -119,14 +119,14 @@ Partitions shared_partitions(const Context& context, BrokerId broker) {
 }  // namespace
 
 std::optional<std::map<BrokerId, LiveBroker>> read_brokers(sim::Fiber& fiber, Term& term) {
-    const auto names = term.watch_children(fiber, zk::kBrokerIdsPath);
+    const auto names = term.watch_children(fiber, znodes::kBrokerIdsPath);
     if (!names) return std::nullopt;
-    const std::vector<Reply> replies = term.read_children(fiber, zk::kBrokerIdsPath, *names);
+    const std::vector<Reply> replies = term.read_children(fiber, znodes::kBrokerIdsPath, *names);
     std::map<BrokerId, LiveBroker> brokers;
     for (std::size_t at = 0; at < replies.size(); ++at) {
-        if (replies[at].error == zk::Error::kSessionExpired) return std::nullopt;
-        const std::int64_t id = zk::decode_number((*names)[at]).value_or(-1);
-        const auto info = zk::decode_broker(replies[at].data);
+        if (replies[at].error == znodes::Error::kSessionExpired) return std::nullopt;
+        const std::int64_t id = znodes::decode_number((*names)[at]).value_or(-1);
+        const auto info = znodes::decode_broker(replies[at].data);
         if (!info || id < 0 || !std::in_range<std::int32_t>(id)) continue;
         brokers.emplace(BrokerId(static_cast<std::int32_t>(id)),
                         LiveBroker{.info = *info, .epoch = BrokerEpoch(replies[at].stat.czxid)});
@@ -166,13 +166,14 @@ void on_broker_change(sim::Fiber& fiber, Term& term) {
 }
 
 void on_log_dir_event(sim::Fiber& fiber, Term& term) {
-    const auto names = term.watch_children(fiber, zk::kLogDirEventsPath);
+    const auto names = term.watch_children(fiber, znodes::kLogDirEventsPath);
     if (!names) return;
     BrokerIds brokers;
-    for (const Reply& reply : term.read_children(fiber, zk::kLogDirEventsPath, *names))
-        if (const auto broker = zk::decode_log_dir_event(reply.data)) brokers.push_back(*broker);
+    for (const Reply& reply : term.read_children(fiber, znodes::kLogDirEventsPath, *names))
+        if (const auto broker = znodes::decode_log_dir_event(reply.data))
+            brokers.push_back(*broker);
     move_replicas(fiber, term, term.context.replicas_on(brokers), ReplicaState::kOnline);
-    term.delete_children(fiber, zk::kLogDirEventsPath, *names);
+    term.delete_children(fiber, znodes::kLogDirEventsPath, *names);
 }
 
 void on_leader_and_isr_response(sim::Fiber& fiber, Term& term, BrokerId broker,
@@ -246,17 +247,17 @@ wire::AllocateProducerIdsResponse on_allocate_producer_ids(
         return {.error_code = ErrorCode::kStaleBrokerEpoch};
     for (;;) {
         const Reply latest =
-            term.zookeeper.call(fiber, Request::get_data(zk::kProducerIdBlockPath));
-        const auto before = zk::decode_producer_id_block(latest.data);
+            term.zookeeper.call(fiber, Request::get_data(znodes::kProducerIdBlockPath));
+        const auto before = znodes::decode_producer_id_block(latest.data);
         if (!latest.ok() || (latest.data && !before))
             return {.error_code = ErrorCode::kUnknownServerError};
         const std::int64_t first = before ? before->last + 1 : 0;
-        const std::string block = zk::encode_producer_id_block(
+        const std::string block = znodes::encode_producer_id_block(
             {.broker = broker->first, .first = first, .last = first + kProducerIdBlockSize - 1});
         const Request update =
-            Request::set_data(zk::kProducerIdBlockPath, block, latest.stat.version);
+            Request::set_data(znodes::kProducerIdBlockPath, block, latest.stat.version);
         const Reply written = term.zookeeper.write_checked(fiber, {update}, &term.fence).front();
-        if (written.error == zk::Error::kBadVersion) continue;
+        if (written.error == znodes::Error::kBadVersion) continue;
         if (!written.ok()) return {.error_code = ErrorCode::kUnknownServerError};
         term.emit(ProducerIdsAllocated{.controller = term.controller(),
                                        .epoch = term.epoch,

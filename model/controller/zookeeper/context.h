@@ -11,13 +11,13 @@
 
 #include "model/metadata/image.h"
 #include "model/types.h"
-#include "model/zk/data.h"
+#include "model/znodes/data.h"
 
 namespace assize::model::zk_controller {
 
 using metadata::BrokerIds;
-using zk::LeaderAndIsr;
-using zk::ReplicaAssignment;
+using znodes::LeaderAndIsr;
+using znodes::ReplicaAssignment;
 
 using Partitions = std::vector<TopicPartition>;
 /// Replicas, as the partitions of each broker.
@@ -55,7 +55,7 @@ struct Topic {
 };
 
 struct LiveBroker {
-    zk::BrokerInfo info;
+    znodes::BrokerInfo info;
     BrokerEpoch epoch;
     bool shutting_down = false;
 };

@@ -1,7 +1,7 @@
 #include "model/controller/zookeeper/events.h"
 #include "model/controller/zookeeper/state_machines.h"
 #include "model/facts/zk.h"
-#include "model/zk/paths.h"
+#include "model/znodes/paths.h"
 
 namespace assize::model::zk_controller {
 
@@ -49,11 +49,11 @@ ElectionResults on_elect_leaders(sim::Fiber& fiber, Term& term,
 }
 
 void on_preferred_election_znode(sim::Fiber& fiber, Term& term) {
-    const Reply znode = term.watch_data(fiber, zk::kPreferredElectionPath);
+    const Reply znode = term.watch_data(fiber, znodes::kPreferredElectionPath);
     if (!znode.ok()) return;
-    const Partitions partitions = zk::decode_partitions(znode.data).value_or(Partitions());
+    const Partitions partitions = znodes::decode_partitions(znode.data).value_or(Partitions());
     on_elect_leaders(fiber, term, {partitions.begin(), partitions.end()}, ElectionType::kPreferred);
-    term.write(fiber, Request::remove(zk::kPreferredElectionPath));
+    term.write(fiber, Request::remove(znodes::kPreferredElectionPath));
     term.post(on_preferred_election_znode);  // The deletion used up the watch.
 }
 

@@ -6,7 +6,7 @@
 #include "model/controller/zookeeper/state_machines.h"
 #include "model/facts/controller.h"
 #include "model/facts/zk.h"
-#include "model/zk/paths.h"
+#include "model/znodes/paths.h"
 
 namespace assize::model::zk_controller {
 
@@ -16,13 +16,13 @@ constexpr sim::Duration kFirstRebalanceDelay = sim::Duration::seconds(5);
 
 void register_handlers(Term& term) {
     using enum zookeeper::EventType;
-    term.post_on(zk::kBrokerIdsPath, kNodeChildrenChanged, on_broker_change);
-    term.post_on(zk::kTopicsPath, kNodeChildrenChanged, on_topic_change);
-    term.post_on(zk::kDeleteTopicsPath, kNodeChildrenChanged, on_topic_deletion);
-    term.post_on(zk::kLogDirEventsPath, kNodeChildrenChanged, on_log_dir_event);
-    term.post_on(zk::kIsrChangesPath, kNodeChildrenChanged, on_isr_change_notification);
-    term.post_on(zk::kPreferredElectionPath, kNodeCreated, on_preferred_election_znode);
-    term.post_on(zk::kReassignPartitionsPath, kNodeCreated, on_reassignment_znode);
+    term.post_on(znodes::kBrokerIdsPath, kNodeChildrenChanged, on_broker_change);
+    term.post_on(znodes::kTopicsPath, kNodeChildrenChanged, on_topic_change);
+    term.post_on(znodes::kDeleteTopicsPath, kNodeChildrenChanged, on_topic_deletion);
+    term.post_on(znodes::kLogDirEventsPath, kNodeChildrenChanged, on_log_dir_event);
+    term.post_on(znodes::kIsrChangesPath, kNodeChildrenChanged, on_isr_change_notification);
+    term.post_on(znodes::kPreferredElectionPath, kNodeCreated, on_preferred_election_znode);
+    term.post_on(znodes::kReassignPartitionsPath, kNodeCreated, on_reassignment_znode);
 }
 
 bool load_context(sim::Fiber& fiber, Term& term, std::int64_t election_zxid) {
@@ -33,17 +33,17 @@ bool load_context(sim::Fiber& fiber, Term& term, std::int64_t election_zxid) {
     term.phase = Term::Phase::kActivated;
     term.context.brokers = std::move(*brokers);
     for (const auto& [id, broker] : term.context.brokers) open_channel(fiber, term, id, broker);
-    const auto topics = term.watch_children(fiber, zk::kTopicsPath);
+    const auto topics = term.watch_children(fiber, znodes::kTopicsPath);
     return topics && load_topics(fiber, term, *topics) &&
            term.refresh_states(fiber, term.context.all_partitions());
 }
 
 bool load_deletions(sim::Fiber& fiber, Term& term) {
     Context& context = term.context;
-    const auto topics = term.watch_children(fiber, zk::kDeleteTopicsPath);
+    const auto topics = term.watch_children(fiber, znodes::kDeleteTopicsPath);
     if (!topics) return false;
     if (!term.options.config.delete_topic_enable) {
-        term.delete_children(fiber, zk::kDeleteTopicsPath, *topics);
+        term.delete_children(fiber, znodes::kDeleteTopicsPath, *topics);
         return true;
     }
     for (const std::string& topic : *topics) {
@@ -93,11 +93,12 @@ void start_state_machines(sim::Fiber& fiber, Term& term) {
 void fail_over(sim::Fiber& fiber, Term& term, std::int64_t election_zxid) {
     const sim::MonotonicInstant elected_at = fiber.now();
     term.reason = "controller_failover";
-    if (term.zookeeper.call(fiber, Request::exists(zk::kFeaturePath)).error == zk::Error::kNoNode)
-        term.write(fiber, Request::create(zk::kFeaturePath, zk::kNoFeatures));
+    if (term.zookeeper.call(fiber, Request::exists(znodes::kFeaturePath)).error ==
+        znodes::Error::kNoNode)
+        term.write(fiber, Request::create(znodes::kFeaturePath, znodes::kNoFeatures));
     register_handlers(term);
     // Old notifications are needless: all states are read, and all replicas get LeaderAndIsr.
-    for (const char* path : {zk::kLogDirEventsPath, zk::kIsrChangesPath})
+    for (const char* path : {znodes::kLogDirEventsPath, znodes::kIsrChangesPath})
         if (const auto old = term.watch_children(fiber, path))
             term.delete_children(fiber, path, *old);
     if (!load_context(fiber, term, election_zxid) || !load_deletions(fiber, term)) return;

@@ -3,7 +3,7 @@
 
 #include "model/controller/zookeeper/events.h"
 #include "model/controller/zookeeper/request_batch.h"
-#include "model/zk/paths.h"
+#include "model/znodes/paths.h"
 
 namespace assize::model::zk_controller {
 
@@ -47,10 +47,10 @@ std::optional<ErrorCode> answer_at_once(Context& context, const TopicPartition& 
     return std::nullopt;
 }
 
-ErrorCode error_code_of(zk::Error outcome) {
-    if (outcome == zk::Error::kOk) return ErrorCode::kNone;
-    return outcome == zk::Error::kBadVersion ? ErrorCode::kInvalidUpdateVersion
-                                             : ErrorCode::kUnknownServerError;
+ErrorCode error_code_of(znodes::Error outcome) {
+    if (outcome == znodes::Error::kOk) return ErrorCode::kNone;
+    return outcome == znodes::Error::kBadVersion ? ErrorCode::kInvalidUpdateVersion
+                                                 : ErrorCode::kUnknownServerError;
 }
 
 void describe_state(wire::AlterPartitionResponse::Topic::Partition& answer,
@@ -118,17 +118,18 @@ AlteredPartitions on_alter_partition(sim::Fiber& fiber, Term& term,
 }
 
 void on_isr_change_notification(sim::Fiber& fiber, Term& term) {
-    const auto names = term.watch_children(fiber, zk::kIsrChangesPath);
+    const auto names = term.watch_children(fiber, znodes::kIsrChangesPath);
     if (!names) return;
     Partitions changed;
-    for (const Reply& reply : term.read_children(fiber, zk::kIsrChangesPath, *names))
-        for (const TopicPartition& name : zk::decode_partitions(reply.data).value_or(Partitions()))
+    for (const Reply& reply : term.read_children(fiber, znodes::kIsrChangesPath, *names))
+        for (const TopicPartition& name :
+             znodes::decode_partitions(reply.data).value_or(Partitions()))
             if (term.context.find(name)) changed.push_back(name);
     if (!changed.empty() && term.refresh_states(fiber, changed)) {
         send_update_metadata(term, term.context.broker_ids(), changed);
         complete_reassignments(fiber, term, changed);
     }
-    term.delete_children(fiber, zk::kIsrChangesPath, *names);
+    term.delete_children(fiber, znodes::kIsrChangesPath, *names);
 }
 
 }  // namespace assize::model::zk_controller

@@ -8,7 +8,7 @@
 #include "model/delay.h"
 #include "model/facts/controller.h"
 #include "model/facts/zk.h"
-#include "model/zk/paths.h"
+#include "model/znodes/paths.h"
 #include "sim/scope_exit.h"
 #include "sim/simulation.h"
 #include "sim/sync/future.h"
@@ -24,36 +24,37 @@ struct WonElection {
 
 /// Creates /controller and raises /controller_epoch, in one transaction. Returns none if another
 /// broker was first, or if ZooKeeper failed.
-std::optional<WonElection> claim_controller_znode(sim::Fiber& fiber, zk::KafkaZkClient& client,
+std::optional<WonElection> claim_controller_znode(sim::Fiber& fiber, znodes::KafkaZkClient& client,
                                                   BrokerId self) {
-    const Request read_epoch = Request::get_data(zk::kControllerEpochPath);
+    const Request read_epoch = Request::get_data(znodes::kControllerEpochPath);
     Reply before = client.call(fiber, read_epoch);
-    if (before.error == zk::Error::kNoNode) {
-        client.call(fiber, Request::create(zk::kControllerEpochPath, "0"));
+    if (before.error == znodes::Error::kNoNode) {
+        client.call(fiber, Request::create(znodes::kControllerEpochPath, "0"));
         before = client.call(fiber, read_epoch);
     }
-    const std::int64_t last = zk::decode_number(before.data).value_or(-1);
+    const std::int64_t last = znodes::decode_number(before.data).value_or(-1);
     if (last < 0 || last >= std::numeric_limits<std::int32_t>::max()) return std::nullopt;
     const auto epoch = static_cast<std::int32_t>(last + 1);
 
     const Reply claimed = client.call(
-        fiber, Request::multi({Request::create(zk::kControllerPath,
-                                               zk::encode_controller(self, fiber.wall_time()),
+        fiber, Request::multi({Request::create(znodes::kControllerPath,
+                                               znodes::encode_controller(self, fiber.wall_time()),
                                                zookeeper::CreateMode::kEphemeral),
-                               Request::set_data(zk::kControllerEpochPath, std::to_string(epoch),
-                                                 before.stat.version)}));
+                               Request::set_data(znodes::kControllerEpochPath,
+                                                 std::to_string(epoch), before.stat.version)}));
     if (claimed.ok()) return WonElection{epoch, claimed.results.back().stat};
     // The request may have been repeated after its first reply was lost.
     const std::vector<Reply> now =
-        client.call(fiber, {Request::get_data(zk::kControllerPath), read_epoch});
-    if (zk::decode_controller(now[0].data) != self || zk::decode_number(now[1].data) != epoch)
+        client.call(fiber, {Request::get_data(znodes::kControllerPath), read_epoch});
+    if (znodes::decode_controller(now[0].data) != self ||
+        znodes::decode_number(now[1].data) != epoch)
         return std::nullopt;
     return WonElection{epoch, now[1].stat};
 }
 
 }  // namespace
 
-KafkaController::KafkaController(sim::Incarnation incarnation, zk::KafkaZkClient& zookeeper,
+KafkaController::KafkaController(sim::Incarnation incarnation, znodes::KafkaZkClient& zookeeper,
                                  Options options)
     : incarnation_(incarnation),
       zookeeper_(zookeeper),
@@ -64,7 +65,7 @@ KafkaController::KafkaController(sim::Incarnation incarnation, zk::KafkaZkClient
                   .split("node", static_cast<std::uint64_t>(options_.config.node_id.value()))
                   .split("life", incarnation.id().value())) {
     controller_watch_ = zookeeper_.on_event(
-        zk::kControllerPath, [this](zookeeper::EventType type) { on_controller_znode(type); });
+        znodes::kControllerPath, [this](zookeeper::EventType type) { on_controller_znode(type); });
     session_watch_ = zookeeper_.on_expiry(
         {.before_new_session = [this](sim::Fiber& fiber) { before_new_session(fiber); },
          .after_new_session = [this] { after_new_session(); }});
@@ -155,14 +156,14 @@ void KafkaController::after_new_session() {
 }
 
 void KafkaController::reelect(sim::Fiber& fiber) {
-    if (resign_if_replaced(fiber) == zk::Error::kNoNode) elect(fiber);
+    if (resign_if_replaced(fiber) == znodes::Error::kNoNode) elect(fiber);
 }
 
-zk::Error KafkaController::resign_if_replaced(sim::Fiber& fiber) {
+znodes::Error KafkaController::resign_if_replaced(sim::Fiber& fiber) {
     const std::vector<Reply> replies =
-        zookeeper_.call(fiber, {Request::exists(zk::kControllerPath, zk::Watch::kYes),
-                                Request::get_data(zk::kControllerPath)});
-    if (zk::decode_controller(replies[1].data) != options_.config.node_id) resign();
+        zookeeper_.call(fiber, {Request::exists(znodes::kControllerPath, znodes::Watch::kYes),
+                                Request::get_data(znodes::kControllerPath)});
+    if (znodes::decode_controller(replies[1].data) != options_.config.node_id) resign();
     return replies[1].error;
 }
 

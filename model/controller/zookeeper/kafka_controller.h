@@ -18,7 +18,7 @@
 #include "model/wire/messages/alter_partition_reassignments.h"
 #include "model/wire/messages/controlled_shutdown.h"
 #include "model/wire/messages/list_partition_reassignments.h"
-#include "model/zk/kafka_zk_client.h"
+#include "model/znodes/kafka_zk_client.h"
 #include "sim/fiber.h"
 #include "sim/process.h"
 #include "sim/random.h"
@@ -55,7 +55,8 @@ using ElectionResults = std::map<TopicPartition, sim::Result<BrokerId, metadata:
 class KafkaController {
 public:
     /// Requires: `zookeeper` outlives the controller.
-    KafkaController(sim::Incarnation incarnation, zk::KafkaZkClient& zookeeper, Options options);
+    KafkaController(sim::Incarnation incarnation, znodes::KafkaZkClient& zookeeper,
+                    Options options);
     KafkaController(const KafkaController&) = delete;
     KafkaController& operator=(const KafkaController&) = delete;
 
@@ -118,11 +119,11 @@ private:
     void reelect(sim::Fiber& fiber);
     void elect(sim::Fiber& fiber);
     /// Reads and watches /controller. Returns the outcome of the read.
-    zk::Error resign_if_replaced(sim::Fiber& fiber);
+    znodes::Error resign_if_replaced(sim::Fiber& fiber);
     void resign();
 
     const sim::Incarnation incarnation_;
-    zk::KafkaZkClient& zookeeper_;
+    znodes::KafkaZkClient& zookeeper_;
     const Options options_;
     sim::Random random_;
     std::deque<Event> events_;
@@ -130,8 +131,8 @@ private:
     bool stopped_ = false;
     std::shared_ptr<Term> term_;  // Null unless active. Only the fiber of run() changes it.
     mutable std::optional<metadata::MetadataImage> image_;  // Made on demand after each event.
-    zk::Subscription controller_watch_;
-    zk::Subscription session_watch_;
+    znodes::Subscription controller_watch_;
+    znodes::Subscription session_watch_;
 };
 
 }  // namespace assize::model::zk_controller

@@ -4,7 +4,7 @@
 #include "model/controller/zookeeper/events.h"
 #include "model/controller/zookeeper/request_batch.h"
 #include "model/controller/zookeeper/state_machines.h"
-#include "model/zk/paths.h"
+#include "model/znodes/paths.h"
 
 namespace assize::model::zk_controller {
 
@@ -20,18 +20,20 @@ Replicas replicas_named(const TopicPartition& name, const BrokerIds& brokers) {
 }
 
 /// Removes entries from /admin/reassign_partitions, and deletes it with the last one.
-void remove_from_znode(sim::Fiber& fiber, Term& term,
-                       const std::function<bool(const zk::Reassignments::value_type&)>& unwanted) {
-    const Reply znode = term.watch_data(fiber, zk::kReassignPartitionsPath);
+void remove_from_znode(
+    sim::Fiber& fiber, Term& term,
+    const std::function<bool(const znodes::Reassignments::value_type&)>& unwanted) {
+    const Reply znode = term.watch_data(fiber, znodes::kReassignPartitionsPath);
     if (!znode.ok()) return;
-    zk::Reassignments rest = zk::decode_reassignments(znode.data).value_or(zk::Reassignments());
+    znodes::Reassignments rest =
+        znodes::decode_reassignments(znode.data).value_or(znodes::Reassignments());
     std::erase_if(rest, unwanted);
     if (!rest.empty()) {
-        term.write(fiber,
-                   Request::set_data(zk::kReassignPartitionsPath, zk::encode_reassignments(rest)));
+        term.write(fiber, Request::set_data(znodes::kReassignPartitionsPath,
+                                            znodes::encode_reassignments(rest)));
         return;
     }
-    term.write(fiber, Request::remove(zk::kReassignPartitionsPath));
+    term.write(fiber, Request::remove(znodes::kReassignPartitionsPath));
     term.post(on_reassignment_znode);  // The deletion used up the watch.
 }
 
@@ -115,7 +117,7 @@ sim::Result<ReplicaAssignment, Refusal> plan_move(Context& context, const TopicP
     const ReplicaAssignment current = partition ? partition->assignment : ReplicaAssignment();
     if (!target && !current.is_reassigning())
         return sim::Failure(Refusal{ErrorCode::kNoReassignmentInProgress});
-    if (target && !zk::is_valid_replica_list(*target)) {
+    if (target && !znodes::is_valid_replica_list(*target)) {
         return sim::Failure(Refusal{ErrorCode::kInvalidReplicaAssignment,
                                     "The list of replicas is empty, or has an invalid id."});
     }
@@ -151,11 +153,11 @@ bool is_moving(Context& context, const TopicPartition& name) {
 }  // namespace
 
 Partitions on_reassignment_znode(sim::Fiber& fiber, Term& term) {
-    const Reply znode = term.watch_data(fiber, zk::kReassignPartitionsPath);
+    const Reply znode = term.watch_data(fiber, znodes::kReassignPartitionsPath);
     Partitions started;
     std::set<TopicPartition> failed;
     for (const auto& [name, target] :
-         zk::decode_reassignments(znode.data).value_or(zk::Reassignments())) {
+         znodes::decode_reassignments(znode.data).value_or(znodes::Reassignments())) {
         if (start_move(fiber, term, name, plan_move(term.context, name, target))) {
             started.push_back(name);
         } else {

@@ -4,7 +4,7 @@
 
 #include "model/config/parse.h"
 #include "model/controller/zookeeper/request_batch.h"
-#include "model/zk/paths.h"
+#include "model/znodes/paths.h"
 
 namespace assize::model::zk_controller {
 
@@ -12,11 +12,12 @@ namespace {
 
 bool allows_unclean_election(sim::Fiber& fiber, Term& term, const std::string& topic) {
     const Reply reply =
-        term.zookeeper.call(fiber, Request::get_data(zk::config_path("topics", topic)));
-    if (!reply.ok() && reply.error != zk::Error::kNoNode) return false;
+        term.zookeeper.call(fiber, Request::get_data(znodes::config_path("topics", topic)));
+    if (!reply.ok() && reply.error != znodes::Error::kNoNode) return false;
     const config::TopicConfig defaults = config::topic_defaults(
         metadata::broker_config(term.options.broker_image(), term.options.config));
-    return config::parse_onto(defaults, zk::decode_config(reply.data).value_or(config::Settings()),
+    return config::parse_onto(defaults,
+                              znodes::decode_config(reply.data).value_or(config::Settings()),
                               config::UnknownKeys::kIgnored)
         .value_or(defaults)
         .unclean_leader_election_enable;

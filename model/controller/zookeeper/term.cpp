@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "model/facts/controller.h"
-#include "model/zk/paths.h"
+#include "model/znodes/paths.h"
 #include "sim/simulation.h"
 
 namespace assize::model::zk_controller {
@@ -78,21 +78,22 @@ void Term::post_on(const std::string& path, zookeeper::EventType type, TermEvent
 
 std::optional<std::vector<std::string>> Term::watch_children(sim::Fiber& fiber,
                                                              const std::string& path) {
-    Reply reply = zookeeper.call(fiber, Request::get_children(path, zk::Watch::kYes));
-    if (!reply.ok() && reply.error != zk::Error::kNoNode) return std::nullopt;
+    Reply reply = zookeeper.call(fiber, Request::get_children(path, znodes::Watch::kYes));
+    if (!reply.ok() && reply.error != znodes::Error::kNoNode) return std::nullopt;
     return std::move(reply.children);
 }
 
 Reply Term::watch_data(sim::Fiber& fiber, const std::string& path) {
-    Reply reply = zookeeper.call(fiber, Request::exists(path, zk::Watch::kYes));
+    Reply reply = zookeeper.call(fiber, Request::exists(path, znodes::Watch::kYes));
     return reply.ok() ? zookeeper.call(fiber, Request::get_data(path)) : reply;
 }
 
 std::vector<Reply> Term::read_children(sim::Fiber& fiber, std::string_view path,
-                                       const std::vector<std::string>& children, zk::Watch watch) {
+                                       const std::vector<std::string>& children,
+                                       znodes::Watch watch) {
     std::vector<Request> reads;
     for (const std::string& child : children)
-        reads.push_back(Request::get_data(zk::child_path(path, child), watch));
+        reads.push_back(Request::get_data(znodes::child_path(path, child), watch));
     return zookeeper.call(fiber, std::move(reads));
 }
 
@@ -100,30 +101,32 @@ void Term::delete_children(sim::Fiber& fiber, std::string_view path,
                            const std::vector<std::string>& children) {
     std::vector<Request> deletions;
     for (const std::string& child : children)
-        deletions.push_back(Request::remove(zk::child_path(path, child)));
+        deletions.push_back(Request::remove(znodes::child_path(path, child)));
     zookeeper.call(fiber, std::move(deletions), &fence);
 }
 
 bool Term::write_assignment(sim::Fiber& fiber, const std::string& topic) {
     const Topic& known = context.topics.at(topic);
-    zk::TopicAssignment data{.id = known.id};
+    znodes::TopicAssignment data{.id = known.id};
     for (const Partition& partition : known.partitions)
         data.partitions.push_back(partition.assignment);
-    return write(fiber, Request::set_data(zk::topic_path(topic), zk::encode_topic(data))).ok();
+    return write(fiber, Request::set_data(znodes::topic_path(topic), znodes::encode_topic(data)))
+        .ok();
 }
 
-sim::Result<States, zk::Error> Term::read_states(sim::Fiber& fiber, const Partitions& partitions) {
+sim::Result<States, znodes::Error> Term::read_states(sim::Fiber& fiber,
+                                                     const Partitions& partitions) {
     States states;
     if (partitions.empty()) return states;
     std::vector<Request> reads;
     for (const TopicPartition& name : partitions)
-        reads.push_back(Request::get_data(zk::state_path(name)));
+        reads.push_back(Request::get_data(znodes::state_path(name)));
     const std::vector<Reply> replies = zookeeper.call(fiber, std::move(reads));
     fiber.sleep(kTimePerState * std::ssize(partitions));
     for (std::size_t at = 0; at < replies.size(); ++at) {
         const Reply& reply = replies[at];
-        if (reply.error == zk::Error::kSessionExpired) return sim::Failure(reply.error);
-        if (auto state = zk::decode_state(reply.data, reply.stat.version))
+        if (reply.error == znodes::Error::kSessionExpired) return sim::Failure(reply.error);
+        if (auto state = znodes::decode_state(reply.data, reply.stat.version))
             states.emplace(partitions[at], std::move(*state));
     }
     return states;
@@ -141,13 +144,13 @@ Partitions Term::create_states(sim::Fiber& fiber, States states) {
     std::vector<Request> creations;
     for (auto& [name, state] : states) {
         state.controller_epoch = epoch;
-        const std::string path = zk::partitions_path(name.topic);
+        const std::string path = znodes::partitions_path(name.topic);
         if (parents.empty() || parents.back().path != path)
             parents.push_back(Request::create(path, {}));
-        creations.push_back(Request::create(zk::state_path(name), zk::encode_state(state)));
+        creations.push_back(Request::create(znodes::state_path(name), znodes::encode_state(state)));
     }
     for (const auto& [name, state] : states)
-        parents.push_back(Request::create(zk::partition_path(name), {}));
+        parents.push_back(Request::create(znodes::partition_path(name), {}));
     zookeeper.call(fiber, std::move(parents), &fence);  // Some may exist already.
 
     const std::vector<Reply> replies = zookeeper.write_checked(fiber, creations, &fence);
@@ -169,15 +172,15 @@ Partitions Term::create_states(sim::Fiber& fiber, States states) {
     return created;
 }
 
-std::map<TopicPartition, zk::Error> Term::write_states(sim::Fiber& fiber, States states) {
+std::map<TopicPartition, znodes::Error> Term::write_states(sim::Fiber& fiber, States states) {
     std::vector<Request> writes;
     for (auto& [name, state] : states) {
         state.controller_epoch = epoch;
-        writes.push_back(Request::set_data(zk::state_path(name), zk::encode_state(state),
+        writes.push_back(Request::set_data(znodes::state_path(name), znodes::encode_state(state),
                                            state.partition_epoch.value()));
     }
     const std::vector<Reply> replies = zookeeper.write_checked(fiber, writes, &fence);
-    std::map<TopicPartition, zk::Error> outcomes;
+    std::map<TopicPartition, znodes::Error> outcomes;
     auto next_reply = replies.begin();
     for (auto& [name, state] : states) {
         const Reply& reply = *next_reply++;
@@ -206,8 +209,8 @@ Partitions Term::update_states(sim::Fiber& fiber, Partitions partitions, const D
         }
         partitions.clear();
         for (const auto& [name, outcome] : write_states(fiber, std::move(changes))) {
-            if (outcome == zk::Error::kOk) done.push_back(name);
-            if (outcome == zk::Error::kBadVersion) partitions.push_back(name);
+            if (outcome == znodes::Error::kOk) done.push_back(name);
+            if (outcome == znodes::Error::kBadVersion) partitions.push_back(name);
         }
     }
     return done;

@@ -11,15 +11,15 @@
 #include "model/controller/zookeeper/broker_channel.h"
 #include "model/controller/zookeeper/context.h"
 #include "model/controller/zookeeper/kafka_controller.h"
-#include "model/zk/kafka_zk_client.h"
+#include "model/znodes/kafka_zk_client.h"
 #include "sim/process.h"
 #include "sim/random.h"
 
 namespace assize::model::zk_controller {
 
 using wire::ErrorCode;
-using zk::Reply;
-using zk::Request;
+using znodes::Reply;
+using znodes::Request;
 
 using TermEvent = std::function<void(sim::Fiber&, Term&)>;
 using States = std::map<TopicPartition, LeaderAndIsr>;
@@ -38,15 +38,15 @@ struct Term {
 
     const sim::Incarnation incarnation;
     const Options& options;
-    zk::KafkaZkClient& zookeeper;
+    znodes::KafkaZkClient& zookeeper;
     sim::Random& random;
     const std::function<void(TermEvent)> post;  // Adds an event to the controller's queue.
     const std::int32_t epoch;
-    zk::Fence fence;
+    znodes::Fence fence;
 
     Context context = {};
     std::map<BrokerId, BrokerChannel> channels = {};
-    std::map<std::string, zk::Subscription> watches = {};  // By path.
+    std::map<std::string, znodes::Subscription> watches = {};  // By path.
     Phase phase = Phase::kElected;
     sim::Deadline next_rebalance = sim::Deadline::never();
     std::string_view reason = {};  // Cause of the current event's changes, for facts.
@@ -71,7 +71,7 @@ struct Term {
     /// Returns one reply for each child, in order.
     std::vector<Reply> read_children(sim::Fiber& fiber, std::string_view path,
                                      const std::vector<std::string>& children,
-                                     zk::Watch watch = zk::Watch::kNo);
+                                     znodes::Watch watch = znodes::Watch::kNo);
     void delete_children(sim::Fiber& fiber, std::string_view path,
                          const std::vector<std::string>& children);
     Reply write(sim::Fiber& fiber, Request request) {
@@ -81,14 +81,14 @@ struct Term {
     bool write_assignment(sim::Fiber& fiber, const std::string& topic);
 
     /// Reads state znodes; missing and damaged ones are left out. Fails: kSessionExpired.
-    sim::Result<States, zk::Error> read_states(sim::Fiber& fiber, const Partitions& partitions);
+    sim::Result<States, znodes::Error> read_states(sim::Fiber& fiber, const Partitions& partitions);
     /// Reads state znodes into the context. Returns false if the session has expired.
     bool refresh_states(sim::Fiber& fiber, const Partitions& partitions);
     /// Creates state znodes, and stores the states in the context. Returns those that it created.
     Partitions create_states(sim::Fiber& fiber, States states);
     /// Writes each state if its znode still has the version `partition_epoch`, and stores it in the
     /// context with the new version. Returns the outcome for each; kBadVersion for another version.
-    std::map<TopicPartition, zk::Error> write_states(sim::Fiber& fiber, States states);
+    std::map<TopicPartition, znodes::Error> write_states(sim::Fiber& fiber, States states);
     /// Reads each state, and writes the result of `decide` unless that is the same, or none. Starts
     /// again if the znode changed meanwhile. Leaves out a state that a later controller wrote.
     /// Returns the partitions whose result is in ZooKeeper and in the context.

@@ -7,7 +7,7 @@
 #include "model/controller/zookeeper/state_machines.h"
 #include "model/facts/controller.h"
 #include "model/wire/messages/stop_replica.h"
-#include "model/zk/paths.h"
+#include "model/znodes/paths.h"
 
 namespace assize::model::zk_controller {
 
@@ -20,9 +20,10 @@ Replicas replicas_in(Context& context, const Partitions& partitions, ReplicaStat
 }
 
 void complete_deletion(sim::Fiber& fiber, Term& term, const std::string& name) {
-    term.watches.erase(zk::topic_path(name));
-    const Reply deleted = term.zookeeper.delete_recursive(fiber, zk::topic_path(name), &term.fence);
-    if (!deleted.ok() && deleted.error != zk::Error::kNoNode) return;
+    term.watches.erase(znodes::topic_path(name));
+    const Reply deleted =
+        term.zookeeper.delete_recursive(fiber, znodes::topic_path(name), &term.fence);
+    if (!deleted.ok() && deleted.error != znodes::Error::kNoNode) return;
     if (const auto topic = term.context.topics.find(name); topic != term.context.topics.end()) {
         term.emit(TopicDeleted{.controller = term.controller(),
                                .epoch = term.epoch,
@@ -30,8 +31,8 @@ void complete_deletion(sim::Fiber& fiber, Term& term, const std::string& name) {
                                .topic = name,
                                .topic_id = to_string(topic->second.id)});
     }
-    term.write(fiber, Request::remove(zk::config_path("topics", name)));
-    term.write(fiber, Request::remove(zk::delete_topic_path(name)));
+    term.write(fiber, Request::remove(znodes::config_path("topics", name)));
+    term.write(fiber, Request::remove(znodes::delete_topic_path(name)));
     term.context.remove_topic(name);
 }
 
@@ -61,7 +62,7 @@ void delete_replicas(sim::Fiber& fiber, Term& term, const Partitions& partitions
 
 void on_topic_deletion(sim::Fiber& fiber, Term& term) {
     Context& context = term.context;
-    const auto topics = term.watch_children(fiber, zk::kDeleteTopicsPath);
+    const auto topics = term.watch_children(fiber, znodes::kDeleteTopicsPath);
     if (!topics) return;
     std::vector<std::string> refused;
     for (const std::string& topic : *topics) {
@@ -75,7 +76,7 @@ void on_topic_deletion(sim::Fiber& fiber, Term& term) {
             if (partition.assignment.is_reassigning())
                 context.ineligible_for_deletion.insert(topic);
     }
-    term.delete_children(fiber, zk::kDeleteTopicsPath, refused);
+    term.delete_children(fiber, znodes::kDeleteTopicsPath, refused);
     if (refused.size() < topics->size()) resume_deletions(fiber, term);
 }
 

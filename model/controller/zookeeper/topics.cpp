@@ -4,7 +4,7 @@
 
 #include "model/controller/zookeeper/events.h"
 #include "model/controller/zookeeper/state_machines.h"
-#include "model/zk/paths.h"
+#include "model/znodes/paths.h"
 
 namespace assize::model::zk_controller {
 
@@ -37,9 +37,9 @@ void on_topic_modified(sim::Fiber& fiber, Term& term, const std::string& name) {
         if (!is_being_deleted) start_new_topics(fiber, term, {name});
         return;
     }
-    const Reply reply =
-        term.zookeeper.call(fiber, Request::get_data(zk::topic_path(name), zk::Watch::kYes));
-    const auto written = zk::decode_topic(reply.data);
+    const Reply reply = term.zookeeper.call(
+        fiber, Request::get_data(znodes::topic_path(name), znodes::Watch::kYes));
+    const auto written = znodes::decode_topic(reply.data);
     std::vector<Partition>& known = topic->second.partitions;
     if (!written || written->partitions.size() <= known.size()) return;
     if (is_being_deleted) {
@@ -60,20 +60,20 @@ void on_topic_modified(sim::Fiber& fiber, Term& term, const std::string& name) {
 bool load_topics(sim::Fiber& fiber, Term& term, const std::vector<std::string>& names) {
     for (const std::string& name : names) {
         term.post_on(
-            zk::topic_path(name), zookeeper::EventType::kNodeDataChanged,
+            znodes::topic_path(name), zookeeper::EventType::kNodeDataChanged,
             [name](sim::Fiber& later, Term& active) { on_topic_modified(later, active, name); });
     }
     const std::vector<Reply> replies =
-        term.read_children(fiber, zk::kTopicsPath, names, zk::Watch::kYes);
+        term.read_children(fiber, znodes::kTopicsPath, names, znodes::Watch::kYes);
     std::vector<std::string> without_id;
     for (std::size_t at = 0; at < names.size(); ++at) {
-        if (replies[at].error == zk::Error::kNoNode) continue;
+        if (replies[at].error == znodes::Error::kNoNode) continue;
         if (!replies[at].ok()) return false;
         Topic& topic = term.context.topics[names[at]];
-        const auto written = zk::decode_topic(replies[at].data);
+        const auto written = znodes::decode_topic(replies[at].data);
         if (!written || (written->id && term.context.topic_name(*written->id))) continue;
         if (!written->id) without_id.push_back(names[at]);
-        topic.id = written->id ? *written->id : zk::random_uuid(term.random);
+        topic.id = written->id ? *written->id : znodes::random_uuid(term.random);
         for (const ReplicaAssignment& assignment : written->partitions)
             topic.partitions.push_back({.assignment = assignment});
     }
@@ -83,7 +83,7 @@ bool load_topics(sim::Fiber& fiber, Term& term, const std::vector<std::string>& 
 }
 
 void on_topic_change(sim::Fiber& fiber, Term& term) {
-    auto names = term.watch_children(fiber, zk::kTopicsPath);
+    auto names = term.watch_children(fiber, znodes::kTopicsPath);
     if (!names) return;
     const std::set<std::string> existing(names->begin(), names->end());
     // Brokers learn nothing of a topic whose znode an outsider deleted.

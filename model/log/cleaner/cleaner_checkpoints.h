@@ -4,9 +4,9 @@
 #include <optional>
 #include <string>
 
-#include "model/log/checkpoint_files.h"
 #include "model/log/log_directory.h"
 #include "model/log/partition_log.h"
+#include "model/log/recovery/checkpoint_files.h"
 #include "model/types.h"
 #include "sim/fiber.h"
 #include "sim/sync/mutex.h"

@@ -1,6 +1,6 @@
 #include "model/node/zookeeper/server_node.h"
 
-#include "model/zk/paths.h"
+#include "model/znodes/paths.h"
 
 namespace assize::model::broker {
 
@@ -12,7 +12,8 @@ void ZooKeeperNode::run(sim::Fiber& fiber, NodeControls& controls) {
 
 bool ZooKeeperNode::expire_session(BrokerId broker) const {
     if (!view) return false;
-    const zookeeper::Reply znode = view->read(zookeeper::Request::exists(zk::broker_path(broker)));
+    const zookeeper::Reply znode =
+        view->read(zookeeper::Request::exists(znodes::broker_path(broker)));
     return znode.ok() && view->expire_session(znode.stat.ephemeral_owner);
 }
 

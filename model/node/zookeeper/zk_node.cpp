@@ -44,7 +44,7 @@ public:
 
 private:
     void run_broker(sim::Fiber& fiber);
-    std::optional<NodeFailed> join_cluster(sim::Fiber& fiber, zk::KafkaZkClient& zookeeper);
+    std::optional<NodeFailed> join_cluster(sim::Fiber& fiber, znodes::KafkaZkClient& zookeeper);
     std::optional<NodeFailed> open(sim::Fiber& fiber, log::LogManager& logs) const;
     NodeFailed failure(std::string why) const {
         return {setup_.config.node_id.value(), std::move(why)};
@@ -72,7 +72,7 @@ void ZkNode::run_broker(sim::Fiber& fiber) {
     incarnation.emit(BrokerStateChanged{setup_.config.node_id.value(), BrokerState::kNotRunning,
                                         BrokerState::kStarting},
                      {.changed = sim::Changed::kYes});
-    zk::KafkaZkClient zookeeper(fiber, setup_.zookeepers, setup_.config);
+    znodes::KafkaZkClient zookeeper(fiber, setup_.zookeepers, setup_.config);
     std::optional<NodeFailed> failed = join_cluster(fiber, zookeeper);
     log::LogManager logs(incarnation, log_options(setup_, setup_.config.log_dirs));
     if (!failed) failed = open(fiber, logs);
@@ -89,7 +89,8 @@ void ZkNode::run_broker(sim::Fiber& fiber) {
     broker.run(fiber);
 }
 
-std::optional<NodeFailed> ZkNode::join_cluster(sim::Fiber& fiber, zk::KafkaZkClient& zookeeper) {
+std::optional<NodeFailed> ZkNode::join_cluster(sim::Fiber& fiber,
+                                               znodes::KafkaZkClient& zookeeper) {
     const config::BrokerConfig& config = setup_.config;
     const sim::Duration timeout =
         config.zookeeper_connection_timeout.value_or(config.zookeeper_session_timeout);
@@ -101,7 +102,7 @@ std::optional<NodeFailed> ZkNode::join_cluster(sim::Fiber& fiber, zk::KafkaZkCli
             fmt::format("it cannot create Kafka's znodes: {}", to_string(created.error())));
     }
     sim::Random random = random_of(fiber.incarnation(), "broker.cluster_id");
-    auto id = zookeeper.create_or_get_cluster_id(fiber, to_string(zk::random_uuid(random)));
+    auto id = zookeeper.create_or_get_cluster_id(fiber, to_string(znodes::random_uuid(random)));
     if (!id)
         return failure(fmt::format("it cannot read the cluster id: {}", to_string(id.error())));
     setup_.cluster_id = std::move(*id);

@@ -12,20 +12,20 @@
 #include <vector>
 
 #include "reports/html/document_html.h"
-#include "scenarios/audit/live/read_cluster.h"
-#include "scenarios/audit/read/read_files.h"
-#include "scenarios/audit/report/audit_report.h"
-#include "scenarios/audit/report/audit_words.h"
-#include "scenarios/audit/search/run_audit.h"
-#include "scenarios/cli/build_info.h"
 #include "scenarios/cli/command.h"
-#include "scenarios/cli/interrupt.h"
-#include "scenarios/cli/options/hunt_settings.h"
-#include "scenarios/cli/output/print_document.h"
-#include "scenarios/cli/output/print_error.h"
-#include "scenarios/cli/output/progress.h"
+#include "scenarios/cli/commands/hunt_options.h"
+#include "scenarios/console/build_info.h"
+#include "scenarios/console/interrupt.h"
+#include "scenarios/console/print_document.h"
+#include "scenarios/console/print_error.h"
+#include "scenarios/console/progress.h"
 #include "scenarios/os/output_file.h"
 #include "scenarios/os/subprocess.h"
+#include "scenarios/tools/audit/live/read_cluster.h"
+#include "scenarios/tools/audit/read/read_files.h"
+#include "scenarios/tools/audit/report/audit_report.h"
+#include "scenarios/tools/audit/report/audit_words.h"
+#include "scenarios/tools/audit/search/run_audit.h"
 
 namespace assize::scenarios {
 

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "scenarios/cli/command.h"
-#include "scenarios/cli/output/print_error.h"
+#include "scenarios/console/print_error.h"
 #include "scenarios/os/output_file.h"
 #include "scenarios/os/subprocess.h"
 #include "scenarios/plan/suggest.h"

@@ -5,14 +5,14 @@
 #include <string>
 #include <vector>
 
-#include "checkers/history/read.h"
 #include "checkers/jepsen/check.h"
+#include "checkers/jepsen/history/read.h"
 #include "scenarios/cli/command.h"
-#include "scenarios/cli/output/history_report.h"
-#include "scenarios/cli/output/print_document.h"
-#include "scenarios/cli/output/print_error.h"
+#include "scenarios/console/print_document.h"
+#include "scenarios/console/print_error.h"
 #include "scenarios/os/input_file.h"
 #include "scenarios/plan/suggest.h"
+#include "scenarios/tools/check/history_report.h"
 
 namespace assize::scenarios {
 

@@ -1,4 +1,4 @@
-#include "scenarios/hunt/results/corpus.h"
+#include "scenarios/tools/hunt/corpus.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -15,18 +15,18 @@
 
 #include "reports/json/json_text.h"
 #include "reports/words/sentences.h"
+#include "scenarios/batch/results/plan_comment.h"
+#include "scenarios/batch/workers/run_plans.h"
 #include "scenarios/cli/command.h"
-#include "scenarios/cli/failing_plan.h"
-#include "scenarios/cli/interrupt.h"
-#include "scenarios/cli/output/print_document.h"
-#include "scenarios/cli/output/print_error.h"
-#include "scenarios/cli/output/progress.h"
-#include "scenarios/cli/saved_session.h"
+#include "scenarios/console/interrupt.h"
+#include "scenarios/console/print_document.h"
+#include "scenarios/console/print_error.h"
+#include "scenarios/console/progress.h"
 #include "scenarios/format/plan_file.h"
-#include "scenarios/hunt/results/plan_comment.h"
-#include "scenarios/hunt/workers/run_plans.h"
 #include "scenarios/os/cores.h"
 #include "scenarios/plan/suggest.h"
+#include "scenarios/tools/hunt/failing_plan.h"
+#include "scenarios/tools/serve/saved_session.h"
 
 namespace assize::scenarios {
 

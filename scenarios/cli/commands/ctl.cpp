@@ -11,13 +11,13 @@
 
 #include "reports/json/json_text.h"
 #include "scenarios/cli/command.h"
-#include "scenarios/cli/interrupt.h"
-#include "scenarios/cli/output/control_text.h"
-#include "scenarios/cli/output/print_error.h"
+#include "scenarios/console/interrupt.h"
+#include "scenarios/console/print_error.h"
 #include "scenarios/format/units.h"
 #include "scenarios/plan/fault.h"
 #include "scenarios/plan/suggest.h"
-#include "scenarios/serve/http/client.h"
+#include "scenarios/tools/serve/control_text.h"
+#include "scenarios/tools/serve/http/client.h"
 
 namespace assize::scenarios {
 
@@ -123,7 +123,7 @@ sim::Result<CtlRequest, std::string> ctl_request_of(const CtlOptions& options) {
         return sim::Failure(std::string("--timeout can be used only with wait"));
     for (const auto& [name, time] :
          {std::pair("--for", options.lasts), {"--timeout", options.timeout}}) {
-        if (!time || file::read_duration(*time)) continue;
+        if (!time || format::read_duration(*time)) continue;
         return sim::Failure(
             fmt::format("{} is '{}'; expected a duration such as 5s or 250ms", name, *time));
     }

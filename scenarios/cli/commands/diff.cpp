@@ -12,12 +12,12 @@
 #include "reports/trace/timeline.h"
 #include "reports/words/describe.h"
 #include "scenarios/cli/command.h"
-#include "scenarios/cli/examined_run.h"
-#include "scenarios/cli/output/event_json.h"
-#include "scenarios/cli/output/print_document.h"
-#include "scenarios/cli/output/print_error.h"
-#include "scenarios/cli/output/run_comparison.h"
-#include "scenarios/cli/passing_run.h"
+#include "scenarios/console/print_document.h"
+#include "scenarios/console/print_error.h"
+#include "scenarios/tools/inspect/event_json.h"
+#include "scenarios/tools/inspect/examined_run.h"
+#include "scenarios/tools/inspect/passing_run.h"
+#include "scenarios/tools/inspect/run_comparison.h"
 
 namespace assize::scenarios {
 

@@ -9,11 +9,11 @@
 
 #include "reports/drawing/graphviz.h"
 #include "reports/json/json_text.h"
-#include "scenarios/cli/build_info.h"
 #include "scenarios/cli/command.h"
-#include "scenarios/cli/machine_info.h"
-#include "scenarios/cli/options/scenario_library.h"
-#include "scenarios/cli/output/print_document.h"
+#include "scenarios/console/build_info.h"
+#include "scenarios/console/machine_info.h"
+#include "scenarios/console/print_document.h"
+#include "scenarios/tools/run/scenario_library.h"
 
 namespace assize::scenarios {
 

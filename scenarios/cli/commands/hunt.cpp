@@ -1,4 +1,4 @@
-#include "scenarios/hunt/hunt.h"
+#include "scenarios/tools/hunt/hunt.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -13,22 +13,22 @@
 #include <vector>
 
 #include "reports/words/sentences.h"
-#include "scenarios/app_hunt/app_hunt.h"
-#include "scenarios/cli/build_info.h"
 #include "scenarios/cli/command.h"
-#include "scenarios/cli/interrupt.h"
-#include "scenarios/cli/mpi/mpi_ranks.h"
-#include "scenarios/cli/options/hunt_plans.h"
-#include "scenarios/cli/options/hunt_settings.h"
-#include "scenarios/cli/options/seed.h"
-#include "scenarios/cli/output/hunt_files.h"
-#include "scenarios/cli/output/hunt_output.h"
-#include "scenarios/cli/output/hunt_report.h"
-#include "scenarios/cli/output/print_document.h"
-#include "scenarios/cli/output/print_error.h"
-#include "scenarios/cli/output/progress.h"
-#include "scenarios/hunt/results/hunt_json.h"
+#include "scenarios/cli/commands/hunt_options.h"
+#include "scenarios/console/build_info.h"
+#include "scenarios/console/interrupt.h"
+#include "scenarios/console/print_document.h"
+#include "scenarios/console/print_error.h"
+#include "scenarios/console/progress.h"
 #include "scenarios/plan/caveat_names.h"
+#include "scenarios/tools/hunt/app/app_hunt.h"
+#include "scenarios/tools/hunt/hunt_files.h"
+#include "scenarios/tools/hunt/hunt_json.h"
+#include "scenarios/tools/hunt/hunt_output.h"
+#include "scenarios/tools/hunt/hunt_plans.h"
+#include "scenarios/tools/hunt/hunt_report.h"
+#include "scenarios/tools/hunt/mpi/mpi_ranks.h"
+#include "scenarios/tools/run/seed.h"
 
 namespace assize::scenarios {
 

@@ -8,8 +8,8 @@
 
 #include "reports/json/json_text.h"
 #include "scenarios/cli/command.h"
-#include "scenarios/cli/output/print_document.h"
-#include "scenarios/cli/output/print_error.h"
+#include "scenarios/console/print_document.h"
+#include "scenarios/console/print_error.h"
 #include "scenarios/os/subprocess.h"
 
 namespace assize::scenarios {
@@ -18,7 +18,7 @@ namespace {
 
 /// The text of init.toml.
 constexpr const char* kFirstScenario =
-#include "init_toml.inc"
+#include "scenarios/cli/commands/init.toml.inc"
     ;
 
 ExitCode run_init(const std::string& path, const CommonOptions& common) {

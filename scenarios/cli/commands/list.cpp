@@ -15,14 +15,14 @@
 #include "model/planted_bug.h"
 #include "reports/json/json_text.h"
 #include "reports/story/caveat_text.h"
+#include "scenarios/batch/observers/probes/probes.h"
 #include "scenarios/cli/command.h"
-#include "scenarios/cli/options/scenario_library.h"
-#include "scenarios/cli/output/print_document.h"
-#include "scenarios/cli/output/print_error.h"
-#include "scenarios/hunt/probes.h"
+#include "scenarios/console/print_document.h"
+#include "scenarios/console/print_error.h"
 #include "scenarios/plan/event_kinds.h"
 #include "scenarios/plan/fault.h"
 #include "scenarios/plan/suggest.h"
+#include "scenarios/tools/run/scenario_library.h"
 #include "sim/stable_sort.h"
 
 namespace assize::scenarios {

@@ -14,11 +14,11 @@
 #include "reports/words/describe.h"
 #include "scenarios/cli/command.h"
 #include "scenarios/cli/options/time_option.h"
-#include "scenarios/cli/output/event_json.h"
-#include "scenarios/cli/output/print_error.h"
-#include "scenarios/cli/saved_run.h"
+#include "scenarios/console/print_error.h"
 #include "scenarios/plan/event_kinds.h"
 #include "scenarios/plan/suggest.h"
+#include "scenarios/tools/inspect/event_json.h"
+#include "scenarios/tools/run/saved_run.h"
 
 namespace assize::scenarios {
 

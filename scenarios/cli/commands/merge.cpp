@@ -10,12 +10,13 @@
 #include <vector>
 
 #include "scenarios/cli/command.h"
-#include "scenarios/cli/options/load_plan.h"
-#include "scenarios/cli/output/hunt_files.h"
-#include "scenarios/cli/output/hunt_output.h"
-#include "scenarios/cli/output/print_error.h"
-#include "scenarios/hunt/results/corpus.h"
-#include "scenarios/hunt/results/hunt_json.h"
+#include "scenarios/cli/options/failure_options.h"
+#include "scenarios/console/print_error.h"
+#include "scenarios/tools/hunt/corpus.h"
+#include "scenarios/tools/hunt/hunt_files.h"
+#include "scenarios/tools/hunt/hunt_json.h"
+#include "scenarios/tools/hunt/hunt_output.h"
+#include "scenarios/tools/run/load_plan.h"
 
 namespace assize::scenarios {
 

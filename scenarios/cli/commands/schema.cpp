@@ -16,7 +16,7 @@ Command add_schema(CLI::App& line, const CommonOptions&) {
     parser->add_flag("--plan", *plan, "Print the schema of plan files (plan.toml) instead");
     return Command{.parser = parser, .run = [plan] {
                        const auto language =
-                           *plan ? file::Language::kPlan : file::Language::kScenario;
+                           *plan ? format::Language::kPlan : format::Language::kScenario;
                        fmt::print("{}\n", json_schema(language));
                        return ExitCode::kHeld;
                    }};

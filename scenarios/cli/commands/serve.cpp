@@ -17,16 +17,16 @@
 #include "scenarios/cli/command.h"
 #include "scenarios/cli/options/limit_options.h"
 #include "scenarios/cli/options/plan_options.h"
-#include "scenarios/cli/output/print_error.h"
-#include "scenarios/cli/served_session.h"
+#include "scenarios/console/print_error.h"
 #include "scenarios/format/java_properties.h"
 #include "scenarios/format/units.h"
 #include "scenarios/os/stopwatch.h"
 #include "scenarios/plan/secured_cluster.h"
-#include "scenarios/serve/http/access.h"
-#include "scenarios/serve/live/live_source.h"
-#include "scenarios/serve/live/session_security.h"
-#include "scenarios/serve/served_plan.h"
+#include "scenarios/tools/serve/http/access.h"
+#include "scenarios/tools/serve/live/live_source.h"
+#include "scenarios/tools/serve/live/session_security.h"
+#include "scenarios/tools/serve/served_plan.h"
+#include "scenarios/tools/serve/served_session.h"
 
 namespace assize::scenarios {
 
@@ -73,7 +73,7 @@ std::optional<std::string> check_serve_options(const ServeOptions& options) {
     }
     for (const auto& [name, time] :
          {std::pair("--for", options.length), {"--stuck-after", options.stuck_after}}) {
-        if (!time || file::read_duration(*time) > sim::Duration::zero()) continue;
+        if (!time || format::read_duration(*time) > sim::Duration::zero()) continue;
         return fmt::format("{} is '{}'; expected a duration such as 60s or 5m", name, *time);
     }
     if (serve::kind_of_address(options.listen) == serve::AddressKind::kInvalid) {

@@ -12,11 +12,11 @@
 #include "reports/words/describe.h"
 #include "reports/words/quoting.h"
 #include "scenarios/cli/command.h"
-#include "scenarios/cli/output/event_json.h"
-#include "scenarios/cli/output/print_error.h"
-#include "scenarios/cli/saved_run.h"
+#include "scenarios/console/print_error.h"
 #include "scenarios/os/subprocess.h"
 #include "scenarios/plan/event_kinds.h"
+#include "scenarios/tools/inspect/event_json.h"
+#include "scenarios/tools/run/saved_run.h"
 
 namespace assize::scenarios {
 

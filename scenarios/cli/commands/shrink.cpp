@@ -1,4 +1,4 @@
-#include "scenarios/hunt/shrink/shrink.h"
+#include "scenarios/batch/shrink/shrink.h"
 
 #include <fmt/format.h>
 
@@ -9,20 +9,21 @@
 
 #include "reports/json/json_text.h"
 #include "reports/words/sentences.h"
+#include "scenarios/batch/results/plan_comment.h"
 #include "scenarios/cli/command.h"
-#include "scenarios/cli/exit_status.h"
-#include "scenarios/cli/failing_plan.h"
-#include "scenarios/cli/interrupt.h"
-#include "scenarios/cli/output/print_document.h"
-#include "scenarios/cli/output/print_error.h"
-#include "scenarios/cli/output/progress.h"
-#include "scenarios/hunt/results/corpus.h"
-#include "scenarios/hunt/results/plan_comment.h"
+#include "scenarios/cli/options/failure_options.h"
+#include "scenarios/console/interrupt.h"
+#include "scenarios/console/print_document.h"
+#include "scenarios/console/print_error.h"
+#include "scenarios/console/progress.h"
 #include "scenarios/os/cores.h"
 #include "scenarios/os/output_file.h"
 #include "scenarios/os/stopwatch.h"
 #include "scenarios/os/subprocess.h"
 #include "scenarios/plan/caveat_names.h"
+#include "scenarios/tools/hunt/corpus.h"
+#include "scenarios/tools/hunt/failing_plan.h"
+#include "scenarios/tools/run/exit_status.h"
 
 namespace assize::scenarios {
 

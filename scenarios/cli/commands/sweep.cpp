@@ -1,4 +1,4 @@
-#include "scenarios/sweep/sweep.h"
+#include "scenarios/tools/sweep/sweep.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -10,19 +10,19 @@
 #include <set>
 
 #include "reports/html/document_html.h"
-#include "scenarios/cli/build_info.h"
+#include "scenarios/batch/workers/run_plans.h"
 #include "scenarios/cli/command.h"
-#include "scenarios/cli/interrupt.h"
 #include "scenarios/cli/options/plan_options.h"
-#include "scenarios/cli/output/print_document.h"
-#include "scenarios/cli/output/print_error.h"
-#include "scenarios/cli/output/progress.h"
-#include "scenarios/cli/saved_session.h"
+#include "scenarios/console/build_info.h"
+#include "scenarios/console/interrupt.h"
+#include "scenarios/console/print_document.h"
+#include "scenarios/console/print_error.h"
+#include "scenarios/console/progress.h"
 #include "scenarios/format/units.h"
-#include "scenarios/hunt/workers/run_plans.h"
 #include "scenarios/os/cores.h"
 #include "scenarios/os/output_file.h"
-#include "scenarios/sweep/sweep_report.h"
+#include "scenarios/tools/serve/saved_session.h"
+#include "scenarios/tools/sweep/sweep_report.h"
 
 namespace assize::scenarios {
 
@@ -100,7 +100,7 @@ ExitCode exit_code_of_sweep(const Sweep& sweep) {
 ExitCode run_sweep_command(const SweepOptions& options, const CommonOptions& common) {
     const auto choice = choice_of(options);
     if (!choice) return print_error(ExitCode::kUsage, choice.error());
-    const auto wall = file::read_duration(options.max_wall).value_or(sim::Duration::zero());
+    const auto wall = format::read_duration(options.max_wall).value_or(sim::Duration::zero());
     const std::int64_t wall_seconds = wall / sim::Duration::seconds(1);
     if (wall_seconds < 1 || wall_seconds > std::numeric_limits<int>::max()) {
         return print_error(ExitCode::kUsage, "--max-wall is '" + options.max_wall +

@@ -18,13 +18,13 @@
 #include "reports/timeline/make_timeline.h"
 #include "scenarios/cli/command.h"
 #include "scenarios/cli/options/time_option.h"
-#include "scenarios/cli/output/print_document.h"
-#include "scenarios/cli/output/print_error.h"
-#include "scenarios/cli/output/timeline_output.h"
-#include "scenarios/cli/saved_run.h"
+#include "scenarios/console/print_document.h"
+#include "scenarios/console/print_error.h"
 #include "scenarios/os/subprocess.h"
 #include "scenarios/plan/property_names.h"
 #include "scenarios/plan/suggest.h"
+#include "scenarios/tools/inspect/timeline_output.h"
+#include "scenarios/tools/run/saved_run.h"
 
 namespace assize::scenarios {
 
@@ -132,7 +132,7 @@ std::optional<std::string> keep_property(const std::string& name, checkers::Verd
     if (name.empty()) return std::nullopt;
     if (!verdict.find(name)) {
         return fmt::format("this run has no property '{}'{}", name,
-                           did_you_mean(name, file::property_names()));
+                           did_you_mean(name, format::property_names()));
     }
     std::erase_if(verdict.properties, [&](const auto& each) { return each.name != name; });
     std::erase_if(verdict.run_impact.impacts,

@@ -7,16 +7,16 @@
 #include <vector>
 
 #include "scenarios/cli/command.h"
-#include "scenarios/cli/examined_run.h"
-#include "scenarios/cli/interrupt.h"
-#include "scenarios/cli/output/print_document.h"
-#include "scenarios/cli/output/print_error.h"
-#include "scenarios/cli/output/progress.h"
-#include "scenarios/cli/output/why_report.h"
-#include "scenarios/cli/saved_run.h"
-#include "scenarios/hunt/why/explanation.h"
+#include "scenarios/console/interrupt.h"
+#include "scenarios/console/print_document.h"
+#include "scenarios/console/print_error.h"
+#include "scenarios/console/progress.h"
 #include "scenarios/os/cores.h"
 #include "scenarios/os/subprocess.h"
+#include "scenarios/tools/inspect/examined_run.h"
+#include "scenarios/tools/inspect/why/explanation.h"
+#include "scenarios/tools/inspect/why_report.h"
+#include "scenarios/tools/run/saved_run.h"
 
 namespace assize::scenarios {
 

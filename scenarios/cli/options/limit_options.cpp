@@ -29,7 +29,7 @@ void add_limits(CLI::App& parser, Limits& limits) {
               "machine's memory)",
               "a size such as 500MB or 4GiB",
               [&limits](const std::string& text) {
-                  limits.memory_bytes = file::read_bytes(text).value_or(0);
+                  limits.memory_bytes = format::read_bytes(text).value_or(0);
                   return limits.memory_bytes > 0;
               })
         ->type_name("SIZE");
@@ -45,7 +45,7 @@ void add_limits(CLI::App& parser, Limits& limits) {
               "Stop the run after this much real time, such as 5m (default: no limit)",
               "a duration such as 60s or 5m",
               [&limits](const std::string& text) {
-                  limits.wall = file::read_duration(text).value_or(sim::Duration::zero());
+                  limits.wall = format::read_duration(text).value_or(sim::Duration::zero());
                   return limits.wall > sim::Duration::zero();
               })
         ->type_name("TIME");

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "scenarios/cli/command.h"
-#include "scenarios/cli/limits.h"
+#include "scenarios/tools/run/limits.h"
 
 namespace assize::scenarios {
 

@@ -2,9 +2,10 @@
 
 #include <fmt/format.h>
 
-#include "scenarios/cli/exit_status.h"
-#include "scenarios/cli/options/bug_name.h"
-#include "scenarios/cli/options/seed.h"
+#include "scenarios/cli/options/failure_options.h"
+#include "scenarios/tools/run/bug_name.h"
+#include "scenarios/tools/run/exit_status.h"
+#include "scenarios/tools/run/seed.h"
 
 namespace assize::scenarios {
 

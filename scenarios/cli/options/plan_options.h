@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "scenarios/cli/command.h"
-#include "scenarios/cli/options/load_plan.h"
+#include "scenarios/tools/run/load_plan.h"
 
 namespace assize::scenarios {
 

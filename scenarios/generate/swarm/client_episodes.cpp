@@ -63,7 +63,7 @@ void member_is_late(Episode& episode, Draws& draws) {
         draws.one_of({"OffsetCommit", "OffsetCommit", "Heartbeat", "JoinGroup"}), silence);
     late.from = {member};
     if (late.api != "OffsetCommit" &&
-        file::has_consumer_protocol(episode.scenario().consumers.back())) {
+        format::has_consumer_protocol(episode.scenario().consumers.back())) {
         late.api = "ConsumerGroupHeartbeat";
     }
     const fault::Message damaged{.api = "Heartbeat",
@@ -83,7 +83,7 @@ void commit_is_late(Episode& episode, Draws& draws) {
     pipeline.workers = 2;
     const auto worker = draws.one_of<Target>({"accounting-1", "accounting-2"});
     const sim::Duration session =
-        file::has_consumer_protocol(pipeline.consumer_config)
+        format::has_consumer_protocol(pipeline.consumer_config)
             ? timeout_in(episode.scenario().cluster.config, "group.consumer.session.timeout.ms")
             : timeout_in(pipeline.consumer_config, "session.timeout.ms");
     const sim::Duration delay = session + draws.duration(500_ms, 2500_ms);

@@ -73,7 +73,7 @@ void leadership_moves(Episode& episode, Draws& draws) {
     ReplicaIds replicas = assign_replicas(episode.scenario(), draws);
     if (draws.percent(50)) {
         episode.add(fault::Cut{.from = {broker_target(replicas.back())},
-                               .to = {file::target_of_voters(episode.scenario())}});
+                               .to = {format::target_of_voters(episode.scenario())}});
     }
     for (std::int32_t moves = draws.number(2, 4); moves > 0; --moves) {
         const sim::Duration before = draws.duration(100_ms, 500_ms);
@@ -139,7 +139,7 @@ void replicas_fail_in_turn(Episode& episode, Draws& draws) {
 }
 
 void nodes_fail_together(Episode& episode, Draws& draws) {
-    const Target voters = file::target_of_voters(episode.scenario());
+    const Target voters = format::target_of_voters(episode.scenario());
     const auto nodes = draws.one_of<Target>({voters, voters, "brokers", "nodes"});
     const sim::Duration outage = draws.duration(50_ms, 2_s);
     episode.wait(draws.duration(0_ms, 2_s));
@@ -157,7 +157,7 @@ void voters_fail_in_turn(Episode& episode, Draws& draws) {
         const sim::Duration turn = election + draws.duration(300_ms, 1200_ms);
         // Brokers still reach it. It returns at about the time when its successor is cut off.
         episode.add(
-            fault::Cut{.from = {leader}, .to = {file::target_of_voters(episode.scenario())}},
+            fault::Cut{.from = {leader}, .to = {format::target_of_voters(episode.scenario())}},
             turn + draws.duration(0_ms, 1_s));
         for (std::int32_t left = draws.one_of({0, 1, 4}); left > 0; --left) {
             const std::string jitter = std::to_string(left + 10 * turns);
@@ -166,7 +166,7 @@ void voters_fail_in_turn(Episode& episode, Draws& draws) {
         }
         if (draws.percent(40)) {
             const Target voter =
-                draws.in_any_order(file::names_of_voters(episode.scenario())).front();
+                draws.in_any_order(format::names_of_voters(episode.scenario())).front();
             const char* step =
                 cluster.has_zookeeper() ? "zab_epoch_stored" : "kraft_election_stored";
             const EventPattern stored{
@@ -243,7 +243,7 @@ void coordinator_moves(Episode& episode, Draws& draws) {
     const Scenario& scenario = episode.scenario();
     std::vector<TopicPlan> topics;
     for (const char* name : {"__consumer_offsets", "__transaction_state"}) {
-        if (const auto topic = file::find_topic(scenario, name)) topics.push_back(*topic);
+        if (const auto topic = format::find_topic(scenario, name)) topics.push_back(*topic);
     }
     topics = draws.some_of(topics, 60);
     if (draws.percent(50)) topics.push_back(scenario.topics.front());

@@ -47,11 +47,11 @@ decltype(FaultPlan::begins) draw_delay_start(const std::vector<FaultPlan>& other
 
 void draw_delays(const Features& features, Draws draws, Scenario& scenario) {
     const std::vector<FaultPlan> others = scenario.faults;
-    const file::OptionalWork work{.compaction = features.compaction || features.pipeline,
-                                  .groups = features.has_groups(),
-                                  .transactions = features.has_transactions()};
+    const format::OptionalWork work{.compaction = features.compaction || features.pipeline,
+                                    .groups = features.has_groups(),
+                                    .transactions = features.has_transactions()};
     for (const DelayPoint point :
-         draws.some_of(file::delay_points_of(scenario.cluster, work), 20)) {
+         draws.some_of(format::delay_points_of(scenario.cluster, work), 20)) {
         for (std::int32_t left = draws.number(1, 3); left > 0; --left) {
             FaultPlan fault{
                 .action = draw_inner_delay(point, draws), .begins = AtTime{0_s}, .drawn = true};

@@ -137,7 +137,7 @@ void end_faults(Scenario& scenario, sim::Duration end) {
 
 auto draw_episode_kind(const Features& features, const Scenario& scenario, Draws& draws) {
     using namespace episodes;
-    const bool has_elections = file::names_of_voters(scenario).size() > 1;
+    const bool has_elections = format::names_of_voters(scenario).size() > 1;
     if (has_elections && draws.split("voters").percent(12)) return &voters_fail_in_turn;
     const bool has_coordinators = features.has_groups() || features.has_transactions();
     if (has_coordinators && draws.split("coordinator").percent(15)) return &coordinator_moves;

@@ -18,10 +18,10 @@ namespace {
 
 /// Some messages of one API are lost, or arrive after their timeout.
 void lose_messages(Episode& episode, Draws& draws) {
-    const std::vector<std::string> apis = file::apis_of(episode.scenario());
+    const std::vector<std::string> apis = format::apis_of(episode.scenario());
     fault::Message lost{.api = draws.in_any_order(apis).front()};
     if (draws.percent(65)) lost.side = fault::Message::Side::kResponse;
-    const bool is_rare = std::ranges::count(apis, lost.api) < file::kOftenSent;
+    const bool is_rare = std::ranges::count(apis, lost.api) < format::kOftenSent;
     lost.chance = sim::Chance::percent(is_rare ? 40 : draws.one_of({5u, 20u}));
     if (draws.percent(35)) {
         lost.fate = fault::Message::Fate::kDelay;
@@ -40,7 +40,7 @@ void slow_down_fetches(Episode& episode, Draws& draws) {
 }
 
 void slow_down_syncs(Episode& episode, Draws& draws) {
-    const Target voters = file::target_of_voters(episode.scenario());
+    const Target voters = format::target_of_voters(episode.scenario());
     episode.add(
         fault::Disk{.target = draws.one_of<Target>({voters, voters, "brokers"}),
                     .fault = {.path = "*",

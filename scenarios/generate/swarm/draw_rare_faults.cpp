@@ -60,7 +60,7 @@ void read_group_offsets(Episode& episode, Draws& draws, sim::Duration lasts) {
 
 /// Answers a few requests of clients with any error that Kafka has for them.
 void answer_with_error(Episode& episode, Draws& draws, sim::Duration /*lasts*/) {
-    std::vector<std::string> apis = file::apis_of(episode.scenario());
+    std::vector<std::string> apis = format::apis_of(episode.scenario());
     std::erase_if(apis, [](const std::string& api) { return !fault::find_api_errors(api); });
     fault::Message answer{.api = draws.in_any_order(apis).front(),
                           .count = static_cast<std::uint64_t>(draws.number(1, 3)),

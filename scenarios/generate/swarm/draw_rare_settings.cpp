@@ -117,7 +117,7 @@ void vary_consumer(Draws& draws, ConsumerScenario& consumer) {
     if (consumer.config.contains("fetch.min.bytes")) consumer.config["fetch.max.wait.ms"] = "25";
     if (!consumer.group) return;
     if (draws.percent(15)) consumer.concurrent = true;
-    if (file::has_consumer_protocol(consumer) && draws.percent(40)) {
+    if (format::has_consumer_protocol(consumer) && draws.percent(40)) {
         consumer.config["group.remote.assignor"] = draws.one_of({"range", "range", "uniform"});
     }
 }

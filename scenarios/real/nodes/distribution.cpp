@@ -23,7 +23,7 @@ namespace assize::scenarios::real {
 namespace {
 
 constexpr std::string_view kPomOfKafka =
-#include "scenarios/real/nodes/pom.inc"
+#include "scenarios/real/nodes/pom.xml.inc"
     ;
 constexpr std::string_view kFolderInstead =
     "unpack a release from kafka.apache.org/downloads, and name it: --on kafka:FOLDER";

@@ -6,7 +6,7 @@
 #include <system_error>
 
 #include "model/config/words.h"
-#include "model/log/checkpoint_files.h"
+#include "model/log/recovery/checkpoint_files.h"
 #include "scenarios/os/output_file.h"
 #include "scenarios/real/nodes/cache.h"
 #include "scenarios/real/nodes/java.h"

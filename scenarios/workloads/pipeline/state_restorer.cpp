@@ -4,7 +4,7 @@
 #include <optional>
 #include <string_view>
 
-#include "model/client/admin.h"
+#include "model/client/admin/admin.h"
 #include "scenarios/workloads/record_facts.h"
 
 namespace assize::scenarios {

@@ -9,7 +9,7 @@
 #include "model/client/producer.h"
 #include "model/config/client_config.h"
 #include "scenarios/plan/plan.h"
-#include "scenarios/plan/send_stream.h"
+#include "scenarios/plan/records/send_stream.h"
 #include "scenarios/workloads/producer/send_journal.h"
 #include "scenarios/workloads/producer/sending_workload.h"
 #include "sim/fiber.h"

@@ -6,7 +6,7 @@
 
 #include "model/config/client_config.h"
 #include "scenarios/plan/plan.h"
-#include "scenarios/plan/send_stream.h"
+#include "scenarios/plan/records/send_stream.h"
 #include "scenarios/workloads/producer/chosen_aborts.h"
 #include "scenarios/workloads/producer/send_journal.h"
 #include "scenarios/workloads/producer/sending_workload.h"

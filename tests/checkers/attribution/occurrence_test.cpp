@@ -1,4 +1,4 @@
-#include "checkers/attribution/occurrence.h"
+#include "checkers/caveats/matching/occurrence.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

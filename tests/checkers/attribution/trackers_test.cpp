@@ -3,8 +3,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "checkers/attribution/trackers/stale_end_offsets.h"
-#include "checkers/attribution/trackers/stale_partition_counts.h"
+#include "checkers/caveats/trackers/stale_end_offsets.h"
+#include "checkers/caveats/trackers/stale_partition_counts.h"
 #include "tests/checkers/properties/told_trial.h"
 
 namespace assize::checkers {

@@ -1,4 +1,4 @@
-#include "checkers/history/read.h"
+#include "checkers/jepsen/history/read.h"
 
 #include <fmt/format.h>
 #include <gtest/gtest.h>

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "checkers/history/read.h"
+#include "checkers/jepsen/history/read.h"
 #include "tests/checkers/history/legal_history.h"
 
 namespace assize::checkers {

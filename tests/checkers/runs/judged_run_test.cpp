@@ -116,7 +116,7 @@ TEST(JudgedRun, packed_and_plain_entries_give_one_verdict_on_groups_and_pipeline
         all_to_one(plan, "1");
         plan.faults = {fault_at(1_s, fault::Cut{{"broker-1"}, {"broker-2", "broker-3"}}, 1500_ms),
                        fault_at(2_s, fault::Crash{"broker-1"}, 3_s)};
-        const auto verdict_with = [&](ledger::Packing sizes) {
+        const auto verdict_with = [&](state::Packing sizes) {
             const ScopedPacking packing(sizes);
             return properties_in_full(judged(plan));
         };

@@ -13,10 +13,10 @@
 namespace assize::checkers {
 namespace {
 
-using ledger::OffsetFate;
-using ledger::OffsetRow;
-using ledger::SendFate;
 using model::SendOutcome;
+using state::OffsetFate;
+using state::OffsetRow;
+using state::SendFate;
 
 /// "0:read 1:cut"
 std::string offsets(const Script& script, const char* partition = "orders-0") {

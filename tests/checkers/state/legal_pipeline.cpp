@@ -115,10 +115,10 @@ private:
                           std::size_t index) {
         const PartitionLog& input = inputs_[partition];
         const auto& [key, value] = input.records[static_cast<std::size_t>(offset)];
-        ledger::Fold& fold = folds_[{partition, key}];
+        state::Fold& fold = folds_[{partition, key}];
         fold.add(value);
         const std::string result = input.label + "@" + std::to_string(offset) + "/" +
-                                   ledger::in_digits(fold.count(), fold.value());
+                                   state::in_digits(fold.count(), fold.value());
         tell(worker.process,
              model::RecordTransformed{.group = kSums,
                                       .partition = input.label,
@@ -309,7 +309,7 @@ private:
                                       Writer{.process = 3, .name = "sums-2"}};
     std::vector<PartitionLog> inputs_;
     std::vector<PartitionLog> results_;
-    std::map<std::pair<std::size_t, std::string>, ledger::Fold> folds_;
+    std::map<std::pair<std::size_t, std::string>, state::Fold> folds_;
     std::int64_t offsets_ = 0;  // In __consumer_offsets.
 };
 

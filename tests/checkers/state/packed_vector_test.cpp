@@ -29,7 +29,7 @@ RC_GTEST_PROP(PackedVector, it_has_the_entries_of_a_vector_after_any_changes,
     sim::Random random(seed);
     const auto bits = static_cast<unsigned>(random.below(5));
     const ScopedPacking packing({.block_bits = bits, .plain_blocks = 1 + random.below(3)});
-    ledger::PackedVector<PackedEntry> packed;
+    state::PackedVector<PackedEntry> packed;
     std::vector<PackedEntry> plain;
     PackedEntry entry;
     std::uint64_t step = 0;
@@ -62,7 +62,7 @@ RC_GTEST_PROP(OffsetMap, it_has_the_entries_of_a_map_after_any_changes, (std::ui
         const auto offset = static_cast<std::int64_t>(random.below(1500)) - 100;
         return random.below(20) == 0 ? INT64_MAX - 1400 + offset : offset;
     };
-    ledger::OffsetMap<std::uint64_t> packed;
+    state::OffsetMap<std::uint64_t> packed;
     std::map<std::int64_t, std::uint64_t> plain, visited;
     for (int i = 0; i < 200; ++i) {
         const std::int64_t offset = any_offset();

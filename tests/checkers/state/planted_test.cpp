@@ -273,7 +273,7 @@ RC_GTEST_PROP(PlantedAnomalies, each_planted_anomaly_is_found, (std::uint64_t se
 
 RC_GTEST_PROP(PlantedAnomalies, packed_and_plain_entries_give_one_verdict, (std::uint64_t seed)) {
     const std::size_t kind = seed % (kExpected.size() + 1);
-    const auto verdict_with = [&](ledger::Packing sizes) {
+    const auto verdict_with = [&](state::Packing sizes) {
         const ScopedPacking packing(sizes);
         RandomHistory history(seed, static_cast<Planted>(kind));
         return properties_in_full(history.script->finish());

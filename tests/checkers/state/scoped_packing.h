@@ -12,18 +12,18 @@ namespace assize::checkers {
 class ScopedPacking {
 public:
     /// Packs after two entries.
-    static constexpr ledger::Packing kAtOnce{.block_bits = 1, .plain_blocks = 1};
+    static constexpr state::Packing kAtOnce{.block_bits = 1, .plain_blocks = 1};
     /// Keeps all entries in one std::vector.
-    static constexpr ledger::Packing kNever{.block_bits = 40, .plain_blocks = 1};
+    static constexpr state::Packing kNever{.block_bits = 40, .plain_blocks = 1};
 
-    explicit ScopedPacking(ledger::Packing packing)
-        : before_(std::exchange(ledger::packing_of_new_vectors, packing)) {}
-    ~ScopedPacking() { ledger::packing_of_new_vectors = before_; }
+    explicit ScopedPacking(state::Packing packing)
+        : before_(std::exchange(state::packing_of_new_vectors, packing)) {}
+    ~ScopedPacking() { state::packing_of_new_vectors = before_; }
     ScopedPacking(const ScopedPacking&) = delete;
     ScopedPacking& operator=(const ScopedPacking&) = delete;
 
 private:
-    ledger::Packing before_;
+    state::Packing before_;
 };
 
 /// Returns the texts, counts and witnesses of all properties.

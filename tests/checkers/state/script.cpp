@@ -11,13 +11,13 @@ namespace assize::checkers {
 using model::SendOutcome;
 
 struct Script::LedgerFeed final : sim::TraceSubscriber {
-    LedgerFeed(sim::Trace& of, ledger::Ledger& to) : trace(of), ledger(to) {
+    LedgerFeed(sim::Trace& of, state::Ledger& to) : trace(of), ledger(to) {
         trace.subscribe(*this);
     }
     ~LedgerFeed() override { trace.unsubscribe(*this); }
     void on_event(const sim::Event& event) override { ledger.on_event(event); }
     sim::Trace& trace;
-    ledger::Ledger& ledger;
+    state::Ledger& ledger;
 };
 
 RunConfig Script::with(ProducerSetup producer) {
@@ -462,8 +462,8 @@ const std::vector<GroupSummary>& Script::groups() {
     return finish().groups;
 }
 
-ledger::SendFate Script::fate(std::int64_t number) const {
-    const ledger::SendRef send = ledger_.sends().find(value_of(number));
+state::SendFate Script::fate(std::int64_t number) const {
+    const state::SendRef send = ledger_.sends().find(value_of(number));
     return ledger_.record_index().row_of(send).fate;
 }
 

@@ -135,8 +135,8 @@ public:
     std::string caveats(Anomaly anomaly, Scope scope, sim::EventId at = kEndOfRun) const {
         return caveats_for(judge_, anomaly, std::move(scope), at);
     }
-    const ledger::Ledger& ledger() const { return ledger_; }
-    ledger::SendFate fate(std::int64_t number) const;
+    const state::Ledger& ledger() const { return ledger_; }
+    state::SendFate fate(std::int64_t number) const;
 
     /// The records that groups processed, repeated and skipped. Nothing may be told afterwards.
     const std::vector<GroupSummary>& groups();
@@ -212,7 +212,7 @@ private:
     std::map<std::pair<std::string, std::int64_t>, std::optional<std::string>> keys_;
     std::map<std::string, std::int64_t> log_start_;
     CheckerSet judge_;
-    ledger::Ledger ledger_;
+    state::Ledger ledger_;
     struct LedgerFeed;
     std::unique_ptr<sim::TraceSubscriber> feed_;
     std::optional<InTransaction> transaction_;

@@ -5,7 +5,7 @@
 #include <set>
 
 #include "model/config/release.h"
-#include "model/node/controller_requests.h"
+#include "model/node/controller/controller_requests.h"
 #include "model/wire/api_key.h"
 
 namespace assize::model::broker {

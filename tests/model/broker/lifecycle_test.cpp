@@ -1,4 +1,4 @@
-#include "model/broker/lifecycle.h"
+#include "model/broker/kraft/lifecycle.h"
 
 #include <gtest/gtest.h>
 

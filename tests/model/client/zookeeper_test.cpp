@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "model/client/admin.h"
+#include "model/client/admin/admin.h"
 #include "model/client/consumer.h"
 #include "model/client/producer.h"
 #include "model/cluster.h"

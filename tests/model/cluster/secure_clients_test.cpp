@@ -3,7 +3,7 @@
 #include <fmt/format.h>
 #include <gtest/gtest.h>
 
-#include "model/client/admin.h"
+#include "model/client/admin/admin.h"
 #include "model/client/consumer.h"
 #include "model/client/producer.h"
 #include "model/config/parse.h"

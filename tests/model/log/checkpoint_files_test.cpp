@@ -1,4 +1,4 @@
-#include "model/log/checkpoint_files.h"
+#include "model/log/recovery/checkpoint_files.h"
 
 #include <gtest/gtest.h>
 #include <rapidcheck.h>

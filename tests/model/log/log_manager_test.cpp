@@ -1,4 +1,4 @@
-#include "model/log/log_manager.h"
+#include "model/log/manager/log_manager.h"
 
 #include <gtest/gtest.h>
 

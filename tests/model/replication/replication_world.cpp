@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "model/broker/handlers/fetch_response.h"
-#include "model/log/log_manager.h"
+#include "model/log/manager/log_manager.h"
 #include "model/log/partition_log.h"
 #include "model/rpc/resolve.h"
 #include "model/rpc/server.h"

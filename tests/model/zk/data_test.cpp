@@ -1,10 +1,10 @@
-#include "model/zk/data.h"
+#include "model/znodes/data.h"
 
 #include <gtest/gtest.h>
 
 #include <string>
 
-namespace assize::model::zk {
+namespace assize::model::znodes {
 namespace {
 
 using metadata::to_broker_ids;
@@ -91,4 +91,4 @@ TEST(ReplicaAssignment, NewTargetOfAMoveStartsFromTheOriginalReplicas) {
 }
 
 }  // namespace
-}  // namespace assize::model::zk
+}  // namespace assize::model::znodes

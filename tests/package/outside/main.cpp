@@ -1,5 +1,5 @@
 #include <fmt/format.h>
-#include <model/client/admin.h>
+#include <model/client/admin/admin.h>
 #include <model/client/producer.h>
 #include <model/cluster.h>
 

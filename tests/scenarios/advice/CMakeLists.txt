@@ -11,7 +11,7 @@ assize_test(
   incidents.cpp
   with_advice.cpp
   DEPENDS
-  assize::scenarios
+  assize_tools
   GTest::gmock)
 target_compile_definitions(scenarios_advice_test
                            PRIVATE ASSIZE_SCENARIO_FOLDER="${scenario_library}"

@@ -1,4 +1,4 @@
-#include "scenarios/app_hunt/aimed_faults.h"
+#include "scenarios/tools/hunt/app/aimed_faults.h"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "scenarios/app_hunt/shrink_by_sessions.h"
+#include "scenarios/tools/hunt/app/shrink_by_sessions.h"
 
 #include <gtest/gtest.h>
 

@@ -11,7 +11,7 @@ assize_test(
   report_test.cpp
   search_test.cpp
   DEPENDS
-  assize::scenarios
+  assize_tools
   GTest::gmock)
 target_compile_definitions(scenarios_audit_test
                            PRIVATE ASSIZE_SOURCE_FOLDER="${PROJECT_SOURCE_DIR}")

@@ -5,7 +5,7 @@
 #include <string>
 
 #include "reports/html/document_html.h"
-#include "scenarios/audit/report/audit_report.h"
+#include "scenarios/tools/audit/report/audit_report.h"
 
 namespace assize::scenarios::audit {
 namespace {

@@ -6,15 +6,15 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/audit/cluster/changes.h"
-#include "scenarios/audit/cluster/fault_rows.h"
-#include "scenarios/audit/read/read_files.h"
-#include "scenarios/audit/search/examples.h"
-#include "scenarios/audit/search/fix_search.h"
-#include "scenarios/audit/search/price.h"
-#include "scenarios/audit/search/run_audit.h"
 #include "scenarios/format/plan_file.h"
 #include "scenarios/os/private_folder.h"
+#include "scenarios/tools/audit/cluster/changes.h"
+#include "scenarios/tools/audit/cluster/fault_rows.h"
+#include "scenarios/tools/audit/read/read_files.h"
+#include "scenarios/tools/audit/search/examples.h"
+#include "scenarios/tools/audit/search/fix_search.h"
+#include "scenarios/tools/audit/search/price.h"
+#include "scenarios/tools/audit/search/run_audit.h"
 
 namespace assize::scenarios::audit {
 namespace {

@@ -1,5 +1,3 @@
-# The program's own files are no library: what a test takes of them is compiled along with it.
-set(cli "${PROJECT_SOURCE_DIR}/scenarios/cli")
 assize_test(
   scenarios_cli_test
   LABEL cli
@@ -8,18 +6,8 @@ assize_test(
   differences_test.cpp
   limit_guard_test.cpp
   second_run_test.cpp
-  "${cli}/confirm/differences.cpp"
-  "${cli}/interrupt.cpp"
-  "${cli}/limits.cpp"
-  "${cli}/output/aligned_runs.cpp"
-  "${cli}/output/fault_list.cpp"
-  "${cli}/output/print_error.cpp"
-  "${cli}/output/first_difference.cpp"
-  "${cli}/second_run.cpp"
-  "${cli}/options/seed.cpp"
   DEPENDS
-  assize::scenarios
-  CLI11::CLI11
+  assize_tools
   GTest::gmock)
 
 assize_script_test(caveats SCRIPT caveats_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>)

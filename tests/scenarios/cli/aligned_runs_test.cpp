@@ -1,4 +1,4 @@
-#include "scenarios/cli/output/aligned_runs.h"
+#include "scenarios/tools/inspect/aligned_runs.h"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "scenarios/cli/confirm/differences.h"
+#include "scenarios/tools/confirm/differences.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

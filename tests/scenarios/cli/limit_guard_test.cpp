@@ -4,9 +4,9 @@
 #include <cstdlib>
 #include <ctime>
 
-#include "scenarios/cli/interrupt.h"
-#include "scenarios/cli/limits.h"
+#include "scenarios/console/interrupt.h"
 #include "scenarios/os/stopwatch.h"
+#include "scenarios/tools/run/limits.h"
 
 namespace assize::scenarios {
 namespace {

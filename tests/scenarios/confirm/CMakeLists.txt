@@ -6,7 +6,7 @@ assize_test(
   adaptation_test.cpp
   anomaly_test.cpp
   DEPENDS
-  assize::scenarios
+  assize_tools
   GTest::gmock)
 target_compile_definitions(scenarios_confirm_test
                            PRIVATE ASSIZE_SCENARIO_FOLDER="${scenario_library}")

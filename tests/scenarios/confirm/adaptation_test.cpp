@@ -1,12 +1,12 @@
-#include "scenarios/confirm/adaptation.h"
+#include "scenarios/tools/confirm/adaptation.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "scenarios/confirm/stretched_times.h"
 #include "scenarios/format/plan_file.h"
 #include "scenarios/generate/plan_of.h"
 #include "scenarios/real/refusals.h"
+#include "scenarios/tools/confirm/stretched_times.h"
 #include "tests/scenarios/library/library_file.h"
 
 namespace assize::scenarios::confirm {

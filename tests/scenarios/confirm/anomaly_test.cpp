@@ -1,4 +1,4 @@
-#include "scenarios/confirm/anomaly.h"
+#include "scenarios/tools/confirm/anomaly.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -10,7 +10,7 @@
 #include "scenarios/format/plan_file.h"
 #include "scenarios/format/read_scenario.h"
 #include "scenarios/generate/random_faults.h"
-#include "scenarios/plan/send_stream.h"
+#include "scenarios/plan/records/send_stream.h"
 #include "sim/reseeding.h"
 #include "tests/scenarios/format/files.h"
 
@@ -141,7 +141,7 @@ void expect_readable(const Plan& plan) {
 std::vector<std::string> possible_in(std::string_view cluster, std::vector<std::string> names) {
     const ClusterScenario mode{.zookeepers = cluster.find("zookeepers") == cluster.npos ? 0 : 1};
     std::erase_if(names, [&](const std::string& name) {
-        return !file::validate_mode_of({name}, mode).empty();
+        return !format::validate_mode_of({name}, mode).empty();
     });
     return names;
 }
@@ -162,8 +162,8 @@ TEST(PlanOfAScenario, CanBeReadWithAnyRandomFaultInAnyCluster) {
                 "random_faults = [{{ every = '100ms', at_once = 100, targets = ['{}'], "
                 "kinds = ['{}'], moments = ['{}'] }}]\n",
                 cluster, target,
-                fmt::join(possible_in(cluster, file::random_fault_kinds()), "', '"),
-                fmt::join(possible_in(cluster, file::random_moment_names()), "', '")));
+                fmt::join(possible_in(cluster, format::random_fault_kinds()), "', '"),
+                fmt::join(possible_in(cluster, format::random_moment_names()), "', '")));
             expect_readable(plan_of(scenario, 1));
         }
     }

@@ -39,9 +39,9 @@ TEST(Racks, GoInTurnToEachKindOfNodeAndAConsumerIsInItsClientRack) {
     ByHost zookeeper = kraft;
     kraft.insert({{"controller-101", "a"}, {"controller-102", "b"}, {"controller-103", "a"}});
     zookeeper.insert({{"zookeeper-1", "a"}, {"zookeeper-2", "b"}, {"zookeeper-3", "c"}});
-    EXPECT_EQ(file::racks_by_host(plan_of(with_racks(clients), 1)), kraft);
+    EXPECT_EQ(format::racks_by_host(plan_of(with_racks(clients), 1)), kraft);
     const std::string ensemble = "cluster.zookeepers = 3\ncluster.nodes.zookeeper-3.rack = 'c'";
-    EXPECT_EQ(file::racks_by_host(plan_of(with_racks(clients + ensemble), 1)), zookeeper);
+    EXPECT_EQ(format::racks_by_host(plan_of(with_racks(clients + ensemble), 1)), zookeeper);
 }
 
 TEST(Racks, ThatDoNotExistAreRefusedAtTheirPlace) {
@@ -92,12 +92,12 @@ TEST(DrawnPlans, CanBeReadAgainWhateverTheClusterAndTheTarget) {
         Scenario scenario = with_racks(common + cluster);
         RandomFaults& faults = scenario.random_faults.at(0);
         for (std::uint64_t seed = 1; seed <= 6; ++seed) {
-            faults.kinds = file::random_fault_kinds();
+            faults.kinds = format::random_fault_kinds();
             faults.moments.clear();
-            if (seed % 2 == 0) faults.moments = file::random_moment_names();
+            if (seed % 2 == 0) faults.moments = format::random_moment_names();
             for (auto* names : {&faults.kinds, &faults.moments}) {
                 std::erase_if(*names, [&](const std::string& name) {
-                    return !file::validate_mode_of({name}, scenario.cluster).empty();
+                    return !format::validate_mode_of({name}, scenario.cluster).empty();
                 });
             }
             const Plan plan = plan_of(scenario, seed);

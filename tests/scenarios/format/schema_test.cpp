@@ -18,10 +18,10 @@ namespace assize::scenarios {
 namespace {
 
 using Json = nlohmann::json;
-using file::Language;
+using format::Language;
 
 // Finds keys of a text that its schema does not have. If a schema has alternatives, any may match.
-void find_unknown(const Json& schema, const file::Value& value, const std::string& path,
+void find_unknown(const Json& schema, const format::Value& value, const std::string& path,
                   std::vector<std::string>& unknown) {
     if (schema.contains("anyOf")) {
         std::vector<std::string> fewest{"?"};
@@ -35,16 +35,16 @@ void find_unknown(const Json& schema, const file::Value& value, const std::strin
         unknown.insert(unknown.end(), fewest.begin(), fewest.end());
         return;
     }
-    if (const file::Array* array = value.array()) {
+    if (const format::Array* array = value.array()) {
         if (!schema.contains("items")) return;
-        for (const file::Value& each : *array) {
+        for (const format::Value& each : *array) {
             find_unknown(schema["items"], each, path + "[]", unknown);
         }
     }
-    const file::Table* table = value.table();
+    const format::Table* table = value.table();
     if (!table) return;
     if (schema.value("type", "") != "object") return unknown.push_back(path + " is a table");
-    for (const file::Entry& each : table->entries) {
+    for (const format::Entry& each : table->entries) {
         const std::string below = path + "." + each.key;
         if (schema.contains("properties") && schema["properties"].contains(each.key)) {
             find_unknown(schema["properties"][each.key], each.value, below, unknown);
@@ -57,10 +57,10 @@ void find_unknown(const Json& schema, const file::Value& value, const std::strin
 }
 
 std::vector<std::string> unknown_keys(Language language, const std::string& text) {
-    auto table = file::read_toml(text, "test.toml");
+    auto table = format::read_toml(text, "test.toml");
     EXPECT_TRUE(table);
     std::vector<std::string> unknown;
-    find_unknown(Json::parse(json_schema(language)), file::Value::of(*table), "", unknown);
+    find_unknown(Json::parse(json_schema(language)), format::Value::of(*table), "", unknown);
     return unknown;
 }
 
@@ -97,7 +97,7 @@ TEST(JsonSchema, SaysOfEveryKeyWhatItIs) {
 
 template <class S>
 void expect_documented(const std::string& manual) {
-    for (const file::Field<S>& each : file::fields<S>()) {
+    for (const format::Field<S>& each : format::fields<S>()) {
         EXPECT_NE(manual.find(each.name), std::string::npos) << each.name;
     }
 }
@@ -119,7 +119,7 @@ TEST(Manual, HasEveryKey) {
     expect_documented<AppPlan>(manual);
     expect_documented<DeliveryPlan>(manual);
     expect_documented<PhaseScenario>(manual);
-    expect_documented<file::FaultTable>(manual);
+    expect_documented<format::FaultTable>(manual);
     expect_documented<EventPattern>(manual);
     expect_documented<RandomFaults>(manual);
 }

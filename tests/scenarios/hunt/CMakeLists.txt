@@ -21,7 +21,7 @@ assize_test(
   workers/outcome_record_test.cpp
   workers/workers_test.cpp
   DEPENDS
-  assize::scenarios)
+  assize_tools)
 target_compile_definitions(scenarios_hunt_test
                            PRIVATE ASSIZE_REGRESSIONS="${CMAKE_CURRENT_SOURCE_DIR}/regressions"
                                    ASSIZE_MUSEUM="${PROJECT_SOURCE_DIR}/docs/museum")

@@ -1,4 +1,4 @@
-#include "scenarios/hunt/hunt.h"
+#include "scenarios/tools/hunt/hunt.h"
 
 #include <gtest/gtest.h>
 #include <unistd.h>

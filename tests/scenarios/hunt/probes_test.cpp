@@ -1,4 +1,4 @@
-#include "scenarios/hunt/probes.h"
+#include "scenarios/batch/observers/probes/probes.h"
 
 #include <gtest/gtest.h>
 

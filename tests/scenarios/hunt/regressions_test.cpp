@@ -11,9 +11,9 @@
 #include <string>
 #include <vector>
 
+#include "scenarios/batch/observers/probes/probes.h"
+#include "scenarios/batch/results/plan_comment.h"
 #include "scenarios/format/plan_file.h"
-#include "scenarios/hunt/probes.h"
-#include "scenarios/hunt/results/plan_comment.h"
 #include "scenarios/os/input_file.h"
 #include "scenarios/run/run.h"
 

@@ -1,4 +1,4 @@
-#include "scenarios/hunt/shard.h"
+#include "scenarios/batch/shard.h"
 
 #include <gtest/gtest.h>
 

@@ -1,11 +1,11 @@
-#include "scenarios/hunt/trace_features.h"
+#include "scenarios/batch/observers/trace_features.h"
 
 #include <gtest/gtest.h>
 
 #include <set>
 
 #include "model/facts.h"
-#include "scenarios/hunt/results/growth.h"
+#include "scenarios/tools/hunt/growth.h"
 #include "sim/facts.h"
 
 namespace assize::scenarios {

@@ -14,7 +14,7 @@ assize_test(
   stories_test.cpp
   with_zookeeper_test.cpp
   DEPENDS
-  assize::scenarios)
+  assize_tools)
 target_compile_definitions(
   scenarios_library_test PRIVATE ASSIZE_SCENARIO_FOLDER="${scenario_library}"
                                  ASSIZE_BYSTANDERS="${CMAKE_CURRENT_SOURCE_DIR}/bystanders")

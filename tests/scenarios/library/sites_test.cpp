@@ -6,9 +6,9 @@
 #include <string>
 #include <vector>
 
+#include "scenarios/batch/shrink/dangling.h"
+#include "scenarios/batch/shrink/simplify.h"
 #include "scenarios/generate/plan_of.h"
-#include "scenarios/hunt/shrink/dangling.h"
-#include "scenarios/hunt/shrink/simplify.h"
 #include "tests/scenarios/library/library_file.h"
 #include "tests/scenarios/run/recorded.h"
 

@@ -6,8 +6,8 @@
 #include <algorithm>
 #include <sstream>
 
-#include "checkers/history/read.h"
 #include "checkers/jepsen/check.h"
+#include "checkers/jepsen/history/read.h"
 #include "scenarios/run/run.h"
 #include "tests/scenarios/run/plans.h"
 

@@ -1,3 +1,3 @@
 assize_test(scenarios_serve_test LABEL serve SOURCES transaction_account_test.cpp
             recorder/send_numbers_test.cpp DEPENDS
-            assize::scenarios)
+            assize_tools)

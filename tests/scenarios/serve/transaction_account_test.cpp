@@ -1,8 +1,8 @@
-#include "scenarios/serve/recorder/transaction_account.h"
+#include "scenarios/tools/serve/recorder/transaction_account.h"
 
 #include <gtest/gtest.h>
 
-#include "scenarios/serve/recorder/offset_ranges.h"
+#include "scenarios/tools/serve/recorder/offset_ranges.h"
 
 namespace assize::scenarios::serve {
 namespace {

@@ -8,8 +8,8 @@
 #include "model/broker/zookeeper/services.h"
 #include "model/metadata/admin_rules.h"
 #include "model/metadata/topic_name.h"
-#include "model/zk/data.h"
-#include "model/zk/paths.h"
+#include "model/znodes/data.h"
+#include "model/znodes/paths.h"
 #include "sim/process.h"
 #include "sim/simulation.h"
 
@@ -20,7 +20,7 @@ namespace {
 using metadata::Decision;
 using wire::ErrorCode;
 
-auto zookeeper_failure(const zk::Reply& reply) {
+auto zookeeper_failure(const znodes::Reply& reply) {
     return metadata::refuse(ErrorCode::kUnknownServerError,
                             fmt::format("ZooKeeper: {}", to_string(reply.error)));
 }
@@ -39,16 +39,16 @@ auto too_many_partitions() {
     return metadata::refuse(ErrorCode::kPolicyViolation, "Too many partitions for one request.");
 }
 
-zk::ConfigChange entity_of(const metadata::ConfigResource& resource) {
+znodes::ConfigChange entity_of(const metadata::ConfigResource& resource) {
     if (resource.type == metadata::ConfigResourceType::kTopic) return {"topics", resource.name};
-    return {"brokers", resource.name.empty() ? zk::kDefaultEntity : resource.name};
+    return {"brokers", resource.name.empty() ? znodes::kDefaultEntity : resource.name};
 }
 
 }  // namespace
 
 Decision<CreatedTopic> AdminZkClient::create_topic(const wire::CreateTopicsRequest::Topic& topic,
                                                    ValidateOnly validate_only) {
-    zk::KafkaZkClient& client = broker_.zookeeper->client;
+    znodes::KafkaZkClient& client = broker_.zookeeper->client;
     sim::Random random = random_for(topic.name);
     if (broker_.image().topics.find(topic.name)) return topic_exists(topic.name);
     auto replicas = place_new_topic(broker_.image(), broker_.config, topic,
@@ -62,31 +62,31 @@ Decision<CreatedTopic> AdminZkClient::create_topic(const wire::CreateTopicsReque
         .id = Uuid(), .replicas = std::move(*replicas), .settings = std::move(*settings)};
     if (validate_only == ValidateOnly::kYes) return created;
 
-    const zk::Reply configured = client.set_or_create(fiber_, zk::config_path("topics", topic.name),
-                                                      zk::encode_config(created.settings));
+    const znodes::Reply configured = client.set_or_create(
+        fiber_, znodes::config_path("topics", topic.name), znodes::encode_config(created.settings));
     if (!configured.ok()) return zookeeper_failure(configured);
-    created.id = zk::random_uuid(random);
-    zk::TopicAssignment assignment{.id = created.id};
+    created.id = znodes::random_uuid(random);
+    znodes::TopicAssignment assignment{.id = created.id};
     for (const metadata::BrokerIds& each : created.replicas)
         assignment.partitions.push_back({.replicas = each});
     // After a lost reply, the repeated request finds the znode, and the client is told so.
-    const zk::Reply reply =
-        client.create_recursive(fiber_, zk::topic_path(topic.name), zk::encode_topic(assignment));
-    if (reply.error == zk::Error::kNodeExists) return topic_exists(topic.name);
+    const znodes::Reply reply = client.create_recursive(fiber_, znodes::topic_path(topic.name),
+                                                        znodes::encode_topic(assignment));
+    if (reply.error == znodes::Error::kNodeExists) return topic_exists(topic.name);
     if (!reply.ok()) return zookeeper_failure(reply);
     return created;
 }
 
 Decision<void> AdminZkClient::check_is_new(const std::string& topic) {
     if (auto named = metadata::check_topic_name(topic); !named) return named;
-    for (const std::string& path : {zk::delete_topic_path(topic), zk::topic_path(topic)}) {
+    for (const std::string& path : {znodes::delete_topic_path(topic), znodes::topic_path(topic)}) {
         const auto found = exists(path);
         if (!found) return sim::Failure(found.error());
         if (*found) return topic_exists(topic);
     }
     if (topic.find_first_of("._") == std::string::npos) return {};
-    const zk::Reply all =
-        broker_.zookeeper->client.call(fiber_, zk::Request::get_children(zk::kTopicsPath));
+    const znodes::Reply all =
+        broker_.zookeeper->client.call(fiber_, znodes::Request::get_children(znodes::kTopicsPath));
     if (!all.ok()) return zookeeper_failure(all);
     if (std::ranges::count(all.children, topic) > 0) return topic_exists(topic);
     for (const std::string& other : all.children) {
@@ -101,13 +101,13 @@ Decision<void> AdminZkClient::check_is_new(const std::string& topic) {
 Decision<void> AdminZkClient::add_partitions(const wire::CreatePartitionsRequest::Topic& wanted,
                                              ValidateOnly validate_only) {
     if (!metadata::is_valid_topic_name(wanted.name)) return no_such_topic(wanted.name);
-    zk::KafkaZkClient& client = broker_.zookeeper->client;
-    const std::string path = zk::topic_path(wanted.name);
-    const zk::Reply read = client.call(fiber_, zk::Request::get_data(path));
-    if (!read.ok() && read.error != zk::Error::kNoNode) return zookeeper_failure(read);
-    auto topic = zk::decode_topic(read.data);
+    znodes::KafkaZkClient& client = broker_.zookeeper->client;
+    const std::string path = znodes::topic_path(wanted.name);
+    const znodes::Reply read = client.call(fiber_, znodes::Request::get_data(path));
+    if (!read.ok() && read.error != znodes::Error::kNoNode) return zookeeper_failure(read);
+    auto topic = znodes::decode_topic(read.data);
     if (!topic || topic->partitions.empty()) return no_such_topic(wanted.name);
-    if (std::ranges::any_of(topic->partitions, &zk::ReplicaAssignment::is_reassigning)) {
+    if (std::ranges::any_of(topic->partitions, &znodes::ReplicaAssignment::is_reassigning)) {
         return metadata::refuse(
             ErrorCode::kReassignmentInProgress,
             fmt::format("A partition of the topic '{}' is being reassigned.", wanted.name));
@@ -124,26 +124,26 @@ Decision<void> AdminZkClient::add_partitions(const wire::CreatePartitionsRequest
     if (more->size() > metadata::kNewPartitionsMax) return too_many_partitions();
     if (validate_only == ValidateOnly::kYes) return {};
     for (const metadata::BrokerIds& each : *more) topic->partitions.push_back({.replicas = each});
-    const zk::Reply written =
-        client.call(fiber_, zk::Request::set_data(path, zk::encode_topic(*topic)));
+    const znodes::Reply written =
+        client.call(fiber_, znodes::Request::set_data(path, znodes::encode_topic(*topic)));
     if (!written.ok()) return zookeeper_failure(written);
     return {};
 }
 
 Decision<void> AdminZkClient::mark_for_deletion(const std::string& topic) {
     if (auto found = check_topic_exists(topic); !found) return found;
-    const zk::Reply reply =
-        broker_.zookeeper->client.create_recursive(fiber_, zk::delete_topic_path(topic));
-    if (!reply.ok() && reply.error != zk::Error::kNodeExists) return zookeeper_failure(reply);
+    const znodes::Reply reply =
+        broker_.zookeeper->client.create_recursive(fiber_, znodes::delete_topic_path(topic));
+    if (!reply.ok() && reply.error != znodes::Error::kNodeExists) return zookeeper_failure(reply);
     return {};
 }
 
 Decision<config::Settings> AdminZkClient::read_settings(const metadata::ConfigResource& resource) {
     const auto [type, entity] = entity_of(resource);
-    const zk::Reply reply = broker_.zookeeper->client.call(
-        fiber_, zk::Request::get_data(zk::config_path(type, entity)));
-    if (!reply.ok() && reply.error != zk::Error::kNoNode) return zookeeper_failure(reply);
-    return zk::decode_config(reply.data).value_or(config::Settings());
+    const znodes::Reply reply = broker_.zookeeper->client.call(
+        fiber_, znodes::Request::get_data(znodes::config_path(type, entity)));
+    if (!reply.ok() && reply.error != znodes::Error::kNoNode) return zookeeper_failure(reply);
+    return znodes::decode_config(reply.data).value_or(config::Settings());
 }
 
 Decision<void> AdminZkClient::write_settings(const metadata::ConfigResource& resource,
@@ -151,20 +151,21 @@ Decision<void> AdminZkClient::write_settings(const metadata::ConfigResource& res
     if (resource.type == metadata::ConfigResourceType::kTopic) {
         if (auto found = check_topic_exists(resource.name); !found) return found;
     }
-    zk::KafkaZkClient& client = broker_.zookeeper->client;
-    const zk::ConfigChange change = entity_of(resource);
-    zk::Reply reply = client.set_or_create(fiber_, zk::config_path(change.type, change.entity),
-                                           zk::encode_config(settings));
+    znodes::KafkaZkClient& client = broker_.zookeeper->client;
+    const znodes::ConfigChange change = entity_of(resource);
+    znodes::Reply reply = client.set_or_create(
+        fiber_, znodes::config_path(change.type, change.entity), znodes::encode_config(settings));
     if (!reply.ok()) return zookeeper_failure(reply);
-    reply = client.call(
-        fiber_, zk::Request::create(zk::kConfigChangePrefix, zk::encode_config_change(change),
-                                    zookeeper::CreateMode::kPersistentSequential));
+    reply =
+        client.call(fiber_, znodes::Request::create(znodes::kConfigChangePrefix,
+                                                    znodes::encode_config_change(change),
+                                                    zookeeper::CreateMode::kPersistentSequential));
     if (!reply.ok()) return zookeeper_failure(reply);
     return {};
 }
 
 Decision<void> AdminZkClient::check_topic_exists(const std::string& topic) {
-    const auto found = exists(zk::topic_path(topic));
+    const auto found = exists(znodes::topic_path(topic));
     if (!found) return sim::Failure(found.error());
     if (!*found) return no_such_topic(topic);
     return {};
@@ -180,9 +181,9 @@ sim::Random AdminZkClient::random_for(const std::string& topic) const {
 }
 
 Decision<bool> AdminZkClient::exists(std::string path) {
-    const zk::Reply reply =
-        broker_.zookeeper->client.call(fiber_, zk::Request::exists(std::move(path)));
-    if (!reply.ok() && reply.error != zk::Error::kNoNode) return zookeeper_failure(reply);
+    const znodes::Reply reply =
+        broker_.zookeeper->client.call(fiber_, znodes::Request::exists(std::move(path)));
+    if (!reply.ok() && reply.error != znodes::Error::kNoNode) return zookeeper_failure(reply);
     return reply.ok();
 }
 

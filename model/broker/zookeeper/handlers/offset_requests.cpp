@@ -2,12 +2,12 @@
 #include <string>
 #include <vector>
 
-#include "model/broker/handlers/group_offsets.h"
+#include "model/broker/handlers/coordinators/group_offsets.h"
 #include "model/broker/handlers/list_offsets.h"
 #include "model/broker/zookeeper/handlers/admin_requests.h"
 #include "model/broker/zookeeper/services.h"
-#include "model/zk/data.h"
-#include "model/zk/paths.h"
+#include "model/znodes/data.h"
+#include "model/znodes/paths.h"
 #include "model/zookeeper/path.h"
 
 namespace assize::model::broker {
@@ -26,8 +26,9 @@ ErrorCode store_offset(sim::Fiber& fiber, BrokerServices& broker, const std::str
         broker.config.offset_metadata_max_bytes) {
         return ErrorCode::kOffsetMetadataTooLarge;
     }
-    const zk::Reply reply = broker.zookeeper->client.set_or_create(
-        fiber, zk::consumer_offset_path(group, partition), std::to_string(commit.committed_offset));
+    const znodes::Reply reply = broker.zookeeper->client.set_or_create(
+        fiber, znodes::consumer_offset_path(group, partition),
+        std::to_string(commit.committed_offset));
     return reply.ok() ? ErrorCode::kNone : ErrorCode::kUnknownServerError;
 }
 
@@ -54,11 +55,13 @@ sim::Result<std::int64_t, ErrorCode> read_offset(sim::Fiber& fiber, BrokerServic
                                                  const TopicPartition& partition) {
     if (!broker.image().topics.find(partition))
         return sim::Failure(ErrorCode::kUnknownTopicOrPartition);
-    const std::string path = zk::consumer_offset_path(group, partition);
+    const std::string path = znodes::consumer_offset_path(group, partition);
     if (!zookeeper::is_valid_path(path)) return sim::Failure(ErrorCode::kUnknownServerError);
-    const zk::Reply reply = broker.zookeeper->client.call(fiber, zk::Request::get_data(path));
-    if (reply.error == zk::Error::kNoNode) return sim::Failure(ErrorCode::kUnknownTopicOrPartition);
-    const auto offset = zk::decode_number(reply.data);
+    const znodes::Reply reply =
+        broker.zookeeper->client.call(fiber, znodes::Request::get_data(path));
+    if (reply.error == znodes::Error::kNoNode)
+        return sim::Failure(ErrorCode::kUnknownTopicOrPartition);
+    const auto offset = znodes::decode_number(reply.data);
     if (!offset) return sim::Failure(ErrorCode::kUnknownServerError);
     return *offset;
 }

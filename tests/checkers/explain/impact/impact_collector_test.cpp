@@ -148,7 +148,7 @@ TEST(Account, two_copies_that_nobody_read_twice_are_deleted_and_no_duplicate) {
     script.delete_below(2);
     script.final_read(2, 2, {});
     EXPECT_EQ(script.finish().run_impact.repeated, 0);
-    EXPECT_EQ(script.fate(0), ledger::SendFate::kDeleted);
+    EXPECT_EQ(script.fate(0), state::SendFate::kDeleted);
     EXPECT_EQ(script.status(Property::kAtMostOnce), "held");
 }
 

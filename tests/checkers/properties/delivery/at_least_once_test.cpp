@@ -172,7 +172,7 @@ TEST(AtLeastOnce, a_record_that_a_new_leader_lacks_is_missing_and_the_witness_te
     ASSERT_EQ(verdict.witness.size(), 7u);
     EXPECT_EQ(verdict.witness[4].role, "broker 2 leads, without it");
     EXPECT_EQ(verdict.witness[5].role, "a replica drops producer-1/1");
-    EXPECT_EQ(script.fate(1), ledger::SendFate::kLost);
+    EXPECT_EQ(script.fate(1), state::SendFate::kLost);
 }
 
 TEST(AtLeastOnce, a_record_lost_with_acks_1_is_missing_but_was_not_promised) {

@@ -76,12 +76,12 @@ void PipelineScript::work(std::string_view worker, std::int64_t from, std::int64
 }
 
 void PipelineScript::transform(std::int64_t input) {
-    ledger::Fold fold;
+    state::Fold fold;
     for (std::int64_t n = 0; n <= input; ++n) fold.add("producer-1/" + std::to_string(n));
     const std::uint64_t value = fold.value() + (breaks_fold_ ? 1 : 0);
     breaks_fold_ = false;
     const std::string result =
-        "orders-0@" + std::to_string(input) + "/" + ledger::in_digits(fold.count(), value);
+        "orders-0@" + std::to_string(input) + "/" + state::in_digits(fold.count(), value);
     const std::string origin = "producer-1/" + std::to_string(input);
     const std::int64_t number = sends_[worker_]++;
     tell(worker_,

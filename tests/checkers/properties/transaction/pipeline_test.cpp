@@ -18,15 +18,15 @@ std::string first_cause(const PipelineSummary& summary) {
 }
 
 TEST(ProvenanceTest, the_fold_of_a_key_is_fnv_over_its_inputs) {
-    ledger::Fold fold;
+    state::Fold fold;
     fold.add("producer-1/0");
-    EXPECT_EQ(ledger::in_digits(fold.count(), fold.value()), "1/8294b559b5744f92");
+    EXPECT_EQ(state::in_digits(fold.count(), fold.value()), "1/8294b559b5744f92");
     fold.add("producer-1/3");
-    EXPECT_EQ(ledger::in_digits(fold.count(), fold.value()), "2/1771555eab1aa204");
+    EXPECT_EQ(state::in_digits(fold.count(), fold.value()), "2/1771555eab1aa204");
 }
 
 TEST(ProvenanceTest, a_result_states_its_origin) {
-    const auto found = ledger::Provenance::parse("my-orders-0@51/2/1771555eab1aa204");
+    const auto found = state::Provenance::parse("my-orders-0@51/2/1771555eab1aa204");
     ASSERT_TRUE(found);
     EXPECT_EQ(found->partition, "my-orders-0");
     EXPECT_EQ(found->offset, 51);
@@ -34,7 +34,7 @@ TEST(ProvenanceTest, a_result_states_its_origin) {
     EXPECT_EQ(found->fold, 0x1771555eab1aa204u);
     for (const char* text : {"", "/", "//", "@", "producer-1/41", "orders-0@5/2", "orders-0@5/2/ff",
                              "orders-0@/2/1771555eab1aa204", "5/2/1771555eab1aa204"}) {
-        EXPECT_FALSE(ledger::Provenance::parse(text)) << text;
+        EXPECT_FALSE(state::Provenance::parse(text)) << text;
     }
 }
 

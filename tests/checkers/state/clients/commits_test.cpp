@@ -6,7 +6,7 @@
 #include <optional>
 #include <string_view>
 
-namespace assize::checkers::ledger {
+namespace assize::checkers::state {
 namespace {
 
 /// The coordinator of epoch 2 has written a pending offset, and that of epoch 3 commits it.
@@ -96,4 +96,4 @@ TEST_F(TruncatedOffsetTest, is_void_only_if_a_later_coordinator_lacks_it) {
 }
 
 }  // namespace
-}  // namespace assize::checkers::ledger
+}  // namespace assize::checkers::state

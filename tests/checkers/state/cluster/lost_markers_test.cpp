@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <vector>
 
-namespace assize::checkers::ledger {
+namespace assize::checkers::state {
 namespace {
 
 using enum TransactionPart;
@@ -70,4 +70,4 @@ TEST(LostMarkersTest, the_marker_of_another_producer_ends_nothing) {
 }
 
 }  // namespace
-}  // namespace assize::checkers::ledger
+}  // namespace assize::checkers::state

@@ -1,4 +1,4 @@
-#include "model/client/consumer/classic_member.h"
+#include "model/client/consumer/group/classic_member.h"
 
 #include <gtest/gtest.h>
 

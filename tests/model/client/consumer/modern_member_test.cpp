@@ -1,4 +1,4 @@
-#include "model/client/consumer/modern_member.h"
+#include "model/client/consumer/group/modern_member.h"
 
 #include <gtest/gtest.h>
 

@@ -10,7 +10,7 @@
 #include <utility>
 #include <vector>
 
-#include "model/client/admin.h"
+#include "model/client/admin/admin.h"
 #include "model/config/parse.h"
 #include "model/config/words.h"
 #include "tests/model/client/groups/group_member.h"

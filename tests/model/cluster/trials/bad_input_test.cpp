@@ -5,7 +5,7 @@
 #include <optional>
 #include <string>
 
-#include "model/client/admin.h"
+#include "model/client/admin/admin.h"
 #include "model/rpc/resolve.h"
 #include "sim/network/network.h"
 #include "trial.h"

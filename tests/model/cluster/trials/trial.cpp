@@ -7,7 +7,7 @@
 #include <stdexcept>
 #include <utility>
 
-#include "model/client/admin.h"
+#include "model/client/admin/admin.h"
 #include "model/client/consumer.h"
 #include "model/client/producer.h"
 #include "sim/disk/disk.h"

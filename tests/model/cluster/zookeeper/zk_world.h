@@ -4,7 +4,7 @@
 #include <memory>
 #include <string>
 
-#include "model/client/admin.h"
+#include "model/client/admin/admin.h"
 #include "sim/network/rules/cut.h"
 #include "tests/model/cluster/world.h"
 

@@ -7,16 +7,16 @@
 #include "model/facts/zk.h"
 #include "model/facts/zookeeper.h"
 #include "model/wire/messages/alter_partition.h"
-#include "model/zk/kafka_zk_client.h"
-#include "model/zk/paths.h"
+#include "model/znodes/kafka_zk_client.h"
+#include "model/znodes/paths.h"
 #include "tests/model/cluster/world.h"
 
 namespace assize::model::zk_controller {
 namespace {
 
 using wire::ErrorCode;
-using zk::Reply;
-using zk::Request;
+using znodes::Reply;
+using znodes::Request;
 
 /// Writes down the requests for each broker: "L(leader@epoch isr)", "U" with the number of its
 /// partitions, and "S(keep@epoch)" or "S(delete@epoch)".
@@ -67,7 +67,7 @@ protected:
     Reply tool(const Request& request) {
         Reply reply;
         world_->outside([&](sim::Fiber& fiber) {
-            zk::KafkaZkClient client(fiber, cluster().zookeeper_addresses(), {});
+            znodes::KafkaZkClient client(fiber, cluster().zookeeper_addresses(), {});
             reply = client.call(fiber, request);
             client.close(fiber);
         });
@@ -76,7 +76,7 @@ protected:
     }
     /// Creates the topic t, and forgets the requests so far.
     void create(const std::string& partitions) {
-        ASSERT_TRUE(tool(Request::create(zk::topic_path("t"), topic_of(partitions))).ok());
+        ASSERT_TRUE(tool(Request::create(znodes::topic_path("t"), topic_of(partitions))).ok());
         run_for(2_s);
         sent_.to.clear();
     }
@@ -85,8 +85,8 @@ protected:
     }
     /// Returns "leader@epoch isr" of the state znode of t-0.
     std::string state() {
-        const Reply reply = tool(Request::get_data(zk::state_path({"t", 0})));
-        const auto found = zk::decode_state(reply.data, reply.stat.version);
+        const Reply reply = tool(Request::get_data(znodes::state_path({"t", 0})));
+        const auto found = znodes::decode_state(reply.data, reply.stat.version);
         if (!found) return "none";
         return fmt::format("{}@{} {}", found->leader.value_or(BrokerId(-1)).value(),
                            found->leader_epoch.value(),
@@ -101,7 +101,7 @@ protected:
     void lose_the_reply_to_an_election() {
         sent_.then = [this, is_first = true](const sim::Event& event) mutable {
             const auto* changed = event.as<ZnodeChanged>();
-            if (!changed || changed->path != zk::state_path({"t", 0})) return;
+            if (!changed || changed->path != znodes::state_path({"t", 0})) return;
             if (!std::exchange(is_first, false)) return;
             world_->sim().at(event.at, [this] { cluster().lose_power("zookeeper-1"); });
             world_->sim().at(event.at + 1_s, [this] { cluster().restart("zookeeper-1"); });
@@ -115,7 +115,7 @@ protected:
         wire::AlterPartitionRequest request;
         request.broker_id = 2;
         request.broker_epoch =
-            tool(Request::exists(zk::broker_path(BrokerId(2)))).stat.czxid + broker_epoch_error;
+            tool(Request::exists(znodes::broker_path(BrokerId(2)))).stat.czxid + broker_epoch_error;
         request.topics.push_back({.topic_name = "t"});
         request.topics[0].partitions.push_back({.leader_epoch = leader_epoch,
                                                 .new_isr = std::move(isr),
@@ -132,7 +132,7 @@ protected:
 TEST_F(ZkController, NewTopicGoesToItsReplicasAndThenToAllBrokers) {
     start();
     sent_.to.clear();
-    tool(Request::create(zk::topic_path("t"), topic_of(R"("0":[2,3])")));
+    tool(Request::create(znodes::topic_path("t"), topic_of(R"("0":[2,3])")));
     EXPECT_EQ(sent_to(1), "U1");
     EXPECT_EQ(sent_to(2), "L(2@0 2,3) U1");
 }
@@ -142,7 +142,7 @@ TEST_F(ZkController, FailoverSendsTheOldStateAndRaisesTheEpochOfTheDeadLeaderTwi
     create(R"("0":[1,2,3])");
     fail("broker-1");
     EXPECT_EQ(sent_to(2), "U0 L(1@0 1,2,3) U1 L(-1@1 2,3) U1 L(2@2 2,3) U1");
-    EXPECT_EQ(tool(Request::get_data(zk::kControllerEpochPath)).data, "2");
+    EXPECT_EQ(tool(Request::get_data(znodes::kControllerEpochPath)).data, "2");
 }
 
 TEST_F(ZkController, FailedBrokerLosesItsLeadershipsFirstAndThenLeavesTheOtherIsrs) {
@@ -176,33 +176,34 @@ TEST_F(ZkController, ControlledShutdownMovesLeadershipsAndThenStopsTheFollowers)
 TEST_F(ZkController, MoveEndsWithoutLeaderAndIsrForTheRemovedLeader) {
     start();
     create(R"("0":[1,2])");
-    tool(Request::create(zk::kReassignPartitionsPath,
-                         zk::encode_reassignments({{{"t", 0}, metadata::to_broker_ids({2, 3})}})));
+    tool(Request::create(
+        znodes::kReassignPartitionsPath,
+        znodes::encode_reassignments({{{"t", 0}, metadata::to_broker_ids({2, 3})}})));
     run_for(3_s);
     EXPECT_EQ(sent_to(1), "L(1@1 1,2) U1 U1 U1 U1 U1 S(keep@2) S(delete@3) U1");
     EXPECT_EQ(sent_to(3), "L(1@1 1,2) U1 L(1@1 1,2) U1 U1 L(2@2 1,2,3) U1 L(2@3 2,3) U1 U1");
-    EXPECT_EQ(tool(Request::exists(zk::kReassignPartitionsPath)).error, zk::Error::kNoNode);
+    EXPECT_EQ(tool(Request::exists(znodes::kReassignPartitionsPath)).error, znodes::Error::kNoNode);
 }
 
 TEST_F(ZkController, DeletionHidesTheTopicAndThenDeletesItsReplicas) {
     start();
     create(R"("0":[2,3])");
-    tool(Request::create(zk::delete_topic_path("t"), {}));
+    tool(Request::create(znodes::delete_topic_path("t"), {}));
     EXPECT_EQ(sent_to(2), "U1 S(keep@-2) S(delete@-2)");
-    EXPECT_TRUE(tool(Request::get_children(zk::kTopicsPath)).children.empty());
-    EXPECT_TRUE(tool(Request::get_children(zk::kDeleteTopicsPath)).children.empty());
+    EXPECT_TRUE(tool(Request::get_children(znodes::kTopicsPath)).children.empty());
+    EXPECT_TRUE(tool(Request::get_children(znodes::kDeleteTopicsPath)).children.empty());
 }
 
 TEST_F(ZkController, NextControllerEndsADeletionWhenTheLastReplicaReturns) {
     start();
     create(R"("0":[2,3])");
     fail("broker-3");
-    tool(Request::create(zk::delete_topic_path("t"), {}));
+    tool(Request::create(znodes::delete_topic_path("t"), {}));
     fail("broker-1");
-    EXPECT_TRUE(tool(Request::exists(zk::topic_path("t"))).ok());
+    EXPECT_TRUE(tool(Request::exists(znodes::topic_path("t"))).ok());
     cluster().restart("broker-3");
     run_for(8_s);
-    EXPECT_EQ(tool(Request::exists(zk::topic_path("t"))).error, zk::Error::kNoNode);
+    EXPECT_EQ(tool(Request::exists(znodes::topic_path("t"))).error, znodes::Error::kNoNode);
 }
 
 TEST_F(ZkController, ReplicaOutsideOfTheIsrLeadsOnceTheTopicAllowsIt) {
@@ -213,9 +214,9 @@ TEST_F(ZkController, ReplicaOutsideOfTheIsrLeadsOnceTheTopicAllowsIt) {
     cluster().restart("broker-3");
     run_for(8_s);
     EXPECT_EQ(state(), "-1@2 2");
-    tool(Request::create(zk::config_path("topics", "t"),
-                         zk::encode_config({{"unclean.leader.election.enable", "true"}})));
-    tool(Request::create(zk::kConfigChangePrefix, zk::encode_config_change({"topics", "t"}),
+    tool(Request::create(znodes::config_path("topics", "t"),
+                         znodes::encode_config({{"unclean.leader.election.enable", "true"}})));
+    tool(Request::create(znodes::kConfigChangePrefix, znodes::encode_config_change({"topics", "t"}),
                          zookeeper::CreateMode::kPersistentSequential));
     EXPECT_EQ(state(), "3@3 3");
 }
@@ -235,33 +236,35 @@ TEST_F(ZkController, NextControllerDrawsANewIdForATopicWhoseIdAToolDropped) {
     start();
     create(R"("0":[2])");
     const auto id = [&] {
-        return zk::decode_topic(tool(Request::get_data(zk::topic_path("t"))).data).value().id;
+        return znodes::decode_topic(tool(Request::get_data(znodes::topic_path("t"))).data)
+            .value()
+            .id;
     };
     const std::optional<Uuid> before = id();
-    tool(Request::set_data(zk::topic_path("t"), topic_of(R"("0":[2],"1":[2])")));
+    tool(Request::set_data(znodes::topic_path("t"), topic_of(R"("0":[2],"1":[2])")));
     EXPECT_EQ(sent_to(2), "L(2@0 2) U1");
     EXPECT_FALSE(id());
-    tool(Request::remove(zk::kControllerPath));
+    tool(Request::remove(znodes::kControllerPath));
     EXPECT_TRUE(before && id() && id() != before);
 }
 
 TEST_F(ZkController, DamagedTopicIsIgnoredUntilItIsRepaired) {
     start();
-    tool(Request::create(zk::topic_path("t"), "{"));
-    tool(Request::create(zk::kReassignPartitionsPath, "?"));
-    tool(Request::create(zk::kPreferredElectionPath, {}));
-    tool(Request::create(zk::child_path(zk::kBrokerIdsPath, "x"), "[]"));
+    tool(Request::create(znodes::topic_path("t"), "{"));
+    tool(Request::create(znodes::kReassignPartitionsPath, "?"));
+    tool(Request::create(znodes::kPreferredElectionPath, {}));
+    tool(Request::create(znodes::child_path(znodes::kBrokerIdsPath, "x"), "[]"));
     EXPECT_EQ(state(), "none");
-    tool(Request::set_data(zk::topic_path("t"), topic_of(R"("0":[3])")));
+    tool(Request::set_data(znodes::topic_path("t"), topic_of(R"("0":[3])")));
     EXPECT_EQ(state(), "3@0 3");
 }
 
 TEST_F(ZkController, WriteIsRefusedAndNothingIsSentAfterTheControllerEpochChanged) {
     start();
-    tool(Request::set_data(zk::kControllerEpochPath, "1"));
+    tool(Request::set_data(znodes::kControllerEpochPath, "1"));
     sent_.to.clear();
-    tool(Request::create(zk::topic_path("t"),
-                         zk::encode_topic({Uuid(1, 2), {{.replicas = {BrokerId(2)}}}})));
+    tool(Request::create(znodes::topic_path("t"),
+                         znodes::encode_topic({Uuid(1, 2), {{.replicas = {BrokerId(2)}}}})));
     EXPECT_EQ(state(), "none");
     EXPECT_EQ(sent_to(2), "");
     EXPECT_EQ(world_->facts().of("controller_write_fenced"), 1u);
@@ -269,14 +272,14 @@ TEST_F(ZkController, WriteIsRefusedAndNothingIsSentAfterTheControllerEpochChange
 
 TEST_F(ZkController, ControllerWhoseSessionExpiredResignsAndRegistersAgain) {
     start();
-    const std::int64_t before = tool(Request::exists(zk::broker_path(BrokerId(1)))).stat.czxid;
+    const std::int64_t before = tool(Request::exists(znodes::broker_path(BrokerId(1)))).stat.czxid;
     cluster().pause("broker-1");
     run_for(21_s);
     cluster().resume("broker-1");
     run_for(5_s);
     EXPECT_EQ(world_->facts().of("controller_resigned"), 1u);
     EXPECT_NE(cluster().active_controller(), BrokerId(1));
-    EXPECT_GT(tool(Request::exists(zk::broker_path(BrokerId(1)))).stat.czxid, before);
+    EXPECT_GT(tool(Request::exists(znodes::broker_path(BrokerId(1)))).stat.czxid, before);
 }
 
 TEST_F(ZkController, WriteWhoseReplyWasLostIsNotRepeatedWithAnotherEpoch) {
@@ -312,9 +315,9 @@ TEST_F(ZkController, FailoverTakesLongerWithMorePartitions) {
     std::vector<std::string> partitions;
     for (int index = 0; index < 100; ++index)
         partitions.push_back(fmt::format(R"("{}":[2])", index));
-    tool(Request::remove(zk::kControllerPath));
+    tool(Request::remove(znodes::kControllerPath));
     create(fmt::format("{}", fmt::join(partitions, ",")));
-    tool(Request::remove(zk::kControllerPath));
+    tool(Request::remove(znodes::kControllerPath));
     ASSERT_EQ(sent_.failovers.size(), 3u);
     EXPECT_EQ(sent_.failovers[2].partitions, 100);
     EXPECT_GT(sent_.failovers[2].took_ns, sent_.failovers[1].took_ns + 2_ms);

@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "model/log/log_manager.h"
+#include "model/log/manager/log_manager.h"
 #include "tests/model/log/log_world.h"
 
 namespace assize::model::log {

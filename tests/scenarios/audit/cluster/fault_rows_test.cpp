@@ -1,4 +1,4 @@
-#include "scenarios/audit/cluster/fault_rows.h"
+#include "scenarios/tools/audit/cluster/fault_rows.h"
 
 #include <gtest/gtest.h>
 

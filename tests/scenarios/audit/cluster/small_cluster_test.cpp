@@ -1,4 +1,4 @@
-#include "scenarios/audit/cluster/small_cluster.h"
+#include "scenarios/tools/audit/cluster/small_cluster.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -54,7 +54,7 @@ TEST(SmallCluster, EligibleLeaderReplicasAreOffBeforeKafka41) {
         Deployment deployment = sound_brokers();
         deployment.version = version;
         const auto features =
-            file::cluster_of(valid_cluster_of(deployment).scenario.cluster).features;
+            format::cluster_of(valid_cluster_of(deployment).scenario.cluster).features;
         EXPECT_EQ(features.contains("eligible.leader.replicas.version"),
                   (version < KafkaVersion{4, 1}));
     }
@@ -65,7 +65,7 @@ TEST(SmallCluster, AnOldMetadataVersionSwitchesLaterFeaturesOff) {
     EXPECT_THAT(joined_notes(valid_cluster_of(deployment).assumed), HasSubstr("(KIP-966) are on"));
     deployment.metadata_version = KafkaVersion{3, 8};
     const SmallCluster cluster = valid_cluster_of(deployment);
-    const auto features = file::cluster_of(cluster.scenario.cluster).features;
+    const auto features = format::cluster_of(cluster.scenario.cluster).features;
     EXPECT_EQ(features.at("eligible.leader.replicas.version"), 0);
     EXPECT_EQ(features.at("transaction.version"), 0);
     EXPECT_THAT(joined_notes(cluster.assumed), HasSubstr("with the metadata version 3.8"));

@@ -1,4 +1,4 @@
-#include "scenarios/audit/read/read_files.h"
+#include "scenarios/tools/audit/read/read_files.h"
 
 #include <fmt/format.h>
 #include <gmock/gmock.h>
@@ -8,10 +8,10 @@
 #include <fstream>
 #include <sstream>
 
-#include "scenarios/audit/cluster/changes.h"
-#include "scenarios/audit/report/audit_words.h"
 #include "scenarios/os/input_file.h"
 #include "scenarios/os/private_folder.h"
+#include "scenarios/tools/audit/cluster/changes.h"
+#include "scenarios/tools/audit/report/audit_words.h"
 
 namespace assize::scenarios::audit::read_files_test {
 namespace {

@@ -1,11 +1,11 @@
-#include "scenarios/hunt/results/corpus.h"
+#include "scenarios/tools/hunt/corpus.h"
 
 #include <gtest/gtest.h>
 
 #include <filesystem>
 #include <fstream>
 
-#include "scenarios/hunt/results/plan_comment.h"
+#include "scenarios/batch/results/plan_comment.h"
 #include "tests/scenarios/run/plans.h"
 
 namespace assize::scenarios {

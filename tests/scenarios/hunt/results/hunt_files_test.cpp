@@ -4,8 +4,8 @@
 
 #include <string>
 
-#include "scenarios/hunt/results/hunt_json.h"
-#include "scenarios/hunt/results/junit.h"
+#include "scenarios/batch/results/junit.h"
+#include "scenarios/tools/hunt/hunt_json.h"
 
 namespace assize::scenarios {
 namespace {

@@ -5,10 +5,10 @@
 #include <functional>
 #include <string>
 
-#include "scenarios/hunt/shrink/candidates.h"
-#include "scenarios/hunt/shrink/parts.h"
-#include "scenarios/hunt/workers/run_plans.h"
-#include "scenarios/plan/send_stream.h"
+#include "scenarios/batch/shrink/candidates.h"
+#include "scenarios/batch/shrink/parts.h"
+#include "scenarios/batch/workers/run_plans.h"
+#include "scenarios/plan/records/send_stream.h"
 #include "scenarios/testing/any_plan.h"
 
 namespace assize::scenarios {

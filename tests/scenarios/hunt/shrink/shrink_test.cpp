@@ -1,11 +1,11 @@
-#include "scenarios/hunt/shrink/shrink.h"
+#include "scenarios/batch/shrink/shrink.h"
 
 #include <gtest/gtest.h>
 
+#include "scenarios/batch/attempt.h"
+#include "scenarios/batch/shrink/parts.h"
 #include "scenarios/format/plan_file.h"
 #include "scenarios/generate/swarm/swarm.h"
-#include "scenarios/hunt/attempt.h"
-#include "scenarios/hunt/shrink/parts.h"
 #include "tests/scenarios/run/plans.h"
 
 namespace assize::scenarios {

@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
+#include "scenarios/batch/workers/run_plans.h"
+#include "scenarios/batch/workers/workers.h"
 #include "scenarios/generate/swarm/swarm.h"
-#include "scenarios/hunt/workers/run_plans.h"
-#include "scenarios/hunt/workers/workers.h"
 
 namespace assize::scenarios {
 

@@ -5,7 +5,7 @@
 #include <optional>
 
 #include "model/planted_bug.h"
-#include "scenarios/hunt/outcome.h"
+#include "scenarios/batch/outcome.h"
 #include "scenarios/plan/plan.h"
 
 namespace assize::scenarios {

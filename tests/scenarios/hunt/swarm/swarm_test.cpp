@@ -16,12 +16,12 @@
 #include <string>
 #include <vector>
 
+#include "scenarios/batch/attempt.h"
+#include "scenarios/batch/shrink/shrink.h"
 #include "scenarios/format/plan_file.h"
 #include "scenarios/format/read_scenario.h"
 #include "scenarios/generate/plan_of.h"
 #include "scenarios/generate/random_kinds.h"
-#include "scenarios/hunt/attempt.h"
-#include "scenarios/hunt/shrink/shrink.h"
 #include "scenarios/os/input_file.h"
 #include "scenarios/run/run.h"
 #include "scenarios/testing/any_plan.h"
@@ -130,7 +130,7 @@ TEST(Swarm, DrawsPlansInWhichFeaturesMeetAndThatAFileCanHold) {
         EXPECT_EQ(back->producers, plan.producers);
         EXPECT_EQ(back->cluster.first_producer_epoch, plan.cluster.first_producer_epoch);
         EXPECT_EQ(plan.topics.front().config.at("cleanup.policy"), "compact,delete");
-        seen.insert(file::has_consumer_protocol(plan.pipelines.front().consumer_config)
+        seen.insert(format::has_consumer_protocol(plan.pipelines.front().consumer_config)
                         ? "consumer"
                         : "classic");
         if (plan.cluster.first_producer_epoch > 0) seen.insert("epoch");
@@ -144,7 +144,7 @@ TEST(Swarm, DrawsPlansInWhichFeaturesMeetAndThatAFileCanHold) {
 TEST(Swarm, DrawsMessageFaultsOnlyForTheProtocolsOfTheRun) {
     for (std::uint64_t seed = 1; seed <= 50; ++seed) {
         const Scenario scenario = draw_swarm(seed);
-        const std::vector<std::string> apis = file::apis_of(scenario);
+        const std::vector<std::string> apis = format::apis_of(scenario);
         const auto has = [&](const char* api) { return std::ranges::count(apis, api) > 0; };
         EXPECT_EQ(has("LeaderAndIsr"), scenario.cluster.has_zookeeper());
         EXPECT_EQ(has("BrokerRegistration"), !scenario.cluster.has_zookeeper());

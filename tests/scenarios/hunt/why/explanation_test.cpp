@@ -1,4 +1,4 @@
-#include "scenarios/hunt/why/explanation.h"
+#include "scenarios/tools/inspect/why/explanation.h"
 
 #include <gtest/gtest.h>
 
@@ -8,9 +8,9 @@
 #include <vector>
 
 #include "reports/trace/event_log.h"
-#include "scenarios/hunt/why/plan_variations.h"
 #include "scenarios/run/needed_faults.h"
 #include "scenarios/run/run.h"
+#include "scenarios/tools/inspect/why/plan_variations.h"
 #include "tests/scenarios/run/plans.h"
 
 namespace assize::scenarios {

@@ -1,13 +1,13 @@
-#include "scenarios/hunt/workers/job_loop.h"
+#include "scenarios/batch/workers/job_loop.h"
 
 #include <gtest/gtest.h>
 
 #include <vector>
 
+#include "scenarios/batch/workers/workers.h"
 #include "scenarios/generate/swarm/swarm.h"
-#include "scenarios/hunt/why/plan_variations.h"
-#include "scenarios/hunt/workers/workers.h"
 #include "scenarios/run/branch.h"
+#include "scenarios/tools/inspect/why/plan_variations.h"
 #include "tests/scenarios/run/plans.h"
 
 namespace assize::scenarios {

@@ -1,8 +1,8 @@
-#include "scenarios/hunt/workers/outcome_record.h"
+#include "scenarios/batch/workers/outcome_record.h"
 
 #include <gtest/gtest.h>
 
-#include "scenarios/hunt/crash_failure.h"
+#include "scenarios/batch/crash_failure.h"
 
 namespace assize::scenarios {
 namespace {

@@ -1,4 +1,4 @@
-#include "scenarios/hunt/workers/workers.h"
+#include "scenarios/batch/workers/workers.h"
 
 #include <dirent.h>
 #include <gtest/gtest.h>

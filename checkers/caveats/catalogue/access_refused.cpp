@@ -1,0 +1,43 @@
+#include "checkers/caveats/catalogue.h"
+#include "checkers/caveats/matching/stalls.h"
+
+namespace assize::checkers {
+
+namespace {
+
+/// The longest pause between two attempts of a node to connect.
+constexpr sim::Duration kLongestBackoff = sim::Duration::seconds(10);
+
+void observe_access_refused(Observation& seen) {
+    const Healing& healing = seen.run().healing();
+    if (!healing.ended) return;
+    const AccessRefusals& refusals = seen.run().access_refusals();
+    for (const ConsumerSetup& consumer : seen.setup().consumers) {
+        if (const auto why =
+                refusals.why_refused(consumer.name, seen.processes(), healing.ended_at))
+            add_stuck_client(seen, consumer.name, seen.after_healing(*why));
+    }
+    const sim::Instant since = std::max(healing.began_at, healing.ended_at - kLongestBackoff);
+    for (const NodeSetup& node : seen.setup().nodes) {
+        if (const auto why = refusals.why_refused(node.name, seen.processes(), since))
+            add_stuck_node(seen, node.name, seen.after_healing(*why));
+    }
+}
+
+}  // namespace
+
+const Caveat kAccessRefused{
+    .info = {.id = "access-refused",
+             .kind = CaveatKind::kLimit,
+             .evidence = Evidence::kDocumented,
+             .summary =
+                 "A client or a node is still rejected after the faults have ended, because of its "
+                 "certificate, its password or a missing ACL. It therefore makes no progress",
+             .reference = "Kafka's documentation, Security; KIP-152",
+             .versions = "all",
+             .workaround = "apply the fix that the report names for the rejection",
+             .scenario = "access_refused"},
+    .explains = kStuckClients | Anomalies{Anomaly::kNoRecovery},
+    .observe = observe_access_refused};
+
+}  // namespace assize::checkers

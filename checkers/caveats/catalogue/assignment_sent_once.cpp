@@ -1,0 +1,49 @@
+#include <fmt/format.h>
+
+#include "checkers/caveats/catalogue.h"
+#include "checkers/caveats/matching/stalls.h"
+
+namespace assize::checkers {
+
+namespace {
+
+void observe_assignment_sent_once(Observation& seen) {
+    for (const ConsumerSetup& consumer : seen.setup().consumers) {
+        const sim::EventId late =
+            seen.trackers().late_heartbeats.last_of(seen.processes().find(consumer.name).host);
+        if (late == state::kNoEvent || !consumer.membership ||
+            seen.trackers().withdrawals.has_stored_assignment(consumer.membership->group,
+                                                              consumer.name))
+            continue;
+        add_stuck_client(
+            seen, consumer.name,
+            {late, fmt::format("a heartbeat from the consumer {} arrived after the following "
+                               "heartbeat. The response to the late heartbeat carried an "
+                               "assignment, which the coordinator does not send again",
+                               consumer.name)});
+    }
+}
+
+}  // namespace
+
+const Caveat kAssignmentSentOnce{
+    .info = {.id = "assignment-sent-once",
+             .kind = CaveatKind::kKafkaBug,
+             .evidence = Evidence::kReproduced,
+             .summary = "With KIP-848, a heartbeat reaches the coordinator after the member has "
+                        "stopped waiting for the response. That response carries the new "
+                        "assignment, and the coordinator does not send the assignment again. The "
+                        "partitions are therefore assigned but never read",
+             .reference =
+                 "GroupMetadataManager.consumerGroupHeartbeat; also reproduced with the Java "
+                 "consumer; others have noted it in the source, but we know of no ticket",
+             .versions = "4.4.0",
+             .workaround = "restart the member",
+             .scenario = "assignment_sent_once",
+             .cause_in = CausePlace::kBoth,
+             .client_does = "reports its partitions only after a change or an error"},
+    .explains = kStuckGroup,
+    .observe = observe_assignment_sent_once,
+    .release = CaveatRelease::kWithKraft};
+
+}  // namespace assize::checkers

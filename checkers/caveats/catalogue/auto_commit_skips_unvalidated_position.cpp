@@ -1,0 +1,72 @@
+#include <algorithm>
+#include <optional>
+
+#include "checkers/caveats/catalogue.h"
+
+namespace assize::checkers {
+
+namespace {
+
+/// Returns the event from which on the last position of a read span may have awaited its validation
+/// (KIP-320): the request, or else an election whose leader the consumer may not have reached.
+std::optional<sim::EventId> validation_at_end(const Observation& seen,
+                                              const state::ReadSpan& read_span) {
+    const state::Ledger& ledger = seen.ledger();
+    const state::Delivery& last = read_span.deliveries.back();
+    const auto& validations = seen.trackers().client_failures.validations;
+    if (const auto own = validations.find(ledger.read_spans().reader_name(read_span.reader));
+        own != validations.end()) {
+        const auto next = std::ranges::upper_bound(own->second, last.event);
+        if (next != own->second.end() && *next < read_span.over) return *next;
+    }
+    const auto epoch =
+        epoch_of(ledger, location_of(ledger, last.send, read_span.partition, last.offset).written);
+    if (!epoch) return std::nullopt;
+    for (const state::Logs::Election& each :
+         ledger.logs().partitions()[read_span.partition].elections) {
+        if (each.leader_epoch > *epoch && read_span.assigned < each.event &&
+            each.event < read_span.over)
+            return each.event;
+    }
+    return std::nullopt;
+}
+
+void observe_auto_commit_skips_unvalidated_position(Observation& seen) {
+    for (const Incident* each : seen.incidents()) {
+        if (each->kind != CauseKind::kMovedBeforeCommit || each->one->deliveries.empty()) continue;
+        const ConsumerSetup* consumer =
+            seen.setup().consumer(seen.ledger().read_spans().reader_name(each->one->reader));
+        if (!consumer || !consumer->membership ||
+            consumer->membership->commits != CommitTime::kAutomatic)
+            continue;
+        const auto since = validation_at_end(seen, *each->one);
+        if (!since) continue;
+        seen.add(
+            *each,
+            {*since, consumer->name +
+                         " gave the partition back before the new leader had confirmed the "
+                         "consumer's position, so the automatic commit left that position out"});
+    }
+}
+
+}  // namespace
+
+const Caveat kAutoCommitSkipsUnvalidatedPosition{
+    .info = {.id = "auto-commit-skips-unvalidated-position",
+             .kind = CaveatKind::kLimit,
+             .evidence = Evidence::kSource,
+             .summary = "The automatic commit before a revocation leaves out a partition if the "
+                        "partition's new leader has not yet confirmed the consumer's position. The "
+                        "next owner therefore processes some records again",
+             .reference = "SubscriptionState.allConsumed; the Javadoc of KafkaConsumer guarantees "
+                          "only at-least-once delivery with automatic commits",
+             .versions = "4.4",
+             .workaround = "commit the offsets of processed records in onPartitionsRevoked",
+             .scenario = "auto_commit_skips_unvalidated_position",
+             .cause_in = CausePlace::kClient,
+             .client_does = "does not commit a position that is still waiting for validation"},
+    .explains = {Anomaly::kRepeatedProcessing},
+    .observe = observe_auto_commit_skips_unvalidated_position,
+    .needs_facts_of_nodes = false};
+
+}  // namespace assize::checkers

@@ -1,0 +1,137 @@
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <optional>
+
+#include "checkers/caveats/catalogue.h"
+#include "checkers/caveats/matching/losses.h"
+#include "checkers/caveats/matching/stalls.h"
+
+namespace assize::checkers {
+
+namespace {
+
+void add_early_deletions(Observation& seen) {
+    for (const std::string& partition : seen.run().partitions()) {
+        for (const Deletion& each : seen.run().white_box().retention().of(partition)) {
+            if (each.is_due || each.early_because.empty()) continue;
+            // The log start moves right before the segment is deleted.
+            const std::uint32_t number = seen.ledger().find_partition(partition);
+            const auto& logs = seen.ledger().logs().partitions();
+            const auto* moved =
+                number < logs.size() ? logs[number].deletion_of(each.begin) : nullptr;
+            seen.add(Anomalies::all().without(kStuckClients),
+                     {.partition = partition, .offsets = {0, each.end}},
+                     {moved ? std::min(moved->event, each.event) : each.event,
+                      fmt::format("{} deleted the data too early: {}", to_string(each.limit),
+                                  each.early_because)});
+        }
+    }
+}
+
+/// A cleaner measures delete.retention.ms by its wall clock. Any broker may have been a replica.
+void add_early_tombstones(Observation& seen) {
+    if (!seen.wants(kOfMissingTombstones)) return;
+    sim::Duration jumps = sim::Duration::zero();
+    for (const NodeSetup& node : seen.setup().nodes) {
+        if (node.is_broker) jumps += seen.processes().find(node.name).clock_jumps;
+    }
+    if (jumps == sim::Duration::zero()) return;
+    const state::Ledger& ledger = seen.ledger();
+    for (const auto& [send, sent] : ledger.sends().tombstones()) {
+        for (const state::RecordLocation& each : ledger.record_index().locations_of(send)) {
+            const sim::Duration age = seen.run().now() - sent;
+            const sim::Duration kept =
+                seen.run().delete_retention(ledger.partition_name(each.partition));
+            if (age >= kept || age + jumps < kept ||
+                !ledger.logs().was_cleaned(each.partition, each.offset, kEndOfRun))
+                continue;
+            add_missing_tombstone(seen, send, each,
+                                  {ledger.sends().at(send).invoked,
+                                   "a clock jumped, so compaction removed a tombstone too early"});
+        }
+    }
+}
+
+/// A coordinator stores the times of assignments and of transactions by its wall clock, and acts
+/// only after that time. It may have been any replica of its log.
+std::optional<Cause> jump_at_coordinator(const Observation& seen, const std::string& log,
+                                         std::string_view setting, sim::Duration late_by) {
+    const PartitionShadow* logs = seen.losses().logs_of(log);
+    if (!logs) return std::nullopt;
+    for (const auto& [epoch, broker] : logs->leaders) {
+        const std::string name = seen.setup().node_name(broker);
+        if (seen.processes().find(name).clock_jumps <= late_by) continue;
+        return seen.after_healing(fmt::format(
+            "the clock of {} jumped, and {} is measured by the clock of the coordinator", name,
+            setting));
+    }
+    return std::nullopt;
+}
+
+void add_late_coordinators(Observation& seen) {
+    const Healing& healing = seen.run().healing();
+    const sim::Duration waited = healing.consumers_awaited_for;
+    for (const std::string& group : seen.groups()) {
+        // An assignment just before the end of the wait leaves no time to read.
+        constexpr sim::Duration kTimeToRead = sim::Duration::seconds(10);
+        const StaleAssignments::Group state = seen.trackers().stale_assignments.of(group);
+        const sim::Duration late_by =
+            state.is_assigning ? waited : state.assigning_until - healing.final_check_began_at;
+        if (!state.is_assigning && (late_by <= kTimeToRead || waited - late_by >= kTimeToRead))
+            continue;
+        const auto cause = jump_at_coordinator(seen, seen.run().offsets_partition_of(group),
+                                               "group.consumer.assignment.interval.ms", late_by);
+        if (cause) add_stuck_group(seen, group, *cause);
+    }
+    for (const auto& [id, partitions] : seen.run().white_box().transactions().partitions_by_id()) {
+        const auto cause = jump_at_coordinator(seen, seen.run().state_partition_of(id),
+                                               "transaction.timeout.ms", waited);
+        if (cause && !partitions.empty()) add_stuck_transaction(seen, id, *cause);
+    }
+}
+
+/// Healing does not set clocks back. Source: KIP-937; KIP-1030 for the limit.
+void add_invalid_timestamps(Observation& seen) {
+    constexpr sim::Duration kTimestampAfterMax = sim::Duration::seconds(3600);
+    for (const std::string& producer : seen.trackers().client_failures.with_invalid_timestamps) {
+        const auto is_far_off = [&](const NodeSetup& node) {
+            return node.is_broker && seen.processes().find(producer).clock_jumps +
+                                             seen.processes().find(node.name).clock_jumps >=
+                                         kTimestampAfterMax;
+        };
+        if (std::ranges::none_of(seen.setup().nodes, is_far_off)) continue;
+        add_stuck_client(seen, producer,
+                         seen.after_healing(fmt::format(
+                             "a clock jumped, and the timestamps from the producer {} are ahead of "
+                             "the leader's clock by more than message.timestamp.after.max.ms",
+                             producer)));
+    }
+}
+
+void observe_clock_jump(Observation& seen) {
+    add_early_deletions(seen);
+    add_early_tombstones(seen);
+    add_late_coordinators(seen);
+    add_invalid_timestamps(seen);
+}
+
+}  // namespace
+
+const Caveat kClockJump{
+    .info = {.id = "clock-jump",
+             .kind = CaveatKind::kOutsideFaultModel,
+             .evidence = Evidence::kSource,
+             .summary =
+                 "A wall clock jumps. As a result, records or tombstones are deleted early, a "
+                 "coordinator acts late, or a leader rejects records because of their timestamps",
+             .reference = "UnifiedLog.deleteRetentionMsBreachedSegments, "
+                          "TransactionStateManager.timedOutTransactions",
+             .versions = "trunk of October 2024",
+             .workaround = "synchronise clocks gradually, without steps",
+             .scenario = "clock_jump_deletes_records"},
+    .explains =
+        kStuckClients | kProcessing | kOfMissingTombstones | Anomalies{Anomaly::kWrongResult},
+    .observe = observe_clock_jump};
+
+}  // namespace assize::checkers

@@ -1,0 +1,65 @@
+#include <algorithm>
+#include <optional>
+
+#include "checkers/caveats/catalogue.h"
+#include "checkers/caveats/matching/producer_state.h"
+
+namespace assize::checkers {
+
+namespace {
+
+/// Returns the compaction that may have removed a refused batch before the refusing broker copied
+/// it.
+std::optional<sim::EventId> cleaning_before_copy(const state::Logs& logs,
+                                                 const state::OutOfOrder& refusal) {
+    const auto refused =
+        std::ranges::find(logs.written(), refusal.batch, &state::WrittenBatch::sent);
+    if (refused == logs.written().end()) return std::nullopt;
+    const state::Logs::Partition& log = logs.partitions()[refused->partition];
+    // The same broker has another log after a reassignment, or with a new disk.
+    const bool is_copy = refused->broker != refusal.broker ||
+                         refused->written < log.replicas.at(refused->broker).created;
+    const auto cleaning = log.cleanings.upper_bound(refused->base);
+    if (!is_copy || cleaning == log.cleanings.end() || refusal.event < cleaning->second)
+        return std::nullopt;
+    return cleaning->second;
+}
+
+void observe_compacted_log_keeps_one_batch(Observation& seen) {
+    for (const RepeatedBatch& each : batches_in_new_epoch(seen)) {
+        for (const state::OutOfOrder& refusal : refusals_of(seen.ledger(), each)) {
+            const auto cleaning = cleaning_before_copy(seen.ledger().logs(), refusal);
+            if (!cleaning || unanswered_like(seen.ledger(), each.first, refusal.event).size() < 2)
+                continue;
+            add_epoch_bump(seen, each,
+                           {*cleaning,
+                            "compaction had removed the first of several unacknowledged batches "
+                            "before the new leader copied the log. The new leader therefore "
+                            "rejected the retry of that batch"});
+        }
+    }
+}
+
+}  // namespace
+
+const Caveat kCompactedLogKeepsOneBatch{
+    .info = {.id = "compacted-log-keeps-one-batch",
+             .kind = CaveatKind::kLimit,
+             .evidence = Evidence::kReproduced,
+             .summary =
+                 "A log is rolled, compacted and copied to a new leader within one request "
+                 "timeout. The new leader rejects the retries of the batches that compaction "
+                 "removed. The producer then writes those batches again in a new producer epoch",
+             .reference =
+                 "Cleaner.cleanInto; TransactionManager.canRetry; only the part of the nodes was "
+                 "reproduced, with internal.segment.bytes=200 and a cleaner that runs every 200 ms",
+             .versions = "4.4.0",
+             .workaround = "keep min.compaction.lag.ms above delivery.timeout.ms",
+             .scenario = "compacted_log_keeps_one_batch",
+             .cause_in = CausePlace::kBoth,
+             .client_does = "resends a batch in a new producer epoch after a broker has rejected "
+                            "the batch as out of order"},
+    .explains = {Anomaly::kDuplicateWrite},
+    .observe = observe_compacted_log_keeps_one_batch};
+
+}  // namespace assize::checkers

@@ -1,0 +1,39 @@
+#include "checkers/caveats/catalogue.h"
+#include "checkers/caveats/matching/stalls.h"
+#include "checkers/core/field.h"
+
+namespace assize::checkers {
+
+namespace {
+
+/// The errors of poll() that last until a setting or the application is changed.
+constexpr std::string_view kLastingErrors =
+    "GROUP_MAX_SIZE_REACHED INCONSISTENT_GROUP_PROTOCOL INVALID_REGULAR_EXPRESSION "
+    "OFFSET_OUT_OF_RANGE UNSUPPORTED_ASSIGNOR";
+
+void observe_consumer_refused(Observation& seen) {
+    for (const auto& [name, error] : seen.trackers().client_failures.failed_polls) {
+        if (!names_in(kLastingErrors).contains(error)) continue;
+        add_stuck_client(seen, name,
+                         seen.after_healing("poll() of " + name + " fails with " + error));
+    }
+}
+
+}  // namespace
+
+const Caveat kConsumerRefused{
+    .info =
+        {.id = "consumer-refused",
+         .kind = CaveatKind::kLimit,
+         .evidence = Evidence::kDocumented,
+         .summary =
+             "A setting makes each poll() of a consumer fail, so the consumer makes no progress",
+         .reference = "KafkaConsumer.poll; auto.offset.reset; group.remote.assignor",
+         .versions = "all",
+         .workaround = "change the setting that the report names for the error",
+         .scenario = "consumer_refused"},
+    .explains = kStuckGroup,
+    .observe = observe_consumer_refused,
+    .needs_facts_of_nodes = false};
+
+}  // namespace assize::checkers

@@ -1,0 +1,64 @@
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "checkers/caveats/catalogue.h"
+#include "checkers/caveats/matching/stalls.h"
+#include "checkers/caveats/matching/transactions.h"
+
+namespace assize::checkers {
+
+namespace {
+
+Cause cause_of(const UncommittedRecord& record) {
+    if (record.kind == UncommittedRecord::Kind::kAddition) {
+        return {record.written,
+                fmt::format("a new coordinator confirmed that {} was in the transaction of the "
+                            "producer with transactional.id {}, before the record of that addition "
+                            "was committed. The next coordinator did not have the record",
+                            record.partition, record.id),
+                {{record.written, "this record is not committed"},
+                 {record.loaded, "it loads the record"},
+                 {*record.used, "confirmed without a commit"},
+                 {*record.forgotten, "it lacks the partition"}}};
+    }
+    return {record.written,
+            fmt::format(
+                "a new coordinator sent markers for the producer with transactional.id {} before "
+                "the decision was committed. The next coordinator did not know the decision",
+                record.id),
+            {{*record.used, "the decision is not committed"},
+             {*record.forgotten, "it lacks the decision"}}};
+}
+
+void observe_coordinator_loads_uncommitted_state(Observation& seen) {
+    for (const UncommittedRecord& each : seen.run().white_box().transactions().forgotten().all()) {
+        const Cause cause = cause_of(each);
+        seen.add(kTransactionInvariants, {.transactional_id = each.id}, cause);
+        add_broken_transactions(seen, each.id, each.written, std::max(*each.used, *each.forgotten),
+                                cause);
+        if (each.kind == UncommittedRecord::Kind::kAddition)
+            add_stuck_transaction(seen, each.id, cause);
+    }
+}
+
+}  // namespace
+
+const Caveat kCoordinatorLoadsUncommittedState{
+    .info = {.id = "coordinator-loads-uncommitted-state",
+             .kind = CaveatKind::kKafkaBug,
+             .evidence = Evidence::kReproduced,
+             .summary =
+                 "A new transaction coordinator acts on a record in its log before that record is "
+                 "committed. The next coordinator does not have the record. A transaction "
+                 "therefore stays open in a partition, or is both committed and aborted",
+             .reference = "KAFKA-21349; docs/kafka/lost-decision-of-transaction.md; "
+                          "docs/kafka/lost-partition-of-transaction.md",
+             .versions = "4.4.0",
+             .workaround = "no workaround is known",
+             .scenario = "coordinator_loses_decision",
+             .cause_in = CausePlace::kNodes},
+    .explains = kOfBrokenTransactions | kTransactionInvariants | kStuckClients,
+    .observe = observe_coordinator_loads_uncommitted_state};
+
+}  // namespace assize::checkers

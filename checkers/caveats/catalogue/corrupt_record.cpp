@@ -1,0 +1,126 @@
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "checkers/caveats/catalogue.h"
+#include "checkers/caveats/matching/stalls.h"
+#include "checkers/core/witness.h"
+#include "checkers/properties/unchecked_records.h"
+
+namespace assize::checkers {
+
+namespace {
+
+/// Followers ask for the record again for ever, and may leave and join the ISR meanwhile. Kafka
+/// neither repairs it nor gives up the leadership.
+void add_corrupt_leaders(Observation& seen) {
+    for (const std::string& partition : seen.run().partitions()) {
+        const auto damage = damage_at_leader(partition, seen.run());
+        if (!damage) continue;
+        const Cause cause = seen.after_healing(*damage + ", so no follower can copy that record");
+        add_impaired(seen, partition, cause);
+        if (seen.losses().in_force(partition)->min_isr > 1) add_unwritable(seen, partition, cause);
+        // A worker reads the results before it goes on.
+        for (const PipelineSetup& pipeline : seen.setup().pipelines) {
+            if (pipeline.output == topic_of(partition))
+                add_stuck_group(seen, pipeline.group, cause);
+        }
+    }
+}
+
+/// A consumer keeps its preferred read replica after a checksum error (KIP-392).
+void add_corrupt_followers(Observation& seen) {
+    for (const Reader& reader : readers_at_end(seen)) {
+        for (const auto& [replica, end] : seen.trackers().client_failures.served_by_followers) {
+            const auto& [partition, broker] = replica;
+            const auto node = std::ranges::find(seen.setup().nodes, broker, &NodeSetup::id);
+            const auto damaged = seen.losses().damaged_at(partition, broker);
+            if (partition != reader.partition || node == seen.setup().nodes.end() ||
+                node->rack != reader.consumer.rack || !damaged || *damaged >= end ||
+                reader.next >= end)
+                continue;
+            seen.add({Anomaly::kConsumerBehind},
+                     {.partition = partition, .client = reader.consumer.name},
+                     seen.after_healing(
+                         fmt::format("the record at offset {} of {} is damaged on the disk of {}, "
+                                     "and consumers in the same rack read from that broker",
+                                     *damaged, partition, node->name)));
+        }
+    }
+}
+
+/// The leader takes the transaction of a marker for open, or lets the next marker end it.
+void add_unread_marker(Observation& seen, const state::WrittenBatch& marker, const Cause& cause) {
+    const state::Logs& logs = seen.ledger().logs();
+    const std::string& partition = seen.ledger().partition_name(marker.partition);
+    for (const state::Logs::OpenedTransaction& each :
+         logs.partitions()[marker.partition].transactions) {
+        // A recovery cuts a damaged marker off, and the coordinator may write it again.
+        const state::WrittenBatch* last =
+            each.marker == state::kNoNumber ? nullptr : &logs.written()[each.marker];
+        const bool is_like_last =
+            !last || (marker.part == last->part && marker.producer_epoch == last->producer_epoch &&
+                      marker.written <= last->written);
+        if (!marker.shares_sequence_with(logs.written()[each.opened_by]) ||
+            marker.base < each.first || !is_like_last)
+            continue;
+        Scope scope{.partition = partition,
+                    .offsets = {each.first, last ? last->base : Range().end}};
+        seen.add({Anomaly::kUncommittedRead, Anomaly::kUnstableRead}, scope, cause);
+        if (marker.part != state::TransactionPart::kCommitMarker) continue;
+        for (const ConsumerSetup& consumer : seen.setup().consumers) {
+            scope.client = consumer.name;
+            if (consumer.reads_committed)
+                seen.add({Anomaly::kPollSkip, Anomaly::kSkippedProcessing}, scope, cause);
+        }
+    }
+}
+
+void add_unread_markers(Observation& seen, const UnreadMarkers::Leader& leader) {
+    const std::string name = seen.setup().node_name(leader.broker);
+    for (const state::WrittenBatch& each : seen.ledger().logs().written()) {
+        if (!each.is_marker() || each.base < leader.damaged_at || each.written > leader.read_at ||
+            seen.ledger().partition_name(each.partition) != leader.partition)
+            continue;
+        add_unread_marker(
+            seen, each,
+            {leader.since, fmt::format("{} led {} without the marker at offset {}, because the "
+                                       "record at offset {} is damaged on its disk",
+                                       name, leader.partition, each.base, leader.damaged_at)});
+    }
+    const auto damage = damage_at_leader(leader.partition, seen.run());
+    if (!damage || seen.losses().in_force(leader.partition)->leader != leader.broker) return;
+    for (const ConsumerSetup& consumer : seen.setup().consumers) {
+        if (!consumer.reads_committed) continue;
+        seen.add({Anomaly::kConsumerBehind},
+                 {.partition = leader.partition, .client = consumer.name},
+                 {leader.since, *damage + ". That broker has reloaded its log since the damage, "
+                                          "and may be missing a marker"});
+    }
+}
+
+void observe_corrupt_record(Observation& seen) {
+    add_corrupt_leaders(seen);
+    add_corrupt_followers(seen);
+    for (const UnreadMarkers::Leader& leader : seen.trackers().unread_markers.leaders())
+        add_unread_markers(seen, leader);
+}
+
+}  // namespace
+
+const Caveat kCorruptRecord{
+    .info = {.id = "corrupt-record",
+             .kind = CaveatKind::kOutsideFaultModel,
+             .evidence = Evidence::kSource,
+             .summary =
+                 "A record is corrupt on a replica's disk, and Kafka does not repair it. Followers "
+                 "and consumers that read from this replica stop at the corrupt record",
+             .reference = "AbstractFetcherThread.processFetchRequest, LogLoader.recoverLog",
+             .versions = "trunk of October 2024",
+             .workaround = "move the leadership to an intact replica, and delete the corrupt copy",
+             .scenario = "corrupt_record"},
+    .explains = kStuckClients | kDirtyReads |
+                Anomalies{Anomaly::kNoRecovery, Anomaly::kPollSkip, Anomaly::kSkippedProcessing},
+    .observe = observe_corrupt_record};
+
+}  // namespace assize::checkers

@@ -1,0 +1,72 @@
+#include "checkers/caveats/catalogue.h"
+#include "checkers/caveats/matching/transactions.h"
+
+namespace assize::checkers {
+
+namespace {
+
+/// No checksum covers the base offset of a batch, so a consumer can get a record at an offset at
+/// which no leader has written it, and again at its own.
+void add_records_at_wrong_offsets(Observation& seen, const std::string& client,
+                                  const Cause& cause) {
+    const auto is_invented = [&](const state::RecordLocation& at) {
+        return at.written == state::kNoNumber && at.delivered > cause.event;
+    };
+    for (const Duplicate& each : seen.duplicates()) {
+        if (!each.read_span ||
+            seen.ledger().read_spans().reader_name(each.read_span->reader) != client)
+            continue;
+        if (is_invented(each.one) || is_invented(each.other)) seen.add(each, cause);
+    }
+}
+
+/// A producer believes the throttle time of a response, and sends nothing to that broker until it
+/// is over. Its sends must still end in time. Source: NetworkClient.maybeThrottle.
+void add_throttled_sends(Observation& seen, const std::string& producer, const Cause& cause) {
+    for (const std::string& partition : seen.run().partitions())
+        seen.add({Anomaly::kLateSend}, {.partition = partition, .client = producer}, cause);
+}
+
+void observe_damaged_client_message(Observation& seen) {
+    const RunConfig& setup = seen.setup();
+    for (const DamagedMessages::Message& each : seen.trackers().damaged_messages.all()) {
+        const std::string& client = setup.is_node(each.sender) ? each.receiver : each.sender;
+        if (setup.is_node(client)) continue;
+        const Cause cause{each.received_at, to_string(each)};
+        seen.add(Anomalies::all().without({Anomaly::kLateSend}), {.client = client}, cause);
+        if (each.receiver == client && setup.producer(client))
+            add_throttled_sends(seen, client, cause);
+        if (each.api == "Fetch" && each.receiver == client)
+            add_records_at_wrong_offsets(seen, client, cause);
+        if (const ConsumerSetup* consumer = setup.consumer(client);
+            consumer && consumer->membership) {
+            seen.add(Anomalies::all(), {.group = consumer->membership->group}, cause);
+        }
+        if (const ProducerSetup* producer = setup.producer(client);
+            producer && !producer->transactional_id.empty()) {
+            seen.add(kOfBrokenTransactions | kTransactionInvariants | kStuckClients,
+                     {.transactional_id = producer->transactional_id}, cause);
+        }
+    }
+}
+
+}  // namespace
+
+const Caveat kDamagedClientMessage{
+    .info = {.id = "damaged-client-message",
+             .kind = CaveatKind::kOutsideFaultModel,
+             .evidence = Evidence::kDocumented,
+             .summary = "Bits flip in a message to or from a client, in a part that no record "
+                        "batch checksum covers. The client then writes or reads with a wrong "
+                        "offset, partition or id, or waits for a wrong throttle time",
+             .reference =
+                 "Kafka's documentation, Implementation: Record Batch (only batches have a CRC)",
+             .versions = "trunk of October 2024",
+             .workaround = "use TLS between clients and brokers",
+             .scenario = "damaged_client_message"},
+    .explains = Anomalies::all().without({Anomaly::kUnexpectedRead, Anomaly::kLocalInvariant,
+                                          Anomaly::kRoleInvariant, Anomaly::kReplicaInvariant,
+                                          Anomaly::kLostMetadata, Anomaly::kNoRecovery}),
+    .observe = observe_damaged_client_message};
+
+}  // namespace assize::checkers

@@ -1,0 +1,61 @@
+#include "checkers/caveats/catalogue.h"
+#include "checkers/caveats/matching/producer_state.h"
+
+namespace assize::checkers {
+
+namespace {
+
+void observe_epoch_bump_after_failed_send(Observation& seen) {
+    const state::Sends& sends = seen.ledger().sends();
+    for (const RepeatedBatch& each : batches_in_new_epoch(seen)) {
+        const std::uint32_t producer = each.duplicate.send.producer;
+        const ProducerSetup* setup = seen.setup().producer(sends.producer_name(producer));
+        if (setup && setup->is_real) {
+            // Its requests do not show a send that timed out. Unless a leader refused a sequence,
+            // it has no other reason for a new epoch.
+            if (each.first.sent == state::kNoNumber || !refusals_of(seen.ledger(), each).empty())
+                continue;
+            add_epoch_bump(seen, each,
+                           {sends.batches()[each.first.sent].retried,
+                            "a request had failed, and the producer gave up on one of its sends"});
+            continue;
+        }
+        for (std::uint32_t number = 0; number < sends.of(producer).size(); ++number) {
+            const state::Send& send = sends.of(producer)[number];
+            const state::SentBatch* batch = sends.batch_of({producer, number});
+            if (!send.has_ended || send.ok() || !batch || send.partition != each.first.partition)
+                continue;
+            if (batch->producer_id != each.first.producer_id ||
+                batch->producer_epoch != each.first.producer_epoch)
+                continue;
+            add_epoch_bump(
+                seen, each,
+                {batch->ended, "a batch from the same producer to the same partition had failed"});
+            break;
+        }
+    }
+}
+
+}  // namespace
+
+const Caveat kEpochBumpAfterFailedSend{
+    .info = {.id = "epoch-bump-after-failed-send",
+             .kind = CaveatKind::kKafkaBug,
+             .evidence = Evidence::kReproduced,
+             .summary = "After a send fails, an idempotent producer retries its other batches in a "
+                        "new producer epoch. Batches that had already reached the log "
+                        "are then written twice",
+             .reference = "KAFKA-14034; TransactionManager.handleFailedBatch; "
+                          "TransactionManager.bumpIdempotentProducerEpoch; KIP-360; "
+                          "rd_kafka_idemp_drain_epoch_bump in librdkafka; reproduced once with the "
+                          "Java producer",
+             .versions = "4.4.0",
+             .workaround = "set max.in.flight.requests.per.connection=1, or use transactions",
+             .scenario = "epoch_bump_after_failed_send",
+             .cause_in = CausePlace::kClient,
+             .client_does = "resends a batch in a new producer epoch although the batch may "
+                            "already have been written"},
+    .explains = {Anomaly::kDuplicateWrite},
+    .observe = observe_epoch_bump_after_failed_send};
+
+}  // namespace assize::checkers

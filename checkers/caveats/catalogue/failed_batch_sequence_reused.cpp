@@ -1,0 +1,88 @@
+#include "checkers/caveats/catalogue.h"
+#include "checkers/caveats/matching/producer_state.h"
+#include "checkers/caveats/matching/transactions.h"
+
+namespace assize::checkers {
+
+namespace {
+
+/// Returns true if a send failed by delivery.timeout.ms, and not because its last request timed
+/// out. Only then do later batches keep their sequence numbers. Source: Kafka, Sender.failBatch.
+bool has_expired(const Observation& seen, state::SendRef ref) {
+    const state::Ledger& ledger = seen.ledger();
+    if (ledger.word(ledger.sends().at(ref).error) != "REQUEST_TIMED_OUT") return false;
+    const ProducerSetup* producer = seen.setup().producer(producer_of(ledger, ref));
+    const state::SentBatch* batch = ledger.sends().batch_of(ref);
+    return !producer || !batch || batch->waited < producer->request_timeout;
+}
+
+/// Returns true if the producer had the same epoch for the later transaction, although a batch of
+/// the first one failed. It asks for no new one after a failure during a commit.
+/// Source: Kafka, TransactionManager.maybeTransitionToErrorState.
+bool keeps_epoch(const Observation& seen, const state::Send& failed, std::uint32_t later) {
+    if (failed.transaction == later) return true;
+    if (failed.transaction == state::kNoNumber || seen.setup().transaction_version >= 2)
+        return false;
+    const state::Transaction& one = seen.ledger().transactions().all()[failed.transaction];
+    const state::Transaction& other = seen.ledger().transactions().all()[later];
+    return one.producer_id == other.producer_id && one.producer_epoch == other.producer_epoch &&
+           one.end_began != state::kNoEvent && one.end_began < failed.ended;
+}
+
+/// Returns true if an earlier send of the same transaction and partition failed, but was written.
+bool follows_written_failure(const state::Ledger& ledger, state::SendRef later) {
+    const state::Send& send = ledger.sends().at(later);
+    for (state::SendRef ref{later.producer, 0}; ref < later; ++ref.number) {
+        const state::Send& each = ledger.sends().at(ref);
+        if (each.transaction == send.transaction && each.partition == send.partition &&
+            each.error != state::kNoNumber && !ledger.record_index().locations_of(ref).empty())
+            return true;
+    }
+    return false;
+}
+
+void observe_failed_batch_sequence_reused(Observation& seen) {
+    const state::Sends& sends = seen.ledger().sends();
+    for (const FalseAcknowledgement& each : false_acknowledgements(seen)) {
+        const state::Send& send = sends.at(each.send);
+        if (send.transaction == state::kNoNumber || each.is_of_other_producer) continue;
+        if (!each.original.known() && !follows_written_failure(seen.ledger(), each.send)) continue;
+        for (state::SendRef ref{each.send.producer, 0}; ref < each.send; ++ref.number) {
+            const state::Send& failed = sends.at(ref);
+            if (failed.partition != send.partition || failed.error == state::kNoNumber ||
+                send.ended < failed.ended || !keeps_epoch(seen, failed, send.transaction) ||
+                has_expired(seen, ref))
+                continue;
+            add_false_acknowledgement(seen, each.send,
+                                      {failed.ended,
+                                       "an earlier batch had failed, and the record got the "
+                                       "sequence numbers of a batch that was already written"});
+            break;
+        }
+    }
+}
+
+}  // namespace
+
+const Caveat kFailedBatchSequenceReused{
+    .info = {.id = "failed-batch-sequence-reused",
+             .kind = CaveatKind::kKafkaBug,
+             .evidence = Evidence::kSource,
+             .summary =
+                 "A transactional producer treats a batch as failed although the leader wrote it, "
+                 "and reuses its sequence numbers for the next batch. The leader mistakes the next "
+                 "batch for a duplicate, and acknowledges it without writing it",
+             .reference = "TransactionManager.handleFailedBatch; "
+                          "TxnPartitionEntry.adjustSequencesDueToFailedBatch; we know of no report",
+             .versions = "4.4",
+             .workaround = "set transaction.version=2, and rely on the result of the commit "
+                           "instead of the result of a send",
+             .scenario = "failed_batch_sequence_reused",
+             .cause_in = CausePlace::kClient,
+             .client_does = "reuses the sequence numbers of a failed batch for the next batch"},
+    .explains =
+        kOfBrokenTransactions | Anomalies{Anomaly::kLostWrite, Anomaly::kInconsistentOffsets},
+    .observe = observe_failed_batch_sequence_reused,
+    .needs_facts_of_nodes = false};
+
+}  // namespace assize::checkers

@@ -1,0 +1,55 @@
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "checkers/caveats/catalogue.h"
+#include "checkers/caveats/matching/stalls.h"
+
+namespace assize::checkers {
+
+namespace {
+
+/// The broker reports the failure, and the controller replaces it as the leader of the replicas in
+/// that directory. So a partition that it still leads has another cause.
+void add_offline_replicas(Observation& seen, const std::string& node, const Cause& cause) {
+    seen.add({Anomaly::kNoRecovery}, {.node = node}, cause);
+    const auto is_it = [&](std::int32_t id) { return seen.setup().node_name(id) == node; };
+    for (const std::string& partition : seen.run().partitions()) {
+        const LossOracle::PartitionState* state = seen.losses().in_force(partition);
+        if (!state || (state->leader && is_it(*state->leader))) continue;
+        if (std::ranges::any_of(state->replicas, is_it)) add_impaired(seen, partition, cause);
+    }
+}
+
+void observe_failed_log_directory(Observation& seen) {
+    for (const auto& [name, node] : seen.trackers().node_failures.nodes()) {
+        const auto directory =
+            node.failed_directory ? node.failed_directory : node.last_failed_directory;
+        if (!directory || !seen.processes().is_running(name)) continue;
+        const Cause cause = seen.after_healing(fmt::format(
+            "{} continues without its log directory {}, which failed", name, *directory));
+        if (node.failed_directory) {
+            add_offline_replicas(seen, name, cause);
+        } else {
+            add_stuck_node(seen, name, cause);
+        }
+    }
+}
+
+}  // namespace
+
+const Caveat kFailedLogDirectory{
+    .info = {.id = "failed-log-directory",
+             .kind = CaveatKind::kLimit,
+             .evidence = Evidence::kSource,
+             .summary =
+                 "One of a broker's log directories fails, and the broker continues without it. "
+                 "The replicas in that directory stay offline until the broker is restarted",
+             .reference = "ReplicaManager.handleLogDirFailure; KIP-112",
+             .versions = "trunk of October 2024",
+             .workaround = "repair the disk and restart the broker",
+             .scenario = "failed_log_directory"},
+    .explains = kStuckClients | Anomalies{Anomaly::kNoRecovery},
+    .observe = observe_failed_log_directory};
+
+}  // namespace assize::checkers

@@ -1,0 +1,58 @@
+#include <fmt/format.h>
+
+#include "checkers/caveats/catalogue.h"
+#include "checkers/caveats/matching/losses.h"
+#include "checkers/caveats/matching/stalls.h"
+
+namespace assize::checkers {
+
+namespace {
+
+void observe_ignored_sync(Observation& seen) {
+    add_divergence(seen, UndetectedDivergence::Cause::kFalseSync);
+    for (const std::string& partition : seen.run().partitions()) {
+        const ReplicaShadow* leader = log_of_leader(seen, partition);
+        if (!leader) continue;
+        const UndetectedDivergence* hole = seen.run().white_box().differences().find(
+            *seen.losses().logs_of(partition), *seen.losses().in_force(partition)->leader);
+        if (!hole || hole->cause != UndetectedDivergence::Cause::kFalseSync ||
+            leader->end > hole->end || !are_followers_stuck_from(seen, partition, hole->from))
+            continue;
+        add_impaired(
+            seen, partition,
+            {hole->since,
+             fmt::format("the disk of the leader of {} ignored syncs and lost power. The leader "
+                         "may have no records from offset {} to its log end at offset {}, so "
+                         "followers do not reach the log end until the next write",
+                         partition, hole->from, leader->end)});
+    }
+    // Source: Kafka, FileQuorumStateStore.readStateFromFile.
+    for (const auto& [name, node] : seen.trackers().node_failures.nodes()) {
+        const Processes::Process& process = seen.processes().find(name);
+        if ((!node.failed_directory && !node.has_metadata_failed) || process.alive ||
+            !process.has_lost_synced_data)
+            continue;
+        add_stuck_node(seen, name,
+                       seen.after_healing(name + " cannot read its files, because its disk lost "
+                                                 "data that it had reported as synced"));
+    }
+}
+
+}  // namespace
+
+const Caveat kIgnoredSync{
+    .info = {.id = "ignored-sync",
+             .kind = CaveatKind::kOutsideFaultModel,
+             .evidence = Evidence::kSource,
+             .summary = "A disk loses data that it had reported as synced. Log recovery checks "
+                        "nothing below the recovery point, so it does not notice the loss. A "
+                        "replica is then missing records, or its node cannot start",
+             .reference = "LogLoader.recoverLog",
+             .versions = "trunk of October 2024",
+             .workaround = "use disks that honour syncs. If a broker's disk has lost synced data, "
+                           "empty the disk before the broker starts again",
+             .scenario = "ignored_sync"},
+    .explains = kOfDivergence | Anomalies{Anomaly::kNoRecovery},
+    .observe = observe_ignored_sync};
+
+}  // namespace assize::checkers

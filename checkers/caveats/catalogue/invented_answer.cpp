@@ -1,0 +1,199 @@
+// Only an answer that contradicts what happened is a cause. One that Kafka could have given, such
+// as a refusal of a request that was not executed, explains nothing: clients must cope with it.
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "checkers/caveats/catalogue.h"
+#include "checkers/caveats/matching/stalls.h"
+#include "checkers/caveats/matching/transactions.h"
+#include "checkers/core/field.h"
+
+namespace assize::checkers {
+
+namespace {
+
+using InventedError = InventedErrors::Answer;
+
+/// The errors of Produce that Kafka also gives for a batch that it has written.
+constexpr std::string_view kErrorsAfterAppend =
+    "DUPLICATE_SEQUENCE_NUMBER KAFKA_STORAGE_ERROR NOT_ENOUGH_REPLICAS_AFTER_APPEND "
+    "NOT_LEADER_OR_FOLLOWER REQUEST_TIMED_OUT UNKNOWN_SERVER_ERROR UNKNOWN_TOPIC_OR_PARTITION";
+constexpr Anomalies kOfDeniedWrites{Anomaly::kUnexpectedRead, Anomaly::kDuplicateWrite,
+                                    Anomaly::kReorderedWrite, Anomaly::kLostWrite,
+                                    Anomaly::kInconsistentOffsets};
+constexpr Anomalies kOfFalseResets =
+    kProcessing |
+    Anomalies{Anomaly::kPollSkip, Anomaly::kNonmonotonicPoll, Anomaly::kCommitRegression};
+
+Cause cause_in(const InventedError& answer, std::string_view truth) {
+    return {answer.invented,
+            fmt::format("a fault made {} answer the {} request of {} with {}, {}", answer.broker,
+                        answer.api, answer.client, answer.error, truth),
+            {{answer.invented, "the invented answer"}}};
+}
+
+/// Calls `visit` with each batch that waited for a response of that partition at the time.
+template <class Visit>
+void for_each_waiting_batch(const state::Ledger& ledger, const InventedError& answer, Visit visit) {
+    const std::uint32_t producer = ledger.sends().find_producer(answer.client);
+    for (const state::SentBatch& batch : ledger.sends().batches()) {
+        if (batch.first_sent > answer.invented) return;
+        if (batch.producer != producer) continue;
+        const bool has_ended = batch.ended != state::kNoEvent && batch.ended < answer.received;
+        if (!has_ended && ledger.partition_name(batch.partition) == answer.partition) visit(batch);
+    }
+}
+
+/// The transaction of a send, and the input of a pipeline that it is the result of.
+void add_uses_of_send(Observation& seen, state::SendRef send, const Cause& cause) {
+    add_broken_transaction(seen, seen.ledger().sends().at(send).transaction, cause);
+    for (const Incident* incident : seen.incidents()) {
+        if (incident->result == send) seen.add(*incident, cause);
+    }
+}
+
+/// After a retriable error the producer sends the same batch again, so nothing but the result that
+/// it reports may be wrong. After any other it may split the batch, or use new sequence numbers.
+void add_denied_write(Observation& seen, const InventedError& answer) {
+    if (names_in(kErrorsAfterAppend).contains(answer.error)) return;
+    if (answer.is_retriable && answer.replaced.empty()) return;
+    const state::Ledger& ledger = seen.ledger();
+    const Anomalies anomalies =
+        answer.is_retriable ? Anomalies{Anomaly::kUnexpectedRead} : kOfDeniedWrites;
+    const Cause cause = cause_in(answer, "although the records were written");
+    for_each_waiting_batch(ledger, answer, [&](const state::SentBatch& batch) {
+        ledger.sends().for_each_send_in(batch, [&](std::uint32_t, std::uint32_t number) {
+            const state::SendRef send{batch.producer, number};
+            std::vector<std::int64_t> offsets;
+            bool was_written = false;
+            ledger.record_index().for_each_location(send, [&](const state::RecordLocation& each) {
+                offsets.push_back(each.offset);
+                was_written |= each.written != state::kNoNumber &&
+                               ledger.logs().written()[each.written].written < answer.invented;
+            });
+            if (!was_written) return;
+            for (const std::int64_t offset : offsets) {
+                seen.add(anomalies,
+                         {.partition = answer.partition,
+                          .offsets = Range::of(offset),
+                          .client = answer.client},
+                         cause);
+            }
+            if (!answer.is_retriable) add_uses_of_send(seen, send, cause);
+        });
+    });
+}
+
+/// The producer takes the error for an acknowledgement without an offset.
+void add_pretended_write(Observation& seen, const InventedError& answer) {
+    const state::Ledger& ledger = seen.ledger();
+    const Cause cause = cause_in(answer, "although the records were not written");
+    for_each_waiting_batch(ledger, answer, [&](const state::SentBatch& batch) {
+        if (batch.appends > 0 || batch.base_offset != state::kNoOffset) return;
+        seen.add({Anomaly::kLostWrite},
+                 {.partition = answer.partition,
+                  .offsets = Range::of(state::kNoOffset),
+                  .client = answer.client},
+                 cause);
+        ledger.sends().for_each_send_in(batch, [&](std::uint32_t, std::uint32_t number) {
+            add_uses_of_send(seen, {batch.producer, number}, cause);
+        });
+    });
+}
+
+/// Returns the position that a consumer had before the turn of that index.
+std::int64_t position_before(const state::ReadSpan& span, std::size_t turn) {
+    const std::size_t deliveries = span.turns[turn].index;
+    if (turn > 0 && span.turns[turn - 1].index == deliveries) return span.turns[turn - 1].position;
+    return deliveries > 0 ? span.deliveries[deliveries - 1].offset + 1 : span.from;
+}
+
+/// Covers the records between the position of the consumer and the one that it is reset to.
+void add_false_reset(Observation& seen, const InventedError& answer) {
+    const state::Ledger& ledger = seen.ledger();
+    const Cause cause = cause_in(answer, "so the consumer reset a valid position");
+    for (const state::ReadSpan& span : ledger.read_spans().all()) {
+        if (span.assigned > answer.received ||
+            ledger.partition_name(span.partition) != answer.partition ||
+            ledger.read_spans().reader_name(span.reader) != answer.client)
+            continue;
+        const auto turn = std::ranges::upper_bound(span.turns, answer.received, {},
+                                                   &state::ReadSpan::Turn::event);
+        if (turn == span.turns.end() || turn->reason != model::PositionReason::kReset) continue;
+        // A consumer that read on has ignored the answer, and the reset has another cause.
+        if (turn->index > 0 && span.deliveries[turn->index - 1].event > answer.received) continue;
+        const std::int64_t before =
+            position_before(span, static_cast<std::size_t>(turn - span.turns.begin()));
+        Scope scope{.partition = answer.partition,
+                    .offsets = {std::min(before, turn->position), std::max(before, turn->position)},
+                    .client = answer.client};
+        seen.add(kOfFalseResets, scope, cause);
+        if (!span.is_of_group()) continue;
+        scope.client.clear();
+        scope.group = ledger.group_name(span.group);
+        seen.add(kOfFalseResets, scope, cause);
+    }
+}
+
+/// Returns true if a replica has a batch that was written after the answer arrived.
+bool has_fetched_since(const state::Ledger& ledger, std::int32_t broker,
+                       const InventedError& answer) {
+    const std::uint32_t partition = ledger.find_partition(answer.partition);
+    if (partition >= ledger.logs().partitions().size()) return false;
+    const auto& replicas = ledger.logs().partitions()[partition].replicas;
+    const auto replica = replicas.find(broker);
+    return replica != replicas.end() && !replica->second.held.empty() &&
+           ledger.logs().written()[replica->second.held.back()].written > answer.received;
+}
+
+/// A follower that is told of a newer leader epoch waits for it, and drops out of the ISR.
+void add_fenced_follower(Observation& seen, const InventedError& answer) {
+    const LossOracle::PartitionState* state = seen.losses().in_force(answer.partition);
+    const auto is_it = [&](std::int32_t id) { return seen.setup().node_name(id) == answer.client; };
+    if (!state) return;
+    const auto follower = std::ranges::find_if(state->replicas, is_it);
+    if (follower == state->replicas.end() || state->isr.contains(*follower) ||
+        has_fetched_since(seen.ledger(), *follower, answer))
+        return;
+    add_impaired(seen, answer.partition,
+                 cause_in(answer, "so the follower waits for a new leader"));
+}
+
+void observe_invented_answer(Observation& seen) {
+    for (const InventedError& answer : seen.trackers().invented_errors.all()) {
+        if (answer.replaced == answer.error) continue;
+        if (answer.api == "Produce" && seen.wants(kOfDeniedWrites | kOfBrokenTransactions)) {
+            add_denied_write(seen, answer);
+            if (answer.error == "DUPLICATE_SEQUENCE_NUMBER") add_pretended_write(seen, answer);
+        } else if (answer.api == "Fetch" && answer.error == "OFFSET_OUT_OF_RANGE") {
+            if (seen.wants(kOfFalseResets)) add_false_reset(seen, answer);
+        } else if (answer.error == "FENCED_LEADER_EPOCH") {
+            add_fenced_follower(seen, answer);
+        } else if (answer.api == "EndTxn" && answer.replaced == "NONE" && !answer.is_retriable) {
+            add_broken_transactions(
+                seen, answer.transactional_id, answer.invented, answer.invented,
+                cause_in(answer, "although the broker had ended the transaction"));
+        }
+    }
+}
+
+}  // namespace
+
+const Caveat kInventedAnswer{
+    .info = {.id = "invented-answer",
+             .kind = CaveatKind::kOutsideFaultModel,
+             .evidence = Evidence::kDocumented,
+             .summary = "A fault gives a client an error that contradicts what the broker did, and "
+                        "the client acts on that error",
+             .reference = "Kafka's protocol guide, Error Codes; Kafka's documentation, Design: "
+                          "Replication (Byzantine failures are not handled)",
+             .versions = "all",
+             .workaround = "inject an error that Kafka could give at that moment",
+             .scenario = "invented_answer"},
+    .explains = kOfDeniedWrites | kOfFalseResets | kOfBrokenTransactions | kStuckClients |
+                Anomalies{Anomaly::kNoRecovery},
+    .observe = observe_invented_answer};
+
+}  // namespace assize::checkers

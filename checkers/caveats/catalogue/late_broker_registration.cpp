@@ -1,0 +1,47 @@
+#include <fmt/format.h>
+
+#include "checkers/caveats/catalogue.h"
+#include "checkers/caveats/matching/stalls.h"
+
+namespace assize::checkers {
+
+namespace {
+
+/// A session begins with the first heartbeat. Without one, a controller accepts a registration with
+/// any other incarnation id. The running process never registers again.
+void observe_late_broker_registration(Observation& seen) {
+    const NodeFailures& failures = seen.trackers().node_failures;
+    for (const auto& [name, node] : failures.nodes()) {
+        if (!node.registered || !failures.is_replaced(*node.registered) ||
+            !seen.processes().is_running(name))
+            continue;
+        add_stuck_node(
+            seen, name,
+            seen.after_healing(fmt::format(
+                "a registration that {} sent before its restart arrived late and replaced the "
+                "current registration. The broker's heartbeats fail until the next restart",
+                name)));
+    }
+}
+
+}  // namespace
+
+const Caveat kLateBrokerRegistration{
+    .info =
+        {.id = "late-broker-registration",
+         .kind = CaveatKind::kKafkaBug,
+         .evidence = Evidence::kReproduced,
+         .summary = "A broker restarts, and a registration request from before the restart arrives "
+                    "late. That request replaces the broker's current registration, so the "
+                    "broker's heartbeats keep failing with STALE_BROKER_EPOCH",
+         .reference =
+             "ClusterControlManager.registerBroker, BrokerLifecycleManager; we know of no report",
+         .versions = "4.4.0",
+         .workaround = "restart the broker",
+         .scenario = "late_broker_registration",
+         .cause_in = CausePlace::kNodes},
+    .explains = kStuckClients | Anomalies{Anomaly::kNoRecovery},
+    .observe = observe_late_broker_registration,
+    .release = CaveatRelease::kWithKraft};
+
+}  // namespace assize::checkers

@@ -1,0 +1,67 @@
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "checkers/caveats/catalogue.h"
+#include "checkers/caveats/matching/transactions.h"
+
+namespace assize::checkers {
+
+namespace {
+
+/// Returns true if the producer of a request had begun another transaction in the same epoch before
+/// an event.
+bool is_of_earlier_transaction(const state::Transactions& transactions,
+                               const state::EndRequest& request, sim::EventId event) {
+    const std::vector<state::Transaction>& all = transactions.all();
+    const state::Transaction& own = all[request.transaction];
+    return std::any_of(all.begin() + request.transaction + 1, all.end(),
+                       [&](const state::Transaction& each) {
+                           return each.began < event && each.producer_id == own.producer_id &&
+                                  each.producer_epoch == own.producer_epoch;
+                       });
+}
+
+/// The first EndTxn that arrives while a transaction is ongoing decides it.
+void observe_late_end_txn(Observation& seen) {
+    const state::Transactions& transactions = seen.ledger().transactions();
+    for (const TransactionRequests::Decision& decision :
+         seen.trackers().transaction_requests.decisions) {
+        for (const state::EndRequest& request : transactions.end_requests()) {
+            if (request.transaction == state::kNoNumber ||
+                request.received < decision.ongoing_since || decision.event < request.received ||
+                seen.ledger().word(transactions.all()[request.transaction].id) !=
+                    decision.transactional_id ||
+                !is_of_earlier_transaction(transactions, request, decision.event))
+                continue;
+            add_broken_transactions(
+                seen, decision.transactional_id, decision.event, decision.event,
+                {request.received,
+                 fmt::format(
+                     "with transaction.version={}, an EndTxn request from the producer with "
+                     "transactional.id {} arrived late and ended that producer's next transaction",
+                     seen.setup().transaction_version, decision.transactional_id),
+                 {{request.sent, "the EndTxn of an earlier transaction"},
+                  {request.received, "it arrives late, and ends this one"}}});
+        }
+    }
+}
+
+}  // namespace
+
+const Caveat kLateEndTxn{
+    .info = {.id = "late-end-txn",
+             .kind = CaveatKind::kKafkaBug,
+             .evidence = Evidence::kReproduced,
+             .summary = "With transaction.version below 2, all of a producer's transactions share "
+                        "one producer epoch. A delayed EndTxn request can therefore commit or "
+                        "abort part of the producer's next transaction",
+             .reference = "KAFKA-17754; KIP-890",
+             .versions = "all with transaction.version below 2",
+             .workaround = "set transaction.version=2, and use clients of Kafka 4.0 or later",
+             .scenario = "late_end_txn_v1",
+             .cause_in = CausePlace::kNodes},
+    .explains = kOfBrokenTransactions,
+    .observe = observe_late_end_txn};
+
+}  // namespace assize::checkers

@@ -1,0 +1,35 @@
+#include "checkers/caveats/catalogue.h"
+#include "checkers/caveats/matching/positions.h"
+
+namespace assize::checkers {
+
+namespace {
+
+void observe_late_join_heartbeat(Observation& seen) {
+    add_withdrawals(seen, Withdrawals::Reason::kLateHeartbeat,
+                    "had a late heartbeat, which the coordinator treated as a revocation");
+}
+
+}  // namespace
+
+const Caveat kLateJoinHeartbeat{
+    .info =
+        {.id = "late-join-heartbeat",
+         .kind = CaveatKind::kKafkaBug,
+         .evidence = Evidence::kReproduced,
+         .summary =
+             "With KIP-848, a member's first heartbeat times out but still reaches the coordinator "
+             "later. The coordinator concludes that the member has revoked its partitions. Another "
+             "member then gets partitions that the first member is still reading",
+         .reference = "CurrentAssignmentBuilder.ownsRevokedPartitions; KAFKA-19233; others have "
+                      "noted it in the source; also reproduced with the Java consumer",
+         .versions = "4.4.0",
+         .workaround = "no workaround is known",
+         .scenario = "late_join_heartbeat",
+         .cause_in = CausePlace::kBoth,
+         .client_does = "joins again with the same member id after a timeout"},
+    .explains = {Anomaly::kTwoOwners},
+    .observe = observe_late_join_heartbeat,
+    .release = CaveatRelease::kWithKraft};
+
+}  // namespace assize::checkers

@@ -1,0 +1,45 @@
+#include <fmt/format.h>
+
+#include "checkers/caveats/catalogue.h"
+#include "checkers/caveats/matching/stalls.h"
+#include "checkers/caveats/matching/transactions.h"
+
+namespace assize::checkers {
+
+namespace {
+
+/// The transaction stays open in the partition, or gets the outcome of the next one there.
+void observe_markers_skipped_at_failover(Observation& seen) {
+    for (const UncachedPartitions::Marker& each : seen.trackers().uncached_partitions.markers()) {
+        const Cause cause{
+            each.due, fmt::format("the coordinator for the producer with transactional.id {} did "
+                                  "not know about {} yet, and treated that partition as deleted",
+                                  each.transactional_id, each.partition)};
+        seen.add(kTransactionInvariants,
+                 {.partition = each.partition, .transactional_id = each.transactional_id}, cause);
+        add_broken_transactions(seen, each.transactional_id, each.decided, each.decided, cause);
+        add_stuck_transaction(seen, each.transactional_id, cause);
+    }
+}
+
+}  // namespace
+
+const Caveat kMarkersSkippedAtFailover{
+    .info = {.id = "markers-skipped-at-failover",
+             .kind = CaveatKind::kKafkaBug,
+             .evidence = Evidence::kReproduced,
+             .summary = "A broker registers while there is no controller, and becomes a "
+                        "transaction coordinator before it has the partitions' metadata. It "
+                        "therefore does not send transaction markers to those partitions",
+             .reference = "KafkaController.onControllerFailover; "
+                          "TransactionMarkerChannelManager.addTxnMarkersToBrokerQueue, the branch "
+                          "that KAFKA-20734 also reaches; reproduced only with an added delay",
+             .versions = "3.9.2 with ZooKeeper",
+             .workaround = "end the transaction with kafka-transactions.sh abort, or use KRaft",
+             .scenario = "markers_skipped_at_failover",
+             .cause_in = CausePlace::kNodes},
+    .explains = kOfBrokenTransactions | kTransactionInvariants | kStuckClients,
+    .observe = observe_markers_skipped_at_failover,
+    .release = CaveatRelease::kWithZooKeeper};
+
+}  // namespace assize::checkers

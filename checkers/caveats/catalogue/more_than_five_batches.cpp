@@ -1,0 +1,64 @@
+#include <algorithm>
+#include <set>
+
+#include "checkers/caveats/catalogue.h"
+#include "checkers/caveats/matching/producer_state.h"
+
+namespace assize::checkers {
+
+namespace {
+
+/// The limit of requests in flight is for one connection: a new leader gets more while the old one
+/// is silent.
+bool is_out_of_window(const state::Ledger& ledger, const state::OutOfOrder& refusal) {
+    constexpr std::size_t kBatchesRetained = 5;
+    const auto& written = ledger.logs().written();
+    const auto refused = std::ranges::find(written, refusal.batch, &state::WrittenBatch::sent);
+    if (refused == written.end() || refused->broker == refusal.broker) return false;
+    std::set<std::int64_t> later;  // By first sequence number: a retry counts once.
+    for (const state::WrittenBatch& each : batches_like(ledger, *refused)) {
+        const bool is_later = each.producer_epoch == refused->producer_epoch &&
+                              each.base_sequence > refused->base_sequence;
+        const bool is_there =
+            each.written < refusal.event && (each.survives || each.broker == refusal.broker);
+        if (is_later && is_there) later.insert(each.base_sequence);
+    }
+    return later.size() >= kBatchesRetained;
+}
+
+void observe_more_than_five_batches(Observation& seen) {
+    for (const RepeatedBatch& each : batches_in_new_epoch(seen)) {
+        for (const state::OutOfOrder& refusal : refusals_of(seen.ledger(), each)) {
+            if (!is_out_of_window(seen.ledger(), refusal)) continue;
+            add_epoch_bump(seen, each,
+                           {refusal.event,
+                            "the log had five later batches from the producer, so the leader "
+                            "rejected the retry of an earlier batch"});
+        }
+    }
+}
+
+}  // namespace
+
+const Caveat kMoreThanFiveBatches{
+    .info =
+        {.id = "more-than-five-batches",
+         .kind = CaveatKind::kKafkaBug,
+         .evidence = Evidence::kReproduced,
+         .summary = "A producer sends five more batches to a new leader while an earlier batch is "
+                    "in flight to the old leader. The responses from both leaders are lost. The "
+                    "new leader rejects the retry of the earlier batch, so the producer writes "
+                    "batches again in a new producer epoch",
+         .reference =
+             "RecordAccumulator.shouldStopDrainBatchesForPartition; KAFKA-9199 and KAFKA-18905, "
+             "which do not mention duplicates; reproduced once with the Java producer",
+         .versions = "4.4.0",
+         .workaround = "set max.in.flight.requests.per.connection=1",
+         .scenario = "more_than_five_batches",
+         .cause_in = CausePlace::kClient,
+         .client_does = "has more than five batches for one partition in flight to two leaders, "
+                        "and resends those batches in a new producer epoch"},
+    .explains = {Anomaly::kDuplicateWrite},
+    .observe = observe_more_than_five_batches};
+
+}  // namespace assize::checkers

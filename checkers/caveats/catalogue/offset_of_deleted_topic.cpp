@@ -1,0 +1,146 @@
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <optional>
+
+#include "checkers/caveats/catalogue.h"
+
+namespace assize::checkers {
+
+namespace {
+
+/// Returns true if a member used a position of its `old` span after the deletion of that topic: it
+/// moved there in the partition `number`, or a commit of it had not ended yet.
+bool is_carried_over(const state::Ledger& ledger, const state::ReadSpan& old, sim::EventId deleted,
+                     std::uint32_t number, std::int64_t position) {
+    using enum model::PositionReason;
+    const auto is_own = [&](const auto& each) {
+        return each.reader == old.reader && each.incarnation == old.incarnation;
+    };
+    const auto is_over = [&](sim::EventId end) { return end != state::kNoEvent && end < deleted; };
+    const auto commits_it = [&](const state::CommitRequest& each) {
+        return is_own(each) && each.offset == position && !each.refused() && !is_over(each.ended);
+    };
+    const auto moves_there = [&](const state::ReadSpan::Turn& each) {
+        return each.position == position && (each.reason == kSeek || each.reason == kTruncation);
+    };
+    const auto goes_on = [&](const state::ReadSpan& each) {
+        return is_own(each) && each.partition == number &&
+               std::ranges::any_of(each.turns, moves_there);
+    };
+    return !is_over(old.over) &&
+           (std::ranges::any_of(ledger.commits().find(old.group, number).requests, commits_it) ||
+            std::ranges::any_of(ledger.read_spans().all(), goes_on));
+}
+
+/// Returns the cause if a member carried that position over from a deleted partition, whose name
+/// the partition `number` has now. An offset that a coordinator has kept through the last deletion
+/// was not carried over. `group`: kNoNumber for any.
+std::optional<Cause> position_in_deleted(const state::Ledger& ledger, std::uint32_t group,
+                                         std::uint32_t number, std::int64_t position) {
+    const auto& logs = ledger.logs().partitions();
+    if (number >= logs.size() || logs[number].before == state::kNoNumber) return std::nullopt;
+    const auto* last = logs[logs[number].before].topic_deletion();
+    for (const state::ReadSpan& span : ledger.read_spans().all()) {
+        if ((group != state::kNoNumber && span.group != group) || span.partition >= number ||
+            ledger.partition_name(span.partition) != ledger.partition_name(number))
+            continue;
+        const auto* deletion = logs[span.partition].topic_deletion();
+        // A position also passes markers, so it can be anywhere up to the end of the log.
+        const auto reaches = [&](const state::WrittenBatch& batch) {
+            return batch.partition == span.partition && batch.end() >= position;
+        };
+        if (!deletion || position <= 0 || std::ranges::none_of(ledger.logs().written(), reaches) ||
+            !is_carried_over(ledger, span, (last ? last : deletion)->event, number, position))
+            continue;
+        return Cause{deletion->event,
+                     fmt::format("the topic was deleted and created again, and the group used "
+                                 "offset {} from the old {} in the new topic",
+                                 position, ledger.partition_name(number))};
+    }
+    return std::nullopt;
+}
+
+/// An offset that is committed or sought has the leader epoch of its record. Its consumer takes the
+/// metadata of a partition with a lower epoch for stale, and fetches nothing.
+/// Source: Metadata.updateLatestMetadata.
+void add_wait_for_old_epoch(Observation& seen, const state::ReadSpan& span, std::int64_t position) {
+    const state::Ledger& ledger = seen.ledger();
+    const std::string& name = ledger.partition_name(span.partition);
+    const std::int32_t epoch = ledger.logs().partitions()[span.partition].leader_epoch;
+    const auto has_later_epoch = [&](const state::WrittenBatch& batch) {
+        return batch.partition < span.partition && batch.base <= position &&
+               position <= batch.end() && batch.leader_epoch > epoch &&
+               ledger.partition_name(batch.partition) == name;
+    };
+    const auto cause = position_in_deleted(ledger, span.group, span.partition, position);
+    if (!cause || std::ranges::none_of(ledger.logs().written(), has_later_epoch)) return;
+    seen.add({Anomaly::kConsumerBehind},
+             {.partition = name, .client = ledger.read_spans().reader_name(span.reader)}, *cause);
+}
+
+void add_waits_for_old_epoch(Observation& seen) {
+    using enum model::PositionReason;
+    const auto& logs = seen.ledger().logs().partitions();
+    for (const state::ReadSpan& span : seen.ledger().read_spans().all()) {
+        if (span.partition >= logs.size() || logs[span.partition].before == state::kNoNumber)
+            continue;
+        for (const state::ReadSpan::Turn& turn : span.turns) {
+            if (turn.reason == kCommitted || turn.reason == kSeek)
+                add_wait_for_old_epoch(seen, span, turn.position);
+        }
+    }
+}
+
+/// Returns the position that a consumer had until it found it beyond the end of the log, if it
+/// then began at that end.
+std::optional<std::int64_t> position_before_truncation(const Incident& incident) {
+    if (!incident.other || incident.position_by != model::PositionReason::kTruncation)
+        return std::nullopt;
+    const auto& turns = incident.other->turns;
+    const auto turn = std::ranges::find(turns, incident.began, &state::ReadSpan::Turn::event);
+    if (turn == turns.begin() || turn == turns.end() || (turn - 1)->index != turn->index)
+        return std::nullopt;
+    return (turn - 1)->position;
+}
+
+void observe_offset_of_deleted_topic(Observation& seen) {
+    const state::Ledger& ledger = seen.ledger();
+    if (seen.wants({Anomaly::kConsumerBehind})) add_waits_for_old_epoch(seen);
+    for (const Incident* each : seen.incidents()) {
+        const std::int64_t position =
+            each->other || !each->request ? each->began_at : each->request->offset;
+        auto cause = position_in_deleted(ledger, each->group, each->partition, position);
+        if (const auto first = position_before_truncation(*each); first && !cause)
+            cause = position_in_deleted(ledger, each->group, each->partition, *first);
+        if (cause) seen.add(*each, *cause);
+    }
+    for (const Regress& each : seen.regressions()) {
+        // Commits do not say which topic of that name they are for.
+        const auto& logs = ledger.logs().partitions();
+        for (std::uint32_t number = ledger.find_partition(ledger.partition_name(each.partition));
+             number < logs.size(); number = logs[number].before) {
+            const auto cause = position_in_deleted(ledger, each.group, number, each.before->offset);
+            if (cause) seen.add(each, *cause);
+        }
+    }
+}
+
+}  // namespace
+
+const Caveat kOffsetOfDeletedTopic{
+    .info = {.id = "offset-of-deleted-topic",
+             .kind = CaveatKind::kLimit,
+             .evidence = Evidence::kSource,
+             .summary = "A topic is deleted and created again, and a member keeps using or commits "
+                        "a position from the old topic. The group then skips or repeats records, "
+                        "or waits for a leader epoch that only the old topic had",
+             .reference = "SubscriptionState and OffsetCommitKey name a partition by topic name, "
+                          "not by topic id",
+             .versions = "trunk of October 2024",
+             .workaround = "stop the consumers before a topic is deleted",
+             .scenario = "offset_of_deleted_topic"},
+    .explains = kProcessing | Anomalies{Anomaly::kCommitRegression, Anomaly::kConsumerBehind},
+    .observe = observe_offset_of_deleted_topic};
+
+}  // namespace assize::checkers

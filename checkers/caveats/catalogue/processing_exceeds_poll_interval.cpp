@@ -1,0 +1,44 @@
+#include <fmt/format.h>
+
+#include "checkers/caveats/catalogue.h"
+#include "checkers/caveats/matching/stalls.h"
+
+namespace assize::checkers {
+
+namespace {
+
+void observe_processing_exceeds_poll_interval(Observation& seen) {
+    for (const std::string& name : seen.trackers().client_failures.missed_poll_interval) {
+        const ConsumerSetup* consumer = seen.setup().consumer(name);
+        if (!consumer || !consumer->membership ||
+            consumer->membership->longest_processing < consumer->membership->max_poll_interval)
+            continue;
+        const MembershipSetup& member = *consumer->membership;
+        constexpr sim::Duration kMillisecond = sim::Duration::milliseconds(1);
+        const std::string why = fmt::format(
+            "{} leaves its group before it can commit. Processing the records from one poll() "
+            "takes up to {} ms ({} ms per record), which is longer than max.poll.interval.ms={}",
+            name, member.longest_processing / kMillisecond, member.processing / kMillisecond,
+            member.max_poll_interval / kMillisecond);
+        add_stuck_client(seen, name, seen.after_healing(why));
+    }
+}
+
+}  // namespace
+
+const Caveat kProcessingExceedsPollInterval{
+    .info = {.id = "processing-exceeds-poll-interval",
+             .kind = CaveatKind::kLimit,
+             .evidence = Evidence::kDocumented,
+             .summary =
+                 "A member needs longer than max.poll.interval.ms to process the records from one "
+                 "poll(). It therefore leaves the group before each commit, and makes no progress",
+             .reference = "max.poll.interval.ms",
+             .versions = "4.4",
+             .workaround = "raise max.poll.interval.ms, or lower max.poll.records",
+             .scenario = "processing_exceeds_poll_interval"},
+    .explains = kStuckGroup,
+    .observe = observe_processing_exceeds_poll_interval,
+    .needs_facts_of_nodes = false};
+
+}  // namespace assize::checkers

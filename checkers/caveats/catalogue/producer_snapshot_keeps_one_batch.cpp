@@ -1,0 +1,58 @@
+#include <algorithm>
+
+#include "checkers/caveats/catalogue.h"
+#include "checkers/caveats/matching/producer_state.h"
+
+namespace assize::checkers {
+
+namespace {
+
+/// A truncation rebuilds the state of producers from a snapshot, too.
+void observe_producer_snapshot_keeps_one_batch(Observation& seen) {
+    for (const RepeatedBatch& each : batches_in_new_epoch(seen)) {
+        const auto refusals = refusals_of(seen.ledger(), each);
+        for (const state::Logs::Load& load :
+             seen.ledger().logs().partitions()[each.first.partition].loads) {
+            const auto is_after_load = [&](const state::OutOfOrder& refusal) {
+                return refusal.broker == load.broker && refusal.event > load.event;
+            };
+            // The requests of a real producer do not show which error made it bump its epoch.
+            const bool was_asked = seen.setup().has_real_clients
+                                       ? load.broker == each.again.broker
+                                       : std::ranges::any_of(refusals, is_after_load);
+            if (load.event < each.first.written || !was_asked ||
+                unanswered_like(seen.ledger(), each.first, load.event).size() < 2)
+                continue;
+            add_epoch_bump(
+                seen, each,
+                {load.event,
+                 seen.setup().node_name(load.broker) +
+                     " had reloaded its log, and knew only the last of several unacknowledged "
+                     "batches. It therefore rejected the retry of an earlier batch"});
+        }
+    }
+}
+
+}  // namespace
+
+const Caveat kProducerSnapshotKeepsOneBatch{
+    .info = {.id = "producer-snapshot-keeps-one-batch",
+             .kind = CaveatKind::kKafkaBug,
+             .evidence = Evidence::kReproduced,
+             .summary = "Several responses to a producer are lost, and the same broker leads again "
+                        "after a restart or a truncation. The broker now knows only the producer's "
+                        "last batch, so it rejects the retries of earlier batches. The producer "
+                        "writes those batches again in a new producer epoch",
+             .reference = "ProducerStateManager.writeSnapshot; TransactionManager.canRetry; also "
+                          "reproduced with the Java producer and one replica; reported for a fork "
+                          "in AutoMQ issue 437, but we know of no Apache ticket",
+             .versions = "4.4.0",
+             .workaround = "set max.in.flight.requests.per.connection=1, or use transactions",
+             .scenario = "producer_snapshot_keeps_one_batch",
+             .cause_in = CausePlace::kBoth,
+             .client_does = "resends a batch in a new producer epoch after a broker has rejected "
+                            "the batch as out of order"},
+    .explains = {Anomaly::kDuplicateWrite},
+    .observe = observe_producer_snapshot_keeps_one_batch};
+
+}  // namespace assize::checkers

@@ -1,0 +1,49 @@
+#include <fmt/format.h>
+
+#include "checkers/caveats/catalogue.h"
+#include "checkers/caveats/matching/stalls.h"
+
+namespace assize::checkers {
+
+namespace {
+
+/// The broker neither leads nor follows the partition of the next topic with that name.
+void observe_reassignment_recreates_deleted_log(Observation& seen) {
+    for (const auto& [key, replica] : seen.trackers().recreated_replicas.all()) {
+        if (!replica.refused_at) continue;
+        const auto& [partition, broker] = key;
+        const Cause cause{
+            replica.created_at,
+            fmt::format("a reassignment created {} on {} while its topic was being deleted",
+                        partition, seen.setup().node_name(broker)),
+            {{*replica.refused_at, "it refuses the new topic"}}};
+        add_impaired(seen, partition, cause);
+        const LossOracle::PartitionState* state = seen.losses().in_force(partition);
+        if (!state || state->leader != broker) continue;
+        seen.add({Anomaly::kConsumerBehind}, {.partition = partition}, cause);
+        add_unwritable(seen, partition, cause);
+    }
+}
+
+}  // namespace
+
+const Caveat kReassignmentRecreatesDeletedLog{
+    .info = {.id = "reassignment-recreates-deleted-log",
+             .kind = CaveatKind::kKafkaBug,
+             .evidence = Evidence::kReproduced,
+             .summary = "The controller resumes a reassignment for a topic that is being deleted, "
+                        "so a broker creates a deleted log again. That broker later rejects a new "
+                        "topic with the same name",
+             .reference = "KafkaController.onBrokerStartup; "
+                          "TopicDeletionManager.onPartitionDeletion; we know of no report",
+             .versions = "3.9.2 with ZooKeeper",
+             .workaround =
+                 "cancel the reassignments of a topic before you delete the topic. If the bug has "
+                 "already occurred, remove the old log while its broker is stopped",
+             .scenario = "reassignment_recreates_deleted_log",
+             .cause_in = CausePlace::kNodes},
+    .explains = kStuckClients | Anomalies{Anomaly::kNoRecovery},
+    .observe = observe_reassignment_recreates_deleted_log,
+    .release = CaveatRelease::kWithZooKeeper};
+
+}  // namespace assize::checkers

@@ -1,0 +1,70 @@
+#include <optional>
+
+#include "checkers/caveats/catalogue.h"
+#include "checkers/caveats/matching/positions.h"
+#include "checkers/caveats/matching/producer_state.h"
+
+namespace assize::checkers {
+
+namespace {
+
+/// A consumer that knows the epoch of its position asks an older leader only after a rebootstrap.
+void add_resets_by_stale_leader(Observation& seen) {
+    for (const Incident* each : seen.incidents()) {
+        for (const Reset& reset : resets_before(*each, seen.ledger())) {
+            const std::string& name =
+                seen.ledger().read_spans().reader_name(reset.read_span->reader);
+            const ConsumerSetup* consumer = seen.setup().consumer(name);
+            const auto answer = stale_answer_before(seen, reset);
+            if (!answer || !consumer || !consumer->rebootstraps) continue;
+            // A rebootstrap opens new connections.
+            if (!seen.processes().find(name).has_connected_between(reset.read_span->assigned,
+                                                                   *answer))
+                continue;
+            seen.add(*each,
+                     {*answer, name + " bootstrapped again and fetched from a former leader. The "
+                                      "consumer's position was out of range on that broker"});
+        }
+    }
+}
+
+void observe_rebootstrap_reaches_stale_leader(Observation& seen) {
+    add_resets_by_stale_leader(seen);
+    for (const RepeatedBatch& each : batches_in_new_epoch(seen)) {
+        for (const state::OutOfOrder& refusal : refusals_of(seen.ledger(), each)) {
+            std::optional<std::int32_t> epoch;  // In which the broker believed to lead.
+            for (const auto& election :
+                 seen.ledger().logs().partitions()[each.first.partition].elections) {
+                if (election.event < refusal.event && election.leader == refusal.broker)
+                    epoch = election.leader_epoch;
+            }
+            if (!epoch || *epoch >= each.first.leader_epoch) continue;
+            add_epoch_bump(seen, each,
+                           {refusal.event,
+                            seen.setup().node_name(refusal.broker) +
+                                " was no longer the leader, and rejected a batch as out of order"});
+        }
+    }
+}
+
+}  // namespace
+
+const Caveat kRebootstrapReachesStaleLeader{
+    .info = {.id = "rebootstrap-reaches-stale-leader",
+             .kind = CaveatKind::kKafkaBug,
+             .evidence = Evidence::kSource,
+             .summary = "After a rebootstrap, a client accepts outdated metadata and contacts a "
+                        "former leader. That broker rejects a producer's batch, so the producer "
+                        "writes the batch again in a new producer epoch. Or the broker reports a "
+                        "consumer's position as out of range, so the consumer resets its position",
+             .reference = "Metadata.updateLatestMetadata; KIP-899; we know of no report",
+             .versions = "4.4",
+             .workaround = "set metadata.recovery.strategy=none",
+             .scenario = "rebootstrap_reaches_stale_leader",
+             .cause_in = CausePlace::kClient,
+             .client_does = "accepts a former leader after a rebootstrap, and resends a rejected "
+                            "batch in a new producer epoch"},
+    .explains = {Anomaly::kDuplicateWrite, Anomaly::kRepeatedProcessing},
+    .observe = observe_rebootstrap_reaches_stale_leader};
+
+}  // namespace assize::checkers

@@ -1,0 +1,53 @@
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+
+#include "checkers/caveats/catalogue.h"
+#include "checkers/caveats/matching/stalls.h"
+
+namespace assize::checkers {
+
+namespace {
+
+/// A client bootstraps again when all brokers that it knows are in their reconnect backoff. If it
+/// tries several in turn, each may be out of it by then.
+void observe_rebootstrap_waits_for_trigger(Observation& seen) {
+    const Healing& healing = seen.run().healing();
+    for (const ConsumerSetup& consumer : seen.setup().consumers) {
+        if (!consumer.rebootstraps || healing.consumers_awaited_for >= consumer.rebootstrap_trigger)
+            continue;
+        const std::vector<std::string> down = brokers_awaited_by(seen, consumer);
+        const auto& refused_by = seen.processes().find(consumer.name).refused_by;
+        const auto is_tried = [&](const std::string& broker) {
+            const auto refused = refused_by.find(seen.processes().find(broker).host);
+            return refused != refused_by.end() && refused->second > healing.final_check_began;
+        };
+        if (std::ranges::count_if(down, is_tried) < 2) continue;
+        add_stuck_client(seen, consumer.name,
+                         seen.after_healing(fmt::format(
+                             "{} tries the brokers in its latest metadata in turn, and {} stay "
+                             "down. The consumer might not use bootstrap.servers until "
+                             "metadata.recovery.rebootstrap.trigger.ms has passed",
+                             consumer.name, fmt::join(down, ", "))));
+    }
+}
+
+}  // namespace
+
+const Caveat kRebootstrapWaitsForTrigger{
+    .info = {.id = "rebootstrap-waits-for-trigger",
+             .kind = CaveatKind::kLimit,
+             .evidence = Evidence::kReproduced,
+             .summary = "A consumer tries several stopped brokers in turn. It bootstraps again "
+                        "only when all of those brokers are in their reconnect backoff at the same "
+                        "time, or after metadata.recovery.rebootstrap.trigger.ms",
+             .reference = "metadata.recovery.rebootstrap.trigger.ms; KIP-1102; docs/kafka/rules.md",
+             .versions = "4.4.0",
+             .workaround = "lower metadata.recovery.rebootstrap.trigger.ms",
+             .scenario = "rebootstrap_waits_for_trigger"},
+    .explains = kStuckGroup,
+    .observe = observe_rebootstrap_waits_for_trigger,
+    .needs_facts_of_nodes = false};
+
+}  // namespace assize::checkers

@@ -1,0 +1,37 @@
+#include "checkers/caveats/catalogue.h"
+#include "checkers/caveats/matching/stalls.h"
+
+namespace assize::checkers {
+
+namespace {
+
+/// A broker replaces a znode of an earlier session only if it knows that it had registered in it.
+void observe_registration_blocked_by_own_session(Observation& seen) {
+    for (const auto& [process, broker] : seen.trackers().blocked_registrations.brokers()) {
+        if (!broker.blocked_at) continue;
+        const std::string name(seen.run().trace().name(process));
+        add_stuck_node(seen, name,
+                       {*broker.blocked_at, name + " got NODEEXISTS for a znode of its own earlier "
+                                                   "session, and does not register again"});
+    }
+}
+
+}  // namespace
+
+const Caveat kRegistrationBlockedByOwnSession{
+    .info = {.id = "registration-blocked-by-own-session",
+             .kind = CaveatKind::kKafkaBug,
+             .evidence = Evidence::kDocumented,
+             .summary = "A broker creates its registration znode but gets no response. The znode "
+                        "still exists when the broker's next ZooKeeper session starts. The broker "
+                        "therefore gets NODEEXISTS, and runs without a registration",
+             .reference = "KAFKA-14845; KafkaZkClient.CheckedEphemeral",
+             .versions = "all with ZooKeeper",
+             .workaround = "restart the broker",
+             .scenario = "registration_blocked_by_own_session",
+             .cause_in = CausePlace::kNodes},
+    .explains = kStuckClients | Anomalies{Anomaly::kNoRecovery},
+    .observe = observe_registration_blocked_by_own_session,
+    .release = CaveatRelease::kWithZooKeeper};
+
+}  // namespace assize::checkers

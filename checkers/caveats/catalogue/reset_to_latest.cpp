@@ -1,0 +1,98 @@
+#include "checkers/caveats/catalogue.h"
+#include "checkers/caveats/matching/losses.h"
+#include "checkers/caveats/matching/positions.h"
+
+namespace assize::checkers {
+
+namespace {
+
+void add_resets_of_consumers(Observation& seen, const std::string& text) {
+    const state::Ledger& ledger = seen.ledger();
+    for (const state::ReadSpan& read_span : ledger.read_spans().all()) {
+        if (!resets_to_latest(seen, &read_span)) continue;
+        for (const state::ReadSpan::Turn& turn : read_span.turns) {
+            if (turn.reason != model::PositionReason::kReset) continue;
+            seen.add({Anomaly::kPollSkip},
+                     {.partition = ledger.partition_name(read_span.partition),
+                      .offsets = {0, turn.position},
+                      .client = ledger.read_spans().reader_name(read_span.reader)},
+                     {turn.event, text}, turn.event);
+        }
+    }
+}
+
+/// Returns true if a loss with a known cause has taken the commit from __consumer_offsets.
+bool is_commit_lost(const Observation& seen, std::uint32_t group,
+                    const state::CommittedOffset& commit) {
+    return is_taken_by_loss(seen, seen.run().offsets_partition_of(seen.ledger().group_name(group)),
+                            commit.written_at, commit.coordinator_epoch);
+}
+
+/// Returns true if the consumer needs a reset at the end: its position is below the log start, or
+/// it has none and its group has no offset.
+bool awaits_reset(const Observation& seen, const state::ReadSpan& span) {
+    const auto& logs = seen.ledger().logs().partitions();
+    if (span.partition >= logs.size() || logs[span.partition].topic_deletion()) return false;
+    std::int64_t next = span.turns.empty() ? span.from : span.turns.back().position;
+    if (span.deliveries.size() > (span.turns.empty() ? 0 : span.turns.back().index))
+        next = span.deliveries.back().offset + 1;
+    if (next != state::kNoOffset) return next < logs[span.partition].deleted_below();
+    const auto* commit =
+        seen.ledger().commits().find(span.group, span.partition).in_force_at(kEndOfRun);
+    return !commit || commit->removed != state::kNoEvent ||
+           is_commit_lost(seen, span.group, *commit);
+}
+
+/// ListOffsets returns no offset if all records are older than the duration, and the consumer asks
+/// again after request.timeout.ms. Source: OffsetFetcherUtils.handleListOffsetResponse.
+void add_waits_for_young_record(Observation& seen) {
+    const state::ReadSpans& spans = seen.ledger().read_spans();
+    for (const state::ReadSpan& span : spans.all()) {
+        const ConsumerSetup* consumer = seen.setup().consumer(spans.reader_name(span.reader));
+        if (!consumer || !consumer->resets_by_duration || span.over != state::kNoEvent ||
+            !awaits_reset(seen, span))
+            continue;
+        seen.add(
+            {Anomaly::kConsumerBehind},
+            {.partition = seen.ledger().partition_name(span.partition), .client = consumer->name},
+            seen.after_healing(consumer->name +
+                               " has no valid offset, and auto.offset.reset=by_duration finds no "
+                               "record that is recent enough"));
+    }
+}
+
+void observe_reset_to_latest(Observation& seen) {
+    if (seen.wants({Anomaly::kConsumerBehind})) add_waits_for_young_record(seen);
+    const std::string out_of_range =
+        "the position was out of range, and auto.offset.reset=latest goes to the end";
+    add_resets_of_consumers(seen, out_of_range);
+    for (const Incident* each : seen.incidents()) {
+        if (!resets_to_latest(seen, each->other)) continue;
+        if (each->kind == CauseKind::kOutOfRange) seen.add(*each, {each->began, out_of_range});
+        if (each->kind != CauseKind::kNoCommittedOffset) continue;
+        if (each->written && !is_commit_lost(seen, each->group, *each->written)) continue;
+        seen.add(*each, {each->began,
+                         "the group had no committed offset, and auto.offset.reset=latest starts "
+                         "at the end of the log"});
+    }
+}
+
+}  // namespace
+
+const Caveat kResetToLatest{
+    .info = {.id = "reset-to-latest",
+             .kind = CaveatKind::kLimit,
+             .evidence = Evidence::kDocumented,
+             .summary =
+                 "A consumer with auto.offset.reset=latest has no valid offset, so it starts at "
+                 "the end of the log and skips records. With auto.offset.reset=by_duration, such a "
+                 "consumer reads nothing until the log has a record that is recent enough",
+             .reference = "auto.offset.reset",
+             .versions = "4.4",
+             .workaround = "set auto.offset.reset=earliest",
+             .scenario = "reset_to_latest"},
+    .explains = {Anomaly::kPollSkip, Anomaly::kSkippedProcessing, Anomaly::kConsumerBehind},
+    .observe = observe_reset_to_latest,
+    .needs_facts_of_nodes = false};
+
+}  // namespace assize::checkers

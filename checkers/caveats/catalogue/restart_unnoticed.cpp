@@ -1,0 +1,50 @@
+#include <fmt/format.h>
+
+#include "checkers/caveats/catalogue.h"
+#include "checkers/caveats/matching/losses.h"
+#include "checkers/caveats/matching/stalls.h"
+
+namespace assize::checkers {
+
+namespace {
+
+/// A new controller compares the ISRs with the brokers that are registered now. It cannot know
+/// that one of them has had another registration before.
+void observe_restart_unnoticed(Observation& seen) {
+    add_losses(seen, Loss::Cause::kUnnoticedRestart);
+    add_divergence(seen, UndetectedDivergence::Cause::kReusedEpoch);
+    if (!seen.wants(kStuckClients | Anomalies{Anomaly::kNoRecovery})) return;
+    // A follower that keeps such records can end inside a batch of its leader, which it refuses.
+    for (const std::string& partition : seen.run().partitions()) {
+        const UndetectedDivergence* first =
+            seen.run().white_box().differences().first_in(partition);
+        if (!first || first->cause != UndetectedDivergence::Cause::kReusedEpoch ||
+            !are_followers_stuck_from(seen, partition, first->from + 1))
+            continue;
+        add_impaired(seen, partition,
+                     {first->since, fmt::format("a follower of {} cannot append: {}", partition,
+                                                to_string(first->cause))});
+    }
+}
+
+}  // namespace
+
+const Caveat kRestartUnnoticed{
+    .info = {.id = "restart-unnoticed",
+             .kind = CaveatKind::kLimit,
+             .evidence = Evidence::kSource,
+             .summary = "A broker loses its unsynced writes or its disk, and registers again "
+                        "before a controller has noticed that it was gone. The broker therefore "
+                        "stays in the ISR or remains the leader, and the records are lost",
+             .reference = "KafkaController.onControllerFailover; this limit is the motive of "
+                          "KIP-966, which detects unclean shutdowns with KRaft only",
+             .versions = "3.9 with ZooKeeper",
+             .workaround = "after a power failure, start a broker only after a controller has "
+                           "removed it from the ISRs. Alternatively, use KRaft",
+             .scenario = "restart_unnoticed",
+             .cause_in = CausePlace::kNodes},
+    .explains = kOfDivergence | Anomalies{Anomaly::kNoRecovery},
+    .observe = observe_restart_unnoticed,
+    .release = CaveatRelease::kWithZooKeeper};
+
+}  // namespace assize::checkers

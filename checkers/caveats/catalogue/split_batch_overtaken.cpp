@@ -1,0 +1,52 @@
+#include <fmt/format.h>
+
+#include "checkers/caveats/catalogue.h"
+
+namespace assize::checkers {
+
+namespace {
+
+void observe_split_batch_overtaken(Observation& seen) {
+    for (const Reordering& each : seen.reorderings()) {
+        const ProducerSetup* producer =
+            seen.setup().producer(producer_of(seen.ledger(), each.earlier));
+        if (!producer || producer->enable_idempotence || producer->max_in_flight == 1) continue;
+        const auto& splits = seen.trackers().client_failures.splits;
+        const auto split =
+            splits.find({producer->name, seen.ledger().partition_name(each.earlier_at.partition)});
+        // A part of a split batch is first sent after the batch that overtakes it.
+        const state::SentBatch* first = seen.ledger().sends().batch_of(each.earlier);
+        const state::SentBatch* second = seen.ledger().sends().batch_of(each.later);
+        if (split == splits.end() || !first || !second || first->first_sent < second->first_sent)
+            continue;
+        seen.add(each, {split->second,
+                        fmt::format("a batch from the producer {} was too large for the broker. "
+                                    "The producer split the batch and sent the parts after later "
+                                    "batches, which happens even with retries=0",
+                                    producer->name)});
+    }
+}
+
+}  // namespace
+
+const Caveat kSplitBatchOvertaken{
+    .info =
+        {.id = "split-batch-overtaken",
+         .kind = CaveatKind::kLimit,
+         .evidence = Evidence::kSource,
+         .summary =
+             "A producer splits a batch that is too large and sends the parts again, even with "
+             "retries=0. Without idempotence, those records are then written after later records",
+         .reference = "Sender.completeBatch, which splits a batch without counting a retry; "
+                      "the documentation of max.in.flight.requests.per.connection wrongly says "
+                      "that disabling retries preserves the order",
+         .versions = "4.4",
+         .workaround = "set enable.idempotence=true, or keep batch.size below max.message.bytes",
+         .scenario = "split_batch_overtaken",
+         .cause_in = CausePlace::kClient,
+         .client_does = "sends the parts of a split batch after later batches"},
+    .explains = {Anomaly::kReorderedWrite},
+    .observe = observe_split_batch_overtaken,
+    .needs_facts_of_nodes = false};
+
+}  // namespace assize::checkers

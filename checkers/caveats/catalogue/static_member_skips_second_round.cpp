@@ -1,0 +1,40 @@
+#include "checkers/caveats/catalogue.h"
+#include "checkers/caveats/matching/stalls.h"
+
+namespace assize::checkers {
+
+namespace {
+
+void observe_static_member_skips_second_round(Observation& seen) {
+    for (const ConsumerSetup& consumer : seen.setup().consumers) {
+        if (!consumer.membership || !consumer.membership->is_cooperative) continue;
+        if (!seen.trackers().stale_assignments.of(consumer.membership->group).has_skipped_round)
+            continue;
+        add_stuck_group(
+            seen, consumer.membership->group,
+            seen.after_healing("a static member returned without a rebalance, and without the "
+                               "partitions that it had to revoke. No member therefore starts the "
+                               "second round of the cooperative rebalance"));
+    }
+}
+
+}  // namespace
+
+const Caveat kStaticMemberSkipsSecondRound{
+    .info = {.id = "static-member-skips-second-round",
+             .kind = CaveatKind::kKafkaBug,
+             .evidence = Evidence::kReproduced,
+             .summary = "A static member restarts between the two rounds of a cooperative "
+                        "rebalance. Even after a clean restart, the second round never starts. The "
+                        "group is Stable, but nobody reads the revoked partitions",
+             .reference = "GroupMetadataManager.updateStaticMemberThenRebalanceOrCompleteJoin; "
+                          "also reproduced with the Java consumer; we know of no report",
+             .versions = "4.4.0",
+             .workaround = "cause another rebalance, or use an eager assignor",
+             .scenario = "static_member_skips_second_round",
+             .cause_in = CausePlace::kBoth,
+             .client_does = "starts the second round only if it has revoked a partition itself"},
+    .explains = kStuckGroup,
+    .observe = observe_static_member_skips_second_round};
+
+}  // namespace assize::checkers

@@ -1,0 +1,65 @@
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "checkers/caveats/catalogue.h"
+#include "checkers/caveats/matching/losses.h"
+
+namespace assize::checkers {
+
+namespace {
+
+void add_missed_tombstone(Observation& seen, state::SendRef send,
+                          const state::RecordLocation& location, sim::Instant sent) {
+    const auto& logs = seen.ledger().logs().partitions();
+    if (location.partition >= logs.size()) return;
+    const state::Logs::Partition& log = logs[location.partition];
+    const sim::Duration retention =
+        seen.run().delete_retention(seen.ledger().partition_name(location.partition));
+    for (const state::Logs::LateCopy& copy : log.late_copies) {
+        const auto leads_later = [&](const state::Logs::Election& each) {
+            return each.leader == copy.broker && each.event > copy.event;
+        };
+        if (location.offset < copy.begin || location.offset >= copy.end ||
+            copy.at - sent < retention || std::ranges::none_of(log.elections, leads_later))
+            continue;
+        return add_missing_tombstone(
+            seen, send, location,
+            {log.cleanings.upper_bound(location.offset)->second,
+             fmt::format("{} reached the offset of a tombstone only after delete.retention.ms, "
+                         "when compaction had already removed the tombstone. That broker therefore "
+                         "kept the deleted value",
+                         seen.setup().node_name(copy.broker))});
+    }
+}
+
+void observe_tombstone_compacted_before_copy(Observation& seen) {
+    if (!seen.wants(kOfMissingTombstones)) return;
+    for (const auto& [send, sent] : seen.ledger().sends().tombstones()) {
+        for (const state::RecordLocation& each : seen.ledger().record_index().locations_of(send))
+            add_missed_tombstone(seen, send, each, sent);
+    }
+}
+
+}  // namespace
+
+const Caveat kTombstoneCompactedBeforeCopy{
+    .info = {.id = "tombstone-compacted-before-copy",
+             .kind = CaveatKind::kKafkaBug,
+             .evidence = Evidence::kReproduced,
+             .summary = "A replica is away for longer than delete.retention.ms (24 hours by "
+                        "default). Compaction removes a tombstone before the replica has copied "
+                        "it. The deleted value reappears when that replica becomes the leader",
+             .reference =
+                 "LogCleaner.scala, Cleaner.shouldRetainRecord: only time decides. Kafka's design, "
+                 "\"What guarantees does log compaction provide?\", lets only a lagging consumer "
+                 "miss a tombstone. Reported in Redpanda's blog, 25 June 2026",
+             .versions = "3.9 to 4.4: up to 4.2 by that report, and reproduced on 4.4.0",
+             .workaround =
+                 "empty the disk of a broker that was away for longer than delete.retention.ms",
+             .scenario = "tombstone_compacted_before_copy",
+             .cause_in = CausePlace::kNodes},
+    .explains = kOfMissingTombstones,
+    .observe = observe_tombstone_compacted_before_copy};
+
+}  // namespace assize::checkers

@@ -1,0 +1,42 @@
+#pragma once
+
+#include <cstddef>
+#include <span>
+#include <vector>
+
+#include "checkers/caveats/matching/observation.h"
+#include "checkers/caveats/matching/occurrence.h"
+#include "checkers/core/router.h"
+
+namespace assize::checkers {
+
+/// Finds the known causes of violations.
+class Attribution {
+public:
+    /// Requires: all outlive this.
+    Attribution(std::span<const Caveat* const> catalogue, const RunState& run,
+                const GroupDelivery& groups, const OffsetsSurvive& offset_fetches)
+        : catalogue_(catalogue), trackers_(run), sources_{run, trackers_, groups, offset_fetches} {}
+
+    void add_to(Router& router) { trackers_.add_to(router); }
+
+    /// Lets the caveats look for causes of these anomalies in the run so far. Earlier occurrences
+    /// are kept: a later election can remove the reason why a cluster did not recover.
+    void observe(Anomalies wanted);
+    /// Returns the cause of a violation, or null. Of several, it is the one that least accuses
+    /// Kafka.
+    const Occurrence* cause_of(const Violation& violation) const;
+    const std::vector<Occurrence>& occurrences() const { return occurrences_; }
+    /// Forgets all occurrences but the first `count`.
+    void keep_first(std::size_t count) {
+        while (occurrences_.size() > count) occurrences_.pop_back();
+    }
+
+private:
+    std::span<const Caveat* const> catalogue_;
+    Trackers trackers_;
+    Observation::Sources sources_;
+    std::vector<Occurrence> occurrences_;
+};
+
+}  // namespace assize::checkers

@@ -1,0 +1,412 @@
+#include "checkers/caveats/matching/losses.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <utility>
+
+#include "checkers/caveats/matching/positions.h"
+#include "checkers/caveats/matching/producer_state.h"
+#include "checkers/caveats/matching/stalls.h"
+#include "checkers/core/witness.h"
+
+namespace assize::checkers {
+
+namespace {
+
+using state::kNoEvent;
+using state::kNoNumber;
+using state::WrittenBatch;
+
+/// Returns ": broker-1 and broker-3 lost power, both in rack a"; empty if no fault took records.
+std::string struck_in_words(const Loss& loss, const Observation& seen) {
+    std::map<std::string_view, std::vector<std::string>> by_fault;
+    std::set<std::string> racks;
+    for (const NodeSetup& node : seen.setup().nodes) {
+        if (std::ranges::count(loss.struck, node.id) == 0) continue;
+        const Processes::Process& process = seen.processes().find(node.name);
+        const bool was_wiped = process.wiped_at && *process.wiped_at < loss.elected_at;
+        const bool lost_power = process.lost_power_at && *process.lost_power_at < loss.elected_at;
+        by_fault[was_wiped    ? (lost_power ? "lost power or a disk" : "lost a disk")
+                 : lost_power ? "lost power"
+                              : "had a damaged log"]
+            .push_back(node.name);
+        racks.insert(node.rack);
+    }
+    std::string text;
+    for (const auto& [fault, names] : by_fault) {
+        text += fmt::format("{} {}{}{} {}", text.empty() ? ":" : ",",
+                            fmt::join(names.begin(), names.end() - 1, ", "),
+                            names.size() > 1 ? " and " : "", names.back(), fault);
+    }
+    if (loss.struck.size() > 1 && racks.size() == 1 && !racks.contains(""))
+        text += fmt::format(", {} in rack {}", loss.struck.size() == 2 ? "both" : "all",
+                            *racks.begin());
+    return text;
+}
+
+Cause cause_of(const Loss& loss, const Observation& seen) {
+    Cause cause{loss.elected_at, loss.cause_in_words()};
+    if (loss.cause == Loss::Cause::kAllLost) cause.text += struck_in_words(loss, seen);
+    for (const sim::EventId each : loss.because) cause.event = std::min(cause.event, each);
+    return cause;
+}
+
+/// Adds the consequences of one loss.
+class LossConsequences {
+public:
+    LossConsequences(Observation& seen, const Loss& loss, const Cause& cause)
+        : seen_(seen), ledger_(seen.ledger()), loss_(loss), cause_(cause) {
+        const PartitionShadow* logs = seen.losses().logs_of(loss.partition);
+        if (!logs || loss.ended_at) return;
+        for (const auto& [epoch, written] : logs->epochs) {
+            for (const BatchMark& batch : written.batches) {
+                if (!loss.takes(loss.partition, batch.end() - 1, epoch)) continue;
+                first_write_ = std::min(first_write_, batch.written_at);
+                last_event_ = std::max(last_event_, batch.written_at);
+                end_ = std::max(end_, batch.end());
+            }
+        }
+    }
+
+    void add_all() {
+        const std::string_view topic = topic_of(loss_.partition);
+        if (topic == "__consumer_offsets") return add_groups();
+        if (topic == "__transaction_state") return add_transactional_ids();
+        add_records();
+        add_producers();
+        add_transactions();
+        add_consumers();
+        // Workers go on in the next topic, where the loss must explain nothing.
+        if (!loss_.ended_at) add_results();
+    }
+
+private:
+    void add_found(const Violation& violation) {
+        if (violation.at <= until_) seen_.add(violation, cause_);
+    }
+
+    bool takes(const state::RecordLocation& location) const {
+        return loss_.takes(ledger_.partition_name(location.partition), location.offset,
+                           epoch_of(ledger_, location.written).value_or(-1));
+    }
+
+    void add_records() {
+        const Range offsets{loss_.begin, loss_.difference ? loss_.difference->end : Range().end};
+        seen_.add({Anomaly::kLostWrite, Anomaly::kInconsistentOffsets, Anomaly::kPollSkip},
+                  {.partition = loss_.partition,
+                   .offsets = offsets,
+                   .leader_epochs = {-1, loss_.leader_epoch}},
+                  cause_, until_);
+    }
+
+    void add_producers() {
+        for (const Duplicate& each : seen_.duplicates()) {
+            if (takes(each.one) || takes(each.other) || has_bumped_epoch(each))
+                add_found(violation_of(each, ledger_));
+        }
+        for (const Reordering& each : seen_.reorderings()) {
+            const bool is_lost_later = is_lost(each.later_at) && takes(each.later_at);
+            if (is_lost_later || (may_be_of_other_log(each) && takes(each.earlier_at)))
+                add_found(violation_of(each, ledger_));
+        }
+    }
+
+    /// A log without the last batch of a producer refuses the next one. The producer then sends its
+    /// unacknowledged batches again in a new epoch.
+    bool has_bumped_epoch(const Duplicate& duplicate) const {
+        const auto repeated = repeated_batch_of(ledger_, duplicate);
+        if (!repeated || !repeated->has_new_epoch() || repeated->again.written < cause_.event)
+            return false;
+        return std::ranges::any_of(ledger_.logs().written(), [&](const WrittenBatch& each) {
+            return each.producer_id == repeated->first.producer_id &&
+                   each.producer_epoch == repeated->first.producer_epoch &&
+                   loss_.takes(ledger_.partition_name(each.partition), each.end() - 1,
+                               each.leader_epoch);
+        });
+    }
+
+    bool is_lost(const state::RecordLocation& location) const {
+        return location.written != kNoNumber &&
+               !ledger_.logs().written()[location.written].survives;
+    }
+
+    /// Returns true if the earlier record may be of a log that was lost: later records get the
+    /// offsets of lost ones. In one log neither time nor leader epoch decreases with the offset.
+    bool may_be_of_other_log(const Reordering& found) const {
+        const std::uint32_t earlier = found.earlier_at.written, later = found.later_at.written;
+        if (earlier < later || is_lost(found.earlier_at)) return true;
+        return earlier != kNoNumber && epoch_of(ledger_, earlier) < epoch_of(ledger_, later);
+    }
+
+    /// A transaction is touched if its records are lost, or its marker may be.
+    void add_transactions() {
+        if (!seen_.wants(kOfBrokenTransactions | kStuckClients)) return;
+        const std::vector<WrittenBatch>& written = ledger_.logs().written();
+        std::set<std::uint32_t> touched;
+        for (const WrittenBatch& batch : written) {
+            const std::int64_t marker =
+                batch.closed_by == kNoNumber ? Range().end : written[batch.closed_by].base;
+            const std::int64_t last = batch.survives
+                                          ? std::max(batch.base, std::min(marker, loss_.begin))
+                                          : batch.end() - 1;
+            if (batch.part != state::TransactionPart::kRecords || batch.written > until_ ||
+                !loss_.takes(ledger_.partition_name(batch.partition), last, batch.leader_epoch))
+                continue;
+            touched.insert(transaction_of(ledger_, batch));
+            if (!batch.survives || loss_.ended_at) continue;
+            seen_.add(kDirtyReads, {.partition = loss_.partition, .offsets = {batch.base, marker}},
+                      cause_);
+            if (batch.closed_by != kNoNumber) continue;
+            seen_.add({Anomaly::kOpenTransaction},
+                      {.partition = loss_.partition, .offsets = Range::of(batch.base)}, cause_);
+            for (const PipelineSetup& pipeline : seen_.setup().pipelines) {
+                if (pipeline.output == topic_of(loss_.partition))
+                    add_stuck_group(seen_, pipeline.group, cause_);
+            }
+        }
+        for (const std::uint32_t each : touched) add_broken_transaction(seen_, each, cause_);
+    }
+
+    /// Positions and committed offsets refer to the lost records.
+    void add_consumers() {
+        for (const Incident* each : seen_.incidents()) {
+            if (ledger_.partition_name(each->partition) != loss_.partition) continue;
+            const bool is_among_lost = each->last >= loss_.begin && each->first < end_;
+            const auto is_after_loss = [&](const Reset& reset) {
+                return loss_.elected_at < reset.event;
+            };
+            if (is_among_lost || std::ranges::any_of(resets_before(*each, ledger_), is_after_loss))
+                add_found(violation_of(*each, seen_.run()));
+        }
+        // A fold has the lost inputs from the time on at which they were read.
+        seen_.add({Anomaly::kWrongResult}, {.partition = loss_.partition},
+                  {std::min(first_write_, cause_.event), cause_.text}, until_);
+        for (const state::ReadSpan& each : ledger_.read_spans().all()) {
+            // It has passed the offsets when they had no records for it.
+            const bool has_moved =
+                !each.deliveries.empty() && each.deliveries.back().event > loss_.elected_at;
+            if (each.over != kNoEvent || (has_moved && !each.is_of_group())) continue;
+            seen_.add({Anomaly::kConsumerBehind},
+                      {.partition = loss_.partition,
+                       .offsets = {loss_.begin, loss_.end},
+                       .client = ledger_.read_spans().reader_name(each.reader)},
+                      cause_, until_);
+        }
+    }
+
+    /// A worker does not go back to inputs whose results are lost.
+    void add_results() {
+        if (!seen_.wants({Anomaly::kConsumerBehind})) return;
+        for (const state::ReadSpan& each : ledger_.read_spans().all()) {
+            const std::string& worker = ledger_.read_spans().reader_name(each.reader);
+            const std::uint32_t producer = ledger_.sends().find_producer(worker);
+            std::int64_t end = 0;
+            for (const state::Transformation& made : each.transformed) {
+                if (producer == kNoNumber || made.output >= ledger_.sends().of(producer).size())
+                    continue;
+                const auto locations = ledger_.record_index().locations_of({producer, made.output});
+                if (std::ranges::any_of(locations, [&](const auto& at) { return takes(at); }))
+                    end = std::max(end, made.offset + 1);
+            }
+            if (end == 0) continue;
+            seen_.add({Anomaly::kConsumerBehind},
+                      {.partition = ledger_.partition_name(each.partition),
+                       .offsets = {0, end},
+                       .group = ledger_.group_name(each.group)},
+                      cause_);
+        }
+    }
+
+    void add_groups() {
+        seen_.add(kTransactionInvariants, {.partition = loss_.partition}, cause_);
+        for (const std::string& group : seen_.groups()) {
+            if (seen_.run().offsets_partition_of(group) != loss_.partition) continue;
+            add_assignments(ledger_.find_group(group));
+            add_commits(ledger_.find_group(group));
+        }
+    }
+
+    /// The coordinator does not know the owners of that time, until they give their partitions up.
+    void add_assignments(std::uint32_t group) {
+        // A replaced coordinator has written its last assignment before the member gets it.
+        std::set<std::pair<std::uint32_t, std::uint32_t>> assigned_since;  // Reader and partition.
+        const auto may_be_lost = [&](const state::ReadSpan& each) {
+            return each.assigned < last_event_ ||
+                   (last_event_ > loss_.elected_at &&
+                    assigned_since.emplace(each.reader, each.partition).second);
+        };
+        for (const state::ReadSpan& each : ledger_.read_spans().all()) {
+            const sim::EventId over = each.over == kNoEvent ? kEndOfRun : each.over;
+            if (group == kNoNumber || each.group != group || over < cause_.event ||
+                !may_be_lost(each))
+                continue;
+            seen_.add({Anomaly::kTwoOwners, Anomaly::kCommitRegression,
+                       Anomaly::kRepeatedProcessing, Anomaly::kWrongResult},
+                      {.partition = ledger_.partition_name(each.partition),
+                       .group = ledger_.group_name(group)},
+                      cause_, over);
+        }
+    }
+
+    void add_commits(std::uint32_t own) {
+        ledger_.commits().for_each([&](std::uint32_t group, std::uint32_t partition,
+                                       const state::Commits::OfPartition& commits) {
+            if (group != own) return;
+            std::int64_t highest = -1;
+            for (const state::CommittedOffset& each : commits.written) {
+                if (loss_.takes(loss_.partition, each.written_at, each.coordinator_epoch))
+                    highest = std::max(highest, each.offset);
+            }
+            for (const state::CommitRequest& each : commits.requests) {
+                if (each.transaction == kNoNumber || each.began > last_event_) continue;
+                const sim::EventId settled = settled_by(each.transaction, seen_.run());
+                if (settled < first_write_) continue;
+                // An offset stays pending if its marker is lost, and no later one follows.
+                if (settled == seen_.run().last_event())
+                    add_stuck_group(seen_, ledger_.group_name(group), cause_);
+                highest = std::max(highest, each.offset);
+                Scope scope = scope_of_transaction(ledger_, each.transaction);
+                scope.group = ledger_.group_name(group);
+                seen_.add({Anomaly::kTornTransaction}, std::move(scope), cause_);
+            }
+            if (highest < 0) return;
+            Scope scope{.partition = ledger_.partition_name(partition),
+                        .group = ledger_.group_name(group)};
+            seen_.add({Anomaly::kWrongResult}, scope, cause_);
+            scope.offsets = {-1, highest};
+            seen_.add(
+                kProcessing | Anomalies{Anomaly::kCommitRegression, Anomaly::kStaleOffsetFetch},
+                std::move(scope), cause_);
+        });
+    }
+
+    /// The coordinator goes on from an older state, and gives out epochs a second time.
+    void add_transactional_ids() {
+        for (const auto& [id, partitions] :
+             seen_.run().white_box().transactions().partitions_by_id()) {
+            if (seen_.run().state_partition_of(id) != loss_.partition) continue;
+            seen_.add(kTransactionInvariants, {.transactional_id = id}, cause_);
+            add_broken_transactions(seen_, id, std::min(first_write_, cause_.event), kEndOfRun,
+                                    cause_);
+            add_stuck_transaction(seen_, id, cause_);
+        }
+        for (const FalseAcknowledgement& each : false_acknowledgements(seen_)) {
+            const std::uint32_t transaction = ledger_.sends().at(each.send).transaction;
+            if (!each.is_of_other_producer || transaction == kNoNumber) continue;
+            const std::string& id = ledger_.word(ledger_.transactions().all()[transaction].id);
+            if (seen_.run().state_partition_of(id) != loss_.partition) continue;
+            add_false_acknowledgement(
+                seen_, each.send,
+                {cause_.event,
+                 "its producer got the epoch of an earlier one, since " + cause_.text});
+        }
+    }
+
+    Observation& seen_;
+    const state::Ledger& ledger_;
+    const Loss& loss_;
+    const Cause& cause_;
+    const sim::EventId until_ = loss_.ended_at.value_or(kEndOfRun);
+    // A leader that does not know that it was replaced goes on writing after the election.
+    sim::EventId first_write_ = kEndOfRun;
+    sim::EventId last_event_ = loss_.elected_at;
+    std::int64_t end_ = loss_.end;  // Of the lost offsets.
+};
+
+/// The last stable offset of the leader is the begin of a transaction that has ended elsewhere.
+void add_low_stable_offset(Observation& seen, UndetectedDivergence::Cause cause) {
+    for (const Reader& reader : readers_at_end(seen)) {
+        const ReplicaShadow* log = log_of_leader(seen, reader.partition);
+        if (!log || !reader.consumer.reads_committed) continue;
+        const std::int32_t leader = *seen.losses().in_force(reader.partition)->leader;
+        const auto* difference = seen.run().white_box().differences().find(
+            *seen.losses().logs_of(reader.partition), leader);
+        if (!difference || difference->cause != cause ||
+            reader.next > std::max(difference->end, log->log_start))
+            continue;
+        seen.add({Anomaly::kConsumerBehind},
+                 {.partition = reader.partition, .client = reader.consumer.name},
+                 {difference->since,
+                  fmt::format("{}, the leader of {}, may lack a marker: {}",
+                              seen.setup().node_name(leader), reader.partition, to_string(cause))});
+    }
+}
+
+}  // namespace
+
+void add_loss(Observation& seen, const Loss& loss, const Cause& cause) {
+    // The consequences for groups and transactional ids have no end.
+    if (loss.ended_at && loss.partition.starts_with("__")) return;
+    LossConsequences(seen, loss, cause).add_all();
+}
+
+void add_loss_without_leader(Observation& seen, const std::string& partition, std::int64_t from,
+                             Loss::Cause kind, const Cause& cause) {
+    const LossOracle::PartitionState* state = seen.losses().in_force(partition);
+    add_loss(seen,
+             {.partition = partition,
+              .begin = from,
+              .end = from,
+              .leader = -1,
+              .leader_epoch = state ? state->leader_epoch + 1 : 0,
+              .elected_at = cause.event,
+              .cause = kind},
+             cause);
+}
+
+void add_losses(Observation& seen, Loss::Cause cause) {
+    if (!seen.wants(kOfLosses)) return;
+    for (const Loss& loss : seen.losses().losses()) {
+        if (loss.cause == cause) add_loss(seen, loss, cause_of(loss, seen));
+    }
+}
+
+void add_divergence(Observation& seen, UndetectedDivergence::Cause cause) {
+    for (const Loss& loss : seen.losses().losses()) {
+        if (loss.difference && loss.difference->cause == cause)
+            add_loss(seen, loss, cause_of(loss, seen));
+    }
+    std::vector<std::string> logs = seen.run().partitions();
+    logs.emplace_back(kMetadataLabel);
+    for (const std::string& partition : logs) {
+        const UndetectedDivergence* first =
+            seen.run().white_box().differences().first_in(partition);
+        if (!first || first->cause != cause) continue;
+        seen.add(kTransactionInvariants |
+                     Anomalies{Anomaly::kLocalInvariant, Anomaly::kReplicaInvariant},
+                 {.partition = partition},
+                 {first->since, fmt::format("a replica of {} may differ from the others: {}",
+                                            partition, to_string(cause))});
+    }
+    if (seen.wants({Anomaly::kConsumerBehind})) add_low_stable_offset(seen, cause);
+}
+
+void add_missing_tombstone(Observation& seen, state::SendRef send,
+                           const state::RecordLocation& location, const Cause& cause) {
+    seen.add({Anomaly::kLostWrite, Anomaly::kPollSkip},
+             {.partition = seen.ledger().partition_name(location.partition),
+              .offsets = Range::of(location.offset)},
+             cause);
+    if (const std::uint32_t transaction = seen.ledger().sends().at(send).transaction;
+        transaction != kNoNumber)
+        seen.add({Anomaly::kTornTransaction}, scope_of_transaction(seen.ledger(), transaction),
+                 cause);
+    for (const Incident* each : seen.incidents()) {
+        const bool is_of_it =
+            each->partition == location.partition && each->first == location.offset;
+        if (is_of_it && each->kind == CauseKind::kNotDelivered) seen.add(*each, cause);
+    }
+}
+
+bool is_taken_by_loss(const Observation& seen, std::string_view partition, std::int64_t offset,
+                      std::int32_t leader_epoch) {
+    return std::ranges::any_of(seen.losses().losses(), [&](const Loss& loss) {
+        return loss.is_legal() && !loss.ended_at && loss.takes(partition, offset, leader_epoch);
+    });
+}
+
+}  // namespace assize::checkers

@@ -1,0 +1,88 @@
+#include "checkers/caveats/matching/positions.h"
+
+#include <algorithm>
+
+#include "checkers/core/witness.h"
+
+namespace assize::checkers {
+
+std::vector<Reset> resets_before(const Incident& incident, const state::Ledger& ledger) {
+    std::vector<Reset> resets;
+    if (incident.anomaly != GroupAnomaly::kRepeated) return resets;
+    if (incident.kind == CauseKind::kPositionSetBack &&
+        incident.position_by == model::PositionReason::kReset) {
+        resets.push_back({incident.other, incident.began});
+    }
+    const sim::EventId since = incident.request
+                                   ? std::min(incident.request->began, incident.processed)
+                                   : incident.processed;
+    for (const state::ReadSpan& read_span : ledger.read_spans().all()) {
+        if (read_span.group != incident.group || read_span.partition != incident.partition)
+            continue;
+        const bool is_same = incident.other && incident.other->reader == read_span.reader;
+        if (!is_same && incident.kind != CauseKind::kOffsetWentBack) continue;
+        for (const state::ReadSpan::Turn& turn : read_span.turns) {
+            const bool is_meanwhile = since < turn.event && turn.event < incident.began;
+            if (turn.reason == model::PositionReason::kReset && is_meanwhile &&
+                turn.position <= incident.began_at) {
+                resets.push_back({&read_span, turn.event});
+            }
+        }
+    }
+    return resets;
+}
+
+std::optional<sim::EventId> stale_answer_before(const Observation& seen, const Reset& reset) {
+    const state::ReadSpan& read_span = *reset.read_span;
+    const std::int64_t host =
+        seen.processes().find(seen.ledger().read_spans().reader_name(read_span.reader)).host;
+    const std::string topic(topic_of(seen.ledger().partition_name(read_span.partition)));
+    return seen.trackers().stale_end_offsets.find(host, topic, read_span.assigned, reset.event);
+}
+
+const state::CommittedOffset* setback_of(const Incident& incident, const state::Ledger& ledger) {
+    if (incident.anomaly != GroupAnomaly::kRepeated || !incident.written) return nullptr;
+    const auto& commits = ledger.commits().find(incident.group, incident.partition);
+    const state::CommittedOffset* setback = nullptr;
+    for (auto it = commits.written.rbegin(); it != commits.written.rend(); ++it) {
+        const state::CommittedOffset& each = *it;
+        if (each.written > incident.written->written || each.is_void_at(incident.began)) continue;
+        if (each.offset > incident.first) return setback;
+        setback = &each;
+    }
+    return nullptr;
+}
+
+const state::Logs::Deletion* deletion_before_reset(const Incident& incident, const RunState& run) {
+    const state::Ledger& ledger = run.ledger();
+    const auto& logs = ledger.logs().partitions();
+    if (incident.position_by != model::PositionReason::kReset || incident.partition >= logs.size())
+        return nullptr;
+    const auto* deletion = logs[incident.partition].deletion_of(incident.last);
+    if (!deletion || deletion->event >= incident.began) return nullptr;
+    // The run knows the due deletions only of topics that still exist. L7 has checked the others.
+    const auto* of_topic = logs[incident.partition].topic_deletion();
+    const bool is_due =
+        (of_topic && of_topic != deletion) ||
+        incident.last < run.deleted_below(ledger.partition_name(incident.partition));
+    return is_due ? deletion : nullptr;
+}
+
+bool resets_to_latest(const Observation& seen, const state::ReadSpan* read_span) {
+    if (!read_span) return false;
+    const ConsumerSetup* consumer =
+        seen.setup().consumer(seen.ledger().read_spans().reader_name(read_span->reader));
+    return consumer && !consumer->from_earliest;
+}
+
+void add_withdrawals(Observation& seen, Withdrawals::Reason reason, const std::string& what) {
+    for (const Withdrawals::Withdrawal& each : seen.trackers().withdrawals.all()) {
+        if (each.reason != reason) continue;
+        seen.add({Anomaly::kTwoOwners},
+                 {.partition = each.partition, .client = each.consumer, .group = each.group},
+                 {each.from, each.consumer + " " + what},
+                 each.until == state::kNoEvent ? kEndOfRun : each.until);
+    }
+}
+
+}  // namespace assize::checkers

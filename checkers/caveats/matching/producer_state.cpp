@@ -1,0 +1,230 @@
+#include "checkers/caveats/matching/producer_state.h"
+
+#include <algorithm>
+#include <iterator>
+#include <set>
+#include <utility>
+
+#include "checkers/caveats/matching/transactions.h"
+
+namespace assize::checkers {
+
+namespace {
+
+using state::kNoEvent;
+using state::kNoNumber;
+using state::Ledger;
+using state::SendRef;
+using state::WrittenBatch;
+
+/// Returns why a log had no state of the producer when it took a batch, if it had none. A batch
+/// that was truncated later counts, too: until then its log refuses the earlier ones.
+std::optional<NoState> why_no_state(const Ledger& ledger, const std::vector<WrittenBatch>& own,
+                                    const WrittenBatch& batch) {
+    const state::Logs& logs = ledger.logs();
+    const WrittenBatch* last = nullptr;
+    for (const WrittenBatch& each : own) {
+        const bool is_in_log = (each.survives && !logs.was_elected_without(batch, each)) ||
+                               (!batch.survives && each.broker == batch.broker);
+        if (each.base < batch.base && each.written < batch.written && is_in_log &&
+            (!last || last->base < each.base))
+            last = &each;
+    }
+    if (!last) return NoState::kFirstBatch;
+    const bool follows = last->producer_epoch == batch.producer_epoch &&
+                         last->base_sequence + last->count == batch.base_sequence;
+    if (follows) return std::nullopt;
+    const auto* deletion = logs.partitions()[batch.partition].deletion_of(last->base);
+    if (deletion && deletion->event < batch.written) return NoState::kDeleted;
+    const bool was_truncated = std::ranges::any_of(own, [&](const WrittenBatch& each) {
+        const bool was_cut = !each.survives && each.cut != kNoEvent && each.cut < batch.written;
+        return was_cut && each.base > last->base &&
+               logs.was_cleaned(batch.partition, last->base, each.cut);
+    });
+    return was_truncated ? std::optional(NoState::kTruncated) : std::nullopt;
+}
+
+/// Returns the append at which a log took a batch in the epoch of `like` out of turn, for that
+/// reason.
+sim::EventId overtaking_in_epoch_of(const Ledger& ledger, const WrittenBatch& like,
+                                    NoState reason) {
+    const std::vector<WrittenBatch> own = batches_like(ledger, like);
+    for (const WrittenBatch& each : own) {
+        const bool is_later = each.producer_epoch == like.producer_epoch && each.base_sequence > 0;
+        if (is_later && why_no_state(ledger, own, each) == reason) return each.written;
+    }
+    return kNoEvent;
+}
+
+/// Returns a send of the batch for whose duplicate a send was taken: one with the same numbers, at
+/// the offset that was reported.
+std::optional<SendRef> find_original(const Ledger& ledger, const state::Send& send) {
+    if (send.batch == kNoNumber) return std::nullopt;
+    const auto& batches = ledger.sends().batches();
+    const state::SentBatch& own = batches[send.batch];
+    if (own.producer_id < 0) return std::nullopt;
+    std::optional<SendRef> original;
+    for (const state::WrittenBatch& written : ledger.logs().written()) {
+        const bool is_there = written.base <= send.offset && send.offset < written.end();
+        const bool has_numbers = written.producer_id == own.producer_id &&
+                                 written.producer_epoch == own.producer_epoch &&
+                                 written.base_sequence == own.base_sequence;
+        if (!is_there || !has_numbers || written.sent == kNoNumber) continue;
+        const state::SentBatch& other = batches[written.sent];
+        if (other.partition != own.partition || other.first_run == own.first_run) continue;
+        ledger.sends().for_each_send_in(other, [&](std::uint32_t, std::uint32_t number) {
+            original = SendRef{other.producer, number};
+        });
+    }
+    return original;
+}
+
+/// An application creates a new producer after a fatal error. Each counts its transactions from 1.
+bool are_of_two_producers(const Ledger& ledger, SendRef earlier, SendRef later) {
+    const state::Send& one = ledger.sends().at(earlier);
+    const state::Send& other = ledger.sends().at(later);
+    if (earlier.producer != later.producer || one.incarnation != other.incarnation) return true;
+    if (one.transaction == kNoNumber || other.transaction == kNoNumber) return false;
+    const auto& all = ledger.transactions().all();
+    for (std::uint32_t i = one.transaction + 1; i <= other.transaction; ++i) {
+        if (all[i].producer == all[one.transaction].producer &&
+            all[i].number <= all[one.transaction].number)
+            return true;
+    }
+    return false;
+}
+
+}  // namespace
+
+std::optional<RepeatedBatch> repeated_batch_of(const Ledger& ledger, const Duplicate& duplicate) {
+    if (duplicate.one.written == kNoNumber || duplicate.other.written == kNoNumber)
+        return std::nullopt;
+    // The batches are in the order of their appends.
+    const auto [first, again] = std::minmax(duplicate.one.written, duplicate.other.written);
+    const RepeatedBatch repeated{duplicate, ledger.logs().written()[first],
+                                 ledger.logs().written()[again]};
+    return repeated.first.producer_id < 0 ? std::nullopt : std::optional(repeated);
+}
+
+std::vector<RepeatedBatch> repeated_batches(Observation& seen) {
+    std::vector<RepeatedBatch> all;
+    for (const Duplicate& each : seen.duplicates()) {
+        if (const auto repeated = repeated_batch_of(seen.ledger(), each)) all.push_back(*repeated);
+    }
+    return all;
+}
+
+std::vector<RepeatedBatch> batches_in_new_epoch(Observation& seen) {
+    std::vector<RepeatedBatch> all;
+    for (const RepeatedBatch& each : repeated_batches(seen)) {
+        if (each.has_new_epoch()) all.push_back(each);
+    }
+    return all;
+}
+
+void add_epoch_bump(Observation& seen, const RepeatedBatch& repeated, const Cause& why) {
+    seen.add(repeated.duplicate,
+             {why.event, why.text + ", so the producer sent the record again in a new epoch"});
+}
+
+std::vector<state::OutOfOrder> refusals_of(const Ledger& ledger, const RepeatedBatch& repeated) {
+    std::vector<state::OutOfOrder> refusals;
+    if (repeated.first.sent == kNoNumber) return refusals;
+    const auto& sent = ledger.sends().batches();
+    const state::SentBatch& own = sent[repeated.first.sent];
+    for (const state::OutOfOrder& each : ledger.sends().out_of_order()) {
+        const bool is_meanwhile =
+            own.first_sent < each.event && each.event < repeated.again.written;
+        const bool is_same = sent[each.batch].producer == own.producer &&
+                             sent[each.batch].partition == own.partition;
+        if (is_meanwhile && is_same) refusals.push_back(each);
+    }
+    return refusals;
+}
+
+std::vector<WrittenBatch> batches_like(const Ledger& ledger, const WrittenBatch& like) {
+    std::vector<WrittenBatch> own;
+    std::ranges::copy_if(ledger.logs().written(), std::back_inserter(own),
+                         [&](const WrittenBatch& each) { return each.shares_sequence_with(like); });
+    return own;
+}
+
+std::vector<WrittenBatch> unanswered_like(const Ledger& ledger, const WrittenBatch& like,
+                                          sim::EventId before) {
+    std::vector<WrittenBatch> own = batches_like(ledger, like);
+    std::erase_if(own, [&](const WrittenBatch& each) {
+        const sim::EventId ended =
+            each.sent == kNoNumber ? kNoEvent : ledger.sends().batches()[each.sent].ended;
+        return before < each.written || (ended != kNoEvent && ended < before);
+    });
+    return own;
+}
+
+bool is_id_shared(const Ledger& ledger, std::int64_t producer_id) {
+    std::set<std::pair<std::uint32_t, std::uint32_t>> users;  // Producer and incarnation.
+    for (const WrittenBatch& each : ledger.logs().written()) {
+        if (each.producer_id != producer_id || each.sent == kNoNumber) continue;
+        const state::SentBatch& sent = ledger.sends().batches()[each.sent];
+        ledger.sends().for_each_send_in(sent, [&](std::uint32_t, std::uint32_t number) {
+            users.emplace(sent.producer, ledger.sends().at({sent.producer, number}).incarnation);
+        });
+    }
+    return users.size() > 1;
+}
+
+void add_overtaking(Observation& seen, NoState reason, const std::string& text) {
+    const Ledger& ledger = seen.ledger();
+    for (const RepeatedBatch& each : batches_in_new_epoch(seen)) {
+        const sim::EventId overtook = overtaking_in_epoch_of(ledger, each.first, reason);
+        if (overtook != kNoEvent) add_epoch_bump(seen, each, {overtook, text});
+    }
+    for (const Reordering& each : seen.reorderings()) {
+        // The log knows transactional producers before their first batch.
+        const ProducerSetup* producer = seen.setup().producer(producer_of(ledger, each.earlier));
+        if (!producer || !producer->enable_idempotence || !producer->transactional_id.empty())
+            continue;
+        sim::EventId overtook = kNoEvent;
+        if (each.later_at.written != kNoNumber) {
+            overtook = overtaking_in_epoch_of(
+                ledger, ledger.logs().written()[each.later_at.written], reason);
+        }
+        if (overtook != kNoEvent) seen.add(each, {overtook, text});
+    }
+}
+
+std::vector<FalseAcknowledgement> false_acknowledgements(const Observation& seen) {
+    std::vector<FalseAcknowledgement> all;
+    if (!seen.wants(kOfBrokenTransactions |
+                    Anomalies{Anomaly::kLostWrite, Anomaly::kInconsistentOffsets}))
+        return all;
+    const Ledger& ledger = seen.ledger();
+    for (std::uint32_t producer = 0; producer < ledger.sends().producers(); ++producer) {
+        const auto& sends = ledger.sends().of(producer);
+        for (SendRef ref{producer, 0}; ref.number < sends.size(); ++ref.number) {
+            const state::Send& send = sends[ref.number];
+            const state::SentBatch* batch = ledger.sends().batch_of(ref);
+            if (!send.ok() || !batch || batch->producer_id < 0) continue;
+            if (location_of(ledger, ref, send.partition, send.offset).written != kNoNumber)
+                continue;
+            const auto original = find_original(ledger, send);
+            all.push_back({ref, original.value_or(SendRef()),
+                           original && are_of_two_producers(ledger, *original, ref)});
+        }
+    }
+    return all;
+}
+
+void add_false_acknowledgement(Observation& seen, SendRef send, const Cause& cause) {
+    const state::Send& known = seen.ledger().sends().at(send);
+    Scope scope =
+        scope_of(seen.ledger(), send, {.partition = known.partition, .offset = known.offset});
+    scope.leader_epochs = {};
+    // It may have been written elsewhere before, and truncated.
+    for (const state::RecordLocation& each : seen.ledger().record_index().locations_of(send)) {
+        scope.offsets = Range::of(each.offset);
+        seen.add({Anomaly::kLostWrite, Anomaly::kInconsistentOffsets}, scope, cause);
+    }
+    add_broken_transaction(seen, known.transaction, cause);
+}
+
+}  // namespace assize::checkers

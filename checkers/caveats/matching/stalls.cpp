@@ -1,0 +1,110 @@
+#include "checkers/caveats/matching/stalls.h"
+
+#include <algorithm>
+
+#include "checkers/core/witness.h"
+
+namespace assize::checkers {
+
+void add_stuck_group(Observation& seen, const std::string& group, const Cause& cause) {
+    seen.add(kStuckGroup, {.group = group}, cause);
+}
+
+void add_stuck_client(Observation& seen, const std::string& client, const Cause& cause) {
+    seen.add(kStuckGroup, {.client = client}, cause);
+    const ConsumerSetup* consumer = seen.setup().consumer(client);
+    if (consumer && consumer->membership) add_stuck_group(seen, consumer->membership->group, cause);
+}
+
+void add_stuck_transaction(Observation& seen, const std::string& transactional_id,
+                           const Cause& cause) {
+    seen.add({Anomaly::kOpenTransaction}, {.transactional_id = transactional_id}, cause);
+    for (const ProducerSetup& producer : seen.setup().producers) {
+        if (producer.transactional_id == transactional_id)
+            add_stuck_client(seen, producer.name, cause);
+    }
+}
+
+void add_unwritable(Observation& seen, const std::string& partition, const Cause& cause) {
+    if (!seen.wants(kStuckClients)) return;
+    for (const std::string& group : seen.groups()) {
+        const PipelineSetup* pipeline = seen.setup().pipeline(group);
+        const bool has_results = pipeline && pipeline->output == topic_of(partition);
+        if (has_results || seen.run().offsets_partition_of(group) == partition)
+            add_stuck_group(seen, group, cause);
+    }
+    auto partitions_by_id = seen.run().white_box().transactions().partitions_by_id();
+    for (const ProducerSetup& producer : seen.setup().producers) {
+        if (!producer.transactional_id.empty())
+            partitions_by_id.try_emplace(producer.transactional_id);
+    }
+    for (const auto& [id, partitions] : partitions_by_id) {
+        if (partitions.contains(partition) || seen.run().state_partition_of(id) == partition) {
+            add_stuck_transaction(seen, id, cause);
+        }
+    }
+}
+
+void add_impaired(Observation& seen, const std::string& partition, const Cause& cause) {
+    seen.add({Anomaly::kNoRecovery}, {.partition = partition}, cause);
+    const LossOracle::PartitionState* state = seen.losses().in_force(partition);
+    if (state && std::ssize(state->isr) < state->min_isr) add_unwritable(seen, partition, cause);
+}
+
+void add_stuck_node(Observation& seen, const std::string& node, const Cause& cause) {
+    seen.add({Anomaly::kNoRecovery}, {.node = node}, cause);
+    const auto is_it = [&](std::int32_t id) { return seen.setup().node_name(id) == node; };
+    for (const std::string& partition : seen.run().partitions()) {
+        const LossOracle::PartitionState* state = seen.losses().in_force(partition);
+        if (state && std::ranges::any_of(state->replicas, is_it))
+            add_impaired(seen, partition, cause);
+    }
+}
+
+const ReplicaShadow* log_of_leader(const Observation& seen, std::string_view partition) {
+    const LossOracle::PartitionState* state = seen.losses().in_force(partition);
+    return state && state->leader ? seen.losses().logs_of(partition)->find(*state->leader)
+                                  : nullptr;
+}
+
+bool are_followers_stuck_from(const Observation& seen, std::string_view partition,
+                              std::int64_t offset) {
+    const ReplicaShadow* leader = log_of_leader(seen, partition);
+    if (!leader || offset >= leader->end) return false;
+    const LossOracle::PartitionState& state = *seen.losses().in_force(partition);
+    return std::ranges::all_of(state.replicas, [&](std::int32_t broker) {
+        if (state.isr.contains(broker) || !seen.run().is_running(broker)) return true;
+        const ReplicaShadow* follower = seen.losses().logs_of(partition)->find(broker);
+        return follower && offset <= follower->end && follower->end < leader->end;
+    });
+}
+
+std::vector<Reader> readers_at_end(const Observation& seen) {
+    std::vector<Reader> readers;
+    const state::ReadSpans& read_spans = seen.ledger().read_spans();
+    for (const state::ReadSpan& each : read_spans.all()) {
+        const ConsumerSetup* consumer = seen.setup().consumer(read_spans.reader_name(each.reader));
+        if (!consumer || each.over != state::kNoEvent) continue;
+        readers.push_back({*consumer, seen.ledger().partition_name(each.partition),
+                           each.deliveries.empty() ? 0 : each.deliveries.back().offset + 1});
+    }
+    return readers;
+}
+
+std::vector<std::string> brokers_awaited_by(const Observation& seen,
+                                            const ConsumerSetup& consumer) {
+    std::vector<std::string> down;
+    const auto final_check = seen.run().healing().final_check_began;
+    const std::int64_t host = seen.processes().find(consumer.name).host;
+    const bool is_worker = seen.setup().producer(consumer.name) != nullptr;
+    if (!final_check ||
+        seen.trackers().metadata_answers.has_answered_since(host, is_worker, *final_check)) {
+        return down;
+    }
+    for (const NodeSetup& node : seen.setup().nodes) {
+        if (node.is_broker && !seen.run().is_running(node.id)) down.push_back(node.name);
+    }
+    return down;
+}
+
+}  // namespace assize::checkers

@@ -1,0 +1,38 @@
+#include "checkers/caveats/trackers/client_failures.h"
+
+#include <algorithm>
+
+#include "checkers/core/witness.h"
+
+namespace assize::checkers {
+
+void ClientFailures::on_event(const Events& event) {
+    if (!event.emitter) return;
+    const Healing& healing = run_.healing();
+    const auto client = [&] { return std::string(run_.trace().name(event.emitter->process)); };
+    if (const auto* sent = event.as<model::MessageSent>()) {
+        if (sent->api == "OffsetForLeaderEpoch") validations[client()].push_back(event.id);
+    } else if (const auto* split = event.as<model::ProducerBatchSplit>()) {
+        splits.try_emplace({client(), std::string(split->partition)}, event.id);
+    } else if (const auto* failed = event.as<model::ProducerBatchFailed>()) {
+        if (healing.began && failed->error == "INVALID_TIMESTAMP")
+            with_invalid_timestamps.insert(client());
+        if (healing.final_check_began && failed->error == "OUT_OF_ORDER_SEQUENCE_NUMBER") {
+            out_of_order_in[client()] = failed->partition;
+        }
+    } else if (const auto* began = event.as<model::ConsumerRebalanceBegan>()) {
+        rebalances[client()].push_back(event.id);
+        if (healing.final_check_began && began->reason == model::kPollTimeoutReason)
+            missed_poll_interval.insert(client());
+    } else if (const auto* call = event.as<model::CallFailed>()) {
+        if (healing.final_check_began && call->call == "poll") failed_polls[client()] = call->error;
+    } else if (const auto* served = event.as<model::FollowerReadServed>()) {
+        const auto partition = partition_of(event);
+        if (!partition || !healing.began) return;
+        std::int64_t& end = served_by_followers[{std::string(run_.trace().name(*partition)),
+                                                 served->broker.value()}];
+        end = std::max(end, served->end.value());
+    }
+}
+
+}  // namespace assize::checkers

@@ -1,0 +1,51 @@
+#include "checkers/caveats/trackers/node_failures.h"
+
+#include <algorithm>
+
+#include "checkers/core/witness.h"
+
+namespace assize::checkers {
+
+void NodeFailures::on_event(const Events& event) {
+    if (!event.emitter) return;
+    const auto node = [&]() -> Node& {
+        return nodes_[std::string(trace_.name(event.emitter->process))];
+    };
+    if (const auto* directory = event.as<model::LogDirectoryFailed>()) {
+        if (!node().failed_directory) node().has_failed_again = node().ever_had_failed_directory;
+        node().failed_directory = directory->path;
+        node().failed_operations.push_back(
+            {std::string(directory->path), std::string(directory->operation)});
+        node().ever_had_failed_directory = true;
+    } else if (const auto* failed = event.as<model::NodeFailed>()) {
+        node().has_log_twice = failed->has_duplicate_logs;
+    } else if (event.as<model::BrokerFencingLearned>() ||
+               event.as<model::ControlRequestHandled>()) {
+        node().had_log_twice = false;
+        node().last_failed_directory.reset();
+    } else if (event.as<model::KraftFailed>()) {
+        node().has_metadata_failed = true;
+    } else if (const auto* registered = event.as<model::BrokerRegistered>()) {
+        node().registered = *registered;
+    } else if (const auto* accepted = event.as<model::BrokerRegistrationAccepted>()) {
+        accepted_.push_back(*accepted);
+    } else if (const auto* stopped = event.as<model::FetcherStopped>()) {
+        const auto partition = partition_of(event);
+        if (!partition || stopped->reason != "OFFSET_OUT_OF_RANGE") return;
+        refusals_[std::string(trace_.name(*partition))] = stopped->leader_epoch.value();
+    } else if (event.name() == "process_started") {
+        node() = {.had_log_twice = node().has_log_twice,
+                  .last_failed_directory =
+                      node().has_failed_again ? node().failed_directory : std::nullopt,
+                  .ever_had_failed_directory = node().ever_had_failed_directory};
+    }
+}
+
+bool NodeFailures::is_replaced(const model::BrokerRegistered& own) const {
+    return std::ranges::any_of(accepted_, [&](const auto& each) {
+        return each.broker == own.broker && each.broker_epoch > own.epoch &&
+               each.incarnation != own.incarnation;
+    });
+}
+
+}  // namespace assize::checkers

@@ -1,0 +1,82 @@
+#include "checkers/caveats/trackers/stale_assignments.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "checkers/core/field.h"
+#include "checkers/core/witness.h"
+
+namespace assize::checkers {
+
+void StaleAssignments::on_event(const Events& event) {
+    if (const auto* changed = event.as<model::GroupStateChanged>()) {
+        Group& group = groups_[std::string(changed->group)];
+        if (changed->coordinator_epoch < group.coordinator_epoch) return;
+        group.coordinator_epoch = changed->coordinator_epoch;
+        group.is_classic = changed->protocol == "classic";
+        if (group.is_assigning) group.assigning_until = event.at;
+        group.is_assigning = changed->to == "Assigning";
+        // The next coordinator knows nothing of a rebalance that has only begun.
+        if (changed->to != "Stable" && changed->to != "PreparingRebalance") {
+            group.has_new_partitions = group.has_skipped_assignment = false;
+        }
+    } else if (const auto* removed = event.as<model::GroupMemberRemoved>()) {
+        if (removed->reason != model::MemberRemoval::kReplaced) return;
+        Group& group = groups_[std::string(removed->group)];
+        group.has_skipped_assignment =
+            group.is_classic && (group.has_new_partitions || lacks_added_partition(group));
+        group.has_skipped_round = group.is_classic && group.assigned.size() < group.most_assigned;
+        group.is_returning = group.is_classic;
+    } else if (const auto* assigned = event.as<model::MemberAssigned>()) {
+        on(*assigned);
+    } else if (const auto* ended = event.as<model::ConsumerRebalanceEnded>()) {
+        groups_[std::string(ended->group)].is_returning = false;
+    } else if (const auto* deleted = event.as<model::TopicDeleted>()) {
+        const auto is_deleted = [&](const std::string& each) {
+            return topic_of(each) == deleted->topic;
+        };
+        for (auto& [id, group] : groups_) std::erase_if(group.added, is_deleted);
+    } else if (const auto* partition = event.as<model::PartitionChanged>()) {
+        const bool is_new = partition->partition_epoch == 0 && !partition->topic.starts_with("__");
+        if (!is_new) return;
+        for (auto& [id, group] : groups_) {
+            group.has_new_partitions = true;
+            group.added.insert(fmt::format("{}-{}", partition->topic, partition->partition));
+            if (group.is_returning) group.has_skipped_assignment = true;
+        }
+    }
+}
+
+void StaleAssignments::on(const model::MemberAssigned& fact) {
+    Group& group = groups_[std::string(fact.group)];
+    if (!group.is_classic || fact.coordinator_epoch < group.coordinator_epoch) return;
+    if (std::exchange(group.assigned_by, fact.coordinator_epoch) != fact.coordinator_epoch) {
+        group.assigned.clear();
+    }
+    if (fact.generation != group.assigned_in) {
+        group.assigned_in = fact.generation;
+        group.assigned.clear();
+        group.has_skipped_round = false;
+    }
+    group.assigned.merge(names_in(fact.partitions));
+    group.most_assigned = std::max(group.most_assigned, group.assigned.size());
+}
+
+/// The leader of the group may have had old metadata, or a later generation may be lost.
+bool StaleAssignments::lacks_added_partition(const Group& group) {
+    return std::ranges::any_of(group.added, [&](const std::string& added) {
+        const bool has_topic = std::ranges::any_of(group.assigned, [&](const std::string& each) {
+            return topic_of(each) == topic_of(added);
+        });
+        return has_topic && !group.assigned.contains(added);
+    });
+}
+
+StaleAssignments::Group StaleAssignments::of(std::string_view group) const {
+    const auto found = groups_.find(group);
+    return found == groups_.end() ? Group() : found->second;
+}
+
+}  // namespace assize::checkers

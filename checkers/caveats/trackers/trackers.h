@@ -1,0 +1,49 @@
+#pragma once
+
+#include "checkers/caveats/trackers/blocked_registrations.h"
+#include "checkers/caveats/trackers/client_failures.h"
+#include "checkers/caveats/trackers/damaged_messages.h"
+#include "checkers/caveats/trackers/invented_errors.h"
+#include "checkers/caveats/trackers/late_heartbeats.h"
+#include "checkers/caveats/trackers/metadata_answers.h"
+#include "checkers/caveats/trackers/node_failures.h"
+#include "checkers/caveats/trackers/recreated_replicas.h"
+#include "checkers/caveats/trackers/stale_assignments.h"
+#include "checkers/caveats/trackers/stale_end_offsets.h"
+#include "checkers/caveats/trackers/stale_partition_counts.h"
+#include "checkers/caveats/trackers/transaction_requests.h"
+#include "checkers/caveats/trackers/uncached_partitions.h"
+#include "checkers/caveats/trackers/unread_markers.h"
+#include "checkers/caveats/trackers/withdrawals.h"
+#include "checkers/core/router.h"
+#include "checkers/properties/run_state.h"
+
+namespace assize::checkers {
+
+/// The events that caveats need and that no checker keeps.
+struct Trackers {
+    /// Requires: `run` outlives this, and sees each event first.
+    explicit Trackers(const RunState& state) : run(state) {}
+
+    /// Adds the trackers that can find anything with the configuration of the run.
+    void add_to(Router& router);
+
+    const RunState& run;
+    DamagedMessages damaged_messages{run.trace()};
+    InventedErrors invented_errors{run.trace()};
+    NodeFailures node_failures{run.trace()};
+    ClientFailures client_failures{run};
+    MetadataAnswers metadata_answers = {};
+    StaleEndOffsets stale_end_offsets{run.trace()};
+    StalePartitionCounts stale_partition_counts = {};
+    UnreadMarkers unread_markers{run.trace(), run.losses()};
+    TransactionRequests transaction_requests = {};
+    UncachedPartitions uncached_partitions{run};
+    RecreatedReplicas recreated_replicas{run};
+    BlockedRegistrations blocked_registrations = {};
+    StaleAssignments stale_assignments = {};
+    LateHeartbeats late_heartbeats = {};
+    Withdrawals withdrawals{run, late_heartbeats};
+};
+
+}  // namespace assize::checkers

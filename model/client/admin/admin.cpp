@@ -1,0 +1,322 @@
+#include "model/client/admin/admin.h"
+
+#include <algorithm>
+#include <type_traits>
+#include <utility>
+
+#include "model/client/admin/admin_requests.h"
+#include "model/client/versions.h"
+#include "model/wire/messages/alter_partition_reassignments.h"
+#include "model/wire/messages/create_partitions.h"
+#include "model/wire/messages/create_topics.h"
+#include "model/wire/messages/delete_records.h"
+#include "model/wire/messages/delete_topics.h"
+#include "model/wire/messages/elect_leaders.h"
+#include "model/wire/messages/incremental_alter_configs.h"
+#include "model/wire/messages/list_offsets.h"
+#include "model/wire/messages/unregister_broker.h"
+#include "model/wire/topic_entry.h"
+#include "sim/process.h"
+#include "sim/simulation.h"
+
+namespace assize::model::client {
+namespace {
+
+using wire::ErrorCode;
+
+// A constant of Kafka's admin client.
+constexpr std::size_t kAdminInFlightMax = 1;
+
+std::vector<std::int32_t> on_the_wire(const std::vector<BrokerId>& brokers) {
+    std::vector<std::int32_t> ids;
+    for (const BrokerId broker : brokers) ids.push_back(broker.value());
+    return ids;
+}
+
+std::vector<BrokerId> from_the_wire(const std::vector<std::int32_t>& ids) {
+    std::vector<BrokerId> brokers;
+    for (const std::int32_t id : ids) brokers.push_back(BrokerId(id));
+    return brokers;
+}
+
+wire::CreateTopicsRequest::Topic wire_topic(const NewTopic& topic) {
+    wire::CreateTopicsRequest::Topic wire{.name = topic.name,
+                                          .num_partitions = topic.partitions,
+                                          .replication_factor = topic.replication_factor};
+    for (const auto& replicas : topic.assignments) {
+        const auto index = static_cast<std::int32_t>(wire.assignments.size());
+        wire.assignments.push_back({.partition_index = index, .broker_ids = on_the_wire(replicas)});
+    }
+    for (const auto& [name, value] : topic.configs) {
+        wire.configs.push_back({.name = name, .value = value});
+    }
+    return wire;
+}
+
+}  // namespace
+
+Admin::Admin(sim::Fiber& owner, std::vector<sim::Address> bootstrap, config::AdminConfig config)
+    : config_(std::move(config)),
+      random_(owner.process().simulation().random("client").split(owner.process().name())),
+      connections_(owner, std::move(bootstrap), connection_options(config_, kAdminInFlightMax),
+                   random_.split("connections")),
+      backoff_(config_.retry_backoff, config_.retry_backoff_max) {}
+
+AdminResult<wire::MetadataResponse> Admin::metadata(sim::Fiber& fiber, std::string_view topic) {
+    wire::MetadataRequest request{.allow_auto_topic_creation = false};
+    request.topics->push_back({.name = std::string(topic)});
+    auto answer = ask_any(fiber, request, versions::kMetadata);
+    if (!answer) return answer;
+    connections_.learn(fiber.process().simulation(), *answer);
+    if (answer->topics.empty()) return empty_metadata_error();
+    const ErrorCode error = answer->topics.front().error_code;
+    if (error != ErrorCode::kNone) return admin_failure(error);
+    return answer;
+}
+
+AdminResult<std::shared_ptr<rpc::Client>> Admin::find_controller(sim::Fiber& fiber) {
+    if (controller_) return controller_;
+    const wire::MetadataRequest no_topics{.allow_auto_topic_creation = false};
+    const auto answer = ask_any(fiber, no_topics, versions::kMetadata);
+    if (!answer) return sim::Failure(answer.error());
+    connections_.learn(fiber.process().simulation(), *answer);
+    controller_ = connections_.to(BrokerId(answer->controller_id));
+    if (controller_) return controller_;
+    return admin_failure(ErrorCode::kNotController, "no controller is known");
+}
+
+AdminResult<Uuid> Admin::create_topic(sim::Fiber& fiber, const NewTopic& topic) {
+    const wire::CreateTopicsRequest request{.topics = {wire_topic(topic)},
+                                            .timeout_ms = timeout_ms()};
+    return retry(fiber, [&]() -> AdminResult<Uuid> {
+        const auto answer = ask_controller(fiber, request, versions::kCreateTopics);
+        if (!answer) return sim::Failure(answer.error());
+        if (answer->topics.empty()) return empty_metadata_error();
+        const auto& told = answer->topics.front();
+        if (told.error_code != ErrorCode::kNone)
+            return admin_failure(told.error_code, told.error_message);
+        return told.topic_id;
+    });
+}
+
+AdminResult<void> Admin::delete_topic(sim::Fiber& fiber, std::string_view topic) {
+    const wire::DeleteTopicsRequest request{.topic_names = {std::string(topic)},
+                                            .timeout_ms = timeout_ms()};
+    return retry(fiber, [&]() -> AdminResult<void> {
+        const auto answer = ask_controller(fiber, request, versions::kDeleteTopics);
+        if (!answer) return sim::Failure(answer.error());
+        if (answer->responses.empty()) return empty_metadata_error();
+        return admin_verdict(answer->responses.front().error_code,
+                             answer->responses.front().error_message);
+    });
+}
+
+AdminResult<void> Admin::create_partitions(sim::Fiber& fiber, std::string_view topic,
+                                           std::int32_t count) {
+    wire::CreatePartitionsRequest request{.timeout_ms = timeout_ms()};
+    request.topics.push_back(
+        {.name = std::string(topic), .count = count, .assignments = std::nullopt});
+    return retry(fiber, [&]() -> AdminResult<void> {
+        const auto answer = ask_controller(fiber, request, versions::kCreatePartitions);
+        if (!answer) return sim::Failure(answer.error());
+        if (answer->results.empty()) return empty_metadata_error();
+        return admin_verdict(answer->results.front().error_code,
+                             answer->results.front().error_message);
+    });
+}
+
+AdminResult<std::vector<DescribedPartition>> Admin::describe_topic(sim::Fiber& fiber,
+                                                                   std::string_view topic) {
+    const auto known = retry(fiber, [&] { return metadata(fiber, topic); });
+    if (!known) return sim::Failure(known.error());
+    auto told = known->topics.front().partitions;
+    std::ranges::sort(told, {}, &wire::MetadataResponse::Topic::Partition::partition_index);
+    std::vector<DescribedPartition> partitions;
+    for (const auto& partition : told) {
+        DescribedPartition described{.leader = std::nullopt,
+                                     .leader_epoch = std::nullopt,
+                                     .replicas = from_the_wire(partition.replica_nodes),
+                                     .isr = from_the_wire(partition.isr_nodes)};
+        if (partition.leader_id >= 0) described.leader = BrokerId(partition.leader_id);
+        if (partition.leader_epoch >= 0)
+            described.leader_epoch = LeaderEpoch(partition.leader_epoch);
+        partitions.push_back(std::move(described));
+    }
+    return partitions;
+}
+
+AdminResult<Offset> Admin::delete_records(sim::Fiber& fiber, const TopicPartition& partition,
+                                          std::optional<Offset> before) {
+    wire::DeleteRecordsRequest request{.timeout_ms = timeout_ms()};
+    request.topics.push_back({.name = partition.topic});
+    request.topics.front().partitions.push_back(
+        {.partition_index = partition.partition, .offset = before ? before->value() : -1});
+    return retry(fiber, [&]() -> AdminResult<Offset> {
+        const auto answer = ask_leader(fiber, partition, request, versions::kDeleteRecords);
+        if (!answer) return sim::Failure(answer.error());
+        if (answer->topics.empty() || answer->topics.front().partitions.empty()) {
+            return empty_metadata_error();
+        }
+        const auto& told = answer->topics.front().partitions.front();
+        if (told.error_code != ErrorCode::kNone) return admin_failure(told.error_code);
+        return Offset(told.low_watermark);
+    });
+}
+
+AdminResult<Offset> Admin::first_offset(sim::Fiber& fiber, const TopicPartition& partition) {
+    const auto listed = offset_at(fiber, partition, -2);
+    if (!listed) return sim::Failure(listed.error());
+    return listed->offset;
+}
+
+AdminResult<Offset> Admin::end_offset(sim::Fiber& fiber, const TopicPartition& partition) {
+    const auto listed = end_with_epoch(fiber, partition);
+    if (!listed) return sim::Failure(listed.error());
+    return listed->offset;
+}
+
+AdminResult<ListedOffset> Admin::end_with_epoch(sim::Fiber& fiber,
+                                                const TopicPartition& partition) {
+    return offset_at(fiber, partition, -1);
+}
+
+AdminResult<ListedOffset> Admin::offset_at(sim::Fiber& fiber, const TopicPartition& partition,
+                                           std::int64_t timestamp) {
+    wire::ListOffsetsRequest request{.replica_id = -1};
+    request.topics.push_back({.name = partition.topic});
+    request.topics.front().partitions.push_back(
+        {.partition_index = partition.partition, .timestamp = timestamp});
+    return retry(fiber, [&]() -> AdminResult<ListedOffset> {
+        const auto answer = ask_leader(fiber, partition, request, versions::kListOffsets);
+        if (!answer) return sim::Failure(answer.error());
+        if (answer->topics.empty() || answer->topics.front().partitions.empty()) {
+            return empty_metadata_error();
+        }
+        const auto& told = answer->topics.front().partitions.front();
+        if (told.error_code != ErrorCode::kNone) return admin_failure(told.error_code);
+        ListedOffset listed{.offset = Offset(told.offset), .leader_epoch = std::nullopt};
+        if (told.leader_epoch >= 0) listed.leader_epoch = LeaderEpoch(told.leader_epoch);
+        return listed;
+    });
+}
+
+std::map<TopicPartition, Offset> Admin::list_offsets(sim::Fiber& fiber,
+                                                     const std::set<std::string>& topics,
+                                                     std::int64_t timestamp) {
+    std::map<BrokerId, std::vector<wire::ListOffsetsRequest::Topic>> by_leader;
+    for (const std::string& topic : topics) {
+        const auto known = metadata(fiber, topic);
+        if (!known) continue;
+        for (const auto& told : known->topics.front().partitions) {
+            wire::topic_in(by_leader[BrokerId(told.leader_id)], topic,
+                           &wire::ListOffsetsRequest::Topic::name)
+                .partitions.push_back(
+                    {.partition_index = told.partition_index, .timestamp = timestamp});
+        }
+    }
+    std::map<TopicPartition, Offset> offsets;
+    for (auto& [leader, asked] : by_leader) {
+        const auto connection = connections_.to(leader);
+        if (!connection) continue;
+        const wire::ListOffsetsRequest request{.replica_id = -1, .topics = std::move(asked)};
+        const auto answer = connection->call(fiber, request, versions::kListOffsets);
+        if (!answer) continue;
+        for (const auto& topic : answer->topics) {
+            for (const auto& told : topic.partitions) {
+                if (told.error_code != ErrorCode::kNone) continue;
+                offsets.emplace(TopicPartition{topic.name, told.partition_index},
+                                Offset(told.offset));
+            }
+        }
+    }
+    return offsets;
+}
+
+AdminResult<void> Admin::alter_config(sim::Fiber& fiber, ConfigResource resource,
+                                      std::string_view name, std::string_view key,
+                                      std::optional<std::string> value) {
+    constexpr std::int8_t kSet = 0;
+    constexpr std::int8_t kDelete = 1;
+    wire::IncrementalAlterConfigsRequest request;
+    request.resources.push_back(
+        {.resource_type = static_cast<std::int8_t>(resource), .resource_name = std::string(name)});
+    request.resources.front().configs.push_back({.name = std::string(key),
+                                                 .config_operation = value ? kSet : kDelete,
+                                                 .value = std::move(value)});
+    return retry(fiber, [&]() -> AdminResult<void> {
+        const auto answer = ask_any(fiber, request, versions::kIncrementalAlterConfigs);
+        if (!answer) return sim::Failure(answer.error());
+        if (answer->responses.empty()) return empty_metadata_error();
+        return admin_verdict(answer->responses.front().error_code,
+                             answer->responses.front().error_message);
+    });
+}
+
+AdminResult<void> Admin::elect_leader(sim::Fiber& fiber, const TopicPartition& partition,
+                                      Election election) {
+    wire::ElectLeadersRequest request{.election_type = static_cast<std::int8_t>(election),
+                                      .timeout_ms = timeout_ms()};
+    request.topic_partitions->push_back(
+        {.topic = partition.topic, .partitions = {partition.partition}});
+    // Only the request is repeated, as in Kafka's client, and not an election that was refused.
+    const auto answer = retry(fiber, [&]() -> AdminResult<wire::ElectLeadersResponse> {
+        auto response = ask_controller(fiber, request, versions::kElectLeaders);
+        if (response && response->error_code != ErrorCode::kNone) {
+            return admin_failure(response->error_code);
+        }
+        return response;
+    });
+    if (!answer) return sim::Failure(answer.error());
+    const auto& topics = answer->replica_election_results;
+    if (topics.empty() || topics.front().partition_result.empty()) return empty_metadata_error();
+    const auto& told = topics.front().partition_result.front();
+    return admin_verdict(told.error_code, told.error_message);
+}
+
+AdminResult<void> Admin::reassign(sim::Fiber& fiber, const TopicPartition& partition,
+                                  std::optional<std::vector<BrokerId>> replicas) {
+    wire::AlterPartitionReassignmentsRequest request{.timeout_ms = timeout_ms()};
+    request.topics.push_back({.name = partition.topic});
+    auto& asked = request.topics.front().partitions.emplace_back();
+    asked.partition_index = partition.partition;
+    if (replicas) asked.replicas = on_the_wire(*replicas);
+    return retry(fiber, [&]() -> AdminResult<void> {
+        const auto answer = ask_controller(fiber, request, versions::kAlterPartitionReassignments);
+        if (!answer) return sim::Failure(answer.error());
+        if (answer->error_code != ErrorCode::kNone) {
+            return admin_failure(answer->error_code, answer->error_message);
+        }
+        const auto& topics = answer->responses;
+        if (topics.empty() || topics.front().partitions.empty()) return empty_metadata_error();
+        const auto& told = topics.front().partitions.front();
+        return admin_verdict(told.error_code, told.error_message);
+    });
+}
+
+AdminResult<void> Admin::reassign_anew(sim::Fiber& fiber, const TopicPartition& partition,
+                                       std::vector<BrokerId> replicas) {
+    auto cancelled = reassign(fiber, partition, std::nullopt);
+    if (!cancelled && cancelled.error().code != ErrorCode::kNoReassignmentInProgress) {
+        return cancelled;
+    }
+    return reassign(fiber, partition, std::move(replicas));
+}
+
+AdminResult<void> Admin::unregister_broker(sim::Fiber& fiber, BrokerId broker) {
+    if (!config::has_api(config_.release, wire::ApiKey::kUnregisterBroker)) {
+        return admin_failure(ErrorCode::kUnsupportedVersion,
+                             "brokers with ZooKeeper are registered only while they run");
+    }
+    const wire::UnregisterBrokerRequest request{.broker_id = broker.value()};
+    return retry(fiber, [&]() -> AdminResult<void> {
+        const auto answer = ask_any(fiber, request, versions::kUnregisterBroker);
+        if (!answer) return sim::Failure(answer.error());
+        return admin_verdict(answer->error_code, answer->error_message);
+    });
+}
+
+std::int32_t Admin::timeout_ms() const {
+    return static_cast<std::int32_t>(config_.request_timeout / sim::Duration::milliseconds(1));
+}
+
+}  // namespace assize::model::client

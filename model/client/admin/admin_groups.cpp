@@ -1,0 +1,120 @@
+#include <algorithm>
+#include <utility>
+
+#include "model/client/admin/admin.h"
+#include "model/client/admin/admin_requests.h"
+#include "model/client/coordinator.h"
+#include "model/client/offset_fetch.h"
+#include "model/client/versions.h"
+#include "model/group/assignors/consumer_protocol.h"
+#include "model/wire/messages/consumer_group_describe.h"
+#include "model/wire/messages/describe_groups.h"
+#include "sim/process.h"
+#include "sim/simulation.h"
+
+namespace assize::model::client {
+namespace {
+
+using GroupInResponse = wire::ConsumerGroupDescribeResponse::Group;
+using ClassicGroupInResponse = wire::DescribeGroupsResponse::Group;
+
+DescribedMember described(const GroupInResponse::Member& told) {
+    DescribedMember member{.member_id = told.member_id,
+                           .instance_id = told.instance_id,
+                           .client_id = told.client_id,
+                           .assignment = {},
+                           .epoch = told.member_epoch};
+    for (const auto& topic : told.assignment.topic_partitions) {
+        for (const std::int32_t partition : topic.partitions) {
+            member.assignment.push_back({topic.topic_name, partition});
+        }
+    }
+    return member;
+}
+
+DescribedMember described(const ClassicGroupInResponse::Member& told) {
+    const auto assignment = group::decode_assignment(told.member_assignment);
+    return {.member_id = told.member_id,
+            .instance_id = told.group_instance_id,
+            .client_id = told.client_id,
+            .assignment =
+                assignment ? group::partitions_of(*assignment) : std::vector<TopicPartition>(),
+            .epoch = std::nullopt};
+}
+
+DescribedGroup described(const GroupInResponse& told, BrokerId coordinator) {
+    DescribedGroup group{.group = told.group_id,
+                         .type = "consumer",
+                         .state = told.group_state,
+                         .assignor = told.assignor_name,
+                         .coordinator = coordinator,
+                         .epoch = told.group_epoch,
+                         .members = {}};
+    for (const auto& member : told.members) group.members.push_back(described(member));
+    return group;
+}
+
+DescribedGroup described(const ClassicGroupInResponse& told, BrokerId coordinator) {
+    DescribedGroup group{.group = told.group_id,
+                         .type = "classic",
+                         .state = told.group_state,
+                         .assignor = told.protocol_data,
+                         .coordinator = coordinator,
+                         .epoch = std::nullopt,
+                         .members = {}};
+    for (const auto& member : told.members) group.members.push_back(described(member));
+    return group;
+}
+
+}  // namespace
+
+// Requests for one type of group do not find groups of the other.
+AdminResult<DescribedGroup> Admin::describe_group(sim::Fiber& fiber, std::string_view group) {
+    return ask_coordinator(
+        fiber, CoordinatorType::kGroup, group,
+        [&](Coordinator& coordinator) -> AdminResult<DescribedGroup> {
+            const wire::ConsumerGroupDescribeRequest modern{.group_ids = {std::string(group)}};
+            const auto answer = coordinator.call(fiber, modern, versions::kConsumerGroupDescribe);
+            if (!answer) return admin_failure(answer.error());
+            if (answer->groups.empty()) return empty_metadata_error();
+            const auto& told = answer->groups.front();
+            if (told.error_code == wire::ErrorCode::kNone) {
+                return described(told, coordinator.broker());
+            }
+            if (told.error_code != wire::ErrorCode::kGroupIdNotFound &&
+                told.error_code != wire::ErrorCode::kUnsupportedVersion) {
+                return admin_failure(told.error_code, told.error_message);
+            }
+            const wire::DescribeGroupsRequest classic{.groups = {std::string(group)}};
+            const auto other = coordinator.call(fiber, classic, versions::kDescribeGroups);
+            if (!other) return admin_failure(other.error());
+            if (other->groups.empty()) return empty_metadata_error();
+            const auto& classic_group = other->groups.front();
+            if (classic_group.error_code != wire::ErrorCode::kNone) {
+                return admin_failure(classic_group.error_code, classic_group.error_message);
+            }
+            // Before version 6, a group that does not exist is described as dead.
+            if (classic_group.group_state == "Dead" && config_.release == config::Release::k3_9) {
+                return admin_failure(wire::ErrorCode::kGroupIdNotFound);
+            }
+            return described(classic_group, coordinator.broker());
+        });
+}
+
+AdminResult<Offsets> Admin::group_offsets(sim::Fiber& fiber, std::string_view group,
+                                          RequireStable require_stable) {
+    return ask_coordinator(fiber, CoordinatorType::kGroup, group,
+                           [&](Coordinator& coordinator) -> AdminResult<Offsets> {
+                               const auto committed = fetch_offsets(
+                                   fiber, coordinator,
+                                   {.partitions = std::nullopt, .require_stable = require_stable});
+                               if (!committed) return admin_failure(committed.error());
+                               Offsets offsets;
+                               for (const auto& [partition, offset] : *committed) {
+                                   if (offset) offsets.emplace(partition, *offset);
+                               }
+                               return offsets;
+                           });
+}
+
+}  // namespace assize::model::client

@@ -1,0 +1,112 @@
+// The calls of the admin client for ACLs, credentials and quotas.
+
+#include "model/client/admin/admin.h"
+#include "model/client/admin/admin_requests.h"
+#include "model/client/versions.h"
+#include "model/facts/security.h"
+#include "model/security/scram.h"
+#include "model/wire/messages/alter_client_quotas.h"
+#include "model/wire/messages/alter_user_scram_credentials.h"
+#include "model/wire/messages/create_acls.h"
+#include "model/wire/messages/delete_acls.h"
+#include "sim/process.h"
+
+namespace assize::model::client {
+namespace {
+
+// Returns the result of a request for one item from the list in its response.
+template <class Response, class Item>
+AdminResult<void> first_verdict(const AdminResult<Response>& answer,
+                                std::vector<Item> Response::*list) {
+    if (!answer) return sim::Failure(answer.error());
+    const std::vector<Item>& items = (*answer).*list;
+    if (items.empty()) return empty_metadata_error();
+    return admin_verdict(items.front().error_code, items.front().error_message);
+}
+
+// T: a creation or a filter, which have the same fields in the same order.
+template <class T>
+T acl_on_the_wire(const security::AclBinding& acl) {
+    return {static_cast<std::int8_t>(acl.resource_type),
+            acl.resource_name,
+            static_cast<std::int8_t>(acl.pattern_type),
+            acl.principal,
+            acl.host,
+            static_cast<std::int8_t>(acl.operation),
+            static_cast<std::int8_t>(acl.permission)};
+}
+
+// Returns `result`. A success is told to the checkers, which require that the change is committed.
+AdminResult<void> note_change(sim::Fiber& fiber, const SecurityChangeAcknowledged& change,
+                              AdminResult<void> result) {
+    if (result) fiber.incarnation().emit(change, {.changed = sim::Changed::kYes});
+    return result;
+}
+
+}  // namespace
+
+AdminResult<void> Admin::create_acl(sim::Fiber& fiber, const security::AclBinding& acl) {
+    const wire::CreateAclsRequest request{
+        .creations = {acl_on_the_wire<wire::CreateAclsRequest::Creation>(acl)}};
+    return retry(fiber, [&] {
+        return note_change(fiber, {"acl", acl.principal, acl.resource_name, false},
+                           first_verdict(ask_any(fiber, request, versions::kCreateAcls),
+                                         &wire::CreateAclsResponse::results));
+    });
+}
+
+AdminResult<bool> Admin::delete_acl(sim::Fiber& fiber, const security::AclBinding& acl) {
+    const wire::DeleteAclsRequest request{
+        .filters = {acl_on_the_wire<wire::DeleteAclsRequest::Filter>(acl)}};
+    return retry(fiber, [&]() -> AdminResult<bool> {
+        const auto answer = ask_any(fiber, request, versions::kDeleteAcls);
+        const auto verdict = first_verdict(answer, &wire::DeleteAclsResponse::filter_results);
+        if (!verdict) return sim::Failure(verdict.error());
+        if (answer->filter_results.front().matching_acls.empty()) return false;
+        return note_change(fiber, {"acl", acl.principal, acl.resource_name, true}, verdict)
+            .has_value();
+    });
+}
+
+AdminResult<void> Admin::alter_scram_credential(sim::Fiber& fiber, std::string_view user,
+                                                std::string_view mechanism,
+                                                const std::optional<std::string>& password) {
+    const auto known = security::mechanism_named(mechanism).value_or(security::Mechanism::kPlain);
+    if (known == security::Mechanism::kPlain) {
+        return admin_failure(wire::ErrorCode::kUnsupportedSaslMechanism);
+    }
+    wire::AlterUserScramCredentialsRequest request;
+    const auto number = static_cast<std::int8_t>(known);
+    if (password) {
+        constexpr std::int32_t kIterations = security::kScramIterationsMin;
+        const std::string salt = std::to_string(random_.next());
+        const std::string salted = salted_password(known, *password, salt, kIterations);
+        request.upsertions.push_back({std::string(user), number, kIterations,
+                                      wire::Bytes::copy_of(salt), wire::Bytes::copy_of(salted)});
+    } else {
+        request.deletions.push_back({std::string(user), number});
+    }
+    return retry(fiber, [&] {
+        return note_change(
+            fiber, {"credential", user, to_string(known), !password},
+            first_verdict(ask_any(fiber, request, versions::kAlterUserScramCredentials),
+                          &wire::AlterUserScramCredentialsResponse::results));
+    });
+}
+
+AdminResult<void> Admin::alter_quota(sim::Fiber& fiber, const QuotaEntity& entity,
+                                     std::string_view key, std::optional<std::int64_t> value) {
+    wire::AlterClientQuotasRequest request;
+    auto& entry = request.entries.emplace_back();
+    for (const auto& [type, name] : entity) entry.entity.push_back({type, name});
+    entry.ops.push_back({.key = std::string(key),
+                         .value = static_cast<wire::Float64>(value.value_or(0)),
+                         .remove = !value});
+    return retry(fiber, [&] {
+        return note_change(fiber, {"quota", key, "", !value},
+                           first_verdict(ask_any(fiber, request, versions::kAlterClientQuotas),
+                                         &wire::AlterClientQuotasResponse::entries));
+    });
+}
+
+}  // namespace assize::model::client

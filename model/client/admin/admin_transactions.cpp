@@ -1,0 +1,173 @@
+#include <algorithm>
+#include <utility>
+
+#include "model/client/admin/admin.h"
+#include "model/client/admin/admin_requests.h"
+#include "model/client/coordinator.h"
+#include "model/client/versions.h"
+#include "model/wire/messages/describe_producers.h"
+#include "model/wire/messages/describe_transactions.h"
+#include "model/wire/messages/init_producer_id.h"
+#include "model/wire/messages/list_transactions.h"
+#include "model/wire/messages/write_txn_markers.h"
+#include "sim/process.h"
+#include "sim/simulation.h"
+
+namespace assize::model::client {
+namespace {
+
+constexpr sim::Duration kMillisecond = sim::Duration::milliseconds(1);
+
+DescribedTransaction described(const wire::DescribeTransactionsResponse::TransactionState& told,
+                               BrokerId coordinator) {
+    DescribedTransaction transaction{.transactional_id = told.transactional_id,
+                                     .coordinator = coordinator,
+                                     .state = told.transaction_state,
+                                     .producer_id = told.producer_id,
+                                     .producer_epoch = told.producer_epoch,
+                                     .timeout = kMillisecond * told.transaction_timeout_ms,
+                                     .began_at_ms = std::nullopt,
+                                     .partitions = {}};
+    if (told.transaction_start_time_ms >= 0) {
+        transaction.began_at_ms = told.transaction_start_time_ms;
+    }
+    for (const auto& topic : told.topics) {
+        for (const std::int32_t partition : topic.partitions) {
+            transaction.partitions.push_back({topic.topic, partition});
+        }
+    }
+    return transaction;
+}
+
+DescribedProducer described(
+    const wire::DescribeProducersResponse::Topic::Partition::ActiveProducer& told) {
+    DescribedProducer producer{.producer_id = told.producer_id,
+                               .producer_epoch = told.producer_epoch,
+                               .last_sequence = told.last_sequence,
+                               .last_timestamp_ms = told.last_timestamp,
+                               .coordinator_epoch = told.coordinator_epoch,
+                               .transaction_started_at = std::nullopt};
+    if (told.current_txn_start_offset >= 0) {
+        producer.transaction_started_at = Offset(told.current_txn_start_offset);
+    }
+    return producer;
+}
+
+wire::ListTransactionsRequest request_for(const TransactionFilter& filter) {
+    wire::ListTransactionsRequest request{.state_filters = filter.states,
+                                          .producer_id_filters = filter.producer_ids,
+                                          .transactional_id_pattern = filter.pattern};
+    if (filter.open_for_longer_than) {
+        request.duration_filter = *filter.open_for_longer_than / kMillisecond;
+    }
+    return request;
+}
+
+}  // namespace
+
+AdminResult<std::vector<ListedTransaction>> Admin::list_transactions(
+    sim::Fiber& fiber, const TransactionFilter& filter) {
+    using Listed = std::vector<ListedTransaction>;
+    if (filter.pattern && config_.release == config::Release::k3_9) {
+        return admin_failure(wire::ErrorCode::kUnsupportedVersion,
+                             "Kafka 3.9 cannot filter transactional ids by a pattern");
+    }
+    return retry(fiber, [&]() -> AdminResult<Listed> {
+        const wire::MetadataRequest no_topics{.allow_auto_topic_creation = false};
+        const auto metadata = ask_any(fiber, no_topics, versions::kMetadata);
+        if (!metadata) return sim::Failure(metadata.error());
+        Listed listed;
+        for (const BrokerId broker : connections_.learn(fiber.process().simulation(), *metadata)) {
+            const auto answer = connections_.to(broker)->call(fiber, request_for(filter),
+                                                              versions::kListTransactions);
+            if (!answer) return admin_failure(answer.error());
+            if (answer->error_code != wire::ErrorCode::kNone) {
+                return admin_failure(answer->error_code);
+            }
+            for (const auto& told : answer->transaction_states) {
+                listed.push_back({told.transactional_id, told.producer_id, told.transaction_state});
+            }
+        }
+        std::ranges::sort(listed, {}, &ListedTransaction::transactional_id);
+        return listed;
+    });
+}
+
+AdminResult<DescribedTransaction> Admin::describe_transaction(sim::Fiber& fiber,
+                                                              std::string_view transactional_id) {
+    const wire::DescribeTransactionsRequest request{
+        .transactional_ids = {std::string(transactional_id)}};
+    return ask_coordinator(fiber, CoordinatorType::kTransaction, transactional_id,
+                           [&](Coordinator& coordinator) -> AdminResult<DescribedTransaction> {
+                               const auto answer = coordinator.call(
+                                   fiber, request, versions::kDescribeTransactions);
+                               if (!answer) return admin_failure(answer.error());
+                               if (answer->transaction_states.empty())
+                                   return empty_metadata_error();
+                               const auto& told = answer->transaction_states.front();
+                               if (told.error_code != wire::ErrorCode::kNone)
+                                   return admin_failure(told.error_code);
+                               return described(told, coordinator.broker());
+                           });
+}
+
+AdminResult<std::vector<DescribedTransaction>> Admin::describe_transactions(
+    sim::Fiber& fiber, const std::vector<std::string>& transactional_ids) {
+    std::vector<DescribedTransaction> transactions;
+    for (const std::string& id : transactional_ids) {
+        auto transaction = describe_transaction(fiber, id);
+        if (!transaction) return sim::Failure(transaction.error());
+        transactions.push_back(std::move(*transaction));
+    }
+    return transactions;
+}
+
+AdminResult<std::vector<DescribedProducer>> Admin::describe_producers(
+    sim::Fiber& fiber, const TopicPartition& partition) {
+    wire::DescribeProducersRequest request;
+    request.topics.push_back({.name = partition.topic, .partition_indexes = {partition.partition}});
+    return retry(fiber, [&]() -> AdminResult<std::vector<DescribedProducer>> {
+        const auto answer = ask_leader(fiber, partition, request, versions::kDescribeProducers);
+        if (!answer) return sim::Failure(answer.error());
+        if (answer->topics.empty() || answer->topics.front().partitions.empty()) {
+            return empty_metadata_error();
+        }
+        const auto& told = answer->topics.front().partitions.front();
+        if (told.error_code != wire::ErrorCode::kNone) {
+            return admin_failure(told.error_code, told.error_message);
+        }
+        std::vector<DescribedProducer> producers;
+        for (const auto& producer : told.active_producers) producers.push_back(described(producer));
+        return producers;
+    });
+}
+
+AdminResult<void> Admin::abort_transaction(sim::Fiber& fiber,
+                                           const HangingTransaction& transaction) {
+    const TopicPartition& partition = transaction.partition;
+    wire::WriteTxnMarkersRequest request;
+    auto& marker = request.markers.emplace_back();
+    marker.producer_id = transaction.producer_id;
+    marker.producer_epoch = transaction.producer_epoch;
+    marker.coordinator_epoch = transaction.coordinator_epoch;
+    marker.topics.push_back({.name = partition.topic, .partition_indexes = {partition.partition}});
+    return retry(fiber, [&]() -> AdminResult<void> {
+        const auto answer = ask_leader(fiber, partition, request, versions::kWriteTxnMarkers);
+        if (!answer) return sim::Failure(answer.error());
+        return admin_verdict(wire::first_error(*answer));
+    });
+}
+
+AdminResult<void> Admin::fence_producers(sim::Fiber& fiber, std::string_view transactional_id) {
+    const wire::InitProducerIdRequest request{.transactional_id = std::string(transactional_id),
+                                              .transaction_timeout_ms = timeout_ms()};
+    return ask_coordinator(fiber, CoordinatorType::kTransaction, transactional_id,
+                           [&](Coordinator& coordinator) -> AdminResult<void> {
+                               const auto answer =
+                                   coordinator.call(fiber, request, versions::kInitProducerId);
+                               if (!answer) return admin_failure(answer.error());
+                               return admin_verdict(answer->error_code);
+                           });
+}
+
+}  // namespace assize::model::client

@@ -1,0 +1,112 @@
+#include "model/client/consumer/group/classic_member.h"
+
+#include <utility>
+
+namespace assize::model::client {
+namespace {
+
+bool ends_membership(wire::ErrorCode error) {
+    return error == wire::ErrorCode::kUnknownMemberId ||
+           error == wire::ErrorCode::kIllegalGeneration ||
+           error == wire::ErrorCode::kFencedInstanceId;
+}
+
+/// Returns true if the coordinator has to be contacted again, or looked up.
+bool concerns_coordinator(wire::ErrorCode error) {
+    return error == wire::ErrorCode::kCoordinatorNotAvailable ||
+           error == wire::ErrorCode::kNotCoordinator || error == wire::ErrorCode::kNetworkException;
+}
+
+}  // namespace
+
+void ClassicMember::request_join(std::string reason) {
+    must_join_ = true;
+    join_reason_ = std::move(reason);
+}
+
+bool ClassicMember::on_joined(MemberIdentity identity) {
+    if (state_ != MemberState::kPreparingRebalance) return false;
+    state_ = MemberState::kCompletingRebalance;
+    identity_ = std::move(identity);
+    return true;
+}
+
+bool ClassicMember::on_synced() {
+    if (state_ != MemberState::kCompletingRebalance) return false;
+    state_ = MemberState::kStable;
+    must_join_ = false;
+    join_reason_.clear();
+    return true;
+}
+
+NextAttempt ClassicMember::on_join_error(wire::ErrorCode error, const MemberIdentity& sent,
+                                         const std::string& member_id) {
+    if (error == wire::ErrorCode::kMemberIdRequired) {
+        identity_ = MemberIdentity{.member_id = member_id};
+        return NextAttempt::kAtOnce;
+    }
+    request_join("joining failed: " + std::string(to_string(error)));
+    if (error == wire::ErrorCode::kUnknownMemberId) {
+        if (identity_ == sent) reset_after(error);
+        return NextAttempt::kAtOnce;
+    }
+    if (error == wire::ErrorCode::kRebalanceInProgress) return NextAttempt::kAtOnce;
+    const bool retried =
+        concerns_coordinator(error) || error == wire::ErrorCode::kCoordinatorLoadInProgress;
+    return retried ? NextAttempt::kAfterBackoff : NextAttempt::kWhenPolled;
+}
+
+NextAttempt ClassicMember::on_sync_error(wire::ErrorCode error, const MemberIdentity& sent) {
+    request_join("the assignment failed: " + std::string(to_string(error)));
+    if (error == wire::ErrorCode::kRebalanceInProgress) return NextAttempt::kAtOnce;
+    if (error == wire::ErrorCode::kUnknownMemberId ||
+        error == wire::ErrorCode::kIllegalGeneration) {
+        if (identity_ == sent) reset_after(error);
+        return NextAttempt::kAtOnce;
+    }
+    return concerns_coordinator(error) ? NextAttempt::kAfterBackoff : NextAttempt::kWhenPolled;
+}
+
+bool ClassicMember::on_heartbeat(wire::ErrorCode answer, const MemberIdentity& sent) {
+    if (answer == wire::ErrorCode::kNone) return true;
+    if (answer == wire::ErrorCode::kRebalanceInProgress) {
+        // Other members rejoin. This one rejoins in the next poll(), and sends heartbeats until
+        // then.
+        if (state_ == MemberState::kStable) request_join("the group rebalances");
+        return true;
+    }
+    if (!ends_membership(answer)) return false;
+    if (identity_ == sent) reset_after(answer);
+    return true;
+}
+
+wire::ErrorCode ClassicMember::on_commit_error(wire::ErrorCode error, const MemberIdentity& sent) {
+    if (error == wire::ErrorCode::kRebalanceInProgress) {
+        request_join("a commit failed: the group rebalances");
+        return error;
+    }
+    if (!ends_membership(error)) return error;
+    const bool joins_already = identity_ != sent && state_ == MemberState::kPreparingRebalance;
+    if (joins_already) return wire::ErrorCode::kRebalanceInProgress;
+    if (error != wire::ErrorCode::kFencedInstanceId) reset_after(error);
+    return error;
+}
+
+void ClassicMember::on_left(std::string reason) {
+    reset(MemberId::kForgotten, std::move(reason));
+}
+
+void ClassicMember::reset_after(wire::ErrorCode error) {
+    reset(error == wire::ErrorCode::kIllegalGeneration ? MemberId::kKept : MemberId::kForgotten,
+          "no longer a member: " + std::string(to_string(error)));
+}
+
+void ClassicMember::reset(MemberId member_id, std::string reason) {
+    state_ = MemberState::kUnjoined;
+    identity_.generation.reset();
+    if (member_id == MemberId::kForgotten) identity_.member_id.clear();
+    must_prepare_ = true;
+    request_join(std::move(reason));
+}
+
+}  // namespace assize::model::client

@@ -1,0 +1,281 @@
+#include "model/log/recovery/log_loader.h"
+
+#include <algorithm>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "model/log/recovery/checkpoint_files.h"
+#include "model/log/recovery/interrupted_swap.h"
+
+namespace assize::model::log {
+namespace {
+
+/// Returns true for files that an interrupted operation or a delayed deletion has left.
+bool is_leftover(std::string_view name) {
+    return name.ends_with(LogSegment::kDeletedSuffix) || name.ends_with(".tmp");
+}
+
+std::optional<Offset> base_in_index_name(std::string_view name) {
+    for (const std::string_view suffix : LogSegment::kSuffixes) {
+        if (const auto base = offset_of_file_name(name, suffix)) return base;
+    }
+    return std::nullopt;
+}
+
+}  // namespace
+
+DiskResult<LoadedLog> LogLoader::load(sim::Fiber& fiber) {
+    if (auto loaded = load_files(fiber); !loaded) return sim::Failure(loaded.error());
+    log_.created = log_.segments.empty();
+    if (log_.created) {
+        if (auto created = create(fiber); !created) return sim::Failure(created.error());
+    }
+    // As in Kafka, deleted records come back after a crash, unless their segments are gone or the
+    // log start was checkpointed.
+    log_.log_start = std::max(options_.log_start_offset, log_.segments.front()->base());
+    log_.high_watermark = options_.high_watermark;  // As a hint, for recovery.
+    if (auto recovered = recover(fiber); !recovered) return sim::Failure(recovered.error());
+    if (log_.log_end < log_.log_start) {
+        if (auto restarted = start_over(fiber); !restarted) return sim::Failure(restarted.error());
+    }
+    const bool trusted = options_.clean_shutdown && log_.segments_scanned == 0;
+    log_.recovery_point = trusted ? log_.log_end : std::min(options_.recovery_point, log_.log_end);
+    log_.high_watermark = std::clamp(options_.high_watermark, log_.log_start, log_.log_end);
+    if (auto loaded = load_producers(fiber); !loaded) return sim::Failure(loaded.error());
+    if (auto trimmed = trim_epochs(fiber, trusted); !trimmed) return sim::Failure(trimmed.error());
+    if (auto ready = active().prepare_to_append(fiber); !ready) return sim::Failure(ready.error());
+    return std::move(log_);
+}
+
+DiskResult<void> LogLoader::create(sim::Fiber& fiber) {
+    auto segment = folder_.open_segment(fiber, options_.log_start_offset, options_.config);
+    if (!segment) return sim::Failure(segment.error());
+    log_.segments.push_back(std::move(*segment));
+    return snapshots_.drop_above(fiber, Offset(-1));
+}
+
+DiskResult<void> LogLoader::trim_epochs(sim::Fiber& fiber, bool trusted) {
+    const bool cut_end = log_.epochs.truncate_from_end(log_.log_end);
+    const bool cut_start = log_.epochs.truncate_from_start(log_.log_start);
+    log_.epochs_durable = trusted && !cut_end && !cut_start;
+    if (!cut_end && !cut_start) return {};
+    if (auto written = folder_.write_epochs(fiber, log_.epochs); !written) return written;
+    log_.epochs_durable = true;
+    return {};
+}
+
+// --- Files ---------------------------------------------------------------------------------
+
+DiskResult<void> LogLoader::load_files(sim::Fiber& fiber) {
+    const auto names = settle_swaps(fiber, folder_);
+    if (!names) return sim::Failure(names.error());
+    std::set<Offset> bases;
+    for (const std::string& name : *names) {
+        if (const auto base = offset_of_file_name(name, ".log")) bases.insert(*base);
+        if (const auto offset = offset_of_file_name(name, ".snapshot")) snapshots_.add(*offset);
+    }
+    bool has_leftovers = false;
+    for (const std::string& name : *names) {
+        const auto base = base_in_index_name(name);
+        const bool orphan = base && !bases.contains(*base);
+        if (!orphan && !is_leftover(name)) continue;
+        if (auto gone = folder_.disk().unlink(fiber, folder_.file(name)); !gone) return gone;
+        has_leftovers = true;
+    }
+    // A process that was killed within a truncation did not sync it: a power failure would bring
+    // segments back that are gone by now.
+    if (has_leftovers) {
+        if (auto synced = folder_.sync(fiber); !synced) return synced;
+    }
+    for (const Offset base : bases) {
+        auto segment = folder_.open_segment(fiber, base, options_.config);
+        if (!segment) return sim::Failure(segment.error());
+        log_.segments.push_back(std::move(*segment));
+    }
+    return load_epochs(fiber);
+}
+
+DiskResult<void> LogLoader::load_epochs(sim::Fiber& fiber) {
+    const auto text = read_text(fiber, folder_.disk(), folder_.file(kLeaderEpochFile));
+    if (!text && text.error() != sim::DiskError::kNotFound) return sim::Failure(text.error());
+    auto epochs = text ? read_epochs(*text) : std::nullopt;
+    if (!epochs) return {};
+    epochs_of_file_ = *std::move(epochs);
+    for (const EpochStart& entry : epochs_of_file_) log_.epochs.assign(entry.epoch, entry.start);
+    return {};
+}
+
+// --- Recovery ------------------------------------------------------------------------------
+
+/// Finds the log end.
+DiskResult<void> LogLoader::recover(sim::Fiber& fiber) {
+    const std::size_t first = first_to_recover();
+    if (first < log_.segments.size()) return recover_from(fiber, first);
+    const auto end = active().read_end(fiber);
+    if (!end) return sim::Failure(end.error());
+    if (!*end) return recover_from(fiber, log_.segments.size() - 1);
+    log_.log_end = **end;
+    return {};
+}
+
+/// Returns the index of the first segment whose batches are to be checked: the one with the
+/// recovery point, unless the shutdown was clean; an earlier one without valid indexes; the very
+/// first one if the leader epochs are not known. Returns the number of segments if none is to be
+/// checked.
+std::size_t LogLoader::first_to_recover() const {
+    const LogSegments& segments = log_.segments;
+    const bool any_records = segments.size() > 1 || !active().empty();
+    if (log_.epochs.empty() && any_records) return 0;
+    const std::size_t first = options_.clean_shutdown
+                                  ? segments.size()
+                                  : index_of_segment(segments, options_.recovery_point);
+    for (std::size_t i = 0; i < first; ++i) {
+        if (segments[i]->needs_rebuild()) return i;
+    }
+    return first;
+}
+
+DiskResult<void> LogLoader::recover_from(sim::Fiber& fiber, std::size_t first) {
+    log_.log_end = log_.segments[first]->base();
+    log_.epochs.truncate_from_end(log_.log_end);
+    if (auto rebuilt = rebuild_producers(fiber); !rebuilt) return rebuilt;
+    for (std::size_t i = first; i < log_.segments.size(); ++i) {
+        const Offset base = log_.segments[i]->base();
+        // There is a gap before this segment. Compaction leaves gaps only below the recovery point;
+        // above it, records were lost.
+        const bool lost = base > log_.log_end && base > options_.recovery_point;
+        if (lost || base < log_.log_end) return cut_segments_from(fiber, i);
+        skip_to(base);
+        const auto whole = recover_segment(fiber, *log_.segments[i]);
+        if (!whole) return sim::Failure(whole.error());
+        if (!*whole) return cut_segments_from(fiber, i + 1);
+    }
+    return {};
+}
+
+/// Checks every batch of a segment, and rebuilds indexes, epochs and producers from them. Truncates
+/// it at the first invalid batch. Returns true if there was none.
+DiskResult<bool> LogLoader::recover_segment(sim::Fiber& fiber, LogSegment& segment) {
+    ++log_.segments_scanned;
+    const std::int64_t size_before = segment.size();
+    if (auto begun = segment.begin_rebuild(fiber); !begun) return sim::Failure(begun.error());
+    const bool drops_half = options_.config.bug == PlantedBug::kRecoveryDropsHalf;
+    const std::int64_t end = drops_half ? size_before / 2 : size_before;
+    auto scanner = segment.scan({.begin = 0, .end = end}, kRecoveryChunk);
+    while (true) {
+        const auto next = scanner.next(fiber);
+        if (!next) return sim::Failure(next.error());
+        if (!*next || !is_sound(**next)) break;
+        if (auto learnt = learn_from(fiber, **next, scanner.position(), segment); !learnt) {
+            return sim::Failure(learnt.error());
+        }
+    }
+    if (auto ended = segment.end_rebuild(fiber, scanner.position()); !ended) {
+        return sim::Failure(ended.error());
+    }
+    log_.bytes_cut += size_before - segment.size();
+    return segment.size() == size_before;
+}
+
+/// Skips offsets whose records were compacted away. Epochs that began there are known from the file
+/// only.
+void LogLoader::skip_to(Offset offset) {
+    if (offset == log_.log_end) return;
+    for (const EpochStart& known : epochs_of_file_) {
+        if (known.start < log_.log_end || known.start >= offset) continue;
+        log_.epochs.assign(known.epoch, known.start);
+    }
+    log_.log_end = offset;
+}
+
+/// Returns true if a batch on disk can be the next one. Its checksum covers neither offset nor
+/// epoch.
+bool LogLoader::is_sound(const wire::RecordBatchView& batch) const {
+    return batch.base_offset() >= log_.log_end && batch.last_offset_delta() >= 0 &&
+           batch.next_offset() > batch.base_offset() &&
+           batch.leader_epoch().value_or(LeaderEpoch(-1)) >=
+               log_.epochs.latest_epoch().value_or(LeaderEpoch(-1)) &&
+           wire::check_crc(batch);
+}
+
+DiskResult<void> LogLoader::learn_from(sim::Fiber& fiber, const wire::RecordBatchView& batch,
+                                       std::int64_t position, LogSegment& segment) {
+    const BatchSummary summary{.base_offset = batch.base_offset(),
+                               .last_offset = batch.last_offset(),
+                               .max_timestamp_ms = batch.max_timestamp_ms(),
+                               .at = 0,
+                               .size = batch.size_bytes()};
+    auto indexed = segment.rebuild(fiber, summary, position, options_.config.index_interval_bytes);
+    if (!indexed) return indexed;
+    skip_to(batch.base_offset());
+    if (const auto epoch = batch.leader_epoch(); epoch && epoch != log_.epochs.latest_epoch()) {
+        log_.epochs.assign(*epoch, batch.base_offset());
+    }
+    log_.log_end = batch.next_offset();
+    if (const auto aborted = learn_producer(log_.producers, batch)) {
+        return segment.append(fiber, *aborted);
+    }
+    return {};
+}
+
+DiskResult<void> LogLoader::cut_segments_from(sim::Fiber& fiber, std::size_t index) {
+    while (log_.segments.size() > index) {
+        log_.bytes_cut += active().size();
+        ++log_.segments_cut;
+        if (auto deleted = folder_.delete_segment(fiber, active(), options_.config); !deleted) {
+            return deleted;
+        }
+        log_.segments.pop_back();
+    }
+    return folder_.sync(fiber);
+}
+
+/// Deletes all segments, since they end below the log start.
+DiskResult<void> LogLoader::start_over(sim::Fiber& fiber) {
+    if (auto cut = cut_segments_from(fiber, 0); !cut) return cut;
+    if (auto deleted = snapshots_.remove_from(fiber, Offset(0)); !deleted) return deleted;
+    log_.epochs.clear();
+    log_.producers.clear();
+    log_.log_end = log_.log_start;
+    auto segment = folder_.open_segment(fiber, log_.log_start, options_.config);
+    if (!segment) return sim::Failure(segment.error());
+    log_.segments.push_back(std::move(*segment));
+    return folder_.sync(fiber);
+}
+
+// --- Producers -----------------------------------------------------------------------------
+
+DiskResult<void> LogLoader::load_producers(sim::Fiber& fiber) {
+    if (auto dropped = snapshots_.drop_above(fiber, log_.log_end); !dropped) return dropped;
+    if (log_.segments_scanned == 0) {
+        if (auto rebuilt = rebuild_producers(fiber); !rebuilt) return rebuilt;
+    } else if (!are_producers_in_snapshot()) {
+        if (auto taken = snapshots_.take(fiber, log_.producers, log_.log_end); !taken) return taken;
+    }
+    // Kafka loads the snapshot of the log end, which has only the last batch of each producer. The
+    // retry of an earlier one is out of order from now on.
+    log_.producers.keep_last_batches();
+    log_.producers.on_high_watermark(log_.high_watermark);
+    return snapshots_.remove_stray(fiber, log_.segments);
+}
+
+/// Returns true if recovery has read the producers from a snapshot at the log end. It must not be
+/// replaced by a file that is not durable: retention may have deleted their batches.
+/// Source: Kafka, ProducerStateManager.takeSnapshot.
+bool LogLoader::are_producers_in_snapshot() const {
+    return log_.segments_scanned == 1 && log_.segments.back()->empty() &&
+           snapshots_.has(log_.log_end) && log_.log_end > Offset(0);
+}
+
+DiskResult<void> LogLoader::rebuild_producers(sim::Fiber& fiber) {
+    auto rebuilt = snapshots_.rebuild(fiber, log_.segments,
+                                      {.end = log_.log_end, .high_watermark = log_.high_watermark});
+    if (!rebuilt) return sim::Failure(rebuilt.error());
+    log_.producers = std::move(*rebuilt);
+    return {};
+}
+
+}  // namespace assize::model::log

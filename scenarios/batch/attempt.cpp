@@ -1,0 +1,190 @@
+#include "scenarios/batch/attempt.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <memory>
+#include <utility>
+
+#include "reports/story/headline.h"
+#include "scenarios/batch/crash_failure.h"
+#include "scenarios/batch/observers/probes/probes.h"
+#include "scenarios/batch/observers/trace_features.h"
+#include "scenarios/batch/observers/witness_shape.h"
+
+namespace assize::scenarios {
+
+namespace {
+
+Failure failure_of(const checkers::PropertyVerdict& verdict, const SignatureOf& signature) {
+    const std::string caveat(verdict.caveat ? verdict.caveat->id : "");
+    return {.property = verdict.name,
+            .signature = verdict.caveat ? verdict.name + "-" + caveat : signature(verdict),
+            .summary = verdict.summary,
+            .expected = verdict.expected,
+            .observed = verdict.observed,
+            .unpromised = verdict.promise == checkers::Promise::kPromised ? "" : verdict.reason,
+            .caveat = caveat};
+}
+
+/// Returns true for a violation that a search looks for, whether or not it fails the run.
+bool is_sought(const checkers::PropertyVerdict& property, const AttemptLimits& limits) {
+    using enum checkers::CaveatChoice;
+    if (limits.judged == Judged::kAsRun) return false;
+    checkers::CaveatPolicy policy = limits.caveats;
+    if (limits.judged == Judged::kAll) policy.allows_all = false;
+    // Unlike property.choice, this does not include the caveats that the plan expects.
+    const auto choice = property.caveat ? policy.choice_for(property.caveat->id) : kNone;
+    if (choice != kNone) return choice == kDenied;
+    return limits.judged == Judged::kAll || (property.status == checkers::Status::kViolated &&
+                                             property.promise == checkers::Promise::kPromised);
+}
+
+/// Requires: the objection is not about a violation of a property.
+Failure failure_of(const checkers::Objection& objection) {
+    if (const checkers::LimitVerdict* limit = objection.limit) {
+        const auto name = fmt::format("{}{}", kLimitPrefix, to_string(limit->limit.measure));
+        return {name, name + "-exceeded", reports::in_words(*limit) + "; " + limit->detail};
+    }
+    if (const checkers::ImpactTotal* impact = objection.impact) {
+        const auto name = fmt::format("impact.{}", to_string(impact->impact));
+        return {.property = name,
+                .signature = name + "-strict",
+                .summary = fmt::format(
+                    "{} of {} {}: {}", impact->records, impact->of, impact->what,
+                    objection.property ? objection.property->summary : impact->sentence),
+                .unpromised = "only --strict rejects this"};
+    }
+    const checkers::Expectation& expected = *objection.expectation;
+    const std::string& name = expected.caveat.empty() ? expected.property : expected.caveat;
+    return {name, name + std::string(kNotAsExpected),
+            expected.caveat.empty()
+                ? fmt::format(
+                      "it is {}, but the scenario expects it to be {}",
+                      objection.property ? to_string(objection.property->status) : "not checked",
+                      to_string(expected.expected))
+                : "it caused no violation, but the scenario expects one"};
+}
+
+struct EndingRow {
+    std::string_view name;
+    ExitCode code;
+};
+/// In the order of Outcome::Ending.
+constexpr auto kEndings = std::to_array<EndingRow>({{"held", ExitCode::kHeld},
+                                                    {"violated", ExitCode::kViolated},
+                                                    {"undecided", ExitCode::kUndecided},
+                                                    {"crashed", ExitCode::kCrashed},
+                                                    {"over limit", ExitCode::kUndecided},
+                                                    {"no verdict", ExitCode::kBadInput},
+                                                    {"idle fault", ExitCode::kBadInput},
+                                                    {"nothing ran", ExitCode::kNothingRan}});
+
+void set_ending(Outcome& outcome, const RunResult& result) {
+    using enum Outcome::Ending;
+    const auto end = [&](Outcome::Ending ending, std::string why = {}) {
+        outcome.ending = ending;
+        outcome.why = std::move(why);
+    };
+    const ExitCode code = exit_code_of(result);
+    if (result.crash) outcome.failures = {crash_failure(*result.crash)};
+    if (result.crash) return end(kCrashed);
+    if (result.stopped_early && outcome.failures.empty()) {
+        return end(kOverLimit,
+                   result.livelock.value_or("it took more events or virtual time than a run may"));
+    }
+    if (result.lacks_verdict()) return end(kNoVerdict, result.errors.front().what);
+    if (code == ExitCode::kNothingRan) {
+        outcome.failures.clear();
+        return end(kNothingRan, "no producer has any records to send");
+    }
+    if (!outcome.failures.empty()) return end(kViolated);
+    if (result.interrupted) return end(kOverLimit, "it was interrupted");
+    // A search ignores a violation that the plan expects, and that is missing.
+    const std::string why = checkers::why_undecided(result.verdict);
+    end(!outcome.idle_faults.empty() ? kIdleFault : why.empty() ? kHeld : kUndecided, why);
+}
+
+/// Adds an observer to a run. `observer` points to it from the start of the run to its verdict.
+template <class Observer>
+void observe_with(const Observer*& observer, RunOptions& options) {
+    options.observers.push_back([&observer](sim::Trace& trace) {
+        auto made = std::make_unique<Observer>(trace);
+        observer = made.get();
+        return made;
+    });
+}
+
+}  // namespace
+
+std::vector<Failure> failures_of(const checkers::Verdict& verdict, const AttemptLimits& limits,
+                                 const SignatureOf& signature) {
+    const std::vector<checkers::Objection> objections = checkers::objections_to(verdict);
+    std::vector<Failure> failures;
+    const checkers::PropertyVerdict* leading = verdict.leading();
+    for (const checkers::PropertyVerdict& each : verdict.properties) {
+        const bool fails =
+            std::ranges::count(objections, &each, &checkers::Objection::property) > 0;
+        if (!each.has_violation() || !(fails || is_sought(each, limits))) continue;
+        const auto at = &each == leading ? failures.begin() : failures.end();
+        failures.insert(at, failure_of(each, signature));
+    }
+    std::stable_partition(failures.begin(), failures.end(),
+                          [](const Failure& each) { return each.caveat.empty(); });
+    for (const checkers::Objection& each : objections) {
+        if (each.property && each.property->has_violation()) continue;
+        if (!each.expectation || limits.judged == Judged::kAsRun)
+            failures.push_back(failure_of(each));
+    }
+    return failures;
+}
+
+Outcome attempt(const Plan& plan, const AttemptLimits& limits, RunOptions options) {
+    Outcome outcome;
+    const WitnessShapes* shapes = nullptr;
+    const ProbeRecorder* probes = nullptr;
+    const FeatureRecorder* features = nullptr;
+    options.over_limit = [&](std::uint64_t events) { return events > limits.max_events; };
+    options.max_time = limits.max_time;
+    options.caveats = limits.caveats;
+    options.strict = limits.strict;
+    if (limits.judged == Judged::kAll) options.caveats.allows_all = false;
+    observe_with(shapes, options);
+    observe_with(probes, options);
+    if (limits.has_features) observe_with(features, options);
+    options.on_verdict = [&](const checkers::Verdict& verdict) {
+        outcome.failures = failures_of(verdict, limits, [&](const checkers::PropertyVerdict& each) {
+            return shapes->signature(each.name, each.witness);
+        });
+        for (const checkers::PropertyVerdict& each : verdict.properties) {
+            if (each.status != checkers::Status::kUndecided) continue;
+            outcome.doubts.push_back(
+                {.property = each.name, .signature = {}, .summary = each.summary});
+        }
+        outcome.probes = probes->reached();
+        if (features) outcome.features = features->features();
+        for (const auto* each : verdict.caveats()) outcome.caveats.emplace_back(each->id);
+        outcome.has_unscoped_caveat = verdict.has_unscoped_caveat;
+    };
+    const RunResult result = run(plan, options);
+    outcome.trace_hash = result.trace_hash;
+    outcome.stats = result.stats;
+    outcome.run_impact = result.verdict.run_impact;
+    outcome.advice = result.verdict.advice;
+    for (const RunError& error : result.errors) {
+        if (error.kind == RunError::Kind::kIdleFault) outcome.idle_faults.push_back(error.fault);
+    }
+    set_ending(outcome, result);
+    return outcome;
+}
+
+std::string_view to_string(Outcome::Ending ending) {
+    return kEndings.at(static_cast<std::size_t>(ending)).name;
+}
+
+ExitCode exit_code_of(Outcome::Ending ending) {
+    return kEndings.at(static_cast<std::size_t>(ending)).code;
+}
+
+}  // namespace assize::scenarios

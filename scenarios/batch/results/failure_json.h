@@ -1,0 +1,19 @@
+#pragma once
+
+#include "reports/json/json_members.h"
+#include "scenarios/batch/outcome.h"
+
+namespace assize::scenarios {
+
+/// Lists the members of a failure, for hunt.json and for the records of workers.
+inline void members(reports::JsonMembers& json, Failure& failure) {
+    json.required("property", failure.property);
+    json.required("signature", failure.signature);
+    json.required("summary", failure.summary);
+    json.required("expected", failure.expected);
+    json.required("observed", failure.observed);
+    json.required("unpromised", failure.unpromised);
+    json.optional("caveat", failure.caveat);
+}
+
+}  // namespace assize::scenarios

@@ -1,0 +1,110 @@
+#include "scenarios/batch/results/hunt_result.h"
+
+#include <algorithm>
+#include <iterator>
+#include <utility>
+
+namespace assize::scenarios {
+
+namespace {
+
+void add_counts(std::map<std::string, std::int64_t>& into,
+                const std::map<std::string, std::int64_t>& more) {
+    for (const auto& [name, count] : more) into[name] += count;
+}
+
+void merge_kind(FailureKind& into, const FailureKind& other) {
+    FailureKind merged = other.faults < into.faults ? other : into;
+    merged.runs = into.runs + other.runs;
+    merged.was_known = into.was_known || other.was_known;
+    merged.seeds.clear();
+    std::ranges::set_union(into.seeds, other.seeds, std::back_inserter(merged.seeds));
+    if (merged.seeds.size() > kSeedsOfKind) merged.seeds.resize(kSeedsOfKind);
+    into = std::move(merged);
+}
+
+}  // namespace
+
+FailureKind* find_kind(std::vector<FailureKind>& kinds, const Failure& failure) {
+    const auto found = std::ranges::find_if(kinds, [&](const FailureKind& each) {
+        return each.failure.signature == failure.signature;
+    });
+    return found == kinds.end() ? nullptr : &*found;
+}
+
+void add_exit_code(HuntResult& into, const std::string& scenario, std::int64_t code) {
+    std::int64_t& best = into.best_exit_codes.try_emplace(scenario, code).first->second;
+    best = std::min(best, code);
+}
+
+void add_caveat_runs(HuntResult& into, const std::string& id, std::int64_t runs,
+                     std::uint64_t seed) {
+    into.caveats[id] += runs;
+    std::uint64_t& lowest = into.caveat_seeds.try_emplace(id, seed).first->second;
+    lowest = std::min(lowest, seed);
+}
+
+void SingleFault::add(const SingleFault& more) {
+    runs += more.runs;
+    runs_with_loss += more.runs_with_loss;
+    add_counts(advice, more.advice);
+}
+
+void add_loss_runs(HuntResult& into, std::int64_t runs, const std::vector<std::uint64_t>& seeds) {
+    into.runs_with_loss += runs;
+    into.loss_seeds.insert(into.loss_seeds.end(), seeds.begin(), seeds.end());
+    std::ranges::sort(into.loss_seeds);
+    if (into.loss_seeds.size() > kLossSeeds) into.loss_seeds.resize(kLossSeeds);
+}
+
+void merge(HuntResult& into, const HuntResult& part) {
+    into.runs += part.runs;
+    into.replayed += part.replayed;
+    into.repeated += part.repeated;
+    add_counts(into.endings, part.endings);
+    for (const auto& [scenario, code] : part.best_exit_codes) add_exit_code(into, scenario, code);
+    add_counts(into.corpus, part.corpus);
+    add_counts(into.probes, part.probes);
+    for (const auto& [id, seed] : part.caveat_seeds) {
+        const auto runs = part.caveats.find(id);
+        if (runs != part.caveats.end()) add_caveat_runs(into, id, runs->second, seed);
+    }
+    into.runs_with_unscoped_caveat += part.runs_with_unscoped_caveat;
+    add_loss_runs(into, part.runs_with_loss, part.loss_seeds);
+    for (const auto& [kind, runs] : part.single_faults) into.single_faults[kind].add(runs);
+    for (const auto& [reason, open] : part.open) {
+        OpenRuns& known = into.open[reason];
+        if (known.runs == 0) known = {.seed = open.seed, .why = open.why};
+        known.runs += open.runs;
+    }
+    for (const auto& [key, example] : part.examples) {
+        ExampleRun& known = into.examples.try_emplace(key, example).first->second;
+        if (example.seed < known.seed) known = example;
+    }
+    for (const FailureKind& kind : part.kinds) {
+        if (FailureKind* known = find_kind(into.kinds, kind.failure)) {
+            merge_kind(*known, kind);
+        } else {
+            into.kinds.push_back(kind);
+        }
+    }
+    const auto features = [](const HuntResult& each) {
+        return each.growth.empty() ? 0 : each.growth.back().features;
+    };
+    if (features(part) > features(into)) into.growth = part.growth;
+    if (part.sessions) {
+        SessionCounts& sessions = into.sessions ? *into.sessions : into.sessions.emplace();
+        add_counts(sessions.fired, part.sessions->fired);
+        sessions.unchecked.insert(part.sessions->unchecked.begin(), part.sessions->unchecked.end());
+        sessions.notes.insert(part.sessions->notes.begin(), part.sessions->notes.end());
+    }
+    into.trace_hash ^= part.trace_hash;
+    into.events += part.events;
+    into.virtual_time += part.virtual_time;
+    into.wall_ns = std::max(into.wall_ns, part.wall_ns);
+    std::ranges::copy(part.errors, std::back_inserter(into.errors));
+    std::ranges::copy(part.parts, std::back_inserter(into.parts));
+    into.interrupted = into.interrupted || part.interrupted;
+}
+
+}  // namespace assize::scenarios

@@ -1,0 +1,36 @@
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "scenarios/batch/outcome.h"
+#include "scenarios/batch/shrink/shrink.h"
+#include "scenarios/plan/plan.h"
+
+namespace assize::scenarios {
+
+/// Returns a plan file for people: a comment with the failure and the note, which can have several
+/// lines; then the plan without default values.
+std::string commented_plan(const Plan& plan, const Failure& failure, const std::string& note);
+
+/// Returns a sentence that names the check that failed, and its first case.
+std::string sentence_about(const Failure& failure);
+
+/// Returns a line for each fault that a shrunk plan needs, followed by the times at which the fault
+/// can start.
+std::string needed_faults_of(const Shrunk& shrunk);
+/// Returns a sentence that says how much was removed from the original plan.
+std::string reduction_of(const Shrunk& shrunk, const Plan& original);
+
+/// Returns both texts as a note for commented_plan().
+std::string note_of(const Shrunk& shrunk, const Plan& original);
+
+/// Returns the lines at the top of a file that begin with '#'.
+std::string comment_at_top(std::string_view text);
+/// Returns the failure that commented_plan() wrote into the comment, or none.
+std::optional<Failure> read_failure(const std::string& comment);
+/// Returns the rest of that comment: the note.
+std::string note_in(const std::string& comment);
+
+}  // namespace assize::scenarios

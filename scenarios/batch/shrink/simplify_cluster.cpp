@@ -1,0 +1,217 @@
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <variant>
+
+#include "scenarios/batch/shrink/choices.h"
+#include "scenarios/batch/shrink/dangling.h"
+#include "scenarios/batch/shrink/simplify.h"
+#include "scenarios/plan/target_text.h"
+
+namespace assize::scenarios {
+
+namespace {
+
+// --- One partition of a topic.
+
+/// Renames a partition in the texts of a plan: "leader(orders-2)" becomes "leader(orders-0)".
+class PartitionRenamer {
+public:
+    PartitionRenamer(std::string from, std::string to)
+        : from_(std::move(from)), to_(std::move(to)) {}
+
+    void rename(std::string& text) const {
+        const std::size_t at = text.find(from_);
+        if (at == std::string::npos || is_part_of_a_name(text, at)) return;
+        text.replace(at, from_.size(), to_);
+    }
+    void rename(std::vector<std::string>& texts) const {
+        for (std::string& text : texts) rename(text);
+    }
+    void rename(std::optional<std::string>& text) const {
+        if (text) rename(*text);
+    }
+    void rename(EventPattern& pattern) const {
+        rename(pattern.by);
+        rename(pattern.partition);
+    }
+
+    template <class Fault>
+    void operator()(Fault& fault) const {
+        if constexpr (requires { fault.target; }) {
+            std::vector<Target> parts = parts_of(fault.target);
+            rename(parts);
+            fault.target = list_of(parts);
+        }
+        if constexpr (requires { fault.partition; }) rename(fault.partition);
+        if constexpr (requires { fault.from; }) {
+            rename(fault.from);
+            rename(fault.to);
+        }
+        if constexpr (requires { fault.nodes; }) rename(fault.nodes);
+        if constexpr (requires { fault.groups; }) {
+            for (auto& group : fault.groups) rename(group);
+        }
+    }
+
+private:
+    /// "orders-1" is a part of "orders-10" and of "my-orders-1".
+    bool is_part_of_a_name(const std::string& text, std::size_t at) const {
+        const auto is_letter = [](char c) {
+            return std::string_view("(), ").find(c) == std::string_view::npos;
+        };
+        const std::size_t end = at + from_.size();
+        return (at > 0 && is_letter(text[at - 1])) || (end < text.size() && is_letter(text[end]));
+    }
+
+    std::string from_;
+    std::string to_;
+};
+
+void rename_partition(Plan& plan, const std::string& from, const std::string& to) {
+    const PartitionRenamer renamer(from, to);
+    for (FaultPlan& fault : plan.faults) {
+        std::visit(renamer, fault.action);
+        if (auto* event = std::get_if<AtEvent>(&fault.begins)) {
+            renamer.rename(event->when);
+            if (event->before) renamer.rename(*event->before);
+        }
+    }
+}
+
+/// Keeps the records that a run sent to that partition.
+void keep_sends(Plan& plan, const std::string& topic, std::int32_t partition,
+                const Choices& choices) {
+    for (ProducerPlan& producer : plan.producers) {
+        std::int64_t number = 0;
+        std::erase_if(producer.sends, [&](const SendPlan& send) {
+            const auto chosen = choices.partitions.find({producer.name, number++});
+            return send.topic == topic && chosen != choices.partitions.end() &&
+                   chosen->second != partition;
+        });
+        for (SendPlan& send : producer.sends) {
+            if (send.topic == topic) send.partition.reset();
+        }
+        if (producer.rule && producer.rule->topic == topic) producer.rule->partition.reset();
+    }
+}
+
+Plan with_only(Plan plan, std::size_t number, std::int32_t partition, const Choices& choices) {
+    TopicPlan& topic = plan.topics[number];
+    const std::string name = topic.name;
+    const auto replicas = choices.replicas.find(fmt::format("{}-{}", name, partition));
+    topic.partitions = 1;
+    topic.assignment.clear();
+    if (replicas != choices.replicas.end()) topic.assignment = {replicas->second};
+    keep_sends(plan, name, partition, choices);
+    if (partition != 0) {
+        rename_partition(plan, name + "-0", name + "-gone");
+        rename_partition(plan, fmt::format("{}-{}", name, partition), name + "-0");
+    }
+    drop_dangling(plan);
+    return plan;
+}
+
+// --- Defaults.
+
+void reset_hardware(Plan& plan) {
+    for (model::NodeConfig& node : plan.cluster.nodes) {
+        const model::NodeConfig fresh{.id = node.id};
+        node.disk = fresh.disk;
+        node.cpu = fresh.cpu;
+        node.bandwidth = fresh.bandwidth;
+        node.start_up = fresh.start_up;
+    }
+    for (auto& server : plan.cluster.ensemble.nodes) {
+        server = {.clock = server.clock, .rack = server.rack};
+    }
+}
+
+/// Changes that make a cluster simpler. Those that change nothing are left out later.
+using ClusterChange = void (*)(Plan& plan);
+constexpr ClusterChange kClusterChanges[] = {
+    [](Plan& plan) {
+        plan.security = {};
+        drop_dangling(plan);
+    },
+    [](Plan& plan) {
+        plan.security.authorizer = false;
+        plan.security.acls.clear();
+    },
+    [](Plan& plan) { plan.security.mechanism = Mechanism::kPlain; },
+    [](Plan& plan) { plan.security.reauthenticate.reset(); },
+    [](Plan& plan) {
+        plan.security.between_brokers.reset();
+        plan.security.to_controllers.reset();
+    },
+    [](Plan& plan) {
+        plan.link = {};
+        reset_hardware(plan);
+    },
+    [](Plan& plan) { plan.link = {}; },
+    [](Plan& plan) { plan.rack_links.clear(); },
+    [](Plan& plan) { plan.cluster.first_producer_epoch = 0; },
+    [](Plan& plan) { plan.cluster.refuses_early_fetches = false; },
+    reset_hardware,
+    [](Plan& plan) {
+        for (model::NodeConfig& node : plan.cluster.nodes) node.clock = {};
+        for (auto& server : plan.cluster.ensemble.nodes) server.clock = {};
+    },
+    [](Plan& plan) {
+        plan.cluster.ensemble.snap_count = model::EnsembleConfig().snap_count;
+        plan.cluster.ensemble.commit_log_count = model::EnsembleConfig().commit_log_count;
+    },
+    [](Plan& plan) {
+        for (model::NodeConfig& node : plan.cluster.nodes) node.rack.reset();
+        for (auto& server : plan.cluster.ensemble.nodes) server.rack.reset();
+        plan.rack_links.clear();
+        drop_dangling(plan);
+    },
+    [](Plan& plan) { plan.cluster.features = {}; },
+    [](Plan& plan) { plan.reseed.reset(); },
+    [](Plan& plan) { plan.schedule = {}; },
+    [](Plan& plan) {
+        plan.phases.healing.what = HealingPlan::What::kEverything;
+        plan.phases.healing.core.clear();
+    },
+    [](Plan& plan) {
+        for (TopicPlan& topic : plan.topics) topic.assignment.clear();
+    },
+};
+
+}  // namespace
+
+std::vector<Plan> keep_one_partition(const Plan& plan) {
+    constexpr std::int32_t kPartitionsTried = 8;
+    std::vector<Plan> plans;
+    const auto has_more = [](const TopicPlan& topic) { return topic.partitions > 1; };
+    if (std::ranges::none_of(plan.topics, has_more)) return plans;
+    const Choices choices = choices_of(plan);
+    for (std::size_t i = 0; i < plan.topics.size(); ++i) {
+        if (!has_more(plan.topics[i])) continue;
+        const std::int32_t count = std::min(plan.topics[i].partitions, kPartitionsTried);
+        for (std::int32_t partition = 0; partition < count; ++partition) {
+            plans.push_back(with_only(plan, i, partition, choices));
+        }
+    }
+    return plans;
+}
+
+std::vector<Plan> reset_cluster(const Plan& plan) {
+    std::vector<Plan> plans;
+    for (const ClusterChange change : kClusterChanges) {
+        plans.push_back(plan);
+        change(plans.back());
+    }
+    for (std::size_t i = 0; i < plan.topics.size(); ++i) {
+        if (plan.topics[i].replication_factor <= 1 || !plan.topics[i].assignment.empty()) continue;
+        plans.push_back(plan);
+        plans.back().topics[i].replication_factor -= 1;
+    }
+    return plans;
+}
+
+}  // namespace assize::scenarios

@@ -1,0 +1,68 @@
+#include "scenarios/batch/workers/run_plans.h"
+
+#include <algorithm>
+#include <cstdint>
+#include <set>
+
+#include "scenarios/batch/workers/workers.h"
+#include "scenarios/run/branch.h"
+
+namespace assize::scenarios {
+
+namespace {
+
+/// A fork copies the pages that its run changes, which takes about as long as a short warm-up. So
+/// it only saves time if each worker has several plans with the same past.
+RunStart start_for(const std::vector<const Plan*>& plans, int workers) {
+    const auto round = static_cast<std::size_t>(workers);
+    const bool saves_time = plans.size() > 4 * round && can_branch(*plans[0], *plans[2 * round]);
+    return saves_time ? RunStart::kBranchPoint : RunStart::kBeginning;
+}
+
+void run_in_workers(std::size_t needed, const Workers::MakePlan& make_plan, RunStart start,
+                    const RunPlansOptions& options, const OnOutcome& on_outcome) {
+    if (needed == 0) return;
+    Workers workers({.count = options.workers,
+                     .limits = options.limits,
+                     .wall_seconds = options.wall_seconds,
+                     .start = start},
+                    make_plan);
+    std::size_t next = 0;
+    std::set<std::size_t> running;
+    while (true) {
+        while (next < needed && workers.has_room()) {
+            workers.give(next);
+            running.insert(next++);
+        }
+        const bool all_ended = running.empty() || *running.begin() >= needed;
+        if (next >= needed && all_ended) return;
+        const auto done = workers.take(options.interrupted);
+        if (!done) return;
+        running.erase(done->job);
+        needed = std::min(needed, on_outcome(done->job, done->outcome));
+    }
+}
+
+}  // namespace
+
+void run_plans(const std::vector<const Plan*>& plans, const RunPlansOptions& options,
+               const OnOutcome& on_outcome) {
+    const auto copy_plan = [&](std::uint64_t index) { return *plans[index]; };
+    run_in_workers(plans.size(), copy_plan, start_for(plans, options.workers), options, on_outcome);
+}
+
+void run_plans(std::size_t count, const std::function<Plan(std::uint64_t index)>& make_plan,
+               const RunPlansOptions& options, const OnOutcome& on_outcome) {
+    run_in_workers(count, make_plan, RunStart::kBeginning, options, on_outcome);
+}
+
+Outcome run_in_worker(const Plan& plan, const RunPlansOptions& options) {
+    Outcome outcome;
+    run_plans({&plan}, options, [&](std::size_t, const Outcome& result) {
+        outcome = result;
+        return std::size_t{1};
+    });
+    return outcome;
+}
+
+}  // namespace assize::scenarios

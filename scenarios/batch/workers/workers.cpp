@@ -1,0 +1,162 @@
+#include "scenarios/batch/workers/workers.h"
+
+#include <fmt/format.h>
+#include <poll.h>
+
+#include <algorithm>
+#include <utility>
+#include <vector>
+
+#include "scenarios/batch/crash_failure.h"
+#include "scenarios/batch/workers/worker_process.h"
+#include "scenarios/os/stopwatch.h"
+#include "sim/invariant.h"
+
+namespace assize::scenarios {
+
+namespace {
+
+constexpr std::int64_t kSecondNs = 1'000'000'000;
+/// A job whose process was killed from outside is run again, but not for ever: it may be the job
+/// that exhausts the memory of the machine.
+constexpr int kMaxKills = 5;
+
+Outcome crashed(const std::string& message) {
+    return {.ending = Outcome::Ending::kCrashed, .failures = {crash_failure(message)}};
+}
+
+}  // namespace
+
+class Workers::Impl {
+public:
+    Impl(const Options& options, MakePlan make_plan)
+        : options_(options),
+          jobs_{
+              .make_plan = std::move(make_plan), .limits = options.limits, .start = options.start},
+          seats_(static_cast<std::size_t>(std::max(options.count, 1))) {}
+
+    bool has_room() const {
+        return std::ranges::any_of(seats_, [](const WorkerSlot& seat) { return !seat.task; });
+    }
+    void give(std::uint64_t job);
+    std::optional<Done> take(const std::function<bool()>& interrupted);
+
+private:
+    struct Task {
+        std::uint64_t job;
+        Stopwatch begun = {};
+        int kills = 0;  // Processes that were killed from outside while they ran it.
+    };
+    struct WorkerSlot {
+        std::unique_ptr<WorkerProcess> process = nullptr;
+        std::optional<Task> task = std::nullopt;  // None: free.
+    };
+
+    void begin(WorkerSlot& seat);
+    void wait_for_news() const;
+    std::optional<Outcome> look_at(WorkerSlot& seat);
+    std::optional<Outcome> bury(WorkerSlot& seat);
+    std::optional<Outcome> stop_if_too_long(WorkerSlot& seat) const;
+
+    const Options options_;
+    const WorkerJobs jobs_;
+    std::vector<WorkerSlot> seats_;
+};
+
+void Workers::Impl::give(std::uint64_t job) {
+    const auto seat =
+        std::ranges::find_if(seats_, [](const WorkerSlot& each) { return !each.task; });
+    INVARIANT(seat != seats_.end(), "give() requires has_room()");
+    // All processes are forked at once, so that they have the same memory.
+    const bool is_first = std::ranges::none_of(
+        seats_, [](const WorkerSlot& each) { return each.process != nullptr; });
+    for (WorkerSlot& each : seats_) {
+        if (is_first) each.process = std::make_unique<WorkerProcess>(jobs_);
+    }
+    seat->task = Task{.job = job};
+    begin(*seat);
+}
+
+/// Sends the task to the process of this seat, or to a new one if that has ended.
+void Workers::Impl::begin(WorkerSlot& seat) {
+    seat.task->begun = Stopwatch();
+    if (seat.process && seat.process->give(seat.task->job)) return;
+    seat.process = std::make_unique<WorkerProcess>(jobs_);
+    seat.process->give(seat.task->job);
+}
+
+std::optional<Workers::Done> Workers::Impl::take(const std::function<bool()>& interrupted) {
+    while (
+        std::ranges::any_of(seats_, [](const WorkerSlot& seat) { return seat.task.has_value(); })) {
+        if (interrupted && interrupted()) return std::nullopt;
+        wait_for_news();
+        for (WorkerSlot& seat : seats_) {
+            if (!seat.task) continue;
+            std::optional<Outcome> outcome = look_at(seat);
+            if (!outcome) outcome = stop_if_too_long(seat);
+            if (!outcome) continue;
+            const std::uint64_t job = std::exchange(seat.task, std::nullopt)->job;
+            return Done{.job = job, .outcome = std::move(*outcome)};
+        }
+    }
+    return std::nullopt;
+}
+
+void Workers::Impl::wait_for_news() const {
+    std::vector<pollfd> sockets;
+    for (const WorkerSlot& seat : seats_) {
+        if (!seat.task) continue;
+        sockets.push_back({.fd = seat.process->descriptor(), .events = POLLIN, .revents = 0});
+    }
+    poll(sockets.data(), sockets.size(), options_.poll_ms);
+}
+
+/// Returns none if the task is still running.
+std::optional<Outcome> Workers::Impl::look_at(WorkerSlot& seat) {
+    WorkerProcess::Answer answer = seat.process->read();
+    switch (answer.kind) {
+        case WorkerProcess::Answer::Kind::kNotYet: return std::nullopt;
+        case WorkerProcess::Answer::Kind::kOutcome: return std::move(answer.outcome);
+        case WorkerProcess::Answer::Kind::kEnded: return bury(seat);
+    }
+    return std::nullopt;
+}
+
+/// Returns none if the task was not the reason for the end of its process, and was begun again.
+std::optional<Outcome> Workers::Impl::bury(WorkerSlot& seat) {
+    const WorkerProcess::Death death = seat.process->death();
+    seat.process.reset();
+    if (!death.from_outside) return crashed(death.message);
+    if (++seat.task->kills < kMaxKills) {
+        begin(seat);
+        return std::nullopt;
+    }
+    return Outcome{.ending = Outcome::Ending::kOverLimit,
+                   .why = fmt::format("its process was killed {} times", kMaxKills)};
+}
+
+std::optional<Outcome> Workers::Impl::stop_if_too_long(WorkerSlot& seat) const {
+    if (seat.task->begun.elapsed_ns() < options_.wall_seconds * kSecondNs) return std::nullopt;
+    seat.process.reset();
+    return Outcome{.ending = Outcome::Ending::kOverLimit,
+                   .why = fmt::format("it ran for {} s of real time", options_.wall_seconds)};
+}
+
+Workers::Workers(const Options& options, MakePlan make_plan)
+    : impl_(std::make_unique<Impl>(options, std::move(make_plan))) {}
+
+Workers::~Workers() = default;
+
+bool Workers::has_room() const {
+    return impl_->has_room();
+}
+
+void Workers::give(std::uint64_t job) {
+    impl_->give(job);
+}
+
+std::optional<Workers::Done> Workers::take(const std::function<bool()>& interrupted) {
+    return impl_->take(interrupted);
+}
+
+}  // namespace assize::scenarios

@@ -1,0 +1,21 @@
+# Generates the definition of build_info(), and stores its path in `build_info_source`.
+get_property(dependencies GLOBAL PROPERTY ASSIZE_DEPENDENCIES)
+list(TRANSFORM dependencies REPLACE "^(.*)\\|(.*)\\|(.*)$" "{\"\\1\", \"\\2\", \"\\3\"},")
+list(JOIN dependencies "\n" dependencies)
+
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/packages.txt")
+file(STRINGS "${PROJECT_SOURCE_DIR}/packages.txt" packages REGEX "^(# Packages|# Peers|[^# ])")
+list(FIND packages "# Peers" peers_begin)
+list(SUBLIST packages 0 ${peers_begin} packages)
+list(FIND packages "# Packages" tests_begin)
+if(ASSIZE_BUILD_TESTS)
+  list(REMOVE_AT packages ${tests_begin})
+else()
+  list(SUBLIST packages 0 ${tests_begin} packages)
+endif()
+list(TRANSFORM packages REPLACE "^(.+)$" "\"\\1\",")
+list(JOIN packages "\n" packages)
+
+set(build_info_source "${CMAKE_CURRENT_BINARY_DIR}/build_info.cpp")
+configure_file("${CMAKE_CURRENT_LIST_DIR}/build_info.cpp.in" "${build_info_source}" @ONLY)
+set_source_files_properties("${build_info_source}" PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)

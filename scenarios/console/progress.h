@@ -1,0 +1,42 @@
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <optional>
+#include <string>
+
+#include "scenarios/console/common_options.h"
+#include "scenarios/os/stopwatch.h"
+
+namespace assize::scenarios {
+
+/// Returns an error if the value of `--progress` is invalid.
+std::optional<std::string> check_progress(const CommonOptions& common);
+
+/// Shows progress on standard error: a line that is updated on a terminal, or else a new line from
+/// time to time. Shows nothing in the first second.
+class ProgressLine {
+public:
+    /// Requires: `common` outlives this object.
+    ProgressLine(const CommonOptions& common, std::string what);
+    /// Removes the line from the terminal.
+    ~ProgressLine();
+    ProgressLine(const ProgressLine&) = delete;
+    ProgressLine& operator=(const ProgressLine&) = delete;
+
+    /// Called as often as possible. Calls `how_far` only if the progress is printed.
+    void show(const std::function<std::string()>& how_far);
+
+private:
+    enum class Kind : std::uint8_t { kNone, kBar, kPlain };
+    static Kind kind_of(const CommonOptions& common);
+
+    const Kind kind_;
+    const std::string what_;
+    const Stopwatch stopwatch_;
+    std::int64_t next_ns_;
+    int calls_ = 0;
+    bool painted_ = false;
+};
+
+}  // namespace assize::scenarios

@@ -1,0 +1,84 @@
+#include "scenarios/console/safe_streams.h"
+
+#include <fmt/format.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <cstdint>
+#include <cstdio>
+
+#include "reports/document/colors.h"
+#include "sim/unicode.h"
+
+namespace assize::scenarios {
+
+namespace {
+
+struct SafeStream {
+    int descriptor;
+    reports::Color color = reports::Color::kNo;
+    bool has_failed = false;
+};
+SafeStream safe_output{STDOUT_FILENO};
+SafeStream safe_errors{STDERR_FILENO};
+
+ssize_t write_escaped(void* cookie, const char* bytes, std::size_t size) {
+    SafeStream& stream = *static_cast<SafeStream*>(cookie);
+    const std::string text = with_controls_escaped({bytes, size}, stream.color);
+    for (std::string_view rest = text; !rest.empty();) {
+        const ssize_t written = ::write(stream.descriptor, rest.data(), rest.size());
+        if (written >= 0) {
+            rest.remove_prefix(static_cast<std::size_t>(written));
+        } else if (errno != EINTR) {
+            stream.has_failed = true;
+            break;
+        }
+    }
+    return static_cast<ssize_t>(size);
+}
+
+std::FILE* open_safe_stream(SafeStream& stream) {
+    std::FILE* file = fopencookie(&stream, "w", {nullptr, write_escaped, nullptr, nullptr});
+    // The end of a buffer could split a character or a colour.
+    std::setvbuf(file, nullptr, _IONBF, 0);
+    return file;
+}
+
+}  // namespace
+
+std::string with_controls_escaped(std::string_view text, reports::Color color) {
+    const auto begins_text = [&](std::string_view code) { return text.starts_with(code); };
+    std::string safe;
+    while (!text.empty()) {
+        const auto [code, bytes, is_valid] = sim::first_character(text);
+        const bool is_control = code < 0x20 || (code >= 0x7f && code < 0xa0);
+        if (!is_valid) {
+            safe += fmt::format("\\x{:02x}", std::uint32_t{code});
+        } else if (!is_control || code == '\n' || code == '\t' ||
+                   (color == reports::Color::kYes &&
+                    std::ranges::any_of(reports::kColorCodes, begins_text))) {
+            safe += text.substr(0, bytes);
+        } else {
+            safe += fmt::format("\\u{:04x}", std::uint32_t{code});
+        }
+        text.remove_prefix(bytes);
+    }
+    return safe;
+}
+
+void install_safe_streams() {
+    // The GNU C library documents that these are variables which a program can set.
+    stdout = open_safe_stream(safe_output);
+    stderr = open_safe_stream(safe_errors);
+}
+
+void set_color_of_stdout(reports::Color color) {
+    safe_output.color = color;
+}
+
+bool has_stdout_failed() {
+    return safe_output.has_failed;
+}
+
+}  // namespace assize::scenarios

@@ -1,0 +1,125 @@
+#include "scenarios/faults/triggers/down_counts.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "sim/simulation.h"
+
+namespace assize::scenarios {
+
+namespace {
+
+/// The interval at which the end of an orderly shutdown is checked.
+constexpr sim::Duration kLookAgainAfter = sim::Duration::milliseconds(10);
+constexpr sim::Duration kFirstRestartAfter = sim::Duration::milliseconds(300);
+constexpr sim::Duration kLongestRestartAfter = sim::Duration::seconds(5);
+
+}  // namespace
+
+void DownCounts::bring_down(const std::string& name, Death death) {
+    reasons_to_be_dead_[name] += 1;
+    switch (death) {
+        case Death::kCrash: return world_.process(name).crash();
+        case Death::kPowerLoss: return world_.host(name).lose_power();
+        case Death::kWipe: return world_.host(name).wipe();
+        case Death::kShutDown: break;
+    }
+    if (!world_.is_alive(name)) return;
+    if (!world_.shut_down(name)) return world_.process(name).crash();
+    shutting_down_.insert(name);
+}
+
+void DownCounts::bring_up(const std::string& name) {
+    int& reasons = reasons_to_be_dead_[name];
+    if (reasons > 0) reasons -= 1;
+    revive_if_dead(name);
+    await_shutdowns();
+}
+
+void DownCounts::freeze(const std::string& name) {
+    reasons_to_be_frozen_[name] += 1;
+    world_.process(name).pause();
+}
+
+void DownCounts::thaw(const std::string& name) {
+    int& reasons = reasons_to_be_frozen_[name];
+    if (reasons > 0) reasons -= 1;
+    if (reasons == 0) world_.process(name).resume();
+}
+
+void DownCounts::revive_if_dead(const std::string& name) {
+    if (should_be_running(name) && !world_.is_alive(name)) start(name);
+}
+
+void DownCounts::start(const std::string& name) {
+    world_.revive(name);
+    if (world_.zookeepers().empty() || !world_.is_broker(name)) return;
+    if (supervised_.insert(name).second) supervise(name, kFirstRestartAfter);
+}
+
+void DownCounts::supervise(const std::string& name, sim::Duration pause) {
+    sim::Simulation& simulation = world_.simulation();
+    simulation.at(simulation.now() + pause, [this, name, pause] {
+        const bool runs = world_.cluster().broker_state(name) == model::BrokerState::kRunning;
+        if (runs || !should_be_running(name)) return static_cast<void>(supervised_.erase(name));
+        revive_if_dead(name);
+        supervise(name, std::min(pause * 3 / 2, kLongestRestartAfter));
+    });
+}
+
+void DownCounts::restart(const std::string& name) {
+    if (!shutting_down_.insert(name).second) return;
+    world_.cluster().shut_down(name);
+}
+
+bool DownCounts::should_be_running(const std::string& name) const {
+    const auto found = reasons_to_be_dead_.find(name);
+    return found == reasons_to_be_dead_.end() || found->second == 0;
+}
+
+void DownCounts::crash_all_but(const std::set<std::string>& living) {
+    for (const std::string& name : world_.nodes()) {
+        if (!living.contains(name)) bring_down(name, Death::kCrash);
+    }
+}
+
+void DownCounts::heal(const std::set<std::string>& living) {
+    const std::map<std::string, int> were_dead = std::exchange(reasons_to_be_dead_, {});
+    reasons_to_be_frozen_.clear();
+    for (const std::string& name : world_.clients()) {
+        world_.process(name).resume();
+        const auto found = were_dead.find(name);
+        // Clients that no fault has brought down have finished their work.
+        if (found != were_dead.end() && found->second > 0) revive_if_dead(name);
+    }
+    for (const std::string& name : world_.nodes()) {
+        world_.process(name).resume();
+        if (living.contains(name)) {
+            revive_if_dead(name);
+        } else {
+            reasons_to_be_dead_[name] = 1;
+        }
+    }
+}
+
+void DownCounts::await_shutdowns() {
+    tend();
+    const bool awaits = std::ranges::any_of(
+        shutting_down_, [this](const std::string& name) { return should_be_running(name); });
+    if (!awaits) return;
+    sim::Simulation& simulation = world_.simulation();
+    simulation.at(simulation.now() + kLookAgainAfter, [this] { await_shutdowns(); });
+}
+
+void DownCounts::tend() {
+    for (auto it = shutting_down_.begin(); it != shutting_down_.end();) {
+        if (world_.is_alive(*it)) {
+            ++it;
+            continue;
+        }
+        revive_if_dead(*it);
+        it = should_be_running(*it) ? shutting_down_.erase(it) : std::next(it);
+    }
+}
+
+}  // namespace assize::scenarios

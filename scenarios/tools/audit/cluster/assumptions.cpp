@@ -1,0 +1,275 @@
+#include "scenarios/tools/audit/cluster/assumptions.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <charconv>
+#include <map>
+#include <set>
+
+namespace assize::scenarios::audit {
+
+namespace {
+
+struct EarlierDefault {
+    KafkaVersion before;
+    model::config::Scope scope;
+    const char* key;
+    const char* value;
+};
+/// Source: Kafka's notes on upgrading; KIP-106, KIP-186, KIP-537, KIP-679, KIP-735.
+constexpr EarlierDefault kEarlierDefaults[] = {
+    {{0, 11}, model::config::Scope::kBroker, "unclean.leader.election.enable", "true"},
+    {{2, 0}, model::config::Scope::kBroker, "offsets.retention.minutes", "1440"},
+    {{2, 5}, model::config::Scope::kBroker, "replica.lag.time.max.ms", "10000"},
+    {{2, 5}, model::config::Scope::kBroker, "zookeeper.session.timeout.ms", "6000"},
+    {{2, 1}, model::config::Scope::kProducer, "retries", "0"},
+    {{3, 0}, model::config::Scope::kProducer, "acks", "1"},
+    {{3, 0}, model::config::Scope::kProducer, "enable.idempotence", "false"},
+    {{3, 0}, model::config::Scope::kConsumer, "session.timeout.ms", "10000"},
+};
+
+struct LaterProtection {
+    KafkaVersion since;
+    const char* name;
+};
+/// Protections against a loss that the simulation has, whatever the release.
+constexpr LaterProtection kLaterProtections[] = {
+    {{0, 11}, "truncation by leader epochs (KIP-101)"},
+    {{2, 0}, "truncation after fast leader changes (KIP-279)"},
+    {{2, 1}, "the fencing of fetches from an old epoch (KIP-320)"},
+    {{2, 2}, "broker epochs (KIP-380)"},
+    {{2, 7}, "ISR changes by the controller (KIP-497)"},
+    {{2, 8}, "topic ids (KIP-516)"},
+    {{3, 6}, "the verification of transactional writes (KIP-890)"},
+};
+
+/// The defaults of topics. Each has true if a smaller value is weaker.
+constexpr std::pair<const char*, bool> kDefaultsOfTopics[] = {
+    {"default.replication.factor", true},       {"min.insync.replicas", true},
+    {"offsets.topic.replication.factor", true}, {"transaction.state.log.replication.factor", true},
+    {"transaction.state.log.min.isr", true},    {"unclean.leader.election.enable", false},
+    {"log.flush.interval.messages", false},     {"log.flush.interval.ms", false},
+};
+
+void add_assumption(Deployment& deployment, Note::Weight weight, std::string text) {
+    deployment.assumed.push_back({weight, std::move(text)});
+}
+
+void assume_nodes(Deployment& deployment) {
+    using enum model::config::ProcessRoles;
+    std::set<std::int32_t> holders;
+    std::int64_t needed = 0;
+    for (const Topic& topic : deployment.topics) {
+        needed = std::max<std::int64_t>(needed, topic.replication_factor);
+        for (const auto& ids : topic.assignment) holders.insert(ids.begin(), ids.end());
+    }
+    if (deployment.nodes.empty() && deployment.topics.empty()) {
+        deployment.nodes.push_back(
+            {.id = 1,
+             .config = {{"default.replication.factor", "3"}, {"min.insync.replicas", "2"}}});
+        grow_to(deployment, kBroker, 3);
+        add_assumption(deployment, Note::Weight::kLoss,
+                       "No cluster is given, so a safe one is used: 3 brokers with volumes, "
+                       "default.replication.factor=3 and min.insync.replicas=2.");
+    }
+    const std::int64_t given = std::ssize(brokers_in(deployment));
+    const std::int64_t brokers =
+        std::max(std::ssize(holders), given > 0 ? given : std::max<std::int64_t>(3, needed));
+    if (given == 0) deployment.has_known_defaults = false;
+    if (brokers > given) {
+        grow_to(deployment, kBroker, brokers);
+        add_assumption(
+            deployment, Note::Weight::kLoss,
+            fmt::format("{} of {} brokers are not described, so they get {}.", brokers - given,
+                        brokers,
+                        given > 0 ? "the settings of the first broker" : "Kafka's defaults"));
+    }
+    if (deployment.zookeepers > 0 || !controllers_in(deployment).empty()) return;
+    // KRaft became ready for production in 3.3.
+    const bool is_kraft = deployment.version.value_or(KafkaVersion{}) >= KafkaVersion{3, 3};
+    if (is_kraft) grow_to(deployment, kController, 3);
+    deployment.zookeepers = is_kraft ? 0 : 3;
+    add_assumption(deployment, Note::Weight::kOutage,
+                   fmt::format("No quorum is described, so 3 {} run on separate hosts.",
+                               is_kraft ? "controllers" : "ZooKeeper servers"));
+}
+
+void assume_release(Deployment& deployment) {
+    const KafkaVersion simulated = deployment.zookeepers > 0 ? KafkaVersion{3, 9} : KafkaVersion{};
+    if (!deployment.version || (deployment.zookeepers > 0 && *deployment.version > simulated)) {
+        add_assumption(
+            deployment, Note::Weight::kOutage,
+            fmt::format("{}, so Kafka {}.{} is assumed.",
+                        deployment.version ? "Kafka 4 cannot use ZooKeeper" : "No release is given",
+                        simulated.major, simulated.minor));
+        deployment.version = simulated;
+    }
+    const KafkaVersion version = *deployment.version;
+    const KafkaVersion features = deployment.feature_version();
+    if (deployment.has_eligible_leaders()) {
+        add_assumption(deployment, Note::Weight::kLoss,
+                       "Eligible leader replicas (KIP-966) are on, as in a cluster created with "
+                       "4.1 or later.");
+    }
+    if (version == simulated && features == simulated) return;
+    std::string text = fmt::format(
+        "Kafka {}.{}{} is simulated as {}", version.major, version.minor,
+        features < std::min(version, simulated)
+            ? fmt::format(" with the metadata version {}.{}", features.major, features.minor)
+            : "",
+        deployment.zookeepers > 0 ? "3.9 with ZooKeeper" : "4.4");
+    if (!deployment.has_eligible_leaders()) {
+        text += ", with its own defaults and without eligible leader replicas (KIP-966)";
+    }
+    std::vector<std::string> lacking;
+    for (const LaterProtection& each : kLaterProtections) {
+        if (features < each.since) lacking.emplace_back(each.name);
+    }
+    if (!lacking.empty()) {
+        text +=
+            fmt::format(". It can lose more than the simulation shows, because it does not have {}",
+                        fmt::join(lacking, ", "));
+    }
+    const bool matters = !lacking.empty() || features < std::min(version, simulated);
+    add_assumption(deployment, matters ? Note::Weight::kLoss : Note::Weight::kNone, text + ".");
+}
+
+void assume_earlier_defaults(Deployment& deployment) {
+    using enum model::config::Scope;
+    std::set<std::string> used;
+    for (const EarlierDefault& each : kEarlierDefaults) {
+        if (*deployment.version >= each.before) continue;
+        const auto give = [&](model::config::Settings& settings) {
+            if (settings.emplace(each.key, each.value).second) {
+                used.insert(fmt::format("{}={}", each.key, each.value));
+            }
+        };
+        for (Node& node : deployment.nodes) {
+            if (each.scope == kBroker) give(node.config);
+        }
+        for (Client& client : deployment.clients) {
+            // Idempotence has always changed the defaults of acks and retries.
+            const auto idempotence = client.config.find("enable.idempotence");
+            if (client.config.contains("transactional.id") ||
+                (idempotence != client.config.end() && idempotence->second == "true")) {
+                continue;
+            }
+            const bool is_given = client.source < deployment.sources.size();
+            if (is_given && each.scope == client.scope) give(client.config);
+        }
+    }
+    if (used.empty()) return;
+    add_assumption(
+        deployment, Note::Weight::kOutage,
+        fmt::format("These defaults of Kafka {}.{} are used: {}.", deployment.version->major,
+                    deployment.version->minor, fmt::join(used, ", ")));
+}
+
+void assume_clients(Deployment& deployment) {
+    using enum model::config::Scope;
+    for (const auto scope : {kProducer, kConsumer}) {
+        if (std::ranges::count(deployment.clients, scope, &Client::scope) > 0) continue;
+        deployment.clients.push_back({.scope = scope, .source = deployment.sources.size()});
+        add_assumption(
+            deployment, Note::Weight::kLoss,
+            scope == kProducer
+                ? "No producer is given, so Java's defaults since 3.0 are used (acks=all, "
+                  "enable.idempotence=true). Older clients and librdkafka have weaker defaults."
+                : "No consumer is given, so a group with Java's defaults is used "
+                  "(enable.auto.commit=true, auto.offset.reset=latest).");
+    }
+}
+
+std::vector<const Node*> nodes_other_than(const Deployment& deployment,
+                                          model::config::ProcessRoles roles) {
+    std::vector<const Node*> nodes;
+    for (const Node& node : deployment.nodes) {
+        if (node.roles != roles) nodes.push_back(&node);
+    }
+    return nodes;
+}
+
+}  // namespace
+
+Deployment with_assumptions(Deployment deployment) {
+    deployment.assumed.clear();
+    assume_nodes(deployment);
+    assume_release(deployment);
+    assume_earlier_defaults(deployment);
+    assume_clients(deployment);
+    return deployment;
+}
+
+void assume_weakest_broker(Deployment& deployment) {
+    const auto size = [](const std::string& value) {
+        return std::pair(value.empty() || value == "true", whole_number_in(value));
+    };
+    for (const auto& [key, is_smaller_weaker] : kDefaultsOfTopics) {
+        std::map<std::string, std::set<std::int32_t>> brokers;  // By value.
+        for (const Node* node : brokers_in(deployment)) {
+            brokers[value_in(node->config, model::config::Scope::kBroker, key)].insert(node->id);
+        }
+        if (brokers.size() < 2) continue;
+        std::vector<std::string> parts;
+        std::string weakest = brokers.begin()->first;
+        for (const auto& [value, ids] : brokers) {
+            parts.push_back(fmt::format("{} at broker {}", value.empty() ? "not set" : value,
+                                        fmt::join(ids, ", ")));
+            if ((size(value) < size(weakest)) == is_smaller_weaker) weakest = value;
+        }
+        for (Node& node : deployment.nodes) {
+            node.config[key] = weakest;
+            if (weakest.empty()) node.config.erase(key);
+        }
+        // It comes first, since a difference is probably a mistake.
+        deployment.assumed.insert(
+            deployment.assumed.begin(),
+            {Note::Weight::kLoss,
+             fmt::format("The brokers disagree on {} ({}). All get the weakest value.", key,
+                         fmt::join(parts, "; "))});
+    }
+}
+
+std::vector<const Node*> brokers_in(const Deployment& deployment) {
+    return nodes_other_than(deployment, model::config::ProcessRoles::kController);
+}
+
+std::vector<const Node*> controllers_in(const Deployment& deployment) {
+    return nodes_other_than(deployment, model::config::ProcessRoles::kBroker);
+}
+
+void grow_to(Deployment& deployment, model::config::ProcessRoles role, std::int64_t count) {
+    const auto peers = role == model::config::ProcessRoles::kBroker ? brokers_in : controllers_in;
+    std::int32_t id = 0;
+    for (const Node& node : deployment.nodes) id = std::max(id, node.id);
+    for (std::size_t turn = 0; std::ssize(peers(deployment)) < count; ++turn) {
+        const auto brokers = brokers_in(deployment);
+        const auto others = peers(deployment);
+        Node node{.id = ++id, .roles = role};
+        if (!deployment.nodes.empty()) {
+            const Node& first = brokers.empty() ? deployment.nodes.front() : *brokers.front();
+            node.config = first.config;
+            node.has_volume =
+                others.empty() ? first.has_volume : others[turn % others.size()]->has_volume;
+        }
+        if (!others.empty()) node.rack = others[turn % others.size()]->rack;
+        deployment.nodes.push_back(std::move(node));
+    }
+}
+
+std::string value_in(const model::config::Settings& settings, model::config::Scope scope,
+                     std::string_view key) {
+    if (const auto own = settings.find(key); own != settings.end()) return own->second;
+    const auto* facts = model::config::find_key(scope, key);
+    return std::string(facts ? facts->default_text.value_or("") : "");
+}
+
+std::int64_t whole_number_in(std::string_view text) {
+    std::int64_t number = 0;
+    std::from_chars(text.data(), text.data() + text.size(), number);
+    return number;
+}
+
+}  // namespace assize::scenarios::audit

@@ -1,0 +1,301 @@
+#include "scenarios/tools/audit/cluster/changes.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include "model/config/words.h"
+#include "scenarios/tools/audit/cluster/assumptions.h"
+#include "scenarios/tools/audit/cluster/simulated_keys.h"
+#include "scenarios/tools/audit/cluster/topic_traits.h"
+
+namespace assize::scenarios::audit {
+
+namespace {
+
+void spread_over_racks(Deployment& deployment, std::size_t count) {
+    std::vector<std::string> racks;
+    for (const auto& rack : brokers_by_rack(deployment)) {
+        if (rack.front()->rack) racks.push_back(*rack.front()->rack);
+    }
+    while (racks.size() < count) racks.push_back("new-rack-" + std::to_string(racks.size() + 1));
+    std::map<model::config::ProcessRoles, std::size_t> turns;
+    for (Node& node : deployment.nodes) node.rack = racks[turns[node.roles]++ % racks.size()];
+    for (Topic& topic : deployment.topics) topic.assignment.clear();
+}
+
+void change_nodes(Deployment& deployment, const std::string& key, const std::string& value) {
+    using enum model::config::ProcessRoles;
+    const std::int64_t number = whole_number_in(value);
+    if ((key == Change::kBrokers || key == Change::kVoters) &&
+        deployment.has_only_combined_nodes()) {
+        // One number of a chart or a node pool counts both roles, so an edit adds combined nodes.
+        grow_to(deployment, kBrokerAndController, number);
+    } else if (key == Change::kBrokers) {
+        grow_to(deployment, kBroker, number);
+    } else if (key == Change::kVoters && deployment.zookeepers > 0) {
+        deployment.zookeepers = static_cast<std::int32_t>(number);
+    } else if (key == Change::kVoters) {
+        grow_to(deployment, kController, number);
+    } else if (key == Change::kRacks) {
+        spread_over_racks(deployment, static_cast<std::size_t>(number));
+    } else if (key == Change::kVolumes) {
+        deployment.zookeepers_have_volumes = value == "true";
+        for (Node& node : deployment.nodes) node.has_volume = value == "true";
+    } else {
+        for (Node& node : deployment.nodes) node.config[key] = value;
+    }
+}
+
+void change_topics(Deployment& deployment, const Change& change) {
+    if (change.topics.empty()) {
+        return change_nodes(deployment, std::string(broker_key_for("", change.key)),
+                            change.proposed);
+    }
+    const std::set<std::string> names(change.topics.begin(), change.topics.end());
+    for (Topic& topic : deployment.topics) {
+        if (!names.contains(topic.name)) continue;
+        if (change.key == Change::kReplicationFactor) {
+            topic.replication_factor = static_cast<std::int16_t>(whole_number_in(change.proposed));
+        } else if (change.key != Change::kRacks) {
+            topic.config[change.key] = change.proposed;
+            continue;
+        }
+        topic.assignment.clear();
+    }
+}
+
+/// A setting that can prevent harm.
+struct KnownRemedy {
+    enum class Of : std::uint8_t { kProducers, kConsumers, kTopics, kInternalTopics, kNodes };
+    enum class If : std::uint8_t { kOther, kLess, kMore };  // The present value.
+    /// By their initials: Lost, Not recovered, Duplicated, Out of order, Skipped, Write outage,
+    /// Read outage.
+    std::string_view harms;
+    Of of;
+    std::string_view key;
+    If when;
+    const char* proposed;
+    std::string_view needs = {};  // The keys of other rows, separated by blanks.
+};
+constexpr std::string_view kInitialsOfHarms = "LNDOSWR";
+
+using RemedyOf = KnownRemedy::Of;
+using RemedyIf = KnownRemedy::If;
+/// The cheapest first: settings of clients, of the cluster, more hardware, and last a sync of each
+/// write. Timeouts return to Kafka's defaults. Rows without harms are only needed by others.
+/// A sync ends no outage, but a change that ends one may need it in order to lose nothing.
+constexpr KnownRemedy kKnownRemedies[] = {
+    {"LS", RemedyOf::kProducers, "acks", RemedyIf::kOther, "all"},
+    {"DO", RemedyOf::kProducers, "enable.idempotence", RemedyIf::kOther, "true",
+     "acks max.in.flight.requests.per.connection retries"},
+    {"", RemedyOf::kProducers, "max.in.flight.requests.per.connection", RemedyIf::kMore, "5"},
+    {"W", RemedyOf::kProducers, "retries", RemedyIf::kLess, "2147483647"},
+    {"S", RemedyOf::kConsumers, Client::kAutoOffsetStore, RemedyIf::kOther, "false"},
+    {"S", RemedyOf::kConsumers, "auto.offset.reset", RemedyIf::kOther, "earliest"},
+    {"DS", RemedyOf::kConsumers, "enable.auto.commit", RemedyIf::kOther, "false"},
+    {"R", RemedyOf::kConsumers, "group.instance.id", RemedyIf::kOther, "unique-for-each-consumer"},
+    {"LDOS", RemedyOf::kTopics, "unclean.leader.election.enable", RemedyIf::kOther, "false"},
+    {"LNDOSWR", RemedyOf::kNodes, Change::kVolumes, RemedyIf::kOther, "true"},
+    {"LNDOSWR", RemedyOf::kTopics, Change::kRacks, RemedyIf::kLess, "3"},
+    // With three replicas and a minimum ISR of one, the rows of the last replica would lose
+    // records.
+    {"LNDOSWR", RemedyOf::kTopics, Change::kReplicationFactor, RemedyIf::kLess, "3",
+     "min.insync.replicas brokers"},
+    {"NDSWR", RemedyOf::kInternalTopics, Change::kReplicationFactor, RemedyIf::kLess, "3",
+     "brokers"},
+    {"LNDOSWR", RemedyOf::kTopics, "min.insync.replicas", RemedyIf::kLess, "2",
+     "replication.factor brokers"},
+    {"DS", RemedyOf::kInternalTopics, "min.insync.replicas", RemedyIf::kLess, "2",
+     "replication.factor brokers"},
+    {"WR", RemedyOf::kTopics, "min.insync.replicas", RemedyIf::kMore, "2"},
+    {"R", RemedyOf::kConsumers, "session.timeout.ms", RemedyIf::kMore, "45000",
+     "heartbeat.interval.ms"},
+    {"", RemedyOf::kConsumers, "heartbeat.interval.ms", RemedyIf::kMore, "3000"},
+    {"W", RemedyOf::kProducers, "request.timeout.ms", RemedyIf::kMore, "30000"},
+    {"R", RemedyOf::kConsumers, "request.timeout.ms", RemedyIf::kMore, "30000"},
+    {"WR", RemedyOf::kNodes, "replica.lag.time.max.ms", RemedyIf::kMore, "30000"},
+    {"WR", RemedyOf::kNodes, "zookeeper.session.timeout.ms", RemedyIf::kMore, "18000"},
+    {"WR", RemedyOf::kNodes, "broker.session.timeout.ms", RemedyIf::kMore, "9000",
+     "broker.heartbeat.interval.ms"},
+    {"", RemedyOf::kNodes, "broker.heartbeat.interval.ms", RemedyIf::kMore, "2000"},
+    {"", RemedyOf::kNodes, Change::kBrokers, RemedyIf::kLess, "3"},
+    {"LNDOSWR", RemedyOf::kNodes, Change::kVoters, RemedyIf::kLess, "3"},
+    {"LNSWR", RemedyOf::kNodes, Change::kRacks, RemedyIf::kLess, "3", "brokers"},
+    {"LNDOSWR", RemedyOf::kTopics, "flush.messages", RemedyIf::kMore, "1"},
+    {"DS", RemedyOf::kInternalTopics, "flush.messages", RemedyIf::kMore, "1"},
+};
+
+/// Adds a change if the present value calls for it. An empty one means that no change applies.
+void propose_change(Candidate& candidate, const KnownRemedy& remedy, Change change) {
+    const std::int64_t present = whole_number_in(change.present);
+    const std::int64_t proposed = whole_number_in(change.proposed);
+    if (change.present.empty() || change.present == change.proposed ||
+        (remedy.when == RemedyIf::kLess && present > proposed) ||
+        (remedy.when == RemedyIf::kMore && present < proposed)) {
+        return;
+    }
+    for (Change& earlier : candidate) {
+        if (earlier.scope != change.scope || earlier.key != change.key) continue;
+        if (change.topics.empty()) return;
+        if (earlier.present == change.present) return earlier.topics.push_back(change.topics[0]);
+    }
+    candidate.push_back(std::move(change));
+}
+
+std::string present_at_client(const Client& client, std::string_view key) {
+    const auto value = [&](std::string_view of) {
+        const std::string text = value_in(client.config, client.scope, of);
+        return of == "acks" && text == "-1" ? "all" : text;
+    };
+    if (key == "group.instance.id") return value(key).empty() ? "null" : "";
+    if (key == "auto.offset.reset" && value(key) == "none") return "";  // It fails, and skips none.
+    if (key.ends_with("timeout.ms") || key == "heartbeat.interval.ms") {
+        // With this protocol the broker decides both.
+        if (value("group.protocol") == "consumer" && key != "request.timeout.ms") return "";
+    }
+    if (key == "enable.idempotence" && (value("acks") != "all" || value("retries") == "0")) {
+        return "false";
+    }
+    return value(key);
+}
+
+std::string present_at_nodes(const Deployment& deployment, std::string_view key) {
+    const bool has_zookeeper = deployment.zookeepers > 0;
+    const auto brokers = brokers_in(deployment);
+    const auto controllers = controllers_in(deployment);
+    if (key == Change::kBrokers) return std::to_string(brokers.size());
+    if (key == Change::kVoters) {
+        return std::to_string(has_zookeeper ? deployment.zookeepers : std::ssize(controllers));
+    }
+    if (key == Change::kVolumes) {
+        const bool all = std::ranges::all_of(deployment.nodes, &Node::has_volume);
+        return all && (!has_zookeeper || deployment.zookeepers_have_volumes) ? "true" : "false";
+    }
+    if (key == Change::kRacks) {
+        std::set<std::optional<std::string>> of_voters;
+        for (const Node* node : controllers) of_voters.insert(node->rack);
+        const std::size_t racks = brokers_by_rack(deployment).size();
+        if (racks == 1) return "";  // No row has a lost rack then.
+        const bool are_placed = controllers.size() >= 3 && controllers.front()->rack;
+        return std::to_string(are_placed ? std::min(racks, of_voters.size()) : racks);
+    }
+    if (key.starts_with(has_zookeeper ? "broker." : "zookeeper.")) return "";
+    return value_in(brokers.front()->config, model::config::Scope::kBroker, key);
+}
+
+void propose_for_topic(Candidate& candidate, const KnownRemedy& remedy, const TopicTraits& topic,
+                       std::size_t racks) {
+    Change change{model::config::Scope::kTopic, std::string(remedy.key), "", remedy.proposed};
+    bool is_own = topic.listed != nullptr;
+    if (remedy.key == Change::kRacks) {
+        if (!topic.is_badly_spread) return;
+        change.present = std::to_string(topic.spread.size());
+        change.proposed =
+            std::to_string(std::min(static_cast<std::int64_t>(racks), topic.replicas()));
+    } else if (remedy.key == Change::kReplicationFactor) {
+        change.present = std::to_string(topic.replicas());
+    } else {
+        change.present = topic.config.at(change.key);
+        is_own = is_own && topic.listed->config.contains(change.key);
+    }
+    if (is_own) {
+        change.topics = {topic.name};
+    } else {
+        change.scope = model::config::Scope::kBroker;
+        change.key = broker_key_for(topic.name, remedy.key);
+    }
+    propose_change(candidate, remedy, std::move(change));
+}
+
+void propose_remedy(Candidate& candidate, const KnownRemedy& remedy, const Deployment& deployment,
+                    const std::vector<TopicTraits>& topics) {
+    using enum model::config::Scope;
+    const std::string key(remedy.key);
+    if (remedy.of == RemedyOf::kNodes) {
+        return propose_change(candidate, remedy,
+                              {kBroker, key, present_at_nodes(deployment, key), remedy.proposed});
+    }
+    if (remedy.of == RemedyOf::kTopics || remedy.of == RemedyOf::kInternalTopics) {
+        const std::size_t racks = brokers_by_rack(deployment).size();
+        for (const TopicTraits& topic : topics) {
+            if (topic.is_internal() != (remedy.of == RemedyOf::kInternalTopics)) continue;
+            propose_for_topic(candidate, remedy, topic, racks);
+        }
+        return;
+    }
+    for (const Client& client : deployment.clients) {
+        if ((client.scope == kProducer) != (remedy.of == RemedyOf::kProducers)) continue;
+        propose_change(candidate, remedy,
+                       {client.scope, key, present_at_client(client, key), remedy.proposed});
+    }
+}
+
+/// Adds a remedy, and if that changes anything, those that it needs, with their needs.
+void propose_with_needs(Candidate& candidate, const KnownRemedy& remedy,
+                        const Deployment& deployment, const std::vector<TopicTraits>& topics,
+                        std::set<std::ptrdiff_t>& proposed) {
+    if (!proposed.insert(&remedy - std::data(kKnownRemedies)).second) return;
+    const std::size_t before = candidate.size();
+    propose_remedy(candidate, remedy, deployment, topics);
+    if (candidate.size() == before) return;
+    for (const std::string_view key : model::config::Words(remedy.needs)) {
+        for (const KnownRemedy& needed : kKnownRemedies) {
+            // Internal topics can inherit a minimum ISR, and then need replicas, but nothing else.
+            const bool is_needless =
+                needed.of == RemedyOf::kInternalTopics && key != Change::kReplicationFactor;
+            if (needed.key != key || is_needless) continue;
+            propose_with_needs(candidate, needed, deployment, topics, proposed);
+        }
+    }
+}
+
+}  // namespace
+
+Deployment with_changes(Deployment deployment, std::span<const Change> changes) {
+    using enum model::config::Scope;
+    deployment = with_assumptions(std::move(deployment));
+    for (const Change& change : changes) {
+        if (change.scope == kBroker) change_nodes(deployment, change.key, change.proposed);
+        if (change.scope == kTopic) change_topics(deployment, change);
+        for (Client& client : deployment.clients) {
+            if (client.scope == change.scope) client.config[change.key] = change.proposed;
+        }
+    }
+    return deployment;
+}
+
+std::vector<Candidate> candidate_changes(const Deployment& deployment, const SmallCluster& cluster,
+                                         Harm harm, std::span<const std::size_t> groups) {
+    Deployment whole = with_assumptions(deployment);
+    keep_simulated_keys(whole);
+    assume_weakest_broker(whole);
+    // Topics of groups that were not simulated may be harmed too, so they are not left out.
+    std::set<std::string> unharmed;
+    const bool names_a_topic = std::ranges::any_of(
+        groups, [&](std::size_t group) { return !cluster.groups[group].is_internal; });
+    for (std::size_t i = 0; names_a_topic && i < cluster.groups.size(); ++i) {
+        const TopicGroup& group = cluster.groups[i];
+        if (group.is_internal || std::ranges::count(groups, i) > 0) continue;
+        unharmed.insert(group.names.begin(), group.names.end());
+        if (group.has_new_topics) unharmed.insert("");
+    }
+    std::vector<TopicTraits> topics = traits_of_topics(whole);
+    std::erase_if(topics, [&](const TopicTraits& topic) { return unharmed.contains(topic.name); });
+
+    std::vector<Candidate> candidates;
+    const char initial = kInitialsOfHarms[static_cast<std::size_t>(harm)];
+    for (const KnownRemedy& remedy : kKnownRemedies) {
+        if (remedy.harms.find(initial) == std::string_view::npos) continue;
+        Candidate candidate;
+        std::set<std::ptrdiff_t> proposed;
+        propose_with_needs(candidate, remedy, whole, topics, proposed);
+        const bool is_new = std::ranges::none_of(candidates, [&](const Candidate& earlier) {
+            return std::ranges::is_permutation(earlier, candidate);
+        });
+        if (!candidate.empty() && is_new) candidates.push_back(candidate);
+    }
+    return candidates;
+}
+
+}  // namespace assize::scenarios::audit

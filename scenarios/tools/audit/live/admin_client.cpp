@@ -1,0 +1,166 @@
+#include "scenarios/tools/audit/live/admin_client.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <span>
+
+#include "scenarios/os/stopwatch.h"
+#include "scenarios/tools/audit/live/command_config.h"
+
+namespace assize::scenarios::audit {
+
+namespace {
+
+// The time to connect and the time for one answer add up to less than ten seconds.
+constexpr std::int64_t kConnectTimeoutMs = 5000;
+constexpr int kAnswerTimeoutMs = 4000;
+constexpr int kProbeTimeoutMs = 500;
+// librdkafka reports that all brokers are down after it has tried one address of each.
+constexpr std::int64_t kOtherAddressesMs = 1500;
+constexpr std::size_t kTopicsPerRequest = 100;
+
+template <class T>
+using OwnedByLibrdkafka = std::unique_ptr<T, void (*)(T*)>;
+
+void send_describe_configs(rd_kafka_t* handle, rd_kafka_ResourceType_t type,
+                           std::span<const std::string> names, rd_kafka_queue_t* answers) {
+    std::vector<rd_kafka_ConfigResource_t*> resources;
+    for (const auto& name : names) {
+        resources.push_back(rd_kafka_ConfigResource_new(type, name.c_str()));
+    }
+    const OwnedByLibrdkafka<rd_kafka_AdminOptions_t> options(
+        rd_kafka_AdminOptions_new(handle, RD_KAFKA_ADMIN_OP_DESCRIBECONFIGS),
+        rd_kafka_AdminOptions_destroy);
+    rd_kafka_AdminOptions_set_request_timeout(options.get(), kAnswerTimeoutMs, nullptr, 0);
+    rd_kafka_DescribeConfigs(handle, resources.data(), resources.size(), options.get(), answers);
+    rd_kafka_ConfigResource_destroy_array(resources.data(), resources.size());
+}
+
+DescribedConfig described_config_of(const rd_kafka_ConfigResource_t* resource) {
+    DescribedConfig config{.name = rd_kafka_ConfigResource_name(resource)};
+    const bool is_topic = rd_kafka_ConfigResource_type(resource) == RD_KAFKA_RESOURCE_TOPIC;
+    std::size_t count = 0;
+    const auto* entries = rd_kafka_ConfigResource_configs(resource, &count);
+    for (const rd_kafka_ConfigEntry_t* entry : std::span(entries, count)) {
+        const char* key = rd_kafka_ConfigEntry_name(entry);
+        const char* value = rd_kafka_ConfigEntry_value(entry);
+        if (!value || rd_kafka_ConfigEntry_is_sensitive(entry) == 1) continue;
+        const auto source = rd_kafka_ConfigEntry_source(entry);
+        const bool is_own = is_topic ? source == RD_KAFKA_CONFIG_SOURCE_DYNAMIC_TOPIC_CONFIG
+                                     : source != RD_KAFKA_CONFIG_SOURCE_DEFAULT_CONFIG;
+        if (is_own) config.own[key] = value;
+        if (!is_topic) config.all[key] = value;
+    }
+    return config;
+}
+
+}  // namespace
+
+sim::Result<void, FileError> AdminClient::connect(
+    const std::string& bootstrap_servers, const std::optional<std::string>& command_config) {
+    const auto fail = [&](const std::string& message) {
+        return sim::Failure(FileError{"--bootstrap-server " + bootstrap_servers, 0, 0, message});
+    };
+    OwnedByLibrdkafka<rd_kafka_conf_t> conf(rd_kafka_conf_new(), rd_kafka_conf_destroy);
+    for (const auto& [key, value] :
+         {std::pair{"bootstrap.servers", bootstrap_servers.c_str()},
+          std::pair{"client.id", "assize-audit"}, std::pair{"allow.auto.create.topics", "false"}}) {
+        rd_kafka_conf_set(conf.get(), key, value, nullptr, 0);
+    }
+    if (command_config) {
+        if (auto applied = apply_command_config(*conf, *command_config); !applied) return applied;
+    }
+    rd_kafka_conf_set_log_cb(conf.get(), nullptr);
+    rd_kafka_conf_set_error_cb(conf.get(), on_error);
+    rd_kafka_conf_set_opaque(conf.get(), this);
+    // A producer that is not idempotent sends nothing by itself, and joins no group.
+    std::array<char, 512> error{};
+    handle_.reset(rd_kafka_new(RD_KAFKA_PRODUCER, conf.get(), error.data(), error.size()));
+    if (!handle_) return fail(error.data());
+    static_cast<void>(conf.release());  // The handle owns it.
+
+    const Stopwatch stopwatch;
+    const auto now_ms = [&] { return stopwatch.elapsed_ns() / 1'000'000; };
+    for (std::int64_t end = kConnectTimeoutMs; !is_refused_ && now_ms() < end;) {
+        const rd_kafka_metadata_t* brokers = nullptr;
+        if (!rd_kafka_metadata(handle_.get(), 0, nullptr, &brokers, kProbeTimeoutMs)) {
+            rd_kafka_metadata_destroy(brokers);
+            rd_kafka_poll(handle_.get(), 0);
+            reason_.clear();
+            return {};
+        }
+        rd_kafka_poll(handle_.get(), 0);
+        if (are_all_down_) end = std::min(end, now_ms() + kOtherAddressesMs);
+    }
+    if (is_refused_) return fail(with_reason("the login failed"));
+    const std::string message = with_reason("no broker has answered") +
+                                "; check the address, and the settings in --command-config";
+    // A thread may be waiting for a name server, and destroying the handle would wait for it.
+    if (!are_all_down_) static_cast<void>(handle_.release());
+    return fail(message);
+}
+
+sim::Result<AdminClient::Metadata, std::string> AdminClient::metadata() {
+    const rd_kafka_metadata_t* all = nullptr;
+    const auto code = rd_kafka_metadata(handle_.get(), 1, nullptr, &all, kAnswerTimeoutMs);
+    if (!code) return Metadata(all, rd_kafka_metadata_destroy);
+    return sim::Failure(with_reason(fmt::format("Metadata failed ({})", rd_kafka_err2str(code))));
+}
+
+sim::Result<std::vector<DescribedConfig>, std::string> AdminClient::describe(
+    rd_kafka_ResourceType_t type, const std::vector<std::string>& names) {
+    const bool of_topics = type == RD_KAFKA_RESOURCE_TOPIC;
+    const OwnedByLibrdkafka<rd_kafka_queue_t> answers(rd_kafka_queue_new(handle_.get()),
+                                                      rd_kafka_queue_destroy);
+    std::vector<DescribedConfig> configs;
+    for (std::span<const std::string> left = names; !left.empty();) {
+        // A broker describes only itself.
+        const auto batch = left.first(of_topics ? std::min(left.size(), kTopicsPerRequest) : 1);
+        left = left.subspan(batch.size());
+        send_describe_configs(handle_.get(), type, batch, answers.get());
+        const OwnedByLibrdkafka<rd_kafka_event_t> answer(rd_kafka_queue_poll(answers.get(), -1),
+                                                         rd_kafka_event_destroy);
+        const auto failure = [&](std::string_view name, rd_kafka_resp_err_t code) {
+            return fmt::format("DescribeConfigs of {} {} failed ({})",
+                               of_topics ? "topic" : "broker", name, rd_kafka_err2str(code));
+        };
+        if (const auto code = rd_kafka_event_error(answer.get())) {
+            return sim::Failure(with_reason(failure(batch.front(), code)));
+        }
+        std::size_t count = 0;
+        const auto* resources = rd_kafka_DescribeConfigs_result_resources(
+            rd_kafka_event_DescribeConfigs_result(answer.get()), &count);
+        for (const rd_kafka_ConfigResource_t* resource : std::span(resources, count)) {
+            const auto code = rd_kafka_ConfigResource_error(resource);
+            if (!code) configs.push_back(described_config_of(resource));
+            if (!code || code == RD_KAFKA_RESP_ERR_UNKNOWN_TOPIC_OR_PART) continue;
+            const bool is_denied = code == RD_KAFKA_RESP_ERR_TOPIC_AUTHORIZATION_FAILED ||
+                                   code == RD_KAFKA_RESP_ERR_CLUSTER_AUTHORIZATION_FAILED;
+            return sim::Failure(
+                failure(rd_kafka_ConfigResource_name(resource), code) +
+                (is_denied
+                     ? ": the user needs the ACL DescribeConfigs on the cluster and its topics"
+                     : ""));
+        }
+    }
+    return configs;
+}
+
+void AdminClient::on_error(rd_kafka_t*, int code, const char* reason, void* self) {
+    AdminClient& client = *static_cast<AdminClient*>(self);
+    if (code == RD_KAFKA_RESP_ERR__ALL_BROKERS_DOWN) {
+        client.are_all_down_ = true;
+    } else if (!client.is_refused_) {
+        client.reason_ = reason;
+        client.is_refused_ = code == RD_KAFKA_RESP_ERR__AUTHENTICATION;
+    }
+}
+
+std::string AdminClient::with_reason(const std::string& failure) {
+    rd_kafka_poll(handle_.get(), 0);
+    return reason_.empty() ? failure : fmt::format("{}: {}", failure, reason_);
+}
+
+}  // namespace assize::scenarios::audit

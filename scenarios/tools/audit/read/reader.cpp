@@ -1,0 +1,210 @@
+#include "scenarios/tools/audit/read/reader.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "model/config/key_text.h"
+#include "model/config/nearest.h"
+#include "model/config/value.h"
+#include "model/config/words.h"
+#include "sim/spelling.h"
+
+namespace assize::scenarios::audit {
+
+namespace {
+
+using model::config::Scope;
+
+void add_note_once(std::vector<Note>& notes, Note note) {
+    if (std::ranges::find(notes, note.text, &Note::text) == notes.end()) {
+        notes.push_back(std::move(note));
+    }
+}
+
+/// Returns the first node of a tree whose key or text names a setting of replication, or null.
+const Yaml* replication_setting_in(const Yaml& node) {
+    // These parts of Strimzi's resources have settings of their own, or copies of the others.
+    if (node.key == "cruiseControl" || node.key == "metadata") return nullptr;
+    if (names_replication(node.key) || names_replication(node.text)) return &node;
+    for (const Yaml& child : node.children) {
+        if (const Yaml* found = replication_setting_in(child)) return found;
+    }
+    return nullptr;
+}
+
+void note_stray_line(Reading& reading, model::config::Scope scope, const Written& setting) {
+    if ((scope == Scope::kBroker || scope == Scope::kTopic) && names_replication(setting.key)) {
+        return reading.refuse(
+            setting.path, setting.line,
+            "this line seems to configure replication, but Kafka would ignore it; "
+            "expected a key such as default.replication.factor with a value");
+    }
+    reading.ignored_names["Lines of " + setting.path + " without a setting of Kafka"].insert(
+        std::to_string(setting.line));
+}
+
+void note_unknown_key(Reading& reading, model::config::Scope scope, const Written& setting) {
+    const std::string& key = setting.key;
+    // An application may remove a prefix, as in "producer.acks", and pass the rest to its client.
+    const bool is_client = scope == Scope::kProducer || scope == Scope::kConsumer;
+    for (const std::string_view prefix : {"producer.", "consumer.", "kafka."}) {
+        const std::size_t at = key.rfind(prefix);
+        if (!is_client || at == key.npos) continue;
+        const std::string rest = key.substr(at + prefix.size());
+        if (decides_loss(rest) &&
+            (find_key(Scope::kProducer, rest) || find_key(Scope::kConsumer, rest))) {
+            return reading.refuse(
+                setting.path, setting.line,
+                fmt::format("{} is a key of an application; expected {}", key, rest));
+        }
+    }
+    const std::string unknown = "Keys that Assize does not know";
+    // The search for a similar key is slow.
+    const bool are_many =
+        reading.ignored_names.contains(unknown) && reading.ignored_names[unknown].size() > 200;
+    const auto nearest = are_many ? std::nullopt : model::config::nearest_key(scope, key);
+    if (!nearest || !sim::most_similar(key, {&*nearest, 1}, decides_loss(*nearest) ? 4 : 2)) {
+        reading.ignored_names[unknown].insert(key);
+        return;
+    }
+    reading.ignore(decides_loss(*nearest) ? Note::Weight::kLoss : Note::Weight::kNone,
+                   fmt::format("Kafka ignores the unknown key {}; did you mean {}?", key, *nearest),
+                   setting.path, setting.line);
+}
+
+}  // namespace
+
+void Reading::refuse(const std::string& path, int line, std::string message) {
+    FileError error{path, line, line == 0 ? 0 : 1, std::move(message)};
+    if (errors.size() < 20 && std::ranges::count(errors, error) == 0) errors.push_back(error);
+}
+
+void Reading::assume(Note::Weight weight, std::string text, const std::string& path, int line) {
+    add_note_once(deployment.assumed, {weight, std::move(text), path, line});
+}
+
+void Reading::ignore(Note::Weight weight, std::string text, const std::string& path, int line) {
+    add_note_once(deployment.ignored, {weight, std::move(text), path, line});
+}
+
+void Reading::ignore_unread(const InputFile& file, const Yaml& map, std::string_view read,
+                            const std::string& prefix) {
+    const std::string paths = fmt::format(" {} ", read);
+    for (const Yaml& each : map.children) {
+        const std::string path = prefix + each.key;
+        const bool is_empty = each.children.empty() && each.text.empty();
+        if (is_empty || paths.find(" " + path + " ") != paths.npos) continue;
+        if (each.kind == Yaml::Kind::kMap && paths.find(" " + path + ".") != paths.npos) {
+            ignore_unread(file, each, read, path + ".");
+        } else if (const Yaml* found = replication_setting_in(each)) {
+            refuse(file.path, found->line,
+                   fmt::format("{} seems to configure replication, but its effect is not known; "
+                               "expected such settings where this format has those of Kafka",
+                               path));
+        } else {
+            ignored_names["These keys of " + file.path + " are not read"].insert(path);
+        }
+    }
+}
+
+void Reading::ignore_overridden(const std::string& path, int line) {
+    ignore(Note::Weight::kLoss,
+           fmt::format("Line {} of {} has no effect, because a later line has the same key.", line,
+                       path));
+}
+
+void Reading::set(model::config::Scope scope, const Written& setting,
+                  model::config::Settings& config) {
+    using model::config::KeyType;
+    const auto& [key, value, path, line] = setting;
+    const model::config::KeyFacts* facts = model::config::find_key(scope, key);
+    if (!facts && !model::config::find_listener_key(key) && may_be_secret(key, value)) {
+        return note_stray_line(*this, scope, setting);
+    }
+    if (has_any_part(key,
+                     "listener advertised. sasl. ssl. security. authorizer. super.users .acl "
+                     "password secret principal. delegation.") ||
+        (facts && facts->type == KeyType::kPassword)) {
+        ignored_names["Listeners, TLS, SASL and ACLs are not simulated"].insert(key);
+        return;
+    }
+    if (!facts) return note_unknown_key(*this, scope, setting);
+    // Free text can hold a secret, so only that which the simulation needs is kept.
+    const bool is_text = facts->type == KeyType::kString || facts->type == KeyType::kList ||
+                         facts->type == KeyType::kClass;
+    if (is_text && facts->documentation.empty()) {
+        ignored_names["The values of these keys are not read"].insert(key);
+    } else if (const std::string name = unresolved_in(value); name.empty()) {
+        if (const auto text = model::config::canonical_text(*facts, value))
+            config[key] = *text;
+        else
+            refuse(path, line,
+                   fmt::format("invalid value of {}; expected {}", key,
+                               model::config::allowed_values(*facts)));
+    } else if (decides_loss(key)) {
+        refuse(
+            path, line,
+            fmt::format("{} depends on {}, which is not resolved; expected its value", key, name));
+    } else {
+        assume(Note::Weight::kOutage,
+               fmt::format("{} has its default, since {} is not resolved.", key, name), path, line);
+    }
+}
+
+std::int32_t Reading::count(const Written& setting, std::int32_t least) {
+    const auto number = model::config::read_number(model::config::trimmed(setting.value));
+    if (number && *number >= least && *number <= 100'000) return static_cast<std::int32_t>(*number);
+    const std::string name = unresolved_in(setting.value);
+    refuse(setting.path, setting.line,
+           fmt::format("{} {}; expected a number from {} to 100000", setting.key,
+                       name.empty() ? "is missing or invalid"
+                                    : "depends on " + name + ", which is not resolved",
+                       least));
+    return least;
+}
+
+bool has_any_part(std::string_view text, std::string_view words) {
+    for (const std::string_view word : model::config::Words(words)) {
+        if (text.find(word) != text.npos) return true;
+    }
+    return false;
+}
+
+bool decides_loss(std::string_view key) {
+    return has_any_part(key,
+                        "replication.factor min.insync min.isr unclean.leader.election.enable "
+                        "flush.m flush.interval cleanup.policy acks idempotence retries "
+                        "auto.commit auto.offset.reset isolation.level process.roles");
+}
+
+bool names_replication(std::string_view text) {
+    std::string letters = model::config::lowered(text);
+    std::erase_if(letters, [](char each) { return each == '.' || each == '_'; });
+    return has_any_part(letters, "replicationfactor insyncreplicas minisr uncleanleader");
+}
+
+std::string unresolved_in(std::string_view value) {
+    static const std::string kLetters = std::string(kVariableLetters) + ".";
+    constexpr std::pair<std::string_view, std::string_view> kBrackets[] = {
+        {"${", "}"}, {"{{", "}}"}, {"{%", "%}"}, {"<%", "%>"}, {"$(", ")"}, {"$", ""}};
+    for (const auto& [opening, closing] : kBrackets) {
+        const std::size_t begin = value.find_first_of(kLetters, value.find(opening));
+        if (begin == value.npos) continue;
+        // Only the first word is shown: a default value after it may be a secret.
+        const std::size_t size = value.find_first_not_of(kLetters, begin) - begin;
+        return fmt::format("{}{}{}", opening, value.substr(begin, size), closing);
+    }
+    return {};
+}
+
+std::vector<std::string> parts_of(std::string_view text, char separator) {
+    std::vector<std::string> parts;
+    for (const std::string_view part : model::config::Words(text, separator)) {
+        if (!model::config::trimmed(part).empty()) parts.emplace_back(model::config::trimmed(part));
+    }
+    return parts;
+}
+
+}  // namespace assize::scenarios::audit

@@ -1,0 +1,428 @@
+// Spring Boot's application.yml and application.properties.
+// Source: KafkaProperties of Spring Boot 3, and its chapter "Externalized Configuration".
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <map>
+#include <set>
+#include <utility>
+
+#include "model/config/iso_duration.h"
+#include "model/config/key_text.h"
+#include "model/config/value.h"
+#include "scenarios/tools/audit/read/clients.h"
+#include "scenarios/tools/audit/read/places.h"
+
+namespace assize::scenarios::audit {
+
+namespace {
+
+using model::config::Scope;
+
+// The properties of `spring.kafka.producer` and `.consumer` that stand for a key of Kafka.
+constexpr std::pair<std::string_view, std::string_view> kSpringProperties[] = {
+    {"acks", "acks"},
+    {"batch-size", "batch.size"},
+    {"buffer-memory", "buffer.memory"},
+    {"compression-type", "compression.type"},
+    {"retries", "retries"},
+    {"transaction-id-prefix", "transactional.id"},
+    {"auto-commit-interval", "auto.commit.interval.ms"},
+    {"auto-offset-reset", "auto.offset.reset"},
+    {"enable-auto-commit", "enable.auto.commit"},
+    {"fetch-max-wait", "fetch.max.wait.ms"},
+    {"fetch-min-size", "fetch.min.bytes"},
+    {"group-id", "group.id"},
+    {"heartbeat-interval", "heartbeat.interval.ms"},
+    {"isolation-level", "isolation.level"},
+    {"max-poll-interval", "max.poll.interval.ms"},
+    {"max-poll-records", "max.poll.records"},
+};
+constexpr std::string_view kSpringConnectionProperties[] = {
+    "bootstrapservers", "clientid", "key", "value", "ssl", "security"};
+constexpr const char* kUnreadSpringProperties = "Properties of the application that are not read";
+constexpr std::pair<std::string_view, std::int64_t> kSpringUnits[] = {
+    {"ms", 1}, {"s", 1000},     {"m", 60'000},   {"h", 3'600'000}, {"d", 86'400'000},
+    {"b", 1},  {"kb", 1 << 10}, {"mb", 1 << 20}, {"gb", 1 << 30},
+};
+
+// Relaxed binding: "Group_ID" and "groupId" are "group-id".
+std::string relaxed_name(std::string_view name) {
+    std::string relaxed = model::config::lowered(name);
+    std::erase_if(relaxed, [](char each) { return each == '-' || each == '_'; });
+    return relaxed;
+}
+
+// "a[b.c]" and "a.[b.c]" are "a.b.c".
+std::string joined_name(const std::string& parent, std::string name) {
+    std::ranges::replace(name, '[', '.');
+    std::erase(name, ']');
+    return fmt::format("{}", fmt::join(parts_of(parent + "." + name, '.'), "."));
+}
+
+// A document of YAML, or the properties between two lines "#---". Keys are Spring's names.
+struct SpringDocument {
+    const InputFile* file;
+    std::vector<ClientSetting> settings = {};
+    std::map<std::string, const Yaml*> maps = {};  // By relaxed name. Empty for properties.
+    int last_line = 0;                             // Of properties.
+
+    // Returns the values of a property that is a list, or has commas.
+    std::vector<std::string> list(std::string_view name) const {
+        std::string values;
+        for (const auto& each : settings) {
+            if (relaxed_name(each.written.key) == name) values += "," + each.written.value;
+        }
+        return parts_of(values, ',');
+    }
+
+    bool has(std::string_view prefix) const {
+        return std::ranges::any_of(settings, [&](const ClientSetting& each) {
+            return relaxed_name(each.written.key).starts_with(prefix);
+        });
+    }
+
+    // Returns the place that adds a property, below the deepest map that the document has for it.
+    Place place_for(const std::string& name) const {
+        if (maps.empty()) return {{Edit::Kind::kInsert, name + "={value}", file->path, last_line}};
+        for (auto dot = name.rfind('.'); dot != name.npos; dot = name.rfind('.', dot - 1)) {
+            const auto found = maps.find(relaxed_name(name.substr(0, dot)));
+            if (found == maps.end()) continue;
+            return place_in(*file, *found->second, parts_of(name.substr(dot + 1), '.'));
+        }
+        return place_in(*file, *maps.at(""), {name});
+    }
+
+    void add(const Yaml& node, const std::string& name) {
+        if (node.kind == Yaml::Kind::kMap && !node.is_in_flow) maps[relaxed_name(name)] = &node;
+        for (const Yaml& child : node.children) add(child, joined_name(name, child.key));
+        if (node.kind != Yaml::Kind::kScalar) return;
+        settings.push_back({{name, node.text, file->path, node.line}, place_in(*file, node, {})});
+    }
+};
+
+std::vector<SpringDocument> spring_documents_of(const InputFile& file) {
+    std::vector<SpringDocument> documents;
+    if (!file.documents.empty() && !file.path.ends_with(".properties")) {
+        for (const Yaml& each : file.documents) {
+            documents.push_back({.file = &file, .maps = {{"", &each}}});
+            documents.back().add(each, "");
+        }
+        return documents;
+    }
+    if (file.properties.empty()) return documents;  // It is empty, or has another format.
+    std::string text;
+    for (int line = 1, begin = 0; line <= std::ssize(file.lines); ++line) {
+        const std::string& each = file.lines[static_cast<std::size_t>(line - 1)];
+        text += each + "\n";
+        const bool is_separator = each == "#---" || each == "!---";
+        if (!is_separator && line < std::ssize(file.lines)) continue;
+        documents.push_back({.file = &file, .last_line = line - is_separator});
+        for (auto property : read_properties(text, file.path).value_or(BrokerFile()).properties) {
+            property.line += begin;
+            const std::string value(model::config::trimmed(property.value));
+            documents.back().settings.push_back(
+                {{joined_name("", property.key), value, file.path, property.line},
+                 place_of(file, property)});
+        }
+        text.clear();
+        begin = line;
+    }
+    return documents;
+}
+
+// Returns "prod" for application-prod.yml, and nothing for other names.
+std::string profile_in_name(const InputFile& file) {
+    constexpr std::string_view kPrefix = "application-";
+    const std::string stem = std::filesystem::path(file.path).stem();
+    return stem.starts_with(kPrefix) ? stem.substr(kPrefix.size()) : "";
+}
+
+// Departs: the parentheses of an expression are not read; & binds more tightly than |.
+bool matches_profiles(const std::string& expression, const std::set<std::string>& active) {
+    return std::ranges::any_of(parts_of(expression, '|'), [&](const std::string& alternative) {
+        return std::ranges::all_of(parts_of(alternative, '&'), [&](std::string name) {
+            const bool is_negated = name.find('!') != name.npos;
+            std::erase_if(name, [](char each) { return std::string_view("!() ").find(each) < 4; });
+            return active.contains(name) != is_negated;
+        });
+    });
+}
+
+// The files of one application.
+class SpringApplication {
+public:
+    SpringApplication(std::vector<const InputFile*> files, Reading& reading) : reading_(reading) {
+        std::stable_partition(files.begin(), files.end(),
+                              [](auto* it) { return profile_in_name(*it).empty(); });
+        std::vector<SpringDocument> all;
+        for (const InputFile* file : files) {
+            for (auto& each : spring_documents_of(*file)) all.push_back(std::move(each));
+        }
+        path_ = files.front()->path;
+        const auto is_conditional = [](const auto& each) { return !conditions_of(each).empty(); };
+        std::ranges::remove_copy_if(all, std::back_inserter(documents_), is_conditional);
+        const std::set<std::string> active = active_profiles(files);
+        documents_.clear();
+        for (const SpringDocument& document : all) {
+            const auto conditions = conditions_of(document);
+            const auto holds = [&](const auto& each) { return matches_profiles(each, active); };
+            if (conditions.empty() || std::ranges::any_of(conditions, holds)) {
+                documents_.push_back(document);
+            } else if (document.has("spring.kafka.")) {
+                inactive_ =
+                    fmt::format("The profile {} is not active (spring.profiles.active is {}).",
+                                fmt::join(conditions, ", "), fmt::join(active, ", "));
+                reading_.ignore(Note::Weight::kLoss, inactive_, document.file->path,
+                                document.settings.front().written.line);
+            }
+        }
+    }
+
+    void add_clients() {
+        if (!has("spring.kafka.")) {
+            const std::string why = inactive_.empty() ? "" : ". " + inactive_;
+            return reading_.refuse(path_, 0, "expected settings below spring.kafka" + why);
+        }
+        if (has("spring.cloud.stream.")) {
+            reading_.ignore(Note::Weight::kLoss,
+                            "Spring Cloud Stream has settings and defaults of its own, such as "
+                            "required-acks=1: only spring.kafka is read.",
+                            path_);
+        }
+        note_unread();
+        const bool produces = has("spring.kafka.producer.") || has("spring.kafka.template.");
+        const bool consumes = has("spring.kafka.consumer.") || has("spring.kafka.listener.");
+        const auto has_common = [&](Scope scope) {
+            return std::ranges::any_of(below("spring.kafka.properties."), [&](const auto& each) {
+                return is_only_of(scope, each.written.key) && affects_delivery(each.written.key);
+            });
+        };
+        if (produces || !consumes || has_common(Scope::kProducer)) {
+            add(Scope::kProducer, "spring.kafka.producer.");
+        }
+        if (consumes || !produces || has_common(Scope::kConsumer)) {
+            add(Scope::kConsumer, "spring.kafka.consumer.");
+        }
+    }
+
+private:
+    // Lists the properties about Kafka that add() does not look at.
+    void note_unread() {
+        for (const SpringDocument& document : documents_) {
+            for (const auto& [own, place] : document.settings) {
+                const std::string name = relaxed_name(own.key);
+                if (name == "spring.config.import" || name.starts_with("spring.kafka.streams.")) {
+                    reading_.ignore(
+                        Note::Weight::kLoss,
+                        name.ends_with("import")
+                            ? "Files of spring.config.import are read only if they are given too."
+                            : "Kafka Streams is not simulated: spring.kafka.streams is not read.",
+                        own.path, own.line);
+                }
+                const bool is_read = has_any_part(
+                    name, "spring.kafka.producer. spring.kafka.consumer. spring.kafka.properties.");
+                if (has_any_part(name, "kafka") &&
+                    (!is_read || has_any_part(name, ".properties.spring."))) {
+                    reading_.ignored_names[kUnreadSpringProperties].insert(own.key);
+                }
+            }
+        }
+    }
+
+    // Returns true if the other kind of client lacks a key that this one has.
+    static bool is_only_of(Scope scope, const std::string& key) {
+        const Scope other = scope == Scope::kProducer ? Scope::kConsumer : Scope::kProducer;
+        return model::config::find_key(scope, key) && !model::config::find_key(other, key);
+    }
+
+    static std::vector<std::string> conditions_of(const SpringDocument& document) {
+        for (const char* name : {"spring.config.activate.onprofile", "spring.profiles"}) {
+            if (auto conditions = document.list(name); !conditions.empty()) return conditions;
+        }
+        return parts_of(profile_in_name(*document.file), ',');
+    }
+
+    // The user names the file of a profile in order to have it read, unless another one is active.
+    std::set<std::string> active_profiles(const std::vector<const InputFile*>& files) const {
+        std::set<std::string> active, named;
+        for (const SpringDocument& document : documents_) {
+            for (const char* name : {"spring.profiles.active", "spring.profiles.include"}) {
+                const auto text = fmt::format("{}", fmt::join(document.list(name), ","));
+                for (const auto& each : parts_of(resolved(text).first, ',')) active.insert(each);
+            }
+        }
+        for (const InputFile* file : files) named.insert(profile_in_name(*file));
+        named.erase("");
+        const auto is_active = [&](const std::string& name) { return active.contains(name); };
+        if (!named.empty() && std::ranges::none_of(named, is_active)) return named;
+        return active.empty() ? std::set<std::string>{"default"} : active;
+    }
+
+    bool has(std::string_view prefix) const {
+        return std::ranges::any_of(documents_, [&](const auto& each) { return each.has(prefix); });
+    }
+
+    // Replaces each "${name:default}" by that property or its default, as far as possible. Also
+    // returns the last name whose default was taken.
+    std::pair<std::string, std::string> resolved(std::string text) const {
+        constexpr int kReplacementsMost = 32;  // Properties can refer to each other in a cycle.
+        std::string defaulted;
+        for (int round = 0; round < kReplacementsMost; ++round) {
+            const std::size_t begin = text.find("${");
+            if (begin == text.npos) break;
+            std::size_t end = begin + 2;
+            for (int depth = 1; end < text.size(); ++end) {
+                depth += (text[end] == '{') - (text[end] == '}');
+                if (depth == 0) break;
+            }
+            const std::string inner = text.substr(begin + 2, end - begin - 2);
+            const std::string name = inner.substr(0, inner.find(':'));
+            std::optional<std::string> value;
+            for (const SpringDocument& document : documents_) {
+                const auto found = document.list(relaxed_name(name));
+                if (!found.empty()) value = fmt::format("{}", fmt::join(found, ","));
+            }
+            if (end == text.size() || (!value && name == inner)) break;
+            if (!value) defaulted = name;
+            text.replace(begin, end + 1 - begin, value ? *value : inner.substr(name.size() + 1));
+        }
+        return {text, defaulted};
+    }
+
+    // Converts Spring's durations, sizes and names of enumerators.
+    static std::string value_for_kafka(std::string_view key, const std::string& value) {
+        std::string low = model::config::lowered(value);
+        if (key.ends_with(".id") || !unresolved_in(value).empty()) return value;
+        if (const auto duration = model::config::read_iso_duration(value)) {
+            return std::to_string(*duration / sim::Duration::milliseconds(1));
+        }
+        const std::size_t digits = std::min(low.find_first_not_of("0123456789"), low.size());
+        for (const auto& [unit, factor] : kSpringUnits) {
+            if (digits == 0 || digits > 9 || low.substr(digits) != unit) continue;
+            return std::to_string(std::stoll(low) * factor);
+        }
+        if (key != "isolation.level") return value;
+        std::ranges::replace(low, '-', '_');
+        return low;
+    }
+
+    // Returns the settings below a prefix, with the rest of each name as the key.
+    std::vector<ClientSetting> below(const std::string& prefix) const {
+        std::vector<ClientSetting> found;
+        const auto depth = std::ranges::count(prefix, '.');
+        for (const SpringDocument& document : documents_) {
+            for (ClientSetting each : document.settings) {
+                std::string& key = each.written.key;
+                if (!relaxed_name(key).starts_with(prefix)) continue;
+                for (int level = 0; level < depth; ++level) key.erase(0, key.find('.') + 1);
+                // Keys that begin with "spring." are for Spring's serializers.
+                if (!key.starts_with("spring.")) found.push_back(std::move(each));
+            }
+        }
+        return found;
+    }
+
+    // Returns Kafka's key for a property of a producer or a consumer. Notes one that Spring lacks.
+    std::optional<std::string> key_of(Scope scope, const std::string& prefix, const Written& own) {
+        const std::string name = relaxed_name(own.key);
+        for (const auto& [spring, key] : kSpringProperties) {
+            if (name != relaxed_name(spring) || !model::config::find_key(scope, key)) continue;
+            return std::string(key);
+        }
+        const auto begins = [&](std::string_view each) { return name.starts_with(each); };
+        if (std::ranges::any_of(kSpringConnectionProperties, begins)) {
+            reading_.ignored_names[kUnreadSpringProperties].insert(prefix + own.key);
+        } else if (!begins("properties.")) {
+            reading_.ignore(Note::Weight::kLoss,
+                            fmt::format("{0}{1} has no effect, since Spring Boot has no such "
+                                        "property: Kafka's keys belong below {0}properties.",
+                                        prefix, own.key),
+                            own.path, own.line);
+        }
+        return std::nullopt;
+    }
+
+    void add(Scope scope, const std::string& prefix) {
+        const auto has_kafka = [](const SpringDocument& each) { return each.has("spring.kafka."); };
+        const SpringDocument& last =
+            *std::find_if(documents_.rbegin(), documents_.rend(), has_kafka);
+        Section section{.scope = scope,
+                        .for_other_keys = last.place_for(prefix + "properties.{key}")};
+        for (const auto& [name, key] : kSpringProperties) {
+            // Only Spring Boot 3.4 and later has max-poll-interval.
+            if (key == "max.poll.interval.ms") continue;
+            section.places.emplace(key, last.place_for(prefix + std::string(name)));
+        }
+        std::vector<ClientSetting> settings;
+        if (scope == Scope::kConsumer) {
+            // The listener container commits after the listener has returned, in every ack-mode.
+            settings.push_back({{"enable.auto.commit", "false", path_, 0},
+                                last.place_for(prefix + "enable-auto-commit")});
+        }
+        const auto take = [&](ClientSetting each) {
+            const auto [text, defaulted] = resolved(each.written.value);
+            each.written.value = text;
+            if (!defaulted.empty() && affects_delivery(each.written.key)) {
+                reading_.defaulted_variables.insert(defaulted);
+            }
+            settings.push_back(std::move(each));
+        };
+        const Scope other = scope == Scope::kProducer ? Scope::kConsumer : Scope::kProducer;
+        for (const ClientSetting& each : below("spring.kafka.properties.")) {
+            if (!is_only_of(other, each.written.key)) take(each);
+        }
+        for (ClientSetting each : below(prefix)) {
+            const auto key = key_of(scope, prefix, each.written);
+            if (!key) continue;
+            each.written.key = *key;
+            take(each);
+            std::string& value = settings.back().written.value;
+            value = value_for_kafka(*key, value);
+            if (value.empty()) settings.pop_back();
+        }
+        std::ranges::for_each(below(prefix + "properties."), take);
+        add_client(last.file->source, settings, std::move(section), reading_);
+    }
+
+    // Returns true unless the key is an id, or one of addresses or security.
+    static bool affects_delivery(const std::string& key) {
+        const auto begins = [&](const char* each) { return key.starts_with(each); };
+        return !key.ends_with(".id") && !begins("sasl.") && !begins("ssl.") &&
+               !begins("security.") && !begins("bootstrap.");
+    }
+
+    Reading& reading_;
+    std::string path_;
+    std::vector<SpringDocument> documents_;  // The active ones; a later one overrides.
+    std::string inactive_;                   // The note on the last inactive profile.
+};
+
+bool is_spring_file(const InputFile& file) {
+    return std::ranges::any_of(spring_documents_of(file), [](const SpringDocument& each) {
+        return each.has("spring.kafka.") || each.has("spring.profiles") ||
+               each.has("spring.application.") || each.has("spring.cloud.");
+    });
+}
+
+// The files application* of a folder are one application, and each other file is one.
+void read_spring_files(const std::vector<InputFile>& files, Reading& reading) {
+    std::map<std::string, std::vector<const InputFile*>> applications;
+    for (const InputFile& file : files) {
+        const std::filesystem::path path(file.path);
+        const bool is_part = path.stem().string().starts_with("application");
+        applications[is_part ? path.parent_path() : path].push_back(&file);
+    }
+    for (const auto& [name, own] : applications) SpringApplication(own, reading).add_clients();
+}
+
+}  // namespace
+
+const Reader kSpringBootReader{Format::kSpringBoot,
+                               "application.yml or application.properties of Spring Boot",
+                               is_spring_file, read_spring_files};
+
+}  // namespace assize::scenarios::audit

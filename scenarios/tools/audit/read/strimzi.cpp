@@ -1,0 +1,222 @@
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <span>
+
+#include "scenarios/tools/audit/read/nodes.h"
+#include "scenarios/tools/audit/read/places.h"
+
+namespace assize::scenarios::audit {
+
+namespace {
+
+struct StrimziResource {
+    const InputFile& file;
+    const Yaml& root;
+};
+
+/// Returns those of a kind, or of all kinds if it is empty.
+std::vector<StrimziResource> strimzi_resources(std::span<const InputFile> files,
+                                               std::string_view kind) {
+    std::vector<StrimziResource> found;
+    const auto add = [&](const InputFile& file, const Yaml& root) {
+        if (!root["apiVersion"].text.starts_with("kafka.strimzi.io/")) return;
+        if (kind.empty() || root["kind"].text == kind) found.push_back({file, root});
+    };
+    for (const InputFile& file : files) {
+        for (const Yaml& document : file.documents) {
+            add(file, document);
+            for (const Yaml& item : document["items"].children) add(file, item);
+        }
+    }
+    return found;
+}
+
+bool is_strimzi(const InputFile& file) {
+    return !strimzi_resources({&file, 1}, "").empty();
+}
+
+/// Returns true if all volumes of `spec` are persistent, and adds the places that make them so.
+bool read_strimzi_storage(const InputFile& file, const Yaml& spec, Section& section,
+                          Reading& reading) {
+    const Yaml& storage = spec["storage"];
+    const bool is_jbod = storage["type"].text == "jbod";
+    bool is_persistent = true;
+    for (const Yaml& volume :
+         is_jbod ? std::span(storage["volumes"].children) : std::span(&storage, 1)) {
+        const Yaml& type = volume["type"];
+        if (type.text == "persistent-claim") continue;
+        if (type.text != "ephemeral") {
+            reading.refuse(
+                file.path, std::max(type.line, spec.line),
+                fmt::format("invalid type of storage{}{}; expected ephemeral, "
+                            "persistent-claim or jbod",
+                            unresolved_in(type.text).empty() ? "" : " ", unresolved_in(type.text)));
+            continue;
+        }
+        is_persistent = false;
+        const std::string claim = "type: persistent-claim\nsize: 100Gi";
+        section.places.emplace(
+            Change::kVolumes,
+            is_jbod
+                ? place_in(file, volume, {},
+                           fmt::format(
+                               "id: {}\n  type: persistent-claim\n  size: 100Gi",
+                               reading.count({"id", volume["id"].text, file.path, volume.line}, 0)))
+                : place_in(file, storage, {}, "\n" + claim));
+    }
+    return is_persistent;
+}
+
+/// Reads the number and the storage of the nodes of a pool, of `kafka` or of `zookeeper`.
+Configuration read_strimzi_pool(Configuration pool, const InputFile& file, const Yaml& spec,
+                                Reading& reading) {
+    pool.path = file.path;
+    pool.line = spec.line;
+    const Yaml& replicas = spec["replicas"];
+    pool.nodes = reading.count(
+        {"replicas", replicas.text, file.path, std::max(replicas.line, spec.line)}, 0);
+    pool.has_volume = read_strimzi_storage(file, spec, pool.section, reading);
+    return pool;
+}
+
+/// Makes changes of `key` scale a pool with `role`: one with no other role, if there is one.
+void place_pool_size(const char* key, std::string_view role, std::vector<Configuration>& pools,
+                     const std::vector<Place>& sizes) {
+    std::optional<std::size_t> chosen;
+    std::int32_t total = 0;
+    for (std::size_t i = 0; i < pools.size(); ++i) {
+        const std::string roles = pools[i]["process.roles"];
+        if (roles.find(role) == roles.npos) continue;
+        total += std::min(pools[i].nodes, 10'000);
+        if (!chosen || roles == role) chosen = i;
+    }
+    if (!chosen) return;
+    pools[*chosen].section.places.emplace(key,
+                                          Place{sizes[*chosen].edit, total - pools[*chosen].nodes});
+}
+
+bool is_of_cluster(const StrimziResource& resource, const std::string& cluster, Reading& reading) {
+    const Yaml& label = resource.root["metadata"]["labels"]["strimzi.io/cluster"];
+    if (cluster.empty() || !label || label.text == cluster) return true;
+    reading.ignore(Note::Weight::kLoss,
+                   fmt::format("Resources of the cluster {} are left out.", label.text),
+                   resource.file.path, label.line);
+    return false;
+}
+
+/// Returns the release in a field of `spec.kafka`, or else in the field of `status`.
+std::optional<KafkaVersion> strimzi_version(const StrimziResource& cluster, const char* in_spec,
+                                            const char* in_status, Reading& reading) {
+    const Yaml& own = cluster.root["spec"]["kafka"][in_spec];
+    const Yaml& node = own ? own : cluster.root["status"][in_status];
+    const auto version = version_at(node.text);
+    if (node && !version) {
+        reading.refuse(cluster.file.path, node.line,
+                       node.key + " is not resolved or invalid; expected a release such as 4.1");
+    }
+    return version;
+}
+
+void read_strimzi_cluster(const StrimziResource& cluster, const std::vector<InputFile>& files,
+                          Reading& reading) {
+    const auto& [file, root] = cluster;
+    const Yaml& kafka = root["spec"]["kafka"];
+    if (!kafka) return reading.refuse(file.path, root.line, "expected spec.kafka");
+    reading.deployment.version = strimzi_version(cluster, "version", "kafkaVersion", reading);
+    reading.deployment.metadata_version =
+        strimzi_version(cluster, "metadataVersion", "kafkaMetadataVersion", reading);
+    reading.deployment.erased_by = ErasedBy::kLostHost;
+    std::string read =
+        "apiVersion kind metadata status spec.kafka.version spec.kafka.metadataVersion "
+        "spec.kafka.config spec.kafka.rack";
+    const auto with_pool = [](const std::string& paths, const char* pool) {
+        return fmt::format("{0} {1}.replicas {1}.storage.type {1}.storage.volumes", paths, pool);
+    };
+    Configuration shared{.path = file.path};
+    shared.put_all(file, kafka["config"], reading);
+    shared.section.for_other_keys = place_in(file, kafka, {"config", "{key}"});
+
+    std::vector<Configuration> pools;
+    std::vector<Place> sizes;
+    const auto add_pool = [&](const InputFile& in, const Yaml& spec, const std::string& roles) {
+        pools.push_back(read_strimzi_pool(shared, in, spec, reading));
+        pools.back().put({"process.roles", roles, in.path, spec.line});
+        sizes.push_back(place_in(in, spec, {"replicas"}));
+    };
+    for (const StrimziResource& pool : strimzi_resources(files, "KafkaNodePool")) {
+        if (!is_of_cluster(pool, root["metadata"]["name"].text, reading)) continue;
+        std::vector<std::string> roles;
+        for (const Yaml& role : pool.root["spec"]["roles"].children) roles.push_back(role.text);
+        add_pool(pool.file, pool.root["spec"], fmt::format("{}", fmt::join(roles, ",")));
+        reading.ignore_unread(pool.file, pool.root,
+                              with_pool("apiVersion kind metadata status spec.roles", "spec"));
+    }
+    const Yaml& zookeeper = root["spec"]["zookeeper"];
+    const bool is_kraft = root["metadata"]["annotations"]["strimzi.io/kraft"].text == "enabled";
+    if (pools.empty()) {
+        if (!zookeeper || is_kraft) {
+            return reading.refuse(file.path, root.line,
+                                  "the cluster has no nodes; expected its KafkaNodePools too");
+        }
+        add_pool(file, kafka, "broker");
+        read = with_pool(read, "spec.kafka");
+    }
+    place_pool_size(Change::kBrokers, "broker", pools, sizes);
+    if (zookeeper && !is_kraft) {
+        Configuration servers = read_strimzi_pool({}, file, zookeeper, reading);
+        servers.section.places.emplace(Change::kVoters, place_in(file, zookeeper, {"replicas"}));
+        pools[0].section.places.merge(servers.section.places);
+        reading.deployment.zookeepers = servers.nodes;
+        reading.deployment.zookeepers_have_volumes = servers.has_volume;
+        read = with_pool(read, "spec.zookeeper");
+    } else {
+        place_pool_size(Change::kVoters, "controller", pools, sizes);
+    }
+    reading.ignore_unread(file, root, read);
+    add_nodes(pools, reading);
+    if (const Yaml& rack = kafka["rack"]) {
+        assume_three_racks("only Kubernetes knows the racks", file.path, rack.line, reading);
+    }
+}
+
+void read_strimzi(const std::vector<InputFile>& files, Reading& reading) {
+    const auto clusters = strimzi_resources(files, "Kafka");
+    const auto topics = strimzi_resources(files, "KafkaTopic");
+    if (clusters.size() > 1) {
+        return reading.refuse(clusters[1].file.path, clusters[1].root.line,
+                              "a second resource of kind Kafka; expected one cluster");
+    }
+    if (!clusters.empty()) read_strimzi_cluster(clusters[0], files, reading);
+    for (const auto& [file, root] : strimzi_resources(files, "")) {
+        const std::string& kind = root["kind"].text;
+        if (kind == "Kafka" || kind == "KafkaTopic") continue;
+        if (clusters.empty() && (topics.empty() || kind == "KafkaNodePool")) {
+            return reading.refuse(file.path, root.line,
+                                  "no file has the resource of kind Kafka; expected it too");
+        }
+        if (kind != "KafkaNodePool")
+            reading.ignored_names["Other resources are not read"].insert(kind);
+    }
+    for (const InputFile& file : files) {
+        for (const Yaml& each : file.documents) {
+            if (each["items"] || each["apiVersion"].text.starts_with("kafka.strimzi.io/")) continue;
+            reading.ignored_names["Other resources are not read"].insert(fmt::format(
+                "{} in line {}", each["kind"] ? each["kind"].text : "the document", each.line));
+        }
+    }
+    const std::string cluster = clusters.empty() ? "" : clusters[0].root["metadata"]["name"].text;
+    for (const StrimziResource& topic : topics) {
+        if (!is_of_cluster(topic, cluster, reading)) continue;
+        const Yaml& spec = topic.root["spec"];
+        const Yaml& name = spec["topicName"] ? spec["topicName"] : topic.root["metadata"]["name"];
+        if (spec.line == 0) reading.refuse(topic.file.path, topic.root.line, "expected spec");
+        add_topic(topic.file, spec, name.text, "replicas", reading);
+    }
+}
+
+}  // namespace
+
+const Reader kStrimziReader = {Format::kStrimzi, "Strimzi's resources", is_strimzi, read_strimzi};
+
+}  // namespace assize::scenarios::audit

@@ -1,0 +1,174 @@
+// The output of `kafka-topics --describe`. Source: TopicCommand, of Kafka 0.8 to 4.x.
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+#include "model/config/key_text.h"
+#include "model/config/value.h"
+#include "scenarios/tools/audit/read/reader.h"
+
+namespace assize::scenarios::audit {
+
+namespace {
+
+// Returns the word after a label. Releases differ in their blanks, and terminals replace tabs.
+std::optional<std::string> described_field(std::string_view line, std::string_view label) {
+    const std::size_t at = line.find(label);
+    if (at == line.npos) return std::nullopt;
+    line = model::config::trimmed(line.substr(at + label.size()));
+    const std::string_view word = line.substr(0, line.find_first_of(" \t"));
+    return std::string(word.ends_with(':') ? "" : word);
+}
+
+bool is_line_of_topic(std::string_view line) {
+    return model::config::trimmed(line).starts_with("Topic:");
+}
+
+class TopicDescriptions {
+public:
+    TopicDescriptions(const InputFile& file, Reading& reading) : file_(file), reading_(reading) {}
+
+    void read() {
+        const std::size_t errors = reading_.errors.size();
+        for (const std::string& line : file_.lines) {
+            ++line_;
+            if (!is_line_of_topic(line)) {
+                skip(line);
+                continue;
+            }
+            described_field(line, "PartitionCount:") ? begin_topic(line) : add_partition(line);
+            if (reading_.errors.size() > errors) return;
+        }
+        end_topic();
+        if (lagging_ == 0) return;
+        reading_.ignore(Note::Weight::kLoss,
+                        fmt::format("Replicas are out of sync in {} of the partitions; the "
+                                    "simulation begins with all in sync.",
+                                    lagging_),
+                        file_.path);
+    }
+
+private:
+    /// Prompts and warnings do no harm, but a wrapped line or an error hides topics or settings.
+    void skip(const std::string& line) {
+        if (model::config::trimmed(line).empty()) return;
+        const bool is_command = has_any_part(line, "kafka-topics");
+        if (has_any_part(line, "Partition: PartitionCount: Configs: Error") ||
+            (!is_command && decides_loss(line))) {
+            reading_.refuse(file_.path, line_, "expected a whole line that begins with 'Topic:'");
+        }
+        reading_.ignored_names["Lines of " + file_.path + " without a topic"].insert(
+            std::to_string(line_));
+    }
+
+    std::int32_t count(const std::string& line, const std::string& name) {
+        const std::string text = described_field(line, name + ":").value_or("");
+        return reading_.count({name, text, file_.path, line_}, 1);
+    }
+
+    void begin_topic(std::string line) {
+        // A blank would end the list of settings.
+        for (std::size_t at; (at = line.find(", ")) != line.npos;) line.erase(at + 1, 1);
+        end_topic();
+        topic_line_ = line_;
+        topic_ = Topic{.name = *described_field(line, "Topic:")};
+        topic_->partitions = count(line, "PartitionCount");
+        topic_->replication_factor =
+            static_cast<std::int16_t>(std::min(count(line, "ReplicationFactor"), INT16_MAX));
+        std::vector<Written> configs;
+        for (const auto& part : parts_of(described_field(line, "Configs:").value_or(""), ',')) {
+            if (const std::size_t equals = part.find('='); equals != part.npos) {
+                configs.push_back(
+                    {part.substr(0, equals), part.substr(equals + 1), file_.path, line_});
+            } else if (!configs.empty()) {
+                configs.back().value += "," + part;  // cleanup.policy=compact,delete
+            }
+        }
+        for (const Written& each : configs) {
+            reading_.set(model::config::Scope::kTopic, each, topic_->config);
+        }
+    }
+
+    void add_partition(const std::string& line) {
+        if (!topic_ || described_field(line, "Topic:") != topic_->name) {
+            return reading_.refuse(file_.path, line_,
+                                   "expected a line with the PartitionCount of this topic first");
+        }
+        const auto ids = [&](const char* label) {
+            return parts_of(described_field(line, label).value_or(""), ',');
+        };
+        // A reassignment lists the old replicas and the new ones. Observers are never in the ISR.
+        std::vector<std::string> listed = ids("Replicas:");
+        for (const char* label : {"Removing Replicas:", "Observers:"}) {
+            for (const std::string& id : ids(label)) std::erase(listed, id);
+        }
+        std::vector<std::int32_t>& replicas = topic_->assignment.emplace_back();
+        for (const std::string& text : listed) {
+            const auto id = model::config::read_number(text).value_or(-1);
+            if (id < 0 || id > INT32_MAX || std::ranges::count(replicas, id) > 0) break;
+            replicas.push_back(static_cast<std::int32_t>(id));
+        }
+        if (replicas.empty() || replicas.size() != listed.size()) {
+            reading_.refuse(file_.path, line_, "expected 'Replicas:' with the ids of brokers");
+        }
+        // During a reassignment, the ReplicationFactor counts the replicas that leave.
+        topic_->replication_factor = static_cast<std::int16_t>(
+            std::min<std::ptrdiff_t>(topic_->replication_factor, std::ssize(replicas)));
+        lagging_ += ids("Isr:").size() < replicas.size();
+    }
+
+    // With --topics-with-overrides, no partitions are listed.
+    void end_topic() {
+        if (!topic_) return;
+        const auto& assignment = topic_->assignment;
+        if (!assignment.empty() && std::ssize(assignment) != topic_->partitions) {
+            reading_.refuse(file_.path, topic_line_,
+                            fmt::format("expected {} partitions of {}, but {} follow",
+                                        topic_->partitions, topic_->name, assignment.size()));
+        }
+        reading_.deployment.topics.push_back(*std::exchange(topic_, std::nullopt));
+    }
+
+    const InputFile& file_;
+    Reading& reading_;
+    std::optional<Topic> topic_;
+    int line_ = 0;
+    int topic_line_ = 0;
+    int lagging_ = 0;
+};
+
+bool has_topic_descriptions(const InputFile& file) {
+    return std::ranges::any_of(file.lines, [](const std::string& line) {
+        return is_line_of_topic(line) && line.find("Partition") != line.npos;
+    });
+}
+
+void read_topic_descriptions(const std::vector<InputFile>& files, Reading& reading) {
+    for (const InputFile& file : files) TopicDescriptions(file, reading).read();
+    std::vector<Node>& nodes = reading.deployment.nodes;
+    if (!nodes.empty()) return;
+    std::set<std::int32_t> ids;
+    for (const Topic& topic : reading.deployment.topics) {
+        for (const auto& replicas : topic.assignment) ids.insert(replicas.begin(), replicas.end());
+    }
+    for (const std::int32_t id : ids) nodes.push_back({.id = id});
+    if (ids.empty()) return;
+    reading.deployment.has_known_defaults = false;
+    reading.assume(
+        Note::Weight::kLoss,
+        fmt::format("The number of brokers is {}, judging by the replicas. They have volumes, no "
+                    "racks, and Kafka's defaults.",
+                    ids.size()),
+        files.front().path);
+}
+
+}  // namespace
+
+const Reader kTopicDescriptionsReader{Format::kTopicDescriptions,
+                                      "the output of kafka-topics --describe",
+                                      has_topic_descriptions, read_topic_descriptions};
+
+}  // namespace assize::scenarios::audit

@@ -1,0 +1,460 @@
+#include "scenarios/tools/audit/report/audit_words.h"
+
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <limits>
+#include <map>
+#include <set>
+#include <span>
+
+#include "model/config/words.h"
+#include "reports/trace/timeline.h"
+#include "scenarios/os/subprocess.h"
+#include "scenarios/tools/audit/read/read_files.h"
+#include "scenarios/tools/audit/report/audit_report.h"
+#include "sim/stable_sort.h"
+
+namespace assize::scenarios::audit::wording {
+
+namespace {
+
+using Texts = std::vector<std::string>;
+
+/// Returns " of 14 topics". Internal topics are named only if no other topic is harmed.
+std::string of_topics(const AuditResult& result, const Cell& cell) {
+    Texts own, internal, parts;
+    bool has_defaults = false;
+    for (const std::size_t index : cell.groups) {
+        const TopicGroup& group = result.groups.at(index);
+        Texts& names = group.is_internal ? internal : own;
+        names.insert(names.end(), group.names.begin(), group.names.end());
+        has_defaults |= group.has_new_topics;
+    }
+    if (own.size() == 1) parts.push_back("topic " + own.front());
+    if (own.size() > 1) parts.push_back(amount(std::ssize(own), "topic"));
+    // Without any listed topic, the default settings stand for all topics.
+    const auto is_listed = [](const TopicGroup& each) {
+        return !each.is_internal && !each.names.empty();
+    };
+    if (has_defaults && std::ranges::none_of(result.groups, is_listed)) return "";
+    if (has_defaults) parts.push_back("topics with default settings");
+    if (parts.empty()) parts = internal;
+    return parts.empty() ? "" : " of " + listed(parts, 3);
+}
+
+/// Returns " (7 topics in total)", if all rows together do the harm of a cell to more than its
+/// topics.
+std::string topics_in_all(const AuditResult& result, Place place) {
+    std::int64_t own = 0, all = 0;
+    for (std::size_t index = 0; index < result.groups.size(); ++index) {
+        const auto harms = [&](const Row& row) {
+            return std::ranges::count(row.cells[place.harm].groups, index) > 0;
+        };
+        const TopicGroup& group = result.groups[index];
+        if (group.is_internal) continue;
+        if (harms(*place.row)) own += std::ssize(group.names);
+        if (std::ranges::any_of(result.rows, harms)) all += std::ssize(group.names);
+    }
+    return all > own ? " (" + amount(all, "topic") + " in total)" : "";
+}
+
+/// Returns the harmed cells, the most urgent first.
+std::vector<Place> harmed_places(const AuditResult& result) {
+    std::vector<Place> places;
+    for (std::size_t harm = 0; harm < kHarms; ++harm) {
+        for (const Row& row : result.rows) {
+            if (row.cells[harm].runs > 0) places.push_back({&row, harm});
+        }
+    }
+    sim::stable_sort(places, {}, [](Place place) {
+        return urgency_of(*place.row, static_cast<Harm>(place.harm));
+    });
+    return places;
+}
+
+/// Returns the sentences on the harm that the answer does not name. A loss is never left out.
+Texts other_harm(const AuditResult& result, const std::vector<Place>& places) {
+    const Place first = places.front();
+    std::map<std::size_t, Texts> faults;
+    for (const Place place : std::span(places).subspan(1))
+        faults[place.harm].push_back(place.row->fault);
+    Texts sentences;
+    if (const auto same = faults.extract(first.harm)) {
+        sentences.push_back("The same happens after " + listed(same.mapped(), 4) +
+                            topics_in_all(result, first) + ".");
+    }
+    for (const auto& [harm, what] : {std::pair(Harm::kLost, "Acknowledged records are lost after "),
+                                     {Harm::kNotRecovered, "The cluster does not recover from "}}) {
+        const Texts& names = faults[static_cast<std::size_t>(harm)];
+        if (!names.empty()) sentences.push_back(what + listed(names, 4) + ".");
+    }
+    return sentences;
+}
+
+/// Returns true if two edits of different fixes cannot simply both be made.
+bool edits_collide(const Edit& a, const Edit& b) {
+    if (a.kind == Edit::Kind::kManual || a.kind != b.kind || a.path != b.path || a.line != b.line) {
+        return false;
+    }
+    if (a.kind == Edit::Kind::kReplace) return true;
+    // In YAML, the order of two insertions matters unless all lines have the same indentation.
+    const std::string both = a.text + '\n' + b.text;
+    for (const std::string_view line : model::config::Words(both, '\n')) {
+        if (line.find_first_not_of(' ') != both.find_first_not_of(' ')) return true;
+    }
+    for (const std::string_view line : model::config::Words(a.text, '\n')) {
+        if (fmt::format("\n{}\n", b.text).find(fmt::format("\n{}\n", line)) != line.npos)
+            return true;
+    }
+    return false;
+}
+
+std::string change_text(const Change& change) {
+    if (change.key == Change::kVolumes) return "a volume for each node";
+    const std::string owner = change.topics.empty() ? "" : " for " + listed(change.topics, 3);
+    const bool is_unlimited =
+        change.present == std::to_string(std::numeric_limits<std::int64_t>::max());
+    const bool is_count = change.key == Change::kBrokers || change.key == Change::kVoters ||
+                          change.key == Change::kRacks;
+    return fmt::format(
+        "{}{} (now {})",
+        is_count ? change.proposed + " " + change.key : change.key + "=" + change.proposed, owner,
+        change.present.empty() ? "not set"
+        : is_unlimited         ? "unlimited"
+                               : change.present);
+}
+
+std::string fix_title(const Fix& fix) {
+    Texts parts;
+    for (const Change& change : fix.changes) parts.push_back(change_text(change));
+    return "Use " + listed(parts, parts.size());
+}
+
+}  // namespace
+
+std::string amount(std::int64_t number, std::string_view thing) {
+    return fmt::format("{} {}{}", reports::grouped(number), thing, number == 1 ? "" : "s");
+}
+
+std::string_view format_name(Format format) {
+    switch (format) {
+        case Format::kServerProperties: return "server.properties";
+        case Format::kCompose: return "Docker Compose";
+        case Format::kStrimzi: return "Strimzi";
+        case Format::kHelmValues: return "Helm values";
+        case Format::kTopicDescriptions: return "topic descriptions";
+        case Format::kJavaClient: return "Java client";
+        case Format::kLibrdkafka: return "librdkafka";
+        case Format::kSpringBoot: return "Spring Boot";
+        case Format::kLiveCluster: break;
+    }
+    return "live cluster";
+}
+
+std::string listed(Texts texts, std::size_t most) {
+    if (texts.size() > most) {
+        texts[most - 1] = fmt::format("{} more", texts.size() - most + 1);
+        texts.resize(most);
+    }
+    if (texts.size() < 2) return texts.empty() ? "" : texts.front();
+    return fmt::format("{} and {}", fmt::join(texts.begin(), texts.end() - 1, ", "), texts.back());
+}
+
+std::string cluster_text(const Deployment& deployment) {
+    using model::config::ProcessRoles;
+    std::int64_t brokers = 0, controllers = 0, without_volume = 0;
+    std::set<std::string> racks;
+    for (const Node& node : deployment.nodes) {
+        brokers += node.roles != ProcessRoles::kController;
+        controllers += node.roles != ProcessRoles::kBroker;
+        without_volume += !node.has_volume;
+        if (node.rack) racks.insert(*node.rack);
+    }
+    Texts parts;
+    const auto add = [&](std::int64_t number, std::string_view thing, std::string_view rest = "") {
+        if (number > 0) parts.push_back(amount(number, thing) += rest);
+    };
+    if (const auto version = deployment.version) {
+        parts.push_back(fmt::format("Kafka {}.{}", version->major, version->minor));
+    }
+    const std::int64_t combined = brokers + controllers - std::ssize(deployment.nodes);
+    add(combined, "node", " as broker and controller");
+    add(brokers - combined, "broker");
+    add(controllers - combined, "controller");
+    if (without_volume > 0) parts.push_back(fmt::format("{} without a volume", without_volume));
+    add(std::ssize(racks), "rack");
+    add(deployment.zookeepers, "ZooKeeper server",
+        deployment.zookeepers_have_volumes ? "" : " without a volume");
+    for (const auto scope : {model::config::Scope::kProducer, model::config::Scope::kConsumer}) {
+        add(std::ranges::count(deployment.clients, scope, &Client::scope),
+            scope == model::config::Scope::kProducer ? "producer" : "consumer");
+    }
+    return fmt::format("{}", fmt::join(parts, ", "));
+}
+
+Answer answer_of(const AuditResult& result) {
+    std::int64_t runs = 0;
+    Texts untried, unchecked, details;
+    std::string why_unchecked;
+    for (const Row& row : result.rows) {
+        runs += row.runs;
+        if (row.runs == 0 && row.not_applicable.empty()) untried.push_back(row.fault);
+        if (row.unchecked > 0) unchecked.push_back(row.fault);
+        if (why_unchecked.empty()) why_unchecked = row.why_unchecked;
+    }
+    const std::vector<Place> places = harmed_places(result);
+    Answer answer{reports::Tone::kGood, "No fault had an impact in " + amount(runs, "run"), ""};
+    if (runs == 0) {
+        answer = {reports::Tone::kUnsure, "No run ended with a verdict", ""};
+        untried.clear();
+    } else if (!places.empty()) {
+        const bool are_outages = std::ranges::all_of(places, &Place::is_outage);
+        answer.tone = are_outages ? reports::Tone::kUnsure : reports::Tone::kBad;
+        answer.sentence = harm_sentence(result, places.front());
+        details = other_harm(result, places);
+        const auto lost = static_cast<std::size_t>(Harm::kLost);
+        if (unchecked.empty() && std::ranges::count(places, lost, &Place::harm) == 0) {
+            details.push_back("No acknowledged record was lost in " + amount(runs, "run") + ".");
+        }
+    }
+    if (!result.is_completed) {
+        answer.sentence = "The audit has not completed. So far: " + answer.sentence;
+        if (answer.tone == reports::Tone::kGood) answer.tone = reports::Tone::kUnsure;
+    }
+    if (!unchecked.empty()) {
+        details.push_back(fmt::format("Records could not be checked after {} ({}).",
+                                      listed(unchecked, 4), why_unchecked));
+    }
+    if (!untried.empty()) details.push_back("There is no result for " + listed(untried, 4) + ".");
+    if (!result.topics_left_out.empty()) {
+        details.push_back("These topics were not simulated: " + listed(result.topics_left_out, 4) +
+                          ".");
+    }
+    if (!result.known_bugs.empty()) details.push_back("Some runs triggered a bug.");
+    if (places.empty() && !details.empty()) answer.tone = reports::Tone::kUnsure;
+    answer.detail = fmt::format("{}", fmt::join(details, " "));
+    return answer;
+}
+
+std::string harm_sentence(const AuditResult& result, Place place) {
+    return fmt::format("{} {}{}{}", place.row->subject, kHarmNames[place.harm].verb,
+                       of_topics(result, place.cell()),
+                       place.is_outage() ? " for " + cell_text(place) : "");
+}
+
+std::string cell_text(Place place) {
+    const Cell& cell = place.cell();
+    if (place.is_unknown()) return "?";
+    if (place.is_outage() && cell.longest > sim::Duration::zero()) {
+        return reports::short_duration(cell.longest);
+    }
+    return fmt::format("{}/{}", cell.runs, place.row->runs);
+}
+
+std::string why_empty(const Row& row) {
+    if (!row.not_applicable.empty()) return "not applicable: " + row.not_applicable;
+    if (row.runs > 0) return "";
+    return row.undecided > 0 ? amount(row.undecided, "run") + " without a verdict" : "no run yet";
+}
+
+std::string table_legend(const AuditResult& result) {
+    std::int64_t undecided = 0;
+    for (const Row& row : result.rows) undecided += row.undecided;
+    const bool has_unknown = std::ranges::any_of(result.rows, &Row::unchecked);
+    return fmt::format(
+        "1/5 means that 1 of 5 runs had the impact; 0/5 does not prove that it is impossible. A "
+        "time is the longest outage, which counts as an impact above {}.{}{}",
+        reports::short_duration(kLongestFailover),
+        has_unknown ? " ? means that records could not be checked." : "",
+        undecided > 0 ? " The table leaves out " + amount(undecided, "run") + " without a verdict."
+                      : "");
+}
+
+std::vector<Advice> advice_of(const AuditResult& result) {
+    std::vector<Advice> advice;
+    int fixes = 0;
+    for (const Place place : harmed_places(result)) {
+        const Cell& cell = place.cell();
+        Advice own{0, "No fix was found in time; try a larger --budget"};
+        if (cell.fix) {
+            own = {fixes + 1, fix_title(*cell.fix), &*cell.fix};
+            // Later cells of the same fix are no more common than its first one.
+            if (place.row->frequency == Frequency::kRare) own.title += ", for rare faults only";
+        } else if (cell.remedy == Cell::Remedy::kNone) {
+            own = {0, "No setting helps"};
+        } else if (cell.remedy == Cell::Remedy::kConflict) {
+            own = {0, "A change helps, but not together with the other fixes"};
+        }
+        auto same = std::ranges::find_if(advice, [&](const Advice& each) {
+            if (!each.fix || !own.fix) return each.title == own.title;
+            return std::ranges::is_permutation(each.fix->changes, own.fix->changes);
+        });
+        if (same == advice.end()) {
+            fixes += own.fix ? 1 : 0;
+            same = advice.insert(same, std::move(own));
+        }
+        same->places.push_back(place);
+    }
+    for (Advice& one : advice) {
+        one.shares_lines = std::ranges::any_of(advice, [&](const Advice& other) {
+            return &one != &other && one.fix && other.fix &&
+                   std::ranges::find_first_of(one.fix->edits, other.fix->edits, edits_collide) !=
+                       one.fix->edits.end();
+        });
+    }
+    return advice;
+}
+
+const Advice* advice_for(const std::vector<Advice>& advice, Place place) {
+    for (const Advice& each : advice) {
+        for (const Place other : each.places) {
+            if (&other.cell() == &place.cell()) return &each;
+        }
+    }
+    return nullptr;
+}
+
+std::string impacts_text(const Advice& advice) {
+    std::map<std::size_t, Texts> faults;
+    for (const Place place : advice.places) faults[place.harm].push_back(place.row->fault);
+    Texts phrases;
+    for (const auto& [harm, names] : faults) {
+        phrases.push_back(fmt::format("{} ({})", kHarmNames[harm].noun, fmt::join(names, ", ")));
+    }
+    return listed(phrases, kHarms);
+}
+
+std::string evidence_of(const Advice& advice) {
+    // Harm that strikes every second run is absent from 5 runs with a chance of 3 %.
+    constexpr std::int64_t kFewRuns = 5;
+    // The cells of a row share their runs.
+    std::map<std::string, std::int64_t> by_row;
+    for (const Place place : advice.places) {
+        std::int64_t& runs = by_row[place.row->fault];
+        runs = std::max(runs, place.cell().fix->runs);
+    }
+    std::int64_t runs = 0;
+    bool has_few = false;
+    for (const auto& [fault, count] : by_row) {
+        runs += count;
+        has_few |= count < kFewRuns;
+    }
+    return fmt::format("It worked in {}{}.", amount(runs, "run"),
+                       has_few ? ", too few to rule out chance" : "");
+}
+
+std::string all_fixes_sentence(const AuditResult& result, const std::vector<Advice>& advice) {
+    if (std::ranges::count_if(advice, &Advice::fix) < 2) return "";
+    if (!result.all_fixes)
+        return "The audit was stopped, by its budget or by a signal, before it had tried the fixes "
+               "together.";
+    return fmt::format("The fixes also worked together, in {}.",
+                       amount(result.all_fixes->runs, "run"));
+}
+
+std::vector<Edit> all_edits(const AuditResult& result, const std::vector<Advice>& advice) {
+    std::vector<Change> changes;
+    for (const Advice& each : advice) {
+        if (each.fix)
+            changes.insert(changes.begin(), each.fix->changes.begin(), each.fix->changes.end());
+    }
+    return edits_of(changes, result.deployment);
+}
+
+std::vector<Edit> shared_edits(const AuditResult& result, std::vector<Advice> advice) {
+    std::erase_if(advice, [](const Advice& each) { return !each.shares_lines; });
+    return all_edits(result, advice);
+}
+
+std::string shared_edits_title(const std::vector<Advice>& advice) {
+    Texts marks;
+    for (const Advice& each : advice) {
+        if (each.shares_lines) marks.push_back(std::to_string(each.number));
+    }
+    if (marks.empty()) return "";
+    return "Edits for fixes " + listed(marks, marks.size()) + ", which change the same lines";
+}
+
+std::vector<EditText> edit_texts(const std::vector<Edit>& edits) {
+    const auto is_alike = [](const Edit& a, const Edit& b) {
+        return a.kind == b.kind && a.path == b.path && a.text == b.text;
+    };
+    std::vector<EditText> texts;
+    for (auto edit = edits.begin(); edit != edits.end(); ++edit) {
+        if (std::any_of(edits.begin(), edit, [&](auto& e) { return is_alike(e, *edit); })) {
+            continue;
+        }
+        const bool replaces = edit->kind == Edit::Kind::kReplace;
+        Texts lines;
+        for (const Edit& other : edits) {
+            if (!is_alike(other, *edit)) continue;
+            lines.push_back(replaces && other.lines > 1
+                                ? fmt::format("{}-{}", other.line, other.line + other.lines - 1)
+                                : std::to_string(other.line));
+        }
+        const std::string where =
+            (lines.size() > 1 || (replaces && edit->lines > 1) ? "lines " : "line ") +
+            listed(lines, lines.size());
+        std::string instruction = replaces
+                                      ? fmt::format("In {}, replace {} with:", edit->path, where)
+                                      : fmt::format("In {}, add after {}:", edit->path, where);
+        texts.push_back({edit->kind == Edit::Kind::kManual ? "" : instruction, edit->text});
+    }
+    return texts;
+}
+
+std::string_view bugs_title(const AuditResult& result) {
+    return std::ranges::count(result.known_bugs, "", &KnownBug::caveat) == 0
+               ? "Known Kafka bugs that the simulation triggered"
+               : "Guarantees that were violated because of a bug in Kafka or in Assize";
+}
+
+std::string bug_sentence(const KnownBug& bug) {
+    return fmt::format("{} occurred in {} of {}.",
+                       bug.caveat.empty() ? "An unexplained violation" : bug.caveat,
+                       amount(bug.runs, "run"), bug.fault);
+}
+
+std::string replay_command(const std::string& plan) {
+    return "assize replay " + for_shell(plan);
+}
+
+}  // namespace assize::scenarios::audit::wording
+
+namespace assize::scenarios::audit {
+
+sim::Result<std::set<Harm>, std::string> parse_harms(std::string_view names) {
+    std::set<Harm> harms;
+    for (std::size_t from = 0; from <= names.size();) {
+        const std::string_view name = names.substr(from, names.find(',', from) - from);
+        from += name.size() + 1;
+        std::string known;
+        bool is_known = false;
+        for (std::size_t harm = 0; harm < kHarms; ++harm) {
+            const std::string_view option = wording::kHarmNames[harm].option;
+            known += fmt::format("{}, ", option);
+            if (name != option && name != "any") continue;
+            harms.insert(static_cast<Harm>(harm));
+            is_known = true;
+        }
+        if (!is_known) {
+            return sim::Failure(
+                fmt::format("\"{}\" is not an impact; expected {}or any", name, known));
+        }
+    }
+    return harms;
+}
+
+bool may_have_harm(const Row& row, const std::set<Harm>& harms) {
+    return std::ranges::any_of(harms, [&](Harm harm) {
+        return wording::Place{&row, static_cast<std::size_t>(harm)}.is_unknown();
+    });
+}
+
+bool has_harm(const Row& row, const std::set<Harm>& harms) {
+    return std::ranges::any_of(
+        harms, [&](Harm harm) { return row.cells[static_cast<std::size_t>(harm)].runs > 0; });
+}
+
+}  // namespace assize::scenarios::audit

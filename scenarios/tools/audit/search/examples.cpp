@@ -1,0 +1,139 @@
+#include "scenarios/tools/audit/search/examples.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+#include <utility>
+
+#include "scenarios/batch/shrink/shrink.h"
+#include "scenarios/batch/workers/run_plans.h"
+#include "scenarios/format/plan_file.h"
+#include "scenarios/os/output_file.h"
+#include "scenarios/run/run_folder.h"
+
+namespace assize::scenarios::audit {
+
+namespace {
+
+/// Returns the first run with the harm and the least worse harm, since a report begins with the
+/// worst.
+std::size_t clearest_run(const std::vector<const RunHarm*>& runs, Harm harm) {
+    const auto distraction = [&](const RunHarm* run) {
+        int weight = run->has(harm) ? 0 : 1;
+        for (const auto& each : kHarmsToRecords) {
+            weight = 2 * weight + (each.first < harm && run->has(each.first) ? 1 : 0);
+        }
+        return weight;
+    };
+    return static_cast<std::size_t>(std::ranges::min_element(runs, {}, distraction) - runs.begin());
+}
+
+}  // namespace
+
+Examples::Examples(const RowRuns& runs, AuditResult& result, std::filesystem::path folder,
+                   std::string program, int workers)
+    : runs_(runs),
+      result_(result),
+      folder_(std::move(folder)),
+      program_(std::move(program)),
+      workers_(workers) {
+    for (std::size_t column = 0; column < kHarms; ++column) {
+        const auto harm = static_cast<Harm>(column);
+        for (std::size_t row = 0; row < result.rows.size(); ++row) {
+            if (result.rows[row].cells[column].runs == 0) continue;
+            const RowRuns::Job job{RowRuns::kUnchanged, row,
+                                   clearest_run(runs.unchanged(row), harm)};
+            const auto same = std::ranges::find(chosen_, job, &Example::job);
+            Example& example =
+                same != chosen_.end() ? *same : chosen_.emplace_back(Example{job, {}});
+            example.harms.push_back(harm);
+        }
+    }
+}
+
+sim::Result<void, std::string> Examples::write_next(std::int64_t tries,
+                                                    const RowRuns::Stop& stop_shrinking,
+                                                    const RowRuns::Stop& stop) {
+    Example example = std::move(chosen_.front());
+    chosen_.pop_front();
+    Plan plan = runs_.plan(example.job);
+    plan.scenario = result_.rows[example.job.row].fault;
+    RunHarm shown = *runs_.find(example.job);
+
+    // The harm alone could get a simpler cause, such as a fault before a group's first commit.
+    const auto shows_all = [&](const Outcome& outcome) {
+        const RunHarm run = harm_of(outcome, runs_.release());
+        return std::ranges::includes(run.violations, shown.violations) &&
+               std::ranges::all_of(example.harms, [&](Harm harm) { return run.has(harm); });
+    };
+    const Shrunk shrunk = shrink(plan, {},
+                                 {.workers = workers_,
+                                  .limits = RowRuns::kLimits,
+                                  .interrupted = stop_shrinking,
+                                  .wall_seconds = 3600,
+                                  .judged = RowRuns::kLimits.judged,
+                                  .fixed = Fixed::kClusterAndClients,
+                                  .keeps = shows_all,
+                                  .max_tries = tries});
+    if (shrunk.plan != plan) {
+        const Outcome outcome =
+            run_in_worker(shrunk.plan, {.limits = RowRuns::kLimits, .interrupted = stop});
+        if (shows_all(outcome)) {
+            plan = shrunk.plan;
+            shown = harm_of(outcome, runs_.release());
+        }
+    }
+
+    const std::filesystem::path run = folder_ / run_name(plan.scenario, plan.seed);
+    const std::string path = run.string() + ".toml";
+    if (auto written = write_whole_file(path, to_toml(plan)); !written) {
+        if (!is_out_of_space(written.error())) return written;
+        result_.file_error = written.error();
+    }
+    std::map<Harm, Cell*> cells;
+    for (const Harm harm : example.harms) {
+        Cell& cell = result_.rows[example.job.row].cells[static_cast<std::size_t>(harm)];
+        cell.plan = path;
+        cell.cause = shown.of(harm).cause;
+        cells[harm] = &cell;
+    }
+    if (program_.empty()) return {};
+    const auto on_written = [this, cells, shown, run] {
+        for (const auto& [harm, cell] : cells) {
+            cell->report = run / kReportFile;
+            cell->timeline = run / kTimelineSvgFile;
+            queue_timeline(*cell, shown.of(harm), run);
+        }
+    };
+    waiting_.push_back({{"run", "--out", folder_, "--", path}, on_written});
+    return {};
+}
+
+/// The picture of a run shows its worst impact, which may not be the impact of the cell.
+void Examples::queue_timeline(Cell& cell, const RunHarm::Column& shown,
+                              const std::filesystem::path& run) {
+    if (shown.property.empty()) return;
+    const std::string path = run / (shown.property + ".svg");
+    std::vector<std::string> arguments{"timeline", "--view", "story", "--property", shown.property,
+                                       "-o",       path,     "--",    run.string()};
+    waiting_.push_front({std::move(arguments), [&cell, path] { cell.timeline = path; }});
+}
+
+std::size_t Examples::draw() {
+    running_.remove_if([](std::pair<Drawing, ChildProcess>& each) {
+        const std::optional<int> status = each.second.exit_status();
+        if (status && status <= 2) each.first.on_written();  // A verdict.
+        return status.has_value();
+    });
+    for (; !waiting_.empty() && std::cmp_less(running_.size(), workers_); waiting_.pop_front()) {
+        auto& [drawing, process] = running_.emplace_back();
+        drawing = std::move(waiting_.front());
+        drawing.arguments.insert(drawing.arguments.begin(), {program_, "--quiet"});
+        if (!process.start(drawing.arguments, {.output = StandardOutput::kToStandardError}))
+            running_.pop_back();
+    }
+    return running_.size() + waiting_.size();
+}
+
+}  // namespace assize::scenarios::audit

@@ -1,0 +1,64 @@
+#include "scenarios/tools/audit/search/row_runs.h"
+
+#include <set>
+#include <utility>
+
+#include "scenarios/batch/workers/run_plans.h"
+#include "scenarios/tools/audit/cluster/assumptions.h"
+#include "scenarios/tools/audit/cluster/changes.h"
+#include "scenarios/tools/audit/cluster/fault_rows.h"
+
+namespace assize::scenarios::audit {
+
+RowRuns::RowRuns(const Deployment& deployment, SmallCluster cluster, std::uint64_t seed,
+                 int workers)
+    : deployment_(deployment),
+      release_(*with_assumptions(deployment).version),
+      rows_(rows_of(cluster)),
+      seed_(seed),
+      workers_(workers) {
+    clusters_.push_back(std::move(cluster));
+}
+
+std::optional<std::size_t> RowRuns::cluster_with(std::span<const Change> changes) {
+    auto changed = small_cluster_of(with_changes(deployment_, changes));
+    if (!changed) return std::nullopt;
+    for (std::size_t i = 0; i < clusters_.size(); ++i) {
+        const SmallCluster& known = clusters_[i];
+        if (known.file == changed->file && known.without_volume == changed->without_volume)
+            return i;
+    }
+    clusters_.push_back(std::move(*changed));
+    return clusters_.size() - 1;
+}
+
+Plan RowRuns::plan(const Job& job) const {
+    return plan_of(clusters_[job.cluster], rows_[job.row].fault, seed_ + job.run);
+}
+
+bool RowRuns::run(std::vector<Job> jobs, const Stop& stop) {
+    std::set<Job> seen;
+    std::erase_if(jobs, [&](const Job& job) { return find(job) || !seen.insert(job).second; });
+    if (!jobs.empty() && stop()) return false;
+    std::size_t ended = 0;
+    const auto keep = [&](std::size_t index, const Outcome& outcome) {
+        results_.emplace(jobs[index], harm_of(outcome, release()));
+        return ++ended < jobs.size() && stop() ? 0 : jobs.size();
+    };
+    const auto make_plan = [&](std::uint64_t index) { return plan(jobs[index]); };
+    run_plans(jobs.size(), make_plan, {workers_, kLimits, stop}, keep);
+    return ended == jobs.size();
+}
+
+const RunHarm* RowRuns::find(const Job& job) const {
+    const auto found = results_.find(job);
+    return found == results_.end() ? nullptr : &found->second;
+}
+
+std::vector<const RunHarm*> RowRuns::unchanged(std::size_t row) const {
+    std::vector<const RunHarm*> runs;
+    while (const RunHarm* next = find({kUnchanged, row, runs.size()})) runs.push_back(next);
+    return runs;
+}
+
+}  // namespace assize::scenarios::audit

@@ -1,0 +1,67 @@
+#pragma once
+
+#include <compare>
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <optional>
+#include <span>
+#include <vector>
+
+#include "scenarios/batch/attempt.h"
+#include "scenarios/plan/plan.h"
+#include "scenarios/tools/audit/cluster/small_cluster.h"
+#include "scenarios/tools/audit/search/run_harm.h"
+
+namespace assize::scenarios::audit {
+
+/// The runs of an audit, on the user's cluster and on changed ones. Each is run once.
+class RowRuns {
+public:
+    static constexpr std::size_t kUnchanged = 0;  // The number of the user's cluster.
+    static inline const AttemptLimits kLimits{.judged = Judged::kAll};
+
+    struct Job {
+        std::size_t cluster;
+        std::size_t row;  // Index in rows_of().
+        std::size_t run;  // From 0. Its seed is the first seed plus this.
+        auto operator<=>(const Job&) const = default;
+    };
+    /// Returns true if work should end. Called at least ten times a second.
+    using Stop = std::function<bool()>;
+
+    /// Requires: `cluster` is small_cluster_of(`deployment`), and `deployment` outlives this.
+    RowRuns(const Deployment& deployment, SmallCluster cluster, std::uint64_t seed, int workers);
+
+    const Deployment& deployment() const { return deployment_; }
+    const SmallCluster& cluster() const { return clusters_[kUnchanged]; }
+    KafkaVersion release() const { return release_; }
+    std::size_t workers() const { return static_cast<std::size_t>(workers_); }
+    /// Returns a number of jobs with which run() keeps the workers busy for most of its time.
+    std::size_t batch_size() const { return 8 * workers(); }
+
+    /// Returns the number of the cluster after the changes; equal clusters have the same. None if
+    /// Kafka would reject them.
+    std::optional<std::size_t> cluster_with(std::span<const Change> changes);
+    Plan plan(const Job& job) const;
+
+    /// Runs the jobs that have no result yet, in that order. Returns false if it was stopped.
+    bool run(std::vector<Job> jobs, const Stop& stop);
+    /// Returns null unless the job has been run.
+    const RunHarm* find(const Job& job) const;
+    /// Returns the results of a row on the user's cluster, up to the first that is missing.
+    std::vector<const RunHarm*> unchanged(std::size_t row) const;
+    std::size_t count() const { return results_.size(); }
+
+private:
+    const Deployment& deployment_;
+    const KafkaVersion release_;
+    const std::vector<Row> rows_;
+    const std::uint64_t seed_;
+    const int workers_;
+    std::vector<SmallCluster> clusters_;
+    std::map<Job, RunHarm> results_;
+};
+
+}  // namespace assize::scenarios::audit

@@ -1,0 +1,221 @@
+#include "scenarios/tools/audit/search/run_audit.h"
+
+#include <fmt/format.h>
+#include <poll.h>
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+#include "scenarios/format/plan_file.h"
+#include "scenarios/os/output_file.h"
+#include "scenarios/tools/audit/cluster/fault_rows.h"
+#include "scenarios/tools/audit/search/examples.h"
+#include "scenarios/tools/audit/search/fix_search.h"
+#include "sim/stable_sort.h"
+
+namespace assize::scenarios::audit {
+
+namespace {
+
+constexpr std::size_t kLeastRunsOfRow = 20;
+
+// The ends of the steps, in thousandths of the budget. A step that ends early leaves its time to
+// the next one. The rest of the budget is for the caller's reports.
+constexpr std::int64_t kFirstTableUntil = 230;
+constexpr std::int64_t kLeastRunsUntil = 500;
+constexpr std::int64_t kMoreRunsUntil = 650;  // With their fixes, by estimate.
+constexpr std::int64_t kFixesUntil = 750;
+constexpr std::int64_t kShrinkingUntil = 880;
+constexpr std::int64_t kLastFixesUntil = 950;
+constexpr std::int64_t kDrawingUntil = 975;
+
+class Auditor {
+public:
+    Auditor(const Deployment& deployment, const SmallCluster& cluster, const AuditOptions& options)
+        : options_(options),
+          result_(result_before_runs(deployment, cluster)),
+          runs_(deployment, cluster, options.seed, options.workers),
+          fixes_(runs_) {}
+
+    sim::Result<AuditResult, std::string> go();
+
+private:
+    std::int64_t used() const;
+    RowRuns::Stop until(std::int64_t end, std::string step);
+    bool run_rows(std::size_t runs, std::int64_t end);
+    void count_runs();
+    sim::Result<void, std::string> list_bugs();
+
+    const AuditOptions& options_;
+    AuditResult result_;
+    RowRuns runs_;
+    FixSearch fixes_;
+    std::optional<Examples> examples_;
+};
+
+/// Returns the thousandths of the budget that have passed; 0 without a budget.
+std::int64_t Auditor::used() const {
+    if (!options_.budget_seconds) return 0;
+    return options_.clock.elapsed_ns() / 1'000'000 / *options_.budget_seconds;
+}
+
+RowRuns::Stop Auditor::until(std::int64_t end, std::string step) {
+    return [this, end, step = std::move(step)] {
+        if (options_.interrupted && options_.interrupted()) return true;
+        if (options_.on_progress) options_.on_progress(step, runs_.count());
+        if (examples_) examples_->draw();
+        return used() >= end;
+    };
+}
+
+/// Brings each row to so many runs. Returns false if the time was too short.
+bool Auditor::run_rows(std::size_t runs, std::int64_t end) {
+    const RowRuns::Stop stop = until(end, fmt::format("{} runs of each fault", runs));
+    // The last batch begins early enough to end, so that all rows have the same number of runs.
+    std::int64_t of_batch = 0;
+    std::size_t run = 0;
+    bool has_ended = true;
+    while (has_ended && run < runs && used() + 2 * of_batch < end) {
+        std::vector<RowRuns::Job> jobs;
+        for (; run < runs && jobs.size() < runs_.batch_size(); ++run) {
+            for (std::size_t row = 0; row < result_.rows.size(); ++row) {
+                if (!result_.rows[row].not_applicable.empty()) continue;
+                jobs.push_back({RowRuns::kUnchanged, row, run});
+            }
+        }
+        const std::int64_t begin = used();
+        has_ended = runs_.run(std::move(jobs), stop);
+        of_batch = used() - begin;
+    }
+    count_runs();
+    return has_ended && run == runs;
+}
+
+void Auditor::count_runs() {
+    std::size_t most = 1;
+    for (std::size_t index = 0; index < result_.rows.size(); ++index) {
+        const std::vector<const RunHarm*> runs = runs_.unchanged(index);
+        most = std::max(most, runs.size());
+        Row& row = result_.rows[index];
+        row.runs = std::ranges::count_if(runs, &RunHarm::has_verdict);
+        row.undecided = std::ssize(runs) - row.runs;
+        row.unchecked = std::ranges::count_if(runs, &RunHarm::is_unchecked);
+        if (row.unchecked > 0) {
+            row.why_unchecked =
+                (*std::ranges::find_if(runs, &RunHarm::is_unchecked))->why_unchecked;
+        }
+        for (std::size_t column = 0; column < kHarms; ++column) {
+            Cell& cell = row.cells[column] = {};
+            std::set<std::string> topics;
+            for (const RunHarm* run : runs) {
+                const RunHarm::Column& found = run->columns[column];
+                cell.longest = std::max(cell.longest, found.longest);
+                if (found.cause.empty()) continue;
+                ++cell.runs;
+                cell.cause = found.cause;
+                cell.remedy = Cell::Remedy::kOutOfTime;
+                topics.insert(found.topics.begin(), found.topics.end());
+            }
+            for (std::size_t group = 0; group < result_.groups.size(); ++group) {
+                if (topics.contains(result_.groups[group].simulated)) cell.groups.push_back(group);
+            }
+        }
+    }
+    result_.reproduce =
+        fmt::format("{} --seed {} --runs {}", options_.command, options_.seed, most);
+}
+
+/// Lists each bug once, with the plan of the first run that met it. Violations without a known
+/// cause may be of different bugs, so they are listed for each row.
+sim::Result<void, std::string> Auditor::list_bugs() {
+    std::vector<KnownBug>& bugs = result_.known_bugs;
+    for (std::size_t row = 0; row < result_.rows.size(); ++row) {
+        const std::string& fault = result_.rows[row].fault;
+        const std::vector<const RunHarm*> runs = runs_.unchanged(row);
+        std::set<std::string> counted;  // The caveats that name this row.
+        for (std::size_t run = 0; run < runs.size(); ++run) {
+            for (KnownBug met : runs[run]->bugs) {
+                const auto listed = std::ranges::find_if(bugs, [&](const KnownBug& each) {
+                    return each.caveat == met.caveat &&
+                           (!met.caveat.empty() || each.fault == fault);
+                });
+                if (listed != bugs.end()) {
+                    ++listed->runs;
+                    if (counted.insert(met.caveat).second) listed->fault += ", " + fault;
+                    continue;
+                }
+                const std::string name = met.caveat.empty() ? "unknown-cause" : met.caveat;
+                counted.insert(met.caveat);
+                met.fault = fault;
+                met.runs = 1;
+                met.plan = (options_.folder / fmt::format("{}-{}.toml", fault, name)).string();
+                const Plan plan = runs_.plan({RowRuns::kUnchanged, row, run});
+                if (auto written = write_whole_file(met.plan, to_toml(plan)); !written) {
+                    if (!is_out_of_space(written.error())) return written;
+                    result_.file_error = written.error();
+                }
+                bugs.push_back(std::move(met));
+            }
+        }
+    }
+    return {};
+}
+
+sim::Result<AuditResult, std::string> Auditor::go() {
+    auto runs = options_.runs ? static_cast<std::size_t>(*options_.runs) : kLeastRunsOfRow;
+    run_rows(runs, kFirstTableUntil);
+    if (options_.on_first_table) options_.on_first_table(result_);
+    bool has_time = run_rows(runs, kLeastRunsUntil);
+    const RowRuns::Stop stop_fixes = until(kFixesUntil, "trying changes of settings");
+    // The time of a round is about proportional to its runs, and earlier runs are not repeated.
+    while (fixes_.search(result_, stop_fixes) && has_time && !options_.runs) {
+        const auto percent = std::min<std::int64_t>(200, 100 * kMoreRunsUntil / (used() + 1));
+        if (percent < 125) break;
+        runs = runs * static_cast<std::size_t>(percent) / 100;
+        has_time = run_rows(runs, kMoreRunsUntil);
+    }
+    if (auto listed = list_bugs(); !listed) return sim::Failure(std::move(listed.error()));
+
+    examples_.emplace(runs_, result_, options_.folder, options_.program, options_.workers);
+    const std::string step = "shrinking and drawing examples";
+    const RowRuns::Stop stop = until(kDrawingUntil, step);
+    while (const auto left = static_cast<std::int64_t>(examples_->left())) {
+        const std::int64_t now = used();
+        // Rounded up, since no time would be left for each of very many examples.
+        const std::int64_t end =
+            std::min(kShrinkingUntil, now + (kShrinkingUntil - now) / left + 1);
+        auto written =
+            examples_->write_next(static_cast<std::int64_t>(runs), until(end, step), stop);
+        if (!written) return sim::Failure(std::move(written.error()));
+        // A timeline is worth more than a smaller plan, so shrinking waits for the drawings.
+        while (!stop() && examples_->draw() > (left > 1 ? runs_.workers() : 0))
+            poll(nullptr, 0, 10);
+    }
+    fixes_.search(result_, until(kLastFixesUntil, "trying changes of settings"));
+    result_.is_completed = !options_.interrupted || !options_.interrupted();
+    return std::move(result_);
+}
+
+}  // namespace
+
+AuditResult result_before_runs(const Deployment& deployment, const SmallCluster& cluster) {
+    AuditResult result{
+        .deployment = deployment, .groups = cluster.groups, .rows = rows_of(cluster)};
+    result.topics_left_out = cluster.topics_left_out;
+    const auto add = [](std::vector<Note>& notes, const std::vector<Note>& more) {
+        notes.insert(notes.end(), more.begin(), more.end());
+        sim::stable_sort(notes, {}, &Note::weight);
+    };
+    add(result.deployment.assumed, cluster.assumed);
+    add(result.deployment.ignored, cluster.ignored);
+    return result;
+}
+
+sim::Result<AuditResult, std::string> run_audit(const Deployment& deployment,
+                                                const SmallCluster& cluster,
+                                                const AuditOptions& options) {
+    return Auditor(deployment, cluster, options).go();
+}
+
+}  // namespace assize::scenarios::audit

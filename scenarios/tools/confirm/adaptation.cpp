@@ -1,0 +1,137 @@
+#include "scenarios/tools/confirm/adaptation.h"
+
+#include <algorithm>
+#include <array>
+#include <iterator>
+#include <numeric>
+#include <utility>
+
+#include "scenarios/format/plan_file.h"
+#include "scenarios/real/refusals.h"
+#include "scenarios/tools/confirm/stretched_times.h"
+#include "scenarios/tools/confirm/visible_triggers.h"
+
+namespace assize::scenarios::confirm {
+
+namespace {
+
+/// Returns the refusals that no change of a trigger avoids.
+std::vector<FileError> lasting_refusals(Plan plan, std::string_view path) {
+    for (FaultPlan& fault : plan.faults) fault.begins = AtTime{sim::Duration::zero()};
+    return real::refusals_of(plan, path);
+}
+
+sim::Result<Anomaly, std::string> anomaly_in_model(const Plan& plan, std::string_view caveat) {
+    const RunResult whole = run(plan);
+    if (whole.lacks_verdict()) return sim::Failure(whole.errors.front().what);
+    auto anomaly = anomaly_of(whole.verdict, rehearse(plan, 0).verdict, caveat);
+    // Some bugs need no fault, so only a lack of progress that nothing promises can be trivial.
+    if (!anomaly || anomaly->stalled.empty() || anomaly->not_promised.empty()) return anomaly;
+    Plan calm = plan;
+    calm.faults.clear();
+    // The plan may lack a topic now that other parts of it name.
+    if (!read_plan(to_toml(calm), "") || !shows(*anomaly, rehearse(calm, 0).verdict))
+        return anomaly;
+    return sim::Failure("the plan itself causes " + to_words(*anomaly) +
+                        ": the model shows it without any fault, so there is nothing to confirm. " +
+                        anomaly->not_promised);
+}
+
+/// Returns the plans to choose from, the shortest first.
+std::vector<ChangedPlan> candidates_for(Plan plan) {
+    plan.expect.clear();
+    plan.expected_caveats.clear();
+    plan.limits.clear();
+    const ChangedPlan at_messages = with_visible_triggers(plan, Substitute::kMessage);
+    const ChangedPlan at_times = with_visible_triggers(plan, Substitute::kTime);
+    std::vector<ChangedPlan> all = stretchings_of(at_messages);
+    if (at_times.plan != at_messages.plan)
+        std::ranges::move(stretchings_of(at_times), std::back_inserter(all));
+    std::ranges::stable_sort(all, {}, [](const ChangedPlan& each) {
+        return each.plan.phases.warm_up + each.plan.phases.faults;
+    });
+    return all;
+}
+
+/// Returns the number of rehearsals that show the anomaly; none if it is not above `to_beat`.
+std::optional<int> times_shown(const Plan& plan, const Anomaly& anomaly, int to_beat) {
+    int possible = kRehearsals;
+    for (int number = 0; number < kRehearsals && possible > to_beat; ++number) {
+        const RunResult result = rehearse(plan, number);
+        if (result.lacks_verdict() || !shows(anomaly, result.verdict)) possible -= 1;
+    }
+    return possible > to_beat ? std::optional(possible) : std::nullopt;
+}
+
+/// Returns the indexes of the faults. A control run says the most if it differs least, so the
+/// mildest fault comes first, and of equal ones the last.
+std::vector<std::size_t> mildest_first(const std::vector<FaultPlan>& faults) {
+    using enum model::FaultArea;
+    const auto weight = [&](std::size_t index) {
+        constexpr std::array kByWeight{kOperator, kNetwork, kPause};
+        const FaultAction& action = faults[index].action;
+        if (std::holds_alternative<fault::Message>(action)) return std::ptrdiff_t{-1};
+        return std::ranges::find(kByWeight, kind_of(action).area) - kByWeight.begin();
+    };
+    std::vector<std::size_t> indexes(faults.size());
+    std::iota(indexes.rbegin(), indexes.rend(), 0);
+    std::ranges::stable_sort(indexes, {}, weight);
+    return indexes;
+}
+
+Control without_fault(const Plan& plan, std::size_t index) {
+    Control control{plan, index, fault_lines_of(plan).at(index)};
+    control.plan.faults.erase(control.plan.faults.begin() + static_cast<std::ptrdiff_t>(index));
+    // The missing fault can leave others without an effect.
+    for (FaultPlan& fault : control.plan.faults) fault.optional = true;
+    return control;
+}
+
+enum class ControlRuns : std::uint8_t { kUnfit, kBreakOtherPromises, kHold };
+
+ControlRuns try_control(const Plan& plan, const Anomaly& anomaly) {
+    // The plan may lack a topic now that other parts of it name.
+    if (!read_plan(to_toml(plan), "")) return ControlRuns::kUnfit;
+    ControlRuns runs = ControlRuns::kHold;
+    for (int number = 0; number < kRehearsals; ++number) {
+        const RunResult result = rehearse(plan, number);
+        if (result.lacks_verdict() || shows(anomaly, result.verdict)) return ControlRuns::kUnfit;
+        if (result.verdict.result != checkers::Result::kHeld)
+            runs = ControlRuns::kBreakOtherPromises;
+    }
+    return runs;
+}
+
+std::optional<Control> control_for(const Plan& plan, const Anomaly& anomaly) {
+    std::optional<Control> second_best;
+    for (const std::size_t index : mildest_first(plan.faults)) {
+        Control control = without_fault(plan, index);
+        const ControlRuns runs = try_control(control.plan, anomaly);
+        if (runs == ControlRuns::kHold) return control;
+        if (runs != ControlRuns::kUnfit && !second_best) second_best = std::move(control);
+    }
+    return second_best;
+}
+
+}  // namespace
+
+sim::Result<Adaptation, Obstacle> adapt(const Plan& plan, std::string_view path,
+                                        std::string_view caveat) {
+    if (auto refusals = lasting_refusals(plan, path); !refusals.empty())
+        return sim::Failure(Obstacle{Obstacle::Kind::kRefused, std::move(refusals)});
+    if (caveat.empty() && !plan.expected_caveats.empty()) caveat = plan.expected_caveats.front();
+    const auto anomaly = anomaly_in_model(plan, caveat);
+    if (!anomaly) {
+        const FileError reason{.path = std::string(path), .message = anomaly.error()};
+        return sim::Failure(Obstacle{Obstacle::Kind::kNothingToSee, {reason}});
+    }
+    Adaptation best{.anomaly = *anomaly, .plan = {}, .changes = {}, .shown = -1};
+    for (ChangedPlan& candidate : candidates_for(plan)) {
+        if (const auto shown = times_shown(candidate.plan, *anomaly, best.shown))
+            best = {*anomaly, std::move(candidate.plan), std::move(candidate.changes), *shown};
+    }
+    if (best.shown > 0) best.control = control_for(best.plan, *anomaly);
+    return best;
+}
+
+}  // namespace assize::scenarios::confirm

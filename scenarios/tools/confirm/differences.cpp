@@ -1,0 +1,115 @@
+#include "scenarios/tools/confirm/differences.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <map>
+#include <span>
+
+#include "scenarios/tools/inspect/fault_list.h"
+
+namespace assize::scenarios::confirm {
+
+namespace {
+
+constexpr std::size_t kDifferencesMost = 4;
+constexpr std::string_view kLeadersOf = "leaders of ";
+constexpr std::string_view kKindsWithErrors[] = {
+    "call_failed",           "offset_commit_ended", "operator_answered", "producer_batch_retried",
+    "producer_batch_failed", "producer_failed",     "transaction_ended"};
+
+/// The leaders of a partition, or the errors of a client.
+struct ValueSequence {
+    std::vector<std::string> values;
+    std::vector<sim::Duration> times;  // Of each value, from the start of the faults.
+};
+
+/// Returns the error that a client got in an event; empty for all other events.
+std::string_view client_error_in(const reports::EventLog& log, std::size_t index) {
+    if (std::ranges::count(kKindsWithErrors, log.kind_of(index)) == 0) return {};
+    return log.text(index, "error").value_or("");
+}
+
+/// Returns the sequences of a run by their titles: "leaders of orders-0", "errors of producer-1".
+std::map<std::string, ValueSequence> sequences_in(const reports::EventLog& log) {
+    const sim::Instant start = start_of_faults(log).value_or(sim::Instant::origin());
+    std::map<std::string, ValueSequence> sequences;
+    for (std::size_t i = 0; i < log.size(); ++i) {
+        const auto add = [&](ValueSequence& sequence, std::string value) {
+            sequence.values.push_back(std::move(value));
+            sequence.times.push_back(log[i].at - start);
+        };
+        const std::string_view kind = log.kind_of(i);
+        if (kind == "partition_changed") {
+            ValueSequence& leaders =
+                sequences[fmt::format("{}{}-{}", kLeadersOf, log.text(i, "topic").value_or(""),
+                                      log.number(i, "partition").value_or(0))];
+            if (log[i].at < start) leaders = {};
+            const auto id = log.number(i, "leader");
+            const std::string leader = id ? std::to_string(*id) : "none";
+            if (leaders.values.empty() ? id.has_value() : leaders.values.back() != leader)
+                add(leaders, leader);
+        } else if (const std::string error(client_error_in(log, i));
+                   !error.empty() && log[i].at >= start) {
+            ValueSequence& errors = sequences[fmt::format("errors of {}", log.process_of(i))];
+            if (std::ranges::count(errors.values, error) == 0) add(errors, error);
+        }
+    }
+    return sequences;
+}
+
+/// Returns the number of values with which both sequences begin.
+std::size_t common_length(const std::string& title, const std::vector<std::string>& one,
+                          const std::vector<std::string>& other) {
+    // Kafka places replicas at random, so a leader is known by the place of its first term.
+    const auto identity = [&](const std::vector<std::string>& values, std::size_t place) {
+        if (!title.starts_with(kLeadersOf) || values[place] == "none") return values[place];
+        return std::to_string(std::ranges::find(values, values[place]) - values.begin());
+    };
+    std::size_t length = 0;
+    while (length < std::min(one.size(), other.size()) &&
+           identity(one, length) == identity(other, length)) {
+        ++length;
+    }
+    return length;
+}
+
+/// Returns the values around a place: "..., 1, none, 2".
+std::string values_around(const std::vector<std::string>& values, std::size_t place) {
+    if (values.empty()) return "none";
+    const std::size_t begin = place - std::min<std::size_t>(place, 4);
+    const std::size_t end = std::min(place + 3, values.size());
+    return fmt::format("{}{}{}", begin > 0 ? "..., " : "",
+                       fmt::join(std::span(values).subspan(begin, end - begin), ", "),
+                       end < values.size() ? ", ..." : "");
+}
+
+}  // namespace
+
+std::vector<std::string> differences(const reports::EventLog& model,
+                                     const reports::EventLog& real) {
+    auto of_model = sequences_in(model);
+    auto of_real = sequences_in(real);
+    for (const auto& each : of_real) of_model.try_emplace(each.first);
+    std::multimap<sim::Duration, std::string> by_time;
+    for (const auto& [title, one] : of_model) {
+        const ValueSequence& other = of_real[title];
+        // The internal topics of the two targets need not have the same partitions.
+        if (title.starts_with(kLeadersOf) && (one.values.empty() || other.values.empty())) continue;
+        const std::size_t same = common_length(title, one.values, other.values);
+        if (same == std::max(one.values.size(), other.values.size())) continue;
+        by_time.emplace(
+            (same < one.times.size() ? one : other).times[same],
+            fmt::format("{}: {} on the model; {} on Kafka", title, values_around(one.values, same),
+                        values_around(other.values, same)));
+    }
+    std::vector<std::string> sentences;
+    for (const auto& each : by_time) {
+        if (sentences.size() < kDifferencesMost) sentences.push_back(each.second);
+    }
+    if (sentences.empty()) return {"the leaders and the errors of clients are those of the model"};
+    return sentences;
+}
+
+}  // namespace assize::scenarios::confirm

@@ -1,0 +1,31 @@
+#pragma once
+
+#include <string>
+
+#include "scenarios/batch/attempt.h"
+#include "scenarios/batch/outcome.h"
+#include "scenarios/plan/plan.h"
+#include "scenarios/tools/run/load_plan.h"
+#include "sim/result.h"
+
+namespace assize::scenarios {
+
+/// A plan whose run fails.
+struct FailingPlan {
+    std::string path;  // Of the plan file.
+    Plan plan;
+    Failure failure;
+};
+
+/// Returns the path of a plan, given itself or the folder of a run.
+std::string plan_path_of(const std::string& run_or_plan);
+
+/// Reads a plan, or that of a run folder, and runs it in another process. `property`: the failure
+/// to return; if it is empty, the leading one.
+/// Fails: kBadInput if there is no such plan, or its run has no verdict; kNothingRan if it has no
+/// such failure.
+sim::Result<FailingPlan, LoadError> find_failing_plan(const std::string& run_or_plan,
+                                                      const std::string& property,
+                                                      const AttemptLimits& limits);
+
+}  // namespace assize::scenarios

@@ -1,0 +1,277 @@
+#include "scenarios/tools/hunt/hunt.h"
+
+#include <algorithm>
+#include <deque>
+#include <map>
+#include <optional>
+#include <utility>
+
+#include "scenarios/batch/workers/rank_pool.h"
+#include "scenarios/batch/workers/rank_service.h"
+#include "scenarios/batch/workers/workers.h"
+#include "scenarios/os/stopwatch.h"
+#include "scenarios/tools/hunt/findings.h"
+#include "scenarios/tools/hunt/single_faults.h"
+
+namespace assize::scenarios {
+
+namespace {
+
+constexpr std::int64_t kNsPerSecond = 1'000'000'000;
+/// Passing runs that are run again: one of so many.
+constexpr std::uint64_t kRepeatEvery = 64;
+/// Parts of the budget, in percent. Runs end before all of it is over, so that results are written
+/// in time; and earlier if there is a failure to shrink.
+constexpr std::int64_t kSearchPart = 95;
+constexpr std::int64_t kSearchPartWithFailures = 70;
+/// The part for single kinds of faults, at the end of the search.
+constexpr std::int64_t kSingleFaultsPart = 15;
+/// The time to shrink one kind of failure if there is no budget.
+constexpr std::int64_t kShrinkSeconds = 60;
+/// In a short budget some kinds are shrunk rather than none.
+constexpr std::int64_t kLeastShrinkSeconds = 5;
+
+/// Numbers the runs of a hunt: first the plans of the corpus, then fresh seeds.
+class HuntJobs {
+public:
+    /// Requires: `options` outlives this.
+    explicit HuntJobs(const HuntOptions& options)
+        : options_(options), replays_(options.shard.index == 0 ? options.corpus.size() : 0) {}
+
+    bool is_replay(std::uint64_t job) const { return job < replays_; }
+    const CorpusEntry& corpus_entry(std::uint64_t job) const { return options_.corpus.at(job); }
+    /// Requires: `job` is no replay.
+    std::uint64_t run(std::uint64_t job) const { return job - replays_; }
+    std::uint64_t seed(std::uint64_t job) const { return seed_of_run(run(job)); }
+    std::uint64_t seed_of_run(std::uint64_t number) const {
+        return options_.seed + number * options_.shard.count + options_.shard.index;
+    }
+    /// The plans of the corpus expect their failures, which count here all the same.
+    Plan plan(std::uint64_t job) const {
+        if (!is_replay(job)) return options_.source.plan(seed(job));
+        Plan plan = corpus_entry(job).plan;
+        std::erase_if(plan.expect,
+                      [](auto& each) { return each.second != checkers::Status::kHeld; });
+        // A scenario has expected this guarantee to hold, although nothing promises it.
+        const std::string& property = corpus_entry(job).failure.property;
+        if (corpus_entry(job).judged() == Judged::kAll && checkers::find_property(property))
+            plan.expect[property] = checkers::Status::kHeld;
+        plan.expected_caveats.clear();
+        return plan;
+    }
+
+private:
+    const HuntOptions& options_;
+    const std::uint64_t replays_;
+};
+
+bool is_same(const Outcome& first, const Outcome& second) {
+    using enum Outcome::Ending;
+    if (first.ending == kOverLimit || second.ending == kOverLimit) return true;  // Of real time.
+    return first.trace_hash == second.trace_hash && first.ending == second.ending;
+}
+
+Workers::Options workers_for(const HuntOptions& options) {
+    Workers::Options workers{.count = options.workers,
+                             .limits = options.of_run,
+                             .wall_seconds = options.wall_seconds_of_run};
+    if (options.ranks) workers.poll_ms = kRankPollMs;
+    workers.limits.has_features = options.source.has_growth;
+    return workers;
+}
+
+class Hunt {
+public:
+    explicit Hunt(const HuntOptions& options)
+        : options_(options), jobs_(options), findings_(options) {}
+
+    HuntResult go();
+
+private:
+    void search();
+    void search_with(JobPool& workers);
+    std::optional<std::uint64_t> next_job();
+    void add(std::uint64_t job, Outcome outcome);
+    bool deserves_second_run(std::uint64_t job, const Outcome& outcome) const;
+    bool has_losses_to_explain() const;
+    void explain_losses();
+    void shrink_all();
+    std::int64_t seconds_to_shrink(std::size_t kinds) const;
+
+    bool is_interrupted();
+    bool has_to_stop();
+    std::int64_t search_part() const;
+    bool is_over(std::int64_t percent_of_budget) const;
+
+    const HuntOptions& options_;
+    const HuntJobs jobs_;
+    const Stopwatch stopwatch_;
+    Findings findings_;
+    std::uint64_t next_ = 0;
+    std::map<std::uint64_t, Outcome> first_outcomes_;  // Of the jobs that are run again.
+    std::deque<std::uint64_t> repeats_;                // Those that have to begin yet.
+};
+
+HuntResult Hunt::go() {
+    search();
+    if (has_losses_to_explain() && !is_interrupted()) explain_losses();
+    if (options_.shrink && !is_interrupted()) shrink_all();
+    findings_.result().wall_ns = stopwatch_.elapsed_ns();
+    findings_.result().parts.front().has_ended = true;
+    return std::move(findings_.result());
+}
+
+void Hunt::search() {
+    Workers local(workers_for(options_), [this](std::uint64_t job) { return jobs_.plan(job); });
+    if (!options_.ranks) return search_with(local);
+    RankPool all(*options_.ranks, local, [this](std::uint64_t job) {
+        return jobs_.is_replay(job) ? std::nullopt : std::optional(jobs_.seed(job));
+    });
+    search_with(all);
+}
+
+void Hunt::search_with(JobPool& workers) {
+    for (;;) {
+        while (workers.has_room()) {
+            const auto job = next_job();
+            if (!job) break;
+            workers.give(*job);
+        }
+        auto done = workers.take([this] { return has_to_stop(); });
+        if (!done) return;
+        add(done->job, std::move(done->outcome));
+    }
+}
+
+/// Returns none if no further run has to begin.
+std::optional<std::uint64_t> Hunt::next_job() {
+    if (!repeats_.empty()) {
+        const std::uint64_t job = repeats_.front();
+        repeats_.pop_front();
+        return job;
+    }
+    if (jobs_.is_replay(next_)) return next_++;
+    const HuntLimits& limits = options_.limits;
+    if (limits.kinds && findings_.new_kinds() >= *limits.kinds) return std::nullopt;
+    const std::uint64_t before = jobs_.seed(next_) - options_.seed;  // Runs of all shards.
+    if (limits.runs && before >= static_cast<std::uint64_t>(*limits.runs)) return std::nullopt;
+    return next_++;
+}
+
+void Hunt::add(std::uint64_t job, Outcome outcome) {
+    if (const auto first = first_outcomes_.extract(job)) {
+        ++findings_.result().repeated;
+        if (!is_same(first.mapped(), outcome)) {
+            findings_.add_difference(jobs_.plan(job),
+                                     jobs_.is_replay(job) ? &jobs_.corpus_entry(job) : nullptr,
+                                     first.mapped(), outcome);
+        }
+        return;
+    }
+    if (jobs_.is_replay(job)) {
+        findings_.add_replayed(jobs_.corpus_entry(job), outcome);
+    } else {
+        findings_.add_fresh(jobs_.seed(job), outcome);
+    }
+    if (!deserves_second_run(job, outcome)) return;
+    first_outcomes_.emplace(job, std::move(outcome));
+    repeats_.push_back(job);
+}
+
+bool Hunt::deserves_second_run(std::uint64_t job, const Outcome& outcome) const {
+    if (!outcome.failures.empty()) return true;
+    if (jobs_.is_replay(job))
+        return jobs_.corpus_entry(job).failure.property == kDeterminismProperty;
+    return jobs_.run(job) % kRepeatEvery == 0;
+}
+
+// --- The faults that lose records.
+
+/// The swarm draws another configuration for each run, so only a scenario has one answer.
+bool Hunt::has_losses_to_explain() const {
+    const auto& seeds = findings_.result().loss_seeds;
+    return !seeds.empty() && !options_.source.file(seeds.front()).empty();
+}
+
+void Hunt::explain_losses() {
+    HuntResult& result = findings_.result();
+    // The first seeds follow those with a loss, for the kinds that these lack.
+    std::vector<std::uint64_t> seeds = result.loss_seeds;
+    for (std::uint64_t run = 0; std::cmp_less(run, result.runs) && run < kLossSeeds; ++run) {
+        const std::uint64_t seed = jobs_.seed_of_run(run);
+        if (std::ranges::count(seeds, seed) == 0) seeds.push_back(seed);
+    }
+    result.single_faults =
+        try_single_faults(options_.source.plan, seeds, workers_for(options_),
+                          [this] { return is_interrupted() || is_over(search_part()); });
+}
+
+// --- Shrinking.
+
+bool can_shrink(const FailureKind& kind) {
+    return !kind.was_known && kind.failure.property != kDeterminismProperty &&
+           !kind.failure.signature.ends_with(kNotAsExpected);
+}
+
+void Hunt::shrink_all() {
+    const std::vector<FailureKind> kinds = findings_.result().kinds;
+    auto left = static_cast<std::size_t>(std::ranges::count_if(kinds, can_shrink));
+    for (std::size_t i = 0; i < kinds.size(); ++i) {
+        if (!can_shrink(kinds[i])) continue;
+        const std::int64_t seconds = seconds_to_shrink(left--);
+        if (seconds <= 0 || is_interrupted()) return;
+        const ShrinkOptions options{.workers = options_.workers,
+                                    .limits = options_.of_run,
+                                    .interrupted = [this] { return is_interrupted(); },
+                                    .wall_seconds = static_cast<int>(seconds),
+                                    .judged = options_.of_run.judged};
+        const Plan& plan = findings_.plan_of(kinds[i]);
+        findings_.add_shrunk(i, options_.shrink(plan, kinds[i].failure, options));
+    }
+}
+
+/// Returns the time for the next one of so many kinds.
+std::int64_t Hunt::seconds_to_shrink(std::size_t kinds) const {
+    if (!options_.limits.budget_seconds) return kShrinkSeconds;
+    const std::int64_t end = *options_.limits.budget_seconds * kNsPerSecond * kSearchPart / 100;
+    const std::int64_t left = (end - stopwatch_.elapsed_ns()) / kNsPerSecond;
+    return std::min(left, std::max(left / static_cast<std::int64_t>(kinds), kLeastShrinkSeconds));
+}
+
+// --- The end.
+
+bool Hunt::is_interrupted() {
+    HuntResult& result = findings_.result();
+    result.wall_ns = stopwatch_.elapsed_ns();
+    if (options_.on_progress) options_.on_progress(result);
+    if (options_.interrupted && options_.interrupted()) result.interrupted = true;
+    return result.interrupted;
+}
+
+bool Hunt::has_to_stop() {
+    return is_interrupted() ||
+           is_over(search_part() - (has_losses_to_explain() ? kSingleFaultsPart : 0));
+}
+
+std::int64_t Hunt::search_part() const {
+    const bool has_failures = std::ranges::any_of(findings_.result().kinds, can_shrink);
+    return options_.shrink && has_failures ? kSearchPartWithFailures : kSearchPart;
+}
+
+bool Hunt::is_over(std::int64_t percent_of_budget) const {
+    const auto& budget = options_.limits.budget_seconds;
+    return budget && stopwatch_.elapsed_ns() > *budget * kNsPerSecond * percent_of_budget / 100;
+}
+
+}  // namespace
+
+HuntResult hunt(const HuntOptions& options) {
+    return Hunt(options).go();
+}
+
+bool assist_hunt(const HuntOptions& options) {
+    Workers local(workers_for(options), options.source.plan);
+    return serve_rank_zero(*options.ranks, local, options.workers);
+}
+
+}  // namespace assize::scenarios

@@ -1,0 +1,67 @@
+#include "scenarios/tools/inspect/examined_run.h"
+
+#include <fmt/format.h>
+
+#include <filesystem>
+#include <utility>
+
+#include "scenarios/run/run_folder.h"
+#include "scenarios/tools/run/exit_status.h"
+#include "scenarios/tools/run/live_run.h"
+#include "scenarios/tools/run/saved_run.h"
+#include "scenarios/tools/run/summary.h"
+#include "scenarios/tools/serve/saved_session.h"
+
+namespace assize::scenarios {
+
+namespace fs = std::filesystem;
+
+namespace {
+
+std::string why_no_verdict(const std::string& path, const RunResult& result) {
+    if (result.crash)
+        return fmt::format("{}: the code under test crashed: {}", path, *result.crash);
+    if (!result.file_errors.empty()) return result.file_errors.front();
+    if (result.interrupted) return "interrupted";
+    const std::vector<std::string> errors = errors_in_words(path, result);
+    return errors.empty() ? path + ": nothing ran: no producer sends anything" : errors.front();
+}
+
+}  // namespace
+
+sim::Result<ExaminedRun, LoadError> examine(const Plan& plan, const std::string& path,
+                                            const CommonOptions& common) {
+    const std::string reproduce = command_for({.path = path}, plan.seed);
+    LiveRun live = run_live(plan, {.reproduce = reproduce}, common);
+    if (!live.result.has_verdict() || !live.result.file_errors.empty()) {
+        return sim::Failure(
+            LoadError{exit_code_of(live.result), why_no_verdict(path, live.result)});
+    }
+    return ExaminedRun{.path = path,
+                       .plan = plan,
+                       .summary = summary_of(plan, path, live.result, reproduce),
+                       .log = std::move(live.log)};
+}
+
+sim::Result<ExaminedRun, LoadError> examine(const std::string& path, const CommonOptions& common) {
+    std::error_code ignored;
+    if (!fs::is_directory(path, ignored)) {
+        auto plan = load_plan({.path = path});
+        if (!plan) return sim::Failure(std::move(plan.error()));
+        return examine(*plan, path, common);
+    }
+    const std::string plan_path = (fs::path(path) / kPlanFile).string();
+    if (has_session(plan_path)) return sim::Failure(needs_standalone_plan(plan_path));
+    auto plan = load_plan({.path = plan_path});
+    if (!plan) return sim::Failure(std::move(plan.error()));
+    if (!fs::exists(fs::path(path) / kTraceFile, ignored) && !refuse_real_run(path))
+        return examine(*plan, plan_path, common);
+    auto saved = read_saved_run(path);
+    if (!saved) return sim::Failure(LoadError{ExitCode::kBadInput, std::move(saved.error())});
+    return ExaminedRun{.path = path,
+                       .plan = std::move(*plan),
+                       .summary = std::move(saved->summary),
+                       .log = std::move(saved->log)};
+}
+
+}  // namespace assize::scenarios

@@ -1,0 +1,202 @@
+#include "scenarios/tools/run/live_run.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cstdint>
+#include <memory>
+#include <utility>
+
+#include "reports/outline/outline_recorder.h"
+#include "scenarios/console/interrupt.h"
+#include "scenarios/console/print_error.h"
+#include "scenarios/console/progress.h"
+#include "scenarios/monitor/metrics_history.h"
+#include "scenarios/os/output_file.h"
+#include "scenarios/os/private_folder.h"
+#include "scenarios/run/history_file.h"
+#include "scenarios/run/run_folder.h"
+#include "scenarios/tools/run/crash_guard.h"
+#include "scenarios/tools/run/saved_run.h"
+#include "scenarios/tools/run/seed.h"
+
+namespace assize::scenarios {
+
+namespace {
+
+/// Records the history, and writes it after the run. Adds a note or an error to `outcome`.
+class HistoryKeeper final : public sim::TraceSubscriber {
+public:
+    HistoryKeeper(sim::Trace& trace, const LiveOptions& options, RunResult& outcome)
+        : recorder_(trace, options.history_sends_max), options_(options), outcome_(outcome) {}
+    ~HistoryKeeper() override {
+        if (!recorder_.is_whole()) {
+            outcome_.notes.push_back(
+                fmt::format("history.jsonl was not written, because the run has more than {} "
+                            "sends; to write it, use: assize replay RUN --history FILE",
+                            options_.history_sends_max));
+            return;
+        }
+        const auto written =
+            OutputFile::create(options_.history_file).and_then([&](OutputFile&& file) {
+                recorder_.write_lines([&](std::string_view line) { file.append(line); });
+                return file.write("");
+            });
+        if (!written) outcome_.file_errors.push_back(written.error());
+    }
+    HistoryKeeper(const HistoryKeeper&) = delete;
+    HistoryKeeper& operator=(const HistoryKeeper&) = delete;
+
+    void on_event(const sim::Event&) override {}
+    bool takes_run(const sim::Event&) override { return true; }
+
+private:
+    HistoryRecorder recorder_;
+    const LiveOptions& options_;
+    RunResult& outcome_;
+};
+
+/// Collects metrics during the run, and writes them after it. Adds a note or an error to `outcome`.
+class MetricsKeeper final : public sim::TraceSubscriber {
+public:
+    MetricsKeeper(RunOptions& run, const std::string& path, RunResult& outcome)
+        : path_(path), outcome_(outcome) {
+        run.after_step = [this](const World& world) { history_.after_step(world); };
+    }
+    ~MetricsKeeper() override {
+        if (InterruptGuard::is_interrupt_requested()) return;
+        const auto written = OutputFile::create(path_).and_then(
+            [&](OutputFile&& file) { return history_.write(file); });
+        if (!written) outcome_.file_errors.push_back(written.error());
+        outcome_.notes.push_back(
+            fmt::format("metrics for every {} s of simulated time were written to {}",
+                        history_.interval_seconds(), path_));
+    }
+    MetricsKeeper(const MetricsKeeper&) = delete;
+    MetricsKeeper& operator=(const MetricsKeeper&) = delete;
+
+    void on_event(const sim::Event&) override {}
+
+private:
+    monitor::MetricsHistory history_;
+    const std::string& path_;
+    RunResult& outcome_;
+};
+
+/// Adds the observers that write the optional files of a run.
+void add_file_keepers(RunOptions& run, const LiveOptions& options, RunResult& outcome) {
+    if (!options.history_file.empty()) {
+        run.observers.push_back([&](sim::Trace& trace) {
+            return std::make_unique<HistoryKeeper>(trace, options, outcome);
+        });
+    }
+    if (!options.metrics_file.empty()) {
+        run.observers.push_back([&](sim::Trace&) {
+            return std::make_unique<MetricsKeeper>(run, options.metrics_file, outcome);
+        });
+    }
+}
+
+void note_limit(RunResult& result, const std::string& limit) {
+    const std::string note =
+        fmt::format("the {} its limit: {}",
+                    result.stopped_early ? "run was stopped at" : "session reached", limit);
+    print_error(ExitCode::kUndecided, note);
+    result.notes.insert(result.notes.begin(), note);
+    result.verdict.unknowns.insert(result.verdict.unknowns.begin(), note);
+}
+
+sim::Result<reports::EventLog::Origin, std::string> origin_of(const LiveOptions& options) {
+    if (!options.trace_file.empty()) return reports::EventLog::Origin{.file = options.trace_file};
+    const auto folder = make_private_folder();
+    if (!folder) return sim::Failure(folder.error());
+    return reports::EventLog::Origin{.file = **folder / kTraceFile, .owner = *folder};
+}
+
+bool is_long(const reports::RunOutline& outline, const Limits& limits) {
+    constexpr std::int64_t kEventsMost = 300'000;
+    constexpr std::int64_t kBytesOfEvent = 500;  // In the log, and while its reports are made.
+    return static_cast<std::int64_t>(outline.events) >
+           std::min(kEventsMost, limits.memory_bytes / kBytesOfEvent);
+}
+
+void read_log(const reports::EventLog::Origin& origin, LiveRun& live_run) {
+    RunResult& result = live_run.result;
+    if (result.interrupted || result.stats.events == 0) return;
+    auto excerpt = read_events(origin, result.verdict);
+    if (excerpt) {
+        live_run.log = std::move(excerpt->log);
+    } else {
+        result.file_errors.push_back(excerpt.error());
+    }
+}
+
+}  // namespace
+
+LiveRun run_live(const Plan& plan, const LiveOptions& options, const CommonOptions& common) {
+    LiveRun live_run;
+    auto origin = origin_of(options);
+    RunResult of_files;
+    if (!origin) {
+        of_files.file_errors.push_back(origin.error());
+        origin = reports::EventLog::Origin{};
+    }
+    ProgressLine progress(common, fmt::format("running {}", plan.scenario));
+    RunOptions run_options{.reproduce = options.reproduce,
+                           .trace_file = origin->file.string(),
+                           .external_clients = options.external_clients,
+                           .caveats = options.caveats,
+                           .on_begin = options.on_begin,
+                           .sees_nodes = options.sees_nodes,
+                           .strict = options.strict};
+    const auto outline = std::make_shared<reports::RunOutline>();
+    run_options.observers.push_back([&](sim::Trace& trace) {
+        auto recorder = std::make_unique<reports::OutlineRecorder>(trace, *outline);
+        if (options.on_trace) options.on_trace(trace, *recorder);
+        return recorder;
+    });
+    add_file_keepers(run_options, options, of_files);
+    run_options.interrupted = [&] {
+        if (options.ends_itself) return false;
+        progress.show([&] {
+            return fmt::format("{} events, {} s of {} time", outline->events,
+                               outline->last_ns / sim::Duration::seconds(1).nanoseconds(),
+                               options.run_on_nodes ? "real" : "simulated");
+        });
+        return InterruptGuard::is_interrupt_requested();
+    };
+
+    std::vector<std::string> half_written;
+    if (!origin->file.empty()) half_written.push_back(run_options.trace_file + ".part");
+    if (origin->owner) half_written.push_back(origin->file.parent_path().string());
+    const InterruptGuard interrupt_guard;
+    const CrashGuard crash_guard(
+        fmt::format("assize: the simulation crashed with seed {}\nReproduce:  {}\n",
+                    seed_text(plan.seed), options.reproduce),
+        half_written);
+    LimitGuard limit_guard(options.limits, options.reproduce, half_written);
+    run_options.over_limit = [&](std::uint64_t events) {
+        return limit_guard.step(events) && !options.ends_itself;
+    };
+    run_options.on_last_event = [&] { limit_guard.stop_timer(); };
+    live_run.result =
+        options.run_on_nodes ? options.run_on_nodes(plan, run_options) : run(plan, run_options);
+    for (const std::string& note : of_files.notes) live_run.result.notes.push_back(note);
+    for (const std::string& error : of_files.file_errors)
+        live_run.result.file_errors.push_back(error);
+
+    const auto limit = live_run.result.livelock ? live_run.result.livelock : limit_guard.reached();
+    if (limit && (live_run.result.stopped_early || options.ends_itself)) {
+        note_limit(live_run.result, *limit);
+        live_run.is_at_limit = true;
+    }
+    if (options.amend) options.amend(live_run.result);
+    checkers::settle(live_run.result.verdict);
+    outline->events = live_run.result.stats.events;  // The file ends before the teardown.
+    if (is_long(*outline, options.limits)) origin->outline = outline;
+    live_run.is_brief = !origin->outline && options.is_brief && options.is_brief(live_run.result);
+    if (!live_run.is_brief) read_log(*origin, live_run);
+    return live_run;
+}
+
+}  // namespace assize::scenarios

@@ -1,0 +1,174 @@
+#include "scenarios/tools/run/load_plan.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "scenarios/format/overrides.h"
+#include "scenarios/format/plan_file.h"
+#include "scenarios/format/read_scenario.h"
+#include "scenarios/format/units.h"
+#include "scenarios/generate/swarm/swarm.h"
+#include "scenarios/os/input_file.h"
+#include "scenarios/os/subprocess.h"
+#include "scenarios/plan/caveat_names.h"
+#include "scenarios/plan/cluster_mode.h"
+#include "scenarios/tools/run/scenario_library.h"
+#include "scenarios/tools/run/seed.h"
+
+namespace assize::scenarios {
+
+namespace {
+
+/// The endings of files that are never scenarios, with the command that reads them.
+constexpr std::pair<std::string_view, std::string_view> kInputsOfOtherCommands[] = {
+    {".properties", "audit"},
+    {".yaml", "audit"},
+    {".yml", "audit"},
+    {".edn", "check"},
+    {".jsonl", "check"}};
+
+LoadError bad_input(std::string why) {
+    return {ExitCode::kBadInput, std::move(why)};
+}
+
+/// Applies "phases.faults=20s" or "features.bad_disks=40%". Returns what was expected instead.
+std::optional<std::string> apply_setting(std::string_view setting, SwarmSettings& swarm) {
+    constexpr std::string_view kFeature = "features.";
+    const std::string_view key = setting.substr(0, setting.find('='));
+    const std::string_view value = setting.substr(std::min(key.size() + 1, setting.size()));
+    if (key == "phases.faults") {
+        const auto length = format::read_duration(value);
+        if (!length || *length < kShortestFaultsOfSwarm || *length > sim::Duration::seconds(600)) {
+            return "expected a time from 3s to 600s";
+        }
+        swarm.faults = *length;
+        return std::nullopt;
+    }
+    if (key == "cluster.zookeepers") {
+        const auto is_it = [&](std::int32_t size) { return std::to_string(size) == value; };
+        const auto size = std::ranges::find_if(kEnsembleSizes, is_it);
+        if (size == kEnsembleSizes.end()) return "expected 1, 3 or 5 servers, or 0 for KRaft";
+        swarm.zookeepers = *size;
+        return std::nullopt;
+    }
+    if (key == "cluster.first_broker_id") {
+        if (value != "0" && value != "1") return "expected 0 or 1";
+        swarm.first_broker_id = value == "0" ? 0 : 1;
+        return std::nullopt;
+    }
+    if (!key.starts_with(kFeature)) {
+        return "the swarm is drawn, and takes only phases.faults, cluster.zookeepers, "
+               "cluster.first_broker_id and features.NAME; other settings need a scenario";
+    }
+    const std::string_view name = key.substr(kFeature.size());
+    if (const auto names = feature_names(); std::ranges::count(names, name) == 0) {
+        return fmt::format("expected one of these features: {}", fmt::join(names, ", "));
+    }
+    const auto chance = format::read_percent(value);
+    if (!chance) return "expected a share of the runs, from 0% to 100%";
+    swarm.features.insert_or_assign(std::string(name), *chance);
+    return std::nullopt;
+}
+
+}  // namespace
+
+sim::Result<std::string, LoadError> read_text(const std::string& path) {
+    auto text = read_whole_file(path);
+    if (!text) return sim::Failure(bad_input(std::move(text.error())));
+    return std::move(*text);
+}
+
+sim::Result<std::string, LoadError> read_scenario_text(const std::string& name_or_path) {
+    for (const auto& [suffix, command] : kInputsOfOtherCommands) {
+        if (!name_or_path.ends_with(suffix)) continue;
+        return sim::Failure(bad_input(fmt::format(
+            "{} is not a scenario or a plan, which are TOML files; did you mean: assize {} {}",
+            name_or_path, command, for_shell(name_or_path))));
+    }
+    return find_scenario(name_or_path).map_error(bad_input).and_then(read_text);
+}
+
+sim::Result<BrokerFile, LoadError> read_broker_file(const std::optional<std::string>& path) {
+    if (!path) return BrokerFile();
+    const auto text = read_text(*path);
+    if (!text) return sim::Failure(text.error());
+    auto file = read_server_properties(*text, *path);
+    if (!file) return sim::Failure(bad_input(to_string(file.error())));
+    return std::move(*file);
+}
+
+sim::Result<Plan, LoadError> draw_chosen(const PlanChoice& choice) {
+    if (choice.broker_config) {
+        return sim::Failure(
+            LoadError{ExitCode::kUsage, "--broker-config needs a scenario: the swarm is drawn"});
+    }
+    SwarmSettings swarm{.bug = choice.bug};
+    for (const std::string& setting : choice.settings) {
+        if (const auto expected = apply_setting(setting, swarm)) {
+            Secrets secrets;
+            const std::string shown = format::without_passwords(setting, secrets);
+            return sim::Failure(
+                LoadError{ExitCode::kUsage, fmt::format("--set {}: {}", shown, *expected)});
+        }
+    }
+    return with_bug(draw_plan(choice.seed.value_or(1), swarm), choice.bug);
+}
+
+sim::Result<Plan, LoadError> with_bug(Plan plan, std::optional<model::PlantedBug> bug) {
+    if (!bug) return plan;
+    std::string wrong = validate_bug(*bug, plan.cluster.zookeepers);
+    if (!wrong.empty()) return sim::Failure(bad_input("--bug: " + std::move(wrong)));
+    plan.cluster.bug = bug;
+    return plan;
+}
+
+sim::Result<Plan, LoadError> load_plan(const PlanChoice& choice, Secrets* secrets) {
+    if (choice.path == kSwarmPath) return draw_chosen(choice);
+    const auto text = read_scenario_text(choice.path);
+    if (!text) return sim::Failure(text.error());
+    return load_plan(choice, *text, secrets);
+}
+
+sim::Result<Plan, LoadError> load_plan(const PlanChoice& choice, std::string_view text,
+                                       Secrets* secrets) {
+    const auto broker_file = read_broker_file(choice.broker_config);
+    if (!broker_file) return sim::Failure(broker_file.error());
+    if (is_plan(text)) {
+        auto plan = read_plan(text, choice.path, choice.settings, *broker_file, secrets);
+        if (!plan) return sim::Failure(bad_input(to_string(plan.error())));
+        if (choice.seed) plan->seed = *choice.seed;
+        return with_bug(std::move(*plan), choice.bug);
+    }
+    const auto scenario = read_scenario(text, choice.path, choice.settings, *broker_file, secrets);
+    if (!scenario) return sim::Failure(bad_input(to_string(scenario.error())));
+    return with_bug(plan_of_single_run(*scenario, choice.seed.value_or(scenario->seed)),
+                    choice.bug);
+}
+
+std::string set_options(const PlanChoice& choice) {
+    const auto has_password = [](const std::string& setting) {
+        Secrets unused;
+        return format::without_passwords(setting, unused) != setting;
+    };
+    Secrets secrets;
+    if (std::ranges::any_of(choice.settings, has_password)) (void)load_plan(choice, &secrets);
+    std::string options;
+    for (const std::string& setting : choice.settings) {
+        options += " --set " + for_shell(format::without_passwords(setting, secrets));
+    }
+    return options;
+}
+
+std::string command_for(const PlanChoice& choice, std::uint64_t seed) {
+    std::string command =
+        fmt::format("assize run {} --seed {}", for_shell(choice.path), seed_text(seed));
+    command += set_options(choice);
+    if (choice.broker_config) command += " --broker-config " + for_shell(*choice.broker_config);
+    if (choice.bug) command += fmt::format(" --bug {}", to_string(*choice.bug));
+    return command + policy_options(choice.caveats, choice.strict);
+}
+
+}  // namespace assize::scenarios

@@ -1,0 +1,101 @@
+#include "scenarios/tools/run/saved_run.h"
+
+#include <fmt/format.h>
+
+#include <filesystem>
+#include <memory>
+#include <utility>
+
+#include "checkers/caveat_list.h"
+#include "checkers/verdict.h"
+#include "reports/json/outline_json.h"
+#include "reports/json/verdict_json.h"
+#include "reports/trace/trace_reader.h"
+#include "scenarios/os/input_file.h"
+#include "scenarios/os/subprocess.h"
+#include "scenarios/run/run_folder.h"
+
+namespace assize::scenarios {
+
+namespace {
+
+namespace fs = std::filesystem;
+
+std::string why_no_folder(const std::string& folder) {
+    std::error_code ignored;
+    if (!fs::exists(folder, ignored)) {
+        return fmt::format("there is no run folder {}; `assize run` creates one in out/", folder);
+    }
+    return fmt::format("{} is not a run folder; name the folder that assize run wrote", folder);
+}
+
+std::string why_no_trace(const fs::path& path, const reports::TraceReadError& error) {
+    using Cause = reports::TraceReadError::Cause;
+    const std::string what = fmt::format("{}: {}", path.string(), error.what);
+    switch (error.cause) {
+        case Cause::kCannotOpen: return what + "; run the scenario again to create it";
+        case Cause::kDamaged: return what + "; run the scenario again";
+        case Cause::kVersion: return what + "; another version of Assize wrote it";
+    }
+    return what;
+}
+
+}  // namespace
+
+sim::Result<reports::Excerpt, std::string> read_events(const reports::EventLog::Origin& origin,
+                                                       const checkers::Verdict& verdict,
+                                                       const reports::Interest& interest) {
+    auto excerpt = reports::read_excerpt(origin, verdict, interest);
+    if (!excerpt) return sim::Failure(why_no_trace(origin.file, excerpt.error()));
+    return std::move(*excerpt);
+}
+
+sim::Result<reports::Excerpt, std::string> read_events_in(const fs::path& folder,
+                                                          const checkers::Verdict& verdict,
+                                                          const reports::Interest& interest) {
+    reports::EventLog::Origin origin{.file = folder / kTraceFile};
+    const std::string path = (folder / kOutlineFile).string();
+    if (std::error_code ignored; fs::exists(path, ignored)) {
+        const auto text = read_whole_file(path);
+        if (!text) return sim::Failure(text.error());
+        auto outline = reports::read_outline_json(*text);
+        if (!outline) {
+            return sim::Failure(
+                fmt::format("{}: {}; run the scenario again", path, outline.error()));
+        }
+        origin.outline = std::make_shared<const reports::RunOutline>(std::move(*outline));
+    }
+    return read_events(origin, verdict, interest);
+}
+
+std::optional<LoadError> refuse_real_run(const fs::path& folder) {
+    std::error_code ignored;
+    const fs::path plan = folder / kPlanFile;
+    if (!fs::is_directory(folder / kNodesFolder, ignored) || !fs::exists(plan, ignored))
+        return std::nullopt;
+    return LoadError{
+        ExitCode::kBadInput,
+        fmt::format("{} is a run on a real Kafka, which cannot be run again exactly; use timeline, "
+                    "log or show to read its events, or simulate its plan with: assize run {}",
+                    folder.string(), for_shell(plan.string()))};
+}
+
+sim::Result<SavedRun, std::string> read_saved_run(const std::string& folder,
+                                                  const reports::Interest& interest) {
+    std::error_code ignored;
+    if (!fs::is_directory(folder, ignored)) return sim::Failure(why_no_folder(folder));
+    const fs::path path(folder);
+    const std::string verdict = (path / "verdict.json").string();
+    const auto text = read_whole_file(verdict);
+    if (!text) return sim::Failure(text.error());
+    auto summary = reports::read_verdict_json(*text, verdict, checkers::list_caveats());
+    if (!summary) return sim::Failure(std::move(summary.error()));
+    auto excerpt = read_events_in(path, summary->verdict, interest);
+    if (!excerpt) return sim::Failure(std::move(excerpt.error()));
+    return SavedRun{.folder = folder,
+                    .summary = std::move(*summary),
+                    .log = std::move(excerpt->log),
+                    .plan = read_whole_file((path / "plan.toml").string()).value_or("")};
+}
+
+}  // namespace assize::scenarios

@@ -1,0 +1,216 @@
+#include "scenarios/tools/serve/app/app_evidence.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <charconv>
+#include <utility>
+
+#include "checkers/app/app_verdict.h"
+#include "model/metadata/topic_name.h"
+#include "model/wire/record_reader.h"
+#include "scenarios/plan/records/send_stream.h"
+#include "scenarios/tools/serve/app/record_identity.h"
+#include "sim/simulation.h"
+
+namespace assize::scenarios::serve {
+
+namespace {
+
+/// Removes the last word of a text, with the space before it, and returns it.
+std::string_view take_last_word(std::string_view& text) {
+    const std::size_t space = text.rfind(' ');
+    const std::string_view word = text.substr(space + 1);
+    text = text.substr(0, space == text.npos ? 0 : space);
+    return word;
+}
+
+/// Returns -1 unless the word is a number of that type.
+template <class Number>
+Number number_in_report(std::string_view word) {
+    Number number = -1;
+    const auto [end, error] = std::from_chars(word.begin(), word.end(), number);
+    return error == std::errc() && end == word.end() && number < INT64_MAX ? number : -1;
+}
+
+std::string identity_in_words(const IdentityPlan& plan) {
+    using enum IdentityPlan::Part;
+    if (plan.part == kHeader) return "header " + plan.name;
+    if (plan.part == kJson) return "JSON field " + plan.name;
+    return plan.part == kKey ? "key" : "value";
+}
+
+model::wire::Record owned_record(const model::wire::RecordView& view) {
+    const auto copy = [](const auto& bytes) {
+        return bytes ? std::optional(model::wire::Bytes::copy_of(*bytes)) : std::nullopt;
+    };
+    model::wire::Record record{
+        view.offset, view.timestamp_ms, copy(view.key), copy(view.value), {}};
+    for (const auto& header : view.headers)
+        record.headers.push_back({std::string(header.key), copy(header.value)});
+    return record;
+}
+
+std::string target_of(const DeliveryPlan& delivery) {
+    return delivery.to ? *delivery.to : *delivery.group + " " + *delivery.from;
+}
+
+/// Adds the topics for which a producer had more records than it has begun to send.
+void add_partly_fed(const ProducerPlan& producer, const checkers::state::Sends& sends,
+                    std::set<std::string>& topics) {
+    using checkers::state::kNoNumber;
+    SendStream rest(producer);
+    if (const std::uint32_t number = sends.find_producer(producer.name); number != kNoNumber) {
+        for (const checkers::state::Send& send : sends.of(number)) {
+            if (send.repeats == kNoNumber && rest.peek()) rest.pop();
+        }
+    }
+    for (; rest.peek(); rest.pop()) {
+        topics.insert(rest.peek()->topic);
+        if (producer.rule) break;  // It has one topic, and can be long.
+    }
+}
+
+}  // namespace
+
+AppEvidence::AppEvidence(const Plan& plan, const checkers::RunConfig& setup, sim::Process& process)
+    : plan_(plan.app),
+      feed_(plan.producers),
+      process_(process),
+      history_(process.simulation().trace()) {
+    for (const auto& each : setup.producers) simulated_producers_.insert(each.name);
+    for (const auto& each : setup.consumers) {
+        setup_.simulated_consumers.insert(each.name);
+        if (each.membership) setup_.simulated_groups.insert(each.membership->group);
+    }
+    router_.add(history_);
+    process.simulation().trace().subscribe(*this);
+    if (!plan_) return;
+    for (const auto& [topic, part] : plan_->identity)
+        setup_.identities[topic] = identity_in_words(part);
+    for (const DeliveryPlan& each : plan_->deliveries) {
+        results_.try_emplace(target_of(each));
+        setup_.deliveries.push_back(
+            {.from = each.from.value_or(""),
+             .to = each.to.value_or(""),
+             .group = each.group.value_or(""),
+             .at_least_once = each.guarantee != DeliveryGuarantee::kAtMostOnce,
+             .at_most_once = each.guarantee != DeliveryGuarantee::kAtLeastOnce});
+    }
+}
+
+void AppEvidence::judge(const checkers::RunState& run, checkers::Verdict& verdict) const {
+    checkers::app::AppSetup setup = setup_;
+    for (const ProducerPlan& each : feed_) {
+        if (plan_) add_partly_fed(each, run.ledger().sends(), setup.partly_fed);
+    }
+    checkers::app::add_app_verdict(setup, history_, run, verdict);
+}
+
+std::int64_t AppEvidence::results_of(const DeliveryPlan& delivery) const {
+    return results_.at(target_of(delivery)).size();
+}
+
+void AppEvidence::note_result(const std::string& target, std::string_view result) {
+    if (const auto found = results_.find(target); found != results_.end()) found->second.of(result);
+}
+
+// --- Identities.
+
+void AppEvidence::on_sent(const ObservedBatch& batch, const model::wire::RecordBatchView& view) {
+    const IdentityPlan* plan = identity_plan_of(batch.partition.topic);
+    if (!plan || batch.attempts > 1) return;
+    auto reader = model::wire::RecordReader::open(view);
+    for (std::size_t i = 0; const auto record = reader->next(); ++i) {
+        auto identity = identity_in(owned_record(*record), *plan);
+        if (identity) note_result(batch.partition.topic, *identity);
+        identify(fmt::format("{}/{}", batch.producer, batch.sends[i]), std::move(identity));
+    }
+}
+
+void AppEvidence::on_final_read(const std::string& topic, std::string_view send,
+                                const model::wire::Record& record) {
+    const bool is_simulated = simulated_producers_.contains(send.substr(0, send.rfind('/')));
+    if (const IdentityPlan* plan = identity_plan_of(topic)) {
+        if (is_simulated) identify(send, identity_in(record, *plan));
+    } else if (!is_simulated && !history_.accepted().empty()) {
+        // The scenario does not say in which part of a record the accepted IDs are.
+        auto value = identity_in(record, {IdentityPlan::Part::kValue});
+        auto key = identity_in(record, {IdentityPlan::Part::kKey});
+        const bool is_key =
+            key && history_.was_accepted(*key) && !(value && history_.was_accepted(*value));
+        identify(send, is_key ? std::move(key) : std::move(value));
+    }
+}
+
+const IdentityPlan* AppEvidence::identity_plan_of(const std::string& topic) const {
+    return plan_ && plan_->identity.contains(topic) ? &plan_->identity.at(topic) : nullptr;
+}
+
+void AppEvidence::identify(std::string_view send, std::optional<std::string> identity) {
+    process_.simulation().emit(model::RecordIdentified{send, std::move(identity)},
+                               {.changed = sim::Changed::kNo});
+}
+
+// --- The report.
+
+void AppEvidence::on_report(const Input& input) {
+    std::int64_t number = input.socket;
+    const auto news = static_cast<ReportNews>(input.detail);
+    if (news == ReportNews::kTruncated)
+        on_damaged(number, "the file has become shorter; expected: it is opened for appending");
+    // With [app], the end of the application is a fact already.
+    if (news == ReportNews::kCommandSucceeded && !plan_) {
+        process_.simulation().emit(model::AppEnded{model::AppEnd::kExited, true},
+                                   {.changed = sim::Changed::kYes});
+    }
+    for (std::string_view rest = input.frame.text(); !rest.empty(); ++number) {
+        const std::size_t end = rest.find('\n');
+        std::string_view line = rest.substr(0, end);
+        rest.remove_prefix(end == rest.npos ? rest.size() : end + 1);
+        if (line.ends_with('\r')) line.remove_suffix(1);
+        if (line.empty()) continue;
+        const auto expected = end == rest.npos ? "a line feed at its end" : on_line(line);
+        if (!expected) continue;
+        on_damaged(number,
+                   fmt::format("expected {}, found \"{}\"", *expected, printable_identity(line)));
+    }
+}
+
+std::optional<std::string_view> AppEvidence::on_line(std::string_view line) {
+    const std::string_view verb = line.substr(0, line.find(' '));
+    std::string_view rest = line.substr(std::min(line.size(), verb.size() + 1));
+    if (verb == "accepted") {
+        if (rest.empty()) return "`accepted ID`";
+        const std::string identity = printable_identity(rest);
+        process_.incarnation().emit(model::AppAccepted{identity}, {.changed = sim::Changed::kYes});
+        return std::nullopt;
+    }
+    if (verb != "processed") return "`accepted ID` or `processed GROUP TOPIC PARTITION OFFSET`";
+    // From the end, since the name of a group can have spaces.
+    const auto offset = number_in_report<std::int64_t>(take_last_word(rest));
+    const auto index = number_in_report<std::int32_t>(take_last_word(rest));
+    const std::string_view topic = take_last_word(rest);
+    const auto is_control = [](unsigned char each) { return each < ' ' || each == 0x7f; };
+    // The last test finds a line that a crash has cut, with the next one after it.
+    if (offset < 0 || index < 0 || !model::metadata::is_valid_topic_name(topic) || rest.empty() ||
+        std::ranges::any_of(rest, is_control) || rest.find("processed ") != rest.npos)
+        return "`processed GROUP TOPIC PARTITION OFFSET`";
+    const std::string partition = fmt::format("{}-{}", topic, index);
+    note_result(fmt::format("{} {}", rest, topic), line);
+    const sim::NameId name = process_.simulation().trace().intern(partition);
+    process_.incarnation().emit(
+        model::AppProcessed{rest, partition, offset},
+        {.changed = sim::Changed::kYes, .subjects = {{"records", name, offset, offset + 1}}});
+    return std::nullopt;
+}
+
+void AppEvidence::on_damaged(std::int64_t line, const std::string& why) {
+    constexpr std::size_t kNamedMost = 3;
+    process_.incarnation().emit(model::AppLineDamaged{line, why}, {.changed = sim::Changed::kNo});
+    if (errors_.size() == kNamedMost) return;
+    errors_.push_back({.what = fmt::format("ASSIZE_REPORT, line {}: {}", line, why),
+                       .kind = RunError::Kind::kDamagedReport});
+}
+
+}  // namespace assize::scenarios::serve

@@ -1,0 +1,231 @@
+#include "scenarios/tools/serve/app/app_watch.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <map>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "scenarios/monitor/cluster_status.h"
+#include "scenarios/target/recovery_check.h"
+
+namespace assize::scenarios::serve {
+
+namespace {
+
+constexpr sim::Duration kBetweenLooks = sim::Duration::milliseconds(50);
+/// The least time without output. Without commits, records may still wait in a client's buffer.
+constexpr sim::Duration kQuietAfterCommits = sim::Duration::seconds(1);
+constexpr sim::Duration kQuietWithoutCommits = sim::Duration::seconds(5);
+
+/// The position of the application in its input topics.
+struct AppPosition {
+    bool has_input = false;
+    bool has_fetched = true;    // All records.
+    bool has_committed = true;  // All that its groups read.
+    /// Partitions, by the work that is missing there.
+    std::map<std::string_view, std::vector<std::string>> lacks;
+    /// The offsets in each input without a group, which are at least as many as its records.
+    std::map<std::string, std::int64_t> ungrouped;
+};
+
+bool is_read_by(const monitor::GroupStatus& group, const std::string& topic) {
+    const auto is_of_topic = [&](const model::TopicPartition& each) { return each.topic == topic; };
+    return std::ranges::any_of(group.offsets, is_of_topic, &monitor::GroupOffset::partition) ||
+           std::ranges::any_of(group.members, [&](const monitor::MemberStatus& member) {
+               return std::ranges::any_of(member.assignment, is_of_topic);
+           });
+}
+
+bool is_fed(const Plan& plan, const std::string& topic) {
+    return std::ranges::any_of(plan.producers, [&](const ProducerPlan& each) {
+        return (each.rule && each.rule->topic == topic) ||
+               std::ranges::count(each.sends, topic, &SendPlan::topic) > 0;
+    });
+}
+
+bool is_wanted(const RealClients& clients, const std::string& topic) {
+    return std::ranges::count(clients.world().plan().app->deliveries, topic, &DeliveryPlan::from) ||
+           std::ranges::any_of(clients.recorder().consumers(), [&](const ObservedConsumer& each) {
+               return std::ranges::count(each.setup().topics, topic) > 0;
+           });
+}
+
+void add_partition(AppPosition& position, const RealClients& clients,
+                   const std::vector<const monitor::GroupStatus*>& groups,
+                   const model::TopicPartition& name, const monitor::PartitionStatus& partition) {
+    const model::Offset end = partition.high_watermark.value_or(model::Offset(INT64_MAX));
+    if (partition.log_start == end) return;
+    // Markers and aborted records can follow the last record, and no client commits these.
+    model::Offset enough = end;
+    bool is_fetched = false;
+    bool has_begun = false;
+    for (const ObservedConsumer& consumer : clients.recorder().consumers()) {
+        const auto read = consumer.read_up_to(name, end);
+        if (read) enough = is_fetched ? std::max(enough, *read) : *read;
+        is_fetched = is_fetched || read;
+        has_begun = has_begun || consumer.read_up_to(name, model::Offset(0));
+    }
+    bool is_committed = true;
+    for (const monitor::GroupStatus* group : groups) {
+        const auto own = std::ranges::find(group->offsets, name, &monitor::GroupOffset::partition);
+        if (own == group->offsets.end() || own->committed < enough) is_committed = false;
+    }
+    if (groups.empty() && partition.high_watermark) position.ungrouped[name.topic] += end.value();
+    if (!is_committed) position.has_committed = false;
+    if (!is_fetched && (groups.empty() || !is_committed)) {
+        position.has_fetched = false;
+        position.lacks[has_begun ? "did not fetch all of" : "never fetched"].push_back(
+            to_string(name));
+    } else if (!is_committed) {
+        position.lacks["did not commit all of"].push_back(to_string(name));
+    }
+}
+
+/// The inputs are the topics of its groups, and those of the scenario's producers that it reads.
+AppPosition position_of_app(const RealClients& clients, const monitor::ClusterStatus& status) {
+    const Plan& plan = clients.world().plan();
+    AppPosition position;
+    for (const monitor::TopicStatus& topic : status.topics) {
+        std::vector<const monitor::GroupStatus*> groups;
+        for (const monitor::GroupStatus& group : status.groups) {
+            if (is_read_by(group, topic.name) && names_of_members(plan, group.name).empty())
+                groups.push_back(&group);
+        }
+        if (groups.empty() && !(is_wanted(clients, topic.name) && is_fed(plan, topic.name)))
+            continue;
+        position.has_input = true;
+        if (groups.empty()) position.ungrouped.try_emplace(topic.name);
+        for (const monitor::PartitionStatus& partition : topic.partitions) {
+            add_partition(position, clients, groups, {topic.name, partition.index}, partition);
+        }
+    }
+    if (!position.has_input) position.has_fetched = false;
+    return position;
+}
+
+/// Returns true if a delivery that allows no loss has fewer results than inputs, and no commit of
+/// a group says that the application is done with these.
+bool owes_results(const RealClients& clients, const AppPosition& position) {
+    const auto inputs_of = [&](const DeliveryPlan& each) -> std::int64_t {
+        if (each.guarantee == DeliveryGuarantee::kAtMostOnce) return 0;
+        if (!each.from) return clients.evidence().accepted();
+        return position.ungrouped.contains(*each.from) ? position.ungrouped.at(*each.from) : 0;
+    };
+    const std::vector<DeliveryPlan>& all = clients.world().plan().app->deliveries;
+    return std::ranges::any_of(all, [&](const DeliveryPlan& one) {
+        std::int64_t inputs = inputs_of(one);
+        for (const DeliveryPlan& other : all) {
+            if (one.to && other.to == one.to && one.from && other.from && other.from != one.from)
+                inputs += inputs_of(other);
+        }
+        return clients.evidence().results_of(one) < inputs;
+    });
+}
+
+}  // namespace
+
+std::string lack_of_app(const RealClients& clients) {
+    constexpr std::size_t kNamedMost = 3;
+    const Plan& plan = clients.world().plan();
+    AppPosition position = position_of_app(clients, monitor::read_status(clients.world()));
+    std::vector<std::string> parts;
+    for (auto& [what, partitions] : position.lacks) {
+        const std::size_t more = partitions.size() - std::min(partitions.size(), kNamedMost);
+        partitions.resize(partitions.size() - more);
+        parts.push_back(fmt::format("{} {}{}", what, fmt::join(partitions, ", "),
+                                    more > 0 ? fmt::format(" and {} more", more) : ""));
+    }
+    if (!plan.producers.empty() && !position.has_input)
+        parts.emplace_back("never fetched from a topic of the producers");
+    if (!ends_when_caught_up(plan)) parts.emplace_back("did not exit");
+    if (parts.empty()) parts.emplace_back("did not catch up");
+    return fmt::format("the application stopped making progress: it {}", fmt::join(parts, "; it "));
+}
+
+std::optional<Input> AppWatch::look() {
+    using enum model::AppEnd;
+    const World& world = clients_.world();
+    const Plan& plan = world.plan();
+    const FaultDriver& faults = clients_.fault_driver();
+    const auto& copies = clients_.application()->copies();
+    const sim::Instant now = world.simulation().now();
+    const bool has_exited = std::ranges::all_of(copies, &AppCopy::is_finished);
+    if (now < next_look_ && !has_exited) return std::nullopt;
+    next_look_ = now + kBetweenLooks;
+    if (clients_.requests() == 0 && now - clients_.began() > source_.patience())
+        return Application::input_of({kFailed, false});
+
+    const monitor::ClusterStatus status = monitor::read_status(world);
+    const AppPosition position = position_of_app(clients_, status);
+    const bool has_all_input = clients_.has_fed_all();
+    const bool is_done = has_all_input && position.has_fetched && position.has_committed;
+    if (has_exited) return Application::input_of({kExited, plan.producers.empty() || is_done});
+
+    const auto is_starting = [](const AppCopy& each) {
+        return !each.is_finished && (!each.runs() || !each.life.has_sent || each.life.is_signalled);
+    };
+    const bool is_whole =
+        RecoveryCheck(world, {world.nodes().begin(), world.nodes().end()}).is_whole();
+    if (is_whole || faults.has_active_fault()) may_recover_from_ = now;
+    if (now - may_recover_from_ > plan.phases.healing.within)
+        return Application::input_of({kInterrupted, false});
+    const bool is_unsettled =
+        !is_whole || faults.has_active_fault() || std::ranges::any_of(copies, is_starting);
+    const auto is_rebalancing = [](const monitor::GroupStatus& each) {
+        return each.state != "Stable" && each.state != "Empty";
+    };
+    note_outputs(std::exchange(faults_begun_, faults.begun()) != faults.begun() || is_unsettled ||
+                 !position.has_input || std::ranges::any_of(status.groups, is_rebalancing));
+    const bool has_work = !has_all_input || !position.has_fetched || !status.transactions.empty();
+    if (is_unsettled || has_work) busy_at_ = now;
+
+    const bool until_caught_up = ends_when_caught_up(plan);
+    const bool has_more = !has_all_input || faults.has_timed_step();
+    if (until_caught_up && is_done && !has_more) {
+        if (faults.has_active_fault()) return Input{Input::Kind::kHeal};
+        const auto least = position.ungrouped.empty() ? kQuietAfterCommits : kQuietWithoutCommits;
+        if (is_quiet_for(least) && !owes_results(clients_, position))
+            return Application::input_of({kCaughtUp, true});
+    }
+    const sim::Duration stalled =
+        std::min(clients_.recorder().activity().progress().stalled_for(now),
+                 now - clients_.application()->started_at());
+    if (clients_.requests() == 0 || stalled < source_.patience()) return std::nullopt;
+    if (position.has_fetched && has_more) return std::nullopt;
+    if (!until_caught_up || !position.has_fetched || is_unsettled)
+        return Application::input_of({kNoProgress, false});
+    // An open transaction may be that of a crashed copy, which only its timeout ends.
+    const bool is_complete = is_done && !has_work;
+    return Application::input_of({is_complete ? kCaughtUp : kIdle, is_complete});
+}
+
+void AppWatch::note_outputs(bool is_disturbed) {
+    const sim::Instant now = clients_.world().simulation().now();
+    std::int64_t outputs = clients_.application()->reported();
+    for (const ObservedProducer& each : clients_.recorder().producers()) {
+        outputs += each.acknowledged();
+    }
+    if (std::exchange(outputs_, outputs) != outputs) {
+        if (output_at_) longest_pause_ = std::max(longest_pause_, now - *output_at_);
+        busy_at_ = now;
+        output_at_ = now;
+    }
+    // The first output can take as long as any later one.
+    if (outputs == 0 && !output_at_) output_at_ = now;
+    if (is_disturbed) output_at_.reset();
+}
+
+bool AppWatch::is_quiet_for(sim::Duration least) const {
+    const AppPlan& app = *clients_.world().plan().app;
+    const bool owes_first_output = outputs_ == 0 && !app.deliveries.empty();
+    const sim::Duration quiet = clients_.world().simulation().now() - busy_at_;
+    // An application works in real time.
+    const auto speed = static_cast<std::int64_t>(std::max(source_.pace().speed, 1.0));
+    return !owes_first_output && quiet >= least * speed + longest_pause_ * 2;
+}
+
+}  // namespace assize::scenarios::serve

@@ -1,0 +1,78 @@
+#pragma once
+
+#include <poll.h>
+
+#include <cstddef>
+#include <deque>
+#include <optional>
+#include <utility>
+#include <vector>
+
+#include "model/wire/bytes.h"
+#include "scenarios/os/owned_descriptor.h"
+#include "scenarios/tools/serve/live/tls.h"
+
+namespace assize::scenarios::serve {
+
+/// Whether a connection may begin with a word such as ZooKeeper's `ruok`, in place of a size. All
+/// bytes that have arrived then count as one frame.
+enum class Words : bool { kRefused, kAccepted };
+
+/// The socket of a real client, with its buffers. No function waits. Memory grows with the bytes
+/// that have arrived, not with the size that a frame claims.
+class ClientSocket {
+public:
+    /// With `tls`, frames are the decrypted bytes.
+    ClientSocket(OwnedDescriptor socket, std::size_t request_bytes_max,
+                 Words words = Words::kRefused, const TlsContext& tls = nullptr)
+        : socket_(std::move(socket)), request_bytes_max_(request_bytes_max), words_(words) {
+        if (tls) tls_.emplace(tls);
+    }
+
+    void set_request_bytes_max(std::size_t bytes) { request_bytes_max_ = bytes; }
+    const std::optional<TlsSession>& tls() const { return tls_; }
+
+    /// Returns the events to poll for. It does not read far beyond a frame that was not taken.
+    pollfd interest() const;
+    /// Reads and writes, after poll() has returned these events.
+    void on_ready(short events);
+
+    bool has_frame() const;
+    /// Returns the next frame with its size. Requires: has_frame().
+    model::wire::Bytes take_frame();
+    void send(model::wire::Bytes bytes);
+    /// Makes the destructor reset the connection.
+    void reset_on_close();
+
+    bool has_bad_size() const { return next_size() > request_bytes_max_; }
+    /// True if the unread bytes begin like a handshake of TLS.
+    bool has_tls_record() const { return next_size() >> 16 == 0x1603; }
+    bool has_half_frame() const { return unread() > 0 && !has_frame(); }
+    bool has_unsent() const { return !out_.empty(); }
+    /// True once a byte has arrived, and once a frame was taken.
+    bool has_received_bytes() const { return has_received_bytes_; }
+    bool has_received_frame() const { return has_received_frame_; }
+    /// True if the client has closed or reset the connection.
+    bool has_ended() const { return has_ended_; }
+    std::size_t buffered() const;
+
+private:
+    std::size_t unread() const { return in_.size() - taken_; }
+    /// Returns the size that the next frame claims, or 0 if that is not known yet.
+    std::size_t next_size() const;
+    void receive();
+    void flush();
+
+    OwnedDescriptor socket_;
+    std::size_t request_bytes_max_;
+    Words words_;
+    std::optional<TlsSession> tls_;
+    std::vector<std::byte> in_;
+    std::size_t taken_ = 0;  // Bytes at the front of in_.
+    std::deque<model::wire::Bytes> out_;
+    bool has_received_bytes_ = false;
+    bool has_received_frame_ = false;
+    bool has_ended_ = false;
+};
+
+}  // namespace assize::scenarios::serve

@@ -1,0 +1,143 @@
+#include "scenarios/tools/serve/live/live_source.h"
+
+#include <sys/prctl.h>
+
+#include <algorithm>
+#include <cstdint>
+
+#include "sim/simulation.h"
+
+namespace assize::scenarios::serve {
+
+using namespace sim::literals;
+
+namespace {
+
+constexpr sim::Duration kLagMax = 100_ms;  // Real time.
+/// The real time after which the runner looks at its limits, and the session at its end.
+constexpr sim::Duration kCallMax = 10_ms;
+/// The limit for reading the last requests of clients when the session is over.
+constexpr sim::Duration kLastRequests = 500_ms;
+
+sim::Duration scaled_by(sim::Duration duration, double factor) {
+    const double ns = static_cast<double>(duration.nanoseconds()) * factor;
+    return sim::Duration::nanoseconds(static_cast<std::int64_t>(ns));
+}
+
+}  // namespace
+
+LiveSource::LiveSource(std::vector<ListeningPort> ports, SocketSecurity security, Mailbox& mailbox,
+                       LiveSourceOptions options)
+    : sockets_(std::move(ports), std::move(security), options.copy_at),
+      mailbox_(mailbox),
+      options_(std::move(options)),
+      pace_{.speed = options_.speed} {}
+
+void LiveSource::on_ready(Gateway& gateway) {
+    gateway_ = &gateway;
+    is_resetting_ = false;
+    over_since_.reset();
+    behind_most_ = 0_ns;
+    sockets_.deliver(gateway);  // After a reset, the ports listen again.
+    options_.on_ready();
+    prctl(PR_SET_TIMERSLACK, 1UL);  // By default each sleep is 50 us longer.
+    set_pace({.speed = pace_.speed, .is_paused = std::exchange(options_.starts_paused, false)});
+}
+
+void LiveSource::run_until(Gateway& gateway, sim::Instant limit) {
+    sim::Simulation& simulation = gateway.simulation();
+    limit_lag(simulation.now());
+
+    if (has_to_end(simulation.now())) {
+        sockets_.wait(gateway, mailbox_.descriptor(), 0_ns);  // Some may have just been closed.
+        connections_at_end_ = sockets_.connections();
+        for (Input& input : options_.take_report(!is_resetting_)) enter(std::move(input));
+        enter({Input::Kind::kEnd});
+        sockets_.deliver(gateway);
+        sockets_.close_all();
+        return simulation.run_until(limit);
+    }
+    const Stopwatch call;
+    bool has_polled = false;
+    while (simulation.now() < limit && call.elapsed_ns() < kCallMax.nanoseconds()) {
+        has_entered_ = false;
+        for (Input& input : options_.take_report(false)) enter(std::move(input));
+        for (Input& input : sockets_.take_inputs()) enter(std::move(input));
+        if (!std::exchange(has_polled, true)) {
+            for (Input& input : options_.poll()) enter(std::move(input));
+        }
+        options_.on_jobs(true);
+        mailbox_.run_jobs();
+        options_.on_jobs(false);
+        if (!has_entered_) {
+            if (is_resetting_) return;
+            const sim::Instant next = std::min(simulation.scheduler().next_time(), limit);
+            const sim::Duration idle =
+                pace_.is_paused ? kCallMax : scaled_by(next - due(), 1 / pace_.speed);
+            sockets_.wait(gateway, mailbox_.descriptor(), std::min(idle, kCallMax));
+            if (pace_.is_paused) continue;
+        }
+        simulation.run_until(std::clamp(due(), simulation.now() + 1_ns, limit));
+        options_.on_turn();
+        sockets_.deliver(gateway);
+        turns_ += 1;
+    }
+}
+
+void LiveSource::enter(Input input) {
+    input.at = gateway_->simulation().now();
+    options_.record(input);
+    gateway_->apply(input);
+    has_entered_ = true;
+}
+
+void LiveSource::set_pace(ClockPace pace) {
+    pace_ = pace;
+    speed_most_ = std::max(speed_most_, pace.speed);
+    clock_ = Stopwatch();
+    origin_ = gateway_->simulation().now();
+    behind_ = 0_ns;
+    limited_at_ = 0_ns;
+}
+
+/// Moves origin_, so that the simulation has at most kLagMax to run at once, and regains what it
+/// has lost by that at twice the pace.
+void LiveSource::limit_lag(sim::Instant now) {
+    const auto elapsed = sim::Duration::nanoseconds(clock_.elapsed_ns());
+    const sim::Duration since = elapsed - std::exchange(limited_at_, elapsed);
+    const sim::Duration excess = due() - now - scaled_by(kLagMax, pace_.speed);
+    const sim::Duration lost = std::max(excess, 0_ns - std::min(since, behind_));
+    origin_ = origin_ - lost;
+    if (pace_.speed != 1) return;  // At any other speed the date is wrong anyway.
+    behind_ = behind_ + lost;
+    behind_most_ = std::max(behind_most_, behind_);
+}
+
+sim::Duration LiveSource::patience() const {
+    constexpr sim::Duration kLongest = 1'000'000_s;  // The product must not overflow.
+    return scaled_by(std::min(options_.stuck_after, kLongest), speed_most_);
+}
+
+sim::Instant LiveSource::due() const {
+    if (pace_.is_paused) return origin_;
+    return origin_ + scaled_by(sim::Duration::nanoseconds(clock_.elapsed_ns()), pace_.speed);
+}
+
+bool LiveSource::has_to_end(sim::Instant now) {
+    if (is_resetting_) return true;
+    if (!over_since_) {
+        if (options_.is_over()) over_since_ = now;
+        // This precedes the ends of all connections that the signal causes.
+        if (!is_stopping_ && options_.is_stopping()) {
+            is_stopping_ = true;
+            const auto ms =
+                static_cast<SocketId>(std::min<std::int64_t>(patience() / 1_ms, UINT32_MAX));
+            enter({Input::Kind::kStop, ms, options_.has_command});
+        }
+        return false;
+    }
+    if (pace_.is_paused) set_pace({.speed = pace_.speed});
+    return sockets_.is_idle() || now - *over_since_ >= kLastRequests;
+}
+
+}  // namespace assize::scenarios::serve

@@ -1,0 +1,277 @@
+#include "scenarios/tools/serve/live_session.h"
+
+#include <fmt/format.h>
+#include <poll.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <csignal>
+#include <cstdio>
+#include <cstdlib>
+#include <cstring>
+#include <system_error>
+#include <utility>
+
+#include "model/facts/security.h"
+#include "model/facts/trial.h"
+#include "scenarios/console/interrupt.h"
+#include "scenarios/console/print_error.h"
+#include "scenarios/os/browser.h"
+#include "scenarios/run/exit_code.h"
+#include "scenarios/run/run_folder.h"
+#include "scenarios/tools/run/limits.h"
+
+namespace assize::scenarios {
+
+namespace {
+
+/// The real time after which a command without a request gets a warning.
+constexpr sim::Duration kSilenceOfCommand = sim::Duration::seconds(30);
+/// The application gets its timeout to stop, but at most the default of Kubernetes.
+constexpr sim::Duration kLongestGrace = sim::Duration::seconds(30);
+
+std::string_view words_of_end(model::AppEnd end) {
+    switch (end) {
+        case model::AppEnd::kExited: return "has ended";
+        case model::AppEnd::kCaughtUp: return "has caught up";
+        case model::AppEnd::kIdle: return "has fetched all input, but has not committed it";
+        case model::AppEnd::kNoProgress: return "has made no progress within its timeout";
+        case model::AppEnd::kFailed: return "has failed";
+        case model::AppEnd::kInterrupted: break;
+    }
+    return "is being stopped before it has finished";
+}
+
+}  // namespace
+
+LiveSession::~LiveSession() {
+    std::error_code is_in_use;
+    std::filesystem::remove(app_folder_, is_in_use);
+}
+
+void LiveSession::open(const std::filesystem::path& file, const serve::SessionHeader& header) {
+    path_ = file;
+    file_error_.reset();
+    file_ = std::ofstream(file, std::ios::binary);
+    write(to_bytes(header));
+}
+
+void LiveSession::on_ready(const serve::RealClients& clients, const serve::LiveSource& source) {
+    clients_ = &clients;
+    clients.world().simulation().trace().subscribe(*this);
+    if (!clock_) {
+        clock_.emplace();
+        survive_closed_output();
+        publish_addresses();
+        start_command();
+    }
+    if (!app_) return;
+    watch_.emplace(clients, source);
+    app_->adopt(*clients.application());
+}
+
+void LiveSession::publish_addresses() {
+    const auto publish = [this](const char* variable, const std::string& addresses) {
+        if (addresses.empty()) return;
+        say(fmt::format("{}={}", variable, addresses));
+        setenv(variable, addresses.c_str(), 1);
+    };
+    publish("KAFKA_BOOTSTRAP_SERVERS", options_.bootstrap_servers);
+    publish("ZOOKEEPER_CONNECT", options_.zookeeper_connect);
+    publish("ASSIZE_CLIENT_CONFIG", options_.client_config);
+    publish_control();
+}
+
+void LiveSession::start_command() {
+    if (options_.command.empty())
+        return say("The cluster is ready. Press Ctrl-C to end the session and see the result.");
+    std::error_code error;
+    app_folder_ = std::filesystem::absolute(path_, error).replace_filename("app");
+    std::filesystem::remove_all(app_folder_, error);
+    if (!std::filesystem::create_directory(app_folder_, error))
+        file_error_ = fmt::format("cannot make an empty folder {}", app_folder_.string());
+    report_.emplace(path_.parent_path() / kAppReportFile);
+    if (!report_->is_open()) file_error_ = fmt::format("cannot write {}", report_->path().string());
+    const ChildOptions how{
+        .output = common_.json ? StandardOutput::kToStandardError : StandardOutput::kShared,
+        .environment = {{"ASSIZE_COPY", "1"},
+                        {"ASSIZE_REPORT", report_->path().string()},
+                        {"ASSIZE_APP_DIR", app_folder_.string()}}};
+    if (clients_->application()) {
+        app_.emplace(options_.command, how, [this](const std::string& line) { say_now(line); });
+    } else if (const auto started = child_.start(options_.command, how); !started) {
+        command_failure_ = serve::failure_to_start(options_.command.front(), started.error());
+    }
+}
+
+void LiveSession::publish_control() {
+    const std::string page = fmt::format("{}/#token={}", options_.url, options_.token);
+    if (options_.command.empty())
+        say(fmt::format("ASSIZE_URL={}\nASSIZE_TOKEN={}", options_.url, options_.token));
+    // The output of a session with a command is often kept, as in the log of a CI job.
+    const bool shows_token =
+        options_.command.empty() || isatty(common_.json ? STDERR_FILENO : STDOUT_FILENO) == 1;
+    say("The live page: " +
+        (shows_token ? page : options_.url + "/ (your command has the token in ASSIZE_TOKEN)"));
+    if (options_.opens_page) {
+        auto link = open_in_browser(page);
+        if (link) page_link_ = std::move(*link);
+        if (!link) fmt::print(stderr, "assize: warning: {}\n", link.error());
+    }
+    setenv("ASSIZE_URL", options_.url.c_str(), 1);
+    setenv("ASSIZE_TOKEN", options_.token.c_str(), 1);
+}
+
+void LiveSession::on_event(const sim::Event& event) {
+    if (const auto* began = event.as<model::FaultBegan>()) {
+        active_faults_[began->fault] = fmt::format("{} (id {})", began->what, began->fault + 1);
+        say_now("Fault started: " + active_faults_[began->fault]);
+    }
+    if (const auto* ended = event.as<model::FaultEnded>()) {
+        if (const auto words = active_faults_.extract(ended->fault))
+            say_now("Fault ended: " + words.mapped());
+    }
+    if (const auto* end = event.as<model::AppEnded>())
+        say_now(fmt::format("The application {}", words_of_end(end->reason)));
+    // The gateway has subscribed earlier, so it has already seen this event.
+    if (event.as<model::RequestRefused>()) {
+        for (const std::string& each : clients_->rejected().in_words())
+            on_refused("rejected: " + each);
+    }
+    // A failure of real TLS has no port; the sockets have told it with more detail.
+    const auto* failed = event.as<model::LoginFailed>();
+    if (failed && failed->peer_port != sim::Port(0)) {
+        on_refused(fmt::format("login failed: {} {} {}", to_string(failed->reason), failed->detail,
+                               failed->name));
+    }
+    const auto* access = event.as<model::AccessDecided>();
+    if (access && !access->allowed && access->question != model::AccessQuestion::kOptional) {
+        on_refused(fmt::format("denied: {} may not {} {} {}", access->principal,
+                               to_string(access->operation), to_string(access->resource_type),
+                               access->resource.empty() ? "(any)" : access->resource));
+    }
+}
+
+void LiveSession::on_refused(const std::string& line) {
+    constexpr std::size_t kLinesMax = 100;
+    constexpr std::size_t kLineBytesMax = 200;
+    // Clients choose the names in it.
+    std::string shown = line.substr(0, kLineBytesMax);
+    std::ranges::replace_if(
+        shown, [](unsigned char c) { return c < ' ' || c > '~'; }, '?');
+    if (refusals_.size() < kLinesMax && refusals_.insert(shown).second) say(shown);
+}
+
+// --- The command and its end.
+
+std::vector<serve::Input> LiveSession::poll() {
+    if (!app_) return {};
+    const serve::Application& app = *clients_->application();
+    const bool is_asked = is_stopping();
+    const sim::Duration grace =
+        std::clamp(clients_->world().plan().app->timeout, serve::kCommandGrace, kLongestGrace);
+    std::vector<serve::Input> inputs =
+        app_->take_exits(app, is_asked ? serve::kCommandGrace : grace);
+    if (!inputs.empty() || app.end()) return inputs;
+    if (is_asked) {
+        note_interruption();
+        return {serve::Application::input_of({model::AppEnd::kInterrupted, false})};
+    }
+    if (auto due = watch_->look()) inputs.push_back(std::move(*due));
+    return inputs;
+}
+
+std::vector<serve::Input> LiveSession::take_report(bool has_ended) {
+    using enum serve::ReportFile::Command;
+    if (!report_) return {};
+    return report_->take(!has_ended ? kRuns : command_failure_ ? kStopped : kSucceeded);
+}
+
+void LiveSession::on_turn() {
+    if (app_) app_->follow(*clients_->application());
+}
+
+bool LiveSession::is_over() {
+    const auto elapsed = sim::Duration::nanoseconds(clock_->elapsed_ns());
+    if (options_.command.empty()) return is_asked_to_end(elapsed);
+    has_warned_ = has_warned_ || clients_->requests() > 0;
+    if (elapsed > kSilenceOfCommand && !std::exchange(has_warned_, true)) {
+        say_now(options_.command.front() +
+                " has sent no request so far; does it use KAFKA_BOOTSTRAP_SERVERS?");
+    }
+    return app_ ? is_app_over() : is_command_over(elapsed);
+}
+
+bool LiveSession::is_app_over() {
+    const serve::Application& app = *clients_->application();
+    if (!app.end() || std::ranges::any_of(app.copies(), &serve::AppCopy::runs)) return false;
+    if (app_->forced_stop()) command_failure_ = app_->forced_stop();
+    if (app.end()->reason == model::AppEnd::kFailed && app_->last_error())
+        command_failure_ = app_->last_error();
+    return true;
+}
+
+bool LiveSession::is_command_over(sim::Duration elapsed) {
+    const std::string& program = options_.command.front();
+    const std::optional<int> status = child_.exit_status();
+    if (stopping_since_) {
+        if (!status && elapsed - *stopping_since_ > serve::kCommandGrace) {
+            command_failure_ = serve::failure_to_stop(program, serve::kCommandGrace);
+            child_.signal(SIGKILL);
+        }
+        return status.has_value();
+    }
+    if (command_failure_ || status == 0) return true;
+    if (status) {
+        command_failure_ = {*status, fmt::format("{} failed with exit code {}", program, *status)};
+        return true;
+    }
+    if (is_asked_to_end(elapsed)) {
+        note_interruption();
+        stopping_since_ = elapsed;
+        child_.signal(SIGTERM);
+    }
+    return false;
+}
+
+void LiveSession::note_interruption() {
+    was_interrupted_ = InterruptGuard::is_interrupt_requested();
+    // A command that a limit or a signal has stopped must not look like a success.
+    const auto code = LimitGuard::is_at_limit() ? ExitCode::kUndecided
+                      : was_interrupted_        ? ExitCode::kInterrupted
+                                                : ExitCode::kHeld;
+    command_failure_ = {static_cast<int>(code),
+                        options_.command.front() + " was stopped before it had finished"};
+}
+
+bool LiveSession::is_asked_to_end(sim::Duration elapsed) const {
+    pollfd input{.fd = STDIN_FILENO, .events = POLLRDHUP, .revents = 0};
+    if (options_.ends_with_input && ::poll(&input, 1, 0) > 0) return true;
+    // An application is judged by its report, which is on the same disk as the recording.
+    if (file_error_ && app_) return true;
+    return LimitGuard::is_at_limit() || InterruptGuard::is_interrupt_requested() ||
+           (options_.length && elapsed >= *options_.length);
+}
+
+/// Writes at once, so that a crash of the program can be replayed.
+void LiveSession::write(const std::vector<std::byte>& bytes) {
+    if (file_error_) return;
+    if (file_.write(reinterpret_cast<const char*>(bytes.data()), std::ssize(bytes)).flush()) return;
+    file_error_ = fmt::format("cannot write {}: {}", path_.string(), std::strerror(errno));
+    print_error(ExitCode::kCannotWrite, "warning: the session is not recorded: " + *file_error_);
+}
+
+void LiveSession::say_now(const std::string& what) const {
+    const sim::Instant now = clients_->world().simulation().now();
+    const std::int64_t ms = now.since_origin() / sim::Duration::milliseconds(1);
+    say(fmt::format("{:4}.{:03} s  {}", ms / 1000, ms % 1000, what));
+}
+
+void LiveSession::say(std::string_view line) const {
+    if (common_.quiet) return;
+    std::fputs(fmt::format("{}\n", line).c_str(), stream());
+    std::fflush(stream());
+}
+
+}  // namespace assize::scenarios

@@ -1,0 +1,112 @@
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <cstdio>
+#include <filesystem>
+#include <fstream>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "scenarios/console/common_options.h"
+#include "scenarios/os/private_folder.h"
+#include "scenarios/os/stopwatch.h"
+#include "scenarios/os/subprocess.h"
+#include "scenarios/tools/serve/app/app_processes.h"
+#include "scenarios/tools/serve/app/app_watch.h"
+#include "scenarios/tools/serve/gateway/session.h"
+#include "scenarios/tools/serve/live/report_file.h"
+#include "sim/trace.h"
+
+namespace assize::scenarios {
+
+struct LiveSessionOptions {
+    std::string bootstrap_servers;
+    std::string zookeeper_connect;  // Empty in KRaft.
+    std::string client_config;      // A folder; empty without security.
+    std::string url;                // Of the HTTP API.
+    std::string token;
+    bool opens_page;
+    std::vector<std::string> command;     // Empty: the user starts the clients.
+    std::optional<sim::Duration> length;  // Real time.
+    bool ends_with_input;                 // When standard input is a pipe without a writer.
+};
+
+/// The user's side of a session of `assize serve`: prints the address and the faults, runs the
+/// command, writes the recording, and decides when the session is over.
+class LiveSession final : public sim::TraceSubscriber {
+public:
+    /// Requires: this object outlives all runs of the session.
+    LiveSession(LiveSessionOptions options, const CommonOptions& common)
+        : options_(std::move(options)), common_(common) {}
+
+    ~LiveSession() override;
+
+    /// Begins the recording of the next cluster.
+    void open(const std::filesystem::path& file, const serve::SessionHeader& header);
+    // For LiveSourceOptions. The command starts with the first cluster.
+    void on_ready(const serve::RealClients& clients, const serve::LiveSource& source);
+    std::vector<serve::Input> poll();
+    void on_turn();
+    std::uint8_t copy_at(int descriptor) const { return app_ ? app_->copy_at(descriptor) : 0; }
+    void record(const serve::Input& input) { write(to_bytes(input)); }
+    bool is_over();
+    std::vector<serve::Input> take_report(bool has_ended);
+    bool is_stopping() const {
+        return is_asked_to_end(sim::Duration::nanoseconds(clock_->elapsed_ns()));
+    }
+
+    /// Prints a line for the user, unless the output is quiet.
+    void say(std::string_view line) const;
+    /// Prints why a client was refused, once for each text, and at most 100 texts.
+    void on_refused(const std::string& line);
+    bool has_refused() const { return !refusals_.empty(); }
+    void on_event(const sim::Event& event) override;
+    bool takes_run(const sim::Event&) override { return true; }
+
+    /// Returns a message if the recording could not be written.
+    const std::optional<std::string>& file_error() const { return file_error_; }
+
+    const std::optional<serve::CommandFailure>& command_failure() const { return command_failure_; }
+    /// Returns true if a signal ended the session while its command was running.
+    bool was_interrupted() const { return was_interrupted_; }
+
+private:
+    void publish_addresses();
+    void publish_control();
+    void start_command();
+    void say_now(const std::string& what) const;
+    bool is_command_over(sim::Duration elapsed);
+    bool is_app_over();
+    void note_interruption();
+    std::FILE* stream() const { return common_.json ? stderr : stdout; }
+    bool is_asked_to_end(sim::Duration elapsed) const;
+    void write(const std::vector<std::byte>& bytes);
+
+    const LiveSessionOptions options_;
+    const CommonOptions& common_;
+    std::optional<Stopwatch> clock_;  // Since the first cluster was ready.
+    std::filesystem::path path_;
+    std::ofstream file_;
+    std::optional<std::string> file_error_;
+    std::set<std::string> refusals_;
+    std::map<std::int64_t, std::string> active_faults_;  // Their words, by number.
+    PrivateFolder page_link_;                            // For the browser.
+    const serve::RealClients* clients_ = nullptr;        // Of the current cluster.
+    std::filesystem::path app_folder_;
+    std::optional<serve::ReportFile> report_;
+    ChildProcess child_;                      // The command, if the plan has no application.
+    std::optional<serve::AppProcesses> app_;  // Else its copies.
+    std::optional<serve::AppWatch> watch_;
+    bool has_warned_ = false;  // That the command has sent no request.
+    bool was_interrupted_ = false;
+    std::optional<serve::CommandFailure> command_failure_;
+    std::optional<sim::Duration> stopping_since_;
+};
+
+}  // namespace assize::scenarios

@@ -1,0 +1,305 @@
+#include "scenarios/tools/serve/recorder/client_activity.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <functional>
+
+#include "model/facts.h"
+#include "model/wire/messages/add_offsets_to_txn.h"
+#include "model/wire/messages/add_partitions_to_txn.h"
+#include "model/wire/messages/consumer_group_heartbeat.h"
+#include "model/wire/messages/end_txn.h"
+#include "model/wire/messages/heartbeat.h"
+#include "model/wire/messages/init_producer_id.h"
+#include "model/wire/messages/join_group.h"
+#include "model/wire/messages/offset_commit.h"
+#include "model/wire/messages/txn_offset_commit.h"
+#include "scenarios/plan/app_plan.h"
+#include "scenarios/target/recovery_check.h"
+#include "scenarios/tools/serve/recorder/decoded_body.h"
+#include "sim/facts.h"
+#include "sim/stable_sort.h"
+
+namespace assize::scenarios::serve {
+
+namespace {
+
+namespace wire = model::wire;
+
+constexpr auto kStepApis = std::to_array<wire::ApiKey>({
+    wire::ApiKey::kProduce,
+    wire::ApiKey::kOffsetCommit,
+    wire::ApiKey::kTxnOffsetCommit,
+    wire::ApiKey::kAddPartitionsToTxn,
+    wire::ApiKey::kAddOffsetsToTxn,
+    wire::ApiKey::kEndTxn,
+    wire::ApiKey::kInitProducerId,
+    wire::ApiKey::kJoinGroup,
+    wire::ApiKey::kSyncGroup,
+    wire::ApiKey::kLeaveGroup,
+});
+
+/// A copy that has fetched within this time still reads.
+constexpr sim::Duration kFetchPause = sim::Duration::seconds(10);
+
+/// Calls `visit` with the request, if it is a valid one of these types.
+template <class... Requests, class Visit>
+void visit_request(const wire::RequestHeader& header, wire::Reader body, Visit visit) {
+    const auto as = [&]<class Request>(std::type_identity<Request>) {
+        if (header.api_key != Request::kApiKey) return;
+        if (const auto request = body_of<Request>(header, body)) visit(*request);
+    };
+    (as(std::type_identity<Requests>()), ...);
+}
+
+/// Returns the first error of a response about a transaction; none if it is another, or invalid.
+std::optional<wire::ErrorCode> transaction_error_in(const wire::RequestHeader& header,
+                                                    wire::Reader& body) {
+    const auto of_whole = [](const auto& response) {
+        return response ? std::optional(response->error_code) : std::nullopt;
+    };
+    switch (header.api_key) {
+        case wire::ApiKey::kEndTxn: return of_whole(body_of<wire::EndTxnResponse>(header, body));
+        case wire::ApiKey::kInitProducerId:
+            return of_whole(body_of<wire::InitProducerIdResponse>(header, body));
+        case wire::ApiKey::kAddOffsetsToTxn:
+            return of_whole(body_of<wire::AddOffsetsToTxnResponse>(header, body));
+        case wire::ApiKey::kAddPartitionsToTxn:
+            if (const auto added = body_of<wire::AddPartitionsToTxnResponse>(header, body)) {
+                for (const auto& topic : added->results_by_topic_v3_and_below) {
+                    for (const auto& each : topic.results_by_partition) {
+                        if (is_error(each.partition_error_code)) return each.partition_error_code;
+                    }
+                }
+            }
+            return std::nullopt;
+        case wire::ApiKey::kTxnOffsetCommit:
+            if (const auto committed = body_of<wire::TxnOffsetCommitResponse>(header, body)) {
+                for (const auto& topic : committed->topics) {
+                    for (const auto& each : topic.partitions) {
+                        if (is_error(each.error_code)) return each.error_code;
+                    }
+                }
+            }
+            return std::nullopt;
+        default: return std::nullopt;
+    }
+}
+
+/// Kafka's clients also repeat a request after CONCURRENT_TRANSACTIONS.
+bool is_final_error(wire::ErrorCode error) {
+    return is_error(error) && !is_retriable(error) &&
+           error != wire::ErrorCode::kConcurrentTransactions;
+}
+
+}  // namespace
+
+// --- Requests and responses.
+
+ActivityNote ClientActivity::on_request(RequestOrigin origin, const wire::RequestHeader& header,
+                                        wire::Reader body, sim::Instant now) {
+    ActivityNote note{.origin = std::move(origin), .number = ++request_count_};
+    const std::int32_t copy = note.origin.copy;
+    progress_.on_request(note.origin);
+    requests_[header.api_key] += 1;
+    first_request_ = first_request_.value_or(now);
+    last_request_ = now;
+    if (std::ranges::count(kStepApis, header.api_key) > 0) on_step(copy, header.api_key);
+    if (header.api_key == wire::ApiKey::kFetch) last_fetch_.insert_or_assign(copy, now);
+    if (header.api_key == wire::ApiKey::kProduce) {
+        producers_[{copy, note.origin.client}] = {note.number};
+    }
+    visit_request<wire::JoinGroupRequest, wire::HeartbeatRequest,
+                  wire::ConsumerGroupHeartbeatRequest, wire::OffsetCommitRequest>(
+        header, body, [&](const auto& request) {
+            reading_.on_request(note.origin, request.group_id, request.member_id, now);
+        });
+    visit_request<wire::TxnOffsetCommitRequest>(header, body, [&](const auto& request) {
+        reading_.on_request(note.origin, request.group_id, "", now);
+        note.transactional_id = request.transactional_id;
+    });
+    visit_request<wire::InitProducerIdRequest>(header, body, [&](const auto& request) {
+        note.transactional_id = request.transactional_id.value_or("");
+    });
+    visit_request<wire::AddPartitionsToTxnRequest>(header, body, [&](const auto& request) {
+        note.transactional_id = request.v3_and_below_transactional_id;
+    });
+    visit_request<wire::AddOffsetsToTxnRequest>(header, body, [&](const auto& request) {
+        note.transactional_id = request.transactional_id;
+    });
+    visit_request<wire::EndTxnRequest>(header, body, [&](const auto& request) {
+        note.transactional_id = request.transactional_id;
+        if (request.committed) note.commits = request.producer_epoch;
+    });
+    transactions_of(note);
+    return note;
+}
+
+void ClientActivity::on_step(std::int32_t copy, wire::ApiKey api) {
+    steps_[api] += 1;
+    const auto [last, is_first] = last_step_.try_emplace(copy, api);
+    if (!is_first) pairs_[{std::exchange(last->second, api), api}] += 1;
+}
+
+/// Returns null without a transactional id. Otherwise the sender becomes the id's client.
+TransactionAccount* ClientActivity::transactions_of(const ActivityNote& note) {
+    if (note.transactional_id.empty()) return nullptr;
+    TransactionAccount& account = transactions_[note.transactional_id];
+    account.on_request(note.origin);
+    return &account;
+}
+
+void ClientActivity::on_response(const ActivityNote& note, const wire::RequestHeader& header,
+                                 wire::Reader body, sim::Instant now) {
+    const auto error = transaction_error_in(header, body);
+    TransactionAccount* account = error ? transactions_of(note) : nullptr;
+    if (!account) return;
+    if (is_final_error(*error)) {
+        if (note.commits) return account->on_commit_refused(*note.commits, moment(now));
+        return account->on_final_answer(moment(now));
+    }
+    if (is_error(*error) || header.api_key == wire::ApiKey::kAddOffsetsToTxn) return;
+    if (header.api_key == wire::ApiKey::kInitProducerId) return account->on_initialized();
+    account->on_final_answer(moment(now));
+    if (note.commits) progress_.on_progress(now, note.origin.copy);
+}
+
+void ClientActivity::on_fetched(const ActivityNote& note, const std::vector<FetchedRange>& ranges,
+                                sim::Instant now) {
+    bool has_records = false;
+    for (const FetchedRange& each : ranges) {
+        reading_.on_fetched(note.origin, each, moment(now));
+        read_.insert(each.partition);
+        has_records = has_records || each.to > each.from;
+    }
+    if (has_records) on_step(note.origin.copy, wire::ApiKey::kFetch);
+}
+
+void ClientActivity::on_produced(const ActivityNote& note, const ProducedBatch& batch,
+                                 sim::Instant now) {
+    const RequestOrigin& origin = note.origin;
+    written_.insert(batch.partition);
+    TransactionAccount* account = transactions_of(note);
+    if (!is_error(batch.error)) {
+        // An application that aborts the same work again and again makes no progress.
+        if (!account || !account->follows_abort()) progress_.on_progress(now, origin.copy);
+        if (!account) return;
+        account->on_acknowledged(batch.records, moment(now));
+        return reading_.on_transactional_write(origin.copy, batch.partition, now);
+    }
+    if (is_final_error(batch.error)) {
+        if (account) account->on_final_answer(moment(now));
+        return;
+    }
+    Producer& producer = producers_[{origin.copy, origin.client}];
+    if (account || producer.last_request != note.number) return;
+    // Only idempotence rules out retries=0.
+    producer.retry = {.what = fmt::format("never sent its records for {} again after {}",
+                                          batch.partition, to_string(batch.error)),
+                      .key = fmt::format("produce {}", note.number),
+                      .origin = origin,
+                      .advanced = moment(now),
+                      .is_certain = batch.is_idempotent};
+}
+
+// --- The cluster.
+
+void ClientActivity::on_event(const sim::Event& event) {
+    if (is_finished_) return;
+    const Moment now{event.at, event.id};
+    if (const auto* changed = event.as<model::TransactionStateChanged>()) {
+        const auto found = transactions_.find(changed->transactional_id);
+        if (found != transactions_.end()) found->second.on_changed(*changed, now);
+    } else if (const auto* began = event.as<model::FaultBegan>()) {
+        progress_.on_fault_began(began->fault);
+        if (began->lasting == model::Lasting::kAtOnce) progress_.on_fault_ended(began->fault, now);
+    } else if (const auto* ended = event.as<model::FaultEnded>()) {
+        progress_.on_fault_ended(ended->fault, now);
+    } else if (event.as<sim::ProcessDied>()) {
+        const std::string name(trace_.name(event.emitter->process));
+        if (!is_name_of_copy(name) || name.size() > name_of_copy(kAppCopiesMost).size()) return;
+        const std::int32_t copy = std::stoi(name.substr(kAppTarget.size() + 1));
+        progress_.on_copy_ended(copy);
+        last_step_.erase(copy);
+    } else if (const auto* over = event.as<model::AppEnded>()) {
+        if (over->reason != model::AppEnd::kNoProgress && over->reason != model::AppEnd::kIdle) {
+            return;
+        }
+        // The timeout is over. The work that explains it may have begun after the last progress.
+        progress_.stop(now.at, progress_.stalled_for(now.at) / 2, ClientProgress::Command::kRuns);
+    } else {
+        reading_.on_event(event, trace_);
+    }
+}
+
+void ClientActivity::observe(const World& world) {
+    if (is_finished_) return;
+    const sim::Instant now = world.simulation().now();
+    std::vector<UnfinishedWork> all = reading_.observe(world);
+    for (const auto& [client, producer] : producers_) {
+        if (producer.retry) all.push_back(*producer.retry);
+    }
+    for (const auto& [id, account] : transactions_) {
+        auto work = account.unfinished(id);
+        if (!work) continue;
+        // A pipeline that waits for input may commit only at its next checkpoint.
+        const auto fetched = last_fetch_.find(work->origin.copy);
+        work->is_certain = !account.is_open() || fetched == last_fetch_.end() ||
+                           now - fetched->second > kFetchPause;
+        all.push_back(std::move(*work));
+    }
+    const RecoveryCheck recovery(world, {world.nodes().begin(), world.nodes().end()});
+    using enum ClientProgress::Cluster;
+    progress_.observe(now, recovery.is_whole() ? kWhole : kImpaired, all);
+}
+
+// --- The verdict.
+
+checkers::ClientsSummary ClientActivity::summary() const {
+    const auto name_of = [](wire::ApiKey api) { return std::string(to_string(api)); };
+    checkers::ClientsSummary clients{.first_request = first_request_,
+                                     .last_request = last_request_,
+                                     .read = {read_.begin(), read_.end()},
+                                     .written = {written_.begin(), written_.end()},
+                                     .groups = reading_.groups(),
+                                     .warnings = reading_.warnings()};
+    for (const auto& [api, count] : requests_) clients.requests[name_of(api)] += count;
+    for (const auto& [api, count] : steps_) clients.steps[name_of(api)] = count;
+    for (const auto& [apis, times] : pairs_) {
+        clients.pairs.push_back({name_of(apis.first), name_of(apis.second), times});
+    }
+    sim::stable_sort(clients.pairs, std::greater(), &checkers::StepPair::times);
+    for (const auto& [id, account] : transactions_) {
+        clients.transactions.push_back(account.summary(id));
+    }
+    return clients;
+}
+
+void ClientActivity::add_to(checkers::Verdict& verdict, checkers::Promise of_progress,
+                            sim::Duration transaction_timeout_max) const {
+    verdict.clients = summary();
+    std::vector<checkers::ImpactTotal>& impacts = verdict.run_impact.impacts;
+    for (const checkers::ClientWarning& each : verdict.clients->warnings) {
+        if (each.records == 0) continue;
+        verdict.run_impact.skipped += each.records;
+        impacts.push_back({checkers::Impact::kSkipped, each.records,
+                           std::max(each.records, reading_.passed()),
+                           "offsets that real groups have passed", "", each.text});
+    }
+    const checkers::PropertyVerdict progress = progress_.verdict(of_progress);
+    if (progress.has_violation()) {
+        impacts.push_back({checkers::Impact::kStuck, progress.cases,
+                           std::max(progress.cases, progress.exposure.at("clients")),
+                           "real clients", progress.name, ""});
+    }
+    verdict.properties.push_back(progress);
+    // Some clients have a new transactional id for each transaction: one piece of advice is enough.
+    for (const auto& [id, account] : transactions_) {
+        const auto advice = account.advice(id, transaction_timeout_max);
+        if (advice) return verdict.advice.push_back(*advice);
+    }
+}
+
+}  // namespace assize::scenarios::serve

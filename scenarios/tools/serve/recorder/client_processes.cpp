@@ -1,0 +1,92 @@
+#include "scenarios/tools/serve/recorder/client_processes.h"
+
+#include <fmt/format.h>
+
+#include <cctype>
+
+namespace assize::scenarios::serve {
+
+namespace {
+
+constexpr std::size_t kClientNamesMax = 2'000;  // Further ids share one name.
+constexpr std::size_t kClientProcessesMax = 10'000;
+constexpr std::size_t kClientNameBytesMax = 24;
+constexpr std::size_t kClientNameEndBytes = 17;  // As in "Thread-1-producer" of Kafka Streams.
+
+/// Returns a name that reports can print, and do not take for that of a node or a helper.
+std::string process_name_of(std::string_view client_id) {
+    std::string name(client_id);
+    for (char& c : name) {
+        if (!std::isalnum(static_cast<unsigned char>(c)) && c != '-') c = '_';
+    }
+    for (const char* taken : {"app-", "broker", "controller", "reader", "operator", "outside"}) {
+        if (name.starts_with(taken)) return "client-" + name;
+    }
+    return name.empty() ? "client" : name;
+}
+
+/// Shortens a name in its middle. `number` counts the ids that would otherwise share the result.
+std::string short_client_name(const std::string& name, int number) {
+    const std::string count = number == 1 ? "" : fmt::format("~{}", number);
+    if (name.size() + count.size() <= kClientNameBytesMax) return name + count;
+    const std::string middle = count + "~";
+    return name.substr(0, kClientNameBytesMax - kClientNameEndBytes - middle.size()) + middle +
+           name.substr(name.size() - kClientNameEndBytes);
+}
+
+}  // namespace
+
+sim::Incarnation ClientProcesses::add_producer(std::string_view client_id) {
+    Client& known = client(client_id);
+    return nth(known, known.producers++);
+}
+
+sim::Incarnation ClientProcesses::add_consumer(std::string_view client_id) {
+    Client& known = client(client_id);
+    return nth(known, known.consumers++);
+}
+
+bool ClientProcesses::is_full() const {
+    return host_.processes().size() >= kClientProcessesMax;
+}
+
+void ClientProcesses::end() {
+    ended_ = true;
+    ending_.notify_all();
+}
+
+ClientProcesses::Client& ClientProcesses::client(std::string_view client_id) {
+    if (const auto known = by_id_.find(client_id); known != by_id_.end()) return *known->second;
+    if (clients_.size() >= kClientNamesMax) {
+        return clients_.try_emplace("client", Client{"client", std::string(client_id)})
+            .first->second;
+    }
+    std::string whole = process_name_of(client_id);
+    while (reserved_.contains(whole)) whole.insert(0, "client-");
+    for (int number = 1;; ++number) {
+        const std::string name = short_client_name(whole, number);
+        if (clients_.contains(name)) continue;
+        Client& added = clients_[name] = {name, std::string(client_id)};
+        by_id_.emplace(client_id, &added);
+        return added;
+    }
+}
+
+std::map<std::string, std::string> ClientProcesses::changed_ids() const {
+    std::map<std::string, std::string> ids;
+    for (const auto& [name, client] : clients_) {
+        if (name != client.id) ids.emplace(name, client.id);
+    }
+    return ids;
+}
+
+sim::Incarnation ClientProcesses::nth(Client& client, std::size_t index) {
+    if (index < client.incarnations.size()) return client.incarnations[index];
+    const auto name = index == 0 ? client.name : fmt::format("{}.{}", client.name, index + 1);
+    sim::Process& process = host_.start(name, [this](sim::Fiber& fiber) {
+        ending_.wait_until(fiber, sim::Deadline::never(), [this] { return ended_; });
+    });
+    return client.incarnations.emplace_back(process.incarnation());
+}
+
+}  // namespace assize::scenarios::serve

@@ -1,0 +1,219 @@
+#include "scenarios/tools/serve/recorder/observed_producer.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "model/facts/client.h"
+#include "model/wire/record_batch_stamp.h"
+#include "sim/simulation.h"
+
+namespace assize::scenarios::serve {
+
+ObservedProducer::ObservedProducer(sim::Incarnation incarnation, checkers::ProducerSetup setup,
+                                   RecordNames& names, SendList list)
+    : incarnation_(incarnation),
+      setup_(std::move(setup)),
+      name_(incarnation.process().simulation().trace().intern(setup_.name)),
+      names_(names),
+      numbers_(names.fingerprints()),
+      transactions_(incarnation, setup_.transactional_id),
+      list_(list),
+      value_(setup_.name + "/") {}
+
+template <class Fact>
+void ObservedProducer::emit(const Fact& fact, const ObservedBatch& batch) const {
+    std::vector<sim::Subject> runs;
+    for (const auto& run : batch.sends.runs()) runs.push_back({"send", name_, run.begin, run.end});
+    incarnation_.emit(fact, {.changed = sim::Changed::kYes, .subjects = runs});
+}
+
+template <class Wanted, class Visit>
+void ObservedProducer::for_each_run(const ObservedBatch& batch, Wanted is_wanted, Visit visit) {
+    for (const SendRuns::Run& all : batch.sends.runs()) {
+        for (std::int64_t begin = all.begin, end = 0; begin < all.end; begin = end) {
+            end = begin + 1;
+            if (!is_wanted(begin)) continue;
+            const std::int64_t limit = std::min(all.end, begin + sim::EventRun::kEventsMost);
+            while (end < limit && is_wanted(end)) ++end;
+            const std::size_t index = all.index + static_cast<std::size_t>(begin - all.begin);
+            visit(SendRuns::Run{index, begin, end});
+        }
+    }
+}
+
+const ObservedBatch& ObservedProducer::on_sent(const model::TopicPartition& partition,
+                                               model::BrokerId broker, std::span<std::byte> bytes,
+                                               const SentRecords& records) {
+    const auto view = model::wire::unchecked_batch(bytes);
+    ObservedBatch seen{setup_.name, partition, names_.fingerprints().add(records.fingerprints)};
+    if (const auto stamp = view.producer(); stamp && stamp->base_sequence)
+        seen.epoch = stamp->epoch;
+    seen.sends = numbers_.of(seen, records.fingerprints.size(), view.producer());
+    ObservedBatch& batch = store(std::move(seen), bytes);
+    for (const SendRuns::Run& run : batch.sends.runs()) {
+        is_invoked_.resize(std::max(is_invoked_.size(), static_cast<std::size_t>(run.end)));
+    }
+    has_ended_.resize(is_invoked_.size());
+    for_each_run(
+        batch, [&](std::int64_t number) { return !is_invoked_[static_cast<std::size_t>(number)]; },
+        [&](SendRuns::Run run) { invoke(run, batch, view, records); });
+    const std::string name = to_string(partition);
+    model::ProducerBatchSent fact{.partition = name,
+                                  .batch = batch.number,
+                                  .broker = broker,
+                                  .records = view.record_count(),
+                                  .crc = view.crc(),
+                                  .attempt = ++batch.attempts,
+                                  .acks = acks()};
+    if (const auto stamp = view.producer(); stamp && stamp->base_sequence) {
+        fact.producer_id = stamp->id.value();
+        fact.producer_epoch = stamp->epoch.value();
+        fact.base_sequence = stamp->base_sequence->value();
+    }
+    emit(fact, batch);
+    return batch;
+}
+
+ObservedBatch& ObservedProducer::store(ObservedBatch batch, std::span<std::byte> bytes) {
+    const auto view = model::wire::unchecked_batch(bytes);
+    const std::string partition = to_string(batch.partition);
+    while (ObservedBatch* same = names_.find(partition, view.crc())) {
+        if (same->producer == batch.producer && same->sends == batch.sends) return *same;
+        if (view.producer_id()) break;
+        model::wire::set_producer(
+            bytes, {model::ProducerId(-1), model::ProducerEpoch(-1), model::Sequence(++marks_)});
+    }
+    batch.number = batches_.size();
+    ObservedBatch& stored = names_.add(std::move(batch), view.crc());
+    batches_.push_back(&stored);
+    return stored;
+}
+
+void ObservedProducer::invoke(SendRuns::Run run, const ObservedBatch& batch,
+                              const model::wire::RecordBatchView& view,
+                              const SentRecords& records) {
+    std::fill(is_invoked_.begin() + run.begin, is_invoked_.begin() + run.end, true);
+    std::optional<std::int64_t> transaction;
+    if (const auto stamp = view.producer(); stamp && view.is_transactional()) {
+        transaction = transactions_.join(*stamp);
+    }
+    const auto is_null = [&](std::size_t i) {
+        return records.value_bytes[i] == SentRecords::kNullValue;
+    };
+    const auto part_of = [](const auto& all, std::size_t first, std::size_t count) {
+        return all.empty() ? std::span(all) : std::span(all).subspan(first, count);
+    };
+    const std::size_t end = run.index + static_cast<std::size_t>(run.end - run.begin);
+    if (list_ != SendList::kNone) {
+        const auto sizes = part_of(records.value_bytes, run.index, end - run.index);
+        const auto keys = part_of(records.keys, run.index, end - run.index);
+        sends_.push_back({&batch,
+                          incarnation_.process().simulation().now(),
+                          {sizes.begin(), sizes.end()},
+                          {keys.begin(), keys.end()}});
+    }
+    // A run of facts has only tombstones, or none.
+    for (std::size_t first = run.index, count = 0; first < end; first += count) {
+        count = 1;
+        while (first + count < end && is_null(first + count) == is_null(first)) ++count;
+        const std::int64_t number = batch.sends[first];
+        const auto keys = part_of(records.keys, first, count);
+        const model::SendInvoked fact{.send = number,
+                                      .topic = batch.partition.topic,
+                                      .partition = batch.partition.partition,
+                                      .key = keys.empty() ? std::nullopt : keys.front(),
+                                      .value = value_of(number),
+                                      .acks = acks(),
+                                      .transaction = transaction,
+                                      .is_tombstone = is_null(first)};
+        incarnation_.emit_run(fact, {sim::Changed::kYes, {subject_of(number)}},
+                              static_cast<std::int64_t>(count), keys);
+    }
+}
+
+void ObservedProducer::on_acknowledged(const ObservedBatch& batch,
+                                       std::optional<model::Offset> base) {
+    transactions_.on_acknowledged(batch);
+    const std::string partition = to_string(batch.partition);
+    emit(model::ProducerBatchAcknowledged{.partition = partition,
+                                          .batch = batch.number,
+                                          .records = static_cast<std::int32_t>(batch.sends.size()),
+                                          .base_offset = base,
+                                          .acks = acks()},
+         batch);
+    for_each_run(
+        batch, [&](std::int64_t number) { return is_open(number); },
+        [&](SendRuns::Run run) { acknowledge(run, partition, base); });
+}
+
+void ObservedProducer::acknowledge(SendRuns::Run run, const std::string& partition,
+                                   std::optional<model::Offset> base) {
+    std::fill(has_ended_.begin() + run.begin, has_ended_.begin() + run.end, true);
+    acknowledged_ += run.end - run.begin;
+    errors_.erase(errors_.lower_bound(run.begin), errors_.lower_bound(run.end));
+    model::SendEnded fact{run.begin, value_of(run.begin), model::SendOutcome::kOk,
+                          partition, std::nullopt,        ""};
+    std::vector<sim::Subject> subjects = {subject_of(run.begin)};
+    if (base) {
+        fact.offset = base->value() + static_cast<std::int64_t>(run.index);
+        const sim::NameId place = incarnation_.process().simulation().trace().intern(partition);
+        subjects.push_back({"records", place, *fact.offset, *fact.offset + 1});
+    }
+    incarnation_.emit_run(fact, {sim::Changed::kYes, subjects}, run.end - run.begin);
+}
+
+void ObservedProducer::on_failed(const ObservedBatch& batch, std::string_view error) {
+    emit(model::ProducerBatchRetried{.partition = to_string(batch.partition),
+                                     .batch = batch.number,
+                                     .error = error,
+                                     .attempt = batch.attempts},
+         batch);
+    for (std::size_t i = 0; i < batch.sends.size(); ++i) {
+        if (is_open(batch.sends[i])) errors_[batch.sends[i]] = error;
+    }
+    transactions_.on_failed(batch);
+    if (setup_.transactional_id.empty()) numbers_.expect_again(batch);
+}
+
+void ObservedProducer::on_abort() {
+    numbers_.free_sequences([this](std::int64_t number) { return is_open(number); });
+}
+
+void ObservedProducer::on_commit(std::int64_t epoch) {
+    end_as_unknown(transactions_.take_abandoned(epoch));
+}
+
+void ObservedProducer::finish() {
+    std::map<std::int64_t, const ObservedBatch*> open;
+    for (const ObservedBatch* batch : batches_) {
+        for (std::size_t i = 0; i < batch->sends.size(); ++i) {
+            if (is_open(batch->sends[i])) open.emplace(batch->sends[i], batch);
+        }
+    }
+    end_as_unknown(open);
+}
+
+void ObservedProducer::end_as_unknown(const std::map<std::int64_t, const ObservedBatch*>& sends) {
+    for (const auto& [number, batch] : sends) {
+        if (!is_open(number)) continue;
+        has_ended_[static_cast<std::size_t>(number)] = true;
+        incarnation_.emit(
+            model::SendEnded{number, value_of(number), model::SendOutcome::kInfo,
+                             to_string(batch->partition), std::nullopt, errors_[number]},
+            {sim::Changed::kYes, {subject_of(number)}});
+    }
+}
+
+bool ObservedProducer::is_open(std::int64_t number) const {
+    return !has_ended_[static_cast<std::size_t>(number)];
+}
+
+std::string_view ObservedProducer::value_of(std::int64_t number) {
+    const fmt::format_int digits(number);
+    value_.resize(setup_.name.size() + 1);
+    return value_.append(digits.data(), digits.size());
+}
+
+}  // namespace assize::scenarios::serve

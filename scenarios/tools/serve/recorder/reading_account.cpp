@@ -1,0 +1,303 @@
+#include "scenarios/tools/serve/recorder/reading_account.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "checkers/core/witness.h"
+#include "model/facts.h"
+#include "model/log/partition_log.h"
+#include "model/replication/partition.h"
+#include "scenarios/target/world.h"
+
+namespace assize::scenarios::serve {
+
+namespace {
+
+/// A reader that has not gone back for this long has left its loop.
+constexpr sim::Duration kRepeatPause = sim::Duration::seconds(10);
+
+}  // namespace
+
+// --- Requests and responses.
+
+void ReadingAccount::on_fetched(const RequestOrigin& origin, const FetchedRange& fetched,
+                                Moment now) {
+    Reader& reader = partitions_[fetched.partition].readers[{origin.copy, origin.client}];
+    if (reader.origin.socket != origin.socket) reader.went_back.reset();
+    reader.origin = origin;
+    reader.reads_committed = fetched.reads_committed;
+    reader.position = fetched.to;
+    if (fetched.from == fetched.to) return;
+    reader.fetched.add(fetched.from, fetched.to);
+    if (fetched.from < std::exchange(reader.last_end, fetched.to)) {
+        if (reader.went_back == fetched.from) {
+            reader.repeated = now;
+        } else {
+            reader.went_back = reader.reached = fetched.from;
+        }
+    }
+    if (fetched.to > reader.reached) reader.advanced = now;
+    if (fetched.to > reader.highest) progress_.on_progress(now.at, origin.copy);
+    reader.reached = std::max(reader.reached, fetched.to);
+    reader.highest = std::max(reader.highest, fetched.to);
+}
+
+void ReadingAccount::on_request(const RequestOrigin& origin, const std::string& group,
+                                const std::string& member, sim::Instant now) {
+    Group& known = groups_.try_emplace(group, Group{{group}, origin, {now}}).first->second;
+    known.origin = origin;
+    if (!member.empty()) known.members.insert_or_assign(member, origin);
+    groups_of_[{origin.copy, origin.client}].insert(group);
+}
+
+void ReadingAccount::on_transactional_write(std::int32_t copy, const std::string& partition,
+                                            sim::Instant now) {
+    Writes& writes = transactional_writes_[copy];
+    writes.last = now;
+    writes.partitions.insert(partition);
+}
+
+// --- Facts of brokers.
+
+ReadingAccount::Group* ReadingAccount::real_group(std::string_view name) {
+    const auto found = groups_.find(name);
+    return found == groups_.end() ? nullptr : &found->second;
+}
+
+void ReadingAccount::on_event(const sim::Event& event, const sim::Trace& trace) {
+    const Moment now{event.at, event.id};
+    Group* group = nullptr;
+    const auto of_real = [&](const auto* fact) {
+        return fact && (group = real_group(fact->group)) ? fact : nullptr;
+    };
+    if (const auto* changed = of_real(event.as<model::GroupStateChanged>())) {
+        checkers::RealGroup& summary = group->summary;
+        summary.members = changed->members;
+        summary.members_most = std::max(summary.members_most, summary.members);
+        summary.rebalances += changed->to == "Stable" && changed->from != "Stable" ? 1 : 0;
+    } else if (const auto* left = of_real(event.as<model::GroupMemberRemoved>())) {
+        group->members.erase(std::string(left->member));
+    } else if (const auto* commit = of_real(event.as<model::OffsetCommitted>())) {
+        const std::string partition(commit->partition);
+        // A commit without a member is that of a tool, unless the group only assigns by hand.
+        const bool is_own = commit->member.empty() ? group->summary.members_most == 0 &&
+                                                         !readers_of(*group, partition).empty()
+                                                   : group->members.contains(commit->member);
+        on_commit(*group, partition, commit->offset,
+                  is_own ? CommitBy::kConsumer : CommitBy::kOthers, now);
+    } else if (const auto* pending = of_real(event.as<model::OffsetPending>())) {
+        group->commits_in_transactions = true;
+        group->pending[pending->producer_id][std::string(pending->partition)] = pending->offset;
+    } else if (const auto* decided = of_real(event.as<model::PendingOffsetsDecided>())) {
+        const auto offsets = group->pending.extract(decided->producer_id);
+        if (!offsets || !decided->commit) return;
+        for (const auto& [partition, offset] : offsets.mapped()) {
+            on_commit(*group, partition, offset, CommitBy::kTransaction, now);
+        }
+    } else if (const auto* removed = of_real(event.as<model::CommittedOffsetRemoved>())) {
+        group->summary.committed.erase(std::string(removed->partition));
+        group->highest.erase(std::string(removed->partition));
+    } else {
+        on_log_event(event, trace);
+    }
+}
+
+void ReadingAccount::on_log_event(const sim::Event& event, const sim::Trace& trace) {
+    const auto has_no_records = [&](std::int64_t begin, std::int64_t end) {
+        const auto name = checkers::partition_of(event);
+        if (!name || trace.name(*name).starts_with("__")) return;
+        partitions_[std::string(trace.name(*name))].no_records.add(begin, end);
+    };
+    if (const auto* batch = event.as<model::BatchAppended>()) {
+        if (batch->control) has_no_records(batch->base, batch->end);
+    } else if (const auto* cleaned = event.as<model::LogCleaned>()) {
+        has_no_records(cleaned->base, cleaned->end);
+    } else if (const auto* moved = event.as<model::LogStartMoved>()) {
+        has_no_records(0, moved->to);
+    } else if (const auto* created = event.as<model::TopicCreated>()) {
+        // A deleted topic may have had the same name.
+        std::erase_if(partitions_, [&](const auto& each) {
+            return checkers::topic_of(each.first) == created->topic;
+        });
+    }
+}
+
+void ReadingAccount::on_commit(Group& group, const std::string& partition, std::int64_t offset,
+                               CommitBy by, Moment now) {
+    if (offset < 0) return;
+    const auto [committed, is_first] = group.summary.committed.try_emplace(partition, offset);
+    std::int64_t from = std::exchange(committed->second, offset);
+    if (by == CommitBy::kOthers) return;
+    if (is_first) {
+        for (const Reader* reader : readers_of(group, partition)) {
+            const auto& ranges = reader->fetched.ranges();
+            if (!ranges.empty()) from = std::min(from, ranges.begin()->first);
+        }
+        OffsetRanges before;
+        before.add(0, from);
+        group.summary.before_start += before.without(partitions_[partition].no_records).count();
+    }
+    if (offset <= from) return;
+    OffsetRanges offsets;
+    offsets.add(from, offset);
+    offsets = not_fetched(group, partition, offsets).without(partitions_[partition].no_records);
+    for (const auto& [begin, end] : offsets.ranges()) group.unfetched[partition].add(begin, end);
+
+    // The reader of a transaction's output is no part of it, nor is a sink of Kafka Connect.
+    const Writes& writes = transactional_writes_[group.origin.copy];
+    const bool is_beside = by == CommitBy::kConsumer && writes.last > group.advanced.at &&
+                           !writes.partitions.contains(partition) &&
+                           !group.summary.group.starts_with("connect-");
+    group.commits_beside += is_beside ? 1 : 0;
+    group.advanced = now;
+    std::int64_t& highest = group.highest[partition];
+    if (offset <= highest) return;
+    passed_ += offset - std::max(from, highest);
+    highest = offset;
+    progress_.on_progress(now.at, group.origin.copy);
+}
+
+/// A Fetch request names no group, so all clients count that are not known to be of another.
+std::vector<const ReadingAccount::Reader*> ReadingAccount::readers_of(
+    const Group& group, const std::string& partition) const {
+    std::vector<const Reader*> readers;
+    const auto found = partitions_.find(partition);
+    if (found == partitions_.end()) return readers;
+    for (const auto& [client, reader] : found->second.readers) {
+        const auto named = groups_of_.find(client);
+        if (named != groups_of_.end() && !named->second.contains(group.summary.group)) continue;
+        readers.push_back(&reader);
+    }
+    return readers;
+}
+
+OffsetRanges ReadingAccount::not_fetched(const Group& group, const std::string& partition,
+                                         OffsetRanges offsets) const {
+    for (const Reader* reader : readers_of(group, partition)) {
+        offsets = offsets.without(reader->fetched);
+    }
+    return offsets;
+}
+
+// --- Unfinished work.
+
+std::vector<UnfinishedWork> ReadingAccount::observe(const World& world) {
+    std::vector<UnfinishedWork> all;
+    for (const auto& [name, partition] : partitions_) {
+        for (const auto& [client, reader] : partition.readers) {
+            if (!reader.repeated || !reader.went_back) continue;
+            if (world.simulation().now() - reader.repeated->at > kRepeatPause) continue;
+            all.push_back(
+                {.what = fmt::format("fetches {}@{} again and again", name, *reader.went_back),
+                 .key = fmt::format("loop {} {}", reader.origin.socket, name),
+                 .origin = reader.origin,
+                 .advanced = reader.advanced,
+                 .witness = {{reader.repeated->event, "the same records again"}}});
+        }
+    }
+    if (groups_.empty()) return all;
+    const monitor::ClusterView view(world, monitor::Viewpoint::kInside);
+    for (const monitor::GroupStatus& status : monitor::read_groups(world)) {
+        Group* group = real_group(status.name);
+        if (!group) continue;
+        group->summary.members = std::ssize(status.members);
+        group->summary.members_most = std::max(group->summary.members_most, group->summary.members);
+        group->summary.lag = 0;
+        for (const monitor::GroupOffset& each : status.offsets) {
+            group->summary.lag += std::max<std::int64_t>(0, each.lag.value_or(0));
+        }
+        for (const monitor::MemberStatus& member : status.members) {
+            if (auto work = work_of(*group, member, view)) all.push_back(std::move(*work));
+        }
+    }
+    return all;
+}
+
+/// Without a fetch or a commit, a member's position is unknown: it may be the end.
+std::optional<UnfinishedWork> ReadingAccount::work_of(const Group& group,
+                                                      const monitor::MemberStatus& member,
+                                                      const monitor::ClusterView& view) const {
+    const auto known = group.members.find(member.id);
+    if (known == group.members.end()) return std::nullopt;
+    const RequestOrigin& origin = known->second;
+    const std::string& id = group.summary.group;
+    UnfinishedWork work{.what = {},
+                        .key = fmt::format("member {} {} {}", origin.copy, origin.client, id),
+                        .origin = origin,
+                        .advanced = group.advanced};
+    for (const model::TopicPartition& assigned : member.assignment) {
+        const std::string name = to_string(assigned);
+        const auto committed = group.summary.committed.find(name);
+        std::int64_t position = committed == group.summary.committed.end() ? -1 : committed->second;
+        bool reads_committed = true;
+        for (const Reader* reader : readers_of(group, name)) {
+            if (reader->origin.client != origin.client) continue;
+            position = std::max(position, reader->position);
+            reads_committed = reader->reads_committed;
+            if (reader->advanced.at > work.advanced.at) work.advanced = reader->advanced;
+        }
+        const auto* leader = view.leader(assigned.topic, assigned.partition);
+        if (position < 0 || !leader || !work.what.empty()) continue;
+        const model::log::PartitionLog& log = *leader->log();
+        const model::Offset end = reads_committed ? log.last_stable_offset() : log.high_watermark();
+        OffsetRanges unread;
+        unread.add(position, end.value());
+        const auto partition = partitions_.find(name);
+        if (partition != partitions_.end()) unread = unread.without(partition->second.no_records);
+        if (unread.count() == 0) continue;
+        work.what = fmt::format("owns {} in group {}, and does not fetch the records from {} to {}",
+                                name, id, position, end.value() - 1);
+    }
+    return work.what.empty() ? std::nullopt : std::optional(std::move(work));
+}
+
+// --- Results.
+
+std::vector<checkers::RealGroup> ReadingAccount::groups() const {
+    std::vector<checkers::RealGroup> all;
+    for (const auto& [name, group] : groups_) {
+        const checkers::RealGroup& summary = group.summary;
+        if (summary.members_most > 0 || !summary.committed.empty()) all.push_back(summary);
+    }
+    return all;
+}
+
+std::vector<checkers::ClientWarning> ReadingAccount::warnings() const {
+    std::vector<checkers::ClientWarning> all;
+    for (const auto& [name, group] : groups_) {
+        std::int64_t records = 0;
+        std::string first;
+        for (const auto& [partition, passed] : group.unfetched) {
+            const OffsetRanges never = not_fetched(group, partition, passed);
+            records += never.count();
+            if (!first.empty() || records == 0) continue;
+            first = fmt::format("{}@{}", partition, never.ranges().begin()->first);
+        }
+        if (records > 0) {
+            all.push_back({"commit_unfetched", name, records,
+                           fmt::format("group {} committed offsets past {} record{} that it "
+                                       "never fetched, from {} on",
+                                       name, records, records == 1 ? "" : "s", first)});
+        }
+        if (group.commits_beside == 0 || group.commits_in_transactions) continue;
+        all.push_back({"commit_beside_transaction", name, 0,
+                       fmt::format("group {} commits its offsets beside transactions, not in them "
+                                   "(sendOffsetsToTransaction): a crash between the two repeats or "
+                                   "skips records, unless the application keeps its own "
+                                   "positions, as Flink does",
+                                   name)});
+    }
+    // A group may be meant to begin at the end, so these records do not count as skipped.
+    for (const auto& [name, group] : groups_) {
+        const std::int64_t records = group.summary.before_start;
+        if (records == 0) continue;
+        all.push_back({"commit_unfetched", name, 0,
+                       fmt::format("group {} never fetched {} record{} from before it began: see "
+                                   "auto.offset.reset",
+                                   name, records, records == 1 ? "" : "s")});
+    }
+    return all;
+}
+
+}  // namespace assize::scenarios::serve

@@ -1,0 +1,259 @@
+#include "scenarios/tools/serve/recorder/recorder.h"
+
+#include <algorithm>
+
+#include "model/facts/controller.h"
+#include "model/metadata/topic_name.h"
+#include "model/wire/messages/end_txn.h"
+#include "scenarios/target/external_clients.h"
+#include "scenarios/tools/serve/recorder/decoded_body.h"
+#include "sim/simulation.h"
+
+namespace assize::scenarios::serve {
+
+namespace {
+
+constexpr std::int64_t kRecordsInRequestMax = 1'000'000;
+constexpr std::int16_t kFirstEndTxnOfVersion2 = 5;  // KIP-890.
+constexpr std::int16_t kFirstProduceOfVersion2 = 12;
+
+/// Returns none unless the bytes begin with an undamaged batch of records.
+std::optional<model::wire::RecordBatchView> valid_batch_in(
+    const std::optional<model::wire::Bytes>& records) {
+    if (!records) return std::nullopt;
+    const auto batch = model::wire::first_batch(records->span());
+    if (!batch || batch->is_control() || !check_crc(*batch)) return std::nullopt;
+    return *batch;
+}
+
+}  // namespace
+
+Recorder::Recorder(sim::Host& host, checkers::RunConfig& setup, TopicNames topics, SendList list)
+    : trace_(host.simulation().trace()),
+      setup_(setup),
+      processes_(host),
+      simulation_(host.simulation()),
+      topics_(std::move(topics)),
+      list_(list) {
+    trace_.subscribe(*this);
+    for (const checkers::ProducerSetup& each : setup.producers) processes_.reserve(each.name);
+    for (const checkers::ConsumerSetup& each : setup.consumers) processes_.reserve(each.name);
+    if (!setup.producers.empty()) names_.keep_other_records();
+}
+
+void Recorder::on_event(const sim::Event& event) {
+    activity_.on_event(event);
+    if (const auto* created = event.as<model::TopicCreated>()) {
+        topics_.add(created->topic_id, created->topic);
+    }
+    const auto* appended = event.as<model::BatchAppended>();
+    if (!appended || appended->origin != model::AppendedBy::kClient) return;
+    for (const sim::Subject& subject : event.about.subjects) {
+        if (subject.kind != "records") continue;
+        names_.on_appended(std::string(trace_.name(subject.name)), *appended);
+    }
+}
+
+// --- Requests.
+
+sim::Result<Exchange, DropReason> Recorder::on_request(model::BrokerId broker,
+                                                       std::span<std::byte> frame,
+                                                       std::uint32_t socket, std::int32_t copy) {
+    using model::wire::ApiKey;
+    frame = frame.subspan(model::wire::kFramePrefixSize);
+    const auto bytes = model::wire::Bytes::copy_of(frame);
+    model::wire::Reader reader(bytes);
+    const auto header = model::wire::decode_request_header(reader);
+    Exchange exchange{broker, processes_.of(header ? header->client_id.value_or("") : "")};
+    if (!header) return exchange;
+    exchange.header = *header;
+    exchange.note = activity_.on_request({exchange.client.process().name(), copy, socket}, *header,
+                                         reader, simulation_.now());
+    if (header->api_key == ApiKey::kFetch) on_fetch(exchange, reader);
+    if (header->api_key == ApiKey::kEndTxn) on_end_txn(exchange, reader);
+    if (header->api_key != ApiKey::kProduce) return exchange;
+
+    const auto request = body_of<model::wire::ProduceRequest>(*exchange.header, reader);
+    if (!request || request->acks < -1 || request->acks > 1) return exchange;
+    exchange.note.transactional_id = request->transactional_id.value_or("");
+    if (const Status taken = on_produce(exchange, *request, bytes, frame); !taken) {
+        on_lost(exchange);
+        return sim::Failure(taken.error());
+    }
+    if (!exchange.attempts.empty())
+        exchange.client = exchange.attempts.front().producer->incarnation();
+    exchange.has_response = request->acks != 0;
+    if (exchange.has_response) return exchange;
+    for (const auto& [producer, batch] : exchange.attempts) {
+        producer->on_acknowledged(*batch, std::nullopt);
+        activity_.on_produced(exchange.note, {.partition = to_string(batch->partition)},
+                              simulation_.now());
+    }
+    return exchange;
+}
+
+/// Requires: `request` was decoded from `copy`, which is a copy of `frame`.
+Recorder::Status Recorder::on_produce(Exchange& exchange,
+                                      const model::wire::ProduceRequest& request,
+                                      const model::wire::Bytes& copy, std::span<std::byte> frame) {
+    // If a partition is listed twice, the broker takes its last batch.
+    std::map<model::TopicPartition, model::wire::RecordBatchView> batches;
+    std::int64_t count = 0;
+    for (const auto& topic : request.topic_data) {
+        const std::string name = topics_.of(topic.name, topic.topic_id);
+        if (!model::metadata::is_valid_topic_name(name)) continue;
+        if (!is_checked_topic(name)) continue;
+        for (const auto& data : topic.partition_data) {
+            const auto batch = valid_batch_in(data.records);
+            if (!batch || data.index < 0) continue;
+            batches.insert_or_assign({name, data.index}, *batch);
+            count += batch->record_count();
+        }
+    }
+    if (count > kRecordsInRequestMax) return sim::Failure(DropReason::kTooManyRecords);
+    records_ += count;
+    if (list_ == SendList::kWhileShort && records_ > kListedSendsOfLiveSession) {
+        list_ = SendList::kNone;
+        for (ObservedProducer& producer : producers_) producer.drop_send_list();
+    }
+    for (const auto& [partition, batch] : batches) {
+        const auto records = sent_records_of(batch);
+        if (!records) continue;
+        ObservedProducer* producer = producer_of(exchange, request, batch);
+        if (!producer) return sim::Failure(DropReason::kTooManyClients);
+        const auto at = static_cast<std::size_t>(batch.bytes().data() - copy.data());
+        const auto bytes = frame.subspan(at, batch.size_bytes());
+        exchange.attempts.push_back(
+            {producer, &producer->on_sent(partition, exchange.broker, bytes, *records)});
+        if (exchange.header->api_version >= kFirstProduceOfVersion2)
+            producer->transactions().on_attempt(*exchange.attempts.back().batch);
+        if (on_batch_) on_batch_(*exchange.attempts.back().batch, batch);
+    }
+    return {};
+}
+
+/// Returns null if there are too many producers for a new one.
+ObservedProducer* Recorder::producer_of(const Exchange& exchange,
+                                        const model::wire::ProduceRequest& request,
+                                        const model::wire::RecordBatchView& batch) {
+    const auto id = batch.producer_id();
+    // The copies of an application have the same client ids.
+    const std::string client =
+        exchange.client.process().name() + "/" + std::to_string(exchange.note.origin.copy);
+    ObservedProducer*& known =
+        producer_of_[{id ? id->value() : -1, id ? "" : client, request.acks}];
+    if (known || processes_.is_full()) return known;
+    const sim::Incarnation incarnation =
+        processes_.add_producer(exchange.header->client_id.value_or(""));
+    setup_.producers.push_back({.name = incarnation.process().name(),
+                                .acks = request.acks,
+                                .enable_idempotence = id.has_value(),
+                                .transactional_id = request.transactional_id.value_or(""),
+                                .is_real = true});
+    known = &producers_.emplace_back(incarnation, setup_.producers.back(), names_, list_);
+    return known;
+}
+
+void Recorder::on_fetch(Exchange& exchange, model::wire::Reader& body) {
+    auto request = body_of<model::wire::FetchRequest>(*exchange.header, body);
+    // Replicas, and clients that pose as one, also get records that are not committed.
+    if (!request || request->replica_id != -1 || request->replica_state.replica_id != -1) return;
+    const bool reads_committed = request->isolation_level == 1;
+    ObservedConsumer*& known = consumer_of_[{exchange.client.process().name(), reads_committed}];
+    if (!known) {
+        const sim::Incarnation incarnation =
+            processes_.add_consumer(exchange.header->client_id.value_or(""));
+        setup_.consumers.push_back({.name = incarnation.process().name(),
+                                    .reads_committed = reads_committed,
+                                    .is_real = true});
+        known = &consumers_.emplace_back(incarnation, setup_.consumers.back(), names_, topics_);
+    }
+    exchange.client = known->incarnation();
+    exchange.consumer = known;
+    exchange.fetch = std::move(*request);
+}
+
+void Recorder::on_end_txn(Exchange& exchange, model::wire::Reader& body) {
+    const auto request = body_of<model::wire::EndTxnRequest>(*exchange.header, body);
+    if (!request) return;
+    // An older client has only the guarantees of the older protocol, in any cluster.
+    if (exchange.header->api_version < kFirstEndTxnOfVersion2) {
+        setup_.transaction_version = std::min(setup_.transaction_version, 1);
+    }
+    const auto found = producer_of_.find({request->producer_id, "", -1});
+    if (found == producer_of_.end() || !found->second) return;
+    ObservedProducer& producer = *found->second;
+    exchange.client = producer.incarnation();
+    if (request->committed) producer.on_commit(request->producer_epoch);
+    const auto ending = producer.transactions().begin_to_end(
+        {.epoch = request->producer_epoch, .commits = request->committed});
+    if (!ending) return;
+    if (!ending->commits) producer.on_abort();
+    exchange.transactions = &producer.transactions();
+    exchange.ending = *ending;
+}
+
+// --- Responses.
+
+void Recorder::on_response(const Exchange& exchange, const model::wire::Bytes& frame) {
+    if (!exchange.header || frame.size() < model::wire::kFramePrefixSize) return on_lost(exchange);
+    const model::wire::RequestHeader& asked = *exchange.header;
+    const model::wire::Bytes content = frame.slice(model::wire::kFramePrefixSize);
+    model::wire::Reader reader(content);
+    const auto header = decode_response_header(reader, asked.api_key, asked.api_version);
+    if (!header || header->correlation_id != asked.correlation_id) return on_lost(exchange);
+    activity_.on_response(exchange.note, asked, reader, simulation_.now());
+
+    if (exchange.consumer) {
+        const auto response = body_of<model::wire::FetchResponse>(*exchange.header, reader);
+        if (!response) return;
+        const auto ranges =
+            exchange.consumer->on_fetched(exchange.broker, exchange.fetch, *response);
+        activity_.on_fetched(exchange.note, ranges, simulation_.now());
+    } else if (exchange.transactions) {
+        const auto response = body_of<model::wire::EndTxnResponse>(*exchange.header, reader);
+        if (!response || is_error(response->error_code)) return;
+        exchange.transactions->on_ended(exchange.ending);
+    } else if (!exchange.attempts.empty()) {
+        const auto response = body_of<model::wire::ProduceResponse>(*exchange.header, reader);
+        if (!response) return on_lost(exchange);
+        on_produced(exchange, *response);
+    }
+}
+
+void Recorder::on_produced(const Exchange& exchange, const model::wire::ProduceResponse& response) {
+    using Result = model::wire::ProduceResponse::Response::PartitionResponse;
+    std::map<model::TopicPartition, const Result*> results;
+    for (const auto& topic : response.responses) {
+        const std::string name = topics_.of(topic.name, topic.topic_id);
+        for (const Result& each : topic.partition_responses) results[{name, each.index}] = &each;
+    }
+    for (const auto& [producer, batch] : exchange.attempts) {
+        const Result* result = results[batch->partition];
+        const auto error = result ? result->error_code : model::wire::ErrorCode::kNetworkException;
+        const std::int64_t before = producer->acknowledged();
+        if (!result || is_error(error)) {
+            producer->on_failed(*batch, to_string(error));
+        } else if (result->base_offset < 0) {
+            producer->on_acknowledged(*batch, std::nullopt);
+        } else {
+            producer->on_acknowledged(*batch, model::Offset(result->base_offset));
+        }
+        activity_.on_produced(
+            exchange.note,
+            {to_string(batch->partition), error, producer->acknowledged() - before,
+             producer->setup().enable_idempotence},
+            simulation_.now());
+    }
+}
+
+void Recorder::on_lost(const Exchange& exchange) {
+    on_produced(exchange, {});
+}
+
+void Recorder::finish() {
+    for (ObservedProducer& producer : producers_) producer.finish();
+    processes_.end();
+}
+
+}  // namespace assize::scenarios::serve

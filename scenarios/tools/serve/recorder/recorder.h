@@ -1,0 +1,108 @@
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <deque>
+#include <functional>
+#include <map>
+#include <optional>
+#include <span>
+#include <string>
+#include <tuple>
+#include <utility>
+#include <vector>
+
+#include "model/wire/frame.h"
+#include "model/wire/messages/produce.h"
+#include "scenarios/plan/gateway_facts.h"
+#include "scenarios/tools/serve/recorder/client_activity.h"
+#include "scenarios/tools/serve/recorder/client_processes.h"
+#include "scenarios/tools/serve/recorder/observed_consumer.h"
+#include "scenarios/tools/serve/recorder/observed_producer.h"
+#include "sim/trace.h"
+
+namespace assize::scenarios::serve {
+
+/// A request of a real client, with what is needed to understand its response.
+struct Exchange {
+    model::BrokerId broker;
+    sim::Incarnation client;
+    std::optional<model::wire::RequestHeader> header = std::nullopt;  // None if it is invalid.
+    bool has_response = true;
+    ActivityNote note = {};
+
+    struct Attempt {
+        ObservedProducer* producer;
+        const ObservedBatch* batch;
+    };
+    std::vector<Attempt> attempts = {};    // Of a Produce request.
+    ObservedConsumer* consumer = nullptr;  // Of a Fetch request, with `fetch`.
+    model::wire::FetchRequest fetch = {};
+    ObservedTransactions* transactions = nullptr;  // Of an EndTxn request, with `ending`.
+    ObservedTransactions::Ending ending = {};
+};
+
+/// Turns the frames of real clients into the history that checkers read: sends, deliveries and
+/// transactions. Ignores invalid frames, which the broker refuses.
+class Recorder final : public sim::TraceSubscriber {
+public:
+    /// Adds clients to `setup`, and their processes to `host`. Requires: this object outlives the
+    /// simulation; only activity(), producers() and consumers() may be called after that has ended.
+    Recorder(sim::Host& host, checkers::RunConfig& setup, TopicNames topics, SendList list);
+
+    /// May change the frame: see ObservedProducer::on_sent(). Requires: it begins with its size.
+    /// `copy` is that of the application which has the socket, from 1.
+    /// Fails: kTooManyRecords, kTooManyClients.
+    sim::Result<Exchange, DropReason> on_request(model::BrokerId broker, std::span<std::byte> frame,
+                                                 std::uint32_t socket, std::int32_t copy = 0);
+    void on_response(const Exchange& exchange, const model::wire::Bytes& frame);
+    /// Sets a function that gets each batch of a Produce request, once its sends are numbered.
+    using BatchObserver =
+        std::function<void(const ObservedBatch&, const model::wire::RecordBatchView&)>;
+    void on_batch(BatchObserver observer) { on_batch_ = std::move(observer); }
+    /// Called if the connection ends before the response.
+    void on_lost(const Exchange& exchange);
+    /// Called at the end of the session, after the end of all connections.
+    void finish();
+
+    void on_event(const sim::Event& event) override;
+    bool takes_run(const sim::Event&) override { return true; }
+
+    bool has_send_lists() const { return list_ != SendList::kNone; }
+    ClientActivity& activity() { return activity_; }
+    const ClientActivity& activity() const { return activity_; }
+    const RecordNames& names() const { return names_; }
+    const ClientProcesses& processes() const { return processes_; }
+    const std::deque<ObservedProducer>& producers() const { return producers_; }
+    const std::deque<ObservedConsumer>& consumers() const { return consumers_; }
+
+private:
+    using Status = sim::Result<void, DropReason>;
+    Status on_produce(Exchange& exchange, const model::wire::ProduceRequest& request,
+                      const model::wire::Bytes& copy, std::span<std::byte> frame);
+    ObservedProducer* producer_of(const Exchange& exchange,
+                                  const model::wire::ProduceRequest& request,
+                                  const model::wire::RecordBatchView& batch);
+    void on_produced(const Exchange& exchange, const model::wire::ProduceResponse& response);
+    void on_fetch(Exchange& exchange, model::wire::Reader& body);
+    void on_end_txn(Exchange& exchange, model::wire::Reader& body);
+
+    sim::Trace& trace_;
+    checkers::RunConfig& setup_;
+    ClientProcesses processes_;
+    const sim::Simulation& simulation_;
+    ClientActivity activity_{trace_};
+    TopicNames topics_;
+    SendList list_;
+    std::int64_t records_ = 0;  // In all Produce requests.
+    RecordNames names_;
+    BatchObserver on_batch_;
+    std::deque<ObservedProducer> producers_;
+    std::deque<ObservedConsumer> consumers_;
+    /// By producer id, name with copy, and acks. The name is empty if there is a producer id.
+    std::map<std::tuple<std::int64_t, std::string, int>, ObservedProducer*> producer_of_;
+    std::map<std::pair<std::string, bool>, ObservedConsumer*>
+        consumer_of_;  // By name and isolation.
+};
+
+}  // namespace assize::scenarios::serve

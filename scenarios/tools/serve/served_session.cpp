@@ -1,0 +1,340 @@
+#include "scenarios/tools/serve/served_session.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cstdint>
+#include <filesystem>
+#include <string_view>
+#include <utility>
+
+#include "model/config/unsupported.h"
+#include "reports/json/verdict_json.h"
+#include "reports/story/headline.h"
+#include "reports/story/run_document.h"
+#include "scenarios/console/interrupt.h"
+#include "scenarios/console/print_error.h"
+#include "scenarios/format/plan_file.h"
+#include "scenarios/format/units.h"
+#include "scenarios/os/output_file.h"
+#include "scenarios/os/stopwatch.h"
+#include "scenarios/plan/caveat_names.h"
+#include "scenarios/plan/secured_cluster.h"
+#include "scenarios/tools/run/exit_status.h"
+#include "scenarios/tools/run/limits.h"
+#include "scenarios/tools/run/run_output.h"
+#include "scenarios/tools/serve/gateway/real_clients.h"
+#include "scenarios/tools/serve/http/server.h"
+#include "scenarios/tools/serve/live/live_report.h"
+#include "scenarios/tools/serve/live/live_source.h"
+#include "scenarios/tools/serve/live_session.h"
+#include "scenarios/tools/serve/served_plan.h"
+#include "scenarios/tools/serve/steering/steering.h"
+
+namespace assize::scenarios {
+
+namespace {
+
+/// The parts of `assize serve` that outlive a reset.
+class ServedSession {
+public:
+    /// `plan` is that of the files, and `served` the same with its listeners.
+    ServedSession(const Plan& plan, const Plan& served, ServedPorts open,
+                  serve::SocketSecurity security, PrivateFolder config, const ServeOptions& options,
+                  const CommonOptions& common);
+
+    ExitCode serve_all();
+
+private:
+    /// Fails: with an exit code, after a message, if the cluster has no verdict.
+    sim::Result<ExitCode, ExitCode> serve_cluster();
+    sim::Result<ExitCode, ExitCode> report(RunFolder& folder, LiveRun& live_run, StepTimer& phases);
+    serve::SocketSecurity with_messages(serve::SocketSecurity security);
+    serve::LiveSourceOptions source_options();
+    void amend(RunResult& result);
+    void expect_as_test_states(checkers::Verdict& verdict);
+    std::string page_for_test(std::string page) const;
+    bool has_run() const { return options_.traffic || requests_ > 0; }
+    ExitCode with_command(ExitCode judged) const;
+
+    const Plan& plan_;
+    const Plan& served_;
+    const ServeOptions& options_;
+    const CommonOptions& common_;
+    const std::string path_ = options_.path.empty() ? "serve" : options_.path;
+    std::string plan_text_;  // Of the current cluster.
+    /// Passes in almost no real time, so the clocks have to begin earlier by as much.
+    const sim::Duration boot_time_ = serve::boot_time_of(served_);
+    serve::SessionHeader header_;
+    PrivateFolder client_config_;
+    /// Keeps a signal that arrives between two clusters.
+    std::optional<InterruptGuard> interrupt_guard_;
+    LiveSession session_;
+    serve::Mailbox mailbox_;
+    serve::LiveSource source_;
+    serve::Steering steering_{source_};
+    serve::LiveReport live_report_{
+        [this](const RunResult& result) { return summary_of(plan_, path_, result, reproduce_); },
+        [this](checkers::Verdict& verdict) { clients_->rejected().add_to(verdict); }};
+    std::string reproduce_;                      // Of the current cluster.
+    std::optional<serve::RealClients> clients_;  // Of the current cluster.
+    std::int64_t requests_ = 0;                  // To all clusters.
+    std::optional<http::Server> server_;
+};
+
+ServedSession::ServedSession(const Plan& plan, const Plan& served, ServedPorts open,
+                             serve::SocketSecurity security, PrivateFolder config,
+                             const ServeOptions& options, const CommonOptions& common)
+    : plan_(plan),
+      served_(served),
+      options_(options),
+      common_(common),
+      header_(open.header),
+      client_config_(std::move(config)),
+      session_({.bootstrap_servers = open.bootstrap_servers,
+                .zookeeper_connect = open.zookeeper_connect,
+                .client_config = client_config_ ? client_config_->string() : "",
+                .url = open.url,
+                .token = open.token,
+                .opens_page = options.opens_page,
+                .command = options.command,
+                .length = format::read_duration(options.length.value_or("")),
+                .ends_with_input = options.ends_with_input},
+               common),
+      source_(std::move(open.ports), with_messages(std::move(security)), mailbox_,
+              source_options()) {
+    const bool is_loopback =
+        serve::kind_of_address(options.listen) == serve::AddressKind::kLoopback;
+    server_.emplace(std::move(*open.http), http::Access{open.token, header_.host, is_loopback},
+                    http::Api{mailbox_, steering_, live_report_});
+}
+
+serve::SocketSecurity ServedSession::with_messages(serve::SocketSecurity security) {
+    security.on_refused = [this](const std::string& line) { session_.on_refused(line); };
+    return security;
+}
+
+serve::LiveSourceOptions ServedSession::source_options() {
+    const auto on_ready = [this] {
+        steering_.begin(plan_, *clients_);
+        session_.on_ready(*clients_, source_);
+    };
+    return {.speed = options_.speed,
+            .starts_paused = options_.starts_paused,
+            .on_ready = on_ready,
+            .on_end = [this] { steering_.end(); },
+            .is_over = [this] { return session_.is_over(); },
+            .is_stopping = [this] { return session_.is_stopping(); },
+            .stuck_after = format::read_duration(options_.stuck_after.value_or(""))
+                               .value_or(plan_.app.value_or(AppPlan()).timeout),
+            .has_command = !options_.command.empty(),
+            .poll = [this] { return session_.poll(); },
+            .on_turn = [this] { session_.on_turn(); },
+            .copy_at = [this](int descriptor) { return session_.copy_at(descriptor); },
+            .take_report = [this](bool is_over) { return session_.take_report(is_over); },
+            .record = [this](const serve::Input& input) { session_.record(input); },
+            .on_jobs = &LimitGuard::set_paused};
+}
+
+ExitCode ServedSession::serve_all() {
+    interrupt_guard_.emplace();
+    ExitCode worst = ExitCode::kHeld;
+    do {
+        const auto judged = serve_cluster();
+        if (!judged) return worst == ExitCode::kViolated ? worst : judged.error();
+        if (worst == ExitCode::kHeld || *judged == ExitCode::kViolated) worst = *judged;
+    } while (source_.is_resetting());
+    return with_command(worst);
+}
+
+sim::Result<ExitCode, ExitCode> ServedSession::serve_cluster() {
+    StepTimer phases(common_.verbose);
+    // The port keeps the folders of simultaneous sessions apart.
+    std::string name =
+        fmt::format("{}-port{}", run_name(plan_.scenario, plan_.seed), header_.ports.front());
+    if (steering_.resets() > 0) name += fmt::format("-{}", steering_.resets() + 1);
+    auto folder = RunFolder::create(options_.out, name);
+    if (!folder) return sim::Failure(print_error(ExitCode::kCannotWrite, folder.error()));
+    plan_text_ = to_toml(plan_);
+    auto written = folder->write(kPlanFile, plan_text_);
+    // If this session is killed, the link must not lead to the verdict of an earlier one.
+    if (written && steering_.resets() == 0) written = folder->become_latest();
+    if (!written && !is_out_of_space(*folder->error()))
+        return sim::Failure(print_error(ExitCode::kCannotWrite, written.error()));
+
+    reproduce_ = "assize replay " + for_shell(folder->path().string()) +
+                 policy_options(options_.caveats, options_.strict);
+    header_.date_shift = date_shift_of_now() - boot_time_;
+    session_.open(folder->path_of(kSessionFile), header_);
+    clients_.emplace(header_, source_, serve::SendList::kWhileShort);
+    const auto is_brief = [this](const RunResult& result) {
+        return source_.is_resetting() && !steering_.reset_request().wants_report &&
+               exit_code_of(result) == ExitCode::kHeld &&
+               std::ranges::none_of(result.verdict.properties,
+                                    &checkers::PropertyVerdict::has_violation);
+    };
+    const auto attach_report = [this](auto&... parts) { live_report_.attach(parts...); };
+    LiveRun live_run = run_live(served_,
+                                {.reproduce = reproduce_,
+                                 .trace_file = folder->path_of(kTraceFile).string(),
+                                 .history_file = folder->path_of(kHistoryFile).string(),
+                                 .external_clients = &*clients_,
+                                 .ends_itself = true,
+                                 .limits = options_.limits,
+                                 .caveats = options_.caveats,
+                                 .on_trace = attach_report,
+                                 .on_begin = attach_report,
+                                 .is_brief = is_brief,
+                                 .strict = options_.strict,
+                                 .amend = [this](RunResult& result) { amend(result); }},
+                                common_);
+    if (!source_.is_resetting()) {
+        server_.reset();
+        client_config_.reset();
+        interrupt_guard_.reset();
+    }
+    phases.done("the session");
+    return report(*folder, live_run, phases);
+}
+
+/// Adds what only the session knows to the verdict of a cluster.
+void ServedSession::amend(RunResult& result) {
+    checkers::Verdict& verdict = result.verdict;
+    requests_ += clients_->requests();
+    const bool is_of_test = steering_.reset_request().loss != serve::ResetRequest::Loss::kNotStated;
+    const bool was_used = options_.traffic || clients_->requests() > 0 || !result.steered.empty();
+    // The clusters before, between and after the tests of a session were not meant to test
+    // anything.
+    if (!is_of_test && !was_used && (source_.is_resetting() || steering_.resets() > 0)) {
+        std::erase_if(result.errors,
+                      [](auto& each) { return each.kind == RunError::Kind::kIdleFault; });
+        verdict.expectations.clear();
+        verdict.limits.clear();
+        verdict.unknowns.clear();
+    }
+    if (is_of_test) expect_as_test_states(verdict);
+    // A test has assertions of its own, and often no scenario file to add a check to.
+    if (is_of_test && !plan_.app) verdict.missing_checks.clear();
+    if (source_.is_resetting() || options_.command.empty()) return;
+    if (session_.was_interrupted()) verdict.unknowns.emplace_back("the session was interrupted");
+    if (!has_run()) verdict.unknowns.push_back(options_.command.front() + " sent no request");
+}
+
+/// Adds an expectation about the loss of records, also to the plan, so that a replay agrees.
+void ServedSession::expect_as_test_states(checkers::Verdict& verdict) {
+    const bool expects_loss =
+        steering_.reset_request().loss == serve::ResetRequest::Loss::kExpected;
+    const auto& impacts = verdict.run_impact.impacts;
+    const auto loss =
+        std::ranges::find(impacts, checkers::Impact::kLost, &checkers::ImpactTotal::impact);
+    const checkers::PropertyVerdict* about =
+        loss == impacts.end() ? nullptr : verdict.find(loss->property);
+    if (!about) about = verdict.find(checkers::Property::kAckedSurvives);
+    if (!expects_loss && (loss == impacts.end() || verdict.is_accepted(*about))) return;
+    Plan plan = plan_;
+    plan.expect[about->name] = expects_loss ? checkers::Status::kViolated : checkers::Status::kHeld;
+    plan_text_ = to_toml(plan);
+    std::erase_if(verdict.expectations, [&](auto& each) { return each.property == about->name; });
+    verdict.expectations.push_back({about->name, plan.expect[about->name]});
+}
+
+/// Names the test as the source of an expectation that expect_as_test_states() has added.
+std::string ServedSession::page_for_test(std::string page) const {
+    constexpr std::string_view kOfScenario = "the scenario expects";
+    if (plan_text_ == to_toml(plan_)) return page;
+    for (std::size_t at = 0; (at = page.find(kOfScenario, at)) != page.npos;)
+        page.replace(at, kOfScenario.size(), "the test expects");
+    return page;
+}
+
+sim::Result<ExitCode, ExitCode> ServedSession::report(RunFolder& folder, LiveRun& live_run,
+                                                      StepTimer& phases) {
+    RunResult& result = live_run.result;
+    if (completed(plan_.security, plan_.cluster).clients().has_tls()) {
+        // Unlike a simulation alone, this session has used the stores.
+        const std::string_view unread =
+            *reason_without_effect(model::config::Scope::kBroker, "ssl.keystore.location");
+        std::erase_if(result.notes,
+                      [&](const std::string& each) { return each.ends_with(unread); });
+    }
+    if (const auto behind = source_.behind_most(); behind >= sim::Duration::seconds(1)) {
+        result.notes.push_back(fmt::format(
+            "the cluster fell {} s behind real time, so its faults were late, and clients "
+            "may have timed out",
+            behind / sim::Duration::seconds(1)));
+    }
+    if (session_.file_error()) result.file_errors.push_back(*session_.file_error());
+    // The page has room only for the first notes. That of a limit stays in front.
+    if (const auto& failure = session_.command_failure()) {
+        result.notes.insert(result.notes.begin() + (live_run.is_at_limit ? 1 : 0), failure->what);
+    }
+    auto written = folder.write(kPlanFile, plan_text_);
+    if (written) written = folder.become_latest();
+    if (!written) result.file_errors.push_back(written.error());
+    if (!result.has_verdict()) {
+        return sim::Failure(print_run_error(plan_, path_, result, reproduce_));
+    }
+    reports::RunSummary summary = summary_of(plan_, path_, result, reproduce_);
+    if (session_.was_interrupted()) summary.completed = false;
+    // The status of COMMAND can replace the exit code of the verdict: see with_command().
+    if (session_.command_failure() || (!options_.command.empty() && !has_run()))
+        summary.exit_code.reset();
+    const std::vector<FaultStatus> faults = clients_->faults();
+    for (std::size_t i = 0; plan_.app && i < faults.size(); ++i) {
+        if (faults[i].hits > 0) summary.faults_fired.push_back(static_cast<std::int64_t>(i + 1));
+    }
+    write_reports(folder, summary, live_run, plan_text_, phases);
+    if (!result.file_errors.empty())
+        print_error(ExitCode::kCannotWrite, result.file_errors.front());
+    const ExitCode judged = exit_code_of(result);
+    if (summary.folder.empty()) summary.reproduce.clear();  // Nothing was saved to replay.
+    if (!source_.is_resetting()) {
+        print_report(summary, live_run, common_);
+        return judged;
+    }
+    // Standard output has one JSON document: that of the last cluster.
+    if (!live_run.is_brief && !common_.json) print_report(summary, live_run, common_);
+    const auto code = static_cast<int>(judged);
+    session_.say(fmt::format("The cluster was reset. Its run is in {} (exit code {}).",
+                             summary.folder, code));
+    std::error_code ignored;
+    steering_.on_reset(
+        {.folder = std::filesystem::absolute(folder.path(), ignored).string(),
+         .exit_code = code,
+         .headline = reports::headline_of(result.verdict).line(),
+         .page = page_for_test(to_text(reports::run_document(summary, live_run.log))),
+         .verdict = reports::to_verdict_json(summary)});
+    return judged;
+}
+
+/// Returns the exit code of a session whose verdicts have the exit code `judged`.
+ExitCode ServedSession::with_command(ExitCode judged) const {
+    if (const auto& failure = session_.command_failure(); failure && failure->exit_status != 0) {
+        const auto status = static_cast<ExitCode>(failure->exit_status);
+        return print_error(judged == ExitCode::kViolated ? judged : status, failure->what);
+    }
+    // Faults alone do not count: a test whose Kafka client never connected must not pass.
+    if (judged == ExitCode::kViolated || options_.command.empty() || has_run()) return judged;
+    return print_error(
+        ExitCode::kNothingRan,
+        fmt::format("nothing ran: {} sent no request to a broker; {}", options_.command.front(),
+                    session_.has_refused()
+                        ? "its connections were refused"
+                        : "does it use KAFKA_BOOTSTRAP_SERVERS? It also has to stay in the "
+                          "foreground, since its descendants end with it"));
+}
+
+}  // namespace
+
+ExitCode serve_session(const Plan& plan, const serve::SessionSecurity& security, ServedPorts open,
+                       const ServeOptions& options, const CommonOptions& common) {
+    const auto served = serve::with_listeners(plan, open.header);
+    if (!served) return print_error(ExitCode::kBadInput, served.error());
+    auto config = security.write_client_config(open.bootstrap_servers);
+    if (!config) return print_error(ExitCode::kCannotWrite, config.error());
+    return ServedSession(plan, *served, std::move(open), security.of_sockets(), std::move(*config),
+                         options, common)
+        .serve_all();
+}
+
+}  // namespace assize::scenarios

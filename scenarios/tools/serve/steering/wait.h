@@ -1,0 +1,57 @@
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <nlohmann/json_fwd.hpp>
+#include <optional>
+#include <string>
+
+#include "scenarios/faults/triggers/event_trigger.h"
+#include "scenarios/os/stopwatch.h"
+#include "scenarios/tools/serve/gateway/real_clients.h"
+#include "scenarios/tools/serve/steering/answer.h"
+
+namespace assize::scenarios::serve {
+
+/// A request that waits for a state of the cluster, or for an event. It only reads.
+class Wait {
+public:
+    /// Reads {"until", "timeout"}: see docs/control.md. The timeout, in real time, begins now.
+    /// Requires: the session of `clients` is open whenever a function of the result is called.
+    static sim::Result<std::shared_ptr<Wait>, FieldError> read(
+        const nlohmann::ordered_json& request, const RealClients& clients);
+    explicit Wait(const RealClients& clients) : clients_(clients) {}
+
+    /// Returns none while it has to wait on. Takes at most a tenth of the real time.
+    std::optional<SteeringAnswer> poll();
+    bool needs_events() const { return watch_.has_value(); }
+    /// Requires: needs_events().
+    void on_event(const sim::Event& event);
+
+private:
+    /// The reason why the condition does not hold.
+    struct Unmet {
+        std::string why;
+        bool is_final = false;  // It never will.
+    };
+    using Condition = std::function<std::optional<Unmet>()>;
+    using ConditionResult = sim::Result<Condition, FieldError>;
+
+    ConditionResult condition_of(const nlohmann::ordered_json& until);
+    ConditionResult group_condition(const nlohmann::ordered_json& until) const;
+    ConditionResult fault_condition(const nlohmann::ordered_json& until) const;
+    ConditionResult event_condition(const nlohmann::ordered_json& until);
+    std::optional<Unmet> lack_of_health() const;
+
+    const RealClients& clients_;
+    Condition condition_;
+    sim::Duration timeout_ = sim::Duration::seconds(30);
+    const Stopwatch clock_;
+    std::int64_t next_look_ns_ = 0;  // By clock_.
+    EventPattern pattern_;
+    std::optional<PatternWatch> watch_;  // Of pattern_.
+    std::optional<sim::EventId> event_;  // The one that it has found.
+};
+
+}  // namespace assize::scenarios::serve

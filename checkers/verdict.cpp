@@ -5,33 +5,6 @@
 
 namespace assize::checkers {
 
-std::string_view to_string(Status status) {
-    switch (status) {
-        case Status::kHeld: return "held";
-        case Status::kViolated: return "violated";
-        case Status::kVacuous: return "vacuous";
-        case Status::kUndecided: return "undecided";
-    }
-    return "?";
-}
-
-std::string_view to_string(Result result) {
-    switch (result) {
-        case Result::kHeld: return "held";
-        case Result::kViolated: return "violated";
-        case Result::kUndecided: return "undecided";
-    }
-    return "?";
-}
-
-std::string_view to_string(GroupAnomaly anomaly) {
-    switch (anomaly) {
-        case GroupAnomaly::kRepeated: return "repeated";
-        case GroupAnomaly::kSkipped: return "skipped";
-    }
-    return "?";
-}
-
 const PropertyVerdict* Verdict::find(std::string_view name) const {
     const auto found = std::ranges::find(properties, name, &PropertyVerdict::name);
     return found == properties.end() ? nullptr : &*found;

@@ -14,6 +14,7 @@
 #include "checkers/core/property_table.h"
 #include "checkers/core/run_impact.h"
 #include "checkers/core/service_limit.h"
+#include "sim/enum_names.h"
 #include "sim/trace.h"
 
 namespace assize::checkers {
@@ -25,7 +26,7 @@ enum class Status : std::uint8_t {
     kVacuous,    // Nothing in the run could have broken it.
     kUndecided,  // The evidence did not arrive in time, or is not in the trace.
 };
-std::string_view to_string(Status status);
+ENUM_NAMES(Status);
 
 /// Whether Kafka promises a property: by the configuration, and within its documented limits.
 enum class Promise : bool { kNone, kPromised };
@@ -84,7 +85,7 @@ enum class GroupAnomaly : std::uint8_t {
     kRepeated,  // It processed the record more than once.
     kSkipped,   // It passed the record without processing it.
 };
-std::string_view to_string(GroupAnomaly anomaly);
+ENUM_NAMES(GroupAnomaly);
 
 /// One cause of repeated or skipped records of a group.
 struct GroupCause {
@@ -163,7 +164,7 @@ struct Expectation {
 };
 
 enum class Result : std::uint8_t { kHeld, kViolated, kUndecided };
-std::string_view to_string(Result result);
+ENUM_NAMES(Result);
 
 /// The answer about a run.
 /// Invariant: properties are sorted by name, and settle() has decided `result`.

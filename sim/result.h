@@ -1,6 +1,8 @@
 #pragma once
 
 #include <tl/expected.hpp>
+#include <type_traits>
+#include <utility>
 
 namespace assize::sim {
 
@@ -15,4 +17,19 @@ constexpr tl::unexpected<E> Failure(E error) {
     return tl::unexpected<E>(error);
 }
 
+/// Returns the value of a successful result. Only TRY calls it.
+template <class T, class E>
+constexpr T take_value([[maybe_unused]] Result<T, E>& result) {
+    if constexpr (!std::is_void_v<T>) return std::move(*result);
+}
+
 }  // namespace assize::sim
+
+/// Evaluates an expression of the type Result and yields its value. If the result is an error, the
+/// enclosing function returns that error: `const Header header = TRY(read_header(bytes));`.
+#define TRY(...)                                                  \
+    __extension__({                                               \
+        auto tried = (__VA_ARGS__);                               \
+        if (!tried) return ::assize::sim::Failure(tried.error()); \
+        ::assize::sim::take_value(tried);                         \
+    })

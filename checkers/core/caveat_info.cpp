@@ -22,15 +22,6 @@ std::string_view to_string(Evidence evidence) {
     return "?";
 }
 
-std::string_view to_string(CausePlace place) {
-    switch (place) {
-        case CausePlace::kNodes: return "nodes";
-        case CausePlace::kClient: return "client";
-        case CausePlace::kBoth: return "both";
-    }
-    return "?";
-}
-
 CaveatChoice CaveatPolicy::choice_for(std::string_view id) const {
     if (denied.contains(id)) return CaveatChoice::kDenied;
     return allows_all || allowed.contains(id) ? CaveatChoice::kAllowed : CaveatChoice::kNone;

@@ -7,6 +7,8 @@
 #include <string>
 #include <string_view>
 
+#include "sim/enum_names.h"
+
 namespace assize::checkers {
 
 /// The party that a known cause of violations is due to.
@@ -32,7 +34,7 @@ enum class CausePlace : std::uint8_t {
     kBoth,    // The nodes have a defect, and its effect depends on a choice of the client.
 };
 /// Returns "nodes", "client" or "both".
-std::string_view to_string(CausePlace place);
+ENUM_NAMES(CausePlace);
 
 /// A known cause of violations, as users see it. Ids are a contract (docs/caveats.md).
 struct CaveatInfo {

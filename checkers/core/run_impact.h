@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/enum_names.h"
 #include "sim/trace.h"
 
 namespace assize::checkers {
@@ -24,7 +25,7 @@ enum class Impact : std::uint8_t {
     kUnstable,   // Elections of leaders although nothing was wrong with the cluster.
     kStale,      // Requests or logins that a node accepted after their right was revoked.
 };
-std::string_view to_string(Impact impact);
+ENUM_NAMES(Impact);
 
 /// The records that one kind of impact affected. There may be several of one kind: records that are
 /// in the log twice, and records that a group processed twice.
@@ -121,7 +122,7 @@ enum class OutageKind : std::uint8_t {
     kNoTransactionCoordinator,  // The same for __transaction_state.
     kOpenTransaction,           // read_committed consumers cannot pass its first record.
 };
-std::string_view to_string(OutageKind kind);
+ENUM_NAMES(OutageKind);
 
 /// The longest time in which one thing was in one such state. A time that lasted to the end of the
 /// run counts up to there.
@@ -163,7 +164,7 @@ struct TopicImpact {
 
 /// The part of a run by its faults: from the first that began until all was healed is "during".
 enum class FaultPeriod : std::uint8_t { kBefore, kDuring, kAfter };
-std::string_view to_string(FaultPeriod period);
+ENUM_NAMES(FaultPeriod);
 
 /// The time from a send to its acknowledgement or processing, over all sends that began in one
 /// period. The percentiles are exact up to 4 096 sends, and then at most 0.4 % off.

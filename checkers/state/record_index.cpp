@@ -14,19 +14,6 @@ constexpr int kMaxPlaces = 32;
 
 }  // namespace
 
-std::string_view to_string(OffsetFate fate) {
-    switch (fate) {
-        case OffsetFate::kRead: return "read";
-        case OffsetFate::kControl: return "control";
-        case OffsetFate::kDeleted: return "deleted";
-        case OffsetFate::kUnread: return "unread";
-        case OffsetFate::kNotCommitted: return "not_committed";
-        case OffsetFate::kCut: return "cut";
-        case OffsetFate::kHole: return "hole";
-    }
-    return "?";
-}
-
 std::string_view to_string(SendFate fate) {
     switch (fate) {
         case SendFate::kAtOneOffset: return "at_one_offset";

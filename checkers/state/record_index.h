@@ -13,6 +13,7 @@
 #include "checkers/state/cluster/written_batches.h"
 #include "checkers/state/offset_map.h"
 #include "checkers/state/packed_vector.h"
+#include "sim/enum_names.h"
 
 namespace assize::checkers::state {
 
@@ -45,7 +46,7 @@ enum class OffsetFate : std::uint8_t {
     kCut,           // What was there was cut off, and nothing was written in its place.
     kHole,          // Nobody ever wrote anything there, and yet the log goes on behind it.
 };
-std::string_view to_string(OffsetFate fate);
+ENUM_NAMES(OffsetFate);
 
 struct OffsetRow {
     SendRef send;  // Whose record is there, or was there last; none if that is not known.

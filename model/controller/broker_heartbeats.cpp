@@ -4,16 +4,6 @@
 
 namespace assize::model::controller {
 
-std::string_view to_string(BrokerControlState state) {
-    switch (state) {
-        case BrokerControlState::kFenced: return "fenced";
-        case BrokerControlState::kUnfenced: return "unfenced";
-        case BrokerControlState::kControlledShutdown: return "controlled_shutdown";
-        case BrokerControlState::kShutdownNow: return "shutdown_now";
-    }
-    return "unknown";
-}
-
 void BrokerHeartbeats::start(const MetadataImage& image, sim::MonotonicInstant now) {
     brokers_.clear();
     for (const auto& [id, broker] : *image.brokers) {

@@ -7,6 +7,7 @@
 #include "model/controller/cluster_view.h"
 #include "model/types.h"
 #include "model/wire/messages/broker_heartbeat.h"
+#include "sim/enum_names.h"
 #include "sim/time.h"
 
 namespace assize::model::controller {
@@ -18,7 +19,7 @@ enum class BrokerControlState : std::uint8_t {
     kControlledShutdown,  // Shutting down: leaderships are being moved.
     kShutdownNow,         // May shut down.
 };
-std::string_view to_string(BrokerControlState state);
+ENUM_NAMES(BrokerControlState);
 
 constexpr bool is_fenced(BrokerControlState state) {
     return state == BrokerControlState::kFenced || state == BrokerControlState::kShutdownNow;

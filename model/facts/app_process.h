@@ -5,6 +5,7 @@
 #include <tuple>
 
 #include "model/facts/rpc.h"
+#include "sim/enum_names.h"
 #include "sim/fact.h"
 
 namespace assize::model {
@@ -54,17 +55,7 @@ enum class AppEnd : std::uint8_t {
     kFailed,       // A copy could not start, or failed and is not restarted.
     kInterrupted,  // By the user, or by a limit.
 };
-constexpr std::string_view to_string(AppEnd end) {
-    switch (end) {
-        case AppEnd::kExited: return "exited";
-        case AppEnd::kCaughtUp: return "caught_up";
-        case AppEnd::kIdle: return "idle";
-        case AppEnd::kNoProgress: return "no_progress";
-        case AppEnd::kFailed: return "failed";
-        case AppEnd::kInterrupted: return "interrupted";
-    }
-    return "?";
-}
+ENUM_NAMES(AppEnd);
 
 /// At most once in a run, without a process. The copies that still run then get SIGTERM, and can
 /// use the cluster until they exit.

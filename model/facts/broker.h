@@ -6,6 +6,7 @@
 #include <string_view>
 #include <tuple>
 
+#include "sim/enum_names.h"
 #include "sim/fact.h"
 
 namespace assize::model {
@@ -21,7 +22,7 @@ enum class BrokerState : std::uint8_t {
     kPendingControlledShutdown,  // Transfers its leaderships.
     kShuttingDown,
 };
-std::string_view to_string(BrokerState state);
+ENUM_NAMES(BrokerState);
 
 struct BrokerStateChanged {
     static constexpr std::string_view kName = "broker_state_changed";

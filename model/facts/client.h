@@ -6,6 +6,7 @@
 #include <tuple>
 
 #include "model/types.h"
+#include "sim/enum_names.h"
 #include "sim/fact.h"
 
 namespace assize::model {
@@ -139,15 +140,7 @@ enum class PositionReason : std::uint8_t {
     kReset,       // No position, or one out of range: set by auto.offset.reset.
     kTruncation,  // Records before it were truncated: set to the end of the common log (KIP-320).
 };
-constexpr std::string_view to_string(PositionReason reason) {
-    switch (reason) {
-        case PositionReason::kSeek: return "seek";
-        case PositionReason::kCommitted: return "committed";
-        case PositionReason::kReset: return "reset";
-        case PositionReason::kTruncation: return "truncation";
-    }
-    return "?";
-}
+ENUM_NAMES(PositionReason);
 
 struct ConsumerPositionSet {
     static constexpr std::string_view kName = "consumer_position_set";

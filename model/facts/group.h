@@ -5,6 +5,7 @@
 #include <string_view>
 #include <tuple>
 
+#include "sim/enum_names.h"
 #include "sim/fact.h"
 
 namespace assize::model {
@@ -99,16 +100,7 @@ enum class MemberRemoval : std::uint8_t {
     kReplaced,          // Another process joined with its group.instance.id.
     kGroupFull,         // Other members took the last places in a rebalance.
 };
-constexpr std::string_view to_string(MemberRemoval reason) {
-    switch (reason) {
-        case MemberRemoval::kLeft: return "left";
-        case MemberRemoval::kSessionExpired: return "session_expired";
-        case MemberRemoval::kRebalanceTimeout: return "rebalance_timeout";
-        case MemberRemoval::kReplaced: return "replaced";
-        case MemberRemoval::kGroupFull: return "group_full";
-    }
-    return "?";
-}
+ENUM_NAMES(MemberRemoval);
 
 struct GroupMemberRemoved {
     static constexpr std::string_view kName = "group_member_removed";
@@ -176,14 +168,7 @@ struct OffsetCommitted {
 
 /// Reason why a committed offset was removed.
 enum class OffsetRemoval : std::uint8_t { kExpired, kDeleted, kTopicDeleted };
-constexpr std::string_view to_string(OffsetRemoval reason) {
-    switch (reason) {
-        case OffsetRemoval::kExpired: return "expired";
-        case OffsetRemoval::kDeleted: return "deleted";
-        case OffsetRemoval::kTopicDeleted: return "topic_deleted";
-    }
-    return "?";
-}
+ENUM_NAMES(OffsetRemoval);
 
 struct CommittedOffsetRemoved {
     static constexpr std::string_view kName = "committed_offset_removed";

@@ -4,6 +4,7 @@
 #include <string_view>
 #include <tuple>
 
+#include "sim/enum_names.h"
 #include "sim/fact.h"
 
 namespace assize::model {
@@ -93,14 +94,7 @@ enum class CommitTrigger : std::uint8_t {
     kAsync,  // commitAsync()
     kAuto,   // enable.auto.commit
 };
-constexpr std::string_view to_string(CommitTrigger trigger) {
-    switch (trigger) {
-        case CommitTrigger::kSync: return "sync";
-        case CommitTrigger::kAsync: return "async";
-        case CommitTrigger::kAuto: return "auto";
-    }
-    return "?";
-}
+ENUM_NAMES(CommitTrigger);
 
 struct OffsetCommitBegan {
     static constexpr std::string_view kName = "offset_commit_began";
@@ -131,14 +125,7 @@ enum class CommitOutcome : std::uint8_t {
     kFail,     // Definitely not committed.
     kUnknown,  // No response: may be committed, now or later.
 };
-constexpr std::string_view to_string(CommitOutcome outcome) {
-    switch (outcome) {
-        case CommitOutcome::kOk: return "ok";
-        case CommitOutcome::kFail: return "fail";
-        case CommitOutcome::kUnknown: return "unknown";
-    }
-    return "?";
-}
+ENUM_NAMES(CommitOutcome);
 
 struct OffsetCommitEnded {
     static constexpr std::string_view kName = "offset_commit_ended";

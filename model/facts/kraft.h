@@ -7,6 +7,8 @@
 #include <tuple>
 #include <vector>
 
+#include "sim/enum_names.h"
+
 namespace assize::model {
 
 // Facts about the quorum of the metadata log. Subjects: "leader_epoch" of "__cluster_metadata-0",
@@ -22,7 +24,7 @@ enum class KraftRole : std::uint8_t {
     kFollower,
     kResigned,
 };
-std::string_view to_string(KraftRole role);
+ENUM_NAMES(KraftRole);
 
 /// Reason why a node's role, epoch, vote or leader changed.
 enum class KraftReason : std::uint8_t {
@@ -40,7 +42,7 @@ enum class KraftReason : std::uint8_t {
     kShutDown,           // Clean shutdown of the node.
     kResignationEnded,   // The resigned state ended, for another election.
 };
-std::string_view to_string(KraftReason reason);
+ENUM_NAMES(KraftReason);
 
 struct KraftStarted {
     static constexpr std::string_view kName = "kraft_started";

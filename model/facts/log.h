@@ -6,6 +6,7 @@
 #include <tuple>
 #include <vector>
 
+#include "sim/enum_names.h"
 #include "sim/fact.h"
 
 namespace assize::model {
@@ -15,26 +16,11 @@ namespace assize::model {
 // replica.
 
 enum class AppendedBy : std::uint8_t { kClient, kCoordinator, kReplication, kRaftLeader };
-constexpr std::string_view to_string(AppendedBy origin) {
-    switch (origin) {
-        case AppendedBy::kClient: return "client";
-        case AppendedBy::kCoordinator: return "coordinator";
-        case AppendedBy::kReplication: return "replication";
-        case AppendedBy::kRaftLeader: return "raft_leader";
-    }
-    return "?";
-}
+ENUM_NAMES(AppendedBy);
 
 /// Reason why retention deleted a segment.
 enum class RetentionReason : std::uint8_t { kTime, kSize, kLogStart };
-constexpr std::string_view to_string(RetentionReason reason) {
-    switch (reason) {
-        case RetentionReason::kTime: return "time";
-        case RetentionReason::kSize: return "size";
-        case RetentionReason::kLogStart: return "log_start";
-    }
-    return "?";
-}
+ENUM_NAMES(RetentionReason);
 
 /// Reason why the log start offset moved up.
 enum class LogStartReason : std::uint8_t {
@@ -43,15 +29,7 @@ enum class LogStartReason : std::uint8_t {
     kLeader,         // A follower adopts the leader's log start.
     kSnapshot,       // The metadata log has a snapshot up to that offset.
 };
-constexpr std::string_view to_string(LogStartReason reason) {
-    switch (reason) {
-        case LogStartReason::kRetention: return "retention";
-        case LogStartReason::kDeleteRecords: return "delete_records";
-        case LogStartReason::kLeader: return "leader";
-        case LogStartReason::kSnapshot: return "snapshot";
-    }
-    return "?";
-}
+ENUM_NAMES(LogStartReason);
 
 /// Reason why a high watermark changed.
 enum class HighWatermarkReason : std::uint8_t {
@@ -60,15 +38,7 @@ enum class HighWatermarkReason : std::uint8_t {
     kTruncation,  // The log was truncated below it.
     kLogStart,    // The log start moved above it.
 };
-constexpr std::string_view to_string(HighWatermarkReason reason) {
-    switch (reason) {
-        case HighWatermarkReason::kLeader: return "leader";
-        case HighWatermarkReason::kFollower: return "follower";
-        case HighWatermarkReason::kTruncation: return "truncation";
-        case HighWatermarkReason::kLogStart: return "log_start";
-    }
-    return "?";
-}
+ENUM_NAMES(HighWatermarkReason);
 
 struct LogCreated {
     static constexpr std::string_view kName = "log_created";

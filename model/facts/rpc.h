@@ -6,6 +6,7 @@
 #include <string_view>
 #include <tuple>
 
+#include "sim/enum_names.h"
 #include "sim/fact.h"
 #include "sim/id.h"
 #include "sim/network/address.h"
@@ -24,7 +25,7 @@ enum class RefusalReason : std::uint8_t {
     kBadBody,              // The body does not match the header.
     kFailedWithoutAnswer,  // A request without a response failed: Kafka closes the connection.
 };
-std::string_view to_string(RefusalReason reason);
+ENUM_NAMES(RefusalReason);
 
 struct RequestRefused {
     static constexpr std::string_view kName = "request_refused";
@@ -78,7 +79,7 @@ struct RequestTimedOut {
 };
 
 enum class MessageSide : std::uint8_t { kRequest, kResponse };
-std::string_view to_string(MessageSide side);
+ENUM_NAMES(MessageSide);
 
 /// Each message is received at most once. Both facts have the id of the frame (`About::message`),
 /// which is the only link between them: correlation ids are unique only within a connection.

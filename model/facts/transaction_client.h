@@ -4,6 +4,7 @@
 #include <string_view>
 #include <tuple>
 
+#include "sim/enum_names.h"
 #include "sim/fact.h"
 
 namespace assize::model {
@@ -86,14 +87,7 @@ enum class TransactionOutcome : std::uint8_t {
     kRefused,  // Definitely not committed.
     kUnknown,  // Timed out: may be committed or not.
 };
-constexpr std::string_view to_string(TransactionOutcome outcome) {
-    switch (outcome) {
-        case TransactionOutcome::kDone: return "done";
-        case TransactionOutcome::kRefused: return "refused";
-        case TransactionOutcome::kUnknown: return "unknown";
-    }
-    return "?";
-}
+ENUM_NAMES(TransactionOutcome);
 
 struct TransactionEnded {
     static constexpr std::string_view kName = "transaction_ended";

@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "sim/enum_names.h"
 #include "sim/fact.h"
 
 namespace assize::model {
@@ -20,14 +21,7 @@ namespace assize::model {
 
 /// Result of a send for the application: written, not written, or unknown.
 enum class SendOutcome : std::uint8_t { kOk, kFail, kInfo };
-constexpr std::string_view to_string(SendOutcome outcome) {
-    switch (outcome) {
-        case SendOutcome::kOk: return "ok";
-        case SendOutcome::kFail: return "fail";
-        case SendOutcome::kInfo: return "info";
-    }
-    return "?";
-}
+ENUM_NAMES(SendOutcome);
 
 struct SendInvoked {
     static constexpr std::string_view kName = "send_invoked";
@@ -188,15 +182,7 @@ struct FinalReadEnded {
 
 /// Phases of a trial, in this order.
 enum class Phase : std::uint8_t { kWarmUp, kFaults, kHealing, kFinalCheck };
-constexpr std::string_view to_string(Phase phase) {
-    switch (phase) {
-        case Phase::kWarmUp: return "warm_up";
-        case Phase::kFaults: return "faults";
-        case Phase::kHealing: return "healing";
-        case Phase::kFinalCheck: return "final_check";
-    }
-    return "?";
-}
+ENUM_NAMES(Phase);
 
 struct PhaseBegan {
     static constexpr std::string_view kName = "phase_began";
@@ -210,28 +196,11 @@ struct PhaseBegan {
 
 /// The part of the system that a fault affects.
 enum class FaultArea : std::uint8_t { kDeath, kPause, kNetwork, kDisk, kClock, kOperator, kDelay };
-constexpr std::string_view to_string(FaultArea area) {
-    switch (area) {
-        case FaultArea::kDeath: return "death";
-        case FaultArea::kPause: return "pause";
-        case FaultArea::kNetwork: return "network";
-        case FaultArea::kDisk: return "disk";
-        case FaultArea::kClock: return "clock";
-        case FaultArea::kOperator: return "operator";
-        case FaultArea::kDelay: return "delay";
-    }
-    return "?";
-}
+ENUM_NAMES(FaultArea);
 
 /// The duration of a fault: it is over at once, or lasts until it is ended.
 enum class Lasting : std::uint8_t { kAtOnce, kUntilEnd };
-constexpr std::string_view to_string(Lasting lasting) {
-    switch (lasting) {
-        case Lasting::kAtOnce: return "at_once";
-        case Lasting::kUntilEnd: return "until_end";
-    }
-    return "?";
-}
+ENUM_NAMES(Lasting);
 
 struct FaultBegan {
     static constexpr std::string_view kName = "fault_began";

@@ -6,6 +6,8 @@
 #include <string_view>
 #include <tuple>
 
+#include "sim/enum_names.h"
+
 namespace assize::model {
 
 // Facts about ZAB, the protocol that replicates the transactions of a ZooKeeper ensemble. A zxid
@@ -15,11 +17,11 @@ namespace assize::model {
 
 /// State of a server in ZAB.
 enum class ZabState : std::uint8_t { kLooking, kFollowing, kLeading };
-std::string_view to_string(ZabState state);
+ENUM_NAMES(ZabState);
 
 /// Phase of ZAB. A looking server is in kElection. A server serves clients only in kBroadcast.
 enum class ZabPhase : std::uint8_t { kElection, kDiscovery, kSynchronization, kBroadcast };
-std::string_view to_string(ZabPhase phase);
+ENUM_NAMES(ZabPhase);
 
 /// Reason why a server's state or phase changed.
 enum class ZabReason : std::uint8_t {
@@ -34,7 +36,7 @@ enum class ZabReason : std::uint8_t {
     kStaleLeader,        // The leader's epoch or history is older than that of a follower.
     kBadPacket,          // A packet was damaged, or out of order.
 };
-std::string_view to_string(ZabReason reason);
+ENUM_NAMES(ZabReason);
 
 /// Way in which a leader brings a follower up to date.
 enum class ZabSyncKind : std::uint8_t {
@@ -42,7 +44,7 @@ enum class ZabSyncKind : std::uint8_t {
     kTrunc,  // Has it remove transactions that the leader lacks, then sends the missing ones.
     kSnap,   // Sends a snapshot, then the transactions after it.
 };
-std::string_view to_string(ZabSyncKind kind);
+ENUM_NAMES(ZabSyncKind);
 
 /// Its history is the snapshot and the log up to `last_zxid`, all of it durable.
 struct ZabStarted {

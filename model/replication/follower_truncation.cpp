@@ -4,16 +4,6 @@
 
 namespace assize::model::replication {
 
-std::string_view to_string(TruncationCause cause) {
-    switch (cause) {
-        case TruncationCause::kDivergence: return "divergence";
-        case TruncationCause::kUnknownEpoch: return "unknown_epoch";
-        case TruncationCause::kLeaderEndsBefore: return "leader_ends_before";
-        case TruncationCause::kLeaderStartsAfter: return "leader_starts_after";
-    }
-    return "?";
-}
-
 Truncation truncation_for(const std::optional<log::EpochEnd>& leaders,
                           const log::LeaderEpochCache& own_epochs, const FollowerLog& own) {
     if (!leaders) {

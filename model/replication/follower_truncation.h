@@ -6,6 +6,7 @@
 
 #include "model/log/leader_epoch_cache.h"
 #include "model/types.h"
+#include "sim/enum_names.h"
 
 namespace assize::model::replication {
 
@@ -16,7 +17,7 @@ enum class TruncationCause : std::uint8_t {
     kLeaderEndsBefore,   // OFFSET_OUT_OF_RANGE: after an unclean election.
     kLeaderStartsAfter,  // OFFSET_OUT_OF_RANGE: the leader deleted records that we lack.
 };
-std::string_view to_string(TruncationCause cause);
+ENUM_NAMES(TruncationCause);
 
 /// The offsets of a follower's log.
 struct FollowerLog {

@@ -4,6 +4,7 @@
 #include <string_view>
 
 #include "model/wire/error_code.h"
+#include "sim/enum_names.h"
 #include "sim/network/error.h"
 
 namespace assize::model::rpc {
@@ -17,7 +18,7 @@ enum class RpcError : std::uint8_t {
     kBadResponse,   // Invalid response. The connection was closed.
     kAuthenticationFailed,  // One side refused the certificate or the login of the other.
 };
-std::string_view to_string(RpcError error);
+ENUM_NAMES(RpcError);
 
 RpcError rpc_error_of(sim::NetworkError error);
 

@@ -17,7 +17,8 @@ from cpp_source import CppSource
 from hidden_names import Name, clashes, names, twins
 
 # Functions without state or knowledge of the simulation, for all libraries.
-STATELESS_HEADERS = ["sim/spelling.h", "sim/stable_sort.h", "sim/unicode.h"]
+STATELESS_HEADERS = ["sim/enum_names.h", "sim/numbers.h", "sim/result.h", "sim/spelling.h",
+                     "sim/stable_sort.h", "sim/unicode.h"]
 # The types of the events in a trace.
 EVENT_TYPES = ["model/facts.h", "sim/facts.h", "sim/disk/facts.h", "sim/network/facts.h"]
 # The allowed includes between folders, or from a folder to single headers.

@@ -210,7 +210,7 @@ class Planted(unittest.TestCase):
             ("model/client/producer/a.cpp", "model/wire/bytes.h"),
             ("checkers/core/a.cpp", "sim/trace.h"),
             ("checkers/core/a.cpp", "model/facts.h"),
-            ("reports/trace/a.cpp", "checkers/jepsen/history.h"),
+            ("reports/trace/a.cpp", "sim/facts.h"),
             ("scenarios/os/a.cpp", "reports/page.h"),
             ("tests/a.cpp", "scenarios/plan/plan.h"),
             ("sim/a.cpp", "vector"),
@@ -223,7 +223,7 @@ class Planted(unittest.TestCase):
     def test_an_include_of_a_higher_layer_is_caught(self):
         for lower, higher in (("checkers/state/clients/a", "checkers/properties/order/b"),
                               ("checkers/verdict", "checkers/check"),
-                              ("checkers/contract/a", "checkers/caveats/catalogue/damaged_messages"),
+                              ("checkers/contract/a", "checkers/caveats/catalogue/b"),
                               ("reports/trace/a", "reports/html/b"),
                               ("scenarios/plan/a", "scenarios/format/b")):
             self.assert_caught(f"{lower}.cpp", f'#include "{higher}.h"\n', 1, "upward include")

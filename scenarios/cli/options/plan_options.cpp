@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 
 #include "scenarios/cli/options/failure_options.h"
-#include "scenarios/tools/run/bug_name.h"
 #include "scenarios/tools/run/exit_status.h"
 #include "scenarios/tools/run/seed.h"
 
@@ -44,29 +43,6 @@ void add_plan_options(CLI::App& parser, PlanOptions& options) {
         ->type_name("NAME");
     add_strict(parser, options.strict);
     add_caveat_policy(parser, options.caveats);
-}
-
-sim::Result<PlanChoice, std::string> choice_of(const PlanOptions& options) {
-    PlanChoice choice{.path = options.path,
-                      .settings = options.settings,
-                      .broker_config = options.broker_config,
-                      .caveats = options.caveats,
-                      .strict = options.strict};
-    if (!options.seed.empty()) {
-        choice.seed = parse_seed(options.seed);
-        if (!choice.seed) {
-            return sim::Failure(
-                fmt::format("--seed is '{}'; expected a number of at most 64 bits, "
-                            "decimal (42) or hex (0x2a)",
-                            options.seed));
-        }
-    }
-    if (options.bug) {
-        const auto bug = parse_bug(*options.bug);
-        if (!bug) return sim::Failure(bug.error());
-        choice.bug = *bug;
-    }
-    return choice;
 }
 
 }  // namespace assize::scenarios

@@ -15,6 +15,7 @@
 #include "scenarios/os/subprocess.h"
 #include "scenarios/plan/caveat_names.h"
 #include "scenarios/plan/cluster_mode.h"
+#include "scenarios/tools/run/bug_name.h"
 #include "scenarios/tools/run/scenario_library.h"
 #include "scenarios/tools/run/seed.h"
 
@@ -169,6 +170,29 @@ std::string command_for(const PlanChoice& choice, std::uint64_t seed) {
     if (choice.broker_config) command += " --broker-config " + for_shell(*choice.broker_config);
     if (choice.bug) command += fmt::format(" --bug {}", to_string(*choice.bug));
     return command + policy_options(choice.caveats, choice.strict);
+}
+
+sim::Result<PlanChoice, std::string> choice_of(const PlanOptions& options) {
+    PlanChoice choice{.path = options.path,
+                      .settings = options.settings,
+                      .broker_config = options.broker_config,
+                      .caveats = options.caveats,
+                      .strict = options.strict};
+    if (!options.seed.empty()) {
+        choice.seed = parse_seed(options.seed);
+        if (!choice.seed) {
+            return sim::Failure(
+                fmt::format("--seed is '{}'; expected a number of at most 64 bits, "
+                            "decimal (42) or hex (0x2a)",
+                            options.seed));
+        }
+    }
+    if (options.bug) {
+        const auto bug = parse_bug(*options.bug);
+        if (!bug) return sim::Failure(bug.error());
+        choice.bug = *bug;
+    }
+    return choice;
 }
 
 }  // namespace assize::scenarios

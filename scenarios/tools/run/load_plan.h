@@ -64,4 +64,19 @@ std::string set_options(const PlanChoice& choice);
 /// Returns the command that creates this plan: "assize run scenarios/x.toml --seed 0x5eed41".
 std::string command_for(const PlanChoice& choice, std::uint64_t seed);
 
+/// The options that `run` and `serve` share.
+struct PlanOptions {
+    std::string path;
+    std::string seed;
+    std::vector<std::string> settings;
+    std::string out = "out";
+    std::optional<std::string> bug = std::nullopt;
+    std::optional<std::string> broker_config = std::nullopt;
+    bool strict = false;
+    checkers::CaveatPolicy caveats = {};
+};
+
+/// Fails: with a message, if the seed or the planted bug is invalid.
+sim::Result<PlanChoice, std::string> choice_of(const PlanOptions& options);
+
 }  // namespace assize::scenarios

@@ -4,11 +4,11 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/cli/options/plan_options.h"
 #include "scenarios/console/common_options.h"
 #include "scenarios/os/listening_port.h"
 #include "scenarios/run/exit_code.h"
 #include "scenarios/tools/run/limits.h"
+#include "scenarios/tools/run/load_plan.h"
 #include "scenarios/tools/serve/gateway/session.h"
 #include "scenarios/tools/serve/live/session_security.h"
 

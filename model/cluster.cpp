@@ -263,28 +263,25 @@ sim::Result<config::BrokerConfig, config::ConfigError> with_logins(config::Broke
         return login;
     };
     if (node.is_broker()) {
-        const auto listeners = broker::listeners_of(file, node.name());
-        if (!listeners) return sim::Failure(listeners.error());
-        for (const broker::BrokerListener& each : *listeners) {
+        const auto listeners = TRY(broker::listeners_of(file, node.name()));
+        for (const broker::BrokerListener& each : listeners) {
             const auto& mechanisms = each.security.mechanisms;
             if (has_zookeeper &&
                 mechanisms.size() > mechanisms.count(security::Mechanism::kPlain)) {
                 return invalid("sasl.enabled.mechanisms", kNoScramWithZooKeeper);
             }
         }
-        const auto login = log_in(listeners->front().advertised.name, listeners->front().security,
-                                  "sasl.mechanism.inter.broker.protocol");
-        if (!login) return sim::Failure(login.error());
-        config.inter_broker_security = *login;
+        const auto login = TRY(log_in(listeners.front().advertised.name, listeners.front().security,
+                                      "sasl.mechanism.inter.broker.protocol"));
+        config.inter_broker_security = login;
     }
     if (has_zookeeper) return config;
     sim::Result<security::ListenerSecurity, config::ConfigError> own;
     if (node.is_controller()) own = security::listener_security(file, broker::kControllerListener);
     if (!own) return sim::Failure(own.error());
     const auto login =
-        log_in(broker::kControllerListener, *own, "sasl.mechanism.controller.protocol");
-    if (!login) return sim::Failure(login.error());
-    config.controller_security = *login;
+        TRY(log_in(broker::kControllerListener, *own, "sasl.mechanism.controller.protocol"));
+    config.controller_security = login;
     return config;
 }
 
@@ -356,9 +353,8 @@ sim::Result<std::unique_ptr<Cluster>, ClusterError> Cluster::make(sim::Simulatio
     if (auto error = check_cluster(config)) return sim::Failure(std::move(*error));
     std::vector<config::BrokerConfig> parsed;
     for (const NodeConfig& node : config.nodes) {
-        auto one = model::config_of(config, node);
-        if (!one) return sim::Failure(std::move(one.error()));
-        parsed.push_back(std::move(*one));
+        auto one = TRY(model::config_of(config, node));
+        parsed.push_back(std::move(one));
     }
     const metadata::FeatureLevels features = metadata::initial_levels(config.features);
     std::unique_ptr<Cluster> cluster(new Cluster());

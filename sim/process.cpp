@@ -10,16 +10,6 @@
 
 namespace assize::sim {
 
-std::string_view to_string(Death death) {
-    switch (death) {
-        case Death::kReturned: return "returned";
-        case Death::kCrash: return "crash";
-        case Death::kPowerLoss: return "power_loss";
-        case Death::kWipe: return "wipe";
-    }
-    return "unknown";
-}
-
 Process::Process(Host& host, ProcessId id, std::string name, FiberBody body)
     : host_(host),
       simulation_(host.simulation()),

@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/enum_names.h"
 #include "sim/fiber.h"
 #include "sim/id.h"
 #include "sim/trace.h"
@@ -25,7 +26,7 @@ enum class Death : std::uint8_t {
     kPowerLoss,  // Killed with its host: unsynced pages are lost, wholly or torn.
     kWipe,       // Killed with its host, whose disk is now empty.
 };
-std::string_view to_string(Death death);
+ENUM_NAMES(Death);
 
 /// One incarnation of a process. Objects of the process (files, connections, parts of a broker)
 /// refer to it; once it has ended, their operations have no effect.

@@ -92,25 +92,23 @@ private:
 sim::Result<std::vector<BrokerListener>, config::ConfigError> listeners_of(
     const config::Settings& file, const std::string& host) {
     const ListenerKeys keys(file);
-    const auto bound = keys.endpoints("listeners");
-    if (!bound) return sim::Failure(bound.error());
-    const auto advertised = keys.endpoints("advertised.listeners");
-    if (!advertised) return sim::Failure(advertised.error());
-    for (const metadata::Endpoint& each : *advertised) {
-        if (ListenerKeys::named(*bound, each.name)) continue;
+    const auto bound = TRY(keys.endpoints("listeners"));
+    const auto advertised = TRY(keys.endpoints("advertised.listeners"));
+    for (const metadata::Endpoint& each : advertised) {
+        if (ListenerKeys::named(bound, each.name)) continue;
         return keys.invalid("advertised.listeners", each.name + " is not in listeners");
     }
     const std::string inner =
         ListenerKeys::in_capitals(keys.value_of("inter.broker.listener.name"));
-    if (!ListenerKeys::named(*bound, inner)) {
+    if (!ListenerKeys::named(bound, inner)) {
         return keys.invalid("inter.broker.listener.name", "it must be a name in listeners");
     }
 
     std::set<sim::Port> ports;
     if (keys.value_of("process.roles").ends_with("controller")) ports.insert(rpc::kControllerPort);
     std::vector<BrokerListener> all;
-    for (const metadata::Endpoint& each : *bound) {
-        const metadata::Endpoint* other = ListenerKeys::named(*advertised, each.name);
+    for (const metadata::Endpoint& each : bound) {
+        const metadata::Endpoint* other = ListenerKeys::named(advertised, each.name);
         BrokerListener one{sim::Port(each.port), other ? *other : each};
         if (!ports.insert(one.port).second) {
             return keys.invalid("listeners", fmt::format("port {} is used twice", each.port));
@@ -121,10 +119,9 @@ sim::Result<std::vector<BrokerListener>, config::ConfigError> listeners_of(
                 fmt::format("it needs {} with one of PLAINTEXT, SSL, SASL_PLAINTEXT and SASL_SSL",
                             each.name));
         }
-        auto security = security::listener_security(file, each.name);
-        if (!security) return sim::Failure(security.error());
-        one.advertised.security_protocol = static_cast<std::int16_t>(security->protocol);
-        one.security = std::move(*security);
+        auto security = TRY(security::listener_security(file, each.name));
+        one.advertised.security_protocol = static_cast<std::int16_t>(security.protocol);
+        one.security = std::move(security);
         if (one.advertised.host == "0.0.0.0") {
             return keys.invalid("advertised.listeners", "clients cannot connect to 0.0.0.0");
         }

@@ -128,8 +128,7 @@ void Consumer::resume(const TopicPartition& partition) {
 
 sim::Result<std::vector<PartitionRecords>, ConsumerError> Consumer::poll(sim::Fiber& fiber,
                                                                          sim::Duration timeout) {
-    const auto positions = check_positions();
-    if (!positions) return sim::Failure(positions.error());
+    TRY(check_positions());
     const sim::Deadline deadline = fiber.after(timeout);
     for (;;) {
         if (group_) {

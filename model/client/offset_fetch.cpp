@@ -53,10 +53,9 @@ sim::Result<CommittedOffsets, wire::ErrorCode> fetch_from_zookeeper(
         wire::topic_in(*request.topics, partition.topic, &wire::OffsetFetchRequest::Topic::name)
             .partition_indexes.push_back(partition.partition);
     }
-    const auto answer = broker.call(fiber, request, versions::kOffsetsInZooKeeper, deadline);
-    if (!answer) return sim::Failure(answer.error());
+    const auto answer = TRY(broker.call(fiber, request, versions::kOffsetsInZooKeeper, deadline));
     CommittedOffsets offsets;
-    for (const auto& topic : answer->topics) {
+    for (const auto& topic : answer.topics) {
         for (const auto& told : topic.partitions) {
             if (told.error_code != wire::ErrorCode::kNone &&
                 told.error_code != wire::ErrorCode::kUnknownTopicOrPartition) {
@@ -77,11 +76,10 @@ sim::Result<CommittedOffsets, wire::ErrorCode> fetch_offsets(sim::Fiber& fiber,
     if (coordinator.is_for_zookeeper()) {
         return fetch_from_zookeeper(fiber, coordinator, *question.partitions, deadline);
     }
-    const auto answer = coordinator.call(fiber, request_for(coordinator.group(), question),
-                                         versions::kOffsetFetch, deadline);
-    if (!answer) return sim::Failure(answer.error());
-    if (answer->groups.empty()) return sim::Failure(wire::ErrorCode::kUnknownServerError);
-    const FetchedGroup& group = answer->groups.front();
+    const auto answer = TRY(coordinator.call(fiber, request_for(coordinator.group(), question),
+                                             versions::kOffsetFetch, deadline));
+    if (answer.groups.empty()) return sim::Failure(wire::ErrorCode::kUnknownServerError);
+    const FetchedGroup& group = answer.groups.front();
     if (group.error_code != wire::ErrorCode::kNone) {
         coordinator.on_error(group.error_code);
         return sim::Failure(group.error_code);

@@ -79,25 +79,22 @@ sim::Result<SentRecord, SendError> Producer::add_record(sim::Fiber& fiber,
         return not_written(wire::ErrorCode::kMessageTooLarge);
     }
     const sim::Deadline deadline = fiber.after(config_.max_block);
-    const auto index = choose_partition(fiber, record, deadline);
-    if (!index) return sim::Failure(index.error());
+    const auto index = TRY(choose_partition(fiber, record, deadline));
 
-    const TopicPartition partition{record.topic, *index};
+    const TopicPartition partition{record.topic, index};
     const std::int64_t now_ms = fiber.wall_time().since_origin() / sim::Duration::milliseconds(1);
     auto appended =
-        accumulator_.append(fiber, partition, record, record.timestamp_ms.value_or(now_ms),
-                            std::move(callback), deadline);
-    if (!appended) return sim::Failure(appended.error());
-    on_appended(appended->queue, record, bytes);
-    if (transactions_) add_to_transaction(appended->queue);
-    if (appended->may_send) wake_sender(appended->queue);
-    return std::move(appended->record);
+        TRY(accumulator_.append(fiber, partition, record, record.timestamp_ms.value_or(now_ms),
+                                std::move(callback), deadline));
+    on_appended(appended.queue, record, bytes);
+    if (transactions_) add_to_transaction(appended.queue);
+    if (appended.may_send) wake_sender(appended.queue);
+    return std::move(appended.record);
 }
 
 SendResult Producer::send_and_wait(sim::Fiber& fiber, const ProducerRecord& record) {
-    const auto sent = send(fiber, record);
-    if (!sent) return sim::Failure(sent.error());
-    return sent->get(fiber);
+    const auto sent = TRY(send(fiber, record));
+    return sent.get(fiber);
 }
 
 void Producer::add_to_transaction(PartitionQueue& queue) {
@@ -145,15 +142,14 @@ sim::Result<std::int32_t, SendError> Producer::choose_partition(sim::Fiber& fibe
         return not_written(wire::ErrorCode::kUnknownTopicOrPartition);
     }
     const auto at_least = static_cast<std::size_t>(record.partition.value_or(0)) + 1;
-    const auto leaders = partitions_of(fiber, record.topic, at_least, deadline);
-    if (!leaders) return sim::Failure(leaders.error());
+    const auto leaders = TRY(partitions_of(fiber, record.topic, at_least, deadline));
     if (record.partition) return *record.partition;
     if (record.key && !config_.partitioner_ignore_keys) {
-        const auto count = static_cast<std::int32_t>((*leaders)->size());
+        const auto count = static_cast<std::int32_t>(leaders->size());
         return wire::partition_of_key(record.key->span(), count);
     }
     return partitioner_.partition(record.topic,
-                                  [&] { return loads_of(fiber, record.topic, **leaders); });
+                                  [&] { return loads_of(fiber, record.topic, *leaders); });
 }
 
 sim::Result<const std::vector<PartitionLeader>*, SendError> Producer::partitions_of(

@@ -34,9 +34,8 @@ void Producer::emit_transaction(sim::Fiber& fiber, const F& fact) const {
 
 TransactionResult Producer::init_transactions(sim::Fiber& fiber) {
     if (!transactions_) return not_idempotent();
-    const auto call = transactions_->initialize();
-    if (!call) return sim::Failure(call.error());
-    return transaction_sender_->await(fiber, *call, fiber.after(config_.max_block));
+    const auto call = TRY(transactions_->initialize());
+    return transaction_sender_->await(fiber, call, fiber.after(config_.max_block));
 }
 
 TransactionResult Producer::begin_transaction(sim::Fiber& fiber) {
@@ -81,21 +80,20 @@ TransactionResult Producer::abort_transaction(sim::Fiber& fiber) {
 TransactionResult Producer::end_transaction(sim::Fiber& fiber, End end, sim::Deadline deadline) {
     if (!transactions_) return not_idempotent();
     const bool commit = end == End::kCommit;
-    const auto call = commit ? transactions_->begin_commit() : transactions_->begin_abort();
-    if (!call) return sim::Failure(call.error());
+    const auto call = TRY(commit ? transactions_->begin_commit() : transactions_->begin_abort());
     const std::string& id = *config_.transactional_id;
-    if (*call != ending_) {  // Otherwise the application repeats a call that has timed out.
-        ending_ = *call;
+    if (call != ending_) {  // Otherwise the application repeats a call that has timed out.
+        ending_ = call;
         emit_transaction(
             fiber, TransactionEndBegan{
                        .transactional_id = id, .transaction = transaction_, .commit = commit});
     }
-    const auto result = transaction_sender_->await(fiber, *call, deadline);
+    const auto result = transaction_sender_->await(fiber, call, deadline);
     emit_transaction(fiber,
                      TransactionEnded{.transactional_id = id,
                                       .transaction = transaction_,
                                       .commit = commit,
-                                      .outcome = outcome_of(result, **call),
+                                      .outcome = outcome_of(result, *call),
                                       .error = result ? "" : to_string(result.error().code)});
     return result;
 }

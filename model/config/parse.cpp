@@ -73,14 +73,13 @@ std::optional<ConfigError> check(const C& config) {
 
 template <class C>
 sim::Result<C, ConfigError> parse_onto(C config, const Settings& settings, UnknownKeys unknown) {
-    const auto canonical = canonical_settings(kScope<C>, settings, unknown);
-    if (!canonical) return sim::Failure(canonical.error());
+    const auto canonical = TRY(canonical_settings(kScope<C>, settings, unknown));
     // There are hundreds of keys and few settings: the keys are not compared by name.
     std::vector<const KeyFacts*> given;
-    for (const auto& setting : *canonical) given.push_back(find_key(kScope<C>, setting.first));
+    for (const auto& setting : canonical) given.push_back(find_key(kScope<C>, setting.first));
     for (const Key<C>& key : keys<C>()) {  // In this order the finer unit wins.
         if (std::ranges::find(given, key.facts) == given.end()) continue;
-        const std::string& text = canonical->find(key.facts->name)->second;
+        const std::string& text = canonical.find(key.facts->name)->second;
         if (!key.read(config, text, key.format())) {
             return sim::Failure(bad_value(*key.facts, text));
         }

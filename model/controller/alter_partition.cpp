@@ -114,8 +114,8 @@ void alter(const ClusterView& view, BrokerId sender, const PartitionRef& partiti
 
 Decision<ControllerResult<wire::AlterPartitionResponse>> alter_partition(
     const ClusterView& view, const wire::AlterPartitionRequest& request) {
-    const auto broker = check_broker_epoch(view.image, request.broker_id, request.broker_epoch);
-    if (!broker) return sim::Failure(broker.error());
+    const auto broker =
+        TRY(check_broker_epoch(view.image, request.broker_id, request.broker_epoch));
 
     ControllerResult<wire::AlterPartitionResponse> result;
     std::set<std::pair<Uuid, std::int32_t>> seen;
@@ -144,7 +144,7 @@ Decision<ControllerResult<wire::AlterPartitionResponse>> alter_partition(
                 answer.error_code = ErrorCode::kInvalidRequest;
                 continue;
             }
-            alter(view, (*broker)->id, PartitionRef{*found, wanted.partition_index, *partition},
+            alter(view, broker->id, PartitionRef{*found, wanted.partition_index, *partition},
                   wanted, answer, result.records);
         }
     }

@@ -96,8 +96,7 @@ using QuotaAlteration = wire::AlterClientQuotasRequest::Entry;
 Decision<std::vector<MetadataRecord>> alter_quotas(const MetadataImage& image,
                                                    const QuotaEntity& entity,
                                                    const QuotaAlteration& alteration) {
-    const auto keys = keys_of(entity);
-    if (!keys) return sim::Failure(keys.error());
+    const auto keys = TRY(keys_of(entity));
     const auto known = image.client_quotas->find(entity);
     const std::map<std::string, wire::Float64> none;
     const auto& current = known == image.client_quotas->end() ? none : known->second;
@@ -112,9 +111,7 @@ Decision<std::vector<MetadataRecord>> alter_quotas(const MetadataImage& image,
     for (const auto& [key, operation] : operations) {
         const auto old = current.find(key);
         if (!operation->remove) {
-            if (auto checked = check_quota(*keys, key, operation->value); !checked) {
-                return sim::Failure(checked.error());
-            }
+            TRY(check_quota(keys, key, operation->value));
         }
         const bool changes = operation->remove
                                  ? old != current.end()
@@ -178,9 +175,7 @@ using Deletion = wire::AlterUserScramCredentialsRequest::Deletion;
 using Upsertion = wire::AlterUserScramCredentialsRequest::Upsertion;
 
 Decision<MetadataRecord> alter_credential(const MetadataImage& image, const Deletion& deletion) {
-    if (auto checked = check_user(deletion.name, deletion.mechanism); !checked) {
-        return sim::Failure(checked.error());
-    }
+    TRY(check_user(deletion.name, deletion.mechanism));
     if (!image.scram_users->contains({deletion.name, deletion.mechanism})) {
         return refuse(ErrorCode::kResourceNotFound, "The user has no such credential.");
     }
@@ -191,9 +186,7 @@ Decision<MetadataRecord> alter_credential(const MetadataImage& image, const Dele
 }
 
 Decision<MetadataRecord> alter_credential(const MetadataImage&, const Upsertion& upsertion) {
-    if (auto checked = check_user(upsertion.name, upsertion.mechanism); !checked) {
-        return sim::Failure(checked.error());
-    }
+    TRY(check_user(upsertion.name, upsertion.mechanism));
     if (upsertion.iterations < security::kScramIterationsMin ||
         upsertion.iterations > security::kScramIterationsMax) {
         return refuse(ErrorCode::kUnacceptableCredential,

@@ -115,12 +115,8 @@ Decision<ControllerResult<wire::BrokerRegistrationResponse>> register_broker(
                                   "broker was recently restarted this should self-resolve once "
                                   "the heartbeat manager expires the broker's session."));
     }
-    if (auto checked = check_directories(view.image, request); !checked) {
-        return sim::Failure(checked.error());
-    }
-    if (auto checked = check_features(view.image, request); !checked) {
-        return sim::Failure(checked.error());
-    }
+    TRY(check_directories(view.image, request));
+    TRY(check_features(view.image, request));
 
     ControllerResult<wire::BrokerRegistrationResponse> result;
     wire::RegisterBrokerRecord record = record_of(request);
@@ -229,19 +225,19 @@ Decision<ControllerResult<wire::BrokerHeartbeatResponse>> process_heartbeat(
         return refuse(ErrorCode::kBrokerIdNotRegistered,
                       fmt::format("Broker ID {} is not registered", request.broker_id));
     }
-    const auto broker = check_broker_epoch(view.image, request.broker_id, request.broker_epoch);
-    if (!broker) return sim::Failure(broker.error());
+    const auto broker =
+        TRY(check_broker_epoch(view.image, request.broker_id, request.broker_epoch));
 
-    const bool leads = ((*broker)->in_controlled_shutdown || request.want_shut_down) &&
-                       leads_partitions(view.image, (*broker)->id);
-    const BrokerControlState next = heartbeats.next_state(view.image, **broker, request, leads);
+    const bool leads = (broker->in_controlled_shutdown || request.want_shut_down) &&
+                       leads_partitions(view.image, broker->id);
+    const BrokerControlState next = heartbeats.next_state(view.image, *broker, request, leads);
     ControllerResult<wire::BrokerHeartbeatResponse> result;
-    if (next != heartbeats.state_of(**broker)) add_state_change(view, **broker, next, result);
+    if (next != heartbeats.state_of(*broker)) add_state_change(view, *broker, next, result);
     // A broker that leaves all ISRs anyway needs no update for its directories.
     if (result.records.empty()) {
-        add_failed_directories(view, **broker, request.offline_log_dirs, result);
+        add_failed_directories(view, *broker, request.offline_log_dirs, result);
     }
-    result.response.is_caught_up = request.current_metadata_offset >= (*broker)->epoch.value();
+    result.response.is_caught_up = request.current_metadata_offset >= broker->epoch.value();
     result.response.is_fenced = is_fenced(next);
     result.response.should_shut_down = next == BrokerControlState::kShutdownNow;
     return result;
@@ -302,8 +298,8 @@ ErrorCode assign_directory(const ClusterView& view, const BrokerRegistration& br
 
 Decision<ControllerResult<wire::AssignReplicasToDirsResponse>> assign_replicas_to_directories(
     const ClusterView& view, const wire::AssignReplicasToDirsRequest& request) {
-    const auto broker = check_broker_epoch(view.image, request.broker_id, request.broker_epoch);
-    if (!broker) return sim::Failure(broker.error());
+    const auto broker =
+        TRY(check_broker_epoch(view.image, request.broker_id, request.broker_epoch));
     ControllerResult<wire::AssignReplicasToDirsResponse> result;
     for (const auto& directory : request.directories) {
         auto& answer = result.response.directories.emplace_back();
@@ -314,7 +310,7 @@ Decision<ControllerResult<wire::AssignReplicasToDirsResponse>> assign_replicas_t
             for (const auto& partition : topic.partitions) {
                 of_topic.partitions.push_back(
                     {.partition_index = partition.partition_index,
-                     .error_code = assign_directory(view, **broker, directory.id, topic.topic_id,
+                     .error_code = assign_directory(view, *broker, directory.id, topic.topic_id,
                                                     partition.partition_index, result.records)});
             }
         }

@@ -79,15 +79,10 @@ Decision<std::vector<wire::ConfigRecord>> alter_resource(const ClusterView& view
                                                          const ConfigResource& name,
                                                          const Resource& resource) {
     const config::Settings& before = view.image.configs_of(name);
-    const auto after = metadata::settings_after(before, resource);
-    if (!after) return sim::Failure(after.error());
-    auto records = differences(name, before, *after, rewritten_keys(name, resource));
-    if (auto allowed = check_min_insync_replicas(view, records); !allowed) {
-        return sim::Failure(allowed.error());
-    }
-    if (auto checked = check_settings(view, name, *after); !checked) {
-        return sim::Failure(checked.error());
-    }
+    const auto after = TRY(metadata::settings_after(before, resource));
+    auto records = differences(name, before, after, rewritten_keys(name, resource));
+    TRY(check_min_insync_replicas(view, records));
+    TRY(check_settings(view, name, after));
     return records;
 }
 

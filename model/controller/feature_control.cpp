@@ -99,9 +99,7 @@ Decision<ControllerResult<wire::UpdateFeaturesResponse>> update_features(
     ControllerResult<wire::UpdateFeaturesResponse> result;
     result.response.error_message.reset();
     for (const Update& update : request.feature_updates) {
-        if (auto checked = check_update(view.image, update, request.validate_only); !checked) {
-            return sim::Failure(checked.error());
-        }
+        TRY(check_update(view.image, update, request.validate_only));
         auto& answer = result.response.results.emplace_back();
         answer.feature = update.feature;
         answer.error_message.reset();

@@ -118,9 +118,7 @@ Decision<OptionalChange> cancel(const ClusterView& view, const PartitionRef& par
 
 Decision<OptionalChange> reassign(const ClusterView& view, const PartitionRef& partition,
                                   const BrokerIds& target, bool allow_factor_change) {
-    if (auto checked = check_assignment(view.image, target, std::nullopt); !checked) {
-        return sim::Failure(checked.error());
-    }
+    TRY(check_assignment(view.image, target, std::nullopt));
     const PartitionRegistration& now = partition.registration;
     const std::size_t factor = metadata::without(now.replicas, now.removing).size();
     if (!allow_factor_change && target.size() != factor) {

@@ -12,8 +12,7 @@ constexpr std::int32_t kBlockSize = 1000;
 
 Decision<ControllerResult<wire::AllocateProducerIdsResponse>> allocate_producer_ids(
     const ClusterView& view, const wire::AllocateProducerIdsRequest& request) {
-    const auto broker = check_broker_epoch(view.image, request.broker_id, request.broker_epoch);
-    if (!broker) return sim::Failure(broker.error());
+    TRY(check_broker_epoch(view.image, request.broker_id, request.broker_epoch));
     const std::int64_t first = view.image.next_producer_id;
     if (first > std::numeric_limits<std::int64_t>::max() - kBlockSize) {
         return refuse(ErrorCode::kUnknownServerError, "All producer ids are used up");

@@ -72,18 +72,12 @@ Decision<CreatedTopic> create_topic(const ClusterView& view,
     if (topic.name == kraft::kMetadataTopic) {
         return refuse(ErrorCode::kInvalidRequest, "The metadata log cannot be created as a topic.");
     }
-    if (auto checked = metadata::check_topic_name(topic.name); !checked) {
-        return sim::Failure(checked.error());
-    }
-    if (auto checked = check_is_new(view.image, topic.name); !checked) {
-        return sim::Failure(checked.error());
-    }
-    const auto settings = settings_of_new_topic(view.image, view.config, topic);
-    if (!settings) return sim::Failure(settings.error());
-    const auto placement =
-        place_new_topic(view.image, view.config, topic, metadata::UnknownBrokers::kRefused, random);
-    if (!placement) return sim::Failure(placement.error());
-    if (quota && !quota(std::ssize(*placement))) return sim::Failure(kQuotaExceeded);
+    TRY(metadata::check_topic_name(topic.name));
+    TRY(check_is_new(view.image, topic.name));
+    const auto settings = TRY(settings_of_new_topic(view.image, view.config, topic));
+    const auto placement = TRY(place_new_topic(view.image, view.config, topic,
+                                               metadata::UnknownBrokers::kRefused, random));
+    if (quota && !quota(std::ssize(placement))) return sim::Failure(kQuotaExceeded);
 
     std::vector<MetadataRecord> own;
     wire::TopicRecord record;
@@ -94,18 +88,17 @@ Decision<CreatedTopic> create_topic(const ClusterView& view,
         own.push_back(metadata::to_record({metadata::ConfigResourceType::kTopic, topic.name},
                                           each.name, each.value));
     }
-    for (std::size_t index = 0; index < placement->size(); ++index) {
-        const auto partition = new_partition(view.image, (*placement)[index]);
-        if (!partition) return sim::Failure(partition.error());
-        own.push_back(to_record(record.topic_id, static_cast<std::int32_t>(index), *partition));
+    for (std::size_t index = 0; index < placement.size(); ++index) {
+        const auto partition = TRY(new_partition(view.image, placement[index]));
+        own.push_back(to_record(record.topic_id, static_cast<std::int32_t>(index), partition));
     }
     CreatedTopic answer;
     answer.name = topic.name;
     answer.topic_id = record.topic_id;
     answer.error_message.reset();
-    answer.num_partitions = static_cast<std::int32_t>(placement->size());
-    answer.replication_factor = static_cast<std::int16_t>(placement->front().size());
-    answer.configs = describe_new_topic(view.image, view.config, *settings);
+    answer.num_partitions = static_cast<std::int32_t>(placement.size());
+    answer.replication_factor = static_cast<std::int16_t>(placement.front().size());
+    answer.configs = describe_new_topic(view.image, view.config, settings);
     std::move(own.begin(), own.end(), std::back_inserter(records));
     return answer;
 }
@@ -252,19 +245,17 @@ Decision<std::vector<MetadataRecord>> create_partitions_of(
         return refuse(ErrorCode::kUnknownTopicOrPartition,
                       "This server does not host this topic-partition.");
     }
-    const auto placement =
+    const auto placement = TRY(
         place_more_partitions(view.image, view.config,
                               {.partitions = topic->partitions.size(),
                                .replication_factor = topic->partitions.front()->replicas.size()},
-                              wanted, random);
-    if (!placement) return sim::Failure(placement.error());
-    if (quota && !quota(std::ssize(*placement))) return sim::Failure(kQuotaExceeded);
+                              wanted, random));
+    if (quota && !quota(std::ssize(placement))) return sim::Failure(kQuotaExceeded);
     std::vector<MetadataRecord> records;
     auto index = static_cast<std::int32_t>(topic->partitions.size());
-    for (const BrokerIds& replicas : *placement) {
-        const auto partition = new_partition(view.image, replicas);
-        if (!partition) return sim::Failure(partition.error());
-        records.push_back(to_record(topic->id, index++, *partition));
+    for (const BrokerIds& replicas : placement) {
+        const auto partition = TRY(new_partition(view.image, replicas));
+        records.push_back(to_record(topic->id, index++, partition));
     }
     return records;
 }

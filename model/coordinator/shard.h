@@ -140,10 +140,8 @@ public:
             return std::move(written->response);
         }
         const sim::Deadline deadline = fiber.after(written->timeout);
-        const auto committed = written->appended
-                                   ? log_.wait_until_committed(fiber, *written->appended, deadline)
-                                   : log_.wait_for_earlier(fiber, deadline);
-        if (!committed) return sim::Failure(committed.error());
+        TRY(written->appended ? log_.wait_until_committed(fiber, *written->appended, deadline)
+                              : log_.wait_for_earlier(fiber, deadline));
         return std::move(written->response);
     }
 
@@ -187,9 +185,8 @@ public:
     /// Returns when it is committed. Fails: refusal(); like the append; kRequestTimedOut.
     Result<void> end_transaction(sim::Fiber& fiber, const wire::EndTransactionMarker& marker,
                                  std::int8_t transaction_version) {
-        const auto appended = append_marker(fiber, marker, transaction_version);
-        if (!appended) return sim::Failure(appended.error());
-        return log_.wait_until_committed(fiber, *appended, fiber.after(write_timeout_));
+        const auto appended = TRY(append_marker(fiber, marker, transaction_version));
+        return log_.wait_until_committed(fiber, appended, fiber.after(write_timeout_));
     }
 
 private:

@@ -57,11 +57,10 @@ ShardLog::Result<Offset> ShardLog::read_all(sim::Fiber& fiber, const Reader& rea
     if (!log) return sim::Failure(ErrorCode::kNotLeaderOrFollower);
     Offset next = log->log_start_offset();
     while (reader.is_wanted() && next < log->log_end_offset()) {
-        const auto read = log->read(
+        const auto read = TRY(log->read(
             fiber,
-            {.from = next, .max_bytes = kReadBytes, .isolation = log::FetchIsolation::kLogEnd});
-        if (!read) return sim::Failure(read.error());
-        std::span<const std::byte> rest = read->records.span();
+            {.from = next, .max_bytes = kReadBytes, .isolation = log::FetchIsolation::kLogEnd}));
+        std::span<const std::byte> rest = read.records.span();
         const Offset before = next;
         const bool is_ignored = bug_ == PlantedBug::kGroupsLoadedFromFirstRead &&
                                 before > log->log_start_offset() &&

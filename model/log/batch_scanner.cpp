@@ -12,14 +12,14 @@ DiskResult<std::optional<wire::RecordBatchView>> BatchScanner::next(sim::Fiber& 
     position_ = next_;
     constexpr auto kHeader = static_cast<std::int64_t>(layout::kHeaderSize);
     if (end_ - next_ < kHeader) return std::nullopt;
-    if (auto filled = fill(fiber, kHeader); !filled) return sim::Failure(filled.error());
+    TRY(fill(fiber, kHeader));
     if (buffered() < kHeader) return std::nullopt;
 
     const std::byte* header = buffer_.data() + (next_ - buffer_at_);
     const std::int64_t size = wire::load_big_endian<std::int32_t>(header + layout::kBatchLength) +
                               static_cast<std::int64_t>(layout::kLengthEnd);
     if (size < kHeader || size > end_ - next_) return std::nullopt;
-    if (auto filled = fill(fiber, size); !filled) return sim::Failure(filled.error());
+    TRY(fill(fiber, size));
     if (buffered() < size) return std::nullopt;
 
     const auto batch = wire::first_batch(std::span<const std::byte>(buffer_).subspan(
@@ -40,9 +40,8 @@ DiskResult<void> BatchScanner::fill(sim::Fiber& fiber, std::int64_t at_least) {
         std::min(std::max(at_least, static_cast<std::int64_t>(chunk_)), end_ - next_);
     buffer_.resize(static_cast<std::size_t>(bytes));
     buffer_at_ = next_;
-    const auto read = file_.pread(fiber, next_, buffer_);
-    if (!read) return sim::Failure(read.error());
-    buffer_.resize(*read);
+    const auto read = TRY(file_.pread(fiber, next_, buffer_));
+    buffer_.resize(read);
     return {};
 }
 

@@ -189,18 +189,17 @@ ValidationResult check_and_stamp_client_batch(std::vector<std::byte>& records,
     const RecordBatchView& batch = batches.views.front();
     auto reader = wire::RecordReader::open(batch);
     if (!reader) return refuse(refusal_to_unpack(reader.error()));
-    const auto checked = check_records(*reader, RecordRules(batch, rules));
-    if (!checked) return sim::Failure(checked.error());
+    const auto checked = TRY(check_records(*reader, RecordRules(batch, rules)));
 
     const Compression codec = batch.compression();
     if (rules.config.compression.value_or(codec) != codec) {
         return recompress(records, *reader, rules, batches);
     }
     // Kafka tries to build such a batch again, and fails, since it has skipped keys and values.
-    if (codec != Compression::kNone && !checked->offsets_ascend_by_one) {
+    if (codec != Compression::kNone && !checked.offsets_ascend_by_one) {
         return refuse(ErrorCode::kUnknownServerError);
     }
-    stamp(records, rules, rules.next_offset, checked->max_timestamp_ms);
+    stamp(records, rules, rules.next_offset, checked.max_timestamp_ms);
     refresh(batches, records);
     return {};
 }

@@ -33,9 +33,8 @@ DiskResult<std::shared_ptr<LogSegment>> LogFolder::open_segment(sim::Fiber& fibe
 
 DiskResult<void> LogFolder::delete_segment(sim::Fiber& fiber, LogSegment& segment,
                                            const LogConfig& config) {
-    auto paths = segment.mark_deleted(fiber);
-    if (!paths) return sim::Failure(paths.error());
-    for (std::string& path : *paths) {
+    auto paths = TRY(segment.mark_deleted(fiber));
+    for (std::string& path : paths) {
         directory_.unlink_later(std::move(path), fiber.now() + config.file_delete_delay);
     }
     return {};

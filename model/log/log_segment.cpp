@@ -34,25 +34,20 @@ DiskResult<std::shared_ptr<LogSegment>> LogSegment::open(sim::Fiber& fiber, sim:
     const std::string path = directory + "/" + offset_in_file_name(base);
     const auto file = [&](std::string_view suffix) { return path + std::string(suffix) + state; };
     const bool index_missing = !disk.exists(file(".index")) || !disk.exists(file(".timeindex"));
-    auto log = disk.open(fiber, file(".log"), sim::OpenMode::kCreateIfMissing);
-    if (!log) return sim::Failure(log.error());
-    auto offsets = OffsetIndex::open(fiber, disk, file(".index"));
-    if (!offsets) return sim::Failure(offsets.error());
-    auto times = TimeIndex::open(fiber, disk, file(".timeindex"));
-    if (!times) return sim::Failure(times.error());
+    auto log = TRY(disk.open(fiber, file(".log"), sim::OpenMode::kCreateIfMissing));
+    auto offsets = TRY(OffsetIndex::open(fiber, disk, file(".index")));
+    auto times = TRY(TimeIndex::open(fiber, disk, file(".timeindex")));
     std::optional<TxnIndex> txns;
     if (disk.exists(file(".txnindex"))) {
-        auto opened = TxnIndex::open(fiber, disk, file(".txnindex"));
-        if (!opened) return sim::Failure(opened.error());
-        txns = std::move(*opened);
+        auto opened = TRY(TxnIndex::open(fiber, disk, file(".txnindex")));
+        txns = std::move(opened);
     }
-    const auto size = log->size();
-    if (!size) return sim::Failure(size.error());
+    const auto size = TRY(log.size());
 
     auto segment = std::shared_ptr<LogSegment>(new LogSegment(
         disk, base, path, state,
-        Files{std::move(*log), std::move(*offsets), std::move(*times), std::move(txns)}));
-    segment->size_ = *size;
+        Files{std::move(log), std::move(offsets), std::move(times), std::move(txns)}));
+    segment->size_ = size;
     segment->created_ms_ = wall_ms(fiber);
     segment->judge_indexes(index_missing);
     return segment;
@@ -135,9 +130,8 @@ DiskResult<void> LogSegment::note_largest_timestamp(sim::Fiber& fiber) {
 
 DiskResult<void> LogSegment::open_txn_index(sim::Fiber& fiber) {
     if (files_.txns) return {};
-    auto made = TxnIndex::open(fiber, disk_, file(".txnindex"));
-    if (!made) return sim::Failure(made.error());
-    files_.txns = std::move(*made);
+    auto made = TRY(TxnIndex::open(fiber, disk_, file(".txnindex")));
+    files_.txns = std::move(made);
     return {};
 }
 
@@ -245,7 +239,7 @@ DiskResult<void> LogSegment::prepare_to_append(sim::Fiber& fiber) {
     largest_.reset();
     first_timestamp_ms_.reset();
     if (size_ == 0) return {};
-    if (auto first = read_first_timestamp(fiber); !first) return sim::Failure(first.error());
+    TRY(read_first_timestamp(fiber));
 
     const auto& times = files_.times.entries();
     std::int64_t begin = 0;
@@ -256,20 +250,18 @@ DiskResult<void> LogSegment::prepare_to_append(sim::Fiber& fiber) {
     }
     auto rest = scan({.begin = begin, .end = size_});
     while (true) {
-        const auto batch = rest.next(fiber);
-        if (!batch) return sim::Failure(batch.error());
-        if (!*batch) return {};
-        if (largest_ && (*batch)->max_timestamp_ms() <= largest_->timestamp_ms) continue;
-        largest_ = LargestTimestamp{(*batch)->max_timestamp_ms(), (*batch)->last_offset()};
+        const auto batch = TRY(rest.next(fiber));
+        if (!batch) return {};
+        if (largest_ && batch->max_timestamp_ms() <= largest_->timestamp_ms) continue;
+        largest_ = LargestTimestamp{batch->max_timestamp_ms(), batch->last_offset()};
     }
 }
 
 DiskResult<std::optional<std::int64_t>> LogSegment::read_first_timestamp(sim::Fiber& fiber) {
     if (first_timestamp_ms_ || size_ == 0) return first_timestamp_ms_;
     auto head = scan({.begin = 0, .end = size_}, kLookupChunk);
-    const auto first = head.next(fiber);
-    if (!first) return sim::Failure(first.error());
-    if (*first) first_timestamp_ms_ = (*first)->max_timestamp_ms();
+    const auto first = TRY(head.next(fiber));
+    if (first) first_timestamp_ms_ = first->max_timestamp_ms();
     return first_timestamp_ms_;
 }
 
@@ -279,10 +271,9 @@ DiskResult<std::optional<Offset>> LogSegment::read_end(sim::Fiber& fiber) {
     auto scanner = scan({.begin = begin, .end = size_});
     Offset end = base_;
     while (true) {
-        const auto batch = scanner.next(fiber);
-        if (!batch) return sim::Failure(batch.error());
-        if (!*batch) break;
-        end = (*batch)->next_offset();
+        const auto batch = TRY(scanner.next(fiber));
+        if (!batch) break;
+        end = batch->next_offset();
     }
     if (scanner.position() < size_) return std::nullopt;
     return end;
@@ -306,9 +297,8 @@ DiskResult<std::int64_t> LogSegment::find(sim::Fiber& fiber, Offset offset) {
     if (const auto exact = exact_position(offset)) return *exact;
     auto scanner = scan({.begin = position_before(offset), .end = size_}, kLookupChunk);
     while (true) {
-        const auto batch = scanner.next(fiber);
-        if (!batch) return sim::Failure(batch.error());
-        if (!*batch || (*batch)->last_offset() >= offset) return scanner.position();
+        const auto batch = TRY(scanner.next(fiber));
+        if (!batch || batch->last_offset() >= offset) return scanner.position();
     }
 }
 

@@ -145,8 +145,7 @@ void PartitionLog::set_log_start(Offset start, LogStartReason reason) {
 PartitionLog::Result<bool> PartitionLog::maybe_increment_log_start_offset(sim::Fiber& fiber,
                                                                           Offset start,
                                                                           LogStartReason reason) {
-    const auto turn = enter(fiber);
-    if (!turn) return sim::Failure(turn.error());
+    TRY(enter(fiber));
     if (start > high_watermark_) return sim::Failure(ErrorCode::kOffsetOutOfRange);
     if (start <= log_start_offset_) return false;
     set_log_start(start, reason);
@@ -194,8 +193,7 @@ PartitionLog::Result<void> PartitionLog::flush(sim::Fiber& fiber, Offset offset)
 }
 
 PartitionLog::Result<void> PartitionLog::roll(sim::Fiber& fiber) {
-    const auto turn = enter(fiber);
-    if (!turn) return sim::Failure(turn.error());
+    TRY(enter(fiber));
     if (auto rolled = roll_to(fiber, log_end_offset_); !rolled) {
         return sim::Failure(fail(rolled.error(), "roll"));
     }
@@ -203,8 +201,7 @@ PartitionLog::Result<void> PartitionLog::roll(sim::Fiber& fiber) {
 }
 
 PartitionLog::Result<std::size_t> PartitionLog::remove_expired_producers(sim::Fiber& fiber) {
-    const auto turn = enter(fiber);
-    if (!turn) return sim::Failure(turn.error());
+    TRY(enter(fiber));
     verifications_.remove_expired(wall_ms(fiber), config_.producer_id_expiration);
     const auto expired = producers_.remove_expired(wall_ms(fiber), config_.producer_id_expiration);
     if (expired.empty()) return 0;
@@ -218,8 +215,7 @@ PartitionLog::Result<std::size_t> PartitionLog::remove_expired_producers(sim::Fi
 }
 
 PartitionLog::Result<void> PartitionLog::close(sim::Fiber& fiber) {
-    const auto turn = enter(fiber);
-    if (!turn) return sim::Failure(turn.error());
+    TRY(enter(fiber));
     if (auto saved = save_everything(fiber); !saved) {
         return sim::Failure(fail(saved.error(), "close"));
     }
@@ -246,8 +242,7 @@ DiskResult<void> PartitionLog::save_everything(sim::Fiber& fiber) {
 
 PartitionLog::Result<void> PartitionLog::rename_and_close(sim::Fiber& fiber,
                                                           const std::string& new_path) {
-    const auto turn = enter(fiber);
-    if (!turn) return sim::Failure(turn.error());
+    TRY(enter(fiber));
     directory_.incarnation().emit(
         LogSetAside{
             .broker = directory_.broker().value(), .topic_id = topic_id_text_, .to = new_path},

@@ -29,7 +29,7 @@ sim::Result<AppendInfo, AppendError> PartitionLog::append_as_leader(
                               .next_offset = log_end_offset_,
                               .epoch = epoch,
                               .now_ms = wall_ms(fiber)};
-    if (auto ready = check_and_stamp_scratch(rules); !ready) return sim::Failure(ready.error());
+    TRY(check_and_stamp_scratch(rules));
     if (origin != AppendOrigin::kRaftLeader) {
         const auto duplicate = find_duplicate(origin, terms);
         if (!duplicate) return sim::Failure(AppendError(duplicate.error()));
@@ -64,8 +64,7 @@ sim::Result<void, AppendError> PartitionLog::check_and_stamp_scratch(const Stamp
 
 PartitionLog::Result<AppendInfo> PartitionLog::append_as_follower(
     sim::Fiber& fiber, std::span<const std::byte> records) {
-    const auto turn = enter(fiber);
-    if (!turn) return sim::Failure(turn.error());
+    TRY(enter(fiber));
 
     if (auto sound = split_batches(records, PartialTail::kDrop, *incoming_); !sound) {
         return sim::Failure(ErrorCode::kCorruptMessage);
@@ -80,9 +79,7 @@ PartitionLog::Result<AppendInfo> PartitionLog::append_as_follower(
             }
         }
     }
-    if (auto in_order = check_order(*incoming_, log_end_offset_); !in_order) {
-        return sim::Failure(in_order.error());
-    }
+    TRY(check_order(*incoming_, log_end_offset_));
     if (config_.bug == PlantedBug::kFollowerChecksSequence && !incoming_->views.empty()) {
         const wire::RecordBatchView& first = incoming_->views.front();
         const bool is_unknown = first.producer_id() && !producers_.find(*first.producer_id());
@@ -95,8 +92,7 @@ PartitionLog::Result<AppendInfo> PartitionLog::append_as_follower(
 
 PartitionLog::Result<void> PartitionLog::assign_epoch(sim::Fiber& fiber, LeaderEpoch epoch,
                                                       Offset start) {
-    const auto turn = enter(fiber);
-    if (!turn) return sim::Failure(turn.error());
+    TRY(enter(fiber));
     if (auto noted = note_epoch(fiber, epoch, start); !noted) {
         return sim::Failure(fail(noted.error(), "write leader epochs"));
     }
@@ -105,8 +101,7 @@ PartitionLog::Result<void> PartitionLog::assign_epoch(sim::Fiber& fiber, LeaderE
 
 PartitionLog::Result<std::optional<VerificationGuard>> PartitionLog::start_verification(
     sim::Fiber& fiber, const TransactionStart& start) {
-    const auto turn = enter(fiber);
-    if (!turn) return sim::Failure(turn.error());
+    TRY(enter(fiber));
     const ProducerState* known = producers_.find(start.producer_id);
     if (known && start.producer_epoch < known->epoch) {
         if (config_.bug == PlantedBug::kNoEpochCheckOnAppend) return std::nullopt;
@@ -122,14 +117,14 @@ PartitionLog::Result<std::optional<AppendInfo>> PartitionLog::find_duplicate(
     for (const wire::RecordBatchView& batch : incoming_->views) {
         const auto producer = batch.producer_id();
         if (!producer) continue;
-        const auto known = check_producer(batch, {.known = producers_.find(*producer),
-                                                  .verification = verifications_.find(*producer),
-                                                  .origin = origin,
-                                                  .terms = terms,
-                                                  .config = config_});
-        if (!known) return sim::Failure(known.error());
-        if (!*known) continue;
-        const ProducerBatch& original = **known;
+        const auto known =
+            TRY(check_producer(batch, {.known = producers_.find(*producer),
+                                       .verification = verifications_.find(*producer),
+                                       .origin = origin,
+                                       .terms = terms,
+                                       .config = config_}));
+        if (!known) continue;
+        const ProducerBatch& original = *known;
         directory_.incarnation().emit(
             DuplicateRecognized{.broker = directory_.broker().value(),
                                 .topic_id = topic_id_text_,
@@ -200,9 +195,7 @@ PartitionLog::Result<AppendInfo> PartitionLog::append_batches(sim::Fiber& fiber,
     }
     const std::int64_t unflushed = (log_end_offset_ - recovery_point_).value();
     if (unflushed >= config_.flush_messages) {
-        if (auto flushed = flush(fiber, log_end_offset_); !flushed) {
-            return sim::Failure(flushed.error());
-        }
+        TRY(flush(fiber, log_end_offset_));
     }
     return info;
 }
@@ -259,14 +252,13 @@ DiskResult<void> PartitionLog::roll_to(sim::Fiber& fiber, Offset base) {
         if (auto synced = active().sync(fiber); !synced) return synced;
     }
     if (auto taken = snapshots_.take(fiber, producers_, base); !taken) return taken;
-    auto segment = folder_.open_segment(fiber, base, config_);
-    if (!segment) return sim::Failure(segment.error());
+    auto segment = TRY(folder_.open_segment(fiber, base, config_));
     directory_.incarnation().emit(
         SegmentRolled{.broker = directory_.broker().value(),
                       .topic_id = topic_id_text_,
                       .base = base.value()},
         {.changed = sim::Changed::kYes, .subjects = {records(base, next(base))}});
-    segments_.push_back(std::move(*segment));
+    segments_.push_back(std::move(segment));
     directory_.flush_later(weak_from_this(), base);
     return {};
 }

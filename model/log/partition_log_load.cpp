@@ -11,16 +11,15 @@ namespace assize::model::log {
 DiskResult<void> PartitionLog::load(sim::Fiber& fiber, const PartitionLogOptions& options) {
     if (auto made = folder_.disk().create_directory(fiber, path()); !made) return made;
     if (auto loaded = load_topic_id(fiber); !loaded) return loaded;
-    auto loaded = LogLoader(folder_, snapshots_, options).load(fiber);
-    if (!loaded) return sim::Failure(loaded.error());
-    adopt(*loaded);
+    auto loaded = TRY(LogLoader(folder_, snapshots_, options).load(fiber));
+    adopt(loaded);
     last_flushed_ = fiber.now();
-    if (loaded->created) {
+    if (loaded.created) {
         emit_created();
         emit_producers();
         return {};
     }
-    emit_loaded(options, *loaded);
+    emit_loaded(options, loaded);
     emit_producers();
     emit_last_stable_offset();
     for (const auto& segment : segments_) emit_indexed(*segment);

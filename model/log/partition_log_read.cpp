@@ -78,15 +78,14 @@ PartitionLog::Result<FetchData> PartitionLog::read_once(sim::Fiber& fiber,
     std::size_t index = index_of_segment(segments_, request.from);
     while (index < segments_.size() && segments_[index]->base() < bound) {
         const std::shared_ptr<LogSegment> segment = segments_[index];
-        auto found = read_segment(fiber, *segment, request, bound);
-        if (!found) return sim::Failure(found.error());
-        if (*found) {
-            const wire::Bytes& bytes = (*found)->bytes;
+        auto found = TRY(read_segment(fiber, *segment, request, bound));
+        if (found) {
+            const wire::Bytes& bytes = found->bytes;
             const auto whole = size_of_whole_batches(bytes.span(), bound);
             if (!whole) return sim::Failure(ErrorCode::kCorruptMessage);
             if (request.isolation == FetchIsolation::kTxnCommitted) {
                 data.aborted =
-                    aborted_between(request.from, end_of_aborted_list(*segment, (*found)->end));
+                    aborted_between(request.from, end_of_aborted_list(*segment, found->end));
             }
             // After compaction the next batch may be above the bound.
             if (*whole == 0) break;

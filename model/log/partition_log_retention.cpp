@@ -33,8 +33,7 @@ std::optional<RetentionReason> PartitionLog::reason_to_delete(const LogSegment& 
 }
 
 PartitionLog::Result<std::size_t> PartitionLog::delete_old_segments(sim::Fiber& fiber) {
-    const auto turn = enter(fiber);
-    if (!turn) return sim::Failure(turn.error());
+    TRY(enter(fiber));
     std::size_t deleted = 0;
     while (true) {
         LogSegment& first = *segments_.front();

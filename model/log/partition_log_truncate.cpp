@@ -26,8 +26,7 @@ private:
 };
 
 PartitionLog::Result<RecordCount> PartitionLog::truncate_to(sim::Fiber& fiber, Offset end) {
-    const auto turn = enter(fiber);
-    if (!turn) return sim::Failure(turn.error());
+    TRY(enter(fiber));
     if (end >= log_end_offset_) {
         if (!epochs_.truncate_from_end(end)) return RecordCount(0);
         if (auto written = write_epochs(fiber); !written) {
@@ -45,8 +44,7 @@ PartitionLog::Result<RecordCount> PartitionLog::truncate_to(sim::Fiber& fiber, O
 
 PartitionLog::Result<void> PartitionLog::truncate_fully_and_start_at(sim::Fiber& fiber,
                                                                      Offset start) {
-    const auto turn = enter(fiber);
-    if (!turn) return sim::Failure(turn.error());
+    TRY(enter(fiber));
     if (auto restarted = restart_at(fiber, start); !restarted) {
         return sim::Failure(fail(restarted.error(), "truncate"));
     }
@@ -88,9 +86,8 @@ DiskResult<void> PartitionLog::cut_at(sim::Fiber& fiber, Offset end) {
     if (segments_.size() < segments_before) {
         if (auto synced = folder_.sync(fiber); !synced) return synced;
     }
-    const auto position = active().find(fiber, end);
-    if (!position) return sim::Failure(position.error());
-    if (auto cut = active().truncate(fiber, *position, end); !cut) return cut;
+    const auto position = TRY(active().find(fiber, end));
+    if (auto cut = active().truncate(fiber, position, end); !cut) return cut;
     emit_indexed(active());
     if (auto deleted = snapshots_.remove_from(fiber, next(end)); !deleted) return deleted;
     if (auto rebuilt = rebuild_producers(fiber); !rebuilt) return rebuilt;
@@ -142,19 +139,17 @@ DiskResult<void> PartitionLog::restart_at(sim::Fiber& fiber, Offset start) {
         segments_.pop_back();
     }
     if (auto deleted = snapshots_.remove_from(fiber, Offset(0)); !deleted) return deleted;
-    auto segment = folder_.open_segment(fiber, start, config_);
-    if (!segment) return sim::Failure(segment.error());
-    segments_.push_back(std::move(*segment));
+    auto segment = TRY(folder_.open_segment(fiber, start, config_));
+    segments_.push_back(std::move(segment));
     change.done();
     return sync_cut(fiber);
 }
 
 /// Rebuilds the state of the producers for the present log.
 DiskResult<void> PartitionLog::rebuild_producers(sim::Fiber& fiber) {
-    auto rebuilt = snapshots_.rebuild(fiber, segments_,
-                                      {.end = log_end_offset_, .high_watermark = high_watermark_});
-    if (!rebuilt) return sim::Failure(rebuilt.error());
-    producers_ = std::move(*rebuilt);
+    auto rebuilt = TRY(snapshots_.rebuild(
+        fiber, segments_, {.end = log_end_offset_, .high_watermark = high_watermark_}));
+    producers_ = std::move(rebuilt);
     return {};
 }
 

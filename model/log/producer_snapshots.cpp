@@ -91,20 +91,17 @@ DiskResult<void> ProducerSnapshots::drop_above(sim::Fiber& fiber, Offset offset)
 DiskResult<ProducerStates> ProducerSnapshots::rebuild(sim::Fiber& fiber,
                                                       const LogSegments& segments, Bounds bounds) {
     const Offset front = segments.front()->base();
-    auto stable = load(fiber, front, bounds);
-    if (!stable) return sim::Failure(stable.error());
-    auto last = load(fiber, front, {.end = bounds.end, .high_watermark = bounds.end});
-    if (!last) return sim::Failure(last.error());
-    const bool knows_more = last->offset > stable->offset;
+    auto stable = TRY(load(fiber, front, bounds));
+    auto last = TRY(load(fiber, front, {.end = bounds.end, .high_watermark = bounds.end}));
+    const bool knows_more = last.offset > stable.offset;
     const auto learn = [&](const wire::RecordBatchView& batch) {
-        stable->states.update(batch);
-        if (knows_more && batch.base_offset() >= last->offset) last->states.update(batch);
+        stable.states.update(batch);
+        if (knows_more && batch.base_offset() >= last.offset) last.states.update(batch);
     };
-    const Part since{std::max(stable->offset, front), bounds.end};
-    auto replayed = replay(fiber, segments, since, learn);
-    if (!replayed) return sim::Failure(replayed.error());
-    if (knows_more) last->states.add_unreplicated(stable->states);
-    ProducerStates states = std::move(knows_more ? last->states : stable->states);
+    const Part since{std::max(stable.offset, front), bounds.end};
+    TRY(replay(fiber, segments, since, learn));
+    if (knows_more) last.states.add_unreplicated(stable.states);
+    ProducerStates states = std::move(knows_more ? last.states : stable.states);
     states.on_high_watermark(bounds.high_watermark);
     return states;
 }
@@ -119,10 +116,9 @@ DiskResult<void> ProducerSnapshots::replay(
         auto scanner = segment.scan(
             {.begin = segment.position_before(part.begin), .end = segment.size()}, kRecoveryChunk);
         while (true) {
-            const auto batch = scanner.next(fiber);
-            if (!batch) return sim::Failure(batch.error());
-            if (!*batch || (*batch)->base_offset() >= part.end) break;
-            if ((*batch)->base_offset() >= part.begin) visit(**batch);
+            const auto batch = TRY(scanner.next(fiber));
+            if (!batch || batch->base_offset() >= part.end) break;
+            if (batch->base_offset() >= part.begin) visit(*batch);
         }
     }
     return {};
@@ -150,8 +146,7 @@ DiskResult<ProducerSnapshots::Snapshot> ProducerSnapshots::load(sim::Fiber& fibe
             return Snapshot{.offset = *offset, .states = std::move(*states)};
         }
         offsets_.erase(*offset);
-        auto gone = unlink_if_there(fiber, folder_.disk(), path);
-        if (!gone) return sim::Failure(gone.error());
+        TRY(unlink_if_there(fiber, folder_.disk(), path));
     }
     return Snapshot{};
 }

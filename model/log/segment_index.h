@@ -25,10 +25,9 @@ public:
     /// Opens the file at `path`, or creates it. Its entries are valid only if sane().
     static DiskResult<SegmentIndex> open(sim::Fiber& fiber, sim::Disk& disk,
                                          const std::string& path) {
-        auto file = disk.open(fiber, path, sim::OpenMode::kCreateIfMissing);
-        if (!file) return sim::Failure(file.error());
-        SegmentIndex index(std::move(*file));
-        if (auto loaded = index.load(fiber); !loaded) return sim::Failure(loaded.error());
+        auto file = TRY(disk.open(fiber, path, sim::OpenMode::kCreateIfMissing));
+        SegmentIndex index(std::move(file));
+        TRY(index.load(fiber));
         return index;
     }
 
@@ -74,11 +73,9 @@ private:
     }
 
     DiskResult<void> load(sim::Fiber& fiber) {
-        const auto size = file_.size();
-        if (!size) return sim::Failure(size.error());
-        std::vector<std::byte> bytes(static_cast<std::size_t>(*size));
-        const auto read = file_.pread(fiber, 0, bytes);
-        if (!read) return sim::Failure(read.error());
+        const auto size = TRY(file_.size());
+        std::vector<std::byte> bytes(static_cast<std::size_t>(size));
+        TRY(file_.pread(fiber, 0, bytes));
         sane_ = bytes.size() % Entry::kBytes == 0;
         for (std::size_t at = 0; at + Entry::kBytes <= bytes.size(); at += Entry::kBytes) {
             const Entry entry = Entry::decode(bytes.data() + at);

@@ -41,9 +41,7 @@ Decision<std::vector<BrokerIds>> manual_placement(const MetadataImage& image,
         const BrokerIds replicas = to_broker_ids(assignment.broker_ids);
         std::optional<std::size_t> factor;
         if (!placed.empty()) factor = placed.begin()->second.size();
-        if (auto checked = check_assignment(image, replicas, factor, unknown); !checked) {
-            return sim::Failure(checked.error());
-        }
+        TRY(check_assignment(image, replicas, factor, unknown));
         if (!placed.emplace(assignment.partition_index, replicas).second) {
             return refuse(ErrorCode::kInvalidReplicaAssignment,
                           fmt::format("Found multiple manual partition assignments for partition "
@@ -230,9 +228,7 @@ Decision<std::vector<BrokerIds>> place_more_partitions(
     std::vector<BrokerIds> placement;
     for (const auto& assignment : *wanted.assignments) {
         placement.push_back(to_broker_ids(assignment.broker_ids));
-        if (auto checked = check_assignment(image, placement.back(), factor); !checked) {
-            return sim::Failure(checked.error());
-        }
+        TRY(check_assignment(image, placement.back(), factor));
     }
     return placement;
 }
@@ -248,8 +244,7 @@ Decision<Settings> settings_of_new_topic(const MetadataImage& image,
         }
         settings.insert_or_assign(each.name, *each.value);
     }
-    if (auto valid = check_topic_settings(image, file, settings); !valid)
-        return sim::Failure(valid.error());
+    TRY(check_topic_settings(image, file, settings));
     return settings;
 }
 
@@ -275,9 +270,7 @@ Decision<config::Settings> settings_after(
             return refuse(ErrorCode::kInvalidRequest,
                           fmt::format("Error due to duplicate config keys: {}", change.name));
         }
-        if (auto applied = apply_change(scope, change, settings); !applied) {
-            return sim::Failure(applied.error());
-        }
+        TRY(apply_change(scope, change, settings));
     }
     return settings;
 }
@@ -299,7 +292,7 @@ Decision<void> check_topic_change(const MetadataImage& image, const config::Brok
                                   const std::string& name, const Settings& settings) {
     if (name.empty())
         return refuse(ErrorCode::kInvalidRequest, "Default topic resources are not allowed.");
-    if (auto named = check_topic_name(name); !named) return sim::Failure(named.error());
+    TRY(check_topic_name(name));
     if (auto valid = check_topic_settings(image, file, settings); !valid) return valid;
     if (image.topics.find(std::string_view(name))) return {};
     return refuse(ErrorCode::kUnknownTopicOrPartition,

@@ -7,19 +7,18 @@
 namespace assize::model::metadata {
 
 sim::Result<void, ReplayError> MetadataDelta::apply(const MetadataRecord& record) {
-    const auto touched = replay(image_, record);
-    if (!touched) return sim::Failure(touched.error());
-    for (const auto& [topic, partition] : touched->partitions) partitions_[topic].insert(partition);
-    if (touched->deleted_topic) {
-        partitions_.erase(*touched->deleted_topic);
-        if (const TopicImage* gone = before_.topics.find(*touched->deleted_topic)) {
+    const auto touched = TRY(replay(image_, record));
+    for (const auto& [topic, partition] : touched.partitions) partitions_[topic].insert(partition);
+    if (touched.deleted_topic) {
+        partitions_.erase(*touched.deleted_topic);
+        if (const TopicImage* gone = before_.topics.find(*touched.deleted_topic)) {
             deleted_topics_.emplace(gone->id, gone->name);
         }
     }
-    if (touched->broker) brokers_.insert(*touched->broker);
-    if (touched->config) configs_.insert(*touched->config);
-    features_changed_ |= touched->features;
-    clients_changed_ |= touched->clients;
+    if (touched.broker) brokers_.insert(*touched.broker);
+    if (touched.config) configs_.insert(*touched.config);
+    features_changed_ |= touched.features;
+    clients_changed_ |= touched.clients;
     return {};
 }
 

@@ -37,9 +37,8 @@ sim::Result<void, ReplayError> MetadataLoader::add(const CommittedRecords& batch
         epoch_begins_.push_back(batch.base_offset.value());
     }
     for (const wire::Bytes& bytes : batch.records) {
-        const auto record = decode(bytes);
-        if (!record) return sim::Failure(record.error());
-        if (auto added = add(*record); !added) return added;
+        const auto record = TRY(decode(bytes));
+        if (auto added = add(record); !added) return added;
     }
     delta_.advance_to({.epoch = batch.epoch, .offset = batch.last_offset});
     return {};
@@ -66,9 +65,8 @@ sim::Result<void, ReplayError> MetadataLoader::load(LogPosition position,
                                                     std::span<const wire::Bytes> records) {
     MetadataDelta loaded{MetadataImage()};
     for (const wire::Bytes& bytes : records) {
-        const auto record = decode(bytes);
-        if (!record) return sim::Failure(record.error());
-        if (auto applied = loaded.apply(*record); !applied) return applied;
+        const auto record = TRY(decode(bytes));
+        if (auto applied = loaded.apply(record); !applied) return applied;
     }
     loaded.advance_to(position);
     before_transaction_.reset();

@@ -104,8 +104,7 @@ struct RecordReplay {
     }
 
     Replayed operator()(const wire::UnregisterBrokerRecord& record) const {
-        const auto broker = registered(image, record.broker_id, record.broker_epoch);
-        if (!broker) return sim::Failure(broker.error());
+        TRY(registered(image, record.broker_id, record.broker_epoch));
         image.brokers.edit().erase(BrokerId(record.broker_id));
         return Touched{.broker = BrokerId(record.broker_id)};
     }
@@ -117,18 +116,16 @@ struct RecordReplay {
         return set_fenced(record.id, record.epoch, false);
     }
     Replayed set_fenced(std::int32_t id, std::int64_t epoch, bool fenced) const {
-        const auto broker = registered(image, id, epoch);
-        if (!broker) return sim::Failure(broker.error());
-        (*broker)->fenced = fenced;
+        const auto broker = TRY(registered(image, id, epoch));
+        broker->fenced = fenced;
         return Touched{.broker = BrokerId(id)};
     }
 
     Replayed operator()(const wire::BrokerRegistrationChangeRecord& record) const {
-        const auto broker = registered(image, record.broker_id, record.broker_epoch);
-        if (!broker) return sim::Failure(broker.error());
-        if (record.fenced != 0) (*broker)->fenced = record.fenced > 0;
-        if (record.in_controlled_shutdown > 0) (*broker)->in_controlled_shutdown = true;
-        if (!record.log_dirs.empty()) (*broker)->directories = sorted(record.log_dirs);
+        const auto broker = TRY(registered(image, record.broker_id, record.broker_epoch));
+        if (record.fenced != 0) broker->fenced = record.fenced > 0;
+        if (record.in_controlled_shutdown > 0) broker->in_controlled_shutdown = true;
+        if (!record.log_dirs.empty()) broker->directories = sorted(record.log_dirs);
         return Touched{.broker = BrokerId(record.broker_id)};
     }
 
@@ -188,9 +185,7 @@ struct RecordReplay {
             .leader_epoch = LeaderEpoch(record.leader_epoch),
             .partition_epoch = PartitionEpoch(record.partition_epoch),
         };
-        if (const auto shaped = check_shape(partition); !shaped) {
-            return sim::Failure(shaped.error());
-        }
+        TRY(check_shape(partition));
         auto& partitions = image.topics.edit(record.topic_id).partitions;
         const auto index = static_cast<std::size_t>(record.partition_id);
         if (index == partitions.size()) partitions.emplace_back();
@@ -205,11 +200,10 @@ struct RecordReplay {
             return misfit("changed partition {} of topic {} does not exist", record.partition_id,
                           to_string(record.topic_id));
         }
-        auto merged = merge(*partition, record);
-        if (!merged) return sim::Failure(merged.error());
+        auto merged = TRY(merge(*partition, record));
         image.topics.edit(record.topic_id)
             .partitions[static_cast<std::size_t>(record.partition_id)] =
-            Shared<PartitionRegistration>(std::move(*merged));
+            Shared<PartitionRegistration>(std::move(merged));
         return Touched{.partitions = {{record.topic_id, record.partition_id}}};
     }
 
@@ -347,7 +341,7 @@ sim::Result<PartitionRegistration, ReplayError> merge(PartitionRegistration part
         partition.leader_epoch = LeaderEpoch(partition.leader_epoch.value() + 1);
     }
     partition.partition_epoch = PartitionEpoch(partition.partition_epoch.value() + 1);
-    if (const auto shaped = check_shape(partition); !shaped) return sim::Failure(shaped.error());
+    TRY(check_shape(partition));
     return partition;
 }
 

@@ -104,12 +104,11 @@ ControlPlaneResult<wire::Bytes> KraftControlPlane::forward(
     wire::encode(header, writer);
     writer.raw(request.span());
     envelope.request_data = wire::Bytes(writer.take());
-    const auto response = ask(fiber, forwarding_, envelope, deadline);
-    if (!response) return sim::Failure(response.error());
-    if (response->error_code != wire::ErrorCode::kNone || !response->response_data) {
+    const auto response = TRY(ask(fiber, forwarding_, envelope, deadline));
+    if (response.error_code != wire::ErrorCode::kNone || !response.response_data) {
         return sim::Failure(ControlPlaneError::kTimedOut);
     }
-    wire::Reader reader(*response->response_data);
+    wire::Reader reader(*response.response_data);
     if (!wire::decode_response_header(reader, api, version)) {
         return sim::Failure(ControlPlaneError::kTimedOut);
     }

@@ -44,8 +44,7 @@ Partition::Result<Partition::RoleChange> Partition::become_leader(
         continue_leading(registration, fiber.wall_time());
         return RoleChange{};
     }
-    const auto led = begin_to_lead(fiber, registration);
-    if (!led) return sim::Failure(led.error());
+    TRY(begin_to_lead(fiber, registration));
     return RoleChange{.new_leader_epoch = true};
 }
 

@@ -39,8 +39,7 @@ Partition::Result<void> Partition::append_as_follower(sim::Fiber& fiber,
     const auto records =
         takes_all ? append.records.span() : up_to_epoch(append.records.span(), append.epoch);
     if (!records.empty()) {
-        const auto appended = log_->append_as_follower(fiber, records);
-        if (!appended) return sim::Failure(appended.error());
+        TRY(log_->append_as_follower(fiber, records));
         if (stopped_) return sim::Failure(*stopped_);
     }
     // The high watermark may decrease: a new leader may not know yet what was committed.
@@ -50,9 +49,8 @@ Partition::Result<void> Partition::append_as_follower(sim::Fiber& fiber,
         if (now > before) wake_readers();
     }
     if (append.log_start > log_->log_start_offset() && append.log_start <= log_->high_watermark()) {
-        const auto raised = log_->maybe_increment_log_start_offset(fiber, append.log_start,
-                                                                   LogStartReason::kLeader);
-        if (!raised) return sim::Failure(raised.error());
+        TRY(log_->maybe_increment_log_start_offset(fiber, append.log_start,
+                                                   LogStartReason::kLeader));
     }
     return {};
 }
@@ -77,8 +75,7 @@ Partition::Result<void> Partition::truncate_as_follower(sim::Fiber& fiber, Leade
     if (begins_anew) {
         return context_.logs.truncate_fully_and_start_at(fiber, *log_, to);
     }
-    const auto truncated = context_.logs.truncate_to(fiber, *log_, to);
-    if (!truncated) return sim::Failure(truncated.error());
+    TRY(context_.logs.truncate_to(fiber, *log_, to));
     return {};
 }
 

@@ -24,13 +24,12 @@ sim::Result<Partition::Appended, log::AppendError> Partition::append(
     if (const auto error = refusal_to_append(acks)) return sim::Failure(log::AppendError(*error));
     end_idle();
     const LeaderEpoch epoch = std::get<LeaderState>(role_).epoch();
-    const auto info = log_->append_as_leader(fiber, records, epoch, origin, terms, on_written);
-    if (!info) return sim::Failure(info.error());
+    const auto info = TRY(log_->append_as_leader(fiber, records, epoch, origin, terms, on_written));
     // It is still the leader, because `turn_` is held, or it was stopped: waiting fibers check
     // that.
     wake_beyond(log_end_, log_->log_end_offset());
     maybe_advance_high_watermark(fiber.wall_time());
-    return Appended{*info, epoch};
+    return Appended{info, epoch};
 }
 
 Partition::Result<std::optional<log::VerificationGuard>> Partition::start_verification(

@@ -61,9 +61,7 @@ Partition::Result<Offset> Partition::delete_records(sim::Fiber& fiber,
     const Offset start = before.value_or(log_->high_watermark());
     if (start < Offset(0)) return sim::Failure(ErrorCode::kOffsetOutOfRange);
     const auto log = log_;
-    const auto raised =
-        log->maybe_increment_log_start_offset(fiber, start, LogStartReason::kDeleteRecords);
-    if (!raised) return sim::Failure(raised.error());
+    TRY(log->maybe_increment_log_start_offset(fiber, start, LogStartReason::kDeleteRecords));
     if (stopped_) return sim::Failure(*stopped_);
     if (!is_leader()) return sim::Failure(ErrorCode::kNotLeaderOrFollower);
     return start;

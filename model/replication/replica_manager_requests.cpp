@@ -284,17 +284,15 @@ std::optional<BrokerId> ReplicaManager::preferred_read_replica(const Partition& 
 
 ReplicaManager::Result<std::optional<log::TimestampedOffset>> ReplicaManager::list_offset(
     sim::Fiber& fiber, const TopicPartition& partition, const OffsetQuery& query) {
-    const auto found = find(partition);
-    if (!found) return sim::Failure(found.error());
-    return (*found)->list_offset(fiber, query);
+    const auto found = TRY(find(partition));
+    return found->list_offset(fiber, query);
 }
 
 ReplicaManager::Result<std::optional<log::EpochEnd>> ReplicaManager::offset_for_leader_epoch(
     const TopicPartition& partition, std::optional<LeaderEpoch> current_leader_epoch,
     LeaderEpoch epoch) const {
-    const auto found = find(partition);
-    if (!found) return sim::Failure(found.error());
-    return (*found)->offset_for_leader_epoch(current_leader_epoch, epoch);
+    const auto found = TRY(find(partition));
+    return found->offset_for_leader_epoch(current_leader_epoch, epoch);
 }
 
 std::vector<ReplicaManager::DeletedRecords> ReplicaManager::delete_records(

@@ -27,14 +27,12 @@ sim::Result<sim::Mutex::Guard, RpcError> Client::begin_to_send(sim::Fiber& fiber
         if (deadline.instant() <= fiber.now()) return sim::Failure(RpcError::kTimedOut);
         latest = until(fiber, deadline);
     }
-    const auto connected = ensure_connected(fiber, latest);
-    if (!connected) return sim::Failure(connected.error());
+    TRY(ensure_connected(fiber, latest));
     return turn;
 }
 
 sim::Result<void, RpcError> Client::make_ready(sim::Fiber& fiber, sim::Deadline deadline) {
-    const auto turn = begin_to_send(fiber, deadline);
-    if (!turn) return sim::Failure(turn.error());
+    TRY(begin_to_send(fiber, deadline));
     return {};
 }
 
@@ -119,13 +117,11 @@ sim::Result<std::shared_ptr<Link>, RpcError> Client::attempt(sim::Fiber& fiber,
     auto connection = fiber.process().simulation().network().connect(fiber, to_, deadline);
     if (!connection) return sim::Failure(rpc_error_of(connection.error()));
     if (uses_tls(options_.security.protocol)) {
-        const auto encrypted = encrypt(fiber, *connection, deadline);
-        if (!encrypted) return sim::Failure(encrypted.error());
+        TRY(encrypt(fiber, *connection, deadline));
     }
     auto link = std::make_shared<Link>(std::move(*connection), options_.response_bytes_max);
     if (uses_sasl(options_.security.protocol)) {
-        const auto accepted = log_in(fiber, link, deadline);
-        if (!accepted) return sim::Failure(accepted.error());
+        TRY(log_in(fiber, link, deadline));
     }
     return link;
 }

@@ -84,9 +84,8 @@ public:
                                         sim::Deadline deadline = sim::Deadline::never()) {
         if (!link_->wait(fiber, ticket_, deadline)) link_->time_out(fiber, ticket_);
         const std::shared_ptr<Link> link = std::move(link_);
-        auto answer = link->take(ticket_);
-        if (!answer) return sim::Failure(answer.error());
-        wire::Reader reader(*answer);
+        auto answer = TRY(link->take(ticket_));
+        wire::Reader reader(answer);
         const auto header = wire::decode_response_header(reader, Request::kApiKey, version_);
         if (header) {
             auto response = wire::decode<Response>(reader, version_);
@@ -95,7 +94,7 @@ public:
                 return std::move(*response);
             }
         }
-        link->refuse(fiber, hex_of_first(answer->span()));
+        link->refuse(fiber, hex_of_first(answer.span()));
         return sim::Failure(RpcError::kBadResponse);
     }
 
@@ -152,9 +151,8 @@ public:
     sim::Result<typename Request::Response, RpcError> call(
         sim::Fiber& fiber, const Request& request, std::int16_t version,
         sim::Deadline deadline = sim::Deadline::never()) {
-        auto pending = send(fiber, request, version, deadline);
-        if (!pending) return sim::Failure(pending.error());
-        return pending->get(fiber, deadline);
+        auto pending = TRY(send(fiber, request, version, deadline));
+        return pending.get(fiber, deadline);
     }
 
     /// Sends a request. Waits for the connection, and for room to send. Fails: kRefused, kTimedOut,
@@ -163,8 +161,7 @@ public:
     sim::Result<PendingResponse<Request>, RpcError> send(
         sim::Fiber& fiber, const Request& request, std::int16_t version,
         sim::Deadline deadline = sim::Deadline::never()) {
-        const auto turn = begin_to_send(fiber, deadline);
-        if (!turn) return sim::Failure(turn.error());
+        TRY(begin_to_send(fiber, deadline));
         return send_on(fiber, link_, request, version, deadline);
     }
 
@@ -173,8 +170,7 @@ public:
     sim::Result<void, RpcError> send_only(sim::Fiber& fiber, const Request& request,
                                           std::int16_t version,
                                           sim::Deadline deadline = sim::Deadline::never()) {
-        const auto turn = begin_to_send(fiber, deadline);
-        if (!turn) return sim::Failure(turn.error());
+        TRY(begin_to_send(fiber, deadline));
         version = usable_version(Request::kApiKey, version);
         const std::shared_ptr<Link> link = link_;
         return link->send_only(fiber, encoded(request, version, next_correlation_id_++),
@@ -216,10 +212,9 @@ private:
                                                             sim::Deadline deadline) {
         version = usable_version(Request::kApiKey, version);
         const std::int32_t correlation_id = next_correlation_id_++;
-        auto ticket =
-            link->send(fiber, encoded(request, version, correlation_id), until(fiber, deadline));
-        if (!ticket) return sim::Failure(ticket.error());
-        return PendingResponse<Request>(std::move(link), *ticket, version);
+        auto ticket = TRY(
+            link->send(fiber, encoded(request, version, correlation_id), until(fiber, deadline)));
+        return PendingResponse<Request>(std::move(link), ticket, version);
     }
 
     template <class Request>

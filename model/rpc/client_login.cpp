@@ -40,8 +40,7 @@ public:
         password_ = is_replaced ? *settings_.credentials->password : jaas->options["password"];
 
         const wire::SaslHandshakeRequest handshake{.mechanism = settings_.sasl_mechanism};
-        const auto agreed = call(fiber, handshake, settings_.sends_bare_tokens ? 0 : 1);
-        if (!agreed) return sim::Failure(agreed.error());
+        TRY(call(fiber, handshake, settings_.sends_bare_tokens ? 0 : 1));
         const Token last =
             *mechanism == security::Mechanism::kPlain ? plain(fiber) : scram(fiber, *mechanism);
         if (!last) return sim::Failure(last.error());
@@ -94,20 +93,18 @@ private:
         if (settings_.sends_bare_tokens) {
             return link_->exchange_bare(fiber, request.auth_bytes, deadline_);
         }
-        const auto answer = call(fiber, request, request.kVersionMax);
-        if (!answer) return sim::Failure(answer.error());
+        const auto answer = TRY(call(fiber, request, request.kVersionMax));
         lifetime_ = sim::Duration::milliseconds(
-            std::clamp<std::int64_t>(answer->session_lifetime_ms, 0, kLifetimeMsMax));
-        return answer->auth_bytes;
+            std::clamp<std::int64_t>(answer.session_lifetime_ms, 0, kLifetimeMsMax));
+        return answer.auth_bytes;
     }
 
     template <class Request>
     sim::Result<typename Request::Response, RpcError> call(sim::Fiber& fiber,
                                                            const Request& request,
                                                            std::int16_t version) {
-        auto pending = client_.send_on(fiber, link_, request, version, deadline_);
-        if (!pending) return sim::Failure(pending.error());
-        auto answer = pending->get(fiber, deadline_);
+        auto pending = TRY(client_.send_on(fiber, link_, request, version, deadline_));
+        auto answer = pending.get(fiber, deadline_);
         if (!answer || answer->error_code == wire::ErrorCode::kNone) return answer;
         return refused(fiber, answer->error_code);
     }
@@ -156,11 +153,10 @@ sim::Result<void, RpcError> Client::encrypt(sim::Fiber& fiber, sim::Connection& 
 
 sim::Result<void, RpcError> Client::log_in(sim::Fiber& fiber, std::shared_ptr<Link> link,
                                            sim::Deadline deadline) {
-    const auto lifetime = Login(*this, std::move(link), deadline).run(fiber);
-    if (!lifetime) return sim::Failure(lifetime.error());
+    const auto lifetime = TRY(Login(*this, std::move(link), deadline).run(fiber));
     log_in_again_at_ = sim::MonotonicInstant::never();
-    if (*lifetime > sim::Duration::zero()) {
-        log_in_again_at_ = fiber.now() + *lifetime / 1000 * random(fiber).between(850, 950);
+    if (lifetime > sim::Duration::zero()) {
+        log_in_again_at_ = fiber.now() + lifetime / 1000 * random(fiber).between(850, 950);
     }
     return {};
 }

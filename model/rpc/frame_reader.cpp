@@ -25,17 +25,16 @@ sim::Result<wire::Bytes, FrameError> FrameReader::next(sim::Fiber& fiber,
     for (;;) {
         std::size_t wanted = kSizeBytes;
         if (received_.size() >= kSizeBytes) {
-            const auto size = size_at_front();
-            if (!size) return sim::Failure(size.error());
-            wanted += *size;
+            const auto size = TRY(size_at_front());
+            wanted += size;
             if (received_.size() == wanted) {
-                return wire::Bytes(std::exchange(received_, {})).slice(kSizeBytes, *size);
+                return wire::Bytes(std::exchange(received_, {})).slice(kSizeBytes, size);
             }
             if (received_.size() > wanted) {
                 const auto end = received_.begin() + static_cast<std::ptrdiff_t>(wanted);
                 wire::Bytes frame(std::vector<std::byte>(received_.begin(), end));
                 received_.erase(received_.begin(), end);
-                return frame.slice(kSizeBytes, *size);
+                return frame.slice(kSizeBytes, size);
             }
         }
         auto more = connection.receive(fiber, frame_bytes_max_ + kSizeBytes, deadline);

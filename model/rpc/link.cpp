@@ -19,8 +19,7 @@ sim::Result<Link::Ticket, RpcError> Link::send(sim::Fiber& fiber, Request reques
                                                sim::Deadline deadline) {
     const wire::ApiKey api = request.api;
     const std::int32_t correlation_id = request.correlation_id;
-    const auto sent = send_only(fiber, std::move(request), deadline);
-    if (!sent) return sim::Failure(sent.error());
+    TRY(send_only(fiber, std::move(request), deadline));
     slots_.emplace_back(api, correlation_id, deadline);
     return first_ + slots_.size() - 1;
 }

@@ -38,8 +38,7 @@ Message message(const RequestContext& context, MessageSide side, std::size_t byt
 }  // namespace
 
 sim::Result<void, sim::NetworkError> Server::serve(sim::Fiber& fiber) {
-    auto listener = fiber.process().simulation().network().listen(fiber, options_.port);
-    if (!listener) return sim::Failure(listener.error());
+    auto listener = TRY(fiber.process().simulation().network().listen(fiber, options_.port));
     if (options_.security) {
         nonces_ = fiber.process()
                       .simulation()
@@ -53,10 +52,9 @@ sim::Result<void, sim::NetworkError> Server::serve(sim::Fiber& fiber) {
     }
     sim::TaskGroup connections(fiber);
     for (;;) {
-        auto accepted = listener->accept(fiber);
-        if (!accepted) return sim::Failure(accepted.error());
+        auto accepted = TRY(listener.accept(fiber));
         connections.spawn([this, connection = std::make_shared<sim::Connection>(
-                                     std::move(*accepted))](sim::Fiber& served) {
+                                     std::move(accepted))](sim::Fiber& served) {
             serve_connection(served, *connection);
             connection->close();
         });

@@ -218,19 +218,17 @@ sim::Result<void, TlsFailure> tls_connect(sim::Fiber& fiber, sim::Connection& co
                                           const TlsOptions& options, sim::Deadline deadline) {
     const Handshake client{connection, connection.local(), options, deadline};
     client.send(fiber, {.versions = client.versions()});
-    const auto hello = client.receive(fiber);
-    if (!hello) return sim::Failure(hello.error());
-    if (!hello->certificate) return client.refuse(fiber, TlsError::kCertificateMissing);
+    const auto hello = TRY(client.receive(fiber));
+    if (!hello.certificate) return client.refuse(fiber, TlsError::kCertificateMissing);
     client.compute(fiber, kTlsClientTime);
-    if (const auto why = client.objection_to(*hello->certificate, fiber.wall_time())) {
-        return client.refuse(fiber, *why, &*hello->certificate);
+    if (const auto why = client.objection_to(*hello.certificate, fiber.wall_time())) {
+        return client.refuse(fiber, *why, &*hello.certificate);
     }
-    client.accept(fiber, *hello->certificate, {});
+    client.accept(fiber, *hello.certificate, {});
     client.send(fiber, {.certificate =
-                            hello->asks_for_certificate ? client.own_certificate() : std::nullopt});
-    if (!has_second_round(*hello)) return {};
-    const auto finished = client.receive(fiber);
-    if (!finished) return sim::Failure(finished.error());
+                            hello.asks_for_certificate ? client.own_certificate() : std::nullopt});
+    if (!has_second_round(hello)) return {};
+    TRY(client.receive(fiber));
     return {};
 }
 
@@ -239,20 +237,18 @@ sim::Result<security::Principal, TlsFailure> tls_accept(sim::Fiber& fiber,
                                                         const TlsOptions& options,
                                                         sim::Deadline deadline) {
     const Handshake server{connection, connection.remote(), options, deadline};
-    const auto offer = server.receive(fiber);
-    if (!offer) return sim::Failure(offer.error());
-    const int common = offer->versions & server.versions();
+    const auto offer = TRY(server.receive(fiber));
+    const int common = offer.versions & server.versions();
     if (common == 0) return server.refuse(fiber, TlsError::kNoCommonVersion);
     const Flight hello{.versions = (common & kTls13) ? kTls13 : kTls12,
                        .asks_for_certificate = options.client_auth != config::SslClientAuth::kNone,
                        .certificate = server.own_certificate()};
     server.compute(fiber, kTlsServerTime);
     server.send(fiber, hello);
-    const auto answer = server.receive(fiber);
-    if (!answer) return sim::Failure(answer.error());
+    const auto answer = TRY(server.receive(fiber));
 
     std::optional<security::Principal> principal = security::Principal();
-    if (const auto& peer = answer->certificate; peer && hello.asks_for_certificate) {
+    if (const auto& peer = answer.certificate; peer && hello.asks_for_certificate) {
         if (const auto why = server.objection_to(*peer, fiber.wall_time())) {
             return server.refuse(fiber, *why, &*peer);
         }

@@ -178,9 +178,8 @@ sim::Result<ListenerSecurity, ConfigError> listener_security(const Settings& fil
         security.mechanisms.emplace(
             *mechanism, std::max(own.config->connections_max_reauth, sim::Duration::zero()));
         if (*mechanism != Mechanism::kPlain) continue;
-        const auto jaas = own.jaas("the users of PLAIN, each as user_NAME=\"PASSWORD\"", "");
-        if (!jaas) return sim::Failure(jaas.error());
-        for (const auto& [option, password] : jaas->options) {
+        const auto jaas = TRY(own.jaas("the users of PLAIN, each as user_NAME=\"PASSWORD\"", ""));
+        for (const auto& [option, password] : jaas.options) {
             if (option.starts_with("user_")) security.plain_passwords[option.substr(5)] = password;
         }
     }
@@ -206,8 +205,7 @@ sim::Result<config::ClientSecurity, ConfigError> node_login(const Settings& file
 
     const auto mechanism = supported_mechanism(login.sasl_mechanism);
     if (!mechanism) return keys.invalid(mechanism_key, mechanism.error());
-    const auto jaas = keys.jaas("the node's own username and password", "username password");
-    if (!jaas) return sim::Failure(jaas.error());
+    TRY(keys.jaas("the node's own username and password", "username password"));
     login.sasl_jaas_config = keys.config->sasl_jaas_config;
     return login;
 }

@@ -145,12 +145,11 @@ std::vector<std::byte> end_transaction_batch(const ControlBatchStamp& stamp,
 }
 
 sim::Result<EndTransactionMarker, BatchError> end_transaction_marker(const RecordBatchView& batch) {
-    const auto records = control_records(batch);
-    if (!records) return sim::Failure(records.error());
+    const auto records = TRY(control_records(batch));
     const auto producer = batch.producer();
-    const ControlRecord& record = records->front();
+    const ControlRecord& record = records.front();
     const bool ends = record.type == ControlType::kAbort || record.type == ControlType::kCommit;
-    if (!ends || !producer || records->size() != 1) {
+    if (!ends || !producer || records.size() != 1) {
         return sim::Failure(BatchError::kBadControl);
     }
     // Later versions may append fields.

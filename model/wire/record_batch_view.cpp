@@ -85,20 +85,18 @@ std::optional<Sequence> RecordBatchView::last_sequence() const {
 }
 
 sim::Result<std::vector<Record>, BatchError> RecordBatchView::records() const {
-    auto reader = RecordReader::open(*this);
-    if (!reader) return sim::Failure(reader.error());
-    const auto unpacked = reader->unpacked();
+    auto reader = TRY(RecordReader::open(*this));
+    const auto unpacked = reader.unpacked();
     const bool packed = compression() != Compression::kNone;
-    const Bytes owner = packed ? Bytes(reader->take_storage()) : Bytes::copy_of(unpacked);
-    return own_records(*reader, static_cast<std::size_t>(record_count()), owner, unpacked.data());
+    const Bytes owner = packed ? Bytes(reader.take_storage()) : Bytes::copy_of(unpacked);
+    return own_records(reader, static_cast<std::size_t>(record_count()), owner, unpacked.data());
 }
 
 sim::Result<std::vector<Record>, BatchError> RecordBatchView::records_sharing(
     const Bytes& owner) const {
     if (compression() != Compression::kNone) return records();
-    auto reader = RecordReader::open(*this);
-    if (!reader) return sim::Failure(reader.error());
-    return own_records(*reader, static_cast<std::size_t>(record_count()), owner, owner.data());
+    auto reader = TRY(RecordReader::open(*this));
+    return own_records(reader, static_cast<std::size_t>(record_count()), owner, owner.data());
 }
 
 sim::Result<RecordBatchView, BatchError> first_batch(std::span<const std::byte> bytes) {

@@ -61,10 +61,9 @@ private:
 template <class Visit>
 [[nodiscard]] sim::Result<void, BatchError> for_each_record(const RecordBatchView& batch,
                                                             Visit&& visit) {
-    auto reader = RecordReader::open(batch);
-    if (!reader) return sim::Failure(reader.error());
-    while (const auto record = reader->next()) visit(*record);
-    if (reader->error()) return sim::Failure(*reader->error());
+    auto reader = TRY(RecordReader::open(batch));
+    while (const auto record = reader.next()) visit(*record);
+    if (reader.error()) return sim::Failure(*reader.error());
     return {};
 }
 

@@ -21,16 +21,6 @@ constexpr sim::Duration kPingIntervalMax = sim::Duration::seconds(10);
 
 }  // namespace
 
-std::string_view to_string(SessionState state) {
-    switch (state) {
-        case SessionState::kConnecting: return "connecting";
-        case SessionState::kConnected: return "connected";
-        case SessionState::kExpired: return "expired";
-        case SessionState::kClosed: return "closed";
-    }
-    return "unknown";
-}
-
 class Client::Impl {
 public:
     Impl(sim::Fiber& owner, ClientConfig config, Watcher watcher);

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "model/zookeeper/protocol.h"
+#include "sim/enum_names.h"
 #include "sim/fiber.h"
 #include "sim/network/address.h"
 #include "sim/time.h"
@@ -19,7 +20,7 @@ enum class SessionState : std::uint8_t {
     kExpired,  // A server said so. Its watches are gone.
     kClosed,
 };
-std::string_view to_string(SessionState state);
+ENUM_NAMES(SessionState);
 
 struct ClientConfig {
     std::vector<sim::Address> servers;

@@ -2,15 +2,6 @@
 
 namespace assize::reports {
 
-std::string_view to_string(Tone tone) {
-    switch (tone) {
-        case Tone::kGood: return "good";
-        case Tone::kBad: return "bad";
-        case Tone::kUnsure: return "unsure";
-    }
-    return "?";
-}
-
 Document::Document(Tone tone, std::string label, std::string sentence)
     : tone_(tone), label_(std::move(label)), sentence_(std::move(sentence)) {}
 

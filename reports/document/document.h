@@ -7,12 +7,14 @@
 #include <utility>
 #include <vector>
 
+#include "sim/enum_names.h"
+
 namespace assize::reports {
 
 /// The colour of a result: green, red or yellow. It is the same in every form of the output.
 enum class Tone : std::uint8_t { kGood, kBad, kUnsure };
 /// Returns "good", "bad" or "unsure".
-std::string_view to_string(Tone tone);
+ENUM_NAMES(Tone);
 
 /// The result of a command, for a reader. It is written as text for a terminal, as Markdown, or as
 /// HTML (reports/html/document_html.h). All strings are plain text: each form escapes them.

@@ -39,16 +39,6 @@ Graphviz::Format graphviz_format(PictureFormat format) {
 
 }  // namespace
 
-std::string_view to_string(PictureFormat format) {
-    switch (format) {
-        case PictureFormat::kSvg: return "svg";
-        case PictureFormat::kPng: return "png";
-        case PictureFormat::kPdf: return "pdf";
-        case PictureFormat::kDot: return "dot";
-    }
-    return "?";
-}
-
 std::optional<PictureFormat> picture_format_of(std::string_view file_name) {
     for (const PictureFormat format :
          {PictureFormat::kSvg, PictureFormat::kPng, PictureFormat::kPdf, PictureFormat::kDot}) {

@@ -10,11 +10,12 @@
 
 #include "reports/drawing/layout.h"
 #include "reports/trace/timeline.h"
+#include "sim/enum_names.h"
 
 namespace assize::reports {
 
 enum class PictureFormat : std::uint8_t { kSvg, kPng, kPdf, kDot };
-std::string_view to_string(PictureFormat format);
+ENUM_NAMES(PictureFormat);
 /// Returns the format for a file name such as "x.svg"; none if it is no picture.
 std::optional<PictureFormat> picture_format_of(std::string_view file_name);
 

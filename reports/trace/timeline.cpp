@@ -64,17 +64,6 @@ std::string_view to_string(Timeline::MarkKind kind) {
     return "?";
 }
 
-std::string_view to_string(Timeline::Fate fate) {
-    switch (fate) {
-        case Timeline::Fate::kArrived: return "arrived";
-        case Timeline::Fate::kChangedNothing: return "changed_nothing";
-        case Timeline::Fate::kLost: return "lost";
-        case Timeline::Fate::kDelayed: return "delayed";
-        case Timeline::Fate::kRepeated: return "repeated";
-    }
-    return "?";
-}
-
 std::string_view to_string(Timeline::LaneStateKind state) {
     using Kind = Timeline::LaneStateKind;
     switch (state) {
@@ -87,21 +76,6 @@ std::string_view to_string(Timeline::LaneStateKind state) {
         case Kind::kRebalance: return "rebalance";
         case Kind::kPaused: return "paused";
         case Kind::kDown: return "down";
-    }
-    return "?";
-}
-
-std::string_view to_string(Timeline::PeriodKind kind) {
-    switch (kind) {
-        case Timeline::PeriodKind::kGeneration: return "generation";
-        case Timeline::PeriodKind::kRebalance: return "rebalance";
-        case Timeline::PeriodKind::kPartitions: return "partitions";
-        case Timeline::PeriodKind::kController: return "controller";
-        case Timeline::PeriodKind::kOpen: return "open";
-        case Timeline::PeriodKind::kCommitted: return "committed";
-        case Timeline::PeriodKind::kAborted: return "aborted";
-        case Timeline::PeriodKind::kCommitting: return "committing";
-        case Timeline::PeriodKind::kAborting: return "aborting";
     }
     return "?";
 }

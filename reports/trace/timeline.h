@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/enum_names.h"
 #include "sim/trace.h"
 
 namespace assize::reports {
@@ -219,9 +220,9 @@ struct Timeline {
 
 std::string_view to_string(Timeline::Role role);
 std::string_view to_string(Timeline::MarkKind kind);
-std::string_view to_string(Timeline::Fate fate);
+ENUM_NAMES(Timeline::Fate);
 std::string_view to_string(Timeline::LaneStateKind state);
-std::string_view to_string(Timeline::PeriodKind kind);
+ENUM_NAMES(Timeline::PeriodKind);
 bool is_of_transaction(Timeline::PeriodKind kind);
 
 /// Returns milliseconds of virtual time, as all drawers show times: "2192.880".

@@ -84,19 +84,17 @@ std::optional<LastByte> last_byte(const World& world, const std::string& name,
 }
 
 EffectResult make_effect(const fault::Disk& disk, const FaultTools& tools) {
-    const auto names = resolve(tools.world, disk.target);
-    if (!names) return sim::Failure(names.error());
-    return of_faults(tools, *names,
-                     fmt::format("disk of {}: {}", in_words(*names), words_of(disk.fault)),
+    const auto names = TRY(resolve(tools.world, disk.target));
+    return of_faults(tools, names,
+                     fmt::format("disk of {}: {}", in_words(names), words_of(disk.fault)),
                      {disk.fault});
 }
 
 EffectResult make_effect(const fault::DiskFull& full, const FaultTools& tools) {
-    const auto names = resolve(tools.world, full.target);
-    if (!names) return sim::Failure(names.error());
+    const auto names = TRY(resolve(tools.world, full.target));
     const sim::disk_fault::Fails no_space{.error = sim::DiskError::kNoSpace};
     return of_faults(
-        tools, *names, fmt::format("disk of {} is full", in_words(*names)),
+        tools, names, fmt::format("disk of {} is full", in_words(names)),
         {{.path = "*", .operation = sim::DiskOperation::kWrite, .effect = no_space},
          {.path = "*", .operation = sim::DiskOperation::kCreateDirectory, .effect = no_space}});
 }

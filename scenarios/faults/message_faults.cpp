@@ -126,17 +126,15 @@ EffectResult make_effect(const fault::Message& message, const FaultTools& tools)
     if (const auto wrong = message.errors(); message.fate == Fate::kError && !wrong.empty()) {
         return sim::Failure(wrong.front().message);
     }
-    const auto from = anybody_or(world, message.from);
-    if (!from) return sim::Failure(from.error());
-    const auto to = anybody_or(world, message.to);
-    if (!to) return sim::Failure(to.error());
+    const auto from = TRY(anybody_or(world, message.from));
+    const auto to = TRY(anybody_or(world, message.to));
 
-    Effect effect{.targets = *from, .what = words_of(message, *from, *to)};
-    effect.targets.insert(effect.targets.end(), to->begin(), to->end());
+    Effect effect{.targets = from, .what = words_of(message, from, to)};
+    effect.targets.insert(effect.targets.end(), to.begin(), to.end());
     const auto now =
         static_cast<std::uint64_t>(world.simulation().now().since_origin().nanoseconds());
-    const auto senders = from->empty() ? std::nullopt : std::optional(world.hosts(*from));
-    const auto receivers = to->empty() ? std::nullopt : std::optional(world.hosts(*to));
+    const auto senders = from.empty() ? std::nullopt : std::optional(world.hosts(from));
+    const auto receivers = to.empty() ? std::nullopt : std::optional(world.hosts(to));
     const auto choice = std::make_shared<MessageChoice>(
         world, message, senders, receivers,
         world.simulation().random("faults.message").split(effect.what, now));

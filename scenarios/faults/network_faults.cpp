@@ -41,14 +41,12 @@ sim::Result<Sides, std::string> sides_of(const World& world, const std::vector<T
     all.insert(all.end(), world.clients().begin(), world.clients().end());
     Sides sides{all, all};
     if (!from.empty()) {
-        auto names = resolve_all(world, from);
-        if (!names) return sim::Failure(names.error());
-        sides.from = std::move(*names);
+        auto names = TRY(resolve_all(world, from));
+        sides.from = std::move(names);
     }
     if (!to.empty()) {
-        auto names = resolve_all(world, to);
-        if (!names) return sim::Failure(names.error());
-        sides.to = std::move(*names);
+        auto names = TRY(resolve_all(world, to));
+        sides.to = std::move(names);
     }
     if (from.empty()) {
         sides.from = without(sides.from, sides.to);
@@ -94,14 +92,13 @@ MakeRules one_rule(Args... args) {
 }
 
 EffectResult make_effect(const fault::Cut& cut, const FaultTools& tools) {
-    const auto sides = sides_of(tools.world, cut.from, cut.to);
-    if (!sides) return sim::Failure(sides.error());
+    const auto sides = TRY(sides_of(tools.world, cut.from, cut.to));
     const auto ways = cut.one_way ? sim::Ways::kOne : sim::Ways::kBoth;
     return of_rules(
-        tools.world, *sides,
-        fmt::format("cut {} {} {}", in_braces(sides->from), cut.one_way ? "->" : "|",
-                    in_braces(sides->to)),
-        one_rule<sim::Cut>(tools.world.hosts(sides->from), tools.world.hosts(sides->to), ways));
+        tools.world, sides,
+        fmt::format("cut {} {} {}", in_braces(sides.from), cut.one_way ? "->" : "|",
+                    in_braces(sides.to)),
+        one_rule<sim::Cut>(tools.world.hosts(sides.from), tools.world.hosts(sides.to), ways));
 }
 
 EffectResult make_effect(const fault::Partition& partition, const FaultTools& tools) {
@@ -110,10 +107,9 @@ EffectResult make_effect(const fault::Partition& partition, const FaultTools& to
     std::vector<std::string> words;
     std::vector<sim::HostSet> groups;
     for (const std::vector<Target>& group : partition.groups) {
-        const auto names = resolve_all(tools.world, group);
-        if (!names) return sim::Failure(names.error());
+        const auto names = TRY(resolve_all(tools.world, group));
         // Hosts in several groups belong to the first of them.
-        const Names members = without(*names, all);
+        const Names members = without(names, all);
         all.insert(all.end(), members.begin(), members.end());
         sides.push_back(members);
         words.push_back(in_braces(members));
@@ -126,36 +122,33 @@ EffectResult make_effect(const fault::Partition& partition, const FaultTools& to
 }
 
 EffectResult make_effect(const fault::Ring& ring, const FaultTools& tools) {
-    const auto names = resolve_all(tools.world, ring.nodes);
-    if (!names) return sim::Failure(names.error());
+    const auto names = TRY(resolve_all(tools.world, ring.nodes));
     std::vector<sim::HostId> circle;
-    for (const std::string& name : *names) circle.push_back(tools.world.host_id(name));
-    return of_rules(tools.world, *names, fmt::format("ring {}", in_words(*names)),
+    for (const std::string& name : names) circle.push_back(tools.world.host_id(name));
+    return of_rules(tools.world, names, fmt::format("ring {}", in_words(names)),
                     one_rule<sim::Ring>(circle));
 }
 
 EffectResult make_effect(const fault::SlowLink& slow, const FaultTools& tools) {
-    const auto sides = sides_of(tools.world, slow.from, slow.to);
-    if (!sides) return sim::Failure(sides.error());
-    std::string what = fmt::format("slow {} -> {}", in_braces(sides->from), in_braces(sides->to));
+    const auto sides = TRY(sides_of(tools.world, slow.from, slow.to));
+    std::string what = fmt::format("slow {} -> {}", in_braces(sides.from), in_braces(sides.to));
     if (slow.by > sim::Duration::zero()) what += fmt::format(" by {}", to_words(slow.by));
     if (slow.bandwidth_divisor > 1) {
         what += fmt::format(", a {}th of its bandwidth", slow.bandwidth_divisor);
     }
     const sim::Slowdown slowdown{.extra_latency = slow.by,
                                  .bandwidth_divisor = slow.bandwidth_divisor};
-    return of_rules(tools.world, *sides, std::move(what),
-                    one_rule<sim::SlowLink>(tools.world.hosts(sides->from),
-                                            tools.world.hosts(sides->to), slowdown));
+    return of_rules(tools.world, sides, std::move(what),
+                    one_rule<sim::SlowLink>(tools.world.hosts(sides.from),
+                                            tools.world.hosts(sides.to), slowdown));
 }
 
 EffectResult make_effect(const fault::Stall& stall, const FaultTools& tools) {
-    const auto sides = sides_of(tools.world, stall.from, stall.to);
-    if (!sides) return sim::Failure(sides.error());
+    const auto sides = TRY(sides_of(tools.world, stall.from, stall.to));
     return of_rules(
-        tools.world, *sides,
-        fmt::format("stall {} -> {}", in_braces(sides->from), in_braces(sides->to)),
-        one_rule<sim::Stall>(tools.world.hosts(sides->from), tools.world.hosts(sides->to)));
+        tools.world, sides,
+        fmt::format("stall {} -> {}", in_braces(sides.from), in_braces(sides.to)),
+        one_rule<sim::Stall>(tools.world.hosts(sides.from), tools.world.hosts(sides.to)));
 }
 
 EffectResult make_effect(const fault::Refuse& refuse, const FaultTools& tools) {
@@ -188,15 +181,14 @@ EffectResult make_effect(const fault::Reset& reset, const FaultTools& tools) {
 }
 
 EffectResult make_effect(const fault::Corrupt& corrupt, const FaultTools& tools) {
-    const auto sides = sides_of(tools.world, corrupt.from, corrupt.to);
-    if (!sides) return sim::Failure(sides.error());
+    const auto sides = TRY(sides_of(tools.world, corrupt.from, corrupt.to));
     const auto chance =
         sim::Chance::per_million(static_cast<std::uint32_t>(corrupt.per_mille) * 1000);
-    return of_rules(tools.world, *sides,
-                    fmt::format("corrupt {} -> {}, {} of the frames", in_braces(sides->from),
-                                in_braces(sides->to), to_words(chance)),
-                    one_rule<sim::Corruption>(tools.world.hosts(sides->from),
-                                              tools.world.hosts(sides->to), chance));
+    return of_rules(tools.world, sides,
+                    fmt::format("corrupt {} -> {}, {} of the frames", in_braces(sides.from),
+                                in_braces(sides.to), to_words(chance)),
+                    one_rule<sim::Corruption>(tools.world.hosts(sides.from),
+                                              tools.world.hosts(sides.to), chance));
 }
 
 }  // namespace

@@ -38,8 +38,7 @@ sim::Result<std::int16_t, std::string> read_level(const std::string& name,
     if (error != std::errc() || parsed != end) {
         return sim::Failure(fmt::format("expected a level of '{}', found '{}'", name, text));
     }
-    const auto checked = model::metadata::check_feature_level(name, level);
-    if (!checked) return sim::Failure(checked.error());
+    TRY(model::metadata::check_feature_level(name, level));
     return level;
 }
 

@@ -175,9 +175,8 @@ sim::Result<Plan, std::vector<FileError>> read_plan(std::string_view text, std::
                                                     const BrokerFile& broker_file,
                                                     Secrets* secrets) {
     auto scenario =
-        format::read_file(format::Language::kPlan, text, path, settings, broker_file, secrets);
-    if (!scenario) return sim::Failure(std::move(scenario.error()));
-    return plan_of(*scenario, scenario->seed);
+        TRY(format::read_file(format::Language::kPlan, text, path, settings, broker_file, secrets));
+    return plan_of(scenario, scenario.seed);
 }
 
 }  // namespace assize::scenarios

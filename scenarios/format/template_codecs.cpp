@@ -20,9 +20,8 @@ sim::Result<std::vector<std::string>, std::string> record_lines_of(const std::st
     if (std::filesystem::file_size(path, not_regular) > kFileBytesMost) {
         return sim::Failure(path + ": expected a regular file of at most 16 MiB");
     }
-    const auto text = read_whole_file(path);
-    if (!text) return sim::Failure(text.error());
-    std::istringstream stream(text->starts_with("\xEF\xBB\xBF") ? text->substr(3) : *text);
+    const auto text = TRY(read_whole_file(path));
+    std::istringstream stream(text.starts_with("\xEF\xBB\xBF") ? text.substr(3) : text);
     std::vector<std::string> lines;
     int number = 1;
     for (std::string line; std::getline(stream, line); ++number) {

@@ -27,10 +27,9 @@ sim::Result<void, std::string> check_all_read(const std::ifstream& file, const s
 }
 
 sim::Result<std::string, std::string> read_whole_file(const std::string& path) {
-    auto file = open_input(path);
-    if (!file) return sim::Failure(std::move(file.error()));
-    std::string text{std::istreambuf_iterator<char>(*file), std::istreambuf_iterator<char>()};
-    if (auto all = check_all_read(*file, path); !all) return sim::Failure(std::move(all.error()));
+    auto file = TRY(open_input(path));
+    std::string text{std::istreambuf_iterator<char>(file), std::istreambuf_iterator<char>()};
+    if (auto all = check_all_read(file, path); !all) return sim::Failure(std::move(all.error()));
     return text;
 }
 

@@ -58,9 +58,8 @@ sim::Result<void, std::string> write_whole_file(const fs::path& path, std::strin
         return sim::Failure(
             fmt::format("cannot make {}: {}", path.parent_path().string(), error.message()));
     }
-    auto file = OutputFile::create(path);
-    if (!file) return sim::Failure(std::move(file.error()));
-    return file->write(content);
+    auto file = TRY(OutputFile::create(path));
+    return file.write(content);
 }
 
 bool is_out_of_space(std::string_view error) {

@@ -3,6 +3,8 @@
 #include <cstdint>
 #include <string_view>
 
+#include "sim/enum_names.h"
+
 namespace assize::scenarios::serve {
 
 /// The reason why the gateway ended the connection of a real client.
@@ -24,27 +26,7 @@ enum class DropReason : std::uint8_t {
     kTlsFailed,
     kRefusedByClient,  // Its alert says that it does not accept the broker's certificate.
 };
-constexpr std::string_view to_string(DropReason reason) {
-    switch (reason) {
-        case DropReason::kBadSize: return "bad_size";
-        case DropReason::kHalfFrame: return "half_frame";
-        case DropReason::kNotReading: return "not_reading";
-        case DropReason::kTooManyConnections: return "too_many_connections";
-        case DropReason::kTooManyBytes: return "too_many_bytes";
-        case DropReason::kTooManyRecords: return "too_many_records";
-        case DropReason::kTooManyClients: return "too_many_clients";
-        case DropReason::kLargeBeforeLogin: return "large_before_login";
-        case DropReason::kUnexpectedTls: return "unexpected_tls";
-        case DropReason::kNotTls: return "not_tls";
-        case DropReason::kHalfHandshake: return "half_handshake";
-        case DropReason::kNoCertificate: return "no_certificate";
-        case DropReason::kCertificateNotTrusted: return "certificate_not_trusted";
-        case DropReason::kCertificateExpired: return "certificate_expired";
-        case DropReason::kTlsFailed: return "tls_failed";
-        case DropReason::kRefusedByClient: return "refused_by_client";
-    }
-    return "?";
-}
+ENUM_NAMES(DropReason);
 
 struct ClientDropped {
     static constexpr std::string_view kName = "client_dropped";

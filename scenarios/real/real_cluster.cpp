@@ -159,9 +159,8 @@ RealCluster::~RealCluster() {
 }
 
 sim::Result<void, std::string> RealCluster::open_proxy() {
-    auto proxy = Proxy::open(loop_, nodes_.addresses());
-    if (!proxy) return sim::Failure(proxy.error());
-    proxy_ = std::move(*proxy);
+    auto proxy = TRY(Proxy::open(loop_, nodes_.addresses()));
+    proxy_ = std::move(proxy);
     return {};
 }
 
@@ -312,7 +311,7 @@ RunResult run_on(const Plan& plan, const Distribution& distribution,
     const auto make = [&](sim::Simulation& simulation) -> ClusterResult {
         if (!nodes) return sim::Failure(nodes.error());
         auto made = std::make_unique<RealCluster>(simulation, plan, distribution, **nodes, notes);
-        if (const auto opened = made->open_proxy(); !opened) return sim::Failure(opened.error());
+        TRY(made->open_proxy());
         return made;
     };
     options.sees_nodes = false;

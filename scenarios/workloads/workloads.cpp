@@ -61,30 +61,29 @@ sim::Result<std::unique_ptr<Workloads>, std::string> Workloads::start(World& wor
     std::unique_ptr<Workloads> workload(new Workloads(world));
     if (!world.runs_own_clients()) return workload;
     for (const ConsumerPlan& plan : world.plan().consumers) {
-        if (auto added = workload->add_consumer(plan); !added) return sim::Failure(added.error());
+        TRY(workload->add_consumer(plan));
     }
     for (const ProducerPlan& plan : world.plan().producers) {
-        if (auto added = workload->add_producer(plan); !added) return sim::Failure(added.error());
+        TRY(workload->add_producer(plan));
     }
     for (const PipelinePlan& plan : world.plan().pipelines) {
-        if (auto added = workload->add_pipeline(plan); !added) return sim::Failure(added.error());
+        TRY(workload->add_pipeline(plan));
     }
     workload->start_clients();
     return workload;
 }
 
 Workloads::Status Workloads::add_consumer(const ConsumerPlan& plan) {
-    auto config =
-        config_of<model::config::ConsumerConfig>(world_, plan.name, plan.user, settings_of(plan));
-    if (!config) return sim::Failure(std::move(config.error()));
+    auto config = TRY(
+        config_of<model::config::ConsumerConfig>(world_, plan.name, plan.user, settings_of(plan)));
     const auto bootstrap = world_.bootstrap();
     if (!plan.membership) {
         consumers_.push_back(
-            std::make_unique<ConsumerWorkload>(partitions_of(world_, plan), *config, bootstrap));
+            std::make_unique<ConsumerWorkload>(partitions_of(world_, plan), config, bootstrap));
         return {};
     }
     members_.push_back(
-        std::make_unique<MemberWorkload>(plan, *config, bootstrap, world_.plan().cluster.bug));
+        std::make_unique<MemberWorkload>(plan, config, bootstrap, world_.plan().cluster.bug));
     Group& group = groups_[plan.membership->group];
     group.members.push_back(members_.back().get());
     std::ranges::move(subscribed_topics(world_.plan(), plan), std::back_inserter(group.topics));
@@ -92,18 +91,17 @@ Workloads::Status Workloads::add_consumer(const ConsumerPlan& plan) {
 }
 
 Workloads::Status Workloads::add_producer(const ProducerPlan& plan) {
-    auto config =
-        config_of<model::config::ProducerConfig>(world_, plan.name, plan.user, settings_of(plan));
-    if (!config) return sim::Failure(std::move(config.error()));
+    auto config = TRY(
+        config_of<model::config::ProducerConfig>(world_, plan.name, plan.user, settings_of(plan)));
     const auto bootstrap = world_.bootstrap();
-    config->bug = world_.plan().cluster.bug;
+    config.bug = world_.plan().cluster.bug;
     const sim::Instant begin = world_.simulation().now();
     if (plan.transactions) {
         const ChosenAborts aborts(world_.plan().seed, plan.name, plan.transactions->abort_ratio);
         producers_.push_back(
-            std::make_unique<TransactionalWorkload>(plan, *config, bootstrap, begin, aborts));
+            std::make_unique<TransactionalWorkload>(plan, config, bootstrap, begin, aborts));
     } else {
-        producers_.push_back(std::make_unique<ProducerWorkload>(plan, *config, bootstrap, begin));
+        producers_.push_back(std::make_unique<ProducerWorkload>(plan, config, bootstrap, begin));
     }
     return {};
 }
@@ -113,17 +111,15 @@ Workloads::Status Workloads::add_pipeline(const PipelinePlan& plan) {
     group.is_of_pipeline = true;
     std::ranges::copy(plan.from, std::back_inserter(group.topics));
     for (const WorkerPlan& worker : workers_of(plan)) {
-        auto consumer = config_of<model::config::ConsumerConfig>(world_, worker.name, plan.user,
-                                                                 worker.consumer);
-        if (!consumer) return sim::Failure(std::move(consumer.error()));
-        auto producer = config_of<model::config::ProducerConfig>(world_, worker.name, plan.user,
-                                                                 worker.producer);
-        if (!producer) return sim::Failure(std::move(producer.error()));
-        producer->bug = world_.plan().cluster.bug;
+        auto consumer = TRY(config_of<model::config::ConsumerConfig>(world_, worker.name, plan.user,
+                                                                     worker.consumer));
+        auto producer = TRY(config_of<model::config::ProducerConfig>(world_, worker.name, plan.user,
+                                                                     worker.producer));
+        producer.bug = world_.plan().cluster.bug;
         workers_.push_back(std::make_unique<PipelineWorkload>(
             plan, PipelineWorkload::Setup{.name = worker.name,
-                                          .consumer = *consumer,
-                                          .producer = *producer,
+                                          .consumer = consumer,
+                                          .producer = producer,
                                           .bootstrap = world_.bootstrap(),
                                           .bug = world_.plan().cluster.bug,
                                           .seed = world_.plan().seed}));

@@ -13,16 +13,6 @@ constexpr DirectoryId kRoot(0);
 
 }  // namespace
 
-std::string_view to_string(DirectoryChange::Kind kind) {
-    switch (kind) {
-        case DirectoryChange::Kind::kCreateDirectory: return "create_directory";
-        case DirectoryChange::Kind::kCreateFile: return "create_file";
-        case DirectoryChange::Kind::kRename: return "rename";
-        case DirectoryChange::Kind::kUnlink: return "unlink";
-    }
-    return "unknown";
-}
-
 Directories::Directories() : tree_(kRoot), durable_(kRoot), next_directory_(kRoot.value() + 1) {}
 
 Result<DirectoryId, DiskError> Directories::parent_of(std::string_view path) const {

@@ -11,6 +11,7 @@
 
 #include "sim/disk/error.h"
 #include "sim/disk/tree.h"
+#include "sim/enum_names.h"
 #include "sim/result.h"
 
 namespace assize::sim {
@@ -24,7 +25,7 @@ struct DirectoryChange {
     std::string to = {};                            // For a rename.
     std::optional<TreeEntry> entry = std::nullopt;  // The created entry.
 };
-std::string_view to_string(DirectoryChange::Kind kind);
+ENUM_NAMES(DirectoryChange::Kind);
 
 /// The directories of a disk: the current tree, which processes see, the durable tree, and the
 /// journal of changes between them.

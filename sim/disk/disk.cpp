@@ -20,8 +20,7 @@ Result<DataFault, DiskError> Disk::admit(Fiber& fiber, DiskOperation operation,
 // --- Files ---------------------------------------------------------------------------------
 
 Result<File, DiskError> Disk::open(Fiber& fiber, std::string_view path, OpenMode mode) {
-    const auto admitted = admit(fiber, DiskOperation::kOpen, path);
-    if (!admitted) return Failure(admitted.error());
+    TRY(admit(fiber, DiskOperation::kOpen, path));
     auto file = file_at(path);
     if (file && mode == OpenMode::kCreateNew) return Failure(DiskError::kExists);
     if (!file && file.error() == DiskError::kNotFound && mode != OpenMode::kExisting) {
@@ -33,8 +32,7 @@ Result<File, DiskError> Disk::open(Fiber& fiber, std::string_view path, OpenMode
 
 Result<std::shared_ptr<CachedFile>, DiskError> Disk::create_file(Fiber& fiber,
                                                                  std::string_view path) {
-    const auto parent = parts_.directories.parent_of(path);
-    if (!parent) return Failure(parent.error());
+    TRY(parts_.directories.parent_of(path));
     fiber.incarnation().emit(
         FileCreated{parts_.host.id(), std::string(path)},
         {.changed = Changed::kYes, .subjects = {whole_file(parts_.host, path)}});
@@ -55,8 +53,7 @@ Result<std::shared_ptr<CachedFile>, DiskError> Disk::file_at(std::string_view pa
 // --- Directories ---------------------------------------------------------------------------
 
 Result<void, DiskError> Disk::create_directory(Fiber& fiber, std::string_view path) {
-    const auto admitted = admit(fiber, DiskOperation::kCreateDirectory, path);
-    if (!admitted) return Failure(admitted.error());
+    TRY(admit(fiber, DiskOperation::kCreateDirectory, path));
     for (std::size_t end = path.find('/', 1);; end = path.find('/', end + 1)) {
         const std::string_view directory = path.substr(0, end);
         const TreeEntry* entry = parts_.directories.tree().find(directory);
@@ -72,8 +69,7 @@ Result<void, DiskError> Disk::create_directory(Fiber& fiber, std::string_view pa
 }
 
 Result<void, DiskError> Disk::rename(Fiber& fiber, std::string_view from, std::string_view to) {
-    const auto admitted = admit(fiber, DiskOperation::kRename, from);
-    if (!admitted) return Failure(admitted.error());
+    TRY(admit(fiber, DiskOperation::kRename, from));
     const auto checked = check_rename(from, to);
     if (!checked || from == to) return checked;
 
@@ -90,10 +86,8 @@ Result<void, DiskError> Disk::rename(Fiber& fiber, std::string_view from, std::s
 Result<void, DiskError> Disk::check_rename(std::string_view from, std::string_view to) const {
     if (!is_normal_path(to)) return Failure(DiskError::kBadPath);
     const Tree& tree = parts_.directories.tree();
-    const auto parent = parts_.directories.parent_of(from);
-    if (!parent) return Failure(parent.error());
-    const auto new_parent = parts_.directories.parent_of(to);
-    if (!new_parent) return Failure(new_parent.error());
+    TRY(parts_.directories.parent_of(from));
+    TRY(parts_.directories.parent_of(to));
     const TreeEntry* source = tree.find(from);
     if (!source) return Failure(DiskError::kNotFound);
     if (from == "/" || to == "/" || lies_below(to, from)) return Failure(DiskError::kBadPath);
@@ -107,8 +101,7 @@ Result<void, DiskError> Disk::check_rename(std::string_view from, std::string_vi
 }
 
 Result<void, DiskError> Disk::unlink(Fiber& fiber, std::string_view path) {
-    const auto admitted = admit(fiber, DiskOperation::kUnlink, path);
-    if (!admitted) return Failure(admitted.error());
+    TRY(admit(fiber, DiskOperation::kUnlink, path));
     const auto checked = check_unlink(path);
     if (!checked) return checked;
 
@@ -122,8 +115,7 @@ Result<void, DiskError> Disk::unlink(Fiber& fiber, std::string_view path) {
 }
 
 Result<void, DiskError> Disk::check_unlink(std::string_view path) const {
-    const auto parent = parts_.directories.parent_of(path);
-    if (!parent) return Failure(parent.error());
+    TRY(parts_.directories.parent_of(path));
     if (path == "/") return Failure(DiskError::kBadPath);
     const TreeEntry* entry = parts_.directories.tree().find(path);
     if (!entry) return Failure(DiskError::kNotFound);
@@ -156,11 +148,9 @@ void Disk::notify_files_below(std::string_view path) {
 }
 
 Result<std::vector<std::string>, DiskError> Disk::list(Fiber& fiber, std::string_view path) {
-    const auto admitted = admit(fiber, DiskOperation::kList, path);
-    if (!admitted) return Failure(admitted.error());
-    const auto status = stat(path);
-    if (!status) return Failure(status.error());
-    if (status->kind != PathKind::kDirectory) return Failure(DiskError::kNotADirectory);
+    TRY(admit(fiber, DiskOperation::kList, path));
+    const auto status = TRY(stat(path));
+    if (status.kind != PathKind::kDirectory) return Failure(DiskError::kNotADirectory);
     std::vector<std::string> names;
     for (const std::string& below : parts_.directories.tree().paths_below(path)) {
         if (parent_path(below) == path) names.push_back(below.substr(below.rfind('/') + 1));
@@ -171,8 +161,7 @@ Result<std::vector<std::string>, DiskError> Disk::list(Fiber& fiber, std::string
 Result<void, DiskError> Disk::sync_directory(Fiber& fiber, std::string_view name) {
     // Another fiber may rename the directory during the sync, and change the caller's string.
     const std::string path(name);
-    const auto admitted = admit(fiber, DiskOperation::kSyncDirectory, path);
-    if (!admitted) return Failure(admitted.error());
+    const auto admitted = TRY(admit(fiber, DiskOperation::kSyncDirectory, path));
     const DirectoryId* directory = directory_in(parts_.directories.tree().find(path));
     if (!directory) {
         const auto file = file_at(path);
@@ -185,7 +174,7 @@ Result<void, DiskError> Disk::sync_directory(Fiber& fiber, std::string_view name
     parts_.device.wait_until(fiber, done);
     const bool died = !fiber.incarnation().alive() || parts_.device.now() < done;
     if (died) return Failure(DiskError::kDead);
-    if (effect_in<disk_fault::Lies>(*admitted)) return {};
+    if (effect_in<disk_fault::Lies>(admitted)) return {};
     const std::size_t changes = parts_.directories.pending_through(*last);
     if (changes == 0) return {};  // A sync of another directory has committed them.
     fiber.incarnation().emit(

@@ -23,10 +23,9 @@ Result<PathStatus, DiskError> Disk::stat(std::string_view path) const {
 }
 
 Result<std::vector<std::byte>, DiskError> Disk::peek(std::string_view path) const {
-    const auto file = file_at(path);
-    if (!file) return Failure(file.error());
-    std::vector<std::byte> bytes(static_cast<std::size_t>((*file)->size()));
-    (*file)->read(0, bytes);
+    const auto file = TRY(file_at(path));
+    std::vector<std::byte> bytes(static_cast<std::size_t>(file->size()));
+    file->read(0, bytes);
     return bytes;
 }
 
@@ -40,10 +39,9 @@ DiskFaultGuard Disk::install(DiskFault fault) {
 }
 
 Result<void, DiskError> Disk::corrupt(std::string_view path, std::int64_t offset, std::byte mask) {
-    const auto file = file_at(path);
-    if (!file) return Failure(file.error());
-    if (offset < 0 || offset >= (*file)->size()) return Failure(DiskError::kBadOffset);
-    parts_.corrupt(**file, offset, mask);
+    const auto file = TRY(file_at(path));
+    if (offset < 0 || offset >= file->size()) return Failure(DiskError::kBadOffset);
+    parts_.corrupt(*file, offset, mask);
     return {};
 }
 

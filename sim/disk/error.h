@@ -3,6 +3,8 @@
 #include <cstdint>
 #include <string_view>
 
+#include "sim/enum_names.h"
+
 namespace assize::sim {
 
 /// Error returned by a disk operation.
@@ -20,7 +22,7 @@ enum class DiskError : std::uint8_t {
     kClosed,     // The handle was closed or moved from.
     kDead,       // The calling process, or the one that opened the file, has ended.
 };
-std::string_view to_string(DiskError error);
+ENUM_NAMES(DiskError);
 
 /// Operation that a fault applies to.
 enum class DiskOperation : std::uint8_t {
@@ -35,6 +37,6 @@ enum class DiskOperation : std::uint8_t {
     kCreateDirectory,
     kSyncDirectory,
 };
-std::string_view to_string(DiskOperation operation);
+ENUM_NAMES(DiskOperation);
 
 }  // namespace assize::sim

@@ -43,16 +43,14 @@ Result<DataFault, DiskError> File::admit(Fiber& fiber, DiskOperation operation) 
 // --- Writing -------------------------------------------------------------------------------
 
 Result<void, DiskError> File::append(Fiber& fiber, std::span<const std::byte> bytes) {
-    const auto admitted = admit(fiber, DiskOperation::kWrite);
-    if (!admitted) return Failure(admitted.error());
-    return write(file_->size(), bytes, *admitted);
+    const auto admitted = TRY(admit(fiber, DiskOperation::kWrite));
+    return write(file_->size(), bytes, admitted);
 }
 
 Result<void, DiskError> File::pwrite(Fiber& fiber, std::int64_t offset,
                                      std::span<const std::byte> bytes) {
-    const auto admitted = admit(fiber, DiskOperation::kWrite);
-    if (!admitted) return Failure(admitted.error());
-    return write(offset, bytes, *admitted);
+    const auto admitted = TRY(admit(fiber, DiskOperation::kWrite));
+    return write(offset, bytes, admitted);
 }
 
 Result<void, DiskError> File::write(std::int64_t offset, std::span<const std::byte> bytes,
@@ -66,8 +64,7 @@ Result<void, DiskError> File::write(std::int64_t offset, std::span<const std::by
 }
 
 Result<void, DiskError> File::truncate(Fiber& fiber, std::int64_t size) {
-    const auto admitted = admit(fiber, DiskOperation::kTruncate);
-    if (!admitted) return Failure(admitted.error());
+    TRY(admit(fiber, DiskOperation::kTruncate));
     return file_->truncate(size);
 }
 
@@ -76,11 +73,9 @@ Result<void, DiskError> File::truncate(Fiber& fiber, std::int64_t size) {
 Result<std::size_t, DiskError> File::pread(Fiber& fiber, std::int64_t offset,
                                            std::span<std::byte> into) {
     if (offset < 0) return Failure(DiskError::kBadOffset);
-    const auto admitted = admit(fiber, DiskOperation::kRead);
-    if (!admitted) return Failure(admitted.error());
-    const auto fetched = fetch(fiber, offset, into.size());
-    if (!fetched) return Failure(fetched.error());
-    if (effect_in<disk_fault::RotsBit>(*admitted)) disk_->rot_bit(*file_, offset, into.size());
+    const auto admitted = TRY(admit(fiber, DiskOperation::kRead));
+    TRY(fetch(fiber, offset, into.size()));
+    if (effect_in<disk_fault::RotsBit>(admitted)) disk_->rot_bit(*file_, offset, into.size());
     return file_->read(offset, into);
 }
 
@@ -105,17 +100,16 @@ Result<void, DiskError> File::wait_until(Fiber& fiber, Instant instant) const {
 // --- Syncing -------------------------------------------------------------------------------
 
 Result<void, DiskError> File::sync(Fiber& fiber) {
-    const auto admitted = admit(fiber, DiskOperation::kSync);
-    if (!admitted) return Failure(admitted.error());
+    const auto admitted = TRY(admit(fiber, DiskOperation::kSync));
     while (!file_->finish_writeback(disk_->device.now())) {
         const auto waited = wait_until(fiber, file_->writeback_end());
         if (!waited) return waited;
     }
     if (!file_->dirty()) return {};
-    if (effect_in<disk_fault::Lies>(*admitted)) {
+    if (effect_in<disk_fault::Lies>(admitted)) {
         return wait_until(fiber, disk_->device.sync(file_->dirty_bytes()));
     }
-    const bool loses = effect_in<disk_fault::LosesPages>(*admitted) != nullptr;
+    const bool loses = effect_in<disk_fault::LosesPages>(admitted) != nullptr;
     return write_back(fiber, loses ? SyncOutcome::kLost : SyncOutcome::kDurable);
 }
 

@@ -63,9 +63,8 @@ Result<tcp::End*, NetworkError> Connection::end_for(const Fiber& fiber) const {
 
 Result<void, NetworkError> Connection::wait_until_open(Fiber& fiber, Deadline deadline) {
     for (Wake wake = Wake::kSignalled;;) {
-        const auto found = end_for(fiber);
-        if (!found) return Failure(found.error());
-        tcp::End& end = **found;
+        const auto found = TRY(end_for(fiber));
+        tcp::End& end = *found;
         if (end.phase == tcp::Phase::kOpen) return {};
         if (end.error) return Failure(*end.error);
         if (wake == Wake::kTimedOut) endpoints_->time_out(end);
@@ -78,9 +77,8 @@ Result<MessageId, NetworkError> Connection::send(Fiber& fiber, std::vector<std::
                                                  Deadline deadline) {
     INVARIANT(!frame.empty(), "an empty frame is sent");
     for (Wake wake = Wake::kSignalled;;) {
-        const auto found = end_for(fiber);
-        if (!found) return Failure(found.error());
-        tcp::End& end = **found;
+        const auto found = TRY(end_for(fiber));
+        tcp::End& end = *found;
         if (end.error) return Failure(*end.error);
         if (end.end_sent) return Failure(NetworkError::kClosed);
         if (endpoints_->has_room(end)) return endpoints_->send(end, std::move(frame));
@@ -92,21 +90,19 @@ Result<MessageId, NetworkError> Connection::send(Fiber& fiber, std::vector<std::
 Result<std::vector<std::byte>, NetworkError> Connection::receive(Fiber& fiber, std::size_t at_most,
                                                                  Deadline deadline) {
     INVARIANT(at_most > 0, "no bytes are received");
-    const auto end = wait_for(fiber, 1, deadline);
-    if (!end) return Failure(end.error());
-    return endpoints_->take(**end, at_most);
+    const auto end = TRY(wait_for(fiber, 1, deadline));
+    return endpoints_->take(*end, at_most);
 }
 
 Result<std::vector<std::byte>, NetworkError> Connection::receive_exactly(Fiber& fiber,
                                                                          std::size_t count,
                                                                          Deadline deadline) {
     INVARIANT(count > 0, "no bytes are received");
-    const auto end = wait_for(fiber, count, deadline);
-    if (!end) return Failure(end.error());
-    std::vector<std::byte> bytes = endpoints_->take(**end, count);
+    const auto end = TRY(wait_for(fiber, count, deadline));
+    std::vector<std::byte> bytes = endpoints_->take(*end, count);
     bytes.reserve(count);
     while (bytes.size() < count) {
-        const std::vector<std::byte> more = endpoints_->take(**end, count - bytes.size());
+        const std::vector<std::byte> more = endpoints_->take(*end, count - bytes.size());
         bytes.insert(bytes.end(), more.begin(), more.end());
     }
     return bytes;

@@ -3,6 +3,8 @@
 #include <cstdint>
 #include <string_view>
 
+#include "sim/enum_names.h"
+
 namespace assize::sim {
 
 /// Error returned by a network operation.
@@ -15,6 +17,6 @@ enum class NetworkError : std::uint8_t {
     kClosed,     // This side closed the connection, or ended sending.
     kDead,       // The owning incarnation has ended, or the fiber is being unwound.
 };
-std::string_view to_string(NetworkError error);
+ENUM_NAMES(NetworkError);
 
 }  // namespace assize::sim

@@ -5,6 +5,7 @@
 #include <string_view>
 #include <tuple>
 
+#include "sim/enum_names.h"
 #include "sim/fact.h"
 #include "sim/id.h"
 #include "sim/network/address.h"
@@ -24,7 +25,7 @@ enum class ResetCause : std::uint8_t {
     kPeer,     // The other side aborted it or no longer knows it.
     kFault,    // A network fault.
 };
-std::string_view to_string(ResetCause cause);
+ENUM_NAMES(ResetCause);
 
 struct ListenerOpened {
     static constexpr std::string_view kName = "listener_opened";

@@ -18,9 +18,8 @@ Result<Listener, NetworkError> Network::listen(Fiber& fiber, Port port, ListenOp
     INVARIANT(options.backlog > 0, "a listener that can take nobody");
     const Incarnation incarnation = fiber.incarnation();
     if (!incarnation.alive()) return Failure(NetworkError::kDead);
-    const auto key = endpoints_->listen(incarnation, port, options.backlog);
-    if (!key) return Failure(key.error());
-    return Listener(*endpoints_, *endpoints_->find(*key));
+    const auto key = TRY(endpoints_->listen(incarnation, port, options.backlog));
+    return Listener(*endpoints_, *endpoints_->find(key));
 }
 
 Result<Connection, NetworkError> Network::connect(Fiber& fiber, Address to, Deadline deadline) {
@@ -28,8 +27,7 @@ Result<Connection, NetworkError> Network::connect(Fiber& fiber, Address to, Dead
     if (!incarnation.alive()) return Failure(NetworkError::kDead);
     // Closes itself if the wait fails or the fiber is killed.
     Connection connection(*endpoints_, endpoints_->connect(incarnation, to), incarnation);
-    const auto open = connection.wait_until_open(fiber, deadline);
-    if (!open) return Failure(open.error());
+    TRY(connection.wait_until_open(fiber, deadline));
     return connection;
 }
 

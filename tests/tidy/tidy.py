@@ -77,7 +77,7 @@ PLACES = [
     ("wall clock", "tests/conformance/real/socket_cluster.cpp", "a real node has the real date"),
     ("wall clock", "scenarios/os/stopwatch.cpp", "real durations and dates, outside a trace"),
     ("wall clock", "scenarios/os/machine_state.cpp", "the logs of real nodes have its times"),
-    ("wall clock", "scenarios/tools/run/limits.", "a timer ends a run whose virtual time stands still"),
+    ("wall clock", "scenarios/tools/run/limits.", "a timer ends a run that makes no progress"),
     ("wall clock", "tests/scenarios/cli/limit_guard_test.cpp", "that timer counts processor time"),
     *((rule, place, "HTTP clients have threads and deadlines, outside the simulation")
       for rule in ("thread", "wall clock")

@@ -77,10 +77,9 @@ AdminResult<wire::MetadataResponse> Admin::metadata(sim::Fiber& fiber, std::stri
 AdminResult<std::shared_ptr<rpc::Client>> Admin::find_controller(sim::Fiber& fiber) {
     if (controller_) return controller_;
     const wire::MetadataRequest no_topics{.allow_auto_topic_creation = false};
-    const auto answer = ask_any(fiber, no_topics, versions::kMetadata);
-    if (!answer) return sim::Failure(answer.error());
-    connections_.learn(fiber.process().simulation(), *answer);
-    controller_ = connections_.to(BrokerId(answer->controller_id));
+    const auto answer = TRY(ask_any(fiber, no_topics, versions::kMetadata));
+    connections_.learn(fiber.process().simulation(), answer);
+    controller_ = connections_.to(BrokerId(answer.controller_id));
     if (controller_) return controller_;
     return admin_failure(ErrorCode::kNotController, "no controller is known");
 }
@@ -89,10 +88,9 @@ AdminResult<Uuid> Admin::create_topic(sim::Fiber& fiber, const NewTopic& topic) 
     const wire::CreateTopicsRequest request{.topics = {wire_topic(topic)},
                                             .timeout_ms = timeout_ms()};
     return retry(fiber, [&]() -> AdminResult<Uuid> {
-        const auto answer = ask_controller(fiber, request, versions::kCreateTopics);
-        if (!answer) return sim::Failure(answer.error());
-        if (answer->topics.empty()) return empty_metadata_error();
-        const auto& told = answer->topics.front();
+        const auto answer = TRY(ask_controller(fiber, request, versions::kCreateTopics));
+        if (answer.topics.empty()) return empty_metadata_error();
+        const auto& told = answer.topics.front();
         if (told.error_code != ErrorCode::kNone)
             return admin_failure(told.error_code, told.error_message);
         return told.topic_id;
@@ -103,11 +101,10 @@ AdminResult<void> Admin::delete_topic(sim::Fiber& fiber, std::string_view topic)
     const wire::DeleteTopicsRequest request{.topic_names = {std::string(topic)},
                                             .timeout_ms = timeout_ms()};
     return retry(fiber, [&]() -> AdminResult<void> {
-        const auto answer = ask_controller(fiber, request, versions::kDeleteTopics);
-        if (!answer) return sim::Failure(answer.error());
-        if (answer->responses.empty()) return empty_metadata_error();
-        return admin_verdict(answer->responses.front().error_code,
-                             answer->responses.front().error_message);
+        const auto answer = TRY(ask_controller(fiber, request, versions::kDeleteTopics));
+        if (answer.responses.empty()) return empty_metadata_error();
+        return admin_verdict(answer.responses.front().error_code,
+                             answer.responses.front().error_message);
     });
 }
 
@@ -117,11 +114,10 @@ AdminResult<void> Admin::create_partitions(sim::Fiber& fiber, std::string_view t
     request.topics.push_back(
         {.name = std::string(topic), .count = count, .assignments = std::nullopt});
     return retry(fiber, [&]() -> AdminResult<void> {
-        const auto answer = ask_controller(fiber, request, versions::kCreatePartitions);
-        if (!answer) return sim::Failure(answer.error());
-        if (answer->results.empty()) return empty_metadata_error();
-        return admin_verdict(answer->results.front().error_code,
-                             answer->results.front().error_message);
+        const auto answer = TRY(ask_controller(fiber, request, versions::kCreatePartitions));
+        if (answer.results.empty()) return empty_metadata_error();
+        return admin_verdict(answer.results.front().error_code,
+                             answer.results.front().error_message);
     });
 }
 
@@ -152,27 +148,24 @@ AdminResult<Offset> Admin::delete_records(sim::Fiber& fiber, const TopicPartitio
     request.topics.front().partitions.push_back(
         {.partition_index = partition.partition, .offset = before ? before->value() : -1});
     return retry(fiber, [&]() -> AdminResult<Offset> {
-        const auto answer = ask_leader(fiber, partition, request, versions::kDeleteRecords);
-        if (!answer) return sim::Failure(answer.error());
-        if (answer->topics.empty() || answer->topics.front().partitions.empty()) {
+        const auto answer = TRY(ask_leader(fiber, partition, request, versions::kDeleteRecords));
+        if (answer.topics.empty() || answer.topics.front().partitions.empty()) {
             return empty_metadata_error();
         }
-        const auto& told = answer->topics.front().partitions.front();
+        const auto& told = answer.topics.front().partitions.front();
         if (told.error_code != ErrorCode::kNone) return admin_failure(told.error_code);
         return Offset(told.low_watermark);
     });
 }
 
 AdminResult<Offset> Admin::first_offset(sim::Fiber& fiber, const TopicPartition& partition) {
-    const auto listed = offset_at(fiber, partition, -2);
-    if (!listed) return sim::Failure(listed.error());
-    return listed->offset;
+    const auto listed = TRY(offset_at(fiber, partition, -2));
+    return listed.offset;
 }
 
 AdminResult<Offset> Admin::end_offset(sim::Fiber& fiber, const TopicPartition& partition) {
-    const auto listed = end_with_epoch(fiber, partition);
-    if (!listed) return sim::Failure(listed.error());
-    return listed->offset;
+    const auto listed = TRY(end_with_epoch(fiber, partition));
+    return listed.offset;
 }
 
 AdminResult<ListedOffset> Admin::end_with_epoch(sim::Fiber& fiber,
@@ -187,12 +180,11 @@ AdminResult<ListedOffset> Admin::offset_at(sim::Fiber& fiber, const TopicPartiti
     request.topics.front().partitions.push_back(
         {.partition_index = partition.partition, .timestamp = timestamp});
     return retry(fiber, [&]() -> AdminResult<ListedOffset> {
-        const auto answer = ask_leader(fiber, partition, request, versions::kListOffsets);
-        if (!answer) return sim::Failure(answer.error());
-        if (answer->topics.empty() || answer->topics.front().partitions.empty()) {
+        const auto answer = TRY(ask_leader(fiber, partition, request, versions::kListOffsets));
+        if (answer.topics.empty() || answer.topics.front().partitions.empty()) {
             return empty_metadata_error();
         }
-        const auto& told = answer->topics.front().partitions.front();
+        const auto& told = answer.topics.front().partitions.front();
         if (told.error_code != ErrorCode::kNone) return admin_failure(told.error_code);
         ListedOffset listed{.offset = Offset(told.offset), .leader_epoch = std::nullopt};
         if (told.leader_epoch >= 0) listed.leader_epoch = LeaderEpoch(told.leader_epoch);
@@ -244,11 +236,10 @@ AdminResult<void> Admin::alter_config(sim::Fiber& fiber, ConfigResource resource
                                                  .config_operation = value ? kSet : kDelete,
                                                  .value = std::move(value)});
     return retry(fiber, [&]() -> AdminResult<void> {
-        const auto answer = ask_any(fiber, request, versions::kIncrementalAlterConfigs);
-        if (!answer) return sim::Failure(answer.error());
-        if (answer->responses.empty()) return empty_metadata_error();
-        return admin_verdict(answer->responses.front().error_code,
-                             answer->responses.front().error_message);
+        const auto answer = TRY(ask_any(fiber, request, versions::kIncrementalAlterConfigs));
+        if (answer.responses.empty()) return empty_metadata_error();
+        return admin_verdict(answer.responses.front().error_code,
+                             answer.responses.front().error_message);
     });
 }
 
@@ -281,12 +272,12 @@ AdminResult<void> Admin::reassign(sim::Fiber& fiber, const TopicPartition& parti
     asked.partition_index = partition.partition;
     if (replicas) asked.replicas = on_the_wire(*replicas);
     return retry(fiber, [&]() -> AdminResult<void> {
-        const auto answer = ask_controller(fiber, request, versions::kAlterPartitionReassignments);
-        if (!answer) return sim::Failure(answer.error());
-        if (answer->error_code != ErrorCode::kNone) {
-            return admin_failure(answer->error_code, answer->error_message);
+        const auto answer =
+            TRY(ask_controller(fiber, request, versions::kAlterPartitionReassignments));
+        if (answer.error_code != ErrorCode::kNone) {
+            return admin_failure(answer.error_code, answer.error_message);
         }
-        const auto& topics = answer->responses;
+        const auto& topics = answer.responses;
         if (topics.empty() || topics.front().partitions.empty()) return empty_metadata_error();
         const auto& told = topics.front().partitions.front();
         return admin_verdict(told.error_code, told.error_message);
@@ -309,9 +300,8 @@ AdminResult<void> Admin::unregister_broker(sim::Fiber& fiber, BrokerId broker) {
     }
     const wire::UnregisterBrokerRequest request{.broker_id = broker.value()};
     return retry(fiber, [&]() -> AdminResult<void> {
-        const auto answer = ask_any(fiber, request, versions::kUnregisterBroker);
-        if (!answer) return sim::Failure(answer.error());
-        return admin_verdict(answer->error_code, answer->error_message);
+        const auto answer = TRY(ask_any(fiber, request, versions::kUnregisterBroker));
+        return admin_verdict(answer.error_code, answer.error_message);
     });
 }
 

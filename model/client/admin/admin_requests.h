@@ -77,9 +77,8 @@ AdminResult<typename Request::Response> Admin::ask_controller(sim::Fiber& fiber,
                                                               const Request& request,
                                                               std::int16_t version) {
     if (config_.release == config::Release::k4_4) return ask_any(fiber, request, version);
-    const auto controller = find_controller(fiber);
-    if (!controller) return sim::Failure(controller.error());
-    auto answer = (*controller)->call(fiber, request, version);
+    const auto controller = TRY(find_controller(fiber));
+    auto answer = controller->call(fiber, request, version);
     const auto has_moved = [](wire::ErrorCode code) {
         return code == wire::ErrorCode::kNotController;
     };
@@ -95,9 +94,8 @@ AdminResult<typename Request::Response> Admin::ask_leader(sim::Fiber& fiber,
                                                           const TopicPartition& partition,
                                                           const Request& request,
                                                           std::int16_t version) {
-    const auto known = metadata(fiber, partition.topic);
-    if (!known) return sim::Failure(known.error());
-    for (const auto& told : known->topics.front().partitions) {
+    const auto known = TRY(metadata(fiber, partition.topic));
+    for (const auto& told : known.topics.front().partitions) {
         if (told.partition_index != partition.partition) continue;
         const auto connection = connections_.to(BrokerId(told.leader_id));
         if (!connection) return admin_failure(wire::ErrorCode::kLeaderNotAvailable);

@@ -74,10 +74,9 @@ AdminResult<std::vector<ListedTransaction>> Admin::list_transactions(
     }
     return retry(fiber, [&]() -> AdminResult<Listed> {
         const wire::MetadataRequest no_topics{.allow_auto_topic_creation = false};
-        const auto metadata = ask_any(fiber, no_topics, versions::kMetadata);
-        if (!metadata) return sim::Failure(metadata.error());
+        const auto metadata = TRY(ask_any(fiber, no_topics, versions::kMetadata));
         Listed listed;
-        for (const BrokerId broker : connections_.learn(fiber.process().simulation(), *metadata)) {
+        for (const BrokerId broker : connections_.learn(fiber.process().simulation(), metadata)) {
             const auto answer = connections_.to(broker)->call(fiber, request_for(filter),
                                                               versions::kListTransactions);
             if (!answer) return admin_failure(answer.error());
@@ -115,9 +114,8 @@ AdminResult<std::vector<DescribedTransaction>> Admin::describe_transactions(
     sim::Fiber& fiber, const std::vector<std::string>& transactional_ids) {
     std::vector<DescribedTransaction> transactions;
     for (const std::string& id : transactional_ids) {
-        auto transaction = describe_transaction(fiber, id);
-        if (!transaction) return sim::Failure(transaction.error());
-        transactions.push_back(std::move(*transaction));
+        auto transaction = TRY(describe_transaction(fiber, id));
+        transactions.push_back(std::move(transaction));
     }
     return transactions;
 }
@@ -127,12 +125,12 @@ AdminResult<std::vector<DescribedProducer>> Admin::describe_producers(
     wire::DescribeProducersRequest request;
     request.topics.push_back({.name = partition.topic, .partition_indexes = {partition.partition}});
     return retry(fiber, [&]() -> AdminResult<std::vector<DescribedProducer>> {
-        const auto answer = ask_leader(fiber, partition, request, versions::kDescribeProducers);
-        if (!answer) return sim::Failure(answer.error());
-        if (answer->topics.empty() || answer->topics.front().partitions.empty()) {
+        const auto answer =
+            TRY(ask_leader(fiber, partition, request, versions::kDescribeProducers));
+        if (answer.topics.empty() || answer.topics.front().partitions.empty()) {
             return empty_metadata_error();
         }
-        const auto& told = answer->topics.front().partitions.front();
+        const auto& told = answer.topics.front().partitions.front();
         if (told.error_code != wire::ErrorCode::kNone) {
             return admin_failure(told.error_code, told.error_message);
         }
@@ -152,9 +150,8 @@ AdminResult<void> Admin::abort_transaction(sim::Fiber& fiber,
     marker.coordinator_epoch = transaction.coordinator_epoch;
     marker.topics.push_back({.name = partition.topic, .partition_indexes = {partition.partition}});
     return retry(fiber, [&]() -> AdminResult<void> {
-        const auto answer = ask_leader(fiber, partition, request, versions::kWriteTxnMarkers);
-        if (!answer) return sim::Failure(answer.error());
-        return admin_verdict(wire::first_error(*answer));
+        const auto answer = TRY(ask_leader(fiber, partition, request, versions::kWriteTxnMarkers));
+        return admin_verdict(wire::first_error(answer));
     });
 }
 

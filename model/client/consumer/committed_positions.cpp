@@ -42,8 +42,7 @@ sim::Result<CommittedOffsets, wire::ErrorCode> CommittedPositions::fetch(
 
 sim::Result<CommittedOffsets, wire::ErrorCode> CommittedPositions::attempt(
     sim::Fiber& fiber, const std::vector<TopicPartition>& partitions, sim::Deadline deadline) {
-    const auto found = coordinator_.find(fiber, deadline);
-    if (!found) return sim::Failure(found.error());
+    TRY(coordinator_.find(fiber, deadline));
     return fetch_offsets(
         fiber, coordinator_,
         {.partitions = partitions, .require_stable = require_stable_, .member = identity()},

@@ -73,8 +73,7 @@ sim::Result<bool, wire::ErrorCode> CompletedFetch::open_next_batch() {
     if (!batch || (check_crcs_ && !wire::check_crc(*batch))) {
         return sim::Failure(wire::ErrorCode::kCorruptMessage);
     }
-    const auto unpacked = unpack(*batch);
-    if (!unpacked) return sim::Failure(unpacked.error());
+    TRY(unpack(*batch));
     batch_end_ = batch->next_offset();
     batch_epoch_ = batch->leader_epoch();
     rest_ = rest_.slice(batch->size_bytes());

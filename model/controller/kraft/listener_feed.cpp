@@ -23,9 +23,8 @@ sim::Result<CommittedBatch, wire::BatchError> committed(const wire::RecordBatchV
                           .size_bytes = static_cast<std::int64_t>(batch.size_bytes()),
                           .records = {}};
     if (batch.is_control()) return result;
-    auto records = batch.records();
-    if (!records) return sim::Failure(records.error());
-    for (wire::Record& record : *records) {
+    auto records = TRY(batch.records());
+    for (wire::Record& record : records) {
         result.records.push_back(std::move(record.value).value_or(wire::Bytes()));
     }
     return result;
@@ -43,13 +42,11 @@ sim::Result<void, wire::ErrorCode> ListenerFeed::advance(sim::Fiber& fiber, Offs
         if (!loaded) return loaded;
     }
     while (next_ < high_watermark) {
-        const auto bytes = log_.read(fiber, next_, kReadBytes);
-        if (!bytes) return sim::Failure(bytes.error());
-        auto batches = decode(bytes->span(), high_watermark);
-        if (!batches) return sim::Failure(batches.error());
-        if (batches->empty()) return {};
-        next_ = next(batches->back().last_offset);
-        listener_.on_commit(*batches);
+        const auto bytes = TRY(log_.read(fiber, next_, kReadBytes));
+        auto batches = TRY(decode(bytes.span(), high_watermark));
+        if (batches.empty()) return {};
+        next_ = next(batches.back().last_offset);
+        listener_.on_commit(batches);
     }
     return {};
 }
@@ -57,9 +54,8 @@ sim::Result<void, wire::ErrorCode> ListenerFeed::advance(sim::Fiber& fiber, Offs
 sim::Result<void, wire::ErrorCode> ListenerFeed::load_snapshot(sim::Fiber& fiber,
                                                                const LogPosition& id,
                                                                const Context& context) {
-    const auto file = log_.snapshots().read(fiber, id);
-    if (!file) return sim::Failure(file.error());
-    const auto contents = decode_snapshot(id, file->span());
+    const auto file = TRY(log_.snapshots().read(fiber, id));
+    const auto contents = decode_snapshot(id, file.span());
     if (!contents) return sim::Failure(wire::ErrorCode::kCorruptMessage);
     context.incarnation.emit(
         KraftSnapshotLoaded{.node = context.node.value(),

@@ -32,26 +32,23 @@ MetadataLog::Result<std::unique_ptr<MetadataLog>> MetadataLog::open(sim::Fiber& 
     const std::string folder = directory.path() + "/" + to_string(metadata_partition());
     const auto made = directory.disk().create_directory(fiber, folder);
     if (!made) return sim::Failure(directory.fail(made.error(), "create " + folder));
-    auto snapshots = SnapshotStore::open(fiber, directory, folder);
-    if (!snapshots) return sim::Failure(snapshots.error());
-    const auto earliest = snapshots->earliest();
-    auto log = log::PartitionLog::open(fiber, directory,
-                                       {.partition = metadata_partition(),
-                                        .topic_id = kMetadataTopicId,
-                                        .config = config_of(options),
-                                        .log_start_offset = earliest ? earliest->offset : Offset(0),
-                                        .high_watermark = earliest ? earliest->offset : Offset(0)});
-    if (!log) return sim::Failure(log.error());
+    auto snapshots = TRY(SnapshotStore::open(fiber, directory, folder));
+    const auto earliest = snapshots.earliest();
+    auto log =
+        TRY(log::PartitionLog::open(fiber, directory,
+                                    {.partition = metadata_partition(),
+                                     .topic_id = kMetadataTopicId,
+                                     .config = config_of(options),
+                                     .log_start_offset = earliest ? earliest->offset : Offset(0),
+                                     .high_watermark = earliest ? earliest->offset : Offset(0)}));
     // Source: Kafka, UnifiedLog.initializeTopicId.
-    if ((*log)->topic_id() != kMetadataTopicId) {
+    if (log->topic_id() != kMetadataTopicId) {
         return sim::Failure(directory.fail(sim::DiskError::kIo, "read the topic id in " + folder));
     }
-    std::unique_ptr<MetadataLog> metadata(new MetadataLog(std::move(*log), std::move(*snapshots)));
+    std::unique_ptr<MetadataLog> metadata(new MetadataLog(std::move(log), std::move(snapshots)));
     // For a snapshot that was fetched completely, but before the log was truncated for it.
-    const auto cut = metadata->truncate_to_latest_snapshot(fiber);
-    if (!cut) return sim::Failure(cut.error());
-    const auto joined = metadata->join_start_to_snapshot(fiber);
-    if (!joined) return sim::Failure(joined.error());
+    TRY(metadata->truncate_to_latest_snapshot(fiber));
+    TRY(metadata->join_start_to_snapshot(fiber));
     return metadata;
 }
 
@@ -61,8 +58,7 @@ MetadataLog::Result<void> MetadataLog::join_start_to_snapshot(sim::Fiber& fiber)
         if (id.offset < start()) continue;
         const LogPosition first = id;
         update_high_watermark(first.offset);
-        const auto moved = begin_at(fiber, first);
-        if (!moved) return sim::Failure(moved.error());
+        TRY(begin_at(fiber, first));
         return snapshots_.remove_below(fiber, start());
     }
     return sim::Failure(
@@ -100,16 +96,13 @@ OffsetValidity MetadataLog::validate(Offset fetch_offset, LeaderEpoch last_fetch
 MetadataLog::Result<void> MetadataLog::append_as_leader(sim::Fiber& fiber,
                                                         std::span<const std::byte> batches,
                                                         LeaderEpoch epoch) {
-    const auto appended =
-        log_->append_as_leader(fiber, batches, epoch, log::AppendOrigin::kRaftLeader);
-    if (!appended) return sim::Failure(appended.error());
+    TRY(log_->append_as_leader(fiber, batches, epoch, log::AppendOrigin::kRaftLeader));
     return {};
 }
 
 MetadataLog::Result<void> MetadataLog::append_as_follower(sim::Fiber& fiber,
                                                           std::span<const std::byte> batches) {
-    const auto appended = log_->append_as_follower(fiber, batches);
-    if (!appended) return sim::Failure(appended.error());
+    TRY(log_->append_as_follower(fiber, batches));
     return {};
 }
 
@@ -120,10 +113,9 @@ MetadataLog::Result<void> MetadataLog::flush(sim::Fiber& fiber) {
 
 MetadataLog::Result<wire::Bytes> MetadataLog::read(sim::Fiber& fiber, Offset from,
                                                    std::int32_t bytes_max) {
-    auto data = log_->read(
-        fiber, {.from = from, .max_bytes = bytes_max, .isolation = log::FetchIsolation::kLogEnd});
-    if (!data) return sim::Failure(data.error());
-    return std::move(data->records);
+    auto data = TRY(log_->read(
+        fiber, {.from = from, .max_bytes = bytes_max, .isolation = log::FetchIsolation::kLogEnd}));
+    return std::move(data.records);
 }
 
 Offset MetadataLog::truncation_point(const LogPosition& diverging) const {
@@ -134,8 +126,7 @@ Offset MetadataLog::truncation_point(const LogPosition& diverging) const {
 }
 
 MetadataLog::Result<void> MetadataLog::truncate_to(sim::Fiber& fiber, Offset end) {
-    const auto dropped = log_->truncate_to(fiber, end);
-    if (!dropped) return sim::Failure(dropped.error());
+    TRY(log_->truncate_to(fiber, end));
     return {};
 }
 
@@ -145,11 +136,9 @@ MetadataLog::Result<bool> MetadataLog::truncate_to_latest_snapshot(sim::Fiber& f
     const bool beyond =
         latest->epoch > last_epoch() || (latest->epoch == last_epoch() && latest->offset > end());
     if (!beyond) return false;
-    const auto cut = log_->truncate_fully_and_start_at(fiber, latest->offset);
-    if (!cut) return sim::Failure(cut.error());
+    TRY(log_->truncate_fully_and_start_at(fiber, latest->offset));
     update_high_watermark(latest->offset);
-    const auto removed = snapshots_.remove_below(fiber, latest->offset);
-    if (!removed) return sim::Failure(removed.error());
+    TRY(snapshots_.remove_below(fiber, latest->offset));
     return true;
 }
 
@@ -165,35 +154,28 @@ MetadataLog::Result<void> MetadataLog::apply_retention(sim::Fiber& fiber,
         const bool too_large =
             retention.bytes >= 0 && log_->size_bytes() + snapshots_.total_bytes() > retention.bytes;
         if (!too_large) {
-            const auto expired = is_expired(fiber, oldest->first, retention);
-            if (!expired) return sim::Failure(expired.error());
-            if (!*expired) return {};
+            const auto expired = TRY(is_expired(fiber, oldest->first, retention));
+            if (!expired) return {};
         }
-        const auto moved = begin_at(fiber, next);
-        if (!moved) return sim::Failure(moved.error());
-        if (!*moved) return {};
+        const auto moved = TRY(begin_at(fiber, next));
+        if (!moved) return {};
     }
     return {};
 }
 
 MetadataLog::Result<bool> MetadataLog::begin_at(sim::Fiber& fiber, const LogPosition& snapshot) {
     if (snapshot.offset <= start() || snapshot.offset > log_->high_watermark()) return false;
-    const auto moved =
-        log_->maybe_increment_log_start_offset(fiber, snapshot.offset, LogStartReason::kSnapshot);
-    if (!moved) return sim::Failure(moved.error());
-    const auto deleted = log_->delete_old_segments(fiber);
-    if (!deleted) return sim::Failure(deleted.error());
-    const auto removed = snapshots_.remove_below(fiber, snapshot.offset);
-    if (!removed) return sim::Failure(removed.error());
+    TRY(log_->maybe_increment_log_start_offset(fiber, snapshot.offset, LogStartReason::kSnapshot));
+    TRY(log_->delete_old_segments(fiber));
+    TRY(snapshots_.remove_below(fiber, snapshot.offset));
     return true;
 }
 
 MetadataLog::Result<bool> MetadataLog::is_expired(sim::Fiber& fiber, const LogPosition& snapshot,
                                                   const SnapshotRetention& retention) {
     if (retention.age < sim::Duration::zero()) return false;
-    const auto file = snapshots_.read(fiber, snapshot);
-    if (!file) return sim::Failure(file.error());
-    const auto contents = decode_snapshot(snapshot, file->span());
+    const auto file = TRY(snapshots_.read(fiber, snapshot));
+    const auto contents = decode_snapshot(snapshot, file.span());
     if (!contents) return false;
     const std::int64_t now_ms = log::wall_ms(fiber);
     const auto age =

@@ -13,9 +13,8 @@ sim::Result<PeerResponse, TransportError> ask(sim::Fiber& fiber, BrokerId to, co
                                               Transport& transport, sim::Deadline deadline) {
     return std::visit(
         [&](const auto& request) -> sim::Result<PeerResponse, TransportError> {
-            auto answer = transport.call(fiber, to, request, deadline);
-            if (!answer) return sim::Failure(answer.error());
-            return PeerResponse(std::move(*answer));
+            auto answer = TRY(transport.call(fiber, to, request, deadline));
+            return PeerResponse(std::move(answer));
         },
         question);
 }

@@ -61,12 +61,10 @@ wire::LeaderChangeMessage leader_change(const Membership& node, const VoteTally&
 
 sim::Result<std::unique_ptr<RaftMachine>, wire::ErrorCode> RaftMachine::open(
     sim::Fiber& fiber, log::LogDirectory& directory, RaftOptions options, RaftListener& listener) {
-    auto log = MetadataLog::open(fiber, directory, options);
-    if (!log) return sim::Failure(log.error());
-    auto file = QuorumStateFile::open(fiber, directory, (*log)->folder());
-    if (!file) return sim::Failure(file.error());
-    std::unique_ptr<RaftMachine> machine(new RaftMachine(directory, std::move(options), listener,
-                                                         std::move(*log), std::move(*file)));
+    auto log = TRY(MetadataLog::open(fiber, directory, options));
+    auto file = TRY(QuorumStateFile::open(fiber, directory, log->folder()));
+    std::unique_ptr<RaftMachine> machine(
+        new RaftMachine(directory, std::move(options), listener, std::move(log), std::move(file)));
     machine->start(fiber);
     if (machine->failed()) return sim::Failure(wire::ErrorCode::kKafkaStorageError);
     return machine;
@@ -258,10 +256,9 @@ sim::Result<bool, wire::ErrorCode> RaftMachine::create_snapshot(sim::Fiber& fibe
     const std::int64_t now_ms = log::wall_ms(fiber);
     const std::vector<std::byte> file = encode_snapshot(contents, now_ms, options_.batch_bytes_max);
     const bool is_synced = options_.bug != PlantedBug::kSnapshotNotSynced;
-    const auto stored = log_->snapshots().store(
-        fiber, contents.id, file, {.high_watermark = high_watermark_, .log_end = log_->end()},
-        is_synced ? log::Durability::kSynced : log::Durability::kCached);
-    if (!stored) return sim::Failure(stored.error());
+    TRY(log_->snapshots().store(fiber, contents.id, file,
+                                {.high_watermark = high_watermark_, .log_end = log_->end()},
+                                is_synced ? log::Durability::kSynced : log::Durability::kCached));
     return true;
 }
 

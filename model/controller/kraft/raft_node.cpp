@@ -30,9 +30,8 @@ sim::Result<std::unique_ptr<RaftNode>, ErrorCode> RaftNode::open(sim::Fiber& fib
                                                                  log::LogDirectory& directory,
                                                                  RaftOptions options,
                                                                  RaftListener& listener) {
-    auto machine = RaftMachine::open(fiber, directory, std::move(options), listener);
-    if (!machine) return sim::Failure(machine.error());
-    return std::unique_ptr<RaftNode>(new RaftNode(std::move(*machine), listener));
+    auto machine = TRY(RaftMachine::open(fiber, directory, std::move(options), listener));
+    return std::unique_ptr<RaftNode>(new RaftNode(std::move(machine), listener));
 }
 
 RaftNode::RaftNode(std::unique_ptr<RaftMachine> machine, RaftListener& listener)

@@ -91,9 +91,8 @@ sim::Result<SnapshotContents, BatchError> decode_snapshot(const LogPosition& id,
         .records = {}};
     for (std::size_t n = 1; n + 1 < batches.size(); ++n) {
         if (batches[n].is_control()) continue;
-        auto records = batches[n].records();
-        if (!records) return sim::Failure(records.error());
-        for (wire::Record& record : *records) {
+        auto records = TRY(batches[n].records());
+        for (wire::Record& record : records) {
             contents.records.push_back(std::move(record.value).value_or(wire::Bytes()));
         }
     }

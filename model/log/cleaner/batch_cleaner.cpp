@@ -10,16 +10,15 @@ sim::Result<std::span<const std::byte>, wire::BatchError> BatchCleaner::clean(
     const wire::RecordBatchView& batch) {
     const bool is_unneeded = transactions_.pass(batch);
     const bool goes = is_unneeded && (!batch.is_control() || is_past_horizon(batch));
-    auto reader = wire::RecordReader::open(batch);
-    if (!reader) return sim::Failure(reader.error());
+    auto reader = TRY(wire::RecordReader::open(batch));
     std::vector<wire::RecordView> kept;
     bool ages = is_unneeded && batch.is_control();  // Removed once it is old enough.
-    while (const auto record = reader->next()) {
+    while (const auto record = reader.next()) {
         if (goes || !stays(batch, *record)) continue;
         kept.push_back(*record);
         ages = ages || !record->value;
     }
-    if (reader->error()) return sim::Failure(*reader->error());
+    if (reader.error()) return sim::Failure(*reader.error());
 
     if (kept.empty()) {
         if (!stays_empty(batch)) return std::span<const std::byte>();

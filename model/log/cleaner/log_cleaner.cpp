@@ -24,9 +24,8 @@ DiskResult<CleaningStats> figures_of(sim::Fiber& fiber, const PartitionLog& log)
             .bytes = segment->size(),
             .largest_timestamp_ms = has_time ? largest->timestamp_ms : segment->created_ms()});
         if (!needs_first) continue;
-        const auto first = segment->read_first_timestamp(fiber);
-        if (!first) return sim::Failure(first.error());
-        each.first_timestamp_ms = *first;
+        const auto first = TRY(segment->read_first_timestamp(fiber));
+        each.first_timestamp_ms = first;
     }
     figures.log_start = log.log_start_offset();
     figures.log_end = log.log_end_offset();

@@ -30,9 +30,8 @@ PartitionLog::Result<std::optional<Offset>> LogCleaning::run(sim::Fiber& fiber) 
         return sim::Failure(flushed.error());
     }
     options_.checkpoint_recovery_point(fiber);
-    const auto mapped = build_map(fiber);
-    if (!mapped) return sim::Failure(mapped.error());
-    if (*mapped == Outcome::kLogChanged) return std::nullopt;
+    const auto mapped = TRY(build_map(fiber));
+    if (mapped == Outcome::kLogChanged) return std::nullopt;
     const CleaningRules rules{
         .last_offsets = last_offsets_,
         .producers = log_.producer_states().producers(),
@@ -43,9 +42,8 @@ PartitionLog::Result<std::optional<Offset>> LogCleaning::run(sim::Fiber& fiber) 
     BatchCleaner cleaner(rules);
     add_aborted_from(Offset(0), cleaner.transactions());
     for (const LogSegments& group : groups()) {
-        const auto cleaned = clean_group(fiber, cleaner, group);
-        if (!cleaned) return sim::Failure(cleaned.error());
-        if (*cleaned == Outcome::kLogChanged) return std::nullopt;
+        const auto cleaned = TRY(clean_group(fiber, cleaner, group));
+        if (cleaned == Outcome::kLogChanged) return std::nullopt;
     }
     return last_offsets_.end();
 }
@@ -144,13 +142,12 @@ LogCleaning::Step LogCleaning::clean_group(sim::Fiber& fiber, BatchCleaner& clea
     const auto written = write_cleaned(fiber, cleaner, group, **opened);
     if (written && *written == Outcome::kDone) {
         delay_at(fiber, DelayPoint::kCleanerSwap);
-        const auto replaced = log_.replace_segments(fiber, {.replaced = group,
-                                                            .cleaned = *opened,
-                                                            .truncations = truncations_,
-                                                            .records_before = records_before_,
-                                                            .records_after = records_after_});
-        if (!replaced) return sim::Failure(replaced.error());
-        if (*replaced) return Outcome::kDone;
+        const auto replaced = TRY(log_.replace_segments(fiber, {.replaced = group,
+                                                                .cleaned = *opened,
+                                                                .truncations = truncations_,
+                                                                .records_before = records_before_,
+                                                                .records_after = records_after_}));
+        if (replaced) return Outcome::kDone;
     }
     if (auto gone = (*opened)->unlink(fiber); !gone) return fail(gone.error());
     return written ? Step(Outcome::kLogChanged) : written;

@@ -66,15 +66,14 @@ LogManager::Result<std::shared_ptr<PartitionLog>> LogManager::get_or_create(
         }
         if (same_topic) return sim::Failure(ErrorCode::kKafkaStorageError);
     }
-    const auto directory = place(placement);
-    if (!directory) return sim::Failure(directory.error());
+    const auto directory = TRY(place(placement));
     auto log = PartitionLog::open(
-        fiber, **directory,
+        fiber, *directory,
         {.partition = placement.partition, .topic_id = placement.topic_id, .config = config});
     if (!log) return log;
     logs_.insert_or_assign(placement.partition, *log);
     // The directory may have failed while this fiber waited for the disk.
-    if (!(*directory)->online()) return sim::Failure(ErrorCode::kKafkaStorageError);
+    if (!directory->online()) return sim::Failure(ErrorCode::kKafkaStorageError);
     return log;
 }
 

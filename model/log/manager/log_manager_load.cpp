@@ -81,9 +81,8 @@ DiskResult<void> LogManager::open_directory(sim::Fiber& fiber, LogDirectory& dir
                                             std::vector<CleanShutdown>& marks) {
     sim::Disk& disk = directory.disk();
     if (auto made = disk.create_directory(fiber, directory.path()); !made) return made;
-    const auto text = text_or_nothing(fiber, directory, kMetaPropertiesFile);
-    if (!text) return sim::Failure(text.error());
-    if (text->empty()) {
+    const auto text = TRY(text_or_nothing(fiber, directory, kMetaPropertiesFile));
+    if (text.empty()) {
         auto ids = incarnation_.process()
                        .simulation()
                        .random("directory ids")
@@ -100,14 +99,13 @@ DiskResult<void> LogManager::open_directory(sim::Fiber& fiber, LogDirectory& dir
         if (written) directory.set_id(id);
         return written;
     }
-    const auto properties = read_meta_properties(*text);
+    const auto properties = read_meta_properties(text);
     const bool ours = properties && properties->node_id == options_.broker &&
                       properties->cluster_id == options_.cluster_id;
     if (!ours) return sim::Failure(sim::DiskError::kIo);
 
-    const auto mark_text = text_or_nothing(fiber, directory, kCleanShutdownFile);
-    if (!mark_text) return sim::Failure(mark_text.error());
-    if (const auto mark = read_clean_shutdown(*mark_text)) {
+    const auto mark_text = TRY(text_or_nothing(fiber, directory, kCleanShutdownFile));
+    if (const auto mark = read_clean_shutdown(mark_text)) {
         ledger.marked_clean = true;
         marks.push_back(*mark);
     }
@@ -144,12 +142,10 @@ DiskResult<void> LogManager::load_directory(sim::Fiber& fiber, LogDirectory& dir
     const std::string mark = directory.path() + "/" + std::string(kCleanShutdownFile);
     if (auto gone = unlink_if_there(fiber, disk, mark); !gone) return gone;
     if (auto synced = disk.sync_directory(fiber, directory.path()); !synced) return synced;
-    const auto checkpoints = read_checkpoints(fiber, directory);
-    if (!checkpoints) return sim::Failure(checkpoints.error());
-    const auto names = disk.list(fiber, directory.path());
-    if (!names) return sim::Failure(names.error());
+    const auto checkpoints = TRY(read_checkpoints(fiber, directory));
+    const auto names = TRY(disk.list(fiber, directory.path()));
 
-    for (const std::string& name : *names) {
+    for (const std::string& name : names) {
         const std::string path = directory.path() + "/" + name;
         const auto status = disk.stat(path);
         if (!status || status->kind != sim::PathKind::kDirectory) continue;
@@ -164,9 +160,9 @@ DiskResult<void> LogManager::load_directory(sim::Fiber& fiber, LogDirectory& dir
             .topic_id = {},
             .config = start.config_of ? start.config_of(partition->topic) : options_.default_config,
             .clean_shutdown = ledger.marked_clean,
-            .recovery_point = at_or_zero(checkpoints->recovery_points, *partition),
-            .log_start_offset = at_or_zero(checkpoints->log_starts, *partition),
-            .high_watermark = at_or_zero(checkpoints->high_watermarks, *partition)};
+            .recovery_point = at_or_zero(checkpoints.recovery_points, *partition),
+            .log_start_offset = at_or_zero(checkpoints.log_starts, *partition),
+            .high_watermark = at_or_zero(checkpoints.high_watermarks, *partition)};
         if (auto loaded = load_log(fiber, directory, options, start); !loaded) return loaded;
     }
     ledger.loaded = true;
@@ -177,20 +173,13 @@ DiskResult<LogManager::Checkpoints> LogManager::read_checkpoints(sim::Fiber& fib
                                                                  const LogDirectory& directory) {
     Checkpoints checkpoints;
     const auto read = [&](std::string_view name, OffsetsByPartition& into) -> DiskResult<void> {
-        const auto text = text_or_nothing(fiber, directory, name);
-        if (!text) return sim::Failure(text.error());
-        into = read_offsets(*text).value_or(OffsetsByPartition{});
+        const auto text = TRY(text_or_nothing(fiber, directory, name));
+        into = read_offsets(text).value_or(OffsetsByPartition{});
         return {};
     };
-    if (auto done = read(kRecoveryPointFile, checkpoints.recovery_points); !done) {
-        return sim::Failure(done.error());
-    }
-    if (auto done = read(kLogStartFile, checkpoints.log_starts); !done) {
-        return sim::Failure(done.error());
-    }
-    if (auto done = read(kHighWatermarkFile, checkpoints.high_watermarks); !done) {
-        return sim::Failure(done.error());
-    }
+    TRY(read(kRecoveryPointFile, checkpoints.recovery_points));
+    TRY(read(kLogStartFile, checkpoints.log_starts));
+    TRY(read(kHighWatermarkFile, checkpoints.high_watermarks));
     return checkpoints;
 }
 

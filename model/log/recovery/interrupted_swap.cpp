@@ -69,12 +69,10 @@ private:
     /// Deletes the segments that begin within a cleaned one, which replaced them. Replaced segments
     /// of which no record was left may stay: they are cleaned again.
     DiskResult<void> delete_replaced(sim::Fiber& fiber, Offset base) {
-        auto cleaned = LogSegment::open(fiber, folder_.disk(), folder_.path(), base,
-                                        std::string(LogSegment::kSwapSuffix));
-        if (!cleaned) return sim::Failure(cleaned.error());
-        const auto end = (*cleaned)->read_end(fiber);
-        if (!end) return sim::Failure(end.error());
-        const Offset replaced_end = std::max(end->value_or(base), next(base));
+        auto cleaned = TRY(LogSegment::open(fiber, folder_.disk(), folder_.path(), base,
+                                            std::string(LogSegment::kSwapSuffix)));
+        const auto end = TRY(cleaned->read_end(fiber));
+        const Offset replaced_end = std::max(end.value_or(base), next(base));
         for (const std::string& name : names_) {
             if (!is_of_segment(name)) continue;
             const Offset at = *base_of_file(name);
@@ -100,9 +98,7 @@ DiskResult<std::vector<std::string>> settle_swaps(sim::Fiber& fiber, LogFolder& 
                name.ends_with(LogSegment::kSwapSuffix);
     });
     if (!any) return names;
-    if (auto settled = SwapSettlement(folder, *names).settle(fiber); !settled) {
-        return sim::Failure(settled.error());
-    }
+    TRY(SwapSettlement(folder, *names).settle(fiber));
     return folder.disk().list(fiber, folder.path());
 }
 

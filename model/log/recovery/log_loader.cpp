@@ -28,32 +28,31 @@ std::optional<Offset> base_in_index_name(std::string_view name) {
 }  // namespace
 
 DiskResult<LoadedLog> LogLoader::load(sim::Fiber& fiber) {
-    if (auto loaded = load_files(fiber); !loaded) return sim::Failure(loaded.error());
+    TRY(load_files(fiber));
     log_.created = log_.segments.empty();
     if (log_.created) {
-        if (auto created = create(fiber); !created) return sim::Failure(created.error());
+        TRY(create(fiber));
     }
     // As in Kafka, deleted records come back after a crash, unless their segments are gone or the
     // log start was checkpointed.
     log_.log_start = std::max(options_.log_start_offset, log_.segments.front()->base());
     log_.high_watermark = options_.high_watermark;  // As a hint, for recovery.
-    if (auto recovered = recover(fiber); !recovered) return sim::Failure(recovered.error());
+    TRY(recover(fiber));
     if (log_.log_end < log_.log_start) {
-        if (auto restarted = start_over(fiber); !restarted) return sim::Failure(restarted.error());
+        TRY(start_over(fiber));
     }
     const bool trusted = options_.clean_shutdown && log_.segments_scanned == 0;
     log_.recovery_point = trusted ? log_.log_end : std::min(options_.recovery_point, log_.log_end);
     log_.high_watermark = std::clamp(options_.high_watermark, log_.log_start, log_.log_end);
-    if (auto loaded = load_producers(fiber); !loaded) return sim::Failure(loaded.error());
-    if (auto trimmed = trim_epochs(fiber, trusted); !trimmed) return sim::Failure(trimmed.error());
-    if (auto ready = active().prepare_to_append(fiber); !ready) return sim::Failure(ready.error());
+    TRY(load_producers(fiber));
+    TRY(trim_epochs(fiber, trusted));
+    TRY(active().prepare_to_append(fiber));
     return std::move(log_);
 }
 
 DiskResult<void> LogLoader::create(sim::Fiber& fiber) {
-    auto segment = folder_.open_segment(fiber, options_.log_start_offset, options_.config);
-    if (!segment) return sim::Failure(segment.error());
-    log_.segments.push_back(std::move(*segment));
+    auto segment = TRY(folder_.open_segment(fiber, options_.log_start_offset, options_.config));
+    log_.segments.push_back(std::move(segment));
     return snapshots_.drop_above(fiber, Offset(-1));
 }
 
@@ -70,15 +69,14 @@ DiskResult<void> LogLoader::trim_epochs(sim::Fiber& fiber, bool trusted) {
 // --- Files ---------------------------------------------------------------------------------
 
 DiskResult<void> LogLoader::load_files(sim::Fiber& fiber) {
-    const auto names = settle_swaps(fiber, folder_);
-    if (!names) return sim::Failure(names.error());
+    const auto names = TRY(settle_swaps(fiber, folder_));
     std::set<Offset> bases;
-    for (const std::string& name : *names) {
+    for (const std::string& name : names) {
         if (const auto base = offset_of_file_name(name, ".log")) bases.insert(*base);
         if (const auto offset = offset_of_file_name(name, ".snapshot")) snapshots_.add(*offset);
     }
     bool has_leftovers = false;
-    for (const std::string& name : *names) {
+    for (const std::string& name : names) {
         const auto base = base_in_index_name(name);
         const bool orphan = base && !bases.contains(*base);
         if (!orphan && !is_leftover(name)) continue;
@@ -91,9 +89,8 @@ DiskResult<void> LogLoader::load_files(sim::Fiber& fiber) {
         if (auto synced = folder_.sync(fiber); !synced) return synced;
     }
     for (const Offset base : bases) {
-        auto segment = folder_.open_segment(fiber, base, options_.config);
-        if (!segment) return sim::Failure(segment.error());
-        log_.segments.push_back(std::move(*segment));
+        auto segment = TRY(folder_.open_segment(fiber, base, options_.config));
+        log_.segments.push_back(std::move(segment));
     }
     return load_epochs(fiber);
 }
@@ -114,10 +111,9 @@ DiskResult<void> LogLoader::load_epochs(sim::Fiber& fiber) {
 DiskResult<void> LogLoader::recover(sim::Fiber& fiber) {
     const std::size_t first = first_to_recover();
     if (first < log_.segments.size()) return recover_from(fiber, first);
-    const auto end = active().read_end(fiber);
-    if (!end) return sim::Failure(end.error());
-    if (!*end) return recover_from(fiber, log_.segments.size() - 1);
-    log_.log_end = **end;
+    const auto end = TRY(active().read_end(fiber));
+    if (!end) return recover_from(fiber, log_.segments.size() - 1);
+    log_.log_end = *end;
     return {};
 }
 
@@ -149,9 +145,8 @@ DiskResult<void> LogLoader::recover_from(sim::Fiber& fiber, std::size_t first) {
         const bool lost = base > log_.log_end && base > options_.recovery_point;
         if (lost || base < log_.log_end) return cut_segments_from(fiber, i);
         skip_to(base);
-        const auto whole = recover_segment(fiber, *log_.segments[i]);
-        if (!whole) return sim::Failure(whole.error());
-        if (!*whole) return cut_segments_from(fiber, i + 1);
+        const auto whole = TRY(recover_segment(fiber, *log_.segments[i]));
+        if (!whole) return cut_segments_from(fiber, i + 1);
     }
     return {};
 }
@@ -161,21 +156,16 @@ DiskResult<void> LogLoader::recover_from(sim::Fiber& fiber, std::size_t first) {
 DiskResult<bool> LogLoader::recover_segment(sim::Fiber& fiber, LogSegment& segment) {
     ++log_.segments_scanned;
     const std::int64_t size_before = segment.size();
-    if (auto begun = segment.begin_rebuild(fiber); !begun) return sim::Failure(begun.error());
+    TRY(segment.begin_rebuild(fiber));
     const bool drops_half = options_.config.bug == PlantedBug::kRecoveryDropsHalf;
     const std::int64_t end = drops_half ? size_before / 2 : size_before;
     auto scanner = segment.scan({.begin = 0, .end = end}, kRecoveryChunk);
     while (true) {
-        const auto next = scanner.next(fiber);
-        if (!next) return sim::Failure(next.error());
-        if (!*next || !is_sound(**next)) break;
-        if (auto learnt = learn_from(fiber, **next, scanner.position(), segment); !learnt) {
-            return sim::Failure(learnt.error());
-        }
+        const auto next = TRY(scanner.next(fiber));
+        if (!next || !is_sound(*next)) break;
+        TRY(learn_from(fiber, *next, scanner.position(), segment));
     }
-    if (auto ended = segment.end_rebuild(fiber, scanner.position()); !ended) {
-        return sim::Failure(ended.error());
-    }
+    TRY(segment.end_rebuild(fiber, scanner.position()));
     log_.bytes_cut += size_before - segment.size();
     return segment.size() == size_before;
 }
@@ -240,9 +230,8 @@ DiskResult<void> LogLoader::start_over(sim::Fiber& fiber) {
     log_.epochs.clear();
     log_.producers.clear();
     log_.log_end = log_.log_start;
-    auto segment = folder_.open_segment(fiber, log_.log_start, options_.config);
-    if (!segment) return sim::Failure(segment.error());
-    log_.segments.push_back(std::move(*segment));
+    auto segment = TRY(folder_.open_segment(fiber, log_.log_start, options_.config));
+    log_.segments.push_back(std::move(segment));
     return folder_.sync(fiber);
 }
 
@@ -271,10 +260,9 @@ bool LogLoader::are_producers_in_snapshot() const {
 }
 
 DiskResult<void> LogLoader::rebuild_producers(sim::Fiber& fiber) {
-    auto rebuilt = snapshots_.rebuild(fiber, log_.segments,
-                                      {.end = log_.log_end, .high_watermark = log_.high_watermark});
-    if (!rebuilt) return sim::Failure(rebuilt.error());
-    log_.producers = std::move(*rebuilt);
+    auto rebuilt = TRY(snapshots_.rebuild(
+        fiber, log_.segments, {.end = log_.log_end, .high_watermark = log_.high_watermark}));
+    log_.producers = std::move(rebuilt);
     return {};
 }
 

@@ -42,13 +42,12 @@ Follower::Follower(sim::Fiber& fiber, Member& member, ServerId leader, sim::Conn
 
 Follower::Step Follower::discover(sim::Fiber& fiber) {
     link_.send({.type = PacketType::kFollowerInfo, .epoch = database_.accepted_epoch()});
-    const auto info = receive(fiber);
-    if (!info) return sim::Failure(info.error());
-    if (info->type != PacketType::kLeaderInfo) return sim::Failure(ZabReason::kBadPacket);
-    if (info->epoch < database_.accepted_epoch()) return sim::Failure(ZabReason::kStaleLeader);
+    const auto info = TRY(receive(fiber));
+    if (info.type != PacketType::kLeaderInfo) return sim::Failure(ZabReason::kBadPacket);
+    if (info.epoch < database_.accepted_epoch()) return sim::Failure(ZabReason::kStaleLeader);
 
-    const bool is_new = info->epoch > database_.accepted_epoch();
-    if (is_new) database_.store_accepted_epoch(fiber, info->epoch);
+    const bool is_new = info.epoch > database_.accepted_epoch();
+    if (is_new) database_.store_accepted_epoch(fiber, info.epoch);
     link_.send({.type = PacketType::kAckEpoch,
                 .epoch = is_new ? database_.current_epoch() : kAcceptedBefore,
                 .zxid = database_.last(),

@@ -108,9 +108,8 @@ sim::Result<confirm::Adaptation, LoadError> adapt_chosen(PlanChoice choice) {
     }
     choice.path = plan_path_of(choice.path);
     if (has_session(choice.path)) return sim::Failure(needs_standalone_plan(choice.path));
-    const auto plan = load_plan(choice);
-    if (!plan) return sim::Failure(plan.error());
-    return confirm::adapt(*plan, choice.path, caveat).map_error([](const confirm::Obstacle& why) {
+    const auto plan = TRY(load_plan(choice));
+    return confirm::adapt(plan, choice.path, caveat).map_error([](const confirm::Obstacle& why) {
         const bool is_refused = why.kind == confirm::Obstacle::Kind::kRefused;
         return LoadError{is_refused ? ExitCode::kBadInput : ExitCode::kNothingRan,
                          to_string(why.reasons)};

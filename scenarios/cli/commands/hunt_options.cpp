@@ -244,9 +244,8 @@ sim::Result<HuntOptions, LoadError> hunt_options(const HuntSettings& settings) {
         if (!bug) return sim::Failure(invalid_option(bug.error()));
         choice.bug = *bug;
     }
-    auto source = settings.command.empty() ? plan_source(choice) : application_source(choice);
-    if (!source) return sim::Failure(std::move(source.error()));
-    options.source = std::move(*source);
+    auto source = TRY(settings.command.empty() ? plan_source(choice) : application_source(choice));
+    options.source = std::move(source);
     options.command = command_without_limits(settings, options.seed);
     options.git = build_info().git_revision;
     if (!settings.no_shrink) options.shrink = shrink;

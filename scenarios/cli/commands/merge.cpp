@@ -36,9 +36,8 @@ struct MergeOptions {
 sim::Result<HuntResult, LoadError> read_part(const fs::path& path) {
     std::error_code ignored;
     const fs::path file = fs::is_directory(path, ignored) ? path / kHuntFile : path;
-    const auto text = read_text(file.string());
-    if (!text) return sim::Failure(text.error());
-    auto part = read_hunt_json(*text, file.string());
+    const auto text = TRY(read_text(file.string()));
+    auto part = read_hunt_json(text, file.string());
     if (!part) return sim::Failure(LoadError{ExitCode::kBadInput, std::move(part.error())});
     for (FailureKind& kind : part->kinds) {
         const fs::path here = file.parent_path() / "corpus" / place_in_corpus(kind.failure);

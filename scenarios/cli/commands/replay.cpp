@@ -68,18 +68,16 @@ sim::Result<SavedPlan, LoadError> find_saved_plan(const std::string& path) {
     if (fs::path(saved.plan_path).filename() != kPlanFile) return saved;
     if (auto real = refuse_real_run(saved.folder)) return sim::Failure(std::move(*real));
     if (!fs::exists(verdict, ignored)) return saved;
-    const auto text = read_text(verdict);
-    if (!text) return sim::Failure(text.error());
-    auto summary = reports::read_verdict_json(*text, verdict, checkers::list_caveats());
+    const auto text = TRY(read_text(verdict));
+    auto summary = reports::read_verdict_json(text, verdict, checkers::list_caveats());
     if (!summary) return sim::Failure(LoadError{ExitCode::kBadInput, summary.error()});
     saved.summary = std::move(*summary);
     return saved;
 }
 
 sim::Result<Plan, LoadError> read_saved_plan(const SavedPlan& saved) {
-    const auto text = read_text(saved.plan_path);
-    if (!text) return sim::Failure(text.error());
-    if (!is_plan(*text)) {
+    const auto text = TRY(read_text(saved.plan_path));
+    if (!is_plan(text)) {
         return sim::Failure(LoadError{
             ExitCode::kBadInput, fmt::format("{} is not a plan; run a scenario with: assize run {}",
                                              saved.plan_path, for_shell(saved.plan_path))});

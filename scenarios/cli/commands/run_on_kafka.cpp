@@ -27,27 +27,25 @@ sim::Result<real::KafkaChoice, LoadError> kafka_choice_of(const std::string& on)
 sim::Result<RealRun, LoadError> prepare_real_run(const std::string& on, const Plan& plan,
                                                  const std::string& path,
                                                  const CommonOptions& common) {
-    const auto choice = kafka_choice_of(on);
-    if (!choice) return sim::Failure(choice.error());
+    const auto choice = TRY(kafka_choice_of(on));
     std::vector<std::string> refusals;
     for (const FileError& each : real::refusals_of(plan, path)) refusals.push_back(to_string(each));
     if (!refusals.empty()) {
         return sim::Failure(
             LoadError{ExitCode::kBadInput, fmt::format("{}", fmt::join(refusals, "\n"))});
     }
-    const auto found = find_kafka(on, plan, common);
-    if (!found) return sim::Failure(found.error());
-    const auto run_on_kafka = [kafka = *found, &common](const Plan& given,
-                                                        const std::filesystem::path& folder,
-                                                        RunOptions options) {
+    const auto found = TRY(find_kafka(on, plan, common));
+    const auto run_on_kafka = [kafka = found, &common](const Plan& given,
+                                                       const std::filesystem::path& folder,
+                                                       RunOptions options) {
         say_step(common, fmt::format("starting Kafka {}; the run takes real time", kafka.version));
         RunResult result = real::run_on(given, kafka, folder, std::move(options));
         for (std::string& note : real::notes_on_ignored_settings(given))
             result.notes.push_back(std::move(note));
         return result;
     };
-    return RealRun{.on = to_string(*choice),
-                   .target = {.version = found->version, .java = found->java_version},
+    return RealRun{.on = to_string(choice),
+                   .target = {.version = found.version, .java = found.java_version},
                    .run = run_on_kafka};
 }
 
@@ -63,13 +61,12 @@ bool commits_offsets_by_topic_id(const Plan& plan) {
 
 sim::Result<real::Distribution, LoadError> find_kafka(const std::string& on, const Plan& plan,
                                                       const CommonOptions& common) {
-    const auto choice = kafka_choice_of(on);
-    if (!choice) return sim::Failure(choice.error());
-    auto found = real::find_distribution(*choice, plan.cluster,
+    const auto choice = TRY(kafka_choice_of(on));
+    auto found = real::find_distribution(choice, plan.cluster,
                                          [&](const std::string& step) { say_step(common, step); });
     if (!found) {
         const ExitCode code =
-            real::is_wrong_choice(*choice, plan.cluster) ? ExitCode::kUsage : ExitCode::kInternal;
+            real::is_wrong_choice(choice, plan.cluster) ? ExitCode::kUsage : ExitCode::kInternal;
         return sim::Failure(LoadError{code, found.error()});
     }
     if (!found->is_at_least(4, 4) && commits_offsets_by_topic_id(plan)) {

@@ -36,14 +36,13 @@ struct SweepOptions : PlanOptions {
 
 /// Returns the plan of each run, and sets the commands that repeat them.
 sim::Result<std::vector<Plan>, LoadError> load_swept_plans(Sweep& sweep, const PlanChoice& base) {
-    const auto text = read_scenario_text(base.path);
-    if (!text) return sim::Failure(text.error());
+    const auto text = TRY(read_scenario_text(base.path));
     std::vector<Plan> plans;
     for (SweepRun& run : sweep.runs) {
         const std::vector<std::string> varied = sweep.settings_of(run);
         PlanChoice choice = base;
         choice.settings.insert(choice.settings.end(), varied.begin(), varied.end());
-        auto plan = load_plan(choice, *text);
+        auto plan = load_plan(choice, text);
         if (!plan) {
             std::string& why = plan.error().why;
             for (const std::string& setting : varied) {

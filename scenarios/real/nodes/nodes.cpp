@@ -69,9 +69,8 @@ sim::Result<std::unique_ptr<Nodes>, std::string> Nodes::make(const Distribution&
                                                              const model::ClusterConfig& cluster,
                                                              const std::filesystem::path& folder,
                                                              const std::string& archive_option) {
-    auto reserved = Addresses::reserve(cluster);
-    if (!reserved) return sim::Failure(reserved.error());
-    std::unique_ptr<Nodes> nodes(new Nodes(std::move(*reserved), folder));
+    auto reserved = TRY(Addresses::reserve(cluster));
+    std::unique_ptr<Nodes> nodes(new Nodes(std::move(reserved), folder));
     const Addresses& addresses = nodes->addresses_;
     nodes->stop();  // Removes the data of a run that was killed.
 
@@ -98,9 +97,9 @@ sim::Result<std::unique_ptr<Nodes>, std::string> Nodes::make(const Distribution&
                 [](int) { return sim::Result<void, std::string>(); });
             continue;
         }
-        const auto disk = FormattedDisk::prepare(distribution, cluster, node, settings, folder);
-        if (!disk) return sim::Failure(disk.error());
-        add(node.name(), "kafka.Kafka", settings, std::bind_front(&FormattedDisk::write, *disk));
+        const auto disk =
+            TRY(FormattedDisk::prepare(distribution, cluster, node, settings, folder));
+        add(node.name(), "kafka.Kafka", settings, std::bind_front(&FormattedDisk::write, disk));
     }
     for (std::int32_t server = 1; server <= cluster.zookeepers; ++server) {
         const std::string name = model::zookeeper_name(server);
@@ -117,12 +116,11 @@ sim::Result<std::unique_ptr<Nodes>, std::string> Nodes::make(const Distribution&
 // Starts a cluster of one node and shuts it down. Java then writes the classes that it has loaded.
 sim::Result<void, std::string> Nodes::archive_classes(const Distribution& distribution,
                                                       const std::filesystem::path& folder) {
-    const auto nodes = make(distribution, model::ClusterConfig::combined(1), folder,
-                            fmt::format("-XX:ArchiveClassesAtExit={}", kArchiveOfClasses));
-    if (!nodes) return sim::Failure(nodes.error());
-    NodeProcess& jvm = (*nodes)->node("broker-1");
+    const auto nodes = TRY(make(distribution, model::ClusterConfig::combined(1), folder,
+                                fmt::format("-XX:ArchiveClassesAtExit={}", kArchiveOfClasses)));
+    NodeProcess& jvm = nodes->node("broker-1");
     // There is no proxy, so the node must reach itself directly.
-    const std::string hosts = (*nodes)->addresses().own_address("broker-1") + " broker-1\n";
+    const std::string hosts = nodes->addresses().own_address("broker-1") + " broker-1\n";
     auto done = write_whole_file(folder / "broker-1.hosts", hosts);
     if (done) done = jvm.start();
     if (!done) return done;

@@ -54,12 +54,11 @@ sim::Result<std::unique_ptr<Proxy>, std::string> Proxy::open(RealTimeLoop& loop,
             if (is_zookeeper && source.name == target.name) continue;
             for (const Service service : target.services) {
                 if (is_within_ensemble(service) != is_zookeeper) continue;
-                auto port = serve::ListeningPort::open(
-                    addresses.address_for(source.name, target.name), addresses.port(service));
-                if (!port) return sim::Failure(port.error());
-                auto watch = std::make_unique<RealTimeLoop::Watch>(loop, port->descriptor());
+                auto port = TRY(serve::ListeningPort::open(
+                    addresses.address_for(source.name, target.name), addresses.port(service)));
+                auto watch = std::make_unique<RealTimeLoop::Watch>(loop, port.descriptor());
                 proxy->exits_.push_back(
-                    {source.name, target.name, service, std::move(*port), std::move(watch)});
+                    {source.name, target.name, service, std::move(port), std::move(watch)});
             }
         }
     }

@@ -44,9 +44,7 @@ sim::Result<void, sim::NetworkError> RealSocket::send(sim::Fiber& fiber,
 sim::Result<RealSocket::Bytes, sim::NetworkError> RealSocket::receive(sim::Fiber& fiber,
                                                                       sim::Deadline deadline) {
     if (received_.empty()) {
-        if (const auto more = receive_more(fiber, deadline); !more) {
-            return sim::Failure(more.error());
-        }
+        TRY(receive_more(fiber, deadline));
     }
     return std::exchange(received_, {});
 }

@@ -22,9 +22,8 @@ namespace {
 constexpr std::string_view kFixed = "# fixed\n";
 
 sim::Result<CorpusEntry, std::string> read_corpus_entry(const std::string& path) {
-    const auto text = read_whole_file(path);
-    if (!text) return sim::Failure(text.error());
-    const std::string comment = comment_at_top(*text);
+    const auto text = TRY(read_whole_file(path));
+    const std::string comment = comment_at_top(text);
     auto failure = read_failure(comment);
     if (!failure) {
         return sim::Failure(fmt::format(
@@ -35,7 +34,7 @@ sim::Result<CorpusEntry, std::string> read_corpus_entry(const std::string& path)
                              .plan = {},
                              .failure = std::move(*failure),
                              .is_marked_fixed = comment.find(kFixed) != std::string::npos};
-    if (auto plan = read_plan(*text, path)) {
+    if (auto plan = read_plan(text, path)) {
         corpus_entry.plan = std::move(*plan);
     } else {
         corpus_entry.error = to_string(plan.error());
@@ -87,9 +86,8 @@ sim::Result<std::vector<CorpusEntry>, std::string> read_corpus(const std::string
     }
     std::vector<CorpusEntry> corpus;
     for (const std::string& path : plan_files_in(folder)) {
-        auto corpus_entry = read_corpus_entry(path);
-        if (!corpus_entry) return sim::Failure(corpus_entry.error());
-        corpus.push_back(std::move(*corpus_entry));
+        auto corpus_entry = TRY(read_corpus_entry(path));
+        corpus.push_back(std::move(corpus_entry));
     }
     return corpus;
 }
@@ -112,21 +110,17 @@ sim::Result<std::string, std::string> keep(const std::string& folder, const Plan
     } else if (can_be_expected(failure) && !plan.app) {
         open.expect[failure.property] = checkers::Status::kViolated;
     }
-    if (auto written = write_whole_file(path, commented_plan(open, failure, note)); !written) {
-        return sim::Failure(written.error());
-    }
+    TRY(write_whole_file(path, commented_plan(open, failure, note)));
     return path.string();
 }
 
 sim::Result<void, std::string> mark_fixed(const CorpusEntry& corpus_entry) {
-    const auto text = read_whole_file(corpus_entry.path);
-    if (!text) return sim::Failure(text.error());
+    const auto text = TRY(read_whole_file(corpus_entry.path));
     Plan plan = corpus_entry.plan;
     plan.expect.erase(corpus_entry.failure.property);
     std::erase(plan.expected_caveats, corpus_entry.failure.caveat);
-    return write_whole_file(
-        corpus_entry.path,
-        fmt::format("{}{}\n{}", comment_at_top(*text), kFixed, to_toml(plan, Defaults::kOmitted)));
+    return write_whole_file(corpus_entry.path, fmt::format("{}{}\n{}", comment_at_top(text), kFixed,
+                                                           to_toml(plan, Defaults::kOmitted)));
 }
 
 std::string_view to_string(CorpusStatus corpus_status) {

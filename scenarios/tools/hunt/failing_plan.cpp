@@ -23,9 +23,8 @@ namespace fs = std::filesystem;
 
 sim::Result<Plan, LoadError> read_only_plan(const std::string& path) {
     if (has_session(path)) return sim::Failure(needs_standalone_plan(path));
-    const auto text = read_scenario_text(path);
-    if (!text) return sim::Failure(text.error());
-    if (!is_plan(*text)) {
+    const auto text = TRY(read_scenario_text(path));
+    if (!is_plan(text)) {
         return sim::Failure(
             LoadError{ExitCode::kBadInput,
                       fmt::format("{} is not a plan. Run a scenario first, then give the folder "
@@ -76,14 +75,13 @@ sim::Result<FailingPlan, LoadError> find_failing_plan(const std::string& run_or_
                                                       const AttemptLimits& limits) {
     if (auto real = refuse_real_run(run_or_plan)) return sim::Failure(std::move(*real));
     const std::string path = plan_path_of(run_or_plan);
-    auto plan = read_only_plan(path);
-    if (!plan) return sim::Failure(plan.error());
-    Outcome outcome = run_once(*plan, limits);
+    auto plan = TRY(read_only_plan(path));
+    Outcome outcome = run_once(plan, limits);
     // A plan of a corpus expects the failure that it was kept for.
     std::stable_partition(
         outcome.failures.begin(), outcome.failures.end(), [&](const Failure& failure) {
-            return plan->expect.contains(failure.property) ||
-                   std::ranges::count(plan->expected_caveats, failure.caveat) > 0 ||
+            return plan.expect.contains(failure.property) ||
+                   std::ranges::count(plan.expected_caveats, failure.caveat) > 0 ||
                    limits.caveats.denied.contains(failure.caveat);
         });
     const auto found = std::ranges::find_if(outcome.failures, [&](const Failure& failure) {
@@ -92,7 +90,7 @@ sim::Result<FailingPlan, LoadError> find_failing_plan(const std::string& run_or_
     if (found == outcome.failures.end()) {
         return sim::Failure(no_failure(path, property, outcome));
     }
-    return FailingPlan{.path = path, .plan = std::move(*plan), .failure = *found};
+    return FailingPlan{.path = path, .plan = std::move(plan), .failure = *found};
 }
 
 }  // namespace assize::scenarios

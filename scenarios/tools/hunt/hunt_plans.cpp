@@ -62,14 +62,12 @@ std::optional<LoadError> take(HuntedFile& file, Read read) {
 
 sim::Result<HuntedFile, LoadError> read_hunted(const std::string& path, const HuntChoice& choice) {
     if (has_session(path)) return sim::Failure(needs_standalone_plan(path));
-    auto text = read_scenario_text(path);
-    if (!text) return sim::Failure(text.error());
-    auto brokers = read_broker_file(choice.broker_config);
-    if (!brokers) return sim::Failure(brokers.error());
+    auto text = TRY(read_scenario_text(path));
+    auto brokers = TRY(read_broker_file(choice.broker_config));
     HuntedFile file{.path = path,
-                    .text = std::move(*text),
+                    .text = std::move(text),
                     .settings = choice.settings,
-                    .broker_file = std::move(*brokers)};
+                    .broker_file = std::move(brokers)};
     const auto error =
         is_plan(file.text)
             ? take(file, read_plan(file.text, path, choice.settings, file.broker_file))
@@ -105,17 +103,15 @@ sim::Result<PlanSource, LoadError> plan_source(const HuntChoice& choice) {
                                .broker_config = choice.broker_config,
                                .caveats = choice.caveats,
                                .strict = choice.strict};
-        if (auto drawn = draw_chosen(swarm); !drawn) return sim::Failure(drawn.error());
+        TRY(draw_chosen(swarm));
         return swarm_source(swarm);
     }
     const auto files = std::make_shared<std::vector<HuntedFile>>();
     for (const std::string& path : choice.paths) {
-        auto file = read_hunted(path, choice);
-        if (!file) return sim::Failure(file.error());
-        const auto plan = with_bug(plan_with_seed(*file, 1), choice.bug);
-        if (!plan) return sim::Failure(plan.error());
-        if (plan->app) return sim::Failure(needs_command(path));
-        files->push_back(std::move(*file));
+        auto file = TRY(read_hunted(path, choice));
+        const auto plan = TRY(with_bug(plan_with_seed(file, 1), choice.bug));
+        if (plan.app) return sim::Failure(needs_command(path));
+        files->push_back(std::move(file));
     }
     const auto file_of = [paths = choice.paths](std::uint64_t seed) {
         return paths[seed % paths.size()];

@@ -46,20 +46,18 @@ sim::Result<ExaminedRun, LoadError> examine(const Plan& plan, const std::string&
 sim::Result<ExaminedRun, LoadError> examine(const std::string& path, const CommonOptions& common) {
     std::error_code ignored;
     if (!fs::is_directory(path, ignored)) {
-        auto plan = load_plan({.path = path});
-        if (!plan) return sim::Failure(std::move(plan.error()));
-        return examine(*plan, path, common);
+        auto plan = TRY(load_plan({.path = path}));
+        return examine(plan, path, common);
     }
     const std::string plan_path = (fs::path(path) / kPlanFile).string();
     if (has_session(plan_path)) return sim::Failure(needs_standalone_plan(plan_path));
-    auto plan = load_plan({.path = plan_path});
-    if (!plan) return sim::Failure(std::move(plan.error()));
+    auto plan = TRY(load_plan({.path = plan_path}));
     if (!fs::exists(fs::path(path) / kTraceFile, ignored) && !refuse_real_run(path))
-        return examine(*plan, plan_path, common);
+        return examine(plan, plan_path, common);
     auto saved = read_saved_run(path);
     if (!saved) return sim::Failure(LoadError{ExitCode::kBadInput, std::move(saved.error())});
     return ExaminedRun{.path = path,
-                       .plan = std::move(*plan),
+                       .plan = std::move(plan),
                        .summary = std::move(saved->summary),
                        .log = std::move(saved->log)};
 }

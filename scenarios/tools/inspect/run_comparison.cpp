@@ -109,19 +109,17 @@ std::optional<std::size_t> place_after(const reports::EventLog& log, std::size_t
 
 sim::Result<RunComparison, std::string> compare(ExaminedRun& one, ExaminedRun& other,
                                                 std::size_t rows_most) {
-    const auto difference = find_first_difference(one.log, other.log);
-    if (!difference) return sim::Failure(difference.error());
+    const auto difference = TRY(find_first_difference(one.log, other.log));
     RunComparison comparison{.first_difference = {}, .subjects = leading_subjects(one)};
-    if (!*difference) return comparison;
-    comparison.first_difference = (*difference)->same;
+    if (!difference) return comparison;
+    comparison.first_difference = difference->same;
     if (comparison.subjects.empty()) comparison.subjects = leading_subjects(other);
     for (ExaminedRun* run : {&one, &other}) {
         if (!run->log.outline()) continue;
         auto excerpt =
-            read_events(run->log.origin(), run->summary.verdict,
-                        {.events = {(*difference)->same + 1}, .subjects = comparison.subjects});
-        if (!excerpt) return sim::Failure(excerpt.error());
-        run->log = std::move(excerpt->log);
+            TRY(read_events(run->log.origin(), run->summary.verdict,
+                            {.events = {difference->same + 1}, .subjects = comparison.subjects}));
+        run->log = std::move(excerpt.log);
     }
     ShownRun first(one, comparison, rows_most);
     ShownRun second(other, comparison, rows_most);

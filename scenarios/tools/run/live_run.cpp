@@ -108,9 +108,8 @@ void note_limit(RunResult& result, const std::string& limit) {
 
 sim::Result<reports::EventLog::Origin, std::string> origin_of(const LiveOptions& options) {
     if (!options.trace_file.empty()) return reports::EventLog::Origin{.file = options.trace_file};
-    const auto folder = make_private_folder();
-    if (!folder) return sim::Failure(folder.error());
-    return reports::EventLog::Origin{.file = **folder / kTraceFile, .owner = *folder};
+    const auto folder = TRY(make_private_folder());
+    return reports::EventLog::Origin{.file = *folder / kTraceFile, .owner = folder};
 }
 
 bool is_long(const reports::RunOutline& outline, const Limits& limits) {

@@ -94,9 +94,8 @@ sim::Result<std::string, LoadError> read_scenario_text(const std::string& name_o
 
 sim::Result<BrokerFile, LoadError> read_broker_file(const std::optional<std::string>& path) {
     if (!path) return BrokerFile();
-    const auto text = read_text(*path);
-    if (!text) return sim::Failure(text.error());
-    auto file = read_server_properties(*text, *path);
+    const auto text = TRY(read_text(*path));
+    auto file = read_server_properties(text, *path);
     if (!file) return sim::Failure(bad_input(to_string(file.error())));
     return std::move(*file);
 }
@@ -128,22 +127,20 @@ sim::Result<Plan, LoadError> with_bug(Plan plan, std::optional<model::PlantedBug
 
 sim::Result<Plan, LoadError> load_plan(const PlanChoice& choice, Secrets* secrets) {
     if (choice.path == kSwarmPath) return draw_chosen(choice);
-    const auto text = read_scenario_text(choice.path);
-    if (!text) return sim::Failure(text.error());
-    return load_plan(choice, *text, secrets);
+    const auto text = TRY(read_scenario_text(choice.path));
+    return load_plan(choice, text, secrets);
 }
 
 sim::Result<Plan, LoadError> load_plan(const PlanChoice& choice, std::string_view text,
                                        Secrets* secrets) {
-    const auto broker_file = read_broker_file(choice.broker_config);
-    if (!broker_file) return sim::Failure(broker_file.error());
+    const auto broker_file = TRY(read_broker_file(choice.broker_config));
     if (is_plan(text)) {
-        auto plan = read_plan(text, choice.path, choice.settings, *broker_file, secrets);
+        auto plan = read_plan(text, choice.path, choice.settings, broker_file, secrets);
         if (!plan) return sim::Failure(bad_input(to_string(plan.error())));
         if (choice.seed) plan->seed = *choice.seed;
         return with_bug(std::move(*plan), choice.bug);
     }
-    const auto scenario = read_scenario(text, choice.path, choice.settings, *broker_file, secrets);
+    const auto scenario = read_scenario(text, choice.path, choice.settings, broker_file, secrets);
     if (!scenario) return sim::Failure(bad_input(to_string(scenario.error())));
     return with_bug(plan_of_single_run(*scenario, choice.seed.value_or(scenario->seed)),
                     choice.bug);
@@ -188,9 +185,8 @@ sim::Result<PlanChoice, std::string> choice_of(const PlanOptions& options) {
         }
     }
     if (options.bug) {
-        const auto bug = parse_bug(*options.bug);
-        if (!bug) return sim::Failure(bug.error());
-        choice.bug = *bug;
+        const auto bug = TRY(parse_bug(*options.bug));
+        choice.bug = bug;
     }
     return choice;
 }

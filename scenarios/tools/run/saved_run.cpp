@@ -56,9 +56,8 @@ sim::Result<reports::Excerpt, std::string> read_events_in(const fs::path& folder
     reports::EventLog::Origin origin{.file = folder / kTraceFile};
     const std::string path = (folder / kOutlineFile).string();
     if (std::error_code ignored; fs::exists(path, ignored)) {
-        const auto text = read_whole_file(path);
-        if (!text) return sim::Failure(text.error());
-        auto outline = reports::read_outline_json(*text);
+        const auto text = TRY(read_whole_file(path));
+        auto outline = reports::read_outline_json(text);
         if (!outline) {
             return sim::Failure(
                 fmt::format("{}: {}; run the scenario again", path, outline.error()));
@@ -86,15 +85,12 @@ sim::Result<SavedRun, std::string> read_saved_run(const std::string& folder,
     if (!fs::is_directory(folder, ignored)) return sim::Failure(why_no_folder(folder));
     const fs::path path(folder);
     const std::string verdict = (path / "verdict.json").string();
-    const auto text = read_whole_file(verdict);
-    if (!text) return sim::Failure(text.error());
-    auto summary = reports::read_verdict_json(*text, verdict, checkers::list_caveats());
-    if (!summary) return sim::Failure(std::move(summary.error()));
-    auto excerpt = read_events_in(path, summary->verdict, interest);
-    if (!excerpt) return sim::Failure(std::move(excerpt.error()));
+    const auto text = TRY(read_whole_file(verdict));
+    auto summary = TRY(reports::read_verdict_json(text, verdict, checkers::list_caveats()));
+    auto excerpt = TRY(read_events_in(path, summary.verdict, interest));
     return SavedRun{.folder = folder,
-                    .summary = std::move(*summary),
-                    .log = std::move(excerpt->log),
+                    .summary = std::move(summary),
+                    .log = std::move(excerpt.log),
                     .plan = read_whole_file((path / "plan.toml").string()).value_or("")};
 }
 

@@ -61,11 +61,10 @@ sim::Result<void, LoadError> write_standalone(const serve::StandalonePlan& made,
     const auto written =
         OutputFile::create(path).and_then([&](OutputFile&& output) { return output.write(text); });
     if (!written) return sim::Failure(LoadError{ExitCode::kCannotWrite, written.error()});
-    const auto plan = load_plan({.path = path}, text);
-    if (!plan) return sim::Failure(plan.error());
+    const auto plan = TRY(load_plan({.path = path}, text));
     if (common.quiet) return {};
 
-    const LiveRun alone = run_live(*plan, {.reproduce = "assize run " + for_shell(path)}, common);
+    const LiveRun alone = run_live(plan, {.reproduce = "assize run " + for_shell(path)}, common);
     if (!alone.result.file_errors.empty())
         return sim::Failure(LoadError{ExitCode::kCannotWrite, alone.result.file_errors.front()});
     const std::string now = violations_in(alone.result.verdict);
@@ -122,9 +121,7 @@ sim::Result<LiveRun, LoadError> replay_session(const Plan& plan, const std::stri
     LiveRun again = run_live(*served, options, common);
     if (!*is_whole) again.result.notes.emplace_back("the recording has no end");
     if (as_plan.empty() || again.result.stopped_early || !again.result.has_verdict()) return again;
-    const auto written =
-        write_standalone(standalone_plan(plan, clients), as_plan, again.result.verdict, common);
-    if (!written) return sim::Failure(written.error());
+    TRY(write_standalone(standalone_plan(plan, clients), as_plan, again.result.verdict, common));
     return again;
 }
 

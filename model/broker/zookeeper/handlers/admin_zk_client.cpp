@@ -51,15 +51,13 @@ Decision<CreatedTopic> AdminZkClient::create_topic(const wire::CreateTopicsReque
     znodes::KafkaZkClient& client = broker_.zookeeper->client;
     sim::Random random = random_for(topic.name);
     if (broker_.image().topics.find(topic.name)) return topic_exists(topic.name);
-    auto replicas = place_new_topic(broker_.image(), broker_.config, topic,
-                                    metadata::UnknownBrokers::kAllowed, random);
-    if (!replicas) return sim::Failure(replicas.error());
-    if (replicas->size() > metadata::kNewPartitionsMax) return too_many_partitions();
-    if (auto is_new = check_is_new(topic.name); !is_new) return sim::Failure(is_new.error());
-    auto settings = settings_of_new_topic(broker_.image(), broker_.config, topic);
-    if (!settings) return sim::Failure(settings.error());
+    auto replicas = TRY(place_new_topic(broker_.image(), broker_.config, topic,
+                                        metadata::UnknownBrokers::kAllowed, random));
+    if (replicas.size() > metadata::kNewPartitionsMax) return too_many_partitions();
+    TRY(check_is_new(topic.name));
+    auto settings = TRY(settings_of_new_topic(broker_.image(), broker_.config, topic));
     CreatedTopic created{
-        .id = Uuid(), .replicas = std::move(*replicas), .settings = std::move(*settings)};
+        .id = Uuid(), .replicas = std::move(replicas), .settings = std::move(settings)};
     if (validate_only == ValidateOnly::kYes) return created;
 
     const znodes::Reply configured = client.set_or_create(
@@ -80,9 +78,8 @@ Decision<CreatedTopic> AdminZkClient::create_topic(const wire::CreateTopicsReque
 Decision<void> AdminZkClient::check_is_new(const std::string& topic) {
     if (auto named = metadata::check_topic_name(topic); !named) return named;
     for (const std::string& path : {znodes::delete_topic_path(topic), znodes::topic_path(topic)}) {
-        const auto found = exists(path);
-        if (!found) return sim::Failure(found.error());
-        if (*found) return topic_exists(topic);
+        const auto found = TRY(exists(path));
+        if (found) return topic_exists(topic);
     }
     if (topic.find_first_of("._") == std::string::npos) return {};
     const znodes::Reply all =
@@ -115,15 +112,14 @@ Decision<void> AdminZkClient::add_partitions(const wire::CreatePartitionsRequest
     sim::Random random = random_for(wanted.name);
     const metadata::BrokerIds& first = topic->partitions.front().replicas;
     const auto more =
-        place_more_partitions(broker_.image(), broker_.config,
-                              {.partitions = topic->partitions.size(),
-                               .replication_factor = first.size(),
-                               .first_replica = first.empty() ? BrokerId(0) : first.front()},
-                              wanted, random);
-    if (!more) return sim::Failure(more.error());
-    if (more->size() > metadata::kNewPartitionsMax) return too_many_partitions();
+        TRY(place_more_partitions(broker_.image(), broker_.config,
+                                  {.partitions = topic->partitions.size(),
+                                   .replication_factor = first.size(),
+                                   .first_replica = first.empty() ? BrokerId(0) : first.front()},
+                                  wanted, random));
+    if (more.size() > metadata::kNewPartitionsMax) return too_many_partitions();
     if (validate_only == ValidateOnly::kYes) return {};
-    for (const metadata::BrokerIds& each : *more) topic->partitions.push_back({.replicas = each});
+    for (const metadata::BrokerIds& each : more) topic->partitions.push_back({.replicas = each});
     const znodes::Reply written =
         client.call(fiber_, znodes::Request::set_data(path, znodes::encode_topic(*topic)));
     if (!written.ok()) return zookeeper_failure(written);
@@ -165,9 +161,8 @@ Decision<void> AdminZkClient::write_settings(const metadata::ConfigResource& res
 }
 
 Decision<void> AdminZkClient::check_topic_exists(const std::string& topic) {
-    const auto found = exists(znodes::topic_path(topic));
-    if (!found) return sim::Failure(found.error());
-    if (!*found) return no_such_topic(topic);
+    const auto found = TRY(exists(znodes::topic_path(topic)));
+    if (!found) return no_such_topic(topic);
     return {};
 }
 

@@ -119,10 +119,9 @@ sim::Result<std::vector<std::int64_t>, ErrorCode> old_style_offsets(
     constexpr std::int32_t kFromDebugger = -2;  // Can also query followers.
     if (asked.timestamp < log::kEarliestTimestamp)
         return sim::Failure(ErrorCode::kUnsupportedVersion);
-    const auto partition = broker.replicas.find(topic, asked.partition_index);
-    if (!partition) return sim::Failure(partition.error());
-    const auto& log = (*partition)->log();
-    if (!log || (!(*partition)->is_leader() && replica_id != kFromDebugger))
+    const auto partition = TRY(broker.replicas.find(topic, asked.partition_index));
+    const auto& log = partition->log();
+    if (!log || (!partition->is_leader() && replica_id != kFromDebugger))
         return sim::Failure(ErrorCode::kNotLeaderOrFollower);
     if (asked.max_num_offsets < 0) return sim::Failure(ErrorCode::kUnknownServerError);
 

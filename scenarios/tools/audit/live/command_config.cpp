@@ -62,9 +62,8 @@ public:
             return identify(pem_with_line_feeds(pem), key);
         }
         if (key == "ssl.truststore.location" || key == "ssl.keystore.location") {
-            const auto bytes = read_whole_file(value);
-            if (!bytes) return sim::Failure(bytes.error());
-            return key == "ssl.keystore.location" ? identify(*bytes, value) : trust(*bytes, value);
+            const auto bytes = TRY(read_whole_file(value));
+            return key == "ssl.keystore.location" ? identify(bytes, value) : trust(bytes, value);
         }
         // Java has the names of IANA for ciphers, and librdkafka those of OpenSSL.
         if (key == "ssl.cipher.suites" && value.starts_with("TLS_")) return {};
@@ -97,11 +96,10 @@ private:
     }
 
     Outcome trust(const std::string& bytes, const std::string& name) {
-        auto store = read_key_store(bytes, name, values_["ssl.truststore.password"]);
-        if (!store) return sim::Failure(store.error());
-        store->key = nullptr;
+        auto store = TRY(read_key_store(bytes, name, values_["ssl.truststore.password"]));
+        store.key = nullptr;
         // `ssl.ca.pem` would take only the first certificate.
-        const std::string pem = store->pem();
+        const std::string pem = store.pem();
         std::array<char, 512> error{};
         if (rd_kafka_conf_set_ssl_cert(&conf_, RD_KAFKA_CERT_CA, RD_KAFKA_CERT_ENC_PEM, pem.data(),
                                        pem.size(), error.data(),
@@ -113,11 +111,10 @@ private:
 
     Outcome identify(const std::string& bytes, const std::string& name) {
         const char* password = is_pem(bytes) ? "ssl.key.password" : "ssl.keystore.password";
-        const auto store = read_key_store(bytes, name, values_[password]);
-        if (!store) return sim::Failure(store.error());
-        if (!store->key) return sim::Failure(name + ": it has no private key");
-        if (auto done = set("ssl.key.pem", store->pem()); !done) return done;
-        return set("ssl.certificate.pem", store->pem());
+        const auto store = TRY(read_key_store(bytes, name, values_[password]));
+        if (!store.key) return sim::Failure(name + ": it has no private key");
+        if (auto done = set("ssl.key.pem", store.pem()); !done) return done;
+        return set("ssl.certificate.pem", store.pem());
     }
 
     rd_kafka_conf_t& conf_;
@@ -129,10 +126,9 @@ private:
 sim::Result<void, FileError> apply_command_config(rd_kafka_conf_t& conf, const std::string& path) {
     const auto text = read_whole_file(path);
     if (!text) return sim::Failure(FileError{.path = "--command-config", .message = text.error()});
-    const auto file = read_properties(*text, path);
-    if (!file) return sim::Failure(file.error());
-    CommandConfig config(conf, *file);
-    for (const BrokerFile::Property& each : file->properties) {
+    const auto file = TRY(read_properties(*text, path));
+    CommandConfig config(conf, file);
+    for (const BrokerFile::Property& each : file.properties) {
         if (const auto done = config.apply(each.key); !done) {
             return sim::Failure(
                 FileError{.path = path, .line = each.line, .message = done.error()});

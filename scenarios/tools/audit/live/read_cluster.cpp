@@ -96,24 +96,21 @@ std::map<std::string, Topic> topics_in(const rd_kafka_metadata_t& metadata) {
 sim::Result<void, std::string> read_through(AdminClient& client, Reading& reading) {
     Deployment& deployment = reading.deployment;
     const std::string path = deployment.sources.front().path;
-    const auto metadata = client.metadata();
-    if (!metadata) return sim::Failure(metadata.error());
-    const rd_kafka_metadata_t& all = **metadata;
+    const auto metadata = TRY(client.metadata());
+    const rd_kafka_metadata_t& all = *metadata;
 
     std::set<std::int32_t> ids;
     for (const auto& it : std::span(all.brokers, all.brokers + all.broker_cnt)) ids.insert(it.id);
     std::vector<std::string> names;
     for (const std::int32_t id : ids) names.push_back(std::to_string(id));
-    auto brokers = client.describe(RD_KAFKA_RESOURCE_BROKER, names);
-    if (!brokers) return sim::Failure(brokers.error());
-    if (brokers->empty()) return sim::Failure<std::string>("the cluster names no broker");
+    auto brokers = TRY(client.describe(RD_KAFKA_RESOURCE_BROKER, names));
+    if (brokers.empty()) return sim::Failure<std::string>("the cluster names no broker");
 
     std::map<std::string, Topic> topics = topics_in(all);
     names.clear();
     for (const auto& [name, topic] : topics) names.push_back(name);
-    const auto configs = client.describe(RD_KAFKA_RESOURCE_TOPIC, names);
-    if (!configs) return sim::Failure(configs.error());
-    for (const DescribedConfig& config : *configs) {
+    const auto configs = TRY(client.describe(RD_KAFKA_RESOURCE_TOPIC, names));
+    for (const DescribedConfig& config : configs) {
         auto topic = topics.extract(config.name);
         if (!topic) continue;
         for (const auto& [key, value] : config.own) {
@@ -123,14 +120,14 @@ sim::Result<void, std::string> read_through(AdminClient& client, Reading& readin
     }
     std::ranges::sort(deployment.topics, {}, &Topic::name);
 
-    deployment.version = release_of_broker(brokers->front(), reading);
-    add_brokers_that_are_down(*brokers, reading);
+    deployment.version = release_of_broker(brokers.front(), reading);
+    add_brokers_that_are_down(brokers, reading);
     std::vector<Configuration> nodes;
-    for (const auto& each : *brokers) nodes.push_back(configuration_of_broker(each, path));
+    for (const auto& each : brokers) nodes.push_back(configuration_of_broker(each, path));
     add_nodes(nodes, reading);
     reading.assume(Note::Weight::kLoss,
                    "All nodes have volumes. A running cluster does not report this.");
-    if (!described_value(brokers->front(), "authorizer.class.name").empty()) {
+    if (!described_value(brokers.front(), "authorizer.class.name").empty()) {
         reading.assume(Note::Weight::kLoss,
                        "The user may describe all topics. Topics that ACLs hide are not audited.");
     }
@@ -142,9 +139,7 @@ sim::Result<void, std::string> read_through(AdminClient& client, Reading& readin
 sim::Result<Deployment, FileError> read_cluster(const std::string& bootstrap_servers,
                                                 const std::optional<std::string>& command_config) {
     AdminClient client;
-    if (auto done = client.connect(bootstrap_servers, command_config); !done) {
-        return sim::Failure(done.error());
-    }
+    TRY(client.connect(bootstrap_servers, command_config));
     Reading reading{.deployment = {.sources = {{bootstrap_servers, Format::kLiveCluster}}}};
     if (const auto done = read_through(client, reading); !done) {
         return sim::Failure(

@@ -31,14 +31,13 @@ constexpr std::size_t kMostPropertyLines = 10'000;  // Reading them takes quadra
 
 /// Stops after more than kMostFileBytes, since a device or a pipe may have no end.
 sim::Result<std::string, std::string> read_limited(const std::string& path) {
-    auto file = open_input(path);
-    if (!file) return sim::Failure(file.error());
+    auto file = TRY(open_input(path));
     std::string text;
     std::array<char, 1 << 16> block;
-    while (text.size() <= kMostFileBytes && file->read(block.data(), block.size()).gcount() > 0) {
-        text.append(block.data(), static_cast<std::size_t>(file->gcount()));
+    while (text.size() <= kMostFileBytes && file.read(block.data(), block.size()).gcount() > 0) {
+        text.append(block.data(), static_cast<std::size_t>(file.gcount()));
     }
-    return check_all_read(*file, path).map([&] { return std::move(text); });
+    return check_all_read(file, path).map([&] { return std::move(text); });
 }
 
 struct ParsedFile {

@@ -185,9 +185,7 @@ sim::Result<AuditResult, std::string> Auditor::go() {
         // Rounded up, since no time would be left for each of very many examples.
         const std::int64_t end =
             std::min(kShrinkingUntil, now + (kShrinkingUntil - now) / left + 1);
-        auto written =
-            examples_->write_next(static_cast<std::int64_t>(runs), until(end, step), stop);
-        if (!written) return sim::Failure(std::move(written.error()));
+        TRY(examples_->write_next(static_cast<std::int64_t>(runs), until(end, step), stop));
         // A timeline is worth more than a smaller plan, so shrinking waits for the drawings.
         while (!stop() && examples_->draw() > (left > 1 ? runs_.workers() : 0))
             poll(nullptr, 0, 10);

@@ -76,11 +76,10 @@ sim::Result<SessionSecurity, std::string> SessionSecurity::make(const Plan& serv
                                 ": expected secure listeners in the settings of the whole cluster");
         }
         if (!uses_tls(demands.protocol)) continue;
-        const auto tls = made.tls_of(model::security::listener_settings(config->settings_of_file(),
-                                                                        listener.advertised.name),
-                                     demands, host);
-        if (!tls) return sim::Failure(tls.error());
-        port.tls = *tls;
+        const auto tls = TRY(made.tls_of(model::security::listener_settings(
+                                             config->settings_of_file(), listener.advertised.name),
+                                         demands, host));
+        port.tls = tls;
     }
     if (!made.plan_.clients().has_sasl()) return made;
     for (const UserPlan& user : all_users(made.plan_)) {
@@ -199,8 +198,7 @@ sim::Result<PrivateFolder, std::string> SessionSecurity::write_client_config(
         files[home / "librdkafka.properties"] = librdkafka_properties(native);
     }
     for (const auto& [path, content] : files) {
-        if (auto written = write_whole_file(path, content); !written)
-            return sim::Failure(written.error());
+        TRY(write_whole_file(path, content));
     }
     return made;
 }

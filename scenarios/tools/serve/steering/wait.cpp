@@ -55,9 +55,9 @@ sim::Result<std::shared_ptr<Wait>, FieldError> Wait::read(const WaitJson& reques
         }
         wait->timeout_ = *timeout;
     }
-    auto condition = wait->condition_of(request.contains("until") ? request["until"] : WaitJson());
-    if (!condition) return sim::Failure(std::move(condition.error()));
-    wait->condition_ = std::move(*condition);
+    auto condition =
+        TRY(wait->condition_of(request.contains("until") ? request["until"] : WaitJson()));
+    wait->condition_ = std::move(condition);
     return wait;
 }
 

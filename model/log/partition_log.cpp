@@ -145,7 +145,7 @@ void PartitionLog::set_log_start(Offset start, LogStartReason reason) {
 PartitionLog::Result<bool> PartitionLog::maybe_increment_log_start_offset(sim::Fiber& fiber,
                                                                           Offset start,
                                                                           LogStartReason reason) {
-    TRY(enter(fiber));
+    const auto turn = TRY(enter(fiber));
     if (start > high_watermark_) return sim::Failure(ErrorCode::kOffsetOutOfRange);
     if (start <= log_start_offset_) return false;
     set_log_start(start, reason);
@@ -193,7 +193,7 @@ PartitionLog::Result<void> PartitionLog::flush(sim::Fiber& fiber, Offset offset)
 }
 
 PartitionLog::Result<void> PartitionLog::roll(sim::Fiber& fiber) {
-    TRY(enter(fiber));
+    const auto turn = TRY(enter(fiber));
     if (auto rolled = roll_to(fiber, log_end_offset_); !rolled) {
         return sim::Failure(fail(rolled.error(), "roll"));
     }
@@ -201,7 +201,7 @@ PartitionLog::Result<void> PartitionLog::roll(sim::Fiber& fiber) {
 }
 
 PartitionLog::Result<std::size_t> PartitionLog::remove_expired_producers(sim::Fiber& fiber) {
-    TRY(enter(fiber));
+    const auto turn = TRY(enter(fiber));
     verifications_.remove_expired(wall_ms(fiber), config_.producer_id_expiration);
     const auto expired = producers_.remove_expired(wall_ms(fiber), config_.producer_id_expiration);
     if (expired.empty()) return 0;
@@ -215,7 +215,7 @@ PartitionLog::Result<std::size_t> PartitionLog::remove_expired_producers(sim::Fi
 }
 
 PartitionLog::Result<void> PartitionLog::close(sim::Fiber& fiber) {
-    TRY(enter(fiber));
+    const auto turn = TRY(enter(fiber));
     if (auto saved = save_everything(fiber); !saved) {
         return sim::Failure(fail(saved.error(), "close"));
     }
@@ -242,7 +242,7 @@ DiskResult<void> PartitionLog::save_everything(sim::Fiber& fiber) {
 
 PartitionLog::Result<void> PartitionLog::rename_and_close(sim::Fiber& fiber,
                                                           const std::string& new_path) {
-    TRY(enter(fiber));
+    const auto turn = TRY(enter(fiber));
     directory_.incarnation().emit(
         LogSetAside{
             .broker = directory_.broker().value(), .topic_id = topic_id_text_, .to = new_path},

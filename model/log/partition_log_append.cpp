@@ -64,7 +64,7 @@ sim::Result<void, AppendError> PartitionLog::check_and_stamp_scratch(const Stamp
 
 PartitionLog::Result<AppendInfo> PartitionLog::append_as_follower(
     sim::Fiber& fiber, std::span<const std::byte> records) {
-    TRY(enter(fiber));
+    const auto turn = TRY(enter(fiber));
 
     if (auto sound = split_batches(records, PartialTail::kDrop, *incoming_); !sound) {
         return sim::Failure(ErrorCode::kCorruptMessage);
@@ -92,7 +92,7 @@ PartitionLog::Result<AppendInfo> PartitionLog::append_as_follower(
 
 PartitionLog::Result<void> PartitionLog::assign_epoch(sim::Fiber& fiber, LeaderEpoch epoch,
                                                       Offset start) {
-    TRY(enter(fiber));
+    const auto turn = TRY(enter(fiber));
     if (auto noted = note_epoch(fiber, epoch, start); !noted) {
         return sim::Failure(fail(noted.error(), "write leader epochs"));
     }
@@ -101,7 +101,7 @@ PartitionLog::Result<void> PartitionLog::assign_epoch(sim::Fiber& fiber, LeaderE
 
 PartitionLog::Result<std::optional<VerificationGuard>> PartitionLog::start_verification(
     sim::Fiber& fiber, const TransactionStart& start) {
-    TRY(enter(fiber));
+    const auto turn = TRY(enter(fiber));
     const ProducerState* known = producers_.find(start.producer_id);
     if (known && start.producer_epoch < known->epoch) {
         if (config_.bug == PlantedBug::kNoEpochCheckOnAppend) return std::nullopt;

@@ -33,7 +33,7 @@ std::optional<RetentionReason> PartitionLog::reason_to_delete(const LogSegment& 
 }
 
 PartitionLog::Result<std::size_t> PartitionLog::delete_old_segments(sim::Fiber& fiber) {
-    TRY(enter(fiber));
+    const auto turn = TRY(enter(fiber));
     std::size_t deleted = 0;
     while (true) {
         LogSegment& first = *segments_.front();

@@ -26,7 +26,7 @@ private:
 };
 
 PartitionLog::Result<RecordCount> PartitionLog::truncate_to(sim::Fiber& fiber, Offset end) {
-    TRY(enter(fiber));
+    const auto turn = TRY(enter(fiber));
     if (end >= log_end_offset_) {
         if (!epochs_.truncate_from_end(end)) return RecordCount(0);
         if (auto written = write_epochs(fiber); !written) {
@@ -44,7 +44,7 @@ PartitionLog::Result<RecordCount> PartitionLog::truncate_to(sim::Fiber& fiber, O
 
 PartitionLog::Result<void> PartitionLog::truncate_fully_and_start_at(sim::Fiber& fiber,
                                                                      Offset start) {
-    TRY(enter(fiber));
+    const auto turn = TRY(enter(fiber));
     if (auto restarted = restart_at(fiber, start); !restarted) {
         return sim::Failure(fail(restarted.error(), "truncate"));
     }

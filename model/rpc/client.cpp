@@ -32,7 +32,7 @@ sim::Result<sim::Mutex::Guard, RpcError> Client::begin_to_send(sim::Fiber& fiber
 }
 
 sim::Result<void, RpcError> Client::make_ready(sim::Fiber& fiber, sim::Deadline deadline) {
-    TRY(begin_to_send(fiber, deadline));
+    const auto turn = TRY(begin_to_send(fiber, deadline));
     return {};
 }
 

@@ -161,7 +161,7 @@ public:
     sim::Result<PendingResponse<Request>, RpcError> send(
         sim::Fiber& fiber, const Request& request, std::int16_t version,
         sim::Deadline deadline = sim::Deadline::never()) {
-        TRY(begin_to_send(fiber, deadline));
+        const auto turn = TRY(begin_to_send(fiber, deadline));
         return send_on(fiber, link_, request, version, deadline);
     }
 
@@ -170,7 +170,7 @@ public:
     sim::Result<void, RpcError> send_only(sim::Fiber& fiber, const Request& request,
                                           std::int16_t version,
                                           sim::Deadline deadline = sim::Deadline::never()) {
-        TRY(begin_to_send(fiber, deadline));
+        const auto turn = TRY(begin_to_send(fiber, deadline));
         version = usable_version(Request::kApiKey, version);
         const std::shared_ptr<Link> link = link_;
         return link->send_only(fiber, encoded(request, version, next_correlation_id_++),

@@ -15,6 +15,12 @@ option(ASSIZE_BUILD_TESTS "Build the tests and the benchmarks" ${PROJECT_IS_TOP_
 option(ASSIZE_WITH_MPI "Let the ranks of mpirun share one hunt, if Open MPI is installed" ON)
 option(ASSIZE_COVERAGE "Count the lines of model/ that the program executes" OFF)
 
+# These sanitizers have their own allocator, and map much more memory than the program uses.
+if(CMAKE_CXX_FLAGS MATCHES "-fsanitize=[^ ]*(address|thread)")
+  set(ASSIZE_SANITIZED ON)
+  add_compile_definitions(ASSIZE_SANITIZED)
+endif()
+
 list(APPEND CMAKE_MODULE_PATH "${PROJECT_SOURCE_DIR}/cmake")
 include(GNUInstallDirs)
 include(AssizeDependencies)

@@ -14,12 +14,13 @@ add_test(NAME determinism_configures
          WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
 add_test(NAME determinism_builds COMMAND "${CMAKE_COMMAND}" --build "${tree}" --parallel 2 --target
                                          determinism_probe)
-set_tests_properties(determinism_configures PROPERTIES LABELS determinism FIXTURES_SETUP configured)
+set_tests_properties(determinism_configures PROPERTIES LABELS determinism_slow
+                                                       FIXTURES_SETUP configured)
 set_tests_properties(
   determinism_builds
-  PROPERTIES LABELS determinism TIMEOUT 1800 PROCESSORS 2 FIXTURES_REQUIRED configured
+  PROPERTIES LABELS determinism_slow TIMEOUT 1800 PROCESSORS 2 FIXTURES_REQUIRED configured
              FIXTURES_SETUP built)
 
-assize_script_test(determinism SCRIPT determinism_test.py LABEL determinism ARGUMENTS
+assize_script_test(determinism SCRIPT determinism_test.py LABEL determinism_slow ARGUMENTS
                    "$<TARGET_FILE:determinism_probe>" "${tree}/bin/determinism_probe")
 set_tests_properties(determinism PROPERTIES FIXTURES_REQUIRED built)

@@ -1,16 +1,13 @@
 # Fuzz targets: each program defines libFuzzer's LLVMFuzzerTestOneInput.
 #
 # By default they are linked with a main function that replays corpus/<name>, as a normal test. The
-# preset `fuzz` links libFuzzer instead, which searches for new inputs:
-#
-#     cmake --workflow --preset fuzz
-#     build/fuzz/bin/records_fuzz -max_total_time=600 build/fuzz/found tests/fuzz/corpus/records
+# preset `fuzz` links libFuzzer instead, which searches for new inputs (docs/building.md).
 
-# assize_fuzz(NAME SOURCES ... DEPENDS ...)
+# assize_fuzz(NAME LABEL <label> SOURCES ... DEPENDS ...)
 #
 # Adds the program <NAME>_fuzz and the test that replays corpus/<NAME>.
 function(assize_fuzz name)
-  cmake_parse_arguments(PARSE_ARGV 1 arg "" "" "SOURCES;DEPENDS")
+  cmake_parse_arguments(PARSE_ARGV 1 arg "" "LABEL" "SOURCES;DEPENDS")
   add_executable(${name}_fuzz ${arg_SOURCES})
   assize_hold_to_house_rules(${name}_fuzz)
   target_include_directories(${name}_fuzz PRIVATE "${PROJECT_SOURCE_DIR}")
@@ -25,18 +22,18 @@ function(assize_fuzz name)
     target_sources(${name}_fuzz PRIVATE replay.cpp)
     add_test(NAME ${name}_fuzz COMMAND ${name}_fuzz "${corpus}")
   endif()
-  set_tests_properties(${name}_fuzz PROPERTIES LABELS fuzz TIMEOUT 300)
+  set_tests_properties(${name}_fuzz PROPERTIES LABELS ${arg_LABEL} TIMEOUT ${ASSIZE_TEST_TIMEOUT})
   if(NOT TARGET fuzz_tests)
     add_custom_target(fuzz_tests)
   endif()
   add_dependencies(fuzz_tests ${name}_fuzz)
 endfunction()
 
-assize_fuzz(audit SOURCES audit_fuzz.cpp DEPENDS assize_tools)
-assize_fuzz(control SOURCES control_fuzz.cpp DEPENDS assize_tools
+assize_fuzz(audit LABEL fuzz_slow SOURCES audit_fuzz.cpp DEPENDS assize_tools)
+assize_fuzz(control LABEL fuzz SOURCES control_fuzz.cpp DEPENDS assize_tools
             nlohmann_json::nlohmann_json)
-assize_fuzz(gateway SOURCES gateway_fuzz.cpp DEPENDS assize_tools)
-assize_fuzz(jute SOURCES jute_fuzz.cpp DEPENDS assize::model)
-assize_fuzz(login SOURCES login_fuzz.cpp DEPENDS assize::model)
-assize_fuzz(records SOURCES records_fuzz.cpp DEPENDS assize::model)
-assize_fuzz(wire SOURCES wire_fuzz.cpp DEPENDS assize_all_messages)
+assize_fuzz(gateway LABEL fuzz_slow SOURCES gateway_fuzz.cpp DEPENDS assize_tools)
+assize_fuzz(jute LABEL fuzz SOURCES jute_fuzz.cpp DEPENDS assize::model)
+assize_fuzz(login LABEL fuzz SOURCES login_fuzz.cpp DEPENDS assize::model)
+assize_fuzz(records LABEL fuzz SOURCES records_fuzz.cpp DEPENDS assize::model)
+assize_fuzz(wire LABEL fuzz SOURCES wire_fuzz.cpp DEPENDS assize_all_messages)

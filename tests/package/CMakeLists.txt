@@ -28,14 +28,14 @@ add_test(NAME package_has_the_program COMMAND "${prefix}/${CMAKE_INSTALL_BINDIR}
 set_tests_properties(package_installs PROPERTIES FIXTURES_SETUP package)
 set(users package_is_usable package_runs_properties package_has_the_program)
 set_tests_properties(${users} PROPERTIES FIXTURES_REQUIRED package)
-set_tests_properties(package_installs ${users} PROPERTIES LABELS house TIMEOUT 300)
+set_tests_properties(package_installs ${users} PROPERTIES LABELS house_slow TIMEOUT 300)
 
 # Other builds are too large for a wheel. These tests and package_installs write the same manual.
 if(CMAKE_BUILD_TYPE STREQUAL "Release")
   set(packages "${CMAKE_CURRENT_BINARY_DIR}/packages")
-  assize_script_test(packages_are_complete SCRIPT packages_test.py LABEL house
+  assize_script_test(packages_are_complete SCRIPT packages_test.py LABEL house_slow
                      ARGUMENTS "${PROJECT_BINARY_DIR}" "${packages}")
-  set_tests_properties(packages_are_complete PROPERTIES FIXTURES_SETUP packages TIMEOUT 900)
+  set_tests_properties(packages_are_complete PROPERTIES FIXTURES_SETUP packages)
   set_tests_properties(package_installs packages_are_complete PROPERTIES RESOURCE_LOCK manual)
 
   add_test(NAME packages_work_in_minimal_roots COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/minimal_roots"

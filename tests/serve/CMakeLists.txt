@@ -9,5 +9,3 @@ assize_script_test(serve_app_hunt SCRIPT app_hunt_test.py LABEL serve ARGUMENTS
                    $<TARGET_FILE:assize>)
 assize_script_test(serve_fixture SCRIPT fixture_test.py LABEL serve ARGUMENTS $<TARGET_FILE:assize>)
 assize_script_test(serve_page SCRIPT page_test.py LABEL serve ARGUMENTS $<TARGET_FILE:assize>)
-set_tests_properties(serve_hostile serve_programs serve_random_sessions serve_secure_programs
-                     PROPERTIES TIMEOUT 900)

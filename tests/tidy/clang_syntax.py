@@ -14,7 +14,7 @@ import subprocess
 import sys
 from pathlib import Path
 
-TARGETS = re.compile(r"/assize_(?:checkers|reports|scenarios|cli)\.dir/")
+TARGETS = re.compile(r"/assize_(?:checkers|reports|scenarios|tools)\.dir/")
 KEPT_OPTIONS = ("-D", "-I", "-W", "-std=")
 
 

@@ -218,6 +218,11 @@ class Build(Tree):
         self.assertEqual(configure, CONFIGURES_TESTS)
         self.assertTrue(build.endswith("--target all"))
 
+    def test_all_adds_the_slow_tests_and_peers_includes_them(self):
+        self.assertEqual(self.run_it("test", "--all", "-L", "slow").stdout,
+                         "ctest --preset all -L slow\n")
+        self.assertEqual(self.run_it("test", "--peers", "--all").stdout, "ctest --preset peers\n")
+
     def test_a_build_folder_gets_tests_when_they_are_wanted_and_keeps_them(self):
         self.run_it("doctor")
         self.calls()

@@ -61,7 +61,7 @@ void set_limits() {
     limit(RLIMIT_CORE, 0);
     limit(RLIMIT_FSIZE, kLogBytes);
     set_handler(SIGXFSZ, SIG_IGN);
-#ifndef __SANITIZE_ADDRESS__  // It maps more than there is.
+#ifndef ASSIZE_SANITIZED  // A sanitizer maps terabytes of shadow memory.
     limit(RLIMIT_DATA, kMemoryBytes);
 #endif
 }

@@ -13,7 +13,6 @@ assize_test(
 assize_script_test(caveats SCRIPT caveats_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>)
 assize_script_test(cli SCRIPT cli_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>)
 assize_script_test(confirm SCRIPT confirm_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>)
-set_tests_properties(confirm PROPERTIES TIMEOUT 900)  # Its runs wait in real time.
 assize_script_test(delays SCRIPT delays_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>)
 assize_script_test(documentation SCRIPT documentation_test.py LABEL cli ARGUMENTS
                    $<TARGET_FILE:assize>)

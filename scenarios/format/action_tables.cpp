@@ -1,11 +1,20 @@
 // The tables of all actions, derived from the keys that they declare in scenarios/plan/faults/.
 
 #include <algorithm>
+#include <array>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <tuple>
 #include <type_traits>
+#include <utility>
 
-#include "scenarios/format/fault_tables.h"
-#include "scenarios/format/member_codecs.h"
 #include "scenarios/format/settings_codec.h"
+#include "scenarios/format/tables.h"
+#include "scenarios/format/units.h"
+#include "scenarios/plan/cluster_mode.h"
+#include "scenarios/plan/event_kinds.h"
+#include "scenarios/plan/plan.h"
 
 namespace assize::scenarios::format {
 
@@ -13,46 +22,17 @@ namespace {
 
 using fault::api_names;
 
-struct ApiCodec {
-    using type = std::string;
+struct ApiCodec : NameCodec<api_names> {
     static std::optional<type> read(ParseContext& context, const Value& value) {
         const std::string* text = value.text();
         if (text && std::ranges::find(api_names(), *text) != api_names().end()) return *text;
-        context.expect(value, "one of Kafka's requests, such as \"Produce\"",
-                       text ? did_you_mean(*text, api_names()) : "");
-        return std::nullopt;
-    }
-    static Value write(const type& api) { return Value::of(api); }
-    static Table schema(Language) {
-        Array all;
-        for (const std::string& name : api_names()) all.push_back(Value::of(name));
-        Table schema;
-        schema.add("enum", Value::of(std::move(all)));
-        return schema;
+        return context.expect(value, "one of Kafka's requests, such as \"Produce\"",
+                              text ? did_you_mean(*text, api_names()) : "");
     }
 };
 
 /// The transactional id of a client in the scenario.
-struct UsedTransactionalIdCodec : TransactionalIdCodec {
-    static std::optional<std::string> read(ParseContext& context, const Value& value) {
-        const auto id = TransactionalIdCodec::read(context, value);
-        if (!id) return std::nullopt;
-        context.validate_later(value.location, [name = *id](const Scenario& scenario) {
-            return validate_transactional_id(name, scenario);
-        });
-        return id;
-    }
-};
-
-template <class Enum, const auto& words>
-struct EnumeratorWords {
-    using type = Enum;
-    static auto all() {
-        std::vector<std::pair<std::string_view, Enum>> pairs;
-        for (const auto word : words) pairs.emplace_back(word, static_cast<Enum>(pairs.size()));
-        return pairs;
-    }
-};
+using UsedTransactionalIdCodec = KnownNameCodec<validate_transactional_id, TransactionalIdCodec>;
 
 /// The codec for each type of key is the return type of its overload.
 struct KeyCodecs {
@@ -81,7 +61,7 @@ struct KeyCodecs {
         return {};
     }
     template <class Enum, const auto& words>
-    static WordCodec<EnumeratorWords<Enum, words>> of(fault::as::Word<Enum, words>) {
+    static WordCodec<Enum, words> of(fault::as::Word<Enum, words>) {
         return {};
     }
     template <class Config>
@@ -92,39 +72,163 @@ struct KeyCodecs {
 
 }  // namespace
 
-// Only actions use this definition: all other structs specialize fields().
-template <class S>
-const std::vector<Field<S>>& fields() {
-    static const auto kFields = [] {
-        std::vector<Field<S>> made;
-        S::keys([&]<auto member, class Type>(fault::Key<member, Type> key) {
-            made.push_back(field<member, decltype(KeyCodecs::of(Type()))>(
-                key.name, key.documentation,
-                key.is_required ? Presence::kRequired : Presence::kOptional));
-        });
-        return made;
-    }();
-    return kFields;
+template <class A>
+requires std::is_same_v<decltype(A::kKind), const FaultKind> Fields<A> fields_of(TableOf<A>) {
+    Fields<A> made;
+    A::keys([&]<auto member, class Type>(fault::Key<member, Type> key) {
+        made.push_back(field<member, decltype(KeyCodecs::of(Type()))>(
+            key.name, key.documentation,
+            key.is_required ? Presence::kRequired : Presence::kOptional));
+    });
+    return made;
 }
 
 template <class A>
 requires std::is_same_v<decltype(std::declval<A>().errors()), fault::KeyErrors>
-struct StructValidator<A> {
-    static void validate(ParseContext& context, const Value& value, A& action) {
-        for (const fault::KeyError& error : action.errors()) {
-            context.refuse(location_of(value, error.key), error.message);
-        }
+void validate_table(ParseContext& context, const Value& value, A& action) {
+    for (const fault::KeyError& error : action.errors()) {
+        context.refuse(location_of(value, error.key), error.message);
     }
+}
+
+// --- Disk faults.
+
+namespace {
+
+using sim::DiskError;
+using sim::DiskOperation;
+namespace effects = sim::disk_fault;
+
+/// The table of a fault::Disk.
+struct DiskTable {
+    Target target = {};
+    std::string path = "*";
+    sim::DiskOperation operation = sim::DiskOperation::kSync;
+    std::string effect = "fails";
+    std::optional<sim::DiskError> error = std::nullopt;
+    std::optional<sim::Duration> by = std::nullopt;
+    std::optional<std::string> onto = std::nullopt;
+    std::optional<std::uint64_t> nth = std::nullopt;
+    std::optional<sim::Chance> chance = std::nullopt;
 };
+
+WordList effect_names() {
+    WordList names;
+    for (const sim::DiskFaultEffect& each : std::initializer_list<sim::DiskFaultEffect>{
+             effects::Fails{}, effects::LosesPages{}, effects::Lies{},
+             effects::Slow{sim::Duration::zero()}, effects::Stuck{}, effects::RotsBit{},
+             effects::Misdirects{}}) {
+        names.emplace_back(sim::name_of(each));
+    }
+    return names;
+}
+
+sim::DiskFaultEffect effect_of(const DiskTable& disk) {
+    if (disk.effect == "loses_pages") return effects::LosesPages{};
+    if (disk.effect == "lies") return effects::Lies{};
+    if (disk.effect == "slow") return effects::Slow{disk.by.value_or(sim::Duration::zero())};
+    if (disk.effect == "stuck") return effects::Stuck{};
+    if (disk.effect == "rots_bit") return effects::RotsBit{};
+    if (disk.effect == "misdirects") return effects::Misdirects{disk.onto.value_or("")};
+    return effects::Fails{disk.error.value_or(DiskError::kIo)};
+}
+
+}  // namespace
+
+Fields<DiskTable> fields_of(TableOf<DiskTable>) {
+    using D = DiskTable;
+    return {
+        field<&D::target, TargetListCodec>("target", "the node with that disk",
+                                           Presence::kRequired),
+        field<&D::operation, EnumNameCodec<DiskOperation::kSyncDirectory>>(
+            "operation", "the affected operation", Presence::kRequired),
+        field<&D::path, TextCodec>(
+            "path", "the affected files; * matches any text, also slashes; default: *"),
+        field<&D::effect, NameCodec<effect_names>>("effect", "the effect; default: \"fails\""),
+        field<&D::error, EnumNameCodec<DiskError::kDead>>("error",
+                                                          "the returned error; default: \"io\""),
+        field<&D::by, DurationCodec<1'000>>("by", "the additional time of a slow operation"),
+        field<&D::onto, TextCodec>(
+            "onto", "for misdirects: the files written instead; default: the same file"),
+        field<&D::nth, NumberCodec<std::uint64_t, 1, 1'000'000'000>>(
+            "nth", "only the nth operation since the fault began, from 1; default: all"),
+        field<&D::chance, ChanceCodec>("chance",
+                                       "the chance that an operation is affected; default: 100%"),
+    };
+}
+
+void validate_table(ParseContext& context, const Value& value, DiskTable& disk) {
+    const auto only_for = [&](bool given, std::string_view key, std::string_view effect) {
+        if (!given || disk.effect == effect) return;
+        context.refuse(location_of(value, key),
+                       fmt::format("'{}' is only allowed with effect = \"{}\"", key, effect));
+    };
+    only_for(disk.error.has_value(), "error", "fails");
+    only_for(disk.by.has_value(), "by", "slow");
+    only_for(disk.onto.has_value(), "onto", "misdirects");
+    if (disk.effect == "slow" && !disk.by) {
+        context.refuse(value.location, "the key 'by' is missing: the additional time");
+    }
+    if (disk.nth && disk.chance) {
+        context.refuse(location_of(value, "chance"), "'nth' and 'chance' contradict each other");
+    }
+    if (!suits(effect_of(disk), disk.operation)) {
+        context.refuse(location_of(value, "effect"),
+                       fmt::format("the effect '{}' is not possible for the operation '{}'",
+                                   disk.effect, to_string(disk.operation)));
+    }
+}
+
+// --- The actions of a [[fault]].
 
 namespace {
 
 template <class A>
 struct ActionCodec : ShortCodec<A> {};
 template <>
-struct ActionCodec<fault::Disk> : DiskCodec {};
+struct ActionCodec<fault::Disk> : StructCodec<DiskTable> {
+    static std::optional<fault::Disk> read(ParseContext& context, const Value& value) {
+        const auto disk = StructCodec::read(context, value);
+        sim::FaultTiming when = sim::FaultTiming::always();
+        if (disk->nth) when = sim::FaultTiming::nth(*disk->nth);
+        if (disk->chance) when = sim::FaultTiming::by(*disk->chance);
+        return fault::Disk{.target = disk->target,
+                           .fault = {.path = disk->path,
+                                     .operation = disk->operation,
+                                     .when = when,
+                                     .effect = effect_of(*disk)}};
+    }
+
+    static Value write(const fault::Disk& from) {
+        const sim::DiskFault& fault = from.fault;
+        DiskTable disk{.target = from.target,
+                       .path = fault.path,
+                       .operation = fault.operation,
+                       .effect = std::string(sim::name_of(fault.effect))};
+        if (const auto* fails = std::get_if<effects::Fails>(&fault.effect))
+            disk.error = fails->error;
+        if (const auto* slow = std::get_if<effects::Slow>(&fault.effect)) disk.by = slow->by;
+        if (const auto* misdirects = std::get_if<effects::Misdirects>(&fault.effect)) {
+            if (!misdirects->onto.empty()) disk.onto = misdirects->onto;
+        }
+        if (fault.when.only()) {
+            disk.nth = fault.when.only();
+        } else if (fault.when != sim::FaultTiming::always()) {
+            disk.chance = fault.when.chance();
+        }
+        return Value::of(write_fields(disk));
+    }
+};
+/// Has the keys of a [[topic]].
 template <>
-struct ActionCodec<fault::CreateTopic> : CreateTopicCodec {};
+struct ActionCodec<fault::CreateTopic> : ExplicitCodec<TopicPlan> {
+    static std::optional<fault::CreateTopic> read(ParseContext& context, const Value& value) {
+        return fault::CreateTopic{*ExplicitCodec::read(context, value)};
+    }
+    static Value write(const fault::CreateTopic& create) {
+        return ExplicitCodec::write(create.topic);
+    }
+};
 template <class A>
 requires std::is_class_v<decltype(A::table)>
 struct ActionCodec<A> {
@@ -159,18 +263,18 @@ Field<FaultTable> action() {
             if (!mine) return std::nullopt;
             return ActionCodec<A>::write(*mine);
         },
-        .schema = [](Language language) { return ActionCodec<A>::schema(language); },
+        .schema = ActionCodec<A>::schema,
     };
 }
 
 template <class... A>
-std::vector<Field<FaultTable>> actions_in(std::type_identity<std::variant<A...>>) {
+Fields<FaultTable> actions_in(std::type_identity<std::variant<A...>>) {
     return {action<A>()...};
 }
 
 }  // namespace
 
-std::vector<Field<FaultTable>> action_fields() {
+Fields<FaultTable> action_fields() {
     return actions_in(std::type_identity<FaultAction>());
 }
 

@@ -14,23 +14,9 @@ namespace assize::scenarios::format {
 
 namespace {
 
-struct UntilWords {
-    using type = AppUntil;
-    static auto all() {
-        using W = std::pair<std::string_view, type>;
-        return std::array{W{"caught_up", type::kCaughtUp}, W{"exit", type::kExit}};
-    }
-};
+constexpr std::array kUntilWords{"caught_up", "exit"};
 
-struct GuaranteeWords {
-    using type = DeliveryGuarantee;
-    static auto all() {
-        using W = std::pair<std::string_view, type>;
-        return std::array{W{"exactly-once", type::kExactlyOnce},
-                          W{"at-least-once", type::kAtLeastOnce},
-                          W{"at-most-once", type::kAtMostOnce}};
-    }
-};
+constexpr std::array kGuaranteeWords{"exactly-once", "at-least-once", "at-most-once"};
 
 struct IdentityCodec : TextCodec {
     using type = IdentityPlan;
@@ -46,9 +32,8 @@ struct IdentityCodec : TextCodec {
                                     ? ("." + made.name + ".").find("..") != std::string::npos
                                     : part.ends_with(':') && made.name.empty();
         if (known != kParts.end() && !lacks_name) return made;
-        context.expect(value, R"("key", "value", "header:NAME" or "json:FIELD.FIELD")",
-                       lacks_name ? "" : did_you_mean(part, {kParts.begin(), kParts.end()}));
-        return std::nullopt;
+        return context.expect(value, R"("key", "value", "header:NAME" or "json:FIELD.FIELD")",
+                              lacks_name ? "" : did_you_mean(part, {kParts.begin(), kParts.end()}));
     }
     static Value write(const type& identity) {
         return Value::of(std::string(kParts[static_cast<std::size_t>(identity.part)]) +
@@ -57,15 +42,12 @@ struct IdentityCodec : TextCodec {
 };
 
 /// The application may create its topics, so they need no [[topic]].
-struct AppTopicRule {
-    static void validate(ParseContext& context, const Entry& entry) {
-        if (model::metadata::is_valid_topic_name(entry.key) && !entry.key.starts_with("__")) return;
-        context.refuse(entry.location,
-                       fmt::format("expected the name of a topic that is not internal, found '{}'",
-                                   entry.key));
-    }
-    static Table schema(Table of) { return map_schema(std::move(of)); }
-};
+void validate_app_topic(ParseContext& context, const Entry& entry) {
+    if (model::metadata::is_valid_topic_name(entry.key) && !entry.key.starts_with("__")) return;
+    context.refuse(
+        entry.location,
+        fmt::format("expected the name of a topic that is not internal, found '{}'", entry.key));
+}
 
 void validate_identity(ParseContext& context, SourceLocation location, const std::string& topic) {
     context.validate_later(location, [topic](const Scenario& scenario) -> std::string {
@@ -104,24 +86,21 @@ void refuse_with_app(ParseContext& context, SourceLocation location, std::string
 
 }  // namespace
 
-template <>
-const std::vector<Field<DeliveryPlan>>& fields() {
+Fields<DeliveryPlan> fields_of(TableOf<DeliveryPlan>) {
     using D = DeliveryPlan;
-    static const std::vector<Field<D>> kFields{
+    return {
         field<&D::from, TextCodec>(
             "from", "the topic of the inputs; default: the ids that it reports as accepted"),
         field<&D::to, TextCodec>("to", "the topic of the outputs"),
         field<&D::group, TextCodec>(
             "group", "instead of 'to': the group whose records it reports as processed"),
-        field<&D::guarantee, WordCodec<GuaranteeWords>>(
+        field<&D::guarantee, WordCodec<DeliveryGuarantee, kGuaranteeWords>>(
             "guarantee", R"("exactly-once", "at-least-once" or "at-most-once")",
             Presence::kRequired),
     };
-    return kFields;
 }
 
-void StructValidator<DeliveryPlan>::validate(ParseContext& context, const Value& value,
-                                             DeliveryPlan& delivery) {
+void validate_table(ParseContext& context, const Value& value, DeliveryPlan& delivery) {
     if (delivery.to && delivery.group) {
         context.refuse(location_of(value, "group"),
                        "'to' and 'group' contradict each other: a delivery has one output");
@@ -146,29 +125,27 @@ void StructValidator<DeliveryPlan>::validate(ParseContext& context, const Value&
     });
 }
 
-template <>
-const std::vector<Field<AppPlan>>& fields() {
+Fields<AppPlan> fields_of(TableOf<AppPlan>) {
     using A = AppPlan;
-    static const std::vector<Field<A>> kFields{
+    return {
         field<&A::copies, NumberCodec<std::int32_t, 1, kAppCopiesMost>>(
             "copies", "the number of its processes: app-1, app-2 ...; default: 1"),
-        field<&A::until, WordCodec<UntilWords>>(
+        field<&A::until, WordCodec<AppUntil, kUntilWords>>(
             "until",
             R"(the end of the session: "exit" of all copies, or also "caught_up" with the )"
             "producers, which is the default if there are any"),
         field<&A::timeout, DurationCodec<1'000'000'000>>(
             "timeout", "the longest time without progress on a healthy cluster; default: 60s"),
-        field<&A::identity, MapCodec<IdentityCodec, AppTopicRule>>(
+        field<&A::identity, MapCodec<IdentityCodec, validate_app_topic>>(
             "identity",
             R"(by topic, the part that identifies a record: "key", "value", "header:NAME" or )"
             R"("json:FIELD.FIELD")"),
         field<&A::deliveries, ListCodec<ExplicitCodec<DeliveryPlan>>>(
             "delivery", "a promise of the application about its inputs and outputs"),
     };
-    return kFields;
 }
 
-void StructValidator<AppPlan>::validate(ParseContext& context, const Value& value, AppPlan& app) {
+void validate_table(ParseContext& context, const Value& value, AppPlan& app) {
     context.validate_later(value.location, [](const Scenario& scenario) {
         return std::ranges::any_of(names_of_workers(scenario), is_name_of_copy)
                    ? "a [[pipeline]] has the name 'app', which is that of the application"

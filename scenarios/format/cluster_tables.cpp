@@ -1,7 +1,6 @@
 #include <algorithm>
 #include <array>
 
-#include "scenarios/format/features_codec.h"
 #include "scenarios/format/settings_codec.h"
 #include "scenarios/format/tables.h"
 #include "scenarios/plan/cluster_mode.h"
@@ -50,61 +49,32 @@ struct DriftCodec {
     static Table schema(Language language) { return Parts::schema(language); }
 };
 
-struct LayoutWords {
-    using type = Layout;
-    static auto all() {
-        return std::array{std::pair{std::string_view("separate"), Layout::kSeparate},
-                          std::pair{std::string_view("combined"), Layout::kCombined}};
-    }
-};
+constexpr std::array kLayoutWords{"separate", "combined"};
 
-struct ReleaseWords {
-    using type = Release;
-    static auto all() {
-        return std::array{std::pair{std::string_view("3.9"), Release::k3_9},
-                          std::pair{std::string_view("4.4"), Release::k4_4}};
-    }
-};
+constexpr std::array kReleaseWords{"3.9", "4.4"};
 
-struct RoleWords {
-    using type = ProcessRoles;
-    static auto all() {
-        return std::array{
-            std::pair{std::string_view("broker"), ProcessRoles::kBroker},
-            std::pair{std::string_view("controller"), ProcessRoles::kController},
-            std::pair{std::string_view("combined"), ProcessRoles::kBrokerAndController}};
-    }
-};
+constexpr std::array kRoleWords{"broker", "controller", "combined"};
 
 struct EnsembleSizeCodec : NumberCodec<std::int32_t, 0, 5> {
     static std::optional<type> read(ParseContext& context, const Value& value) {
         const std::int64_t* size = value.number();
         if (size && is_ensemble_size(*size)) return static_cast<type>(*size);
-        context.expect(value, "1, 3 or 5 ZooKeeper servers, or 0 for KRaft");
-        return std::nullopt;
+        return context.expect(value, "1, 3 or 5 ZooKeeper servers, or 0 for KRaft");
     }
     static Table schema(Language) {
         Array sizes;
         for (const std::int64_t size : kEnsembleSizes) sizes.push_back(Value::of(size));
-        Table schema;
-        schema.add("enum", Value::of(std::move(sizes)));
-        return schema;
+        return Table().with("enum", Value::of(std::move(sizes)));
     }
 };
 
 /// With the short timeouts the cluster reacts to a fault within seconds instead of half a minute.
 enum class Timeouts : std::uint8_t { kDefault, kShort };
-struct TimeoutWords {
-    using type = Timeouts;
-    static auto all() {
-        return std::array{std::pair{std::string_view("default"), Timeouts::kDefault},
-                          std::pair{std::string_view("short"), Timeouts::kShort}};
-    }
-};
+constexpr std::array kTimeoutWords{"default", "short"};
 
 // Requires that 'zookeepers' and 'config' were read before: the keys of 'config' take precedence.
 void read_timeouts(ParseContext& context, const Value& value, ClusterScenario& cluster) {
-    if (WordCodec<TimeoutWords>::read(context, value) != Timeouts::kShort) return;
+    if (WordCodec<Timeouts, kTimeoutWords>::read(context, value) != Timeouts::kShort) return;
     cluster.config.insert({{"replica.fetch.wait.max.ms", "200"},
                            {"replica.lag.time.max.ms", "2500"},
                            {"replica.socket.timeout.ms", "2000"}});
@@ -129,7 +99,7 @@ Field<ClusterScenario> timeouts_field() {
             .in = In::kScenarios,
             .read = read_timeouts,
             .write = nullptr,  // Plans have the keys in 'config'.
-            .schema = WordCodec<TimeoutWords>::schema};
+            .schema = WordCodec<Timeouts, kTimeoutWords>::schema};
 }
 
 Field<ClusterScenario> written_by(Field<ClusterScenario> made,
@@ -222,7 +192,10 @@ void validate_keys_of_node(ParseContext& context, const Entry& entry) {
 // Nodes start with the settings of the cluster.
 void read_nodes(ParseContext& context, const Value& value, ClusterScenario& cluster) {
     const Table* table = value.table();
-    if (!table) return context.expect(value, "a table of nodes by name");
+    if (!table) {
+        context.expect(value, "a table of nodes by name");
+        return;
+    }
     for (const Entry& each : table->entries) {
         NodeScenario node = base_of(cluster);
         context.node = each.key;
@@ -246,10 +219,9 @@ std::optional<Value> write_nodes(const ClusterScenario& cluster, const ClusterSc
 
 }  // namespace
 
-template <>
-const std::vector<Field<LinkProfile>>& fields() {
+Fields<LinkProfile> fields_of(TableOf<LinkProfile>) {
     using L = LinkProfile;
-    static const std::vector<Field<L>> kFields{
+    return {
         field<&L::latency, LatencyCodec>("latency", "the latency of a message"),
         field<&L::bytes_per_second, BandwidthCodec<1'000'000'000'000>>(
             "bandwidth", "the bandwidth of each direction"),
@@ -262,45 +234,36 @@ const std::vector<Field<LinkProfile>>& fields() {
         field<&L::give_up_after, DurationCodec<1'000>>(
             "give_up_after", "the time until a connection without acknowledgements is aborted"),
     };
-    return kFields;
 }
 
-template <>
-const std::vector<Field<RackLink>>& fields() {
+Fields<RackLink> fields_of(TableOf<RackLink>) {
     using R = RackLink;
-    static const std::vector<Field<R>> kFields{
+    return {
         field<&R::racks, ListCodec<TextCodec, 2>>("racks",
                                                   "it connects any two of these; default: all"),
         field<&R::latency, LatencyCodec>("latency", "the latency of a message, one way"),
         field<&R::bytes_per_second, HostBandwidth>(
             "bandwidth", "the bandwidth between two hosts, in each direction"),
     };
-    return kFields;
 }
 
-template <>
-struct StructValidator<RackLink> {
-    static void validate(ParseContext& context, const Value& value, RackLink& link) {
-        if (!value.table()->find("latency") && !value.table()->find("bandwidth")) {
-            context.refuse(value.location, "a rack_link needs 'latency' or 'bandwidth', or both");
-        }
-        if (context.is_plan()) return;  // It may have lost all hosts of a rack to the shrinker.
-        for (const std::string& rack : link.racks) {
-            context.validate_later(location_of(value, "racks"), [rack](const Scenario& scenario) {
-                return validate_rack(rack, scenario);
-            });
-        }
-        context.validate_later(value.location, [](const Scenario& scenario) -> std::string {
-            if (names_of_racks(scenario).size() > 1) return "";
-            return "a rack_link needs two racks: see the key 'racks' of [cluster]";
-        });
+void validate_table(ParseContext& context, const Value& value, RackLink& link) {
+    if (!value.has("latency") && !value.has("bandwidth")) {
+        context.refuse(value.location, "a rack_link needs 'latency' or 'bandwidth', or both");
     }
-};
+    if (context.is_plan()) return;  // It may have lost all hosts of a rack to the shrinker.
+    for (const std::string& rack : link.racks) {
+        context.validate_later(location_of(value, "racks"), validate_rack, rack);
+    }
+    context.validate_later(value.location, [](const Scenario& scenario) -> std::string {
+        if (names_of_racks(scenario).size() > 1) return "";
+        return "a rack_link needs two racks: see the key 'racks' of [cluster]";
+    });
+}
 
-template <>
-const std::vector<Field<DiskProfile>>& fields() {
+Fields<DiskProfile> fields_of(TableOf<DiskProfile>) {
     using D = DiskProfile;
-    static const std::vector<Field<D>> kFields{
+    return {
         field<&D::capacity_bytes, BytesCodec<1 << 20, kPebibyte>>("capacity", "the capacity"),
         field<&D::read_latency, LatencyCodec>("read",
                                               "the latency of reading data that is not in memory"),
@@ -316,73 +279,59 @@ const std::vector<Field<DiskProfile>>& fields() {
         field<&D::unsynced_page_is_torn, ChanceCodec>(
             "page_torn", "otherwise: the chance that an unsynced page survives in part"),
     };
-    return kFields;
 }
 
-template <>
-struct StructValidator<LinkProfile> {
-    static void validate(ParseContext& context, const Value& value, LinkProfile& link) {
-        if (link.retransmit_first <= link.retransmit_most) return;
-        context.refuse(location_of(value, "retransmit_first"),
-                       "'retransmit_first' is longer than 'retransmit_most'");
-    }
-};
+void validate_table(ParseContext& context, const Value& value, LinkProfile& link) {
+    if (link.retransmit_first <= link.retransmit_most) return;
+    context.refuse(location_of(value, "retransmit_first"),
+                   "'retransmit_first' is longer than 'retransmit_most'");
+}
 
-template <>
-struct StructValidator<DiskProfile> {
-    static void validate(ParseContext& context, const Value& value, DiskProfile& disk) {
-        const auto sum = [](sim::Chance a, sim::Chance b) {
-            return a.per_million() + b.per_million();
-        };
-        if (sum(disk.nothing_unsynced_survives, disk.everything_unsynced_survives) > 1'000'000) {
-            // If one outcome is certain, the chance of the other need not be set to 0.
-            if (disk.nothing_unsynced_survives == sim::Chance::always()) {
-                disk.everything_unsynced_survives = sim::Chance::never();
-            } else if (disk.everything_unsynced_survives == sim::Chance::always()) {
-                disk.nothing_unsynced_survives = sim::Chance::never();
-            } else {
-                context.refuse(location_of(value, "nothing_survives"),
-                               "'nothing_survives' and 'everything_survives' are more than 100%");
-            }
-        }
-        if (sum(disk.unsynced_page_survives, disk.unsynced_page_is_torn) > 1'000'000) {
-            context.refuse(location_of(value, "page_survives"),
-                           "'page_survives' and 'page_torn' are more than 100%");
+void validate_table(ParseContext& context, const Value& value, DiskProfile& disk) {
+    const auto sum = [](sim::Chance a, sim::Chance b) { return a.per_million() + b.per_million(); };
+    if (sum(disk.nothing_unsynced_survives, disk.everything_unsynced_survives) > 1'000'000) {
+        // If one outcome is certain, the chance of the other need not be set to 0.
+        if (disk.nothing_unsynced_survives == sim::Chance::always()) {
+            disk.everything_unsynced_survives = sim::Chance::never();
+        } else if (disk.everything_unsynced_survives == sim::Chance::always()) {
+            disk.nothing_unsynced_survives = sim::Chance::never();
+        } else {
+            context.refuse(location_of(value, "nothing_survives"),
+                           "'nothing_survives' and 'everything_survives' are more than 100%");
         }
     }
-};
+    if (sum(disk.unsynced_page_survives, disk.unsynced_page_is_torn) > 1'000'000) {
+        context.refuse(location_of(value, "page_survives"),
+                       "'page_survives' and 'page_torn' are more than 100%");
+    }
+}
 
-template <>
-const std::vector<Field<CpuProfile>>& fields() {
+Fields<CpuProfile> fields_of(TableOf<CpuProfile>) {
     using C = CpuProfile;
-    static const std::vector<Field<C>> kFields{
+    return {
         field<&C::cores, NumberCodec<std::size_t, 1, 1024>>("cores", "the number of cores"),
         field<&C::per_request, DurationCodec<0, kHour>>("per_request",
                                                         "the CPU time of each request"),
         field<&C::per_kib, DurationCodec<0, kHour>>("per_kib",
                                                     "the CPU time of each KiB of a request"),
     };
-    return kFields;
 }
 
-template <>
-const std::vector<Field<ClockOptions>>& fields() {
+Fields<ClockOptions> fields_of(TableOf<ClockOptions>) {
     using C = ClockOptions;
-    static const std::vector<Field<C>> kFields{
+    return {
         field<&C::wall_at_start, AheadCodec>("ahead", "the initial offset of the wall clock"),
         field<&C::wall_drift, DriftCodec>("wall_drift_ppb",
                                           "the drift of the wall clock in parts per billion"),
         field<&C::monotonic_drift, DriftCodec>("monotonic_drift_ppb",
                                                "the drift of timers in parts per billion"),
     };
-    return kFields;
 }
 
-template <>
-const std::vector<Field<EnsembleConfig>>& fields() {
+Fields<EnsembleConfig> fields_of(TableOf<EnsembleConfig>) {
     using E = EnsembleConfig;
     using Ticks = NumberCodec<std::int32_t, 1, 1000>;
-    static const std::vector<Field<E>> kFields{
+    return {
         field<&E::tick_time, DurationCodec<10'000'000, kHour>>(
             "tick_time", "tickTime; a session lasts from 2 to 20 ticks; default: 2s"),
         field<&E::init_limit, Ticks>(
@@ -398,16 +347,13 @@ const std::vector<Field<EnsembleConfig>>& fields() {
             "commitLogCount: the transactions that a follower may lack without getting a "
             "snapshot; default: 500"),
     };
-    return kFields;
 }
 
-template <>
-const std::vector<Field<NodeScenario>>& fields() {
+Fields<NodeScenario> fields_of(TableOf<NodeScenario>) {
     using N = NodeScenario;
-    static const std::vector<Field<N>> kFields{
-        field<&N::roles, WordCodec<RoleWords>>("roles",
-                                               "the roles of a broker or controller; required",
-                                               Presence::kOptional, In::kPlans),
+    return {
+        field<&N::roles, WordCodec<ProcessRoles, kRoleWords>>(
+            "roles", "the roles of a broker or controller; required", In::kPlans),
         field<&N::rack, TextCodec>("rack", "its rack; for a broker also Kafka's broker.rack"),
         field<&N::config, SettingsCodec<BrokerConfig>>("config", "Kafka's keys for this node only"),
         field_onto<&N::clock>("clock", "its clocks"),
@@ -417,30 +363,26 @@ const std::vector<Field<NodeScenario>>& fields() {
             "bandwidth", "the bandwidth of the network interface, in each direction"),
         field<&N::start_up, StartUp>("start_up", "the startup time of the process"),
     };
-    return kFields;
 }
 
-template <>
-const std::vector<Field<ClusterScenario>>& fields() {
+Fields<ClusterScenario> fields_of(TableOf<ClusterScenario>) {
     using C = ClusterScenario;
-    static const std::vector<Field<C>> kFields{
+    return {
         field<&C::cluster_id, TextCodec>("cluster_id", "Kafka's cluster.id"),
-        field<&C::defaults, WordCodec<ReleaseWords>>(
+        field<&C::defaults, WordCodec<Release, kReleaseWords>>(
             "defaults", "the release whose default values apply, for nodes and clients",
-            Presence::kOptional, In::kScenarios),
+            In::kScenarios),
         field<&C::brokers, NumberCodec<std::int32_t, 1, kBrokersMost>>(
-            "brokers", "the number of brokers: broker-1, broker-2 ...; default: 3",
-            Presence::kOptional, In::kScenarios),
+            "brokers", "the number of brokers: broker-1, broker-2 ...; default: 3", In::kScenarios),
         field<&C::first_broker_id, NumberCodec<std::int32_t, 0, 1>>(
             "first_broker_id", "0: the brokers are broker-0, broker-1 ...; default: 1",
-            Presence::kOptional, In::kScenarios),
+            In::kScenarios),
         field<&C::controllers, NumberCodec<std::int32_t, 1, kControllersMost>>(
             "controllers",
             "the number of controllers: controller-101, controller-102 ...; default: 3",
-            Presence::kOptional, In::kScenarios),
-        field<&C::roles, WordCodec<LayoutWords>>("roles",
-                                                 "\"combined\": each broker is also a controller",
-                                                 Presence::kOptional, In::kScenarios),
+            In::kScenarios),
+        field<&C::roles, WordCodec<Layout, kLayoutWords>>(
+            "roles", "\"combined\": each broker is also a controller", In::kScenarios),
         written_by(
             field<&C::zookeepers, EnsembleSizeCodec>(
                 "zookeepers",
@@ -451,7 +393,7 @@ const std::vector<Field<ClusterScenario>>& fields() {
             "racks",
             "the racks or sites, assigned in turn to the brokers, and likewise to the controllers "
             "or ZooKeeper servers",
-            Presence::kOptional, In::kScenarios),
+            In::kScenarios),
         field<&C::config, SettingsCodec<BrokerConfig>>("config", "Kafka's keys for all nodes"),
         timeouts_field(),
         written_by(field_onto<&C::ensemble>("zookeeper", "the settings of zoo.cfg"),
@@ -486,7 +428,6 @@ const std::vector<Field<ClusterScenario>>& fields() {
                          return map_schema(schema_of_fields<NodeScenario>(language));
                      }},
     };
-    return kFields;
 }
 
 namespace {
@@ -494,13 +435,13 @@ namespace {
 // An option may replace the mode of a file. The keys of the other mode then have no effect.
 void validate_keys_of_mode(ParseContext& context, const Value& value,
                            const ClusterScenario& cluster) {
-    const bool has_mode = value.table()->find("zookeepers") != nullptr;
+    const bool has_mode = value.has("zookeepers");
     const int option_of_mode = has_mode ? location_of(value, "zookeepers").option : 0;
     for (const auto& [key, need] :
          {std::pair{"controllers", ModeNeed::kKraft}, std::pair{"roles", ModeNeed::kKraft},
           std::pair{"zookeeper", ModeNeed::kZooKeeper}}) {
         const SourceLocation location = location_of(value, key);
-        if (!value.table()->find(key) || (option_of_mode > 0 && location.option == 0)) continue;
+        if (!value.has(key) || (option_of_mode > 0 && location.option == 0)) continue;
         std::string wrong = validate_mode(fmt::format("the key '{}'", key), need, cluster);
         if (!wrong.empty()) context.refuse(location, std::move(wrong));
     }
@@ -508,8 +449,7 @@ void validate_keys_of_mode(ParseContext& context, const Value& value,
 
 }  // namespace
 
-void StructValidator<ClusterScenario>::validate(ParseContext& context, const Value& value,
-                                                ClusterScenario& cluster) {
+void validate_table(ParseContext& context, const Value& value, ClusterScenario& cluster) {
     if (context.is_plan() && cluster.nodes.empty()) {
         context.refuse(value.location, "the key 'nodes' is missing: a plan lists all nodes");
     }

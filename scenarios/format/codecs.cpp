@@ -1,26 +1,21 @@
 #include "scenarios/format/codecs.h"
 
+#include <fmt/format.h>
+
+#include <algorithm>
 #include <charconv>
 #include <initializer_list>
 
 #include "scenarios/format/units.h"
+#include "scenarios/plan/suggest.h"
+#include "sim/numbers.h"
 
 namespace assize::scenarios::format {
 
 namespace {
 
-Table any_of(std::initializer_list<Table> schemas) {
-    Array all;
-    for (const Table& each : schemas) all.push_back(Value::of(each));
-    Table schema;
-    schema.add("anyOf", Value::of(std::move(all)));
-    return schema;
-}
-
 Table pattern_schema(std::string_view pattern) {
-    Table schema = schema_of_type("string");
-    schema.add("pattern", Value::of(pattern));
-    return schema;
+    return schema_of_type("string").with("pattern", Value::of(pattern));
 }
 
 std::string bounds_text(std::int64_t least, std::int64_t most) {
@@ -31,44 +26,58 @@ std::string bounds_text(std::int64_t least, std::int64_t most) {
 }  // namespace
 
 Table schema_of_type(std::string_view name) {
-    Table schema;
-    schema.add("type", Value::of(name));
-    return schema;
+    return Table().with("type", Value::of(name));
+}
+
+Table either(Table a, Table b) {
+    return Table().with("anyOf",
+                        Value::of(Array{Value::of(std::move(a)), Value::of(std::move(b))}));
+}
+
+Table object_schema(Table properties, Value others) {
+    return schema_of_type("object")
+        .with("properties", Value::of(std::move(properties)))
+        .with("additionalProperties", std::move(others));
+}
+
+std::optional<std::size_t> read_word(ParseContext& context, const Value& value,
+                                     const WordList& words) {
+    const std::string* text = value.text();
+    const auto found = text ? std::ranges::find(words, *text) : words.end();
+    if (found != words.end()) return static_cast<std::size_t>(found - words.begin());
+    return context.expect(value, fmt::format("one of {}", fmt::join(words, ", ")),
+                          text ? did_you_mean(*text, words) : "");
+}
+
+Table words_schema(const WordList& words) {
+    return Table().with("enum", ListCodec<TextCodec>::write(words));
 }
 
 std::optional<std::string> TextCodec::read(ParseContext& context, const Value& value) {
     if (const std::string* text = value.text()) return *text;
-    context.expect(value, "a text in quotes");
-    return std::nullopt;
+    return context.expect(value, "a text in quotes");
 }
 
 std::optional<std::string> ScalarCodec::read(ParseContext& context, const Value& value) {
     if (const std::string* text = value.text()) return *text;
     if (value.number() || std::holds_alternative<bool>(value.is)) return describe(value);
-    context.expect(value, "a text, a number, true or false");
-    return std::nullopt;
+    return context.expect(value, "a text, a number, true or false");
 }
 
 Table ScalarCodec::schema(Language) {
-    Array types;
-    for (const char* type : {"string", "integer", "boolean"}) types.push_back(Value::of(type));
-    Table schema;
-    schema.add("type", Value::of(std::move(types)));
-    return schema;
+    return Table().with("type", ListCodec<TextCodec>::write({"string", "integer", "boolean"}));
 }
 
 std::optional<bool> FlagCodec::read(ParseContext& context, const Value& value) {
     if (const bool* flag = std::get_if<bool>(&value.is)) return *flag;
-    context.expect(value, "true or false");
-    return std::nullopt;
+    return context.expect(value, "true or false");
 }
 
 std::optional<std::int64_t> read_number(ParseContext& context, const Value& value,
                                         std::int64_t least, std::int64_t most) {
     const std::int64_t* number = value.number();
     if (number && *number >= least && *number <= most) return *number;
-    context.expect(value, fmt::format("a whole number {}", bounds_text(least, most)));
-    return std::nullopt;
+    return context.expect(value, fmt::format("a whole number {}", bounds_text(least, most)));
 }
 
 Table number_schema(std::int64_t least, std::int64_t most) {
@@ -84,14 +93,12 @@ std::optional<std::uint64_t> SeedCodec::read(ParseContext& context, const Value&
     }
     if (const std::string* text = value.text()) {
         const bool hex = text->starts_with("0x");
-        const char* begin = text->data() + (hex ? 2 : 0);
-        const char* end = text->data() + text->size();
-        std::uint64_t seed = 0;
-        const auto [stop, error] = std::from_chars(begin, end, seed, hex ? 16 : 10);
-        if (begin != end && stop == end && error == std::errc()) return seed;
+        const auto seed =
+            sim::parse_number<std::uint64_t>(text->substr(hex ? 2 : 0), hex ? 16 : 10);
+        if (seed) return seed;
     }
-    context.expect(value, "a seed: a whole number from 0 to 2^64 - 1, such as 7 or \"0x5eed\"");
-    return std::nullopt;
+    return context.expect(value,
+                          "a seed: a whole number from 0 to 2^64 - 1, such as 7 or \"0x5eed\"");
 }
 
 Value SeedCodec::write(std::uint64_t seed) {
@@ -102,8 +109,8 @@ Value SeedCodec::write(std::uint64_t seed) {
 }
 
 Table SeedCodec::schema(Language) {
-    return any_of({number_schema(0, std::numeric_limits<std::int64_t>::max()),
-                   pattern_schema("^(0x[0-9a-fA-F]{1,16}|[0-9]{1,20})$")});
+    return either(number_schema(0, std::numeric_limits<std::int64_t>::max()),
+                  pattern_schema("^(0x[0-9a-fA-F]{1,16}|[0-9]{1,20})$"));
 }
 
 // --- Quantities.
@@ -113,14 +120,12 @@ std::optional<sim::Duration> read_duration(ParseContext& context, const Value& v
     const std::string* text = value.text();
     const auto duration = text ? read_duration(*text) : std::nullopt;
     if (!duration) {
-        context.expect(value,
-                       "a duration in quotes with a unit (ns us ms s m h d), such as \"250ms\"");
-        return std::nullopt;
+        return context.expect(
+            value, "a duration in quotes with a unit (ns us ms s m h d), such as \"250ms\"");
     }
     if (*duration < least || *duration > most) {
-        context.expect(value,
-                       fmt::format("a duration from {} to {}", to_text(least), to_text(most)));
-        return std::nullopt;
+        return context.expect(
+            value, fmt::format("a duration from {} to {}", to_text(least), to_text(most)));
     }
     return duration;
 }
@@ -139,13 +144,12 @@ std::optional<std::int64_t> read_bytes(ParseContext& context, const Value& value
     if (const std::int64_t* number = value.number()) bytes = *number;
     if (const std::string* text = value.text()) bytes = read_bytes(*text);
     if (!bytes) {
-        context.expect(value, "a size: a number of bytes, or with a unit such as \"256KiB\"");
-        return std::nullopt;
+        return context.expect(value,
+                              "a size: a number of bytes, or with a unit such as \"256KiB\"");
     }
     if (*bytes < least || *bytes > most) {
-        context.expect(
+        return context.expect(
             value, fmt::format("a size from {} to {}", bytes_to_text(least), bytes_to_text(most)));
-        return std::nullopt;
     }
     return bytes;
 }
@@ -159,9 +163,8 @@ std::optional<std::int64_t> read_bandwidth(ParseContext& context, const Value& v
         bytes = read_bytes(std::string_view(*text).substr(0, text->size() - kPerSecond.size()));
     }
     if (bytes && *bytes >= 1 && *bytes <= most) return bytes;
-    context.expect(value, fmt::format("a bandwidth such as \"100MB/s\", from 1B/s to {}/s",
-                                      decimal_bytes_to_text(most)));
-    return std::nullopt;
+    return context.expect(value, fmt::format("a bandwidth such as \"100MB/s\", from 1B/s to {}/s",
+                                             decimal_bytes_to_text(most)));
 }
 
 Value write_bytes(std::int64_t bytes) {
@@ -173,8 +176,8 @@ Value write_bandwidth(std::int64_t bytes_per_second) {
 }
 
 Table bytes_schema() {
-    return any_of({number_schema(0, std::numeric_limits<std::int64_t>::max()),
-                   pattern_schema("^[0-9]+(\\.[0-9]+)? *([kKMGT]?B|[KMGT]iB)?(/s)?$")});
+    return either(number_schema(0, std::numeric_limits<std::int64_t>::max()),
+                  pattern_schema("^[0-9]+(\\.[0-9]+)? *([kKMGT]?B|[KMGT]iB)?(/s)?$"));
 }
 
 std::optional<sim::Chance> ChanceCodec::read(ParseContext& context, const Value& value) {
@@ -199,7 +202,7 @@ Table ChanceCodec::schema(Language) {
     Table number = schema_of_type("number");
     number.add("minimum", Value::of(std::int64_t{0}));
     number.add("maximum", Value::of(std::int64_t{100}));
-    return any_of({number, pattern_schema("^[0-9]+(\\.[0-9]+)?%$")});
+    return either(number, pattern_schema("^[0-9]+(\\.[0-9]+)?%$"));
 }
 
 Table list_schema(Table of, std::size_t least) {
@@ -210,9 +213,7 @@ Table list_schema(Table of, std::size_t least) {
 }
 
 Table map_schema(Table of) {
-    Table schema = schema_of_type("object");
-    schema.add("additionalProperties", Value::of(std::move(of)));
-    return schema;
+    return schema_of_type("object").with("additionalProperties", Value::of(std::move(of)));
 }
 
 }  // namespace assize::scenarios::format

@@ -32,6 +32,10 @@ namespace assize::scenarios::format {
 
 /// Returns {"type": name}.
 Table schema_of_type(std::string_view name);
+/// Returns {"anyOf": [a, b]}.
+Table either(Table a, Table b);
+/// Returns the schema of a table with these keys. `others` is the schema of further keys, or false.
+Table object_schema(Table properties, Value others = Value::of(false));
 
 struct TextCodec {
     using type = std::string;
@@ -41,10 +45,8 @@ struct TextCodec {
 };
 
 /// A text, a number or a flag, read as the text that TOML has for it.
-struct ScalarCodec {
-    using type = std::string;
+struct ScalarCodec : TextCodec {
     static std::optional<type> read(ParseContext& context, const Value& value);
-    static Value write(const type& text) { return Value::of(text); }
     static Table schema(Language);
 };
 
@@ -81,6 +83,7 @@ struct SeedCodec {
 
 std::optional<sim::Duration> read_duration(ParseContext& context, const Value& value,
                                            sim::Duration least, sim::Duration most);
+Value write_duration(sim::Duration duration);
 Table duration_schema();
 
 inline constexpr std::int64_t kHour = 3'600'000'000'000;
@@ -95,14 +98,9 @@ struct DurationCodec {
         return read_duration(context, value, sim::Duration::nanoseconds(least),
                              sim::Duration::nanoseconds(most));
     }
-    static Value write(type duration);
+    static Value write(type duration) { return write_duration(duration); }
     static Table schema(Language) { return duration_schema(); }
 };
-Value write_duration(sim::Duration duration);
-template <std::int64_t least, std::int64_t most>
-Value DurationCodec<least, most>::write(type duration) {
-    return write_duration(duration);
-}
 
 std::optional<std::int64_t> read_bytes(ParseContext& context, const Value& value,
                                        std::int64_t least, std::int64_t most);
@@ -149,40 +147,58 @@ struct LatencyCodec {
     static Table schema(Language);
 };
 
-/// One of several words. `Words::all()` returns pairs of a word and its meaning.
-template <class Words>
-struct WordCodec {
-    using type = typename Words::type;
-    static std::vector<std::string> words() {
-        std::vector<std::string> words;
-        for (const auto& [word, meaning] : Words::all()) words.emplace_back(word);
-        return words;
-    }
+using WordList = std::vector<std::string>;
+
+/// Reads one of the words, and returns its position among them.
+std::optional<std::size_t> read_word(ParseContext& context, const Value& value,
+                                     const WordList& words);
+Table words_schema(const WordList& words);
+
+/// One of the names that the function `names` returns.
+template <auto names>
+struct NameCodec : TextCodec {
     static std::optional<type> read(ParseContext& context, const Value& value) {
-        const std::string* text = value.text();
-        if (text) {
-            for (const auto& [word, meaning] : Words::all()) {
-                if (word == *text) return meaning;
-            }
-        }
-        context.expect(value, fmt::format("one of {}", fmt::join(words(), ", ")),
-                       text ? did_you_mean(*text, words()) : "");
-        return std::nullopt;
+        if (!read_word(context, value, names())) return std::nullopt;
+        return *value.text();
     }
-    static Value write(const type& meant) {
-        for (const auto& [word, meaning] : Words::all()) {
-            if (meaning == meant) return Value::of(word);
-        }
-        return Value::of("?");
+    static Table schema(Language) { return words_schema(names()); }
+};
+
+/// An enumerator. The function `names` returns the word for each one, in the order of their values.
+template <class Enum, auto names>
+struct EnumCodec : NameCodec<names> {
+    using type = Enum;
+    static std::optional<type> read(ParseContext& context, const Value& value) {
+        const auto index = read_word(context, value, names());
+        if (!index) return std::nullopt;
+        return static_cast<Enum>(*index);
     }
-    static Table schema(Language) {
-        Array all;
-        for (const std::string& word : words()) all.push_back(Value::of(word));
-        Table schema;
-        schema.add("enum", Value::of(std::move(all)));
-        return schema;
+    static Value write(type meant) {
+        return Value::of(names().at(static_cast<std::size_t>(meant)));
     }
 };
+
+template <const auto& words>
+WordList listed_words() {
+    return WordList(words.begin(), words.end());
+}
+
+template <auto last>
+WordList enumerator_names() {
+    WordList names;
+    for (int i = 0; i <= static_cast<int>(last); ++i) {
+        names.emplace_back(to_string(static_cast<decltype(last)>(i)));
+    }
+    return names;
+}
+
+/// An enumerator whose word is in the array `words`.
+template <class Enum, const auto& words>
+using WordCodec = EnumCodec<Enum, &listed_words<words>>;
+
+/// An enumerator up to `last` whose word is the result of to_string().
+template <auto last>
+using EnumNameCodec = EnumCodec<decltype(last), &enumerator_names<last>>;
 
 Table list_schema(Table of, std::size_t least);
 
@@ -193,9 +209,8 @@ struct ListCodec {
     static std::optional<type> read(ParseContext& context, const Value& value) {
         const Array* array = value.array();
         if (!array) {
-            context.expect(value,
-                           value.table() ? "an array of tables: [[...]], not [...]" : "an array");
-            return std::nullopt;
+            return context.expect(
+                value, value.table() ? "an array of tables: [[...]], not [...]" : "an array");
         }
         if (array->size() < least) {
             context.refuse(value.location, fmt::format("expected an array of at least {}, found {}",
@@ -218,21 +233,39 @@ struct ListCodec {
     static Table schema(Language language) { return list_schema(Codec::schema(language), least); }
 };
 
+/// One value, or an array of them.
+template <class Codec>
+struct OneOrListCodec {
+    using List = ListCodec<Codec, 1>;
+    using type = typename List::type;
+    static std::optional<type> read(ParseContext& context, const Value& value) {
+        if (value.array()) return List::read(context, value);
+        auto one = Codec::read(context, value);
+        if (!one) return std::nullopt;
+        return type{std::move(*one)};
+    }
+    static Value write(const type& all) {
+        return all.size() == 1 ? Codec::write(all.front()) : List::write(all);
+    }
+    static Table schema(Language language) {
+        return either(Codec::schema(language), List::schema(language));
+    }
+};
+
 Table map_schema(Table of);
 
-/// A table whose keys are names. `KeyRule::validate(Reading&, const Entry&)` checks the keys.
-template <class Codec, class KeyRule>
+inline void accept_any_key(ParseContext&, const Entry&) {}
+
+/// A table whose keys are names. `validate_key` checks each of them.
+template <class Codec, void (*validate_key)(ParseContext&, const Entry&) = accept_any_key>
 struct MapCodec {
     using type = std::map<std::string, typename Codec::type>;
     static std::optional<type> read(ParseContext& context, const Value& value) {
         const Table* table = value.table();
-        if (!table) {
-            context.expect(value, "a table");
-            return std::nullopt;
-        }
+        if (!table) return context.expect(value, "a table");
         type map;
         for (const Entry& each : table->entries) {
-            KeyRule::validate(context, each);
+            validate_key(context, each);
             if (auto read = Codec::read(context, each.value)) {
                 map.insert_or_assign(each.key, std::move(*read));
             }
@@ -244,7 +277,7 @@ struct MapCodec {
         for (const auto& [key, value] : map) table.add(key, Codec::write(value));
         return Value::of(std::move(table));
     }
-    static Table schema(Language language) { return KeyRule::schema(Codec::schema(language)); }
+    static Table schema(Language language) { return map_schema(Codec::schema(language)); }
 };
 
 }  // namespace assize::scenarios::format

@@ -4,9 +4,9 @@
 #include <utility>
 #include <vector>
 
-#include "scenarios/format/fault_tables.h"
 #include "scenarios/format/overrides.h"
 #include "scenarios/format/schema.h"
+#include "scenarios/format/tables.h"
 
 namespace assize::scenarios {
 

@@ -24,13 +24,4 @@ std::string wrong_language(std::string_view key, In in) {
 
 }  // namespace field_detail
 
-Table either(Table a, Table b) {
-    Array both;
-    both.push_back(Value::of(std::move(a)));
-    both.push_back(Value::of(std::move(b)));
-    Table schema;
-    schema.add("anyOf", Value::of(std::move(both)));
-    return schema;
-}
-
 }  // namespace assize::scenarios::format

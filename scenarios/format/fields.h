@@ -32,15 +32,24 @@ struct Field {
     Table (*schema)(Language language);
 };
 
+template <class S>
+using Fields = std::vector<Field<S>>;
+
+/// Selects the overload of `Fields<S> fields_of(TableOf<S>)` that defines the keys of a struct.
+template <class S>
+struct TableOf {};
+
 /// The fields of a struct, in the order of reading and writing.
 template <class S>
-const std::vector<Field<S>>& fields();
+const Fields<S>& fields() {
+    static const Fields<S> kFields = fields_of(TableOf<S>());
+    return kFields;
+}
 
-/// Checks of a struct as a whole, called after its fields were read. Can be specialized.
+/// Checks a struct as a whole, after its fields were read. A struct that has such rules overloads
+/// this function. The overload must be declared in tables.h if another file reads the struct.
 template <class S>
-struct StructValidator {
-    static void validate(ParseContext&, const Value&, S&) {}
-};
+void validate_table(ParseContext&, const Value&, S&) {}
 
 namespace field_detail {
 
@@ -100,10 +109,11 @@ constexpr auto field(std::string_view name, std::string_view documentation,
     };
 }
 
-/// A table for a member that is a struct: missing keys leave their members unchanged, and members
-/// equal to the base are not written.
-template <auto member>
-constexpr auto field_onto(std::string_view name, std::string_view documentation);
+/// Returns an optional field that only one type of file can have.
+template <auto member, class Codec>
+constexpr auto field(std::string_view name, std::string_view documentation, In in) {
+    return field<member, Codec>(name, documentation, Presence::kOptional, in);
+}
 
 template <class S>
 std::vector<std::string> names_of_fields(Language language) {
@@ -126,7 +136,10 @@ const Field<S>* find_field(std::string_view name) {
 template <class S>
 void read_onto(ParseContext& context, const Value& value, S& into) {
     const Table* table = value.table();
-    if (!table) return context.expect(value, "a table");
+    if (!table) {
+        context.expect(value, "a table");
+        return;
+    }
     for (const Entry& each : table->entries) {
         const Field<S>* known = find_field<S>(each.key);
         if (!known) {
@@ -145,7 +158,7 @@ void read_onto(ParseContext& context, const Value& value, S& into) {
                                                        each.documentation));
         }
     }
-    StructValidator<S>::validate(context, value, into);
+    validate_table(context, value, into);
 }
 
 /// Writes the fields that differ from `base`; all fields if that is null. Always in the language of
@@ -183,6 +196,8 @@ Table schema_of_fields(Language language) {
     return schema;
 }
 
+/// A table for a member that is a struct: missing keys leave their members unchanged, and members
+/// equal to the base are not written.
 template <auto member>
 constexpr auto field_onto(std::string_view name, std::string_view documentation) {
     using S = decltype(field_detail::struct_of(member));
@@ -222,9 +237,6 @@ template <class S>
 struct ExplicitCodec : StructCodec<S> {
     static Value write(const S& from) { return Value::of(write_fields(from)); }
 };
-
-/// Returns {"anyOf": [a, b]}.
-Table either(Table a, Table b);
 
 /// Like StructCodec, or only the value of the first field if the others have default values.
 template <class S>

@@ -11,7 +11,7 @@
 
 #include "model/config/key_facts.h"
 #include "model/config/unsupported.h"
-#include "scenarios/format/property_lines.h"
+#include "sim/numbers.h"
 #include "sim/unicode.h"
 
 namespace assize::scenarios {
@@ -71,10 +71,7 @@ private:
 /// Reads the four hexadecimal digits of \uXXXX. Returns none if they are missing.
 std::optional<std::uint32_t> read_unit(std::string_view text) {
     if (text.size() < 4) return std::nullopt;
-    std::uint32_t unit = 0;
-    const char* end = text.data() + 4;
-    if (std::from_chars(text.data(), end, unit, 16).ptr != end) return std::nullopt;
-    return unit;
+    return sim::parse_number<std::uint32_t>(text.substr(0, 4), 16);
 }
 
 /// Removes the digits of a \uXXXX from the text, or those of a surrogate pair, and returns the

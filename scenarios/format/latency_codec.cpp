@@ -25,8 +25,7 @@ struct QuantileCodec {
     static std::optional<type> read(ParseContext& context, const Value& value) {
         const Array* pair = value.array();
         if (!pair || pair->size() != 2) {
-            context.expect(value, "[per mille of all, \"latency\"]");
-            return std::nullopt;
+            return context.expect(value, "[per mille of all, \"latency\"]");
         }
         const auto per_mille = NumberCodec<std::uint32_t, 1, 1000>::read(context, (*pair)[0]);
         const auto latency = Latency::read(context, (*pair)[1]);
@@ -34,19 +33,16 @@ struct QuantileCodec {
         return type{.per_mille = *per_mille, .latency = *latency};
     }
     static Value write(const type& point) {
-        Array pair;
-        pair.push_back(Value::of(std::int64_t{point.per_mille}));
-        pair.push_back(write_duration(point.latency));
-        return Value::of(std::move(pair));
+        return Value::of(
+            Array{Value::of(std::int64_t{point.per_mille}), write_duration(point.latency)});
     }
     static Table schema(Language) { return schema_of_type("array"); }
 };
 
 }  // namespace
 
-template <>
-const std::vector<Field<LatencyTable>>& fields() {
-    static const std::vector<Field<LatencyTable>> kFields{
+Fields<LatencyTable> fields_of(TableOf<LatencyTable>) {
+    return {
         field<&LatencyTable::least, Latency>("least", "the minimum ..."),
         field<&LatencyTable::mean_excess, Latency>(
             "mean_excess", "... and the mean of the additional time, exponentially distributed"),
@@ -54,7 +50,6 @@ const std::vector<Field<LatencyTable>>& fields() {
             "quantiles",
             "a measured distribution: ascending points [per mille, latency], the last at 1000"),
     };
-    return kFields;
 }
 
 namespace {
@@ -117,10 +112,7 @@ std::optional<LatencyDistribution> LatencyCodec::read(ParseContext& context, con
 Value LatencyCodec::write(const LatencyDistribution& law) {
     if (const auto* fixed = std::get_if<Duration>(&law.law())) return write_duration(*fixed);
     if (const auto* uniform = std::get_if<LatencyDistribution::Uniform>(&law.law())) {
-        Array both;
-        both.push_back(write_duration(uniform->least));
-        both.push_back(write_duration(uniform->most));
-        return Value::of(std::move(both));
+        return ListCodec<Latency>::write({uniform->least, uniform->most});
     }
     LatencyTable table;
     if (const auto* exponential = std::get_if<LatencyDistribution::Exponential>(&law.law())) {

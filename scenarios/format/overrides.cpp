@@ -13,8 +13,9 @@
 #include "model/config/parse.h"
 #include "model/config/unsupported.h"
 #include "model/security/jaas.h"
-#include "scenarios/format/property_lines.h"
+#include "scenarios/format/java_properties.h"
 #include "scenarios/format/toml_text.h"
+#include "sim/numbers.h"
 
 namespace assize::scenarios::format {
 
@@ -65,17 +66,10 @@ Value value_of(const std::string& text) {
     return Value::of(text);
 }
 
-std::optional<std::size_t> index_of(std::string_view name) {
-    std::size_t index = 0;
-    const auto [end, error] = std::from_chars(name.data(), name.data() + name.size(), index);
-    if (error != std::errc() || end != name.data() + name.size()) return std::nullopt;
-    return index;
-}
-
 // Goes one step down the path, and creates missing entries. Returns null after an error.
 Value* step(ParseContext& context, SourceLocation location, Value& at, const std::string& name,
             const std::string& so_far) {
-    const auto index = index_of(name);
+    const auto index = sim::parse_number<std::size_t>(name);
     // Creates a new array in an empty table.
     if (index && at.table() && at.table()->entries.empty()) at.is = Array{};
     if (auto* array = std::get_if<Array>(&at.is)) {

@@ -22,8 +22,10 @@ void ParseContext::refuse(SourceLocation location, std::string message) {
     if (std::ranges::find(errors_, error) == errors_.end()) errors_.push_back(std::move(error));
 }
 
-void ParseContext::expect(const Value& value, std::string_view what, std::string_view meant) {
+std::nullopt_t ParseContext::expect(const Value& value, std::string_view what,
+                                    std::string_view meant) {
     refuse(value.location, fmt::format("expected {}, found {}{}", what, describe(value), meant));
+    return std::nullopt;
 }
 
 void ParseContext::limit_texts(const Value& value) {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <functional>
+#include <optional>
 #include <set>
 #include <span>
 #include <string>
@@ -8,7 +9,6 @@
 #include <vector>
 
 #include "scenarios/format/file_error.h"
-#include "scenarios/format/language.h"
 #include "scenarios/format/value.h"
 #include "scenarios/plan/scenario.h"
 
@@ -41,12 +41,18 @@ public:
     /// Adds an error, unless there is one with the same position.
     void refuse(SourceLocation location, std::string message);
     /// Adds an error for a value of the wrong type: "expected a duration ..., found 5", with a
-    /// suggestion.
-    void expect(const Value& value, std::string_view what, std::string_view meant = "");
+    /// suggestion. Returns the result of a codec that has failed.
+    std::nullopt_t expect(const Value& value, std::string_view what, std::string_view meant = "");
     /// Adds an error for each text or key in `value` that is too long for Kafka's protocol.
     void limit_texts(const Value& value);
     void limit_text(SourceLocation location, std::string_view text);
     void validate_later(SourceLocation location, Validator validate);
+    /// Calls `check(subject, scenario)` after the whole file was read.
+    template <class Check, class Subject>
+    void validate_later(SourceLocation location, Check check, Subject subject) {
+        validate_later(location,
+                       [=](const Scenario& scenario) { return check(subject, scenario); });
+    }
     /// Like validate_later(), unless there is a check for that key already.
     void validate_once(const std::string& key, SourceLocation location, Validator validate);
 

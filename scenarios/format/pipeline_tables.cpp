@@ -5,57 +5,35 @@
 #include <set>
 #include <string>
 
-#include "scenarios/format/member_codecs.h"
 #include "scenarios/format/settings_codec.h"
 #include "scenarios/format/tables.h"
+#include "scenarios/format/toml_text.h"
 #include "scenarios/plan/topology.h"
 
 namespace assize::scenarios::format {
 
 namespace {
 
-struct PipelineOffsetsWords {
-    using type = PipelineOffsets;
-    static auto all() {
-        return std::array{std::pair{std::string_view("in_transaction"), type::kInTransaction},
-                          std::pair{std::string_view("by_consumer"), type::kByConsumer}};
-    }
-};
+constexpr std::array kPipelineOffsetsWords{"in_transaction", "by_consumer"};
 
 /// Names that other processes of a run use.
-constexpr std::array kTakenNames = {std::string_view("broker"),   std::string_view("controller"),
-                                    std::string_view("producer"), std::string_view("consumer"),
-                                    std::string_view("reader"),   std::string_view("operator")};
+constexpr std::array<std::string_view, 6> kTakenNames{"broker",   "controller", "producer",
+                                                      "consumer", "reader",     "operator"};
 
-struct PipelineNameCodec {
-    using type = std::string;
+struct PipelineNameCodec : TextCodec {
     static std::optional<type> read(ParseContext& context, const Value& value) {
         const std::string* text = value.text();
-        if (text && is_valid(*text)) return *text;
-        context.expect(value,
-                       "a name of letters, digits, '_' and '-' that no other kind of process has");
-        return std::nullopt;
-    }
-    static Value write(const type& name) { return Value::of(name); }
-    static Table schema(Language) { return schema_of_type("string"); }
-
-private:
-    static bool is_valid(std::string_view name) {
-        const auto fits = [](char c) {
-            return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
-                   c == '_' || c == '-';
-        };
-        return !name.empty() && std::ranges::all_of(name, fits) &&
-               std::ranges::find(kTakenNames, name) == kTakenNames.end();
+        if (text && is_bare_key(*text) && std::ranges::count(kTakenNames, *text) == 0) return *text;
+        return context.expect(
+            value, "a name of letters, digits, '_' and '-' that no other kind of process has");
     }
 };
 
 }  // namespace
 
-template <>
-const std::vector<Field<PipelinePlan>>& fields() {
+Fields<PipelinePlan> fields_of(TableOf<PipelinePlan>) {
     using P = PipelinePlan;
-    static const std::vector<Field<P>> kFields{
+    return {
         field<&P::name, PipelineNameCodec>("name", "the name; the workers are NAME-1, NAME-2 ...",
                                            Presence::kRequired),
         field<&P::group, GroupNameCodec>("group", "Kafka's group.id; default: the name"),
@@ -73,7 +51,7 @@ const std::vector<Field<PipelinePlan>>& fields() {
         field<&P::abort_ratio, ChanceCodec>(
             "abort_ratio",
             "the share of transactions that the application aborts and repeats; default: 0%"),
-        field<&P::offsets, WordCodec<PipelineOffsetsWords>>(
+        field<&P::offsets, WordCodec<PipelineOffsets, kPipelineOffsetsWords>>(
             "offsets",
             "the way to commit input offsets: \"in_transaction\" with the outputs, or "
             "\"by_consumer\" after the transaction; default: \"in_transaction\""),
@@ -100,7 +78,6 @@ const std::vector<Field<PipelinePlan>>& fields() {
         field_onto<&P::host>("host", "the host that each worker runs on"),
         field<&P::user, UserCodec>("user", "its [[security.user]]; default: client"),
     };
-    return kFields;
 }
 
 namespace {
@@ -156,8 +133,7 @@ std::string validate_members(const PipelinePlan& pipeline, const Scenario& scena
 
 }  // namespace
 
-void StructValidator<PipelinePlan>::validate(ParseContext& context, const Value& value,
-                                             PipelinePlan& pipeline) {
+void validate_table(ParseContext& context, const Value& value, PipelinePlan& pipeline) {
     if (pipeline.group.empty()) pipeline.group = pipeline.name;
     if (pipeline.transactional_id.empty()) pipeline.transactional_id = pipeline.name;
     if (std::ranges::find(pipeline.from, pipeline.to) != pipeline.from.end()) {
@@ -174,17 +150,12 @@ void StructValidator<PipelinePlan>::validate(ParseContext& context, const Value&
     validate_idempotence(context, value, "producer_config", pipeline.producer_config);
     validate_joins_and_leaves(context, value, pipeline.joins, pipeline.leaves,
                               {.count = pipeline.workers, .noun = "worker", .key = "workers"});
-    context.validate_later(location_of(value, "name"),
-                           [name = pipeline.name](const Scenario& scenario) {
-                               return validate_pipeline_name(name, scenario);
-                           });
+    context.validate_later(location_of(value, "name"), validate_pipeline_name, pipeline.name);
     context.validate_later(location_of(value, "to"), [pipeline](const Scenario& scenario) {
         const std::string wrong = validate_outputs(pipeline, scenario);
         return wrong.empty() ? validate_cycle(pipeline, scenario) : wrong;
     });
-    context.validate_later(value.location, [pipeline](const Scenario& scenario) {
-        return validate_members(pipeline, scenario);
-    });
+    context.validate_later(value.location, validate_members, pipeline);
 }
 
 }  // namespace assize::scenarios::format

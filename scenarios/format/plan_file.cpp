@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "scenarios/format/read_file.h"
+#include "scenarios/format/read_scenario.h"
 #include "scenarios/format/tables.h"
 #include "scenarios/format/toml_text.h"
 #include "scenarios/generate/plan_of.h"

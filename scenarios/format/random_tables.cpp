@@ -34,37 +34,10 @@ struct DurationRangeCodec {
     }
 };
 
-// One of the names that a function returns.
-template <const std::vector<std::string>& (*names)()>
-struct NameCodec {
-    using type = std::string;
-    static std::optional<type> read(ParseContext& context, const Value& value) {
-        const std::string* text = value.text();
-        if (text && std::ranges::find(names(), *text) != names().end()) return *text;
-        context.expect(value, fmt::format("one of {}", fmt::join(names(), ", ")),
-                       text ? did_you_mean(*text, names()) : "");
-        return std::nullopt;
-    }
-    static Value write(const type& name) { return Value::of(name); }
-    static Table schema(Language) {
-        Array all;
-        for (const std::string& name : names()) all.push_back(Value::of(name));
-        Table schema;
-        schema.add("enum", Value::of(std::move(all)));
-        return schema;
-    }
-};
 using RandomKindCodec = NameCodec<random_fault_kinds>;
 using RandomMomentCodec = NameCodec<random_moment_names>;
 
-struct ReadyOrderWords {
-    using type = sim::kernel::ReadyOrder;
-    static auto all() {
-        using W = std::pair<std::string_view, type>;
-        return std::array{W{"fifo", type::kFifo}, W{"random", type::kRandom},
-                          W{"priority", type::kPriority}};
-    }
-};
+constexpr std::array kReadyOrderWords{"fifo", "random", "priority"};
 
 struct RandomTargetsCodec : TargetsCodec {
     using Choices = ListCodec<TargetListCodec, 1>;
@@ -74,12 +47,6 @@ struct RandomTargetsCodec : TargetsCodec {
     static Table schema(Language language) {
         return either(TargetCodec::schema(language), Choices::schema(language));
     }
-};
-
-// A key of --set, such as "cluster.brokers".
-struct SettingKeyRule {
-    static void validate(ParseContext&, const Entry&) {}
-    static Table schema(Table of) { return map_schema(std::move(of)); }
 };
 
 void validate_random_kinds(ParseContext& context, SourceLocation location,
@@ -93,10 +60,9 @@ void validate_random_kinds(ParseContext& context, SourceLocation location,
 
 }  // namespace
 
-template <>
-const std::vector<Field<RandomFaults>>& fields() {
+Fields<RandomFaults> fields_of(TableOf<RandomFaults>) {
     using R = RandomFaults;
-    static const std::vector<Field<R>> kFields{
+    return {
         field<&R::every, DurationCodec<10'000'000>>(
             "every",
             "the mean interval between two faults; intervals are random (exponential); default: "
@@ -114,11 +80,9 @@ const std::vector<Field<RandomFaults>>& fields() {
             "moments",
             "each fault begins shortly after one of these moments; default: at random times"),
     };
-    return kFields;
 }
 
-void StructValidator<RandomFaults>::validate(ParseContext& context, const Value& value,
-                                             RandomFaults& faults) {
+void validate_table(ParseContext& context, const Value& value, RandomFaults& faults) {
     context.validate_later(location_of(value, "every"),
                            [every = faults.every](const Scenario& scenario) -> std::string {
                                const std::int64_t count = scenario.phases.faults / every;
@@ -134,11 +98,10 @@ void StructValidator<RandomFaults>::validate(ParseContext& context, const Value&
                            });
 }
 
-template <>
-const std::vector<Field<SchedulePlan>>& fields() {
+Fields<SchedulePlan> fields_of(TableOf<SchedulePlan>) {
     using S = SchedulePlan;
-    static const std::vector<Field<S>> kFields{
-        field<&S::order, WordCodec<ReadyOrderWords>>(
+    return {
+        field<&S::order, WordCodec<sim::kernel::ReadyOrder, kReadyOrderWords>>(
             "order",
             "\"fifo\" (the default), \"random\", or \"priority\": the fiber with the highest "
             "random priority runs first"),
@@ -147,11 +110,9 @@ const std::vector<Field<SchedulePlan>>& fields() {
             "for \"priority\": the steps of the scheduler at which the next fiber gets the lowest "
             "priority"),
     };
-    return kFields;
 }
 
-void StructValidator<SchedulePlan>::validate(ParseContext& context, const Value& value,
-                                             SchedulePlan& schedule) {
+void validate_table(ParseContext& context, const Value& value, SchedulePlan& schedule) {
     if (!schedule.changes.empty() && schedule.order != sim::kernel::ReadyOrder::kPriority) {
         context.refuse(location_of(value, "changes"),
                        "'changes' is only allowed with order = \"priority\"");
@@ -161,26 +122,23 @@ void StructValidator<SchedulePlan>::validate(ParseContext& context, const Value&
     }
 }
 
-template <>
-const std::vector<Field<HuntScenario>>& fields() {
+Fields<HuntScenario> fields_of(TableOf<HuntScenario>) {
     using H = HuntScenario;
-    static const std::vector<Field<H>> kFields{
+    return {
         field<&H::faults, ListCodec<RandomKindCodec>>(
             "faults",
             "types of random faults that a hunt adds, as in [[random_faults]]; each run has some "
             "of them; default: none"),
-        field<&H::vary, MapCodec<ListCodec<ScalarCodec, 1>, SettingKeyRule>>(
+        field<&H::vary, MapCodec<ListCodec<ScalarCodec, 1>>>(
             "vary", "keys as for --set, each with a list of values, one of which is drawn"),
         field<&H::schedule, FlagCodec>(
             "schedule", "false: the order of ready fibers is not drawn; default: true"),
         field<&H::in_runs, FlagCodec>(
             "in_runs", "true: assize run also adds the drawn faults and order; default: false"),
     };
-    return kFields;
 }
 
-void StructValidator<HuntScenario>::validate(ParseContext& context, const Value& value,
-                                             HuntScenario& hunt) {
+void validate_table(ParseContext& context, const Value& value, HuntScenario& hunt) {
     validate_random_kinds(context, location_of(value, "faults"), hunt.faults);
 }
 

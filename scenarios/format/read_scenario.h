@@ -7,6 +7,7 @@
 
 #include "scenarios/format/file_error.h"
 #include "scenarios/format/java_properties.h"
+#include "scenarios/format/value.h"
 #include "scenarios/plan/scenario.h"
 #include "scenarios/plan/secrets.h"
 #include "sim/result.h"
@@ -23,5 +24,23 @@ namespace assize::scenarios {
 sim::Result<Scenario, std::vector<FileError>> read_scenario(
     std::string_view text, std::string_view path, std::span<const std::string> settings = {},
     const BrokerFile& broker_file = {}, Secrets* secrets = nullptr);
+
+/// Returns an error for each value of HuntScenario::vary that a scenario accepts neither alone nor
+/// together with another one. Requires: `hunt` was read from the other arguments.
+std::vector<FileError> check_varied_values(const HuntScenario& hunt, std::string_view text,
+                                           std::string_view path,
+                                           const std::vector<std::string>& settings,
+                                           const BrokerFile& broker_file = {});
+
+namespace format {
+
+/// Reads a scenario or a plan: the common part of read_scenario() and read_plan().
+sim::Result<Scenario, std::vector<FileError>> read_file(Language language, std::string_view text,
+                                                        std::string_view path,
+                                                        std::span<const std::string> settings,
+                                                        const BrokerFile& broker_file,
+                                                        Secrets* secrets);
+
+}  // namespace format
 
 }  // namespace assize::scenarios

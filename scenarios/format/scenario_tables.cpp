@@ -14,58 +14,31 @@ namespace {
 
 using checkers::Status;
 
-struct StatusWords {
-    using type = Status;
-    static auto all() {
-        const auto word = [](Status status) { return std::pair{to_string(status), status}; };
-        return std::array{word(Status::kHeld), word(Status::kViolated), word(Status::kVacuous),
-                          word(Status::kUndecided)};
-    }
-};
+WordList bug_names() {
+    WordList names;
+    for (const model::PlantedBug each : model::all_planted_bugs())
+        names.emplace_back(to_string(each));
+    return names;
+}
 
-struct BugWords {
-    using type = model::PlantedBug;
-    static auto all() {
-        std::vector<std::pair<std::string_view, type>> words;
-        for (const type each : model::all_planted_bugs()) words.emplace_back(to_string(each), each);
-        return words;
-    }
-};
-
-struct RealClientsWords {
-    using type = RealClientsRole;
-    static auto all() {
-        return std::array{std::pair{std::string_view("instead"), type::kInstead},
-                          std::pair{std::string_view("beside"), type::kBeside}};
-    }
-};
+constexpr std::array kRealClientsWords{"instead", "beside"};
 
 // The keys of [expect] that are no properties.
 constexpr const char* kCaveats = "caveats";
 constexpr const char* kLimits = "limits";
 
-struct PropertyRule {
-    static void validate(ParseContext& context, const Entry& entry) {
-        std::vector<std::string> known = property_names();
-        if (std::ranges::find(known, entry.key) != known.end()) return;
-        known.insert(known.end(), {kCaveats, kLimits});
-        if (std::ranges::count(checkers::kMeasureNames, entry.key) > 0) {
-            return context.refuse(entry.location,
-                                  fmt::format("'{}' belongs in [expect.limits]", entry.key));
-        }
-        context.refuse(entry.location,
-                       fmt::format("there is no property '{}'{}; assize list properties names all",
-                                   entry.key, did_you_mean(entry.key, known)));
+void validate_property(ParseContext& context, const Entry& entry) {
+    std::vector<std::string> known = property_names();
+    if (std::ranges::find(known, entry.key) != known.end()) return;
+    known.insert(known.end(), {kCaveats, kLimits});
+    if (std::ranges::count(checkers::kMeasureNames, entry.key) > 0) {
+        return context.refuse(entry.location,
+                              fmt::format("'{}' belongs in [expect.limits]", entry.key));
     }
-    static Table schema(Table of) {
-        Table properties;
-        for (const std::string& name : property_names()) properties.add(name, Value::of(of));
-        Table schema = schema_of_type("object");
-        schema.add("properties", Value::of(std::move(properties)));
-        schema.add("additionalProperties", Value::of(false));
-        return schema;
-    }
-};
+    context.refuse(entry.location,
+                   fmt::format("there is no property '{}'{}; assize list properties names all",
+                               entry.key, did_you_mean(entry.key, known)));
+}
 
 // Adds the entries of a table and its subtables. Their keys are complete paths with dots.
 void add_flat(const Table& table, const std::string& prefix, Table& flat) {
@@ -105,9 +78,11 @@ struct LimitsCodec {
             if (time) limits.push_back({measure, Unit::kNanoseconds, time->nanoseconds()});
         } else if (measure == Measure::kFailedSends && !value.number()) {
             const auto share = value.text() ? read_percent(*value.text()) : std::nullopt;
-            if (!share)
-                return context.expect(value, "a number of sends, or a share such as \"1%\"");
-            limits.push_back({measure, Unit::kPartsPerMillion, share->per_million()});
+            if (share) {
+                limits.push_back({measure, Unit::kPartsPerMillion, share->per_million()});
+            } else {
+                context.expect(value, "a number of sends, or a share such as \"1%\"");
+            }
         } else if (const auto count = Count::read(context, value)) {
             limits.push_back({measure, Unit::kCount, *count});
         }
@@ -150,10 +125,7 @@ struct LimitsCodec {
                                    ? Count::schema(language)
                                    : either(Count::schema(language), schema_of_type("string"))));
         }
-        Table schema = schema_of_type("object");
-        schema.add("properties", Value::of(std::move(keys)));
-        schema.add("additionalProperties", Value::of(false));
-        return schema;
+        return object_schema(std::move(keys));
     }
 };
 
@@ -161,12 +133,16 @@ struct LimitsCodec {
 /// `durability.acked-survives` are optional: without them TOML and `--set` read it as nested
 /// tables.
 struct ExpectTable {
-    using Results = MapCodec<WordCodec<StatusWords>, PropertyRule>;
+    using Result = EnumNameCodec<Status::kUndecided>;
+    using Results = MapCodec<Result, validate_property>;
     using Caveats = ListCodec<CaveatIdCodec>;
 
     static void read(ParseContext& context, const Value& value, Scenario& into) {
         const Table* table = value.table();
-        if (!table) return context.expect(value, "a table");
+        if (!table) {
+            context.expect(value, "a table");
+            return;
+        }
         Table flat;
         add_flat(*table, "", flat);
         if (const Entry* caveats = flat.find(kCaveats)) {
@@ -191,12 +167,12 @@ struct ExpectTable {
         return value;
     }
     static Table schema(Language language) {
-        Table all = Results::schema(language);
-        all.find("properties")->value.table()->add(kCaveats, Value::of(Caveats::schema(language)));
-        all.find("properties")
-            ->value.table()
-            ->add(kLimits, Value::of(LimitsCodec::schema(language)));
-        return all;
+        Table keys;
+        for (const std::string& name : property_names())
+            keys.add(name, Value::of(Result::schema(language)));
+        keys.add(kCaveats, Value::of(Caveats::schema(language)));
+        keys.add(kLimits, Value::of(LimitsCodec::schema(language)));
+        return object_schema(std::move(keys));
     }
 };
 
@@ -215,25 +191,18 @@ struct HealCodec {
             if (!core) return std::nullopt;
             return type{.what = What::kCore, .core = std::move(*core)};
         }
-        context.expect(value, context.is_plan() ? "\"all\" or an array of nodes"
-                                                : "\"all\", \"random core\" or an array of nodes");
-        return std::nullopt;
+        return context.expect(value, context.is_plan()
+                                         ? "\"all\" or an array of nodes"
+                                         : "\"all\", \"random core\" or an array of nodes");
     }
     static Value write(const type& healing) {
-        switch (healing.what) {
-            case What::kEverything: return Value::of("all");
-            case What::kCore: return ListCodec<TargetCodec>::write(healing.core);
-            case What::kRandomCore: return Value::of("random core");
-        }
-        return Value::of("all");
+        if (healing.what == What::kCore) return ListCodec<TargetCodec>::write(healing.core);
+        return Value::of(healing.what == What::kRandomCore ? "random core" : "all");
     }
     static Table schema(Language language) {
-        Array words;
-        words.push_back(Value::of("all"));
-        if (language == Language::kScenario) words.push_back(Value::of("random core"));
-        Table word;
-        word.add("enum", Value::of(std::move(words)));
-        return either(std::move(word), ListCodec<TargetCodec, 1>::schema(language));
+        WordList words{"all"};
+        if (language == Language::kScenario) words.emplace_back("random core");
+        return either(words_schema(words), ListCodec<TargetCodec, 1>::schema(language));
     }
 };
 
@@ -263,10 +232,9 @@ void read_topics(ParseContext& context, const Value& value, Scenario& scenario) 
 
 }  // namespace
 
-template <>
-const std::vector<Field<PhaseScenario>>& fields() {
+Fields<PhaseScenario> fields_of(TableOf<PhaseScenario>) {
     using P = PhaseScenario;
-    static const std::vector<Field<P>> kFields{
+    return {
         field<&P::warm_up, DurationCodec<0>>("warm_up",
                                              "the time before the first fault; default: 2s"),
         field<&P::faults, DurationCodec<1'000'000>>(
@@ -280,25 +248,21 @@ const std::vector<Field<PhaseScenario>>& fields() {
         field<&P::within, DurationCodec<1'000'000>>(
             "within", "the maximum time until the cluster has recovered; default: 120s"),
     };
-    return kFields;
 }
 
-template <>
-const std::vector<Field<ReseedPlan>>& fields() {
+Fields<ReseedPlan> fields_of(TableOf<ReseedPlan>) {
     using R = ReseedPlan;
-    static const std::vector<Field<R>> kFields{
+    return {
         field<&R::at, DurationCodec<0>>("at", "the time since the start of the run",
                                         Presence::kRequired),
         field<&R::seed, SeedCodec>("seed", "the seed of all random numbers after that time",
                                    Presence::kRequired),
     };
-    return kFields;
 }
 
-template <>
-const std::vector<Field<Scenario>>& fields() {
+Fields<Scenario> fields_of(TableOf<Scenario>) {
     using S = Scenario;
-    static const std::vector<Field<S>> kFields{
+    return {
         Field<S>{.name = "plan",
                  .documentation = "the version of the plan format",
                  .presence = Presence::kRequired,
@@ -315,12 +279,12 @@ const std::vector<Field<Scenario>>& fields() {
             "seed", "the seed of all random numbers; --seed overrides it; default: 1"),
         field<&S::reseed, ExplicitCodec<ReseedPlan>>(
             "reseed", "other random numbers from a time on: the events before it stay the same",
-            Presence::kOptional, In::kPlans),
-        field<&S::bug, WordCodec<BugWords>>(
+            In::kPlans),
+        field<&S::bug, EnumCodec<model::PlantedBug, bug_names>>(
             "variant",
             "the bug that is planted in the cluster, unless --bug says another: assize list "
             "variants"),
-        field<&S::real_clients, WordCodec<RealClientsWords>>(
+        field<&S::real_clients, WordCodec<RealClientsRole, kRealClientsWords>>(
             "real_clients",
             "set by assize serve: real clients run instead of those of the file, or beside them; "
             "faults may name the topics, groups and transactional ids that they make"),
@@ -342,13 +306,11 @@ const std::vector<Field<Scenario>>& fields() {
             "app", "the COMMAND of assize serve or assize hunt as a part of the scenario"),
         field<&S::faults, ListCodec<FaultCodec>>("fault", "a fault and its time"),
         field<&S::random_faults, ListCodec<StructCodec<RandomFaults>>>(
-            "random_faults", "random faults, drawn by the seed", Presence::kOptional,
-            In::kScenarios),
+            "random_faults", "random faults, drawn by the seed", In::kScenarios),
         field<&S::schedule, StructCodec<SchedulePlan>>(
             "schedule", "the order of the fibers that are ready at the same instant"),
         field<&S::hunt, StructCodec<HuntScenario>>(
-            "hunt", "the random parts that a hunt adds to the scenario", Presence::kOptional,
-            In::kScenarios),
+            "hunt", "the random parts that a hunt adds to the scenario", In::kScenarios),
         Field<S>{.name = "expect",
                  .documentation =
                      "the expected results of properties, the caveats that must cause a violation, "
@@ -357,7 +319,6 @@ const std::vector<Field<Scenario>>& fields() {
                  .write = ExpectTable::write,
                  .schema = ExpectTable::schema},
     };
-    return kFields;
 }
 
 }  // namespace assize::scenarios::format

@@ -3,7 +3,6 @@
 #include <nlohmann/json_fwd.hpp>
 #include <string>
 
-#include "scenarios/format/language.h"
 #include "scenarios/format/value.h"
 
 namespace assize::scenarios {

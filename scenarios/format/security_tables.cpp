@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <array>
 
-#include "scenarios/format/member_codecs.h"
 #include "scenarios/format/tables.h"
 #include "scenarios/plan/cluster_mode.h"
 #include "scenarios/plan/secured_cluster.h"
@@ -13,28 +12,10 @@ namespace assize::scenarios::format {
 
 namespace {
 
-struct ProtocolWords {
-    using type = SecurityProtocol;
-    static auto all() {
-        return std::array{std::pair{std::string_view("plaintext"), type::kPlaintext},
-                          std::pair{std::string_view("ssl"), type::kSsl},
-                          std::pair{std::string_view("sasl_plaintext"), type::kSaslPlaintext},
-                          std::pair{std::string_view("sasl_ssl"), type::kSaslSsl}};
-    }
-};
+constexpr std::array kProtocolWords{"plaintext", "ssl", "sasl_plaintext", "sasl_ssl"};
 
-struct MechanismWords {
-    using type = Mechanism;
-    static auto all() {
-        const auto word = [](type each) { return std::pair{to_string(each), each}; };
-        return std::array{word(type::kPlain), word(type::kScramSha256), word(type::kScramSha512)};
-    }
-};
-
-struct SecurityName {
-    static constexpr std::string_view kName = "a name";
-};
-using SecurityNameCodec = FilledCodec<SecurityName>;
+constexpr std::string_view kNameInMessages = "a name";
+using SecurityNameCodec = FilledCodec<kNameInMessages>;
 using ByteRateCodec = BandwidthCodec<1'000'000'000'000>;
 
 SecurityPlan security_of(const Scenario& scenario) {
@@ -99,61 +80,52 @@ std::optional<std::string> ScramUserCodec::read(ParseContext& context, const Val
     return UserCodec::read(context, value);
 }
 
-template <>
-const std::vector<Field<ListenerPlan>>& fields() {
+Fields<ListenerPlan> fields_of(TableOf<ListenerPlan>) {
     using L = ListenerPlan;
-    static const std::vector<Field<L>> kFields{
-        field<&L::protocol, WordCodec<ProtocolWords>>("protocol", "the security protocol",
-                                                      Presence::kRequired),
-        field<&L::mechanism, WordCodec<MechanismWords>>("mechanism",
-                                                        "the SASL mechanism; default: PLAIN"),
+    return {
+        field<&L::protocol, WordCodec<SecurityProtocol, kProtocolWords>>(
+            "protocol", "the security protocol", Presence::kRequired),
+        field<&L::mechanism, EnumNameCodec<Mechanism::kScramSha512>>(
+            "mechanism", "the SASL mechanism; default: PLAIN"),
     };
-    return kFields;
 }
 
-template <>
-const std::vector<Field<UserPlan>>& fields() {
+Fields<UserPlan> fields_of(TableOf<UserPlan>) {
     using U = UserPlan;
-    static const std::vector<Field<U>> kFields{
+    return {
         field<&U::name, SecurityNameCodec>("name", "the name", Presence::kRequired),
         field<&U::password, TextCodec>("password", "the password; default: one is made up"),
         field<&U::is_super, FlagCodec>("super", "true if no ACL applies to it; default: false"),
     };
-    return kFields;
 }
 
-template <>
-struct StructValidator<UserPlan> {
-    static void validate(ParseContext& context, const Value& value, UserPlan& user) {
-        const SourceLocation location = location_of(value, "name");
-        // Other characters have a meaning in JAAS lines, in super.users or in a subject.
-        if (!std::ranges::all_of(user.name, [](unsigned char c) {
-                return std::isalnum(c) || c == '-' || c == '_' || c == '.';
-            })) {
-            return context.refuse(location, "expected a name of letters, digits, '.', '_' and '-'");
-        }
-        if (user.password == "") {
-            context.refuse(
-                location_of(value, "password"),
-                "expected a password that is not empty; without the key, one is made up");
-        }
-        if (user.name == kOperatorUser || user.name == kNodeUser) {
-            return context.refuse(
-                location,
-                fmt::format("the run itself has the user '{}'; expected another name", user.name));
-        }
-        context.validate_later(location, [name = user.name](const Scenario& scenario) {
-            const auto count = std::ranges::count(scenario.security.users, name, &UserPlan::name);
-            return count > 1 ? fmt::format("the user '{}' is listed twice", name) : "";
-        });
+void validate_table(ParseContext& context, const Value& value, UserPlan& user) {
+    const SourceLocation location = location_of(value, "name");
+    // Other characters have a meaning in JAAS lines, in super.users or in a subject.
+    if (!std::ranges::all_of(user.name, [](unsigned char c) {
+            return std::isalnum(c) || c == '-' || c == '_' || c == '.';
+        })) {
+        return context.refuse(location, "expected a name of letters, digits, '.', '_' and '-'");
     }
-};
+    if (user.password == "") {
+        context.refuse(location_of(value, "password"),
+                       "expected a password that is not empty; without the key, one is made up");
+    }
+    if (user.name == kOperatorUser || user.name == kNodeUser) {
+        return context.refuse(
+            location,
+            fmt::format("the run itself has the user '{}'; expected another name", user.name));
+    }
+    context.validate_later(location, [name = user.name](const Scenario& scenario) {
+        const auto count = std::ranges::count(scenario.security.users, name, &UserPlan::name);
+        return count > 1 ? fmt::format("the user '{}' is listed twice", name) : "";
+    });
+}
 
-template <>
-const std::vector<Field<AclPlan>>& fields() {
+Fields<AclPlan> fields_of(TableOf<AclPlan>) {
     using A = AclPlan;
     using Operations = ListCodec<TextCodec, 1>;
-    static const std::vector<Field<A>> kFields{
+    return {
         field<&A::user, TextCodec>("user", "a user, or \"*\" for all", Presence::kRequired),
         field<&A::allow, Operations>("allow", "the allowed operations, such as Read or All"),
         field<&A::deny, Operations>("deny", "the denied operations"),
@@ -162,11 +134,10 @@ const std::vector<Field<AclPlan>>& fields() {
         field<&A::transactional_id, SecurityNameCodec>("transactional_id", "or a transactional id"),
         field<&A::cluster, FlagCodec>("cluster", "or true for the cluster"),
     };
-    return kFields;
 }
 
-void StructValidator<AclPlan>::validate(ParseContext& context, const Value& value, AclPlan& acl) {
-    if (!value.table()->find("user")) return;
+void validate_table(ParseContext& context, const Value& value, AclPlan& acl) {
+    if (!value.has("user")) return;
     require_kraft(context, value.location, "an ACL");
     require(
         context, value.location, [](const SecurityPlan& all) { return all.authorizer; },
@@ -177,7 +148,7 @@ void StructValidator<AclPlan>::validate(ParseContext& context, const Value& valu
         return context.refuse(value.location,
                               "expected one of 'topic', 'group', 'transactional_id' and 'cluster'");
     }
-    if (!value.table()->find("allow") && !value.table()->find("deny")) {
+    if (!value.has("allow") && !value.has("deny")) {
         return context.refuse(value.location, "expected 'allow' or 'deny' with some operations");
     }
     const std::vector<std::string> valid = operations_for(acl);
@@ -191,10 +162,9 @@ void StructValidator<AclPlan>::validate(ParseContext& context, const Value& valu
     }
 }
 
-template <>
-const std::vector<Field<QuotaPlan>>& fields() {
+Fields<QuotaPlan> fields_of(TableOf<QuotaPlan>) {
     using Q = QuotaPlan;
-    static const std::vector<Field<Q>> kFields{
+    return {
         field<&Q::user, TextCodec>("user", "a user, or \"<default>\" for each"),
         field<&Q::client_id, SecurityNameCodec>("client_id", "a client.id, or \"<default>\""),
         field<&Q::producer_byte_rate, ByteRateCodec>("producer_byte_rate",
@@ -203,12 +173,10 @@ const std::vector<Field<QuotaPlan>>& fields() {
         field<&Q::controller_mutation_rate, NumberCodec<std::int64_t, 1, 1'000'000'000>>(
             "controller_mutation_rate", "the limit of partitions created or deleted per second"),
     };
-    return kFields;
 }
 
-void StructValidator<QuotaPlan>::validate(ParseContext& context, const Value& value,
-                                          QuotaPlan& quota) {
-    if (!value.table()->find("user") && !value.table()->find("client_id")) {
+void validate_table(ParseContext& context, const Value& value, QuotaPlan& quota) {
+    if (!value.has("user") && !value.has("client_id")) {
         return context.refuse(value.location, "expected 'user', 'client_id' or both");
     }
     require_kraft(context, value.location, "a quota");
@@ -216,10 +184,9 @@ void StructValidator<QuotaPlan>::validate(ParseContext& context, const Value& va
     UserCodec::read(context, value.table()->find("user")->value);
 }
 
-template <>
-const std::vector<Field<CertificatePlan>>& fields() {
+Fields<CertificatePlan> fields_of(TableOf<CertificatePlan>) {
     using C = CertificatePlan;
-    static const std::vector<Field<C>> kFields{
+    return {
         field<&C::of, TextCodec>("of", "a broker, a controller or a user", Presence::kRequired),
         field<&C::lifetime, DurationCodec<0>>("lifetime",
                                               "the time until it expires; default: unlimited"),
@@ -227,12 +194,10 @@ const std::vector<Field<CertificatePlan>>& fields() {
         field<&C::hosts, ListCodec<SecurityNameCodec, 1>>(
             "hosts", "the host names that it is valid for; default: that of the node"),
     };
-    return kFields;
 }
 
-void StructValidator<CertificatePlan>::validate(ParseContext& context, const Value& value,
-                                                CertificatePlan& certificate) {
-    if (!value.table()->find("of")) return;
+void validate_table(ParseContext& context, const Value& value, CertificatePlan& certificate) {
+    if (!value.has("of")) return;
     require_user(context, location_of(value, "of"), certificate.of, [](const Scenario& scenario) {
         model::ClusterConfig cluster = cluster_of(scenario.cluster);
         cluster.zookeepers = 0;
@@ -247,13 +212,12 @@ void StructValidator<CertificatePlan>::validate(ParseContext& context, const Val
         "a certificate needs TLS: set security.protocol to \"ssl\" or \"sasl_ssl\"");
 }
 
-template <>
-const std::vector<Field<SecurityPlan>>& fields() {
+Fields<SecurityPlan> fields_of(TableOf<SecurityPlan>) {
     using S = SecurityPlan;
-    static const std::vector<Field<S>> kFields{
-        field<&S::protocol, WordCodec<ProtocolWords>>(
+    return {
+        field<&S::protocol, WordCodec<SecurityProtocol, kProtocolWords>>(
             "protocol", "the security protocol of clients; default: plaintext"),
-        field<&S::mechanism, WordCodec<MechanismWords>>(
+        field<&S::mechanism, EnumNameCodec<Mechanism::kScramSha512>>(
             "mechanism", "the SASL mechanism of clients; default: PLAIN"),
         field<&S::between_brokers, ShortCodec<ListenerPlan>>(
             "between_brokers", "the protocol between brokers; default: as for clients"),
@@ -271,11 +235,9 @@ const std::vector<Field<SecurityPlan>>& fields() {
         field<&S::certificates, ListCodec<StructCodec<CertificatePlan>>>(
             "certificate", "the first certificate of a node or user; default: always valid"),
     };
-    return kFields;
 }
 
-void StructValidator<SecurityPlan>::validate(ParseContext& context, const Value& value,
-                                             SecurityPlan& security) {
+void validate_table(ParseContext& context, const Value& value, SecurityPlan& security) {
     if (security.clients().has_scram()) {
         require_kraft(context, location_of(value, "mechanism"), "SCRAM");
     }
@@ -287,7 +249,7 @@ void StructValidator<SecurityPlan>::validate(ParseContext& context, const Value&
                        "a controller has no SCRAM credentials before the first election; expected "
                        "the mechanism PLAIN, or the protocol ssl");
     }
-    if (value.table()->find("mechanism") && !security.clients().has_sasl()) {
+    if (value.has("mechanism") && !security.clients().has_sasl()) {
         context.refuse(location_of(value, "mechanism"),
                        "a mechanism needs the protocol \"sasl_plaintext\" or \"sasl_ssl\"");
     }

@@ -1,5 +1,9 @@
 #include "scenarios/format/settings_codec.h"
 
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
 #include <charconv>
 #include <utility>
 
@@ -9,6 +13,7 @@
 #include "scenarios/format/librdkafka_keys.h"
 #include "scenarios/format/tables.h"
 #include "scenarios/plan/cluster_mode.h"
+#include "sim/numbers.h"
 
 namespace assize::scenarios::format {
 
@@ -97,14 +102,45 @@ void refuse_too_many_partitions(ParseContext& context, const FlatSettings& flat)
     }
 }
 
+using model::metadata::Feature;
+
+/// Features that have an effect in the model.
+constexpr std::array kChoices = {model::metadata::kEligibleLeaderReplicasVersion,
+                                 model::metadata::kTransactionVersion};
+
+/// Fails: if the feature cannot be set or does not have that level.
+sim::Result<std::int16_t, std::string> read_level(const std::string& name,
+                                                  const std::string& text) {
+    if (!model::metadata::find_feature(name)) {
+        return sim::Failure(fmt::format("Kafka has no feature '{}'; a scenario can set {}", name,
+                                        fmt::join(kChoices, ", ")));
+    }
+    if (std::ranges::find(kChoices, name) == kChoices.end()) {
+        return sim::Failure(fmt::format(
+            "'{}' cannot be set, since it has no effect in the simulation; a scenario can set {}",
+            name, fmt::join(kChoices, ", ")));
+    }
+    const auto level = sim::parse_number<std::int16_t>(text);
+    if (!level)
+        return sim::Failure(fmt::format("expected a level of '{}', found '{}'", name, text));
+    TRY(model::metadata::check_feature_level(name, *level));
+    return *level;
+}
+
+void refuse_if_unavailable(ParseContext& context, SourceLocation location, const std::string& name,
+                           std::int16_t level) {
+    context.validate_later(location, [name, level](const Scenario& scenario) -> std::string {
+        const auto release = release_of(scenario.cluster.zookeepers);
+        const auto why = model::config::why_feature_unavailable(release, name, level);
+        return why ? fmt::format("{}={} is not possible: {}", name, level, *why) : "";
+    });
+}
+
 }  // namespace
 
 std::optional<FlatSettings> read_flat(ParseContext& context, const Value& value) {
     const Table* table = value.table();
-    if (!table) {
-        context.expect(value, "a table of Kafka's keys");
-        return std::nullopt;
-    }
+    if (!table) return context.expect(value, "a table of Kafka's keys");
     FlatSettings flat;
     flatten(context, *table, "", flat);
     return flat;
@@ -126,23 +162,8 @@ Value write_settings(const model::config::Settings& settings) {
     return Value::of(std::move(table));
 }
 
-void note_node_keys(ParseContext& context, const FlatSettings& flat) {
-    refuse_too_many_partitions(context, flat);
-    for (const auto& [key, location] : flat.locations) {
-        context.node_keys.push_back({.node = context.node, .key = key, .location = location});
-    }
-}
-
-void refuse_unsupported_keys(ParseContext& context, const FlatSettings& flat) {
-    for (const auto& [key, value] : flat.settings) {
-        if (auto refusal = model::config::refusal_of(key)) {
-            context.refuse(flat.locations.find(key)->second, std::move(*refusal));
-        }
-    }
-}
-
-void refuse_unavailable_keys(ParseContext& context, model::config::Scope scope,
-                             const FlatSettings& flat) {
+void refuse_impossible_keys(ParseContext& context, model::config::Scope scope,
+                            const FlatSettings& flat) {
     for (const auto& setting : flat.settings) {
         const auto validate = [scope, setting](const Scenario& scenario) -> std::string {
             const auto& [key, value] = setting;
@@ -154,6 +175,14 @@ void refuse_unavailable_keys(ParseContext& context, model::config::Scope scope,
         };
         context.validate_later(flat.locations.find(setting.first)->second, validate);
     }
+    if (scope == model::config::Scope::kBroker) refuse_too_many_partitions(context, flat);
+    for (const auto& [key, location] : flat.locations) {
+        if (scope == model::config::Scope::kBroker) {
+            context.node_keys.push_back({.node = context.node, .key = key, .location = location});
+        } else if (auto refusal = model::config::refusal_of(key)) {
+            context.refuse(location, std::move(*refusal));
+        }
+    }
 }
 
 // TOML reads a dotted key without quotes as nested tables, so these are allowed as well.
@@ -162,10 +191,41 @@ Table settings_schema(model::config::Scope scope) {
     for (const model::config::KeyFacts& each : model::config::facts_of(scope)) {
         properties.add(std::string(each.name), Value::of(key_schema(scope, each)));
     }
-    Table schema = schema_of_type("object");
-    schema.add("properties", Value::of(std::move(properties)));
-    schema.add("additionalProperties", Value::of(schema_of_type("object")));
-    return schema;
+    return object_schema(std::move(properties), Value::of(schema_of_type("object")));
+}
+
+std::optional<FeaturesCodec::type> FeaturesCodec::read(ParseContext& context, const Value& value) {
+    const auto flat = read_flat(context, value);
+    if (!flat) return std::nullopt;
+    type levels;
+    for (const auto& [name, text] : flat->settings) {
+        const auto level = read_level(name, text);
+        if (level) {
+            levels.emplace(name, *level);
+            refuse_if_unavailable(context, flat->locations.find(name)->second, name, *level);
+        } else {
+            context.refuse(flat->locations.find(name)->second, level.error());
+        }
+    }
+    return levels;
+}
+
+Value FeaturesCodec::write(const type& levels) {
+    Table table;
+    for (const auto& [name, level] : levels) table.add(name, Value::of(std::int64_t(level)));
+    return Value::of(std::move(table));
+}
+
+// TOML reads a dotted name without quotes as nested tables, so these are allowed as well.
+Table FeaturesCodec::schema(Language) {
+    Table properties;
+    for (const std::string_view name : kChoices) {
+        const Feature& feature = *model::metadata::find_feature(name);
+        Table level = number_schema(feature.min_supported, feature.max_supported);
+        level.add("default", Value::of(std::int64_t(*feature.initial_level)));
+        properties.add(std::string(name), Value::of(std::move(level)));
+    }
+    return object_schema(std::move(properties), Value::of(schema_of_type("object")));
 }
 
 }  // namespace assize::scenarios::format

@@ -7,6 +7,7 @@
 
 #include "model/config/parse.h"
 #include "model/config/unsupported.h"
+#include "model/metadata/features.h"
 #include "scenarios/format/codecs.h"
 #include "scenarios/format/parse_context.h"
 #include "scenarios/format/value.h"
@@ -66,6 +67,12 @@ void validate_settings(ParseContext& context, const FlatSettings& flat) {
     }
 }
 
+/// Rejects valid settings that a simulation cannot have: those that turn on a feature of the other
+/// mode of the cluster, too many partitions, and unsupported keys of clients. Also stores the
+/// positions of the keys of nodes.
+void refuse_impossible_keys(ParseContext& context, model::config::Scope scope,
+                            const FlatSettings& flat);
+
 /// Kafka's keys of a producer, a consumer, a topic or a node, checked one by one.
 template <class C>
 struct SettingsCodec {
@@ -75,7 +82,7 @@ struct SettingsCodec {
         auto flat = read_flat(context, value);
         if (flat) {
             validate_settings<C>(context, *flat);
-            note_locations(context, *flat);
+            refuse_impossible_keys(context, model::config::kScope<C>, *flat);
         }
         context.discount_errors_since(errors);
         if (!flat) return std::nullopt;
@@ -83,27 +90,15 @@ struct SettingsCodec {
     }
     static Value write(const type& settings) { return write_settings(settings); }
     static Table schema(Language) { return settings_schema(model::config::kScope<C>); }
-
-private:
-    static void note_locations(ParseContext& context, const FlatSettings& flat);
 };
 
-/// Stores the positions of keys of nodes, and rejects more partitions than a simulation can hold;
-/// refuse_unsupported_keys() rejects unsupported client keys.
-void note_node_keys(ParseContext& context, const FlatSettings& flat);
-void refuse_unsupported_keys(ParseContext& context, const FlatSettings& flat);
-/// Rejects the settings that turn on a feature of the other mode of the cluster.
-void refuse_unavailable_keys(ParseContext& context, model::config::Scope scope,
-                             const FlatSettings& flat);
-
-template <class C>
-void SettingsCodec<C>::note_locations(ParseContext& context, const FlatSettings& flat) {
-    refuse_unavailable_keys(context, model::config::kScope<C>, flat);
-    if constexpr (std::is_same_v<C, model::config::BrokerConfig>) {
-        note_node_keys(context, flat);
-    } else {
-        refuse_unsupported_keys(context, flat);
-    }
-}
+/// A table of features and their levels: `eligible.leader.replicas.version = 0`. A feature without
+/// an effect in the simulation is rejected.
+struct FeaturesCodec {
+    using type = model::metadata::FeatureLevels;
+    static std::optional<type> read(ParseContext& context, const Value& value);
+    static Value write(const type& levels);
+    static Table schema(Language language);
+};
 
 }  // namespace assize::scenarios::format

@@ -1,29 +1,30 @@
 #pragma once
 
+#include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
+#include "model/config/parse.h"
+#include "scenarios/format/codecs.h"
 #include "scenarios/format/fields.h"
+#include "scenarios/format/parse_context.h"
+#include "scenarios/format/value.h"
 #include "scenarios/plan/scenario.h"
 #include "scenarios/plan/target_text.h"
+#include "sim/time.h"
 
 namespace assize::scenarios::format {
 
 /// A target such as "broker-1" or "leader(orders-0)": see TargetText.
-struct TargetCodec {
-    using type = Target;
+struct TargetCodec : TextCodec {
     static std::optional<type> read(ParseContext& context, const Value& value);
-    static Value write(const type& target) { return Value::of(target); }
-    static Table schema(Language) { return schema_of_type("string"); }
 };
 
 /// One target or an array of them.
-struct TargetsCodec {
-    using type = std::vector<Target>;
-    static std::optional<type> read(ParseContext& context, const Value& value);
-    static Value write(const type& targets) { return ListCodec<TargetCodec>::write(targets); }
-    static Table schema(Language language);
+struct TargetsCodec : OneOrListCodec<TargetCodec> {
+    static Value write(const type& targets) { return List::write(targets); }
 };
 
 /// One target, or an array of them as a list_of().
@@ -33,34 +34,29 @@ struct TargetListCodec : TargetsCodec {
     static Value write(const type& target);
 };
 
-/// The name of a [[topic]].
-struct TopicCodec {
-    using type = std::string;
-    static std::optional<type> read(ParseContext& context, const Value& value);
-    static Value write(const type& topic) { return Value::of(topic); }
-    static Table schema(Language) { return schema_of_type("string"); }
+/// A name that the scenario must define. The function `validate` checks that after the whole file
+/// was read.
+template <auto validate, class Codec = TextCodec>
+struct KnownNameCodec : Codec {
+    static std::optional<typename Codec::type> read(ParseContext& context, const Value& value) {
+        auto name = Codec::read(context, value);
+        if (name) context.validate_later(value.location, validate, *name);
+        return name;
+    }
 };
+
+/// The name of a [[topic]].
+using TopicCodec = KnownNameCodec<validate_topic>;
 
 /// The group of a [[consumer]] or a [[pipeline]].
-struct GroupCodec {
-    using type = std::string;
-    static std::optional<type> read(ParseContext& context, const Value& value);
-    static Value write(const type& group) { return Value::of(group); }
-    static Table schema(Language) { return schema_of_type("string"); }
-};
+using GroupCodec = KnownNameCodec<validate_group>;
 
 /// "orders-0"; in scenarios also "random partition" and "random partition of orders".
-struct PartitionCodec {
-    using type = std::string;
+struct PartitionCodec : TextCodec {
     static std::optional<type> read(ParseContext& context, const Value& value);
-    static Value write(const type& partition) { return Value::of(partition); }
-    static Table schema(Language) { return schema_of_type("string"); }
 };
 /// The id of a broker.
-struct BrokerCodec {
-    using type = std::int32_t;
-    static std::optional<type> read(ParseContext& context, const Value& value);
-    static Value write(type id) { return Value::of(std::int64_t{id}); }
+struct BrokerCodec : KnownNameCodec<validate_broker, NumberCodec<std::int32_t, 0>> {
     static Table schema(Language) { return number_schema(0, 1 << 30); }
 };
 
@@ -101,121 +97,48 @@ struct FaultCodec {
     static Table schema(Language language);
 };
 
-template <>
-const std::vector<Field<sim::ClockOptions>>& fields();
-template <>
-const std::vector<Field<ClientHost>>& fields();
-template <>
-const std::vector<Field<model::EnsembleConfig>>& fields();
-template <>
-const std::vector<Field<NodeScenario>>& fields();
-template <>
-const std::vector<Field<ClusterScenario>>& fields();
-template <>
-const std::vector<Field<TopicPlan>>& fields();
-template <>
-const std::vector<Field<SendRule>>& fields();
-template <>
-const std::vector<Field<ResendPlan>>& fields();
-template <>
-const std::vector<Field<ProducerScenario>>& fields();
-template <>
-const std::vector<Field<ConsumerScenario>>& fields();
-template <>
-const std::vector<Field<PipelinePlan>>& fields();
-template <>
-const std::vector<Field<PhaseScenario>>& fields();
-template <>
-const std::vector<Field<ReseedPlan>>& fields();
-template <>
-const std::vector<Field<EventPattern>>& fields();
-template <>
-const std::vector<Field<FaultTable>>& fields();
-template <>
-const std::vector<Field<RandomFaults>>& fields();
-template <>
-const std::vector<Field<SchedulePlan>>& fields();
-template <>
-const std::vector<Field<HuntScenario>>& fields();
-template <>
-const std::vector<Field<AclPlan>>& fields();
-template <>
-const std::vector<Field<QuotaPlan>>& fields();
-template <>
-const std::vector<Field<CertificatePlan>>& fields();
-template <>
-const std::vector<Field<SecurityPlan>>& fields();
-template <>
-const std::vector<Field<DeliveryPlan>>& fields();
-template <>
-const std::vector<Field<AppPlan>>& fields();
-template <>
-const std::vector<Field<Scenario>>& fields();
+Fields<sim::ClockOptions> fields_of(TableOf<sim::ClockOptions>);
+Fields<ClientHost> fields_of(TableOf<ClientHost>);
+Fields<model::EnsembleConfig> fields_of(TableOf<model::EnsembleConfig>);
+Fields<NodeScenario> fields_of(TableOf<NodeScenario>);
+Fields<ClusterScenario> fields_of(TableOf<ClusterScenario>);
+Fields<TopicPlan> fields_of(TableOf<TopicPlan>);
+Fields<SendRule> fields_of(TableOf<SendRule>);
+Fields<ResendPlan> fields_of(TableOf<ResendPlan>);
+Fields<ProducerScenario> fields_of(TableOf<ProducerScenario>);
+Fields<ConsumerScenario> fields_of(TableOf<ConsumerScenario>);
+Fields<PipelinePlan> fields_of(TableOf<PipelinePlan>);
+Fields<PhaseScenario> fields_of(TableOf<PhaseScenario>);
+Fields<ReseedPlan> fields_of(TableOf<ReseedPlan>);
+Fields<EventPattern> fields_of(TableOf<EventPattern>);
+Fields<FaultTable> fields_of(TableOf<FaultTable>);
+Fields<RandomFaults> fields_of(TableOf<RandomFaults>);
+Fields<SchedulePlan> fields_of(TableOf<SchedulePlan>);
+Fields<HuntScenario> fields_of(TableOf<HuntScenario>);
+Fields<AclPlan> fields_of(TableOf<AclPlan>);
+Fields<QuotaPlan> fields_of(TableOf<QuotaPlan>);
+Fields<CertificatePlan> fields_of(TableOf<CertificatePlan>);
+Fields<SecurityPlan> fields_of(TableOf<SecurityPlan>);
+Fields<DeliveryPlan> fields_of(TableOf<DeliveryPlan>);
+Fields<AppPlan> fields_of(TableOf<AppPlan>);
+Fields<Scenario> fields_of(TableOf<Scenario>);
 
-template <>
-struct StructValidator<ClusterScenario> {
-    static void validate(ParseContext& context, const Value& value, ClusterScenario& cluster);
-};
-template <>
-struct StructValidator<TopicPlan> {
-    static void validate(ParseContext& context, const Value& value, TopicPlan& topic);
-};
-template <>
-struct StructValidator<ProducerScenario> {
-    static void validate(ParseContext& context, const Value& value, ProducerScenario& producer);
-};
-template <>
-struct StructValidator<ConsumerScenario> {
-    static void validate(ParseContext& context, const Value& value, ConsumerScenario& consumer);
-};
-template <>
-struct StructValidator<PipelinePlan> {
-    static void validate(ParseContext& context, const Value& value, PipelinePlan& pipeline);
-};
-template <>
-struct StructValidator<FaultTable> {
-    static void validate(ParseContext& context, const Value& value, FaultTable& fault);
-};
-template <>
-struct StructValidator<SchedulePlan> {
-    static void validate(ParseContext& context, const Value& value, SchedulePlan& schedule);
-};
-template <>
-struct StructValidator<RandomFaults> {
-    static void validate(ParseContext& context, const Value& value, RandomFaults& faults);
-};
-template <>
-struct StructValidator<HuntScenario> {
-    static void validate(ParseContext& context, const Value& value, HuntScenario& hunt);
-};
-template <>
-struct StructValidator<EventPattern> {
-    static void validate(ParseContext& context, const Value& value, EventPattern& pattern);
-};
-template <>
-struct StructValidator<AclPlan> {
-    static void validate(ParseContext& context, const Value& value, AclPlan& acl);
-};
-template <>
-struct StructValidator<QuotaPlan> {
-    static void validate(ParseContext& context, const Value& value, QuotaPlan& quota);
-};
-template <>
-struct StructValidator<CertificatePlan> {
-    static void validate(ParseContext& context, const Value& value, CertificatePlan& certificate);
-};
-template <>
-struct StructValidator<SecurityPlan> {
-    static void validate(ParseContext& context, const Value& value, SecurityPlan& security);
-};
-template <>
-struct StructValidator<DeliveryPlan> {
-    static void validate(ParseContext& context, const Value& value, DeliveryPlan& delivery);
-};
-template <>
-struct StructValidator<AppPlan> {
-    static void validate(ParseContext& context, const Value& value, AppPlan& app);
-};
+void validate_table(ParseContext& context, const Value& value, ClusterScenario& cluster);
+void validate_table(ParseContext& context, const Value& value, TopicPlan& topic);
+void validate_table(ParseContext& context, const Value& value, ProducerScenario& producer);
+void validate_table(ParseContext& context, const Value& value, ConsumerScenario& consumer);
+void validate_table(ParseContext& context, const Value& value, PipelinePlan& pipeline);
+void validate_table(ParseContext& context, const Value& value, FaultTable& fault);
+void validate_table(ParseContext& context, const Value& value, SchedulePlan& schedule);
+void validate_table(ParseContext& context, const Value& value, RandomFaults& faults);
+void validate_table(ParseContext& context, const Value& value, HuntScenario& hunt);
+void validate_table(ParseContext& context, const Value& value, EventPattern& pattern);
+void validate_table(ParseContext& context, const Value& value, AclPlan& acl);
+void validate_table(ParseContext& context, const Value& value, QuotaPlan& quota);
+void validate_table(ParseContext& context, const Value& value, CertificatePlan& certificate);
+void validate_table(ParseContext& context, const Value& value, SecurityPlan& security);
+void validate_table(ParseContext& context, const Value& value, DeliveryPlan& delivery);
+void validate_table(ParseContext& context, const Value& value, AppPlan& app);
 
 /// Gives a scenario without [app] one copy if its faults name the application. With an application,
 /// faults may name all that real clients make.
@@ -235,5 +158,50 @@ void validate_client_name(ParseContext& context, const Value& client,
 /// topics together with those of the cluster.
 void validate_cluster(ParseContext& context, const Value& file, const Scenario& scenario);
 void validate_topic_configs(ParseContext& context, const Value& file, const Scenario& scenario);
+
+/// Returns a key of [[fault]] for each action, in the order of FaultAction.
+Fields<FaultTable> action_fields();
+
+// Codecs and rules shared by [[consumer]], [[producer]] and [[pipeline]].
+
+/// A non-empty text. `what` is its name in messages.
+template <const std::string_view& what>
+struct FilledCodec : TextCodec {
+    static std::optional<type> read(ParseContext& context, const Value& value) {
+        const std::string* text = value.text();
+        if (text && !text->empty()) return *text;
+        return context.expect(value, fmt::format("{} in quotes", what));
+    }
+};
+
+inline constexpr std::string_view kGroupNameInMessages = "the name of a group";
+using GroupNameCodec = FilledCodec<kGroupNameInMessages>;
+
+inline constexpr std::string_view kTransactionalIdInMessages = "a transactional id";
+using TransactionalIdCodec = FilledCodec<kTransactionalIdInMessages>;
+
+/// One time, or an array of them.
+using TimesCodec = OneOrListCodec<DurationCodec<0>>;
+
+/// Rejects a time, relative to the start of the faults phase, that is after the end of that phase.
+void validate_time(ParseContext& context, SourceLocation location, sim::Duration time);
+
+/// The clients that a table defines.
+struct ClientCount {
+    std::int32_t count;
+    std::string_view noun;  // Such as "consumer".
+    std::string_view key;   // The key with their number.
+};
+/// Rejects the keys `joins` and `leaves` unless they are one time or one for each client, within
+/// the faults phase, and no client leaves before it joins.
+void validate_joins_and_leaves(ParseContext& context, const Value& table,
+                               const std::vector<sim::Duration>& joins,
+                               const std::vector<sim::Duration>& leaves,
+                               const ClientCount& clients);
+
+/// Rejects a transactional producer that cannot be idempotent, at the setting that prevents it.
+/// `config`: the key with Kafka's settings.
+void validate_idempotence(ParseContext& context, const Value& table, std::string_view config,
+                          const model::config::Settings& settings);
 
 }  // namespace assize::scenarios::format

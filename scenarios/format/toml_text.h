@@ -23,4 +23,7 @@ std::string write_toml(const Table& table);
 /// Writes a key and its value in one line, without a line feed.
 std::string write_line(const Entry& entry);
 
+/// Returns true if the text is not empty, and has only letters, digits, '_' and '-'.
+bool is_bare_key(std::string_view key);
+
 }  // namespace assize::scenarios::format

@@ -30,8 +30,7 @@ struct Describe {
 }  // namespace
 
 const Entry* Table::find(std::string_view key) const {
-    const auto found =
-        std::ranges::find_if(entries, [key](const Entry& each) { return each.key == key; });
+    const auto found = std::ranges::find(entries, key, &Entry::key);
     return found == entries.end() ? nullptr : &*found;
 }
 
@@ -41,6 +40,15 @@ Entry* Table::find(std::string_view key) {
 
 void Table::add(std::string key, Value value) {
     entries.push_back(Entry{.key = std::move(key), .location = {}, .value = std::move(value)});
+}
+
+Table Table::with(std::string key, Value value) && {
+    add(std::move(key), std::move(value));
+    return std::move(*this);
+}
+
+bool Value::has(std::string_view key) const {
+    return table() && table()->find(key);
 }
 
 std::optional<std::string> setting_text(const Value& value) {

@@ -10,6 +10,9 @@
 
 namespace assize::scenarios::format {
 
+/// Type of a file. Scenarios can have random parts; plans list every detail.
+enum class Language : std::uint8_t { kScenario, kPlan };
+
 /// Position in the file, or number of the option (from 1).
 struct SourceLocation {
     int line = 0;
@@ -41,6 +44,8 @@ struct Table {
     Entry* find(std::string_view key);
     /// Appends an entry. Requires: the key does not exist.
     void add(std::string key, Value value);
+    /// Returns this table with one more entry. Requires: the key does not exist.
+    Table with(std::string key, Value value) &&;
 };
 
 /// The value of a key: one of TOML's types; initially `false`.
@@ -62,6 +67,8 @@ struct Value {
     const Array* array() const;
     const Table* table() const;
     Table* table();
+    /// Returns true if this is a table with that key.
+    bool has(std::string_view key) const;
 };
 
 struct Entry {

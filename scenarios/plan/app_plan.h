@@ -40,7 +40,7 @@ struct DeliveryPlan {
 };
 
 /// The end of a session: when all copies have exited, or also when they have caught up.
-enum class AppUntil : std::uint8_t { kExit, kCaughtUp };
+enum class AppUntil : std::uint8_t { kCaughtUp, kExit };
 
 /// The table [app]: the COMMAND of `assize serve` as a part of the scenario.
 struct AppPlan {

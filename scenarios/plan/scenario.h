@@ -37,11 +37,10 @@ struct NodeScenario {
 /// Layout of the controllers: on their own nodes, or on the brokers.
 enum class Layout : std::uint8_t { kSeparate, kCombined };
 
-/// The release whose default values are used for Kafka's keys.
-enum class Release : std::uint8_t { k3_9, k4_4 };
+using model::config::Release;
 
 struct ClusterScenario {
-    Release defaults = Release::k4_4;
+    Release defaults = Release::k4_4;  // Its default values are used for Kafka's keys.
     std::string cluster_id = model::ClusterConfig{}.cluster_id;
     std::int32_t brokers = 3;
     std::int32_t first_broker_id = 1;                        // 0 or 1.

@@ -303,6 +303,16 @@ std::string validate_topic(std::string_view name, const Scenario& scenario) {
                : fmt::format("there is no topic '{}'; there are {}", name, fmt::join(known, ", "));
 }
 
+std::string validate_broker(std::int32_t id, const Scenario& scenario) {
+    const auto nodes = cluster_of(scenario.cluster).nodes;
+    const bool there = std::ranges::any_of(nodes, [id](const model::NodeConfig& node) {
+        return node.is_broker() && node.id.value() == id;
+    });
+    if (there) return "";
+    return fmt::format("there is no broker {}; there are {}", id,
+                       fmt::join(names_of_brokers(scenario), ", "));
+}
+
 std::string validate_rack(std::string_view name, const Scenario& scenario) {
     const std::vector<std::string> known = names_of_racks(scenario);
     if (std::ranges::find(known, name) != known.end()) return "";

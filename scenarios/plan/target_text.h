@@ -69,6 +69,9 @@ std::string validate_target(std::string_view text, const Scenario& scenario);
 /// Returns an error message if the topic of "orders-0" is unknown or has fewer partitions.
 std::string validate_partition(std::string_view text, const Scenario& scenario);
 std::string validate_topic(std::string_view name, const Scenario& scenario);
+/// Returns an error message if no broker has that id.
+std::string validate_broker(std::int32_t id, const Scenario& scenario);
+
 /// Returns an error message if no node or client is in that rack.
 std::string validate_rack(std::string_view name, const Scenario& scenario);
 /// Returns an error message if no consumer is a member of that group.

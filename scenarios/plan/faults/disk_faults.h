@@ -19,7 +19,8 @@ struct Disk {
         .lasting = Lasting::kUntilEnd};
     Target target;
     sim::DiskFault fault;
-    /// DiskCodec reads the keys of `fault`, which depend on each other.
+    /// DiskTable (scenarios/format/action_tables.cpp) has the keys of `fault`, which depend on each
+    /// other.
     static void keys(auto add) {
         add(Key<&Disk::target, as::Target>{"target", "the node with that disk", kRequired});
     }

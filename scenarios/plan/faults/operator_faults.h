@@ -67,7 +67,7 @@ struct CreateTopic {
         .area = FaultArea::kOperator,
         .lasting = Lasting::kAtOnce};
     TopicPlan topic;
-    static void keys(auto) {}  // CreateTopicCodec reads the keys of a [[topic]].
+    static void keys(auto) {}  // It has the keys of a [[topic]].
     bool operator==(const CreateTopic&) const = default;
 };
 

@@ -7,7 +7,6 @@
 
 #include "scenarios/format/plan_file.h"
 #include "scenarios/format/read_scenario.h"
-#include "scenarios/format/varied_values.h"
 #include "scenarios/generate/plan_of.h"
 #include "scenarios/generate/swarm/swarm.h"
 #include "scenarios/tools/serve/saved_session.h"

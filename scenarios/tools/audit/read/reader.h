@@ -9,7 +9,6 @@
 #include <vector>
 
 #include "scenarios/format/java_properties.h"
-#include "scenarios/format/property_lines.h"
 #include "scenarios/tools/audit/deployment.h"
 #include "scenarios/tools/audit/read/yaml.h"
 

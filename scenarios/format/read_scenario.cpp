@@ -1,4 +1,5 @@
-#include "scenarios/format/read_file.h"
+
+#include "scenarios/format/read_scenario.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -10,7 +11,6 @@
 #include "model/security/jaas.h"
 #include "scenarios/format/overrides.h"
 #include "scenarios/format/plan_file.h"
-#include "scenarios/format/read_scenario.h"
 #include "scenarios/format/tables.h"
 #include "scenarios/format/toml_text.h"
 
@@ -121,9 +121,22 @@ void fit_faults_phase(Scenario& scenario) {
     std::ranges::for_each(scenario.pipelines, fit_members);
 }
 
+/// Returns no position if the key is not in the file, but in an option.
+SourceLocation location_of_varied(std::string_view key, std::string_view text,
+                                  std::string_view path) {
+    const auto whole = read_toml(text, path);
+    const Table* table = whole ? &*whole : nullptr;
+    const Entry* entry = nullptr;
+    for (const std::string_view name : {std::string_view("hunt"), std::string_view("vary"), key}) {
+        entry = table ? table->find(name) : nullptr;
+        table = entry ? entry->value.table() : nullptr;
+    }
+    return entry ? entry->location : SourceLocation{};
+}
+
 bool sets_faults_phase(const Table& file) {
     const Entry* phases = file.find("phases");
-    return phases && phases->value.table() && phases->value.table()->find("faults");
+    return phases && phases->value.has("faults");
 }
 
 /// Returns the keys that an incomplete one may stand for: producer.0.config.acks for "acks=1" or
@@ -212,6 +225,35 @@ sim::Result<Scenario, std::vector<FileError>> read_scenario(std::string_view tex
                 fmt::format("the key is incomplete; did you mean {}?", fmt::join(keys, " or "));
     }
     return read;
+}
+
+std::vector<FileError> check_varied_values(const HuntScenario& hunt, std::string_view text,
+                                           std::string_view path,
+                                           const std::vector<std::string>& settings,
+                                           const BrokerFile& broker_file) {
+    std::vector<std::pair<std::string, std::string>> all;  // Each key, and a setting of it.
+    for (const auto& [key, values] : hunt.vary) {
+        for (const std::string& value : values) all.emplace_back(key, key + "=" + value);
+    }
+    const auto read_with = [&](std::vector<std::string> more) {
+        more.insert(more.begin(), settings.begin(), settings.end());
+        return read_scenario(text, path, more, broker_file);
+    };
+    std::vector<FileError> errors;
+    for (const auto& each : all) {
+        const auto alone = read_with({each.second});
+        const auto makes_it_valid = [&](const auto& other) {
+            return other.first != each.first && read_with({each.second, other.second});
+        };
+        if (alone || std::ranges::any_of(all, makes_it_valid)) continue;
+        const format::SourceLocation location = format::location_of_varied(each.first, text, path);
+        errors.push_back(
+            {.path = std::string(path),
+             .line = location.line,
+             .column = location.column,
+             .message = fmt::format("{}: {}", each.second, alone.error().front().message)});
+    }
+    return errors;
 }
 
 }  // namespace assize::scenarios

@@ -1,4 +1,4 @@
-#include "scenarios/format/member_codecs.h"
+#include "scenarios/format/tables.h"
 
 #include <fmt/format.h>
 
@@ -8,12 +8,24 @@
 #include "model/config/parse.h"
 #include "scenarios/format/fields.h"
 #include "scenarios/format/settings_codec.h"
-#include "scenarios/format/tables.h"
 #include "scenarios/format/units.h"
+#include "scenarios/plan/topology.h"
 
 namespace assize::scenarios::format {
 
 namespace {
+
+std::string validate_random_partition(const std::string& text, const Scenario& scenario) {
+    constexpr std::string_view kOf = " of ";
+    const std::string_view rest = std::string_view(text).substr(kRandomPartition.size());
+    if (rest.empty()) return scenario.topics.empty() ? "a [[topic]] is missing" : "";
+    if (rest.starts_with(kOf)) {
+        Scenario closed = scenario;  // A draw needs the number of partitions.
+        closed.real_clients.reset();
+        return validate_topic(rest.substr(kOf.size()), closed);
+    }
+    return fmt::format("expected '{0}' or '{0} of TOPIC', found '{1}'", kRandomPartition, text);
+}
 
 void validate_times(ParseContext& context, const Value& table, std::string_view key,
                     const std::vector<sim::Duration>& times, const ClientCount& clients) {
@@ -59,19 +71,43 @@ SourceLocation location_of_config_error(const FlatSettings& flat,
 
 }  // namespace
 
-std::optional<TimesCodec::type> TimesCodec::read(ParseContext& context, const Value& value) {
-    if (value.array()) return ListCodec<One, 1>::read(context, value);
-    const auto one = One::read(context, value);
-    if (!one) return std::nullopt;
-    return type{*one};
+SourceLocation location_of(const Value& table, std::string_view key) {
+    const Entry* entry = table.table() ? table.table()->find(key) : nullptr;
+    return entry ? entry->value.location : table.location;
 }
 
-Value TimesCodec::write(const type& times) {
-    return times.size() == 1 ? One::write(times.front()) : ListCodec<One>::write(times);
+std::optional<Target> TargetCodec::read(ParseContext& context, const Value& value) {
+    const std::string* text = value.text();
+    if (!text) return context.expect(value, "a target in quotes, such as \"leader(orders-0)\"");
+    const auto target = parse_target(*text);
+    if (context.is_plan() && target && target->is_random()) {
+        context.refuse(value.location, fmt::format("'{}' is only allowed in scenarios", *text));
+        return std::nullopt;
+    }
+    context.validate_later(value.location, validate_target, *text);
+    return *text;
 }
 
-Table TimesCodec::schema(Language language) {
-    return either(One::schema(language), ListCodec<One, 1>::schema(language));
+std::optional<Target> TargetListCodec::read(ParseContext& context, const Value& value) {
+    const auto parts = TargetsCodec::read(context, value);
+    if (!parts || parts->empty()) return std::nullopt;
+    return list_of(*parts);
+}
+
+Value TargetListCodec::write(const Target& target) {
+    const std::vector<Target> parts = parts_of(target);
+    return parts.size() == 1 ? Value::of(target) : TargetsCodec::write(parts);
+}
+
+std::optional<std::string> PartitionCodec::read(ParseContext& context, const Value& value) {
+    auto text = TextCodec::read(context, value);
+    if (!text) return std::nullopt;
+    const bool random = !context.is_plan() && text->starts_with(kRandomPartition);
+    context.validate_later(value.location, [text = *text, random](const Scenario& scenario) {
+        return random ? validate_random_partition(text, scenario)
+                      : validate_partition(text, scenario);
+    });
+    return text;
 }
 
 void validate_time(ParseContext& context, SourceLocation location, sim::Duration time) {

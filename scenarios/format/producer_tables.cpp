@@ -1,23 +1,28 @@
 #include <algorithm>
+#include <filesystem>
+#include <optional>
 #include <set>
+#include <sstream>
+#include <string>
+#include <utility>
+#include <vector>
 
 #include "model/cluster.h"
 #include "model/metadata/topic_name.h"
-#include "scenarios/format/member_codecs.h"
+#include "scenarios/format/codecs.h"
 #include "scenarios/format/settings_codec.h"
 #include "scenarios/format/tables.h"
-#include "scenarios/format/template_codecs.h"
 #include "scenarios/format/units.h"
+#include "scenarios/os/input_file.h"
 #include "scenarios/plan/topology.h"
+#include "sim/unicode.h"
 
 namespace assize::scenarios::format {
 
 namespace {
 
 using model::config::ProducerConfig;
-using model::config::TopicConfig;
 
-constexpr std::int32_t kReplicasMost = 100;
 constexpr std::int32_t kValueBytesMost = 1 << 20;
 
 using PartitionNumber = NumberCodec<std::int32_t, 0, kPartitionsMost - 1>;
@@ -28,57 +33,6 @@ using SendInterval = DurationCodec<100>;
 using SendTime = DurationCodec<0, 2 * kLongestTime>;  // The warm-up and the faults phase.
 using SendCount = NumberCodec<std::int64_t, 1, 1'000'000'000'000'000>;
 using KeyCount = NumberCodec<std::int32_t, 0, 1'000'000'000>;
-
-// --- Topics.
-
-std::string validate_assignment(const TopicPlan& topic) {
-    if (topic.assignment.size() != static_cast<std::size_t>(topic.partitions)) {
-        return fmt::format("'assignment' has {} partitions, but there are {}",
-                           topic.assignment.size(), topic.partitions);
-    }
-    for (const std::vector<std::int32_t>& replicas : topic.assignment) {
-        if (replicas.size() != static_cast<std::size_t>(topic.replication_factor)) {
-            return fmt::format(
-                "'assignment' has {} replicas of a partition, and the replication "
-                "factor is {}",
-                replicas.size(), topic.replication_factor);
-        }
-        if (std::set(replicas.begin(), replicas.end()).size() != replicas.size()) {
-            return fmt::format("a partition is assigned to a broker twice: [{}]",
-                               fmt::join(replicas, ", "));
-        }
-    }
-    return "";
-}
-
-std::string validate_factor(const TopicPlan& topic, const Scenario& scenario) {
-    const std::size_t brokers = names_of_brokers(scenario).size();
-    if (static_cast<std::size_t>(topic.replication_factor) <= brokers) return "";
-    return fmt::format("a replication factor of {} needs as many brokers, but there are {}",
-                       topic.replication_factor, brokers);
-}
-
-// Takes a key of the cluster for one that the table of a topic lacks. Returns true if it did.
-template <class Number>
-bool inherit(const ParseContext& context, const Value& topic, std::string_view key,
-             const std::string& of_cluster, Number& into) {
-    const auto given = context.cluster_config.find(of_cluster);
-    if (given == context.cluster_config.end() || topic.table()->find(key)) return false;
-    // The cluster reports an invalid value.
-    const auto valid = model::config::canonical_settings(model::config::Scope::kBroker, {*given},
-                                                         model::config::UnknownKeys::kIgnored);
-    if (valid) {
-        into =
-            static_cast<Number>(std::clamp(std::stoi(valid->at(of_cluster)), 1, kPartitionsMost));
-    }
-    return true;
-}
-
-std::string validate_uniqueness(const std::string& name, const Scenario& scenario) {
-    // The count is 0 if an operator creates the topic.
-    const auto count = std::ranges::count(scenario.topics, name, &TopicPlan::name);
-    return count <= 1 ? "" : fmt::format("the topic '{}' is defined {} times", name, count);
-}
 
 // --- Sends.
 
@@ -111,10 +65,7 @@ void validate_send(ParseContext& context, const Value& value, const SendPlan& se
 
 std::optional<SendPlan> SendCodec::read(ParseContext& context, const Value& value) {
     const Array* parts = value.array();
-    if (!parts || parts->size() != 5) {
-        context.expect(value, kShape);
-        return std::nullopt;
-    }
+    if (!parts || parts->size() != 5) return context.expect(value, kShape);
     const auto at = read_send_time(context, (*parts)[0]);
     auto topic = TextCodec::read(context, (*parts)[1]);
     const auto partition =
@@ -132,14 +83,103 @@ std::optional<SendPlan> SendCodec::read(ParseContext& context, const Value& valu
 
 Value SendCodec::write(const SendPlan& send) {
     const std::int64_t nanoseconds = send.at.nanoseconds();
-    Array parts;
-    parts.push_back(nanoseconds % 1000 == 0 ? Value::of(nanoseconds / 1000)
-                                            : write_duration(send.at));
-    parts.push_back(Value::of(send.topic));
-    parts.push_back(Value::of(std::int64_t{send.partition.value_or(-1)}));
-    parts.push_back(Value::of(send.key.value_or("")));
-    parts.push_back(Value::of(std::int64_t{send.value_bytes}));
-    return Value::of(std::move(parts));
+    const Value at =
+        nanoseconds % 1000 == 0 ? Value::of(nanoseconds / 1000) : write_duration(send.at);
+    return Value::of(
+        Array{at, Value::of(send.topic), Value::of(std::int64_t{send.partition.value_or(-1)}),
+              Value::of(send.key.value_or("")), Value::of(std::int64_t{send.value_bytes})});
+}
+
+// --- The keys that become a RecordTemplate.
+
+sim::Result<std::vector<std::string>, std::string> record_lines_of(const std::string& path) {
+    constexpr std::uintmax_t kFileBytesMost = 16 << 20;
+    if (auto file = open_input(path); !file) return sim::Failure(std::move(file.error()));
+    std::error_code not_regular;
+    if (std::filesystem::file_size(path, not_regular) > kFileBytesMost) {
+        return sim::Failure(path + ": expected a regular file of at most 16 MiB");
+    }
+    const auto text = TRY(read_whole_file(path));
+    std::istringstream stream(text.starts_with("\xEF\xBB\xBF") ? text.substr(3) : text);
+    std::vector<std::string> lines;
+    int number = 1;
+    for (std::string line; std::getline(stream, line); ++number) {
+        if (line.ends_with('\r')) line.pop_back();
+        if (line.size() > kStringBytesMost || !sim::is_utf8(line)) {
+            return sim::Failure(
+                fmt::format("{}:{}: expected a line of at most 16 KiB in UTF-8", path, number));
+        }
+        if (!line.empty()) lines.push_back(std::move(line));
+    }
+    if (lines.empty()) return sim::Failure(path + " is empty; expected a line for each record");
+    return lines;
+}
+
+/// A text with known placeholders.
+struct TemplateCodec : TextCodec {
+    static std::optional<std::string> read(ParseContext& context, const Value& value) {
+        auto text = TextCodec::read(context, value);
+        if (!text) return std::nullopt;
+        for (const std::string_view each : placeholders_in(*text)) {
+            if (std::ranges::count(kPlaceholders, each) > 0) continue;
+            const std::vector<std::string> known(kPlaceholders.begin(), kPlaceholders.end());
+            context.refuse(value.location, unknown_word("placeholder", each, known));
+        }
+        return text;
+    }
+};
+
+void validate_header_name(ParseContext& context, const Entry& header) {
+    if (header.key != kSendHeader) return;
+    context.refuse(header.location,
+                   fmt::format("expected another name: Assize adds the header {}", kSendHeader));
+}
+
+/// The path of a text file, relative to the scenario, read as its lines that are not empty. They
+/// must be valid texts of a plan, which has them in place of the path.
+struct FileLinesCodec : ListCodec<TextCodec> {
+    static std::optional<type> read(ParseContext& context, const Value& value) {
+        const auto name = TextCodec::read(context, value);
+        if (!name) return std::nullopt;
+        // A path of --set is relative to the working directory, like any path on a command line.
+        const std::filesystem::path scenario = value.location.option > 0 ? "" : context.path();
+        auto lines = record_lines_of((scenario.parent_path() / *name).string());
+        if (lines) return std::move(*lines);
+        context.refuse(value.location, std::move(lines.error()));
+        return std::nullopt;
+    }
+    static Table schema(Language language) { return TextCodec::schema(language); }
+};
+
+/// Checks the keys of templates against each other, and adds the defaults that lines imply.
+void validate_templates(ParseContext& context, const Value& value, ProducerScenario& producer) {
+    const bool has_lines = value.has("file") || value.has("lines");
+    for (const auto& [one, other] : {std::pair("key", "keys"),
+                                     {"value", "value_bytes"},
+                                     {"file", "lines"},
+                                     {"file", "value_bytes"},
+                                     {"lines", "value_bytes"}}) {
+        if (!value.has(one) || !value.has(other)) continue;
+        context.refuse(location_of(value, other),
+                       fmt::format("expected '{}' or '{}', not both", one, other));
+    }
+    if (has_lines && !producer.value) producer.value = "{line}";
+    if (!producer.lines.empty() && !producer.records) producer.records = std::ssize(producer.lines);
+
+    std::string_view with_line;
+    const auto note = [&](std::string_view key, const std::optional<std::string>& text) {
+        if (text && text->find("{line}") != text->npos) with_line = key;
+    };
+    note("key", producer.key);
+    note("value", producer.value);
+    for (const auto& header : producer.headers) note("headers", header.second);
+    if (!with_line.empty() && !has_lines) {
+        context.refuse(location_of(value, with_line), "{line} needs the key 'file' or 'lines'");
+    }
+    if (with_line.empty() && has_lines) {
+        context.refuse(location_of(value, "value"),
+                       "the lines are not used: expected {line} in 'key', 'value' or 'headers'");
+    }
 }
 
 // --- Clients.
@@ -155,10 +195,10 @@ struct TimestampCodec {
             return type{type::Origin::kUnixEpoch, sim::Duration::milliseconds(*number)};
         }
         if (!value.text()) {
-            context.expect(value,
-                           "a distance from the producer's clock such as \"-2h\", or a number of "
-                           "milliseconds since 1970");
-            return std::nullopt;
+            return context.expect(
+                value,
+                "a distance from the producer's clock such as \"-2h\", or a number of "
+                "milliseconds since 1970");
         }
         const auto distance = Distance::read(context, value);
         if (!distance) return std::nullopt;
@@ -173,28 +213,8 @@ struct TimestampCodec {
     }
 };
 
-/// One timestamp, or an array of them.
-struct TimestampsCodec {
-    using type = std::vector<RecordTimestamp>;
-    static std::optional<type> read(ParseContext& context, const Value& value) {
-        if (value.array()) return ListCodec<TimestampCodec, 1>::read(context, value);
-        const auto one = TimestampCodec::read(context, value);
-        if (!one) return std::nullopt;
-        return type{*one};
-    }
-    static Value write(const type& all) {
-        return all.size() == 1 ? TimestampCodec::write(all[0])
-                               : ListCodec<TimestampCodec>::write(all);
-    }
-    static Table schema(Language language) {
-        return either(TimestampCodec::schema(language),
-                      ListCodec<TimestampCodec, 1>::schema(language));
-    }
-};
-
 void validate_pace(ParseContext& context, const Value& value, const ProducerScenario& producer) {
-    const auto has = [&](std::string_view key) { return value.table()->find(key) != nullptr; };
-    const int paces = int{has("rate")} + int{has("every")} + int{has("sends")};
+    const int paces = int{value.has("rate")} + int{value.has("every")} + int{value.has("sends")};
     if (paces == 0) {
         context.refuse(value.location,
                        "a producer needs 'rate' (records a second), 'every' (the gap between "
@@ -205,12 +225,12 @@ void validate_pace(ParseContext& context, const Value& value, const ProducerScen
                        "'rate', 'every' and 'sends' contradict each other: a producer "
                        "has one of them");
     }
-    if (has("sends")) {
+    if (value.has("sends")) {
         if (producer.count > 1) {
             context.refuse(location_of(value, "count"),
                            "'sends' is for one producer: 'count' is not allowed");
         }
-    } else if (!has("topic")) {
+    } else if (!value.has("topic")) {
         context.refuse(value.location, "the key 'topic' is missing: the topic to send to");
     }
 }
@@ -237,69 +257,9 @@ void validate_client_name(ParseContext& context, const Value& value,
         });
 }
 
-template <>
-const std::vector<Field<TopicPlan>>& fields() {
-    using T = TopicPlan;
-    static const std::vector<Field<T>> kFields{
-        field<&T::name, TextCodec>("name", "the name, such as orders", Presence::kRequired),
-        field<&T::partitions, PartitionCount>(
-            "partitions",
-            "the number of partitions; default: that of 'assignment', or num.partitions of the "
-            "cluster, or 1"),
-        field<&T::replication_factor, NumberCodec<std::int16_t, 1, kReplicasMost>>(
-            "replication_factor",
-            "the number of replicas; default: that of 'assignment', or default.replication.factor "
-            "of the cluster, or 3"),
-        field<&T::assignment, ListCodec<ListCodec<BrokerCodec, 1>>>(
-            "assignment",
-            "the brokers of each partition, the preferred leader first: [[1, 2, 3], [2, 3, 1]]"),
-        field<&T::config, SettingsCodec<TopicConfig>>("config", "Kafka's keys of topics"),
-    };
-    return kFields;
-}
-
-void StructValidator<TopicPlan>::validate(ParseContext& context, const Value& value,
-                                          TopicPlan& topic) {
-    bool has_own_factor = true;
-    if (topic.assignment.empty()) {
-        inherit(context, value, "partitions", "num.partitions", topic.partitions);
-        has_own_factor = !inherit(context, value, "replication_factor",
-                                  "default.replication.factor", topic.replication_factor);
-    } else {
-        const Table& table = *value.table();
-        if (!table.find("partitions")) {
-            topic.partitions = static_cast<std::int32_t>(
-                std::min<std::size_t>(topic.assignment.size(), kPartitionsMost));
-        }
-        if (!table.find("replication_factor")) {
-            topic.replication_factor = static_cast<std::int16_t>(
-                std::min<std::size_t>(topic.assignment.front().size(), kReplicasMost));
-        }
-        if (std::string wrong = validate_assignment(topic); !wrong.empty()) {
-            context.refuse(location_of(value, "assignment"), std::move(wrong));
-        }
-    }
-    if (!topic.name.empty() && (!model::metadata::is_valid_topic_name(topic.name) ||
-                                model::metadata::is_internal_topic(topic.name))) {
-        context.refuse(location_of(value, "name"),
-                       fmt::format("'{}' is not a valid topic name: expected 1 to 249 letters, "
-                                   "digits, '.', '_' and '-', and no internal topic of Kafka",
-                                   topic.name));
-    }
-    if (has_own_factor) {
-        context.validate_later(
-            location_of(value, "replication_factor"),
-            [topic](const Scenario& all) { return validate_factor(topic, all); });
-    }
-    context.validate_later(location_of(value, "name"), [name = topic.name](const Scenario& all) {
-        return validate_uniqueness(name, all);
-    });
-}
-
-template <>
-const std::vector<Field<SendRule>>& fields() {
+Fields<SendRule> fields_of(TableOf<SendRule>) {
     using R = SendRule;
-    static const std::vector<Field<R>> kFields{
+    return {
         field<&R::topic, TopicCodec>("topic", "the topic to send to", Presence::kRequired),
         field<&R::partition, PartitionNumber>("partition", "default: chosen by the partitioner"),
         field<&R::rate, SendRate>("rate", "the average number of records per second"),
@@ -313,71 +273,64 @@ const std::vector<Field<SendRule>>& fields() {
         field<&R::tombstones, ChanceCodec>("tombstones", "the share of null values; default: 0%"),
         field<&R::seed, SeedCodec>("seed", "the seed of times and keys", Presence::kRequired),
     };
-    return kFields;
 }
 
-template <>
-const std::vector<Field<ResendPlan>>& fields() {
+Fields<ResendPlan> fields_of(TableOf<ResendPlan>) {
     using R = ResendPlan;
-    static const std::vector<Field<R>> kFields{
+    return {
         field<&R::after, DurationCodec<0, 24 * kHour>>("after", "the pause before it; default: 1s"),
         field<&R::times, NumberCodec<std::int32_t, 1, 1000>>(
             "times", "the maximum number of repetitions for each record; default: 3"),
     };
-    return kFields;
 }
 
-template <>
-const std::vector<Field<ClientHost>>& fields() {
+Fields<ClientHost> fields_of(TableOf<ClientHost>) {
     using H = ClientHost;
-    static const std::vector<Field<H>> kFields{
+    return {
         field_onto<&H::clock>("clock", "its clocks"),
         field<&H::bandwidth, HostBandwidth>("bandwidth",
                                             "the bandwidth of the network interface, in each "
                                             "direction; default: no limit except that of links"),
         field<&H::rack, TextCodec>("rack", "its rack; default: client.rack of a consumer, or none"),
     };
-    return kFields;
 }
 
-template <>
-const std::vector<Field<ProducerScenario>>& fields() {
+Fields<ProducerScenario> fields_of(TableOf<ProducerScenario>) {
     using P = ProducerScenario;
-    static const std::vector<Field<P>> kFields{
+    return {
         field<&P::name, TextCodec>("name", "the name: producer-1, producer-2 ...",
                                    Presence::kRequired, In::kPlans),
         field<&P::count, NumberCodec<std::int32_t, 1, kClientsMost>>(
-            "count", "the number of clients; default: 1", Presence::kOptional, In::kScenarios),
-        field<&P::topic, TopicCodec>("topic", "the topic to send to", Presence::kOptional,
-                                     In::kScenarios),
+            "count", "the number of clients; default: 1", In::kScenarios),
+        field<&P::topic, TopicCodec>("topic", "the topic to send to", In::kScenarios),
         field<&P::rate, SendRate>(
             "rate",
             "the average number of records per second, for each producer; intervals are random "
             "(exponential)",
-            Presence::kOptional, In::kScenarios),
+            In::kScenarios),
         field<&P::every, SendInterval>("every", "instead of 'rate': the interval between records",
-                                       Presence::kOptional, In::kScenarios),
+                                       In::kScenarios),
         field<&P::records, SendCount>(
             "records",
             "the maximum number of records, for each producer; default: no limit until the faults "
             "phase ends",
-            Presence::kOptional, In::kScenarios),
+            In::kScenarios),
         field<&P::keys, KeyCount>("keys", "the number of different keys; default: 0, no keys",
-                                  Presence::kOptional, In::kScenarios),
+                                  In::kScenarios),
         field<&P::value_bytes, ValueBytes>("value_bytes", "the size of a value; default: 100",
-                                           Presence::kOptional, In::kScenarios),
-        field<&P::tombstones, ChanceCodec>("tombstones",
-                                           "the share of records with a null value; default: 0%",
-                                           Presence::kOptional, In::kScenarios),
+                                           In::kScenarios),
+        field<&P::tombstones, ChanceCodec>(
+            "tombstones", "the share of records with a null value; default: 0%", In::kScenarios),
         field<&P::key, TemplateCodec>("key", "instead of 'keys': a template of the key"),
         field<&P::value, TemplateCodec>("value", "a template: text with {n}, {producer} or {line}"),
-        field<&P::headers, HeadersCodec>("headers", "a template for each header, by its name"),
+        field<&P::headers, MapCodec<TemplateCodec, validate_header_name>>(
+            "headers", "a template for each header, by its name"),
         field<&P::lines, FileLinesCodec>("file", "a text file with a {line} for each record",
-                                         Presence::kOptional, In::kScenarios),
+                                         In::kScenarios),
         field<&P::lines, ListCodec<TextCodec, 1>>("lines", "instead of 'file': its lines"),
         field<&P::partition, PartitionNumber>(
             "partition", "the partition to send to; default: chosen by the partitioner",
-            Presence::kOptional, In::kScenarios),
+            In::kScenarios),
         field<&P::config, SettingsCodec<ProducerConfig>>("config", "Kafka's keys of producers"),
         field_onto<&P::host>("host", "the host that it runs on"),
         field<&P::user, UserCodec>("user", "its [[security.user]]; default: client"),
@@ -392,7 +345,7 @@ const std::vector<Field<ProducerScenario>>& fields() {
             "records_per_transaction", "the number of records in a transaction; default: 10"),
         field<&P::abort_ratio, ChanceCodec>(
             "abort_ratio", "the share of transactions that the application aborts; default: 0%"),
-        field<&P::timestamps, TimestampsCodec>(
+        field<&P::timestamps, OneOrListCodec<TimestampCodec>>(
             "timestamps",
             "of its records: a distance from its clock such as \"-2h\", or milliseconds since "
             "1970; several are taken in turn; default: its clock"),
@@ -401,14 +354,12 @@ const std::vector<Field<ProducerScenario>>& fields() {
             "each record since the warm-up began: [microseconds, \"topic\", partition or -1, "
             "\"key\" or \"\", bytes of its value or -1 for null]"),
         field<&P::rule, StructCodec<SendRule>>(
-            "rule", "instead of 'sends': the records are drawn while the plan runs",
-            Presence::kOptional, In::kPlans),
+            "rule", "instead of 'sends': the records are drawn while the plan runs", In::kPlans),
         field<&P::resend, ExplicitCodec<ResendPlan>>(
             "resend",
             "the application sends a record again when its send has failed: {} or { after = "
             "\"1s\", times = 3 }; default: it gives the record up"),
     };
-    return kFields;
 }
 
 namespace {
@@ -436,7 +387,7 @@ void validate_transactions(ParseContext& context, const Value& value,
         return;
     }
     for (const std::string_view key : {"records_per_transaction", "abort_ratio"}) {
-        if (!value.table()->find(key)) continue;
+        if (!value.has(key)) continue;
         context.refuse(location_of(value, key),
                        fmt::format("'{}' is for transactions: the key 'transactional_id' is "
                                    "missing",
@@ -446,8 +397,7 @@ void validate_transactions(ParseContext& context, const Value& value,
 
 }  // namespace
 
-void StructValidator<ProducerScenario>::validate(ParseContext& context, const Value& value,
-                                                 ProducerScenario& producer) {
+void validate_table(ParseContext& context, const Value& value, ProducerScenario& producer) {
     validate_client_name(context, value, producer.name, "producer");
     validate_transactions(context, value, producer);
     validate_templates(context, value, producer);
@@ -463,22 +413,6 @@ void StructValidator<ProducerScenario>::validate(ParseContext& context, const Va
     if (!producer.sends.empty()) context.refuse(location, "expected 'rule' or 'sends', not both");
     if (producer.rule->rate.has_value() == producer.rule->every.has_value()) {
         context.refuse(location, "a rule needs either 'rate' or 'every'");
-    }
-}
-
-void validate_topic_configs(ParseContext& context, const Value& file, const Scenario& scenario) {
-    if (context.has_discounted_errors()) return;
-    const model::ClusterConfig cluster = cluster_of(scenario.cluster);
-    const auto node = std::ranges::find_if(cluster.nodes, &model::NodeConfig::is_broker);
-    if (node == cluster.nodes.end()) return;  // A plan can list controllers only.
-    const auto broker = model::config_of(cluster, *node);
-    if (!broker) return;
-    const Entry* topics = file.table()->find("topic");
-    for (std::size_t i = 0; i < scenario.topics.size(); ++i) {
-        const auto config = model::config::parse_onto(model::config::topic_defaults(*broker),
-                                                      scenario.topics[i].config);
-        if (config) continue;
-        context.refuse(location_of((*topics->value.array())[i], "config"), config.error().message);
     }
 }
 

@@ -7,7 +7,6 @@
 #include "scenarios/format/toml_text.h"
 #include "scenarios/generate/plan_of.h"
 #include "scenarios/plan/consumer_defaults.h"
-#include "scenarios/plan/membership.h"
 
 namespace assize::scenarios {
 
@@ -61,6 +60,48 @@ ClusterScenario cluster_of(const Plan& plan) {
     }
     add_zookeepers(cluster);
     return cluster;
+}
+
+ProducerScenario producer_table(const ProducerPlan& producer) {
+    ProducerScenario scenario{.name = producer.name,
+                              .config = producer.config,
+                              .host = producer.host,
+                              .starts = producer.starts,
+                              .timestamps = producer.timestamps,
+                              .sends = producer.sends,
+                              .rule = producer.rule,
+                              .resend = producer.resend,
+                              .user = producer.user};
+    if (producer.content) {
+        scenario.key = producer.content->key;
+        scenario.value = producer.content->value;
+        scenario.headers = producer.content->headers;
+        scenario.lines = producer.content->lines;
+    }
+    if (!producer.transactions) return scenario;
+    scenario.transactional_id = producer.transactions->transactional_id;
+    scenario.records_per_transaction = producer.transactions->records;
+    scenario.abort_ratio = producer.transactions->abort_ratio;
+    return scenario;
+}
+
+ConsumerScenario consumer_table(const ConsumerPlan& consumer) {
+    ConsumerScenario scenario{.name = consumer.name,
+                              .topics = consumer.topics,
+                              .config = consumer.config,
+                              .host = consumer.host,
+                              .user = consumer.user};
+    if (!consumer.membership) return scenario;
+    const MembershipPlan& membership = *consumer.membership;
+    scenario.group = membership.group;
+    scenario.pattern = membership.pattern;
+    scenario.commits = membership.commits;
+    scenario.commit_leader_epoch = membership.commit_leader_epoch;
+    scenario.processing = membership.processing;
+    scenario.concurrent = membership.concurrent;
+    if (membership.joins) scenario.joins = {*membership.joins};
+    if (membership.leaves) scenario.leaves = {*membership.leaves};
+    return scenario;
 }
 
 // Removes the entries that are equal in both tables.
@@ -122,13 +163,10 @@ Scenario as_scenario(const Plan& plan) {
         .app = plan.app,
     };
     if (plan.schedule != SchedulePlan{}) scenario.schedule = plan.schedule;
-    for (const ProducerPlan& each : plan.producers) {
-        scenario.producers.push_back(format::producer_table(each));
-    }
-    for (const ConsumerPlan& each : plan.consumers) {
-        scenario.consumers.push_back(format::consumer_table(each));
-    }
-    for (ConsumerScenario& each : scenario.consumers) {
+    for (const ProducerPlan& each : plan.producers)
+        scenario.producers.push_back(producer_table(each));
+    for (const ConsumerPlan& consumer : plan.consumers) {
+        ConsumerScenario& each = scenario.consumers.emplace_back(consumer_table(consumer));
         for (const auto& own : format::kDefaultsOfConsumers) {
             each.config.emplace(own.key, own.in_kafka);
         }

@@ -44,9 +44,7 @@ bool leaves_before_it_joins(const std::vector<sim::Duration>& joins,
                             const std::vector<sim::Duration>& leaves) {
     if (joins.empty() || leaves.empty()) return false;
     for (std::size_t i = 0; i < std::max(joins.size(), leaves.size()); ++i) {
-        const sim::Duration joined = joins.size() == 1 ? joins.front() : joins[i];
-        const sim::Duration left = leaves.size() == 1 ? leaves.front() : leaves[i];
-        if (left <= joined) return true;
+        if (*time_of_client(leaves, i) <= *time_of_client(joins, i)) return true;
     }
     return false;
 }

@@ -123,10 +123,7 @@ void validate_table(ParseContext& context, const Value& value, TopicPlan& topic)
 
 void validate_topic_configs(ParseContext& context, const Value& file, const Scenario& scenario) {
     if (context.has_discounted_errors()) return;
-    const model::ClusterConfig cluster = cluster_of(scenario.cluster);
-    const auto node = std::ranges::find_if(cluster.nodes, &model::NodeConfig::is_broker);
-    if (node == cluster.nodes.end()) return;  // A plan can list controllers only.
-    const auto broker = model::config_of(cluster, *node);
+    const auto broker = config_of_first_broker(scenario);
     if (!broker) return;
     const Entry* topics = file.table()->find("topic");
     for (std::size_t i = 0; i < scenario.topics.size(); ++i) {

@@ -47,12 +47,7 @@ Target drawn(const TargetText& target, const Scenario& scenario, sim::Random& ra
         case Kind::kRandomNode: return one_of(names_of_nodes(scenario), random);
         case Kind::kRandomProducer: return one_of(names_of_producers(scenario), random);
         case Kind::kRandomConsumer: return one_of(names_of_consumers(scenario), random);
-        case Kind::kRandomClient: {
-            std::vector<std::string> clients = names_of_producers(scenario);
-            std::ranges::move(names_of_consumers(scenario), std::back_inserter(clients));
-            std::ranges::move(names_of_workers(scenario), std::back_inserter(clients));
-            return one_of(clients, random);
-        }
+        case Kind::kRandomClient: return one_of(names_of_clients(scenario), random);
         case Kind::kRandomApp: return one_of(names_of_copies(scenario.app), random);
         case Kind::kRandomRack:
             return fmt::format("rack({})", one_of(names_of_racks(scenario), random));
@@ -75,25 +70,18 @@ void draw_partition(std::string& partition, const Scenario& scenario, sim::Rando
     partition = to_string(random_partition(topics, random));
 }
 
-std::int32_t least_in_sync(const Scenario& scenario, const model::config::BrokerConfig& broker,
-                           const TopicPlan& topic) {
-    const auto config =
-        model::config::parse_onto(model::config::topic_defaults(broker), topic.config);
-    const std::int32_t wanted = config ? config->min_insync_replicas : 1;
-    return std::min<std::int32_t>(wanted,
-                                  static_cast<std::int32_t>(names_of_brokers(scenario).size()));
-}
-
 // Returns the number of brokers so that each set of min.insync.replicas that acknowledged a record
 // has a survivor, and min.insync.replicas can be reached.
 std::size_t brokers_of_core(const Scenario& scenario) {
-    const model::ClusterConfig cluster = cluster_of(scenario.cluster);
-    const auto first = std::ranges::find_if(cluster.nodes, &model::NodeConfig::is_broker);
-    const auto config = model::config_of(cluster, *first);
+    const auto broker = config_of_first_broker(scenario);
     const auto brokers = static_cast<std::int32_t>(names_of_brokers(scenario).size());
     std::int32_t needed = 1;
     for (const TopicPlan& topic : scenario.topics) {
-        const std::int32_t minimum = config ? least_in_sync(scenario, *config, topic) : 1;
+        std::int32_t minimum = 1;
+        if (broker) {
+            const auto config = model::config::parse_onto(topic_defaults(*broker), topic.config);
+            if (config) minimum = std::min<std::int32_t>(config->min_insync_replicas, brokers);
+        }
         needed = std::max({needed, minimum, brokers - minimum + 1});
     }
     return static_cast<std::size_t>(needed);

@@ -1,12 +1,13 @@
 #include "scenarios/generate/plan_of.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <utility>
 
 #include "scenarios/generate/draw.h"
 #include "scenarios/generate/random_faults.h"
 #include "scenarios/plan/consumer_defaults.h"
-#include "scenarios/plan/membership.h"
 #include "scenarios/plan/records/send_stream.h"
 #include "scenarios/plan/topology.h"
 #include "sim/random.h"
@@ -73,19 +74,45 @@ std::vector<ProducerPlan> producers_of(const Scenario& scenario, std::uint64_t s
     return producers;
 }
 
+/// Returns the membership of one of the consumers, counted from 0; none if they have no group.
+std::optional<MembershipPlan> membership_of(const ConsumerScenario& consumers, std::size_t index) {
+    if (!consumers.group) return std::nullopt;
+    const MembershipPlan defaults;
+    return MembershipPlan{
+        .group = *consumers.group,
+        .pattern = consumers.pattern,
+        .commits = consumers.commits.value_or(defaults.commits),
+        .commit_leader_epoch = consumers.commit_leader_epoch.value_or(defaults.commit_leader_epoch),
+        .processing = consumers.processing.value_or(defaults.processing),
+        .concurrent = consumers.concurrent.value_or(defaults.concurrent),
+        .joins = time_of_client(consumers.joins, index),
+        .leaves = time_of_client(consumers.leaves, index)};
+}
+
+/// Returns Kafka's keys of one of the consumers. If there are several static members, the number of
+/// each, from 1, is appended to the instance id.
+model::config::Settings own_config(const ConsumerScenario& consumers, std::size_t index) {
+    model::config::Settings config = consumers.config;
+    const auto instance = config.find("group.instance.id");
+    if (consumers.count > 1 && instance != config.end()) {
+        instance->second += fmt::format("-{}", index + 1);
+    }
+    return config;
+}
+
 std::vector<ConsumerPlan> consumers_of(const Scenario& scenario) {
     const std::vector<std::string> names = format::names_of_consumers(scenario);
     std::vector<ConsumerPlan> consumers;
     for (const ConsumerScenario& each : scenario.consumers) {
         for (int i = 0; i < each.count; ++i) {
             const auto index = static_cast<std::size_t>(i);
-            ConsumerPlan consumer{.name = names[consumers.size()],
-                                  .config = client_config(scenario, Scope::kConsumer,
-                                                          format::own_config(each, index)),
-                                  .host = each.host,
-                                  .topics = each.topics,
-                                  .membership = format::membership_of(each, index),
-                                  .user = each.user};
+            ConsumerPlan consumer{
+                .name = names[consumers.size()],
+                .config = client_config(scenario, Scope::kConsumer, own_config(each, index)),
+                .host = each.host,
+                .topics = each.topics,
+                .membership = membership_of(each, index),
+                .user = each.user};
             for (const auto& own : format::kDefaultsOfConsumers) {
                 consumer.config.emplace(own.key, own.in_file);
             }

@@ -26,18 +26,20 @@ model::config::Settings settings_of(const ProducerPlan& producer) {
     return settings;
 }
 
+std::optional<sim::Duration> time_of_client(const std::vector<sim::Duration>& times,
+                                            std::size_t client) {
+    if (times.empty()) return std::nullopt;
+    return times.size() == 1 ? times.front() : times[client];
+}
+
 std::vector<WorkerPlan> workers_of(const PipelinePlan& pipeline) {
-    const auto time_of = [](const std::vector<sim::Duration>& times, std::size_t worker) {
-        if (times.empty()) return std::optional<sim::Duration>();
-        return std::optional(times.size() == 1 ? times.front() : times[worker]);
-    };
     std::vector<WorkerPlan> workers;
     for (std::size_t i = 0; i < static_cast<std::size_t>(pipeline.workers); ++i) {
         const std::string number = fmt::format("-{}", i + 1);
         WorkerPlan worker{.name = pipeline.name + number,
                           .transactional_id = pipeline.transactional_id + number,
-                          .joins = time_of(pipeline.joins, i),
-                          .leaves = time_of(pipeline.leaves, i),
+                          .joins = time_of_client(pipeline.joins, i),
+                          .leaves = time_of_client(pipeline.leaves, i),
                           .consumer = pipeline.consumer_config,
                           .producer = pipeline.producer_config};
         worker.consumer["group.id"] = pipeline.group;

@@ -191,6 +191,11 @@ struct PipelinePlan {
 model::config::Settings settings_of(const ConsumerPlan& consumer);
 model::config::Settings settings_of(const ProducerPlan& producer);
 
+/// Returns the time of one client, counted from 0. `times` is empty, has one time for all clients,
+/// or has one for each.
+std::optional<sim::Duration> time_of_client(const std::vector<sim::Duration>& times,
+                                            std::size_t client);
+
 /// One process of a pipeline.
 struct WorkerPlan {
     std::string name;              // "accounting-1"

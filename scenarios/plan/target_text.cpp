@@ -13,6 +13,7 @@
 #include "scenarios/plan/cluster_mode.h"
 #include "scenarios/plan/suggest.h"
 #include "scenarios/plan/topology.h"
+#include "sim/numbers.h"
 
 namespace assize::scenarios::format {
 
@@ -20,58 +21,44 @@ namespace {
 
 using Kind = TargetText::Kind;
 
-constexpr std::array kWords = {
-    std::pair{std::string_view("brokers"), Kind::kBrokers},
-    std::pair{std::string_view("controllers"), Kind::kControllers},
-    std::pair{std::string_view("zookeepers"), Kind::kZooKeepers},
-    std::pair{std::string_view("nodes"), Kind::kNodes},
-    std::pair{std::string_view("clients"), Kind::kClients},
-    std::pair{std::string_view("controller"), Kind::kController},
-    std::pair{std::string_view("zookeeper leader"), Kind::kZooKeeperLeader},
-    std::pair{std::string_view("zookeeper followers"), Kind::kZooKeeperFollowers},
-    std::pair{std::string_view("random broker"), Kind::kRandomBroker},
-    std::pair{std::string_view("random controller"), Kind::kRandomController},
-    std::pair{std::string_view("random zookeeper"), Kind::kRandomZooKeeper},
-    std::pair{std::string_view("random node"), Kind::kRandomNode},
-    std::pair{std::string_view("random producer"), Kind::kRandomProducer},
-    std::pair{std::string_view("random consumer"), Kind::kRandomConsumer},
-    std::pair{std::string_view("random client"), Kind::kRandomClient},
-    std::pair{kRandomApp, Kind::kRandomApp},
-    std::pair{std::string_view("random rack"), Kind::kRandomRack},
-    std::pair{std::string_view("random leader"), Kind::kRandomLeader},
-    std::pair{std::string_view("random follower"), Kind::kRandomFollower},
+constexpr std::pair<std::string_view, Kind> kWords[] = {
+    {"brokers", Kind::kBrokers},
+    {"controllers", Kind::kControllers},
+    {"zookeepers", Kind::kZooKeepers},
+    {"nodes", Kind::kNodes},
+    {"clients", Kind::kClients},
+    {"controller", Kind::kController},
+    {"zookeeper leader", Kind::kZooKeeperLeader},
+    {"zookeeper followers", Kind::kZooKeeperFollowers},
+    {"random broker", Kind::kRandomBroker},
+    {"random controller", Kind::kRandomController},
+    {"random zookeeper", Kind::kRandomZooKeeper},
+    {"random node", Kind::kRandomNode},
+    {"random producer", Kind::kRandomProducer},
+    {"random consumer", Kind::kRandomConsumer},
+    {"random client", Kind::kRandomClient},
+    {kRandomApp, Kind::kRandomApp},
+    {"random rack", Kind::kRandomRack},
+    {"random leader", Kind::kRandomLeader},
+    {"random follower", Kind::kRandomFollower},
 };
 
-constexpr std::array kRoles = {
-    std::pair{std::string_view("leader"), Kind::kLeader},
-    std::pair{std::string_view("nth leader"), Kind::kNthLeader},
-    std::pair{std::string_view("followers"), Kind::kFollowers},
-    std::pair{std::string_view("follower"), Kind::kFollower},
-    std::pair{std::string_view("isr"), Kind::kIsr},
-    std::pair{std::string_view("coordinator"), Kind::kCoordinator},
-    std::pair{std::string_view("member"), Kind::kMember},
-    std::pair{std::string_view("rack"), Kind::kRack},
-    std::pair{std::string_view("client"), Kind::kClientId},
+constexpr std::pair<std::string_view, Kind> kRoles[] = {
+    {"leader", Kind::kLeader},
+    {"nth leader", Kind::kNthLeader},
+    {"followers", Kind::kFollowers},
+    {"follower", Kind::kFollower},
+    {"isr", Kind::kIsr},
+    {"coordinator", Kind::kCoordinator},
+    {"member", Kind::kMember},
+    {"rack", Kind::kRack},
+    {"client", Kind::kClientId},
 };
 
 std::string_view trimmed(std::string_view text) {
     while (text.starts_with(' ')) text.remove_prefix(1);
     while (text.ends_with(' ')) text.remove_suffix(1);
     return text;
-}
-
-// Removes the number after the last comma from a text such as "orders-0, 1".
-std::optional<std::int32_t> take_number(std::string_view& text) {
-    const auto comma = text.rfind(',');
-    if (comma == std::string_view::npos) return std::nullopt;
-    const std::string_view digits = trimmed(text.substr(comma + 1));
-    std::int32_t number = 0;
-    const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), number);
-    if (error != std::errc() || end != digits.data() + digits.size() || number < 0) {
-        return std::nullopt;
-    }
-    text = text.substr(0, comma);
-    return number;
 }
 
 bool is_of_a_group(Kind kind) {
@@ -84,19 +71,19 @@ std::optional<TargetText> parse_role(std::string_view text) {
     if (open == std::string_view::npos || !text.ends_with(')')) return std::nullopt;
     const auto role = std::ranges::find(kRoles, text.substr(0, open),
                                         [](const auto& each) { return each.first; });
-    if (role == kRoles.end()) return std::nullopt;
+    if (role == std::end(kRoles)) return std::nullopt;
     TargetText target{.kind = role->second};
     std::string_view inside = text.substr(open + 1, text.size() - open - 2);
-    if (target.kind == Kind::kNthLeader) {
-        const char* last = inside.data() + inside.size();
-        const auto [end, error] = std::from_chars(inside.data(), last, target.nth);
-        if (error != std::errc() || end != last || target.nth < 0) return std::nullopt;
-        return target;
-    }
-    if (target.kind == Kind::kFollower || target.kind == Kind::kMember) {
-        const auto number = take_number(inside);
-        if (!number) return std::nullopt;
-        target.nth = *number;
+    const bool has_name = target.kind != Kind::kNthLeader;
+    if (!has_name || target.kind == Kind::kFollower || target.kind == Kind::kMember) {
+        const auto comma = inside.rfind(',');
+        if (has_name && comma == std::string_view::npos) return std::nullopt;
+        const auto nth =
+            sim::parse_number<std::int32_t>(has_name ? trimmed(inside.substr(comma + 1)) : inside);
+        if (!nth || *nth < 0) return std::nullopt;
+        target.nth = *nth;
+        if (!has_name) return target;
+        inside = inside.substr(0, comma);
     }
     if (is_of_a_group(target.kind) || target.kind == Kind::kRack ||
         target.kind == Kind::kClientId) {
@@ -127,9 +114,7 @@ std::optional<TargetText> parse_random_follower(std::string_view text) {
 
 std::vector<std::string> names_of_all(const Scenario& scenario) {
     std::vector<std::string> names = names_of_nodes(scenario);
-    std::ranges::move(names_of_producers(scenario), std::back_inserter(names));
-    std::ranges::move(names_of_consumers(scenario), std::back_inserter(names));
-    std::ranges::move(names_of_workers(scenario), std::back_inserter(names));
+    std::ranges::move(names_of_clients(scenario), std::back_inserter(names));
     std::ranges::move(names_of_copies(scenario.app), std::back_inserter(names));
     if (scenario.app) names.emplace_back(kAppTarget);
     return names;

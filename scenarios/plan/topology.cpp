@@ -10,7 +10,7 @@
 
 #include "model/config/unsupported.h"
 #include "model/metadata/topic_name.h"
-#include "scenarios/plan/membership.h"
+#include "sim/numbers.h"
 
 namespace assize::scenarios::format {
 
@@ -23,10 +23,7 @@ using model::config::Scope;
 std::optional<std::int32_t> parse_count(std::string_view text) {
     if (text.empty() || text.front() < '0' || text.front() > '9') return std::nullopt;
     if (text.size() > 1 && text.front() == '0') return std::nullopt;
-    std::int32_t number = 0;
-    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-    if (error != std::errc() || end != text.data() + text.size()) return std::nullopt;
-    return number;
+    return sim::parse_number<std::int32_t>(text);
 }
 
 model::NodeConfig node_of(std::string_view name, const NodeScenario& from) {
@@ -102,37 +99,11 @@ model::EnsembleConfig ensemble_of(const ClusterScenario& cluster) {
     return ensemble;
 }
 
-std::optional<model::config::BrokerConfig> broker_config(const Scenario& scenario) {
-    const model::ClusterConfig cluster = cluster_of(scenario.cluster);
-    const auto node = std::ranges::find_if(cluster.nodes, &model::NodeConfig::is_broker);
-    const auto broker = model::config_of(cluster, *node);
-    if (!broker) return std::nullopt;
-    return *broker;
-}
-
 // Returns the internal topics with the state of groups and of transactions, as a broker creates
 // them.
 
-std::optional<TopicPlan> transactions_topic(const Scenario& scenario) {
-    if (names_of_transactional_ids(scenario).empty()) return std::nullopt;
-    const auto broker = broker_config(scenario);
-    if (!broker) return std::nullopt;
-    return TopicPlan{.name = std::string(model::metadata::kTransactionsTopic),
-                     .partitions = broker->transaction_state_log_num_partitions,
-                     .replication_factor = broker->transaction_state_log_replication_factor};
-}
-
-std::optional<TopicPlan> offsets_topic(const Scenario& scenario) {
-    if (names_of_groups(scenario).empty()) return std::nullopt;
-    const auto broker = broker_config(scenario);
-    if (!broker) return std::nullopt;
-    return TopicPlan{.name = std::string(model::metadata::kOffsetsTopic),
-                     .partitions = broker->offsets_topic_num_partitions,
-                     .replication_factor = broker->offsets_topic_replication_factor};
-}
-
 template <class Clients>
-std::vector<std::string> names_of_clients(const Clients& clients, std::string_view kind) {
+std::vector<std::string> numbered_names(const Clients& clients, std::string_view kind) {
     std::vector<std::string> names;
     for (const auto& each : clients) {
         for (int i = 0; i < each.count; ++i) {
@@ -240,11 +211,11 @@ std::vector<std::string> names_of_nodes(const Scenario& scenario) {
 }
 
 std::vector<std::string> names_of_producers(const Scenario& scenario) {
-    return names_of_clients(scenario.producers, "producer");
+    return numbered_names(scenario.producers, "producer");
 }
 
 std::vector<std::string> names_of_consumers(const Scenario& scenario) {
-    return names_of_clients(scenario.consumers, "consumer");
+    return numbered_names(scenario.consumers, "consumer");
 }
 
 std::vector<std::string> names_of_workers(const Scenario& scenario) {
@@ -252,6 +223,13 @@ std::vector<std::string> names_of_workers(const Scenario& scenario) {
     for (const PipelinePlan& pipeline : scenario.pipelines) {
         for (const WorkerPlan& each : workers_of(pipeline)) names.push_back(each.name);
     }
+    return names;
+}
+
+std::vector<std::string> names_of_clients(const Scenario& scenario) {
+    std::vector<std::string> names = names_of_producers(scenario);
+    std::ranges::move(names_of_consumers(scenario), std::back_inserter(names));
+    std::ranges::move(names_of_workers(scenario), std::back_inserter(names));
     return names;
 }
 
@@ -281,6 +259,17 @@ std::vector<std::string> names_of_members(const Scenario& scenario, std::string_
         for (const WorkerPlan& each : workers_of(pipeline)) members.push_back(each.name);
     }
     return members;
+}
+
+std::optional<TransactionsPlan> transactions_of(const ProducerScenario& producers,
+                                                std::size_t index) {
+    if (!producers.transactional_id) return std::nullopt;
+    TransactionsPlan transactions{.transactional_id = *producers.transactional_id};
+    if (producers.count > 1) transactions.transactional_id += fmt::format("-{}", index + 1);
+    if (producers.records_per_transaction)
+        transactions.records = *producers.records_per_transaction;
+    if (producers.abort_ratio) transactions.abort_ratio = *producers.abort_ratio;
+    return transactions;
 }
 
 std::vector<std::string> names_of_transactional_ids(const Scenario& scenario) {
@@ -343,9 +332,40 @@ std::vector<std::string> names_of_topics(const Scenario& scenario) {
     return names;
 }
 
+TopicPlan transactions_topic(const model::config::BrokerConfig& broker) {
+    return {
+        .name = std::string(model::metadata::kTransactionsTopic),
+        .partitions = broker.transaction_state_log_num_partitions,
+        .replication_factor = broker.transaction_state_log_replication_factor,
+        .config = {{"cleanup.policy", "compact"},
+                   {"min.insync.replicas", std::to_string(broker.transaction_state_log_min_isr)}}};
+}
+
+TopicPlan offsets_topic(const model::config::BrokerConfig& broker) {
+    return {.name = std::string(model::metadata::kOffsetsTopic),
+            .partitions = broker.offsets_topic_num_partitions,
+            .replication_factor = broker.offsets_topic_replication_factor,
+            .config = {{"cleanup.policy", "compact"}}};
+}
+
+std::optional<model::config::BrokerConfig> config_of_first_broker(const Scenario& scenario) {
+    const model::ClusterConfig cluster = cluster_of(scenario.cluster);
+    const auto node = std::ranges::find_if(cluster.nodes, &model::NodeConfig::is_broker);
+    if (node == cluster.nodes.end()) return std::nullopt;  // A plan can list controllers only.
+    const auto broker = model::config_of(cluster, *node);
+    if (!broker) return std::nullopt;
+    return *broker;
+}
+
 std::optional<TopicPlan> find_topic(const Scenario& scenario, std::string_view name) {
-    if (name == model::metadata::kOffsetsTopic) return offsets_topic(scenario);
-    if (name == model::metadata::kTransactionsTopic) return transactions_topic(scenario);
+    const bool has_offsets = name == model::metadata::kOffsetsTopic;
+    if (has_offsets || name == model::metadata::kTransactionsTopic) {
+        const auto users =
+            has_offsets ? names_of_groups(scenario) : names_of_transactional_ids(scenario);
+        const auto broker = users.empty() ? std::nullopt : config_of_first_broker(scenario);
+        if (!broker) return std::nullopt;
+        return has_offsets ? offsets_topic(*broker) : transactions_topic(*broker);
+    }
     const std::vector<TopicPlan> topics = topics_ever(scenario.topics, scenario.faults);
     const auto found = std::ranges::find(topics, name, &TopicPlan::name);
     if (found == topics.end()) return std::nullopt;

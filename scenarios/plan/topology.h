@@ -47,10 +47,17 @@ std::vector<std::string> names_of_producers(const Scenario& scenario);
 std::vector<std::string> names_of_consumers(const Scenario& scenario);
 /// Returns the processes of all pipelines.
 std::vector<std::string> names_of_workers(const Scenario& scenario);
+/// Returns the producers, the consumers and the workers.
+std::vector<std::string> names_of_clients(const Scenario& scenario);
 /// Returns the groups of the consumers and pipelines, without duplicates.
 std::vector<std::string> names_of_groups(const Scenario& scenario);
 /// Returns the consumers and workers in a group.
 std::vector<std::string> names_of_members(const Scenario& scenario, std::string_view group);
+/// Returns the transactions of one of the producers, counted from 0; none if it has no
+/// transactional id.
+std::optional<TransactionsPlan> transactions_of(const ProducerScenario& producers,
+                                                std::size_t index);
+
 /// Returns the transactional ids of producers and workers, without duplicates.
 std::vector<std::string> names_of_transactional_ids(const Scenario& scenario);
 
@@ -61,6 +68,14 @@ std::vector<std::string> names_of_racks(const Scenario& scenario);
 
 /// Returns the topics that exist at any time of the run: see topics_ever().
 std::vector<std::string> names_of_topics(const Scenario& scenario);
+/// Return the internal topics with the state of groups and of transactions, as a broker creates
+/// them.
+TopicPlan offsets_topic(const model::config::BrokerConfig& broker);
+TopicPlan transactions_topic(const model::config::BrokerConfig& broker);
+
+/// Returns none if the cluster has no broker, or if its settings are invalid.
+std::optional<model::config::BrokerConfig> config_of_first_broker(const Scenario& scenario);
+
 /// Also finds __consumer_offsets if there are groups, and __transaction_state if there are
 /// transactions.
 std::optional<TopicPlan> find_topic(const Scenario& scenario, std::string_view name);

@@ -15,6 +15,7 @@
 #include "model/config/release.h"
 #include "model/metadata/features.h"
 #include "model/metadata/topic_name.h"
+#include "scenarios/plan/topology.h"
 #include "scenarios/run/final_read.h"
 
 namespace assize::scenarios {
@@ -70,24 +71,6 @@ checkers::TopicSetup topic_setup(const TopicPlan& plan, const model::config::Bro
     return setup;
 }
 
-/// Returns the topic with the state of transactions, as a broker creates it.
-TopicPlan transactions_topic(const model::config::BrokerConfig& broker) {
-    return {
-        .name = std::string(model::metadata::kTransactionsTopic),
-        .partitions = broker.transaction_state_log_num_partitions,
-        .replication_factor = broker.transaction_state_log_replication_factor,
-        .config = {{"cleanup.policy", "compact"},
-                   {"min.insync.replicas", std::to_string(broker.transaction_state_log_min_isr)}}};
-}
-
-/// Returns the topic with the state of the groups, as a broker creates it.
-TopicPlan offsets_topic(const model::config::BrokerConfig& broker) {
-    return {.name = std::string(model::metadata::kOffsetsTopic),
-            .partitions = broker.offsets_topic_num_partitions,
-            .replication_factor = broker.offsets_topic_replication_factor,
-            .config = {{"cleanup.policy", "compact"}}};
-}
-
 bool has_groups(const Plan& plan) {
     return !plan.pipelines.empty() ||
            std::ranges::any_of(plan.consumers, [](const ConsumerPlan& each) {
@@ -101,8 +84,9 @@ std::vector<checkers::TopicSetup> topic_setups(const Plan& plan,
     for (const TopicPlan& topic : topics_ever(plan.topics, plan.faults)) {
         topics.push_back(topic_setup(topic, broker));
     }
-    if (has_groups(plan)) topics.push_back(topic_setup(offsets_topic(broker), broker));
-    if (has_transactions(plan)) topics.push_back(topic_setup(transactions_topic(broker), broker));
+    if (has_groups(plan)) topics.push_back(topic_setup(format::offsets_topic(broker), broker));
+    if (has_transactions(plan))
+        topics.push_back(topic_setup(format::transactions_topic(broker), broker));
     return topics;
 }
 

@@ -1,17 +1,166 @@
 #include "scenarios/generate/random_faults.h"
 
 #include <algorithm>
+#include <array>
+#include <cstdint>
+#include <span>
+#include <string_view>
 #include <utility>
+#include <vector>
 
 #include "scenarios/generate/draw.h"
 #include "scenarios/generate/random_kinds.h"
-#include "scenarios/generate/random_moments.h"
+#include "scenarios/plan/cluster_mode.h"
+#include "scenarios/plan/plan.h"
+#include "scenarios/plan/scenario.h"
+#include "scenarios/plan/target_text.h"
+#include "scenarios/plan/topology.h"
+#include "sim/random.h"
 
 namespace assize::scenarios::format {
 
 namespace {
 
 using sim::Duration;
+
+/// An event that belongs to a moment of a protocol.
+struct MomentEvent {
+    /// The type of process that emits the event, if it can be a target of faults. kReplica is
+    /// a broker whose event has a partition such as "orders-0" as its subject.
+    enum class By : std::uint8_t { kBroker, kReplica, kController, kZooKeeper, kClient };
+
+    std::string_view event;
+    By by = By::kBroker;
+};
+
+/// A moment of a protocol at which [[random_faults]] can begin. Most bugs need a fault in the
+/// middle of a change, and faults at uniform times rarely meet one.
+struct RandomMoment {
+    std::string_view name;
+    std::vector<MomentEvent> events;
+    ModeNeed mode = ModeNeed::kNone;
+};
+
+using By = MomentEvent::By;
+using sim::Chance;
+
+const std::vector<RandomMoment>& random_moments() {
+    static const std::vector<RandomMoment> kMoments{
+        {"election",
+         {{"became_leader", By::kReplica},
+          {"became_follower", By::kReplica},
+          {"leader_epoch_assigned", By::kReplica}}},
+        {"controller_election",
+         {{"kraft_election_won", By::kController},
+          {"kraft_leadership_claimed", By::kController},
+          {"controller_activated", By::kController},
+          {"controller_failover_completed", By::kController}}},
+        {"isr_change",
+         {{"isr_change_proposed", By::kReplica},
+          {"isr_committed", By::kReplica},
+          {"partition_changed", By::kController}}},
+        {"append",
+         {{"batch_appended", By::kReplica},
+          {"high_watermark_moved", By::kReplica},
+          {"producer_batch_sent", By::kClient}}},
+        {"truncation", {{"log_truncated", By::kReplica}, {"log_restarted", By::kReplica}}},
+        {"recovery",
+         {{"log_loaded", By::kReplica}, {"broker_registered"}, {"broker_fencing_learned"}}},
+        {"rebalance",
+         {{"group_state_changed"},
+          {"member_assigned"},
+          {"consumer_rebalance_began", By::kClient},
+          {"partition_assigned", By::kClient},
+          {"partition_revoked", By::kClient}}},
+        {"commit",
+         {{"offset_committed"},
+          {"offset_commit_began", By::kClient},
+          {"offset_commit_ended", By::kClient}}},
+        {"coordinator_change", {{"coordinator_loaded"}, {"transaction_coordinator_loaded"}}},
+        {"transaction",
+         {{"transaction_state_changed"},
+          {"transaction_markers_sent"},
+          {"txn_marker_appended", By::kReplica},
+          {"transaction_end_began", By::kClient},
+          {"producer_id_obtained", By::kClient}}},
+        {"cleaning",
+         {{"segment_rolled", By::kReplica},
+          {"segment_deleted", By::kReplica},
+          {"log_cleaned", By::kReplica},
+          {"log_start_moved", By::kReplica}}},
+        {"shutdown",
+         {{"broker_state_changed"}, {"log_closed", By::kReplica}, {"clean_shutdown_marked"}}},
+        {"checkpoint",
+         {{"offsets_checkpointed"},
+          {"recovery_point_moved", By::kReplica},
+          {"kraft_snapshot_created", By::kController}}},
+        {"disk_failure", {{"log_directory_failed"}}},
+        {"session",
+         {{"zk_session_expired", By::kZooKeeper},
+          {"zk_client_state_changed"},
+          {"watch_notified"},
+          {"znode_write_sent"},
+          {"broker_znode_created"},
+          {"control_request_sent"}},
+         ModeNeed::kZooKeeper},
+        {"synchronization",
+         {{"zab_state_changed", By::kZooKeeper},
+          {"zab_epoch_stored", By::kZooKeeper},
+          {"zab_sync_began", By::kZooKeeper},
+          {"zab_proposed", By::kZooKeeper}},
+         ModeNeed::kZooKeeper},
+    };
+    return kMoments;
+}
+
+By type_of_process(std::string_view name) {
+    if (parse_zookeeper_name(name)) return By::kZooKeeper;
+    const auto node = parse_node_name(name);
+    return !node ? By::kClient : node->is_broker ? By::kBroker : By::kController;
+}
+
+// Restricts the pattern to events of the target, if it can emit them.
+void relate(EventPattern& pattern, const MomentEvent& event, const Target& target) {
+    const auto parsed = parse_target(target);
+    if (!parsed) return;
+    const bool has_partition = event.by == By::kReplica;
+    if (has_partition && parsed->partition) {
+        pattern.partition = to_string(*parsed->partition);
+    }
+    if (parsed->kind != TargetText::Kind::kName) return;
+    if (type_of_process(parsed->name) == (has_partition ? By::kBroker : event.by))
+        pattern.by = target;
+}
+
+// Most delays are shorter than a round trip, so that the fault hits the middle of a change.
+Duration draw_delay(sim::Random& random) {
+    switch (random.below(4)) {
+        case 0: return Duration::zero();
+        case 1: return Duration::microseconds(random.between(1, 1'000));
+        case 2: return Duration::microseconds(random.between(1'000, 20'000));
+        default: return Duration::milliseconds(random.between(20, 500));
+    }
+}
+
+/// Draws a start after `since`: shortly after an event of one of these moments. Often the event
+/// concerns `target`, which is a process or a role of a partition.
+/// Requires: `moments` is not empty, and contains names of random_moments() that the cluster has.
+AtEvent draw_moment(std::span<const std::string> moments, Duration since, const Target& target,
+                    const ClusterScenario& cluster, sim::Random& random) {
+    const std::string& name = moments[random.below(moments.size())];
+    std::vector<MomentEvent> events;
+    for (MomentEvent each :
+         std::ranges::find(random_moments(), name, &RandomMoment::name)->events) {
+        if (each.by == By::kController && cluster.has_zookeeper()) each.by = By::kBroker;
+        if (is_met(need_of_event(each.event), cluster)) events.push_back(each);
+    }
+    const MomentEvent& event = events[random.below(events.size())];
+    AtEvent begins{.when = {.event = std::string(event.event)}, .since = since};
+    if (random.happens(Chance::percent(60))) relate(begins.when, event, target);
+    if (random.happens(Chance::percent(30))) begins.when.nth = 2 + random.below(6);
+    begins.then = draw_delay(random);
+    return begins;
+}
 
 const RandomKind& random_kind_of(std::string_view name) {
     return *std::ranges::find(random_kinds(), name, &RandomKind::name);

@@ -1,4 +1,5 @@
-// Settings and ways of applications that few users have. Each is a row of a table.
+// Settings and ways of applications that few users have, and small limits. Each is a row of a
+// table.
 
 #include <algorithm>
 #include <span>
@@ -74,6 +75,20 @@ constexpr std::pair<const char*, const char*> kInheritedKeys[] = {
     {"retention.bytes", "log.retention.bytes"},
     {"retention.ms", "log.retention.ms"},
 };
+
+/// Draws one value for each key of a row such as "batch.size=0|300 buffer.memory=1024". A repeated
+/// value is drawn more often.
+Settings draw_key_values(std::string_view row, Draws& draws) {
+    Settings drawn;
+    for (const std::string_view setting : model::config::Words(row, ' ')) {
+        const std::size_t equals = setting.find('=');
+        std::vector<std::string> values;
+        for (const auto each : model::config::Words(setting.substr(equals + 1), '|'))
+            values.emplace_back(each);
+        drawn.emplace(setting.substr(0, equals), draws.in_any_order(values).front());
+    }
+    return drawn;
+}
 
 /// Leaves the keys alone that are set: other draws depend on them.
 void set_rare_keys(std::span<const std::string_view> rows, Draws& draws, Settings& config) {
@@ -174,19 +189,48 @@ void add_second_topic(Draws draws, Scenario& scenario) {
     scenario.consumers.insert(scenario.consumers.end(), others.begin(), others.end());
 }
 
-}  // namespace
+// --- Limits that are so small that caches, buffers, indexes and epochs run over within a run.
 
-Settings draw_key_values(std::string_view row, Draws& draws) {
-    Settings drawn;
-    for (const std::string_view setting : model::config::Words(row, ' ')) {
-        const std::size_t equals = setting.find('=');
-        std::vector<std::string> values;
-        for (const auto each : model::config::Words(setting.substr(equals + 1), '|'))
-            values.emplace_back(each);
-        drawn.emplace(setting.substr(0, equals), draws.in_any_order(values).front());
+// Rows for draw_key_values(). The text of a row is also the name of its random stream.
+
+constexpr std::string_view kSmallBrokerLimits[] = {
+    "max.incremental.fetch.session.cache.slots=0|1|2",
+    "fetch.max.bytes=1024",
+    "replica.fetch.max.bytes=1|400",
+    "replica.fetch.response.max.bytes=1|400",
+    "log.index.size.max.bytes=96|240 log.index.interval.bytes=100",
+    "log.cleaner.dedupe.buffer.size=96|240",
+    // The logs of the coordinators are compacted. Their segments cannot be smaller than 1 MiB.
+    "log.roll.ms=1000|3000 log.cleaner.backoff.ms=300 log.cleaner.min.cleanable.ratio=0.05 "
+    "log.cleaner.delete.retention.ms=2000|60000",
+    "producer.id.expiration.ms=4000 producer.id.expiration.check.interval.ms=500",
+    "transactional.id.expiration.ms=1000|3000 "
+    "transaction.remove.expired.transaction.cleanup.interval.ms=500",
+    "group.max.size=2",
+};
+constexpr std::string_view kSmallKraftLimits[] = {"group.consumer.max.size=2"};
+constexpr std::string_view kSmallZooKeeperLimits[] = {"zookeeper.max.in.flight.requests=1|2"};
+constexpr std::string_view kSmallProducerLimits[] = {
+    "batch.size=0|300 buffer.memory=1024|2048",
+    "max.request.size=400|1100",
+    "max.in.flight.requests.per.connection=1|2",
+};
+constexpr std::string_view kSmallConsumerLimits[] = {
+    "fetch.max.bytes=1|400",
+    "max.partition.fetch.bytes=1|400",
+    "max.poll.records=1",
+};
+
+void set_some_limits(std::span<const std::string_view> rows, const Draws& source,
+                     model::config::Settings& config) {
+    for (const std::string_view row : rows) {
+        Draws draws = source.split(row);
+        if (!draws.percent(35)) continue;
+        for (const auto& [key, value] : draw_key_values(row, draws)) config[key] = value;
     }
-    return drawn;
 }
+
+}  // namespace
 
 Settings draw_topic_change(Draws& draws) {
     return draw_one_rare_key(kRareTopicKeys, draws);
@@ -228,6 +272,28 @@ void draw_rare_settings(const Features& features, const Draws& source, Scenario&
     for (TopicPlan& topic : scenario.topics) set_rare_keys(kRareTopicKeys, draws, topic.config);
     for (ProducerScenario& producer : scenario.producers) vary_producer(draws, producer);
     for (ConsumerScenario& consumer : scenario.consumers) vary_consumer(draws, consumer);
+}
+
+void draw_limits(const Features& features, const Draws& source, Scenario& scenario) {
+    ClusterScenario& cluster = scenario.cluster;
+    set_some_limits(kSmallBrokerLimits, source, cluster.config);
+    set_some_limits(cluster.has_zookeeper() ? kSmallZooKeeperLimits : kSmallKraftLimits, source,
+                    cluster.config);
+    for (ProducerScenario& each : scenario.producers)
+        set_some_limits(kSmallProducerLimits, source, each.config);
+    for (ConsumerScenario& each : scenario.consumers)
+        set_some_limits(kSmallConsumerLimits, source, each.config);
+    for (PipelinePlan& each : scenario.pipelines) {
+        set_some_limits(kSmallProducerLimits, source, each.producer_config);
+        set_some_limits(kSmallConsumerLimits, source, each.consumer_config);
+    }
+    if (source.split("metadata").percent(35)) keep_little_metadata(cluster);
+    Draws epochs = source.split("epochs");
+    if (!features.has_transactions() || !epochs.percent(60)) return;
+    // With transaction.version=2 each transaction takes an epoch, before that only failures do.
+    const std::int32_t left =
+        epochs.number(0, features.old_protocols || features.has_zookeeper() ? 2 : 20);
+    cluster.first_producer_epoch = static_cast<std::int16_t>(32766 - left);
 }
 
 }  // namespace assize::scenarios

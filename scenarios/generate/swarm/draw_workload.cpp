@@ -15,10 +15,6 @@ constexpr std::string_view kOutput = "totals";
 /// Clients find new partitions after this time. Kafka's default is five minutes.
 constexpr std::string_view kMetadataAge = "1000";
 
-std::string text_of(std::int32_t number) {
-    return std::to_string(number);
-}
-
 // --- Topics.
 
 void compact(const Features& features, Draws draws, model::config::Settings& config) {
@@ -47,7 +43,7 @@ TopicPlan draw_topic(std::string_view name, const Features& features, Draws& dra
         topic.replication_factor = 4;
         minimum = draws.one_of({2, 3});
     }
-    topic.config["min.insync.replicas"] = text_of(minimum);
+    topic.config["min.insync.replicas"] = std::to_string(minimum);
     if (features.compaction) compact(features, draws.split("compaction"), topic.config);
     // Workers cannot restore their state from results that were deleted.
     if (features.retention && (name == kInput || draws.split("results").percent(30))) {
@@ -70,8 +66,8 @@ void draw_acks(Draws& draws, model::config::Settings& config) {
 model::config::Settings producer_config(const Features& features, Draws& draws) {
     const std::int32_t request = draws.one_of({500, 1000, 1500});
     model::config::Settings config{
-        {"request.timeout.ms", text_of(request)},
-        {"delivery.timeout.ms", text_of(request + draws.one_of({1000, 3000, 6000}))},
+        {"request.timeout.ms", std::to_string(request)},
+        {"delivery.timeout.ms", std::to_string(request + draws.one_of({1000, 3000, 6000}))},
         {"linger.ms", draws.one_of<std::string>({"0", "5", "50"})},
         {"max.block.ms", "4000"},
         {"metadata.max.age.ms", std::string(kMetadataAge)}};

@@ -87,13 +87,8 @@ void draw_recreation(Draws draws, Scenario& scenario);
 /// Makes nodes write snapshots of the metadata often, and delete the log before them.
 void keep_little_metadata(ClusterScenario& cluster);
 
-/// Draws one value for each key of a row such as "batch.size=0|300 buffer.memory=1024". A repeated
-/// value is drawn more often.
-model::config::Settings draw_key_values(std::string_view row, Draws& draws);
 /// Return one of the rare settings that an operator can change at any time.
 model::config::Settings draw_topic_change(Draws& draws);
 model::config::Settings draw_broker_change(Draws& draws);
-
-SchedulePlan draw_schedule(Draws draws);
 
 }  // namespace assize::scenarios

@@ -1,11 +1,34 @@
 #include "scenarios/generate/swarm/swarm.h"
 
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <utility>
+
 #include "scenarios/generate/plan_of.h"
+#include "scenarios/generate/swarm/features.h"
 #include "scenarios/plan/cluster_mode.h"
 
 namespace assize::scenarios {
 
+using namespace sim::literals;
+
 namespace {
+
+// Steps of a typical run, up to the end of its faults.
+constexpr std::int32_t kStepsMost = 200'000;
+
+SchedulePlan draw_schedule(Draws draws) {
+    using enum sim::kernel::ReadyOrder;
+    SchedulePlan schedule{.order = draws.one_of({kFifo, kFifo, kRandom, kPriority})};
+    if (schedule.order != kPriority) return schedule;
+    schedule.changes.resize(static_cast<std::size_t>(draws.number(0, 8)));
+    for (std::uint64_t& step : schedule.changes) {
+        step = static_cast<std::uint64_t>(draws.number(0, kStepsMost));
+    }
+    std::ranges::sort(schedule.changes);
+    return schedule;
+}
 
 std::int32_t draw_zookeepers(const SwarmSettings& settings, Draws draws) {
     if (settings.zookeepers) return *settings.zookeepers;
@@ -13,6 +36,21 @@ std::int32_t draw_zookeepers(const SwarmSettings& settings, Draws draws) {
     const ModeNeed need = settings.bug ? need_of(*settings.bug) : ModeNeed::kNone;
     if (need == ModeNeed::kNone ? !is_drawn : need == ModeNeed::kKraft) return 0;
     return draws.one_of({1, 1, 1, 3, 3, 3, 3, 5});
+}
+
+/// Returns random faults of some of these types. Half of the runs have them at moments of a
+/// protocol.
+RandomFaults added_faults(const std::vector<std::string>& kinds, Draws draws) {
+    RandomFaults faults{.every = draws.duration(300_ms, 2500_ms),
+                        .kinds = draws.some_of(kinds, 50),
+                        .targets = {"random broker", "controller"},
+                        .lasts = {50_ms, draws.duration(500_ms, 4_s)},
+                        .at_once = draws.one_of({1, 2, 3})};
+    if (draws.percent(50)) {
+        faults.moments = draws.some_of<std::string>(
+            {"election", "isr_change", "append", "truncation", "recovery"}, 40);
+    }
+    return faults;
 }
 
 }  // namespace
@@ -77,6 +115,38 @@ Scenario draw_workload_for(const ClusterScenario& cluster, const Draws& source) 
 
 Plan draw_plan(std::uint64_t seed, const SwarmSettings& settings) {
     return plan_of(draw_swarm(seed, settings), seed);
+}
+
+std::vector<std::string> draw_settings(const Scenario& scenario, std::uint64_t seed) {
+    std::vector<std::string> settings;
+    if (!scenario.hunt) return settings;
+    const sim::Random random = sim::Random(seed).split("hunt");
+    for (const auto& [key, values] : scenario.hunt->vary) {
+        sim::Random own = random.split(key);
+        settings.push_back(fmt::format("{}={}", key, values[own.below(values.size())]));
+    }
+    return settings;
+}
+
+Plan draw_plan(const Scenario& scenario, std::uint64_t seed) {
+    return draw_plan(scenario, seed, Draws(sim::Random(seed).split("hunt")));
+}
+
+Plan draw_plan(const Scenario& scenario, std::uint64_t seed, const Draws& source) {
+    if (!scenario.hunt) return plan_of(scenario, seed);
+    Scenario hunted = scenario;
+    if (!hunted.hunt->faults.empty()) {
+        hunted.random_faults.push_back(added_faults(hunted.hunt->faults, source.split("faults")));
+    }
+    if (hunted.hunt->schedule && !hunted.schedule) {
+        hunted.schedule = draw_schedule(source.split("schedule"));
+    }
+    return plan_of(hunted, seed);
+}
+
+Plan plan_of_single_run(const Scenario& scenario, std::uint64_t seed) {
+    const bool is_hunted = scenario.hunt && scenario.hunt->in_runs;
+    return is_hunted ? draw_plan(scenario, seed) : plan_of(scenario, seed);
 }
 
 }  // namespace assize::scenarios

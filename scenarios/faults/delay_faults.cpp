@@ -14,23 +14,22 @@ namespace assize::scenarios {
 EffectResult effect_in_family(const fault::DelayFault& action, const FaultTools& tools) {
     const auto& delay = std::get<fault::Delay>(action);
     const World& world = tools.world;
-    const auto names = resolve_such(
+    const auto names = TRY(resolve_such(
         world, delay.target, "is no broker or controller",
-        [](const std::string& name) { return format::parse_node_name(name).has_value(); });
-    if (!names) return sim::Failure(names.error());
+        [](const std::string& name) { return format::parse_node_name(name).has_value(); }));
     const auto rule = std::make_shared<sim::DelayRule>();
     rule->point = static_cast<std::uint8_t>(delay.point);
     rule->by = delay.by;
     rule->count = delay.count;
-    Effect effect{.targets = *names,
+    Effect effect{.targets = names,
                   .what = fmt::format("delay {} in {} by {}", info_of(delay.point).work,
-                                      in_words(*names), to_words(delay.by))};
+                                      in_words(names), to_words(delay.by))};
     if (delay.count)
         effect.what += *delay.count == 1 ? ", once" : fmt::format(", {} times", *delay.count);
-    effect.act = [&world, names = *names, rule] {
+    effect.act = [&world, names, rule] {
         for (const std::string& name : names) world.process(name).delay_rules().push_back(rule);
     };
-    effect.revert = [&world, names = *names, rule] {
+    effect.revert = [&world, names, rule] {
         for (const std::string& name : names) std::erase(world.process(name).delay_rules(), rule);
         rule->removed.notify_all();
     };

@@ -101,17 +101,16 @@ EffectResult make_effect(const fault::DiskFull& full, const FaultTools& tools) {
 
 EffectResult make_effect(const fault::RotLog& rot, const FaultTools& tools) {
     const World& world = tools.world;
-    const auto names = resolve_brokers(world, rot.target);
-    if (!names) return sim::Failure(names.error());
-    for (const std::string& name : *names) {
+    const auto names = TRY(resolve_brokers(world, rot.target));
+    for (const std::string& name : names) {
         if (!last_byte(world, name, rot.partition)) {
             return sim::Failure(fmt::format("{} has no records of {}", name, rot.partition));
         }
     }
     return Effect{
-        .targets = *names,
-        .what = fmt::format("flip a bit at the end of {} on {}", rot.partition, in_words(*names)),
-        .act = [&world, names = *names, partition = rot.partition] {
+        .targets = names,
+        .what = fmt::format("flip a bit at the end of {} on {}", rot.partition, in_words(names)),
+        .act = [&world, names, partition = rot.partition] {
             for (const std::string& name : names) {
                 const auto last = last_byte(world, name, partition);
                 static_cast<void>(

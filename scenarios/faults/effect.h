@@ -1,5 +1,6 @@
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <functional>
 #include <optional>
@@ -28,7 +29,7 @@ struct FaultTools {
 
 /// A fault with known targets, ready to begin.
 struct Effect {
-    Names targets;
+    Names targets = {};
     std::string what;  // Description for the user.
     std::function<void()> act = {};
     /// Empty if the fault has no duration.
@@ -49,6 +50,12 @@ struct Effect {
     /// can have no more effect. Empty if that never happens.
     std::function<void(std::function<void()>)> when_used_up = {};
 };
+
+/// Returns an `act` or a `revert` that calls `apply` with each of the names.
+template <class Apply>
+std::function<void()> for_each_of(const Names& names, Apply apply) {
+    return [names, apply] { std::ranges::for_each(names, apply); };
+}
 
 template <class T>
 Effect::Answer answer_of(const model::client::AdminResult<T>& result) {

@@ -38,18 +38,17 @@ void state_offsets(sim::Fiber& fiber, const fault::ReadOffsets& read, OffsetRead
 }
 
 EffectResult make_effect(const fault::SlowProcessing& slow, const FaultTools& tools) {
-    const auto names = resolve_such(tools.world, slow.target, "processes no records of a group",
-                                    [&](const std::string& name) {
-                                        Workload* user = tools.world.user_of(name);
-                                        return user && user->slow_down(sim::Duration::zero());
-                                    });
-    if (!names) return sim::Failure(names.error());
-    const auto slow_down = [&world = tools.world, names = *names](sim::Duration by) {
+    const auto names = TRY(resolve_such(tools.world, slow.target, "processes no records of a group",
+                                        [&](const std::string& name) {
+                                            Workload* user = tools.world.user_of(name);
+                                            return user && user->slow_down(sim::Duration::zero());
+                                        }));
+    const auto slow_down = [&world = tools.world, names](sim::Duration by) {
         for (const std::string& name : names) world.user_of(name)->slow_down(by);
     };
     return Effect{
-        .targets = *names,
-        .what = fmt::format("slow {} down by {} per record", in_words(*names), to_words(slow.by)),
+        .targets = names,
+        .what = fmt::format("slow {} down by {} per record", in_words(names), to_words(slow.by)),
         .act = [slow_down, by = slow.by] { slow_down(by); },
         .revert = [slow_down, by = slow.by] { slow_down(-by); }};
 }
@@ -69,7 +68,6 @@ EffectResult make_effect(const fault::ReadOffsets& read, const FaultTools& tools
         }
     };
     return Effect{
-        .targets = {},
         .what = fmt::format("read the offsets of {} every {}", read.group, to_words(read.every)),
         .act = [&by = tools.by_operator, go_on_reading] { by.begin(go_on_reading); },
         .revert = [reader] { reader->stopped = true; },

@@ -3,16 +3,30 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cstdint>
+#include <functional>
 #include <memory>
 #include <optional>
+#include <set>
+#include <span>
 #include <string>
 #include <utility>
 
+#include "model/rpc/server.h"
+#include "model/wire/messages/fetch.h"
+#include "model/wire/messages/produce.h"
 #include "scenarios/faults/effect.h"
-#include "scenarios/faults/invented_answers.h"
+#include "scenarios/faults/request_items.h"
+#include "scenarios/plan/faults/api_errors.h"
+#include "scenarios/plan/faults/message_faults.h"
 #include "scenarios/plan/quantity_text.h"
+#include "scenarios/target/external_clients.h"
+#include "scenarios/target/world.h"
+#include "sim/network/host_set.h"
 #include "sim/network/network.h"
 #include "sim/network/rules/frame_rule.h"
+#include "sim/process.h"
+#include "sim/random.h"
 #include "sim/simulation.h"
 
 namespace assize::scenarios {
@@ -21,6 +35,248 @@ namespace {
 
 using Fate = fault::Message::Fate;
 using Side = fault::Message::Side;
+
+/// Chooses the messages that one fault affects, and counts them.
+class MessageChoice {
+public:
+    /// Unset hosts stand for any. Requires: `world` outlives all calls.
+    MessageChoice(const World& world, fault::Message message, std::optional<sim::HostSet> from,
+                  std::optional<sim::HostSet> to, sim::Random random)
+        : world_(world),
+          message_(std::move(message)),
+          from_(std::move(from)),
+          to_(std::move(to)),
+          random_(random) {}
+
+    const fault::Message& message() const { return message_; }
+
+    /// Each returns true if the keys of the fault allow its arguments.
+    bool selects(sim::HostId from, sim::HostId to) const;
+    bool selects(const model::wire::RequestHeader& header) const;
+    bool selects(const RequestItem& item) const;
+    /// The same for the frame of a request: for its header, and for any of its items.
+    bool selects_request(std::span<const std::byte> frame) const;
+
+    /// Counts a selected message. Returns true if it is affected, by `nth`, `count` and `chance`.
+    bool takes();
+    /// Returns true if takes() will never be true again.
+    bool is_over() const;
+    /// Sets the function that takes() calls with the last message that it affects.
+    void on_last(std::function<void()> notify) { on_last_ = std::move(notify); }
+    void end() { has_ended_ = true; }
+    std::uint64_t hits() const { return hits_; }
+
+    /// Returns "orders-0" or "orders", or none if the item has no topic. An id that no running node
+    /// knows stands for the name.
+    std::optional<std::string> partition_of(const RequestItem& item) const;
+
+private:
+    std::optional<std::string> topic_of(const RequestItem& item) const;
+
+    const World& world_;
+    const fault::Message message_;
+    const std::optional<sim::HostSet> from_;
+    const std::optional<sim::HostSet> to_;
+    sim::Random random_;
+    std::function<void()> on_last_;
+    std::uint64_t selected_ = 0;
+    std::uint64_t hits_ = 0;
+    bool has_ended_ = false;
+};
+
+bool MessageChoice::selects(sim::HostId from, sim::HostId to) const {
+    return (!from_ || from_->contains(from)) && (!to_ || to_->contains(to));
+}
+
+bool MessageChoice::selects(const model::wire::RequestHeader& header) const {
+    return to_string(header.api_key) == message_.api &&
+           (!message_.client_id || message_.client_id == header.client_id.value_or(""));
+}
+
+bool MessageChoice::selects(const RequestItem& item) const {
+    return (!message_.group || message_.group == item.group) &&
+           (!message_.transactional_id || message_.transactional_id == item.transactional_id) &&
+           (!message_.topic || message_.topic == topic_of(item)) &&
+           (!message_.partition || (item.partition && message_.partition == partition_of(item)));
+}
+
+bool MessageChoice::selects_request(std::span<const std::byte> frame) const {
+    const bool selects_all_items = selects(RequestItem());
+    if (selects_all_items && !message_.client_id) return true;
+    if (frame.size() < model::wire::kFramePrefixSize) return false;
+    model::wire::Reader reader(
+        model::wire::Bytes::copy_of(frame.subspan(model::wire::kFramePrefixSize)));
+    const auto header = decode_request_header(reader);
+    if (!header || !selects(*header)) return false;
+    const auto is_selected = [this](const RequestItem& item) { return selects(item); };
+    return selects_all_items || !split_request(*header, reader, is_selected).taken.empty();
+}
+
+bool MessageChoice::takes() {
+    selected_ += 1;
+    if (is_over() || selected_ < message_.nth.value_or(1)) return false;
+    if (message_.chance && !random_.happens(*message_.chance)) return false;
+    hits_ += 1;
+    if (on_last_ && is_over()) on_last_();
+    return true;
+}
+
+bool MessageChoice::is_over() const {
+    return has_ended_ || ((message_.nth || message_.count) && hits_ >= message_.count.value_or(1));
+}
+
+std::optional<std::string> MessageChoice::partition_of(const RequestItem& item) const {
+    const auto topic = topic_of(item);
+    return topic && item.partition ? fmt::format("{}-{}", *topic, *item.partition) : topic;
+}
+
+std::optional<std::string> MessageChoice::topic_of(const RequestItem& item) const {
+    if (!item.topic_id) return item.topic;
+    const auto* topic = world_.cluster().find_topic(*item.topic_id);
+    return topic ? topic->name : to_string(*item.topic_id);
+}
+
+/// Makes brokers answer the chosen requests with an error: a model::rpc::Interceptor. It runs in
+/// the fiber of the connection, after the login, so responses stay in order. Emits AnswerInvented.
+///
+/// On the side of requests, only the items without the error are executed. On the side of
+/// responses, all are. A Produce request with acks=0 has no response, so the error closes its
+/// connection. An incremental Fetch request does not name its partitions: until the fault is over,
+/// the brokers act as if they had evicted the session of the client, and had no room for a new one
+/// (KIP-227).
+class InventedAnswers {
+public:
+    /// `spared`: hosts whose requests are never affected.
+    /// Requires: `world` outlives all calls.
+    InventedAnswers(const World& world, std::shared_ptr<MessageChoice> choice,
+                    fault::ApiError error, sim::HostSet spared)
+        : world_(world), choice_(std::move(choice)), error_(error), spared_(std::move(spared)) {}
+
+    model::rpc::HandlerResult operator()(sim::Fiber& fiber,
+                                         const model::rpc::RequestContext& context,
+                                         model::wire::Reader& body,
+                                         const model::rpc::Handler& next) const;
+
+private:
+    bool is_for(const model::rpc::RequestContext& context, sim::HostId broker) const;
+    /// Returns the items that get the error.
+    SplitRequest split(const model::wire::RequestHeader& header,
+                       const model::wire::Reader& body) const;
+    model::rpc::HandlerResult answer(sim::Fiber& fiber, const model::rpc::RequestContext& context,
+                                     model::wire::Reader& body,
+                                     const model::rpc::Handler& next) const;
+    bool executes_all() const { return choice_->message().side == fault::Message::Side::kResponse; }
+
+    const World& world_;
+    const std::shared_ptr<MessageChoice> choice_;
+    const fault::ApiError error_;
+    const sim::HostSet spared_;
+};
+
+namespace wire = model::wire;
+using model::rpc::HandlerResult;
+
+/// Returns none if it is a request of another API, or an invalid one.
+template <class Request>
+std::optional<Request> request_if(const wire::RequestHeader& header, wire::Reader body) {
+    if (header.api_key != Request::kApiKey || !wire::has_version<Request>(header.api_version))
+        return std::nullopt;
+    auto request = wire::decode<Request>(body, header.api_version);
+    return request ? std::optional(std::move(*request)) : std::nullopt;
+}
+
+HandlerResult InventedAnswers::operator()(sim::Fiber& fiber,
+                                          const model::rpc::RequestContext& context,
+                                          wire::Reader& body,
+                                          const model::rpc::Handler& next) const {
+    if (!is_for(context, fiber.process().host().id())) return next(fiber, context, body);
+    auto fetch = request_if<wire::FetchRequest>(context.header, body);
+    if (!fetch || !error_.is_of_topic) return answer(fiber, context, body, next);
+    if (fetch->session_epoch > 0) {
+        return HandlerResult::with(
+            context, wire::FetchResponse{.error_code = wire::ErrorCode::kFetchSessionIdNotFound});
+    }
+    fetch->session_epoch = -1;
+    wire::Reader without_session(
+        wire::Bytes(wire::encode_whole(*fetch, context.header.api_version)));
+    return answer(fiber, context, without_session, next);
+}
+
+bool InventedAnswers::is_for(const model::rpc::RequestContext& context, sim::HostId broker) const {
+    sim::HostId peer = context.peer.host;
+    if (choice_->is_over() || spared_.contains(peer) || !choice_->selects(context.header))
+        return false;
+    const std::string& host = world_.simulation().host(peer).name();
+    if (host == kExternalClients || std::ranges::count(world_.copies(), host) > 0) {
+        peer = world_.host_of_real_client(context.header.client_id.value_or(""), peer);
+    }
+    return executes_all() ? choice_->selects(broker, peer) : choice_->selects(peer, broker);
+}
+
+SplitRequest InventedAnswers::split(const wire::RequestHeader& header,
+                                    const wire::Reader& body) const {
+    SplitRequest selected = split_request(header, body, [this](const RequestItem& item) {
+        return choice_->selects(item) && (!error_.is_of_topic || item.topic || item.topic_id);
+    });
+    if (error_.is_of_topic) return selected;
+    std::set<std::pair<std::optional<std::string>, std::optional<std::string>>> owners;
+    for (const RequestItem& item : selected.taken)
+        owners.emplace(item.group, item.transactional_id);
+    return split_request(header, body, [&](const RequestItem& item) {
+        return owners.contains({item.group, item.transactional_id});
+    });
+}
+
+HandlerResult InventedAnswers::answer(sim::Fiber& fiber, const model::rpc::RequestContext& context,
+                                      wire::Reader& body, const model::rpc::Handler& next) const {
+    // Decide, and execute what has to be. The fault may end while the handler waits.
+    SplitRequest parts = split(context.header, body);
+    if (parts.taken.empty()) return next(fiber, context, body);
+    const auto produce = request_if<wire::ProduceRequest>(context.header, body);
+    const bool has_response = !produce || produce->acks != 0;
+    HandlerResult real = HandlerResult::none();
+    if (executes_all()) {
+        real = next(fiber, context, body);
+        if (real.refusal() || !choice_->takes()) return real;
+    } else if (!choice_->takes()) {
+        return next(fiber, context, body);
+    } else if (parts.has_rest || context.header.api_key == wire::ApiKey::kMetadata) {
+        wire::Reader rest(wire::Bytes(std::move(parts.rest)));  // Metadata also lists the brokers.
+        real = next(fiber, context, rest);
+    }
+
+    // Answer. ApiVersions tells of an unsupported version in version 0.
+    model::rpc::RequestContext answered = context;
+    std::vector<std::byte> frame = real.take_frame();
+    if (context.header.api_key == wire::ApiKey::kApiVersions &&
+        error_.code == wire::ErrorCode::kUnsupportedVersion) {
+        answered.header.api_version = 0;
+        frame.clear();
+    }
+    ResponseWithErrors invented = with_errors(answered, std::move(frame), parts.taken, error_);
+    for (std::size_t i = 0; i < parts.taken.size(); ++i) {
+        const RequestItem& item = parts.taken[i];
+        const bool is_repeated = i > 0 && item.group == parts.taken[i - 1].group &&
+                                 item.transactional_id == parts.taken[i - 1].transactional_id;
+        if (is_repeated && !error_.is_of_topic) continue;
+        model::AnswerInvented fact{.api = to_string(context.header.api_key),
+                                   .error = to_string(error_.code),
+                                   .is_retriable = is_retriable(error_.code),
+                                   .peer = context.peer.host,
+                                   .correlation_id = std::nullopt,
+                                   .group = item.group,
+                                   .transactional_id = item.transactional_id};
+        if (has_response) fact.correlation_id = context.header.correlation_id;
+        if (executes_all()) fact.replaced = to_string(invented.replaced[i]);
+        if (error_.is_of_topic) fact.partition = choice_->partition_of(item);
+        fiber.incarnation().emit(fact, {.changed = sim::Changed::kYes, .message = context.message});
+    }
+    if (real.refusal()) return real;
+    return has_response ? std::move(invented.result)
+                        : HandlerResult::close(model::RefusalReason::kFailedWithoutAnswer);
+}
+
+// --- The effect.
 
 sim::Verdict verdict_of(const fault::Message& message) {
     switch (message.fate) {

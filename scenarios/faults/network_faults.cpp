@@ -40,14 +40,8 @@ sim::Result<Sides, std::string> sides_of(const World& world, const std::vector<T
     Names all = world.nodes();
     all.insert(all.end(), world.clients().begin(), world.clients().end());
     Sides sides{all, all};
-    if (!from.empty()) {
-        auto names = TRY(resolve_all(world, from));
-        sides.from = std::move(names);
-    }
-    if (!to.empty()) {
-        auto names = TRY(resolve_all(world, to));
-        sides.to = std::move(names);
-    }
+    if (!from.empty()) sides.from = TRY(resolve_all(world, from));
+    if (!to.empty()) sides.to = TRY(resolve_all(world, to));
     if (from.empty()) {
         sides.from = without(sides.from, sides.to);
     } else {
@@ -76,12 +70,6 @@ Effect of_rules(const World& world, Names targets, std::string what, MakeRules m
         .revert = [guards] { guards->clear(); }};
 }
 
-Effect of_rules(const World& world, const Sides& sides, std::string what, MakeRules make) {
-    Effect effect = of_rules(world, sides.both(), std::move(what), std::move(make));
-    effect.sides = {sides.from, sides.to};
-    return effect;
-}
-
 template <class Rule, class... Args>
 MakeRules one_rule(Args... args) {
     return [=] {
@@ -91,14 +79,24 @@ MakeRules one_rule(Args... args) {
     };
 }
 
+/// Returns a fault that installs one rule between two sides. `args` are the further arguments of
+/// the rule's constructor.
+template <class Rule, class... Args>
+Effect rule_between(const World& world, const Sides& sides, std::string what, Args... args) {
+    Effect effect =
+        of_rules(world, sides.both(), std::move(what),
+                 one_rule<Rule>(world.hosts(sides.from), world.hosts(sides.to), args...));
+    effect.sides = {sides.from, sides.to};
+    return effect;
+}
+
 EffectResult make_effect(const fault::Cut& cut, const FaultTools& tools) {
     const auto sides = TRY(sides_of(tools.world, cut.from, cut.to));
     const auto ways = cut.one_way ? sim::Ways::kOne : sim::Ways::kBoth;
-    return of_rules(
-        tools.world, sides,
-        fmt::format("cut {} {} {}", in_braces(sides.from), cut.one_way ? "->" : "|",
-                    in_braces(sides.to)),
-        one_rule<sim::Cut>(tools.world.hosts(sides.from), tools.world.hosts(sides.to), ways));
+    return rule_between<sim::Cut>(tools.world, sides,
+                                  fmt::format("cut {} {} {}", in_braces(sides.from),
+                                              cut.one_way ? "->" : "|", in_braces(sides.to)),
+                                  ways);
 }
 
 EffectResult make_effect(const fault::Partition& partition, const FaultTools& tools) {
@@ -138,25 +136,21 @@ EffectResult make_effect(const fault::SlowLink& slow, const FaultTools& tools) {
     }
     const sim::Slowdown slowdown{.extra_latency = slow.by,
                                  .bandwidth_divisor = slow.bandwidth_divisor};
-    return of_rules(tools.world, sides, std::move(what),
-                    one_rule<sim::SlowLink>(tools.world.hosts(sides.from),
-                                            tools.world.hosts(sides.to), slowdown));
+    return rule_between<sim::SlowLink>(tools.world, sides, std::move(what), slowdown);
 }
 
 EffectResult make_effect(const fault::Stall& stall, const FaultTools& tools) {
     const auto sides = TRY(sides_of(tools.world, stall.from, stall.to));
-    return of_rules(
+    return rule_between<sim::Stall>(
         tools.world, sides,
-        fmt::format("stall {} -> {}", in_braces(sides.from), in_braces(sides.to)),
-        one_rule<sim::Stall>(tools.world.hosts(sides.from), tools.world.hosts(sides.to)));
+        fmt::format("stall {} -> {}", in_braces(sides.from), in_braces(sides.to)));
 }
 
 EffectResult make_effect(const fault::Refuse& refuse, const FaultTools& tools) {
-    const auto names = resolve(tools.world, refuse.target);
-    if (!names) return sim::Failure(names.error());
+    const auto names = TRY(resolve(tools.world, refuse.target));
     const World& world = tools.world;
-    return of_rules(tools.world, *names, fmt::format("refuse to connect to {}", in_words(*names)),
-                    [&world, names = *names] {
+    return of_rules(tools.world, names, fmt::format("refuse to connect to {}", in_words(names)),
+                    [&world, names] {
                         std::vector<std::unique_ptr<sim::Rule>> rules;
                         for (const std::string& name : names) {
                             rules.push_back(std::make_unique<sim::Refusal>(world.host(name).id()));
@@ -166,29 +160,28 @@ EffectResult make_effect(const fault::Refuse& refuse, const FaultTools& tools) {
 }
 
 EffectResult make_effect(const fault::Reset& reset, const FaultTools& tools) {
-    const auto sides = sides_of(tools.world, reset.from, reset.to);
-    if (!sides) return sim::Failure(sides.error());
+    const auto sides = TRY(sides_of(tools.world, reset.from, reset.to));
     const World& world = tools.world;
-    return Effect{.targets = sides->both(),
-                  .what = fmt::format("reset connections {} - {}", in_braces(sides->from),
-                                      in_braces(sides->to)),
+    return Effect{.targets = sides.both(),
+                  .what = fmt::format("reset connections {} - {}", in_braces(sides.from),
+                                      in_braces(sides.to)),
                   .act =
-                      [&world, sides = *sides] {
+                      [&world, sides] {
                           world.simulation().network().reset_connections(world.hosts(sides.from),
                                                                          world.hosts(sides.to));
                       },
-                  .sides = {sides->from, sides->to}};
+                  .sides = {sides.from, sides.to}};
 }
 
 EffectResult make_effect(const fault::Corrupt& corrupt, const FaultTools& tools) {
     const auto sides = TRY(sides_of(tools.world, corrupt.from, corrupt.to));
     const auto chance =
         sim::Chance::per_million(static_cast<std::uint32_t>(corrupt.per_mille) * 1000);
-    return of_rules(tools.world, sides,
-                    fmt::format("corrupt {} -> {}, {} of the frames", in_braces(sides.from),
-                                in_braces(sides.to), to_words(chance)),
-                    one_rule<sim::Corruption>(tools.world.hosts(sides.from),
-                                              tools.world.hosts(sides.to), chance));
+    return rule_between<sim::Corruption>(
+        tools.world, sides,
+        fmt::format("corrupt {} -> {}, {} of the frames", in_braces(sides.from),
+                    in_braces(sides.to), to_words(chance)),
+        chance);
 }
 
 }  // namespace

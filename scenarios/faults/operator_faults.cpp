@@ -65,29 +65,25 @@ auto altering(ConfigResource resource, std::string name, Wishes wishes) {
 }
 
 EffectResult make_effect(const fault::Reassign& reassign, const FaultTools& tools) {
-    const auto partition = partition_named(reassign.partition);
-    if (!partition) return sim::Failure(partition.error());
+    const auto partition = TRY(partition_named(reassign.partition));
     std::vector<model::BrokerId> replicas;
     for (const std::int32_t id : reassign.replicas) replicas.push_back(model::BrokerId(id));
-    return Effect{.targets = {},
-                  .what = fmt::format("move {} to {{{}}}", reassign.partition,
-                                      fmt::join(reassign.replicas, " ")),
-                  .ask = [&by = tools.by_operator, partition = *partition, replicas](
-                             sim::Fiber& fiber, Admin& admin) {
-                      const auto alone = by.moves().lock(fiber);
-                      return answer_of(admin.reassign_anew(fiber, partition, replicas));
-                  }};
+    return Effect{
+        .what =
+            fmt::format("move {} to {{{}}}", reassign.partition, fmt::join(reassign.replicas, " ")),
+        .ask = [&by = tools.by_operator, partition, replicas](sim::Fiber& fiber, Admin& admin) {
+            const auto alone = by.moves().lock(fiber);
+            return answer_of(admin.reassign_anew(fiber, partition, replicas));
+        }};
 }
 
 EffectResult make_effect(const fault::ElectLeader& elect, const FaultTools&) {
-    const auto partition = partition_named(elect.partition);
-    if (!partition) return sim::Failure(partition.error());
+    const auto partition = TRY(partition_named(elect.partition));
     const auto kind =
         elect.unclean ? model::client::Election::kUnclean : model::client::Election::kPreferred;
-    return Effect{.targets = {},
-                  .what = fmt::format("elect {} leader of {}",
+    return Effect{.what = fmt::format("elect {} leader of {}",
                                       elect.unclean ? "any" : "the preferred", elect.partition),
-                  .ask = [partition = *partition, kind](sim::Fiber& fiber, Admin& admin) {
+                  .ask = [partition, kind](sim::Fiber& fiber, Admin& admin) {
                       return answer_of(admin.elect_leader(fiber, partition, kind));
                   }};
 }
@@ -95,7 +91,6 @@ EffectResult make_effect(const fault::ElectLeader& elect, const FaultTools&) {
 EffectResult make_effect(const fault::CreateTopic& create, const FaultTools&) {
     const TopicPlan& topic = create.topic;
     return Effect{
-        .targets = {},
         .what = fmt::format("create topic {} with {} partitions", topic.name, topic.partitions),
         .ask = [topic = new_topic(topic)](sim::Fiber& fiber, Admin& admin) {
             return answer_of(admin.create_topic(fiber, topic));
@@ -103,8 +98,7 @@ EffectResult make_effect(const fault::CreateTopic& create, const FaultTools&) {
 }
 
 EffectResult make_effect(const fault::DeleteTopic& del, const FaultTools&) {
-    return Effect{.targets = {},
-                  .what = fmt::format("delete topic {}", del.topic),
+    return Effect{.what = fmt::format("delete topic {}", del.topic),
                   .ask = [topic = del.topic](sim::Fiber& fiber, Admin& admin) {
                       return answer_of(admin.delete_topic(fiber, topic));
                   }};
@@ -136,8 +130,7 @@ Effect::Answer add_partitions_in_znode(sim::Fiber& fiber, model::zookeeper::Clie
 }
 
 EffectResult make_effect(const fault::AddPartitions& add, const FaultTools& tools) {
-    return Effect{.targets = {},
-                  .what = fmt::format("extend {} to {} partitions{}", add.topic, add.count,
+    return Effect{.what = fmt::format("extend {} to {} partitions{}", add.topic, add.count,
                                       add.zookeeper ? " in its znode" : ""),
                   .ask = [add, &cluster = tools.world.cluster()](sim::Fiber& fiber, Admin& admin) {
                       if (!add.zookeeper) {
@@ -163,8 +156,7 @@ EffectResult make_effect(const fault::AlterTopic& alter, const FaultTools& tools
         const bool is_gone = world.external_clients() && image && !image->topics.find(topic);
         return is_gone ? Effect::Answer{} : undo(fiber, admin);
     };
-    return Effect{.targets = {},
-                  .what = std::move(what),
+    return Effect{.what = std::move(what),
                   .ask = altering(ConfigResource::kTopic, alter.topic, std::move(set)),
                   .ask_back = ask_back};
 }
@@ -178,21 +170,18 @@ EffectResult make_effect(const fault::AlterBrokers& alter, const FaultTools&) {
         unset.emplace(key, std::nullopt);
     }
     Wishes set(alter.config.begin(), alter.config.end());
-    return Effect{.targets = {},
-                  .what = std::move(what),
+    return Effect{.what = std::move(what),
                   .ask = altering(ConfigResource::kBroker, name, std::move(set)),
                   .ask_back = altering(ConfigResource::kBroker, name, std::move(unset))};
 }
 
 EffectResult make_effect(const fault::DeleteRecords& del, const FaultTools&) {
-    const auto partition = partition_named(del.partition);
-    if (!partition) return sim::Failure(partition.error());
+    const auto partition = TRY(partition_named(del.partition));
     std::optional<model::Offset> before;
     if (del.before >= 0) before = model::Offset(del.before);
-    return Effect{.targets = {},
-                  .what = before ? fmt::format("delete {} below {}", del.partition, del.before)
+    return Effect{.what = before ? fmt::format("delete {} below {}", del.partition, del.before)
                                  : fmt::format("delete all of {}", del.partition),
-                  .ask = [partition = *partition, before](sim::Fiber& fiber, Admin& admin) {
+                  .ask = [partition, before](sim::Fiber& fiber, Admin& admin) {
                       return answer_of(admin.delete_records(fiber, partition, before));
                   }};
 }

@@ -13,19 +13,13 @@ namespace {
 
 EffectResult death(const Target& target, DownCounts::Death how, std::string_view verb,
                    const FaultTools& tools) {
-    const auto names = resolve(tools.world, target);
-    if (!names) return sim::Failure(names.error());
-    DownCounts& down_counts = tools.down_counts;
-    return Effect{.targets = *names,
-                  .what = fmt::format("{} {}", verb, in_words(*names)),
-                  .act =
-                      [&down_counts, names = *names, how] {
-                          for (const std::string& name : names) down_counts.bring_down(name, how);
-                      },
-                  .revert =
-                      [&down_counts, names = *names] {
-                          for (const std::string& name : names) down_counts.bring_up(name);
-                      }};
+    const auto names = TRY(resolve(tools.world, target));
+    DownCounts& counts = tools.down_counts;
+    return Effect{
+        .targets = names,
+        .what = fmt::format("{} {}", verb, in_words(names)),
+        .act = for_each_of(names, [&counts, how](auto& name) { counts.bring_down(name, how); }),
+        .revert = for_each_of(names, [&counts](auto& name) { counts.bring_up(name); })};
 }
 
 EffectResult make_effect(const fault::Crash& crash, const FaultTools& tools) {
@@ -45,37 +39,27 @@ EffectResult make_effect(const fault::ShutDown& shut_down, const FaultTools& too
 }
 
 EffectResult make_effect(const fault::Pause& pause, const FaultTools& tools) {
-    const auto names = resolve(tools.world, pause.target);
-    if (!names) return sim::Failure(names.error());
-    DownCounts& down_counts = tools.down_counts;
-    return Effect{.targets = *names,
-                  .what = fmt::format("pause {}", in_words(*names)),
-                  .act =
-                      [&down_counts, names = *names] {
-                          for (const std::string& name : names) down_counts.freeze(name);
-                      },
-                  .revert =
-                      [&down_counts, names = *names] {
-                          for (const std::string& name : names) down_counts.thaw(name);
-                      }};
+    const auto names = TRY(resolve(tools.world, pause.target));
+    DownCounts& counts = tools.down_counts;
+    return Effect{.targets = names,
+                  .what = fmt::format("pause {}", in_words(names)),
+                  .act = for_each_of(names, [&counts](auto& name) { counts.freeze(name); }),
+                  .revert = for_each_of(names, [&counts](auto& name) { counts.thaw(name); })};
 }
 
 EffectResult make_effect(const fault::ExpireSession& expire, const FaultTools& tools) {
     const World& world = tools.world;
-    const auto names = resolve_brokers(world, expire.target);
-    if (!names) return sim::Failure(names.error());
+    const auto names = TRY(resolve_brokers(world, expire.target));
     if (!world.cluster().zookeeper_leader()) {
         return sim::Failure(std::string("ZooKeeper has no leader"));
     }
     const auto expired = std::make_shared<std::uint64_t>(0);
-    return Effect{.targets = *names,
-                  .what = fmt::format("expire the session of {}", in_words(*names)),
-                  .act =
-                      [&world, names = *names, expired] {
-                          for (const std::string& name : names) {
-                              *expired += world.cluster().expire_session(name);
-                          }
-                      },
+    const auto end_session = [&world, expired](const std::string& name) {
+        *expired += world.cluster().expire_session(name);
+    };
+    return Effect{.targets = names,
+                  .what = fmt::format("expire the session of {}", in_words(names)),
+                  .act = for_each_of(names, end_session),
                   .hits = [expired] { return *expired; }};
 }
 

@@ -57,8 +57,7 @@ auto restoring_acls(const Plan& plan, const Bindings& changed) {
 
 EffectResult make_effect(const fault::Grant& grant, const FaultTools& tools) {
     const Bindings acls = bindings_of(tools.world.plan(), grant.table);
-    return Effect{.targets = {},
-                  .what = "create the ACL: " + acl_words(grant.table),
+    return Effect{.what = "create the ACL: " + acl_words(grant.table),
                   .ask = changing_acls(acls, {}),
                   .ask_back = restoring_acls(tools.world.plan(), acls)};
 }
@@ -76,8 +75,7 @@ EffectResult make_effect(const fault::Revoke& revoke, const FaultTools& tools) {
         }
         return Effect::Answer{};
     };
-    return Effect{.targets = {},
-                  .what = "delete the ACL: " + acl_words(revoke.table),
+    return Effect{.what = "delete the ACL: " + acl_words(revoke.table),
                   .hits = [hits] { return *hits; },
                   .ask = ask,
                   .ask_back = restoring_acls(tools.world.plan(), acls)};
@@ -102,8 +100,7 @@ EffectResult make_effect(const fault::SetQuota& set, const FaultTools& tools) {
             return answer_of(set_quota(fiber, admin, plan, wanted));
         };
     };
-    return Effect{
-        .targets = {}, .what = what, .ask = setting(quota), .ask_back = setting(at_start)};
+    return Effect{.what = what, .ask = setting(quota), .ask_back = setting(at_start)};
 }
 
 EffectResult make_effect(const fault::RotatePassword& rotate, const FaultTools& tools) {
@@ -122,8 +119,7 @@ EffectResult make_effect(const fault::RotatePassword& rotate, const FaultTools& 
                               [&logins, user = rotate.user] { logins.learn(user); });
         return Effect::Answer{};
     };
-    return Effect{.targets = {},
-                  .what = fmt::format("change the password of {}; its clients learn it after {}",
+    return Effect{.what = fmt::format("change the password of {}; its clients learn it after {}",
                                       rotate.user, to_words(rotate.learned_after)),
                   .ask = ask};
 }
@@ -134,7 +130,7 @@ EffectResult make_effect(const fault::RotateCertificate& rotate, const FaultTool
     if (certificate.issuer) what += " from " + *certificate.issuer;
     for (const std::string& host : certificate.hosts) what += " for " + host;
     if (certificate.lifetime) what += " that expires after " + to_words(*certificate.lifetime);
-    return Effect{.targets = {}, .what = what, .act = [certificate, &world = tools.world] {
+    return Effect{.what = what, .act = [certificate, &world = tools.world] {
                       world.logins().issue(certificate, world.simulation().now().since_origin());
                   }};
 }
@@ -181,7 +177,6 @@ EffectResult make_effect(const fault::LogIn& login, const FaultTools& tools) {
         }
     };
     return Effect{
-        .targets = {},
         .what = fmt::format("log in at {} as {} ({}) and describe {}", broker, login.user,
                             fault::LogIn::kWays[static_cast<std::size_t>(login.way)], login.topic),
         .act = [&by = tools.by_operator, ask] { by.begin(ask); },

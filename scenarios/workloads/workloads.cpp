@@ -69,7 +69,15 @@ sim::Result<std::unique_ptr<Workloads>, std::string> Workloads::start(World& wor
     for (const PipelinePlan& plan : world.plan().pipelines) {
         TRY(workload->add_pipeline(plan));
     }
-    workload->start_clients();
+    sim::Simulation& simulation = world.simulation();
+    const sim::Instant faults_begin = simulation.now() + world.plan().phases.warm_up;
+    for (Step& step : std::exchange(workload->steps_, {})) {
+        if (step.time) {
+            simulation.at(faults_begin + *step.time, std::move(step.act));
+        } else {
+            step.act();
+        }
+    }
     return workload;
 }
 
@@ -80,10 +88,13 @@ Workloads::Status Workloads::add_consumer(const ConsumerPlan& plan) {
     if (!plan.membership) {
         consumers_.push_back(
             std::make_unique<ConsumerWorkload>(partitions_of(world_, plan), config, bootstrap));
+        add_client(plan.name, plan.host, *consumers_.back(), std::nullopt);
         return {};
     }
-    members_.push_back(
-        std::make_unique<MemberWorkload>(plan, config, bootstrap, world_.plan().cluster.bug));
+    members_.push_back(std::make_unique<MemberWorkload>(
+        MemberWorkload::Setup{plan, config, bootstrap, world_.plan().cluster.bug}));
+    add_client(plan.name, plan.host, *members_.back(), plan.membership->joins);
+    add_leave(*members_.back(), plan.membership->leaves);
     Group& group = groups_[plan.membership->group];
     group.members.push_back(members_.back().get());
     std::ranges::move(subscribed_topics(world_.plan(), plan), std::back_inserter(group.topics));
@@ -103,6 +114,7 @@ Workloads::Status Workloads::add_producer(const ProducerPlan& plan) {
     } else {
         producers_.push_back(std::make_unique<ProducerWorkload>(plan, config, bootstrap, begin));
     }
+    add_client(plan.name, plan.host, *producers_.back(), plan.starts);
     return {};
 }
 
@@ -124,56 +136,19 @@ Workloads::Status Workloads::add_pipeline(const PipelinePlan& plan) {
                                           .bug = world_.plan().cluster.bug,
                                           .seed = world_.plan().seed}));
         group.members.push_back(workers_.back().get());
+        add_client(worker.name, plan.host, *workers_.back(), worker.joins);
+        add_leave(*workers_.back(), worker.leaves);
     }
     return {};
 }
 
-/// Starts consumers first, each kind in the order of the plan. Requires: the warm-up begins now.
-void Workloads::start_clients() {
-    start_consumers();
-    auto producer = producers_.begin();
-    for (const ProducerPlan& plan : world_.plan().producers) {
-        SendingWorkload& user = **producer++;
-        start_at(plan.starts,
-                 [this, &plan, &user] { world_.add_client(plan.name, plan.host, user); });
-    }
-    start_pipelines();
+void Workloads::add_client(const std::string& name, const ClientHost& host, Workload& user,
+                           std::optional<sim::Duration> starts) {
+    steps_.push_back({starts, [this, name, host, &user] { world_.add_client(name, host, user); }});
 }
 
-void Workloads::start_consumers() {
-    auto consumer = consumers_.begin();
-    auto member = members_.begin();
-    for (const ConsumerPlan& plan : world_.plan().consumers) {
-        if (plan.membership) {
-            start_member(plan.name, plan.host, **member++,
-                         {.joins = plan.membership->joins, .leaves = plan.membership->leaves});
-        } else {
-            world_.add_client(plan.name, plan.host, **consumer++);
-        }
-    }
-}
-
-void Workloads::start_pipelines() {
-    auto worker = workers_.begin();
-    for (const PipelinePlan& plan : world_.plan().pipelines) {
-        for (const WorkerPlan& each : workers_of(plan)) {
-            start_member(each.name, plan.host, **worker++,
-                         {.joins = each.joins, .leaves = each.leaves});
-        }
-    }
-}
-
-void Workloads::start_member(const std::string& name, const ClientHost& host,
-                             RestartingMember& member, const Stay& stay) {
-    start_at(stay.joins, [this, name, host, &member] { world_.add_client(name, host, member); });
-    if (stay.leaves) start_at(stay.leaves, [&member] { member.leave(); });
-}
-
-/// Starts at a time after the beginning of the phase of faults, or at once if unset.
-void Workloads::start_at(std::optional<sim::Duration> time, std::function<void()> start) {
-    if (!time) return start();
-    sim::Simulation& simulation = world_.simulation();
-    simulation.at(simulation.now() + world_.plan().phases.warm_up + *time, std::move(start));
+void Workloads::add_leave(RestartingMember& member, std::optional<sim::Duration> leaves) {
+    if (leaves) steps_.push_back({leaves, [&member] { member.leave(); }});
 }
 
 void Workloads::stop_sending() {

@@ -47,10 +47,11 @@ private:
         std::vector<RestartingMember*> members;
         bool is_of_pipeline = false;
     };
-    /// The time of a process in the phase of faults. Unset: starts with the warm-up, never leaves.
-    struct Stay {
-        std::optional<sim::Duration> joins;
-        std::optional<sim::Duration> leaves;
+
+    /// The start of a client, or the request that it leaves its group.
+    struct Step {
+        std::optional<sim::Duration> time;  // Since the start of the faults phase. None: at once.
+        std::function<void()> act;
     };
 
     explicit Workloads(World& world) : world_(world) {}
@@ -59,15 +60,15 @@ private:
     Status add_consumer(const ConsumerPlan& plan);
     Status add_producer(const ProducerPlan& plan);
     Status add_pipeline(const PipelinePlan& plan);
-    void start_clients();
-    void start_consumers();
-    void start_pipelines();
-    void start_member(const std::string& name, const ClientHost& host, RestartingMember& member,
-                      const Stay& stay);
-    void start_at(std::optional<sim::Duration> time, std::function<void()> start);
+
+    void add_client(const std::string& name, const ClientHost& host, Workload& user,
+                    std::optional<sim::Duration> starts);
+    void add_leave(RestartingMember& member, std::optional<sim::Duration> leaves);
     static bool has_read(const Group& group, const Ends& ends);
 
     World& world_;
+    std::vector<Step>
+        steps_;  // They are taken once the settings of all clients are known to be valid.
     std::vector<std::unique_ptr<SendingWorkload>> producers_;
     std::vector<std::unique_ptr<ConsumerWorkload>> consumers_;
     std::vector<std::unique_ptr<MemberWorkload>> members_;

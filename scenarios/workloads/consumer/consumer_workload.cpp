@@ -30,17 +30,12 @@ void ConsumerWorkload::run(sim::Fiber& fiber) {
             continue;
         }
         for (const model::client::PartitionRecords& some : *polled) {
-            hand_over(fiber.incarnation(), some);
+            for (const model::wire::Record& record : some.records) {
+                emit_delivered(fiber.incarnation(), some.partition, record);
+                delivered_ += 1;
+            }
         }
         note_positions(fiber, consumer);
-    }
-}
-
-void ConsumerWorkload::hand_over(const sim::Incarnation& incarnation,
-                                 const model::client::PartitionRecords& some) {
-    for (const model::wire::Record& record : some.records) {
-        emit_delivered(incarnation, some.partition, record);
-        delivered_ += 1;
     }
 }
 

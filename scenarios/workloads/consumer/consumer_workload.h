@@ -30,8 +30,6 @@ public:
     std::int64_t delivered() const { return delivered_; }
 
 private:
-    void hand_over(const sim::Incarnation& incarnation,
-                   const model::client::PartitionRecords& some);
     void note_positions(sim::Fiber& fiber, model::client::Consumer& consumer);
 
     const std::vector<model::TopicPartition> partitions_;

@@ -1,20 +1,289 @@
 #include "scenarios/workloads/group_member/member_workload.h"
 
+#include <algorithm>
+#include <deque>
+#include <optional>
+#include <string>
 #include <utility>
+#include <vector>
 
-#include "scenarios/workloads/group_member/group_member.h"
+#include "model/client/consumer.h"
+#include "model/client/consumer/record.h"
+#include "model/client/offsets.h"
+#include "model/client/rebalance_listener.h"
+#include "model/config/client_config.h"
+#include "model/planted_bug.h"
+#include "model/types.h"
+#include "scenarios/plan/plan.h"
+#include "scenarios/workloads/group_member/restarting_member.h"
+#include "scenarios/workloads/record_facts.h"
+#include "sim/fiber.h"
+#include "sim/network/address.h"
+#include "sim/sync/condition.h"
+#include "sim/sync/task_group.h"
+#include "sim/time.h"
 
 namespace assize::scenarios {
 
-MemberWorkload::MemberWorkload(const ConsumerPlan& plan, model::config::ConsumerConfig config,
-                               std::vector<sim::Address> bootstrap,
-                               std::optional<model::PlantedBug> bug)
-    : plan_(plan), config_(std::move(config)), bootstrap_(std::move(bootstrap)), bug_(bug) {}
+using namespace sim::literals;
+
+namespace {
+
+/// Processes the records of a group member one by one, in the order of poll(), and emits
+/// record_processed for each. Stores the offsets that can be committed.
+class RecordProcessor {
+public:
+    /// `slowed_by` is added to the time of each record. Requires: both outlive this object.
+    RecordProcessor(const MembershipPlan& plan, const sim::Duration& slowed_by)
+        : plan_(plan), slowed_by_(slowed_by) {}
+
+    void add(const model::client::PartitionRecords& records);
+    /// Processes all waiting records.
+    void process_all(sim::Fiber& fiber);
+    /// Processes records as they arrive, until the fiber is killed.
+    void work(sim::Fiber& fiber);
+
+    bool is_idle() const { return waiting_.empty() && !current_; }
+    void wait_until_idle(sim::Fiber& fiber);
+    /// Removes the waiting records of these partitions, and waits for the one in progress.
+    void drop(sim::Fiber& fiber, const std::vector<model::TopicPartition>& partitions);
+
+    /// The offset after the last processed record of each partition, without those of forget().
+    const model::client::Offsets& processed() const { return processed_; }
+    void forget(const std::vector<model::TopicPartition>& partitions);
+
+private:
+    struct Waiting {
+        model::TopicPartition partition;
+        model::Offset offset;
+        std::string value;
+        model::client::OffsetAndMetadata after;  // The offset to commit.
+    };
+
+    void process_next(sim::Fiber& fiber);
+
+    const MembershipPlan& plan_;
+    const sim::Duration& slowed_by_;
+    std::deque<Waiting> waiting_;
+    std::optional<model::TopicPartition> current_;  // Of the record in progress.
+    model::client::Offsets processed_;
+    sim::Condition changed_;  // Records were added, or one was processed.
+};
+
+bool is_among(const std::vector<model::TopicPartition>& partitions,
+              const model::TopicPartition& partition) {
+    return std::ranges::find(partitions, partition) != partitions.end();
+}
+
+void RecordProcessor::add(const model::client::PartitionRecords& records) {
+    const RecordOffsets offsets(plan_.commit_leader_epoch);
+    for (const model::wire::Record& record : records.records) {
+        waiting_.push_back({.partition = records.partition,
+                            .offset = record.offset,
+                            .value = std::string(identity(record)),
+                            .after = offsets.after(record)});
+    }
+    changed_.notify_all();
+}
+
+void RecordProcessor::process_all(sim::Fiber& fiber) {
+    while (!waiting_.empty()) process_next(fiber);
+}
+
+void RecordProcessor::work(sim::Fiber& fiber) {
+    for (;;) {
+        changed_.wait_until(fiber, sim::Deadline::never(), [this] { return !waiting_.empty(); });
+        process_next(fiber);
+    }
+}
+
+void RecordProcessor::process_next(sim::Fiber& fiber) {
+    const Waiting record = std::move(waiting_.front());
+    waiting_.pop_front();
+    current_ = record.partition;
+    const sim::Duration time = plan_.processing + slowed_by_;
+    if (time > sim::Duration::zero()) fiber.sleep(time);
+    emit_processed(fiber.incarnation(), plan_.group, record.partition, record.offset, record.value);
+    processed_.insert_or_assign(record.partition, record.after);
+    current_.reset();
+    changed_.notify_all();
+}
+
+void RecordProcessor::wait_until_idle(sim::Fiber& fiber) {
+    changed_.wait_until(fiber, sim::Deadline::never(), [this] { return is_idle(); });
+}
+
+void RecordProcessor::drop(sim::Fiber& fiber,
+                           const std::vector<model::TopicPartition>& partitions) {
+    std::erase_if(waiting_,
+                  [&](const Waiting& each) { return is_among(partitions, each.partition); });
+    changed_.wait_until(fiber, sim::Deadline::never(),
+                        [&] { return !current_ || !is_among(partitions, *current_); });
+}
+
+void RecordProcessor::forget(const std::vector<model::TopicPartition>& partitions) {
+    for (const model::TopicPartition& each : partitions) processed_.erase(each);
+}
+
+/// The application of a group member while it uses one consumer: polls, processes the records, and
+/// commits offsets as its MembershipPlan requires.
+///
+/// Before a partition is revoked, it commits the offsets of all processed records, if it commits
+/// after processing. If a commit before processing fails, it does not process the records, but
+/// reads them again.
+class GroupMember final : private model::client::RebalanceListener {
+public:
+    /// Requires: the arguments and the objects in `setup` outlive this object.
+    GroupMember(sim::Fiber& fiber, const MemberWorkload::Setup& setup, MemberState& state);
+
+    /// Returns after it has closed its consumer: it was asked to stop, or poll() returned an error
+    /// that does not concern a partition, such as FENCED_INSTANCE_ID.
+    void run(sim::Fiber& fiber);
+
+private:
+    using Partitions = std::vector<model::TopicPartition>;
+    using Records = std::vector<model::client::PartitionRecords>;
+
+    void on_partitions_assigned(sim::Fiber&, const Partitions&) override {}
+    void on_partitions_revoked(sim::Fiber& fiber, const Partitions& partitions) override;
+    void on_partitions_lost(sim::Fiber& fiber, const Partitions& partitions) override;
+
+    void poll(sim::Fiber& fiber);
+    bool commit_first(sim::Fiber& fiber, const Records& records);
+    void read_again(const Records& records);
+    bool commits_processed() const;
+    void commit_processed(sim::Fiber& fiber);
+
+    const ConsumerPlan& plan_;
+    const MembershipPlan& membership_;
+    MemberState& state_;
+    RecordProcessor processor_;
+    model::client::Offsets committed_;  // Including commits in progress.
+    bool has_failed_ = false;
+    model::client::Consumer consumer_;
+};
+
+constexpr sim::Duration kPollTimeout = 200_ms;
+/// The pause after an error of a partition. Most of them last for a while.
+constexpr sim::Duration kPauseAfterError = 100_ms;
+
+/// The time between the last record and the commit, in which a fault can occur.
+constexpr sim::Duration kBeforeCommit = 1_us;
+
+GroupMember::GroupMember(sim::Fiber& fiber, const MemberWorkload::Setup& setup, MemberState& state)
+    : plan_(setup.plan),
+      membership_(*setup.plan.membership),
+      state_(state),
+      processor_(membership_, state.slowed_by),
+      consumer_(fiber, setup.bootstrap, setup.config, setup.bug) {}
+
+void GroupMember::run(sim::Fiber& fiber) {
+    if (membership_.pattern) {
+        consumer_.subscribe_pattern(*membership_.pattern, this);
+    } else {
+        consumer_.subscribe(plan_.topics, this);
+    }
+    sim::TaskGroup worker(fiber);
+    if (membership_.concurrent) {
+        worker.spawn([this](sim::Fiber& own) { processor_.work(own); });
+    }
+    while (!state_.stops && !has_failed_) poll(fiber);
+    processor_.wait_until_idle(fiber);
+    consumer_.close(fiber);
+}
+
+void GroupMember::poll(sim::Fiber& fiber) {
+    const auto polled = consumer_.poll(fiber, kPollTimeout);
+    if (!polled) {
+        emit_poll_failed(fiber.incarnation(), polled.error());
+        has_failed_ = !polled.error().partition;
+        return fiber.sleep(kPauseAfterError);
+    }
+    state_.deliver(fiber.incarnation(), *polled);
+    const bool commits_first = membership_.commits == Commits::kBefore && !polled->empty();
+    if (commits_first && !commit_first(fiber, *polled)) return;
+    for (const model::client::PartitionRecords& some : *polled) processor_.add(some);
+    if (!membership_.concurrent) processor_.process_all(fiber);
+    if (commits_processed()) commit_processed(fiber);
+    if (processor_.is_idle()) state_.note_progress(fiber, consumer_);
+}
+
+// --- Commits.
+
+/// Returns false if the records must not be processed. A commit without a response is repeated:
+/// only a success guarantees that no other member gets the records, too.
+bool GroupMember::commit_first(sim::Fiber& fiber, const Records& records) {
+    const RecordOffsets offsets(membership_.commit_leader_epoch);
+    model::client::Offsets ends;
+    for (const model::client::PartitionRecords& some : records) {
+        ends.insert_or_assign(some.partition, offsets.after(some.records.back()));
+    }
+    for (;;) {
+        const auto committed = consumer_.commit_sync(fiber, ends);
+        if (committed) return true;
+        if (committed.error().code == model::wire::ErrorCode::kRequestTimedOut) continue;
+        read_again(records);
+        // A rebalance can refuse commits for minutes.
+        if (committed.error().code == model::wire::ErrorCode::kRebalanceInProgress)
+            fiber.sleep(kPauseAfterError);
+        return false;
+    }
+}
+
+void GroupMember::read_again(const Records& records) {
+    const RecordOffsets offsets(membership_.commit_leader_epoch);
+    const Partitions assigned = consumer_.assignment();
+    for (const model::client::PartitionRecords& some : records) {
+        if (std::ranges::find(assigned, some.partition) == assigned.end()) continue;
+        consumer_.seek(some.partition, offsets.at(some.records.front()));
+    }
+}
+
+bool GroupMember::commits_processed() const {
+    return membership_.commits == Commits::kAfter || membership_.commits == Commits::kAsync;
+}
+
+/// Commits the new offsets. If that fails, the next commit contains them.
+void GroupMember::commit_processed(sim::Fiber& fiber) {
+    if (processor_.processed() == committed_) return;
+    fiber.sleep(kBeforeCommit);
+    const model::client::Offsets processed = processor_.processed();
+    if (membership_.commits == Commits::kAsync) {
+        consumer_.commit_async(fiber, processed);
+        committed_ = processed;
+    } else if (consumer_.commit_sync(fiber, processed)) {
+        committed_ = processed;
+    }
+}
+
+// --- Rebalances.
+
+void GroupMember::on_partitions_revoked(sim::Fiber& fiber, const Partitions& partitions) {
+    for (const model::TopicPartition& each : partitions) state_.reached.erase(each);
+    if (!commits_processed()) return;
+    processor_.drop(fiber, partitions);
+    // An asynchronous commit may have failed, and no other follows that would repeat it.
+    const model::client::Offsets processed = processor_.processed();
+    const bool is_certain = membership_.commits == Commits::kAfter && processed == committed_;
+    if (!processed.empty() && !is_certain) {
+        [[maybe_unused]] const auto result = consumer_.commit_sync(fiber, processed);
+    }
+    processor_.forget(partitions);
+    committed_ = processor_.processed();
+}
+
+void GroupMember::on_partitions_lost(sim::Fiber& fiber, const Partitions& partitions) {
+    for (const model::TopicPartition& each : partitions) state_.reached.erase(each);
+    if (!commits_processed()) return;
+    processor_.drop(fiber, partitions);
+    processor_.forget(partitions);
+    committed_ = processor_.processed();
+}
+
+}  // namespace
 
 void MemberWorkload::use_clients(sim::Fiber& fiber) {
-    GroupMember member(
-        fiber, {.plan = plan_, .config = config_, .bootstrap = bootstrap_, .bug = bug_}, state_);
-    member.run(fiber);
+    GroupMember(fiber, setup_, state_).run(fiber);
 }
 
 }  // namespace assize::scenarios

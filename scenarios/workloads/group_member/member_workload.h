@@ -1,6 +1,7 @@
 #pragma once
 
 #include <optional>
+#include <utility>
 #include <vector>
 
 #include "model/config/client_config.h"
@@ -12,20 +13,23 @@
 
 namespace assize::scenarios {
 
-/// The application of a consumer in a group: see GroupMember.
+/// The application of a consumer in a group: see GroupMember in the source file.
 class MemberWorkload final : public RestartingMember {
 public:
-    /// Requires: `plan` outlives this object, and has a membership.
-    MemberWorkload(const ConsumerPlan& plan, model::config::ConsumerConfig config,
-                   std::vector<sim::Address> bootstrap, std::optional<model::PlantedBug> bug);
+    struct Setup {
+        const ConsumerPlan& plan;  // With a membership.
+        model::config::ConsumerConfig config;
+        std::vector<sim::Address> bootstrap;
+        std::optional<model::PlantedBug> bug;
+    };
+
+    /// Requires: the plan outlives this object.
+    explicit MemberWorkload(Setup setup) : setup_(std::move(setup)) {}
 
 private:
     void use_clients(sim::Fiber& fiber) override;
 
-    const ConsumerPlan& plan_;
-    const model::config::ConsumerConfig config_;
-    const std::vector<sim::Address> bootstrap_;
-    const std::optional<model::PlantedBug> bug_;
+    const Setup setup_;
 };
 
 }  // namespace assize::scenarios

@@ -1,5 +1,7 @@
 #include "scenarios/workloads/group_member/restarting_member.h"
 
+#include "scenarios/workloads/record_facts.h"
+
 namespace assize::scenarios {
 
 using namespace sim::literals;
@@ -10,6 +12,23 @@ namespace {
 constexpr sim::Duration kPauseAfterFailure = 1_s;
 
 }  // namespace
+
+void MemberState::deliver(const sim::Incarnation& incarnation,
+                          const std::vector<model::client::PartitionRecords>& records) {
+    for (const model::client::PartitionRecords& some : records) {
+        for (const model::wire::Record& record : some.records) {
+            emit_delivered(incarnation, some.partition, record);
+            delivered += 1;
+        }
+    }
+}
+
+void MemberState::note_progress(sim::Fiber& fiber, model::client::Consumer& consumer) {
+    for (const model::TopicPartition& partition : consumer.assignment()) {
+        const auto position = consumer.position(fiber, partition, fiber.after(0_s));
+        if (position) reached.insert_or_assign(partition, *position);
+    }
+}
 
 void RestartingMember::run(sim::Fiber& fiber) {
     state_.reached.clear();

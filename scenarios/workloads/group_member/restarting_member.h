@@ -2,13 +2,38 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
+#include <vector>
 
+#include "model/client/consumer.h"
+#include "model/client/offsets.h"
 #include "model/types.h"
+#include "model/wire/record.h"
 #include "scenarios/target/workload.h"
 #include "sim/fiber.h"
 #include "sim/time.h"
 
 namespace assize::scenarios {
+
+/// The offsets that an application commits or seeks to for a record that it has polled.
+class RecordOffsets {
+public:
+    explicit RecordOffsets(bool with_leader_epoch) : with_leader_epoch_(with_leader_epoch) {}
+
+    model::client::OffsetAndMetadata at(const model::wire::Record& record) const {
+        return {.offset = record.offset, .leader_epoch = epoch_of(record)};
+    }
+    model::client::OffsetAndMetadata after(const model::wire::Record& record) const {
+        return {.offset = next(record.offset), .leader_epoch = epoch_of(record)};
+    }
+
+private:
+    std::optional<model::LeaderEpoch> epoch_of(const model::wire::Record& record) const {
+        return with_leader_epoch_ ? record.leader_epoch : std::nullopt;
+    }
+
+    bool with_leader_epoch_;
+};
 
 /// Requests to the application of a group member, and its progress.
 struct MemberState {
@@ -17,6 +42,12 @@ struct MemberState {
     std::int64_t delivered = 0;
     /// The positions of its partitions, if all records before them were processed.
     std::map<model::TopicPartition, model::Offset> reached = {};
+
+    /// Emits an event for each record, and counts it.
+    void deliver(const sim::Incarnation& incarnation,
+                 const std::vector<model::client::PartitionRecords>& records);
+    /// Stores the positions of the consumer in `reached`. Requires: all records were processed.
+    void note_progress(sim::Fiber& fiber, model::client::Consumer& consumer);
 };
 
 /// The application of a group member, through all incarnations of its process. After an error of

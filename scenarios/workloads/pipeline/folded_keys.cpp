@@ -6,6 +6,8 @@
 #include <charconv>
 #include <optional>
 
+#include "sim/numbers.h"
+
 namespace assize::scenarios {
 
 namespace {
@@ -35,11 +37,9 @@ std::optional<OutputText> parse_output(std::string_view text) {
     if (at == std::string_view::npos || first == std::string_view::npos || first == second) {
         return std::nullopt;
     }
-    OutputText output{text.substr(0, at), 0, text.substr(second + 1)};
-    const char* const end = text.data() + second;
-    const auto read = std::from_chars(text.data() + first + 1, end, output.count);
-    if (read.ec != std::errc() || read.ptr != end) return std::nullopt;
-    return output;
+    const auto count = sim::parse_number<std::int64_t>(text.substr(first + 1, second - first - 1));
+    if (!count) return std::nullopt;
+    return OutputText{text.substr(0, at), *count, text.substr(second + 1)};
 }
 
 }  // namespace

@@ -1,10 +1,348 @@
 #include "scenarios/workloads/pipeline/pipeline_workload.h"
 
+#include <algorithm>
+#include <cstdint>
+#include <optional>
+#include <string>
 #include <utility>
+#include <vector>
 
-#include "scenarios/workloads/pipeline/pipeline_worker.h"
+#include "model/client/consumer.h"
+#include "model/client/consumer/record.h"
+#include "model/client/offsets.h"
+#include "model/client/rebalance_listener.h"
+#include "model/config/client_config.h"
+#include "model/planted_bug.h"
+#include "model/types.h"
+#include "scenarios/plan/plan.h"
+#include "scenarios/workloads/group_member/restarting_member.h"
+#include "scenarios/workloads/pipeline/folded_keys.h"
+#include "scenarios/workloads/pipeline/output_epochs.h"
+#include "scenarios/workloads/pipeline/state_restorer.h"
+#include "scenarios/workloads/producer/send_journal.h"
+#include "scenarios/workloads/producer/transactional_writer.h"
+#include "scenarios/workloads/record_facts.h"
+#include "sim/fiber.h"
+#include "sim/network/address.h"
 
 namespace assize::scenarios {
+
+using namespace sim::literals;
+
+namespace {
+
+/// The progress of a pipeline worker in its input partitions: the offsets that its open transaction
+/// commits, and those to return to if that is aborted.
+class InputPositions {
+public:
+    explicit InputPositions(RecordOffsets offsets) : offsets_(offsets) {}
+
+    /// Called with polled records before they are transformed.
+    void on_polled(const std::vector<model::client::PartitionRecords>& records) {
+        for (const model::client::PartitionRecords& some : records) {
+            begin_.try_emplace(some.partition, offsets_.at(some.records.front()));
+        }
+    }
+    void on_transformed(const model::TopicPartition& partition, const model::wire::Record& record) {
+        done_.insert_or_assign(partition, offsets_.after(record));
+    }
+
+    /// Returns the offsets to commit with the open transaction.
+    const model::client::Offsets& done() const { return done_; }
+    /// Returns the offsets to return to after an abort.
+    const model::client::Offsets& begin() const { return begin_; }
+
+    void commit() {
+        for (const auto& [partition, end] : done_) begin_.insert_or_assign(partition, end);
+        done_.clear();
+    }
+    void abort() { done_.clear(); }
+    void forget(const std::vector<model::TopicPartition>& partitions) {
+        for (const model::TopicPartition& each : partitions) {
+            begin_.erase(each);
+            done_.erase(each);
+        }
+    }
+
+private:
+    RecordOffsets offsets_;
+    model::client::Offsets begin_;
+    model::client::Offsets done_;
+};
+
+/// A worker of a pipeline while it uses one consumer and one producer: polls, creates an output for
+/// each record (see FoldedKeys), and commits outputs and offsets in transactions.
+///
+/// It follows Kafka's rules for exactly once: it ends its transaction before partitions are
+/// revoked. It restores the states of keys after partitions are assigned and their committed
+/// offsets are stable. After an abort it reads the same records again.
+class PipelineWorker final : private model::client::RebalanceListener {
+public:
+    /// Objects that outlive the clients of the worker.
+    struct Lasting {
+        MemberState& state;
+        SendJournal& journal;
+        ChosenAborts& aborts;
+        std::int64_t& sends;  // The number of its next send.
+    };
+
+    /// Requires: the arguments and the objects in them outlive this object.
+    PipelineWorker(sim::Fiber& fiber, const PipelinePlan& plan,
+                   const PipelineWorkload::Setup& setup, Lasting lasting);
+
+    /// Returns after it has closed its consumer: it was asked to stop, or a client failed.
+    void run(sim::Fiber& fiber);
+
+private:
+    using Ending = TransactionalWriter::Ending;
+    using Partitions = std::vector<model::TopicPartition>;
+    using Records = std::vector<model::client::PartitionRecords>;
+
+    void on_partitions_assigned(sim::Fiber& fiber, const Partitions& partitions) override;
+    void on_partitions_revoked(sim::Fiber& fiber, const Partitions& partitions) override;
+    void on_partitions_lost(sim::Fiber& fiber, const Partitions& partitions) override;
+
+    void poll(sim::Fiber& fiber);
+    Partitions take_partitions_to_restore(sim::Fiber& fiber);
+    void restore(sim::Fiber& fiber, const Partitions& partitions);
+    bool transform_all(sim::Fiber& fiber, const Records& records);
+    bool transform(sim::Fiber& fiber, const model::TopicPartition& partition,
+                   const model::wire::Record& record);
+    bool send(sim::Fiber& fiber, const model::TopicPartition& partition,
+              const model::wire::Record& record);
+    bool end_transaction(sim::Fiber& fiber);
+    Ending commit(sim::Fiber& fiber);
+    model::client::Offsets offsets_to_commit(sim::Fiber& fiber);
+    void settle(sim::Fiber& fiber, Ending ending);
+    void read_again();
+    void forget(const Partitions& partitions);
+
+    const PipelinePlan& plan_;
+    const Lasting lasting_;
+    const StateRestorer restorer_;
+    FoldedKeys keys_;
+    InputPositions inputs_;
+    OutputEpochs output_epochs_;
+    Partitions to_restore_;         // Assigned partitions without restored states.
+    std::int32_t transformed_ = 0;  // Records in the open transaction.
+    std::int32_t aborted_ = 0;      // Transactions since the last one that was committed.
+    bool has_failed_ = false;
+    TransactionalWriter writer_;
+    model::client::Consumer consumer_;
+};
+
+constexpr sim::Duration kWorkerPollTimeout = 200_ms;
+/// The pause after an error of a partition. Most of them last for a while.
+constexpr sim::Duration kPauseAfterPollError = 100_ms;
+/// After so many aborts in a row each poll has that pause: a leader may refuse an output for ever.
+constexpr std::int32_t kAbortsWithoutPause = 20;
+/// The time between a transaction and a commit by the consumer, in which a fault can occur.
+constexpr sim::Duration kBeforeConsumerCommits = 1_us;
+
+PipelineWorker::PipelineWorker(sim::Fiber& fiber, const PipelinePlan& plan,
+                               const PipelineWorkload::Setup& setup, Lasting lasting)
+    : plan_(plan),
+      lasting_(lasting),
+      restorer_(setup.bootstrap, setup.consumer, plan.to),
+      inputs_(RecordOffsets(plan.commit_leader_epoch)),
+      writer_(fiber, setup.bootstrap, setup.producer),
+      consumer_(fiber, setup.bootstrap, setup.consumer, setup.bug) {}
+
+void PipelineWorker::run(sim::Fiber& fiber) {
+    has_failed_ = !writer_.init(fiber);
+    if (!has_failed_) consumer_.subscribe(plan_.from, this);
+    while (!lasting_.state.stops && !has_failed_) poll(fiber);
+    end_transaction(fiber);
+    consumer_.close(fiber);
+}
+
+void PipelineWorker::poll(sim::Fiber& fiber) {
+    if (aborted_ >= kAbortsWithoutPause && !writer_.transaction())
+        fiber.sleep(kPauseAfterPollError);
+    const auto polled = consumer_.poll(fiber, kWorkerPollTimeout);
+    if (!polled) {
+        emit_poll_failed(fiber.incarnation(), polled.error());
+        has_failed_ = has_failed_ || !polled.error().partition;
+        // If the error lasts, no empty poll ends the transaction.
+        if (!has_failed_) end_transaction(fiber);
+        return fiber.sleep(kPauseAfterPollError);
+    }
+    lasting_.state.deliver(fiber.incarnation(), *polled);
+    inputs_.on_polled(*polled);
+    const Partitions to_restore = take_partitions_to_restore(fiber);
+    const bool ends_transaction = polled->empty() || !to_restore.empty();
+    const bool committed = !ends_transaction || end_transaction(fiber);
+    // The restorer would wait for an open transaction of this worker.
+    if (!to_restore.empty()) restore(fiber, to_restore);
+    if (committed && transform_all(fiber, *polled) && !writer_.transaction()) {
+        lasting_.state.note_progress(fiber, consumer_);
+    }
+}
+
+/// Returns the new partitions in which the consumer has a position. Before that, the previous owner
+/// may have an open transaction with pending offsets, whose outputs are incomplete.
+PipelineWorker::Partitions PipelineWorker::take_partitions_to_restore(sim::Fiber& fiber) {
+    Partitions ready;
+    std::erase_if(to_restore_, [&](const model::TopicPartition& each) {
+        if (!consumer_.position(fiber, each, fiber.after(0_s))) return false;
+        ready.push_back(each);
+        return true;
+    });
+    return ready;
+}
+
+void PipelineWorker::restore(sim::Fiber& fiber, const Partitions& partitions) {
+    if (!plan_.commit_leader_epoch) output_epochs_ = OutputEpochs();
+    for (const model::TopicPartition& each : partitions) {
+        output_epochs_.raise(consumer_.committed_metadata(each));
+    }
+    restorer_.restore(fiber, partitions, keys_, output_epochs_);
+}
+
+// --- Transactions.
+
+/// Returns false if the transaction was aborted. Then the remaining records are read again.
+bool PipelineWorker::transform_all(sim::Fiber& fiber, const Records& records) {
+    for (const model::client::PartitionRecords& some : records) {
+        for (const model::wire::Record& record : some.records) {
+            if (!transform(fiber, some.partition, record)) return false;
+        }
+    }
+    return true;
+}
+
+bool PipelineWorker::transform(sim::Fiber& fiber, const model::TopicPartition& partition,
+                               const model::wire::Record& record) {
+    if (!writer_.transaction() && !writer_.begin(fiber)) {
+        has_failed_ = true;
+        return false;
+    }
+    const sim::Duration time = plan_.processing + lasting_.state.slowed_by;
+    if (time > sim::Duration::zero()) fiber.sleep(time);
+    if (!send(fiber, partition, record)) {
+        settle(fiber, writer_.abort(fiber));
+        return false;
+    }
+    inputs_.on_transformed(partition, record);
+    transformed_ += 1;
+    return transformed_ < plan_.records_per_transaction || end_transaction(fiber);
+}
+
+/// Returns false if the producer rejects the output. Then the transaction can only be aborted.
+bool PipelineWorker::send(sim::Fiber& fiber, const model::TopicPartition& partition,
+                          const model::wire::Record& record) {
+    const std::string key(record.key ? record.key->text() : std::string_view());
+    const std::string output = keys_.fold({.partition = partition,
+                                           .offset = record.offset,
+                                           .key = key,
+                                           .identity = identity(record)});
+    const std::int64_t number = lasting_.sends++;
+    emit_transformed(fiber.incarnation(), {.group = plan_.group,
+                                           .partition = partition,
+                                           .record = record,
+                                           .output = output,
+                                           .send = number,
+                                           .transaction = writer_.transaction()});
+    JournalSend send{
+        .number = number,
+        .topic = plan_.to,
+        .text = output,
+        .value_bytes = record.value ? static_cast<std::int32_t>(record.value->size()) : 0,
+        .transaction = writer_.transaction()};
+    if (record.key) send.key = key;
+    return lasting_.journal.send(fiber, writer_.producer(), std::move(send));
+}
+
+/// Returns true if the transaction is committed, or none was open. Otherwise all records that were
+/// polled since the last commit are read again.
+bool PipelineWorker::end_transaction(sim::Fiber& fiber) {
+    if (!writer_.transaction()) return true;
+    const Ending ending = lasting_.aborts.next() ? writer_.abort(fiber) : commit(fiber);
+    settle(fiber, ending);
+    return ending == Ending::kCommitted;
+}
+
+PipelineWorker::Ending PipelineWorker::commit(sim::Fiber& fiber) {
+    if (plan_.offsets == PipelineOffsets::kInTransaction) {
+        writer_.add_offsets(fiber, offsets_to_commit(fiber),
+                            plan_.group_metadata
+                                ? consumer_.group_metadata()
+                                : model::client::GroupMetadata{.group_id = plan_.group});
+    }
+    return writer_.commit(fiber);
+}
+
+model::client::Offsets PipelineWorker::offsets_to_commit(sim::Fiber& fiber) {
+    if (!plan_.commit_leader_epoch) return inputs_.done();
+    // Only then does the producer know the leaders that have the outputs. Kafka Streams also
+    // flushes before it sends offsets.
+    writer_.producer().flush(fiber);
+    if (const auto* leaders = writer_.producer().leaders_of(plan_.to)) {
+        for (std::size_t i = 0; i < leaders->size(); ++i)
+            output_epochs_.raise(i, (*leaders)[i].epoch);
+    }
+    model::client::Offsets offsets = inputs_.done();
+    for (auto& [partition, offset] : offsets) offset.metadata = output_epochs_.to_text();
+    return offsets;
+}
+
+/// Keeps the changes of the transaction, or discards them.
+void PipelineWorker::settle(sim::Fiber& fiber, Ending ending) {
+    transformed_ = 0;
+    aborted_ = ending == Ending::kCommitted ? 0 : aborted_ + 1;
+    has_failed_ = has_failed_ || ending == Ending::kFailed;
+    if (ending != Ending::kCommitted) {
+        keys_.abort();
+        inputs_.abort();
+        return read_again();
+    }
+    const model::client::Offsets offsets = plan_.offsets == PipelineOffsets::kByConsumer
+                                               ? offsets_to_commit(fiber)
+                                               : model::client::Offsets();
+    keys_.commit();
+    inputs_.commit();
+    if (plan_.offsets == PipelineOffsets::kInTransaction) return;
+    fiber.sleep(kBeforeConsumerCommits);
+    [[maybe_unused]] const auto committed = consumer_.commit_sync(fiber, offsets);
+}
+
+/// Returns to the offsets before the aborted transaction. The consumer does not do so by itself.
+void PipelineWorker::read_again() {
+    const Partitions assigned = consumer_.assignment();
+    for (const auto& [partition, offset] : inputs_.begin()) {
+        if (std::ranges::find(assigned, partition) != assigned.end()) {
+            consumer_.seek(partition, offset);
+        }
+    }
+}
+
+// --- Rebalances.
+
+void PipelineWorker::on_partitions_assigned(sim::Fiber&, const Partitions& partitions) {
+    to_restore_.insert(to_restore_.end(), partitions.begin(), partitions.end());
+}
+
+void PipelineWorker::on_partitions_revoked(sim::Fiber& fiber, const Partitions& partitions) {
+    end_transaction(fiber);
+    forget(partitions);
+}
+
+/// Aborts the open transaction: other members may own its partitions already.
+void PipelineWorker::on_partitions_lost(sim::Fiber& fiber, const Partitions& partitions) {
+    if (writer_.transaction()) settle(fiber, writer_.abort(fiber));
+    forget(partitions);
+}
+
+void PipelineWorker::forget(const Partitions& partitions) {
+    for (const model::TopicPartition& each : partitions) {
+        lasting_.state.reached.erase(each);
+        std::erase(to_restore_, each);
+    }
+    keys_.forget(partitions);
+    inputs_.forget(partitions);
+}
+
+}  // namespace
 
 PipelineWorkload::PipelineWorkload(const PipelinePlan& plan, Setup setup)
     : plan_(plan),
@@ -15,12 +353,7 @@ PipelineWorkload::PipelineWorkload(const PipelinePlan& plan, Setup setup)
 void PipelineWorkload::use_clients(sim::Fiber& fiber) {
     journal_.give_up_open(fiber.incarnation());
     PipelineWorker worker(
-        fiber,
-        {.plan = plan_,
-         .consumer = setup_.consumer,
-         .producer = setup_.producer,
-         .bootstrap = setup_.bootstrap,
-         .bug = setup_.bug},
+        fiber, plan_, setup_,
         {.state = state_, .journal = journal_, .aborts = aborts_, .sends = sends_});
     worker.run(fiber);
 }

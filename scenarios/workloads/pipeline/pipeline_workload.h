@@ -8,14 +8,14 @@
 #include "model/planted_bug.h"
 #include "scenarios/plan/plan.h"
 #include "scenarios/workloads/group_member/restarting_member.h"
-#include "scenarios/workloads/producer/chosen_aborts.h"
 #include "scenarios/workloads/producer/send_journal.h"
+#include "scenarios/workloads/producer/transactional_writer.h"
 #include "sim/fiber.h"
 #include "sim/network/address.h"
 
 namespace assize::scenarios {
 
-/// The application of one worker of a pipeline: see PipelineWorker.
+/// The application of one worker of a pipeline: see PipelineWorker in the source file.
 class PipelineWorkload final : public RestartingMember {
 public:
     struct Setup {

@@ -13,21 +13,8 @@ constexpr sim::Duration kPauseAfterRefusal = sim::Duration::seconds(1);
 
 }  // namespace
 
-ProducerWorkload::ProducerWorkload(const ProducerPlan& plan, model::config::ProducerConfig config,
-                                   std::vector<sim::Address> bootstrap, sim::Instant begin)
-    : plan_(plan),
-      config_(std::move(config)),
-      bootstrap_(std::move(bootstrap)),
-      begin_(begin),
-      journal_(plan.name, config_.acks) {}
-
-void ProducerWorkload::stop() {
-    stopped_ = true;
-    changed_.notify_all();
-}
-
 bool ProducerWorkload::is_done() const {
-    return journal_.is_idle() && resends_.empty() && (stopped_ || !sends_.peek());
+    return journal_.is_idle() && resends_.empty() && !has_work();
 }
 
 sim::Duration ProducerWorkload::longest_send() const {
@@ -38,10 +25,8 @@ sim::Duration ProducerWorkload::longest_send() const {
 }
 
 void ProducerWorkload::run(sim::Fiber& fiber) {
-    const sim::Simulation& world = fiber.process().simulation();
-    journal_.give_up_open(fiber.incarnation());
+    begin_incarnation(fiber);
     resends_.clear();  // They were lost with the process.
-    if (std::exchange(lived_before_, true)) sends_.skip_to(world.now() - begin_);
     while (!use_producer(fiber)) fiber.sleep(kPauseAfterRefusal);
 }
 
@@ -74,7 +59,7 @@ bool ProducerWorkload::use_producer(sim::Fiber& fiber) {
 
 std::optional<sim::Instant> ProducerWorkload::next_due() const {
     std::optional<sim::Instant> due;
-    if (!stopped_ && sends_.peek()) due = begin_ + sends_.peek()->at;
+    if (has_work()) due = begin_ + sends_.peek()->at;
     if (!resends_.empty() && (!due || resends_.front().due < *due)) due = resends_.front().due;
     return due;
 }

@@ -6,17 +6,7 @@
 #include <optional>
 #include <vector>
 
-#include "model/client/producer.h"
-#include "model/config/client_config.h"
-#include "scenarios/plan/plan.h"
-#include "scenarios/plan/records/send_stream.h"
-#include "scenarios/workloads/producer/send_journal.h"
 #include "scenarios/workloads/producer/sending_workload.h"
-#include "sim/fiber.h"
-#include "sim/network/address.h"
-#include "sim/process.h"
-#include "sim/sync/condition.h"
-#include "sim/time.h"
 
 namespace assize::scenarios {
 
@@ -29,17 +19,12 @@ namespace assize::scenarios {
 /// failed is sent again, as a new send. A producer that a refusal has ended is replaced.
 class ProducerWorkload final : public SendingWorkload {
 public:
-    /// `begin` is the start of the warm-up. Requires: `plan` outlives this object.
-    ProducerWorkload(const ProducerPlan& plan, model::config::ProducerConfig config,
-                     std::vector<sim::Address> bootstrap, sim::Instant begin);
+    using SendingWorkload::SendingWorkload;
 
     /// Runs in the process of the application. Returns when no send is left.
     void run(sim::Fiber& fiber) override;
 
-    /// Failed sends are still retried.
-    void stop() override;
     bool is_done() const override;
-    std::int64_t acknowledged() const override { return journal_.acknowledged(); }
     sim::Duration longest_send() const override;
 
 private:
@@ -61,17 +46,8 @@ private:
     void send(sim::Fiber& fiber, model::client::Producer& producer, const Attempt& attempt);
     void resend_later(const sim::Incarnation& incarnation, std::int64_t number, Attempt attempt);
 
-    const ProducerPlan& plan_;
-    const model::config::ProducerConfig config_;
-    const std::vector<sim::Address> bootstrap_;
-    const sim::Instant begin_;
-    SendJournal journal_;
-    SendStream sends_{plan_};
     std::size_t resent_ = 0;      // Retries so far. They have numbers among those of the sends.
     std::deque<Resend> resends_;  // Ordered by `due`.
-    sim::Condition changed_;      // Notified when a send ends, and by stop().
-    bool lived_before_ = false;
-    bool stopped_ = false;
 };
 
 }  // namespace assize::scenarios

@@ -1,8 +1,22 @@
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
+#include <optional>
+#include <utility>
+#include <vector>
 
+#include "model/client/producer.h"
+#include "model/config/client_config.h"
+#include "scenarios/plan/plan.h"
+#include "scenarios/plan/records/send_stream.h"
 #include "scenarios/target/workload.h"
+#include "scenarios/workloads/producer/send_journal.h"
+#include "sim/fiber.h"
+#include "sim/network/address.h"
+#include "sim/process.h"
+#include "sim/simulation.h"
+#include "sim/sync/condition.h"
 #include "sim/time.h"
 
 namespace assize::scenarios {
@@ -10,13 +24,46 @@ namespace assize::scenarios {
 /// The application that sends the records of a ProducerPlan.
 class SendingWorkload : public Workload {
 public:
-    /// Stops sending records of the plan.
-    virtual void stop() = 0;
+    /// `begin` is the start of the warm-up. Requires: `plan` outlives this object.
+    SendingWorkload(const ProducerPlan& plan, model::config::ProducerConfig config,
+                    std::vector<sim::Address> bootstrap, sim::Instant begin)
+        : plan_(plan),
+          config_(std::move(config)),
+          bootstrap_(std::move(bootstrap)),
+          begin_(begin) {}
+
+    /// Stops sending records of the plan. Failed sends are still retried, and an open transaction
+    /// is still completed.
+    void stop() {
+        stopped_ = true;
+        changed_.notify_all();
+    }
     /// Returns true if no send is in progress and none will follow.
     virtual bool is_done() const = 0;
-    virtual std::int64_t acknowledged() const = 0;
+    std::int64_t acknowledged() const { return journal_.acknowledged(); }
     /// Returns the longest time until a record is acknowledged or fails.
     virtual sim::Duration longest_send() const = 0;
+
+protected:
+    /// Ends the sends of the last incarnation of the process, and skips the records that were due
+    /// while the process was down.
+    void begin_incarnation(sim::Fiber& fiber) {
+        journal_.give_up_open(fiber.incarnation());
+        if (std::exchange(lived_before_, true))
+            sends_.skip_to(fiber.process().simulation().now() - begin_);
+    }
+    /// Returns true if records of the plan are left to send.
+    bool has_work() const { return !stopped_ && sends_.peek(); }
+
+    const ProducerPlan& plan_;
+    const model::config::ProducerConfig config_;
+    const std::vector<sim::Address> bootstrap_;
+    const sim::Instant begin_;
+    SendJournal journal_{plan_.name, config_.acks};
+    SendStream sends_{plan_};
+    sim::Condition changed_;  // Notified by stop(), and when a send that may be retried ends.
+    bool lived_before_ = false;
+    bool stopped_ = false;
 };
 
 }  // namespace assize::scenarios

@@ -20,17 +20,8 @@ TransactionalWorkload::TransactionalWorkload(const ProducerPlan& plan,
                                              model::config::ProducerConfig config,
                                              std::vector<sim::Address> bootstrap,
                                              sim::Instant begin, ChosenAborts aborts)
-    : plan_(plan),
-      config_(std::move(config)),
-      bootstrap_(std::move(bootstrap)),
-      begin_(begin),
-      journal_(plan.name, config_.acks),
+    : SendingWorkload(plan, std::move(config), std::move(bootstrap), begin),
       aborts_(std::move(aborts)) {}
-
-void TransactionalWorkload::stop() {
-    stopped_ = true;
-    changed_.notify_all();
-}
 
 bool TransactionalWorkload::is_done() const {
     return !has_work() && !is_writing_ && journal_.is_idle();
@@ -42,11 +33,8 @@ sim::Duration TransactionalWorkload::longest_send() const {
 }
 
 void TransactionalWorkload::run(sim::Fiber& fiber) {
-    journal_.give_up_open(fiber.incarnation());
+    begin_incarnation(fiber);
     is_writing_ = false;
-    // Records that were due while the process was down are skipped.
-    if (std::exchange(lived_before_, true))
-        sends_.skip_to(fiber.process().simulation().now() - begin_);
     while (has_work()) {
         use_producer(fiber);
         if (has_work()) fiber.sleep(kPauseAfterFatalError);

@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <string>
 #include <vector>
 
 #include "model/client/offsets.h"
@@ -9,6 +10,7 @@
 #include "model/config/client_config.h"
 #include "sim/fiber.h"
 #include "sim/network/address.h"
+#include "sim/random.h"
 
 namespace assize::scenarios {
 
@@ -55,6 +57,21 @@ private:
     std::optional<std::int64_t> open_;
     bool must_abort_ = false;
     bool fenced_ = false;
+};
+
+/// Selects the transactions that an application aborts although it could commit them. The selection
+/// depends only on the seed of the run.
+class ChosenAborts {
+public:
+    ChosenAborts(std::uint64_t seed, const std::string& process, sim::Chance ratio)
+        : random_(sim::Random(seed).split("aborts").split(process)), ratio_(ratio) {}
+
+    /// Returns true if the next transaction that could be committed is to be aborted.
+    bool next() { return random_.happens(ratio_); }
+
+private:
+    sim::Random random_;
+    sim::Chance ratio_;
 };
 
 }  // namespace assize::scenarios

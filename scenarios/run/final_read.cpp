@@ -32,15 +32,15 @@ model::config::ConsumerConfig reader_config(const World& world,
     return config;
 }
 
+constexpr sim::Duration kBetweenLooks = 200_ms;
+
 }  // namespace
 
 FinalRead::FinalRead(World& world) : world_(world) {
-    world_.add_helper(std::string(kFinalReader), [this](sim::Fiber& fiber) { read(fiber); });
-}
-
-void FinalRead::read(sim::Fiber& fiber) {
-    read(fiber, ask_leaders(fiber));
-    done_ = true;
+    world_.add_helper(std::string(kFinalReader), [this](sim::Fiber& fiber) {
+        read(fiber, ask_leaders(fiber));
+        done_ = true;
+    });
 }
 
 FinalRead::Spans FinalRead::ask_leaders(sim::Fiber& fiber) {
@@ -136,6 +136,34 @@ CommittedRead::CommittedRead(World& world)
 bool CommittedRead::is_done(const std::map<model::TopicPartition, model::Offset>& ends) const {
     return std::ranges::all_of(
         ends, [&](const auto& end) { return user_.has_read_up_to(end.first, end.second); });
+}
+
+// --- Drain
+
+Drain::Drain(World& world, Operator& by, const Workloads& workload)
+    : world_(world), workload_(workload) {
+    by.begin([this](sim::Fiber& fiber, model::client::Admin& admin) {
+        std::optional<Workloads::Ends> before;
+        while (!done_ && !stopped_) {
+            const auto ends = ask_for_ends(fiber, admin);
+            done_ = ends && ends == before && workload_.pipelines_have_read(*ends);
+            before = ends;
+            fiber.sleep(kBetweenLooks);
+        }
+    });
+}
+
+/// Returns nothing if a leader does not respond. Omits partitions without a leader.
+std::optional<Workloads::Ends> Drain::ask_for_ends(sim::Fiber& fiber, model::client::Admin& admin) {
+    Workloads::Ends ends;
+    for (const model::TopicPartition& partition : world_.partitions()) {
+        const auto* state = world_.registration(partition);
+        if (!state || !state->leader) continue;
+        const auto end = admin.end_offset(fiber, partition);
+        if (!end) return std::nullopt;
+        ends.emplace(partition, *end);
+    }
+    return ends;
 }
 
 }  // namespace assize::scenarios

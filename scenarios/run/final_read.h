@@ -1,6 +1,7 @@
 #pragma once
 
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -8,14 +9,37 @@
 #include "model/client/admin/admin.h"
 #include "model/client/consumer.h"
 #include "model/types.h"
+#include "scenarios/target/operator.h"
 #include "scenarios/target/world.h"
 #include "scenarios/workloads/consumer/consumer_workload.h"
+#include "scenarios/workloads/workloads.h"
 #include "sim/fiber.h"
 
 namespace assize::scenarios {
 
 using checkers::kCommittedReader;
 using checkers::kFinalReader;
+
+/// Checks repeatedly after healing whether the pipelines of a run have transformed all their
+/// inputs. The outputs of one pipeline may be the inputs of another, so two checks in a row must
+/// find the same log end offsets.
+class Drain {
+public:
+    /// Requires: the arguments outlive this object, which outlives the last run of the simulation.
+    Drain(World& world, Operator& by, const Workloads& workload);
+
+    bool is_done() const { return done_; }
+    /// Stops checking.
+    void stop() { stopped_ = true; }
+
+private:
+    std::optional<Workloads::Ends> ask_for_ends(sim::Fiber& fiber, model::client::Admin& admin);
+
+    World& world_;
+    const Workloads& workload_;
+    bool done_ = false;
+    bool stopped_ = false;
+};
 
 /// The final check: a new consumer, "reader-1", reads each partition that has a leader from the log
 /// start offset to the end offset that the leader returns. Emits a fact for each.
@@ -36,7 +60,6 @@ private:
     };
     using Spans = std::map<model::TopicPartition, Span>;
 
-    void read(sim::Fiber& fiber);
     Spans ask_leaders(sim::Fiber& fiber);
     void read(sim::Fiber& fiber, Spans spans);
     void drop_finished_spans(sim::Fiber& fiber, model::client::Consumer& consumer, Spans& spans);

@@ -147,12 +147,7 @@ void HistoryRecorder::on(const sim::Event& event, const model::ReaderAssigned& f
         assigns_[*reader.assign].keys.emplace_back(fact.partition);
         return;
     }
-    reader.assign = assigns_.size();
-    reader.at = event.at;
-    assigns_.push_back({.keys = {std::string(fact.partition)}});
-    add({event.at, reader.process, Type::kInvoke, Kind::kAssign, *reader.assign});
-    add({event.at, reader.process, Type::kOk, Kind::kAssign, *reader.assign});
-    begin_poll(event, reader);
+    add_assign(event, reader, {.keys = {std::string(fact.partition)}});
 }
 
 void HistoryRecorder::on(const sim::Event& event, const model::RecordDelivered& fact) {
@@ -205,9 +200,13 @@ void HistoryRecorder::assign_owned(const sim::Event& event, Reader& reader, Memb
         assigns_[*reader.assign] = {keys, std::move(membership)};
         return;
     }
+    add_assign(event, reader, {keys, std::move(membership)});
+}
+
+void HistoryRecorder::add_assign(const sim::Event& event, Reader& reader, Assign assign) {
     reader.assign = assigns_.size();
     reader.at = event.at;
-    assigns_.push_back({keys, std::move(membership)});
+    assigns_.push_back(std::move(assign));
     add({event.at, reader.process, Type::kInvoke, Kind::kAssign, *reader.assign});
     add({event.at, reader.process, Type::kOk, Kind::kAssign, *reader.assign});
     begin_poll(event, reader);

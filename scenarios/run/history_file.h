@@ -116,6 +116,7 @@ private:
     void on(const sim::Event& event, const model::OffsetCommitBegan& fact);
     void on(const sim::Event& event, const model::OffsetCommitEnded& fact);
     void assign_owned(const sim::Event& event, Reader& reader, Membership membership);
+    void add_assign(const sim::Event& event, Reader& reader, Assign assign);
     void on_fault(const sim::Event& event, std::string f, std::string value);
     /// Replaces the open run that has this send, if any, by its single sends.
     static void split_run(Client& client, std::int64_t send);

@@ -15,7 +15,6 @@
 #include "scenarios/plan/quantity_text.h"
 #include "scenarios/plan/records/send_stream.h"
 #include "scenarios/run/config_notes.h"
-#include "scenarios/run/drain.h"
 #include "scenarios/run/fault_driver.h"
 #include "scenarios/run/final_read.h"
 #include "scenarios/run/run_config.h"

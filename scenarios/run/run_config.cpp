@@ -22,8 +22,6 @@ namespace assize::scenarios {
 
 namespace {
 
-using model::config::ProcessRoles;
-
 /// Returns the configuration of a broker with these settings of its own.
 model::config::BrokerConfig broker_config(const Plan& plan, model::config::Settings settings = {}) {
     settings.insert(plan.cluster.settings.begin(), plan.cluster.settings.end());
@@ -260,11 +258,10 @@ std::optional<checkers::NodeTimeouts> timeouts_of(const model::NodeConfig& node,
 }
 
 checkers::NodeSetup node_setup(const model::NodeConfig& node) {
-    const bool is_broker = node.roles != ProcessRoles::kController;
     return {.id = node.id.value(),
-            .name = fmt::format("{}-{}", is_broker ? "broker" : "controller", node.id.value()),
-            .is_broker = is_broker,
-            .is_voter = node.roles != ProcessRoles::kBroker,
+            .name = node.name(),
+            .is_broker = node.is_broker(),
+            .is_voter = node.is_controller(),
             .clock_ahead = node.clock.wall_at_start - sim::kWallEpoch,
             .clock_drift_ppb = node.clock.wall_drift.parts_per_billion(),
             .rack = node.rack.value_or("")};

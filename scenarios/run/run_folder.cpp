@@ -40,9 +40,7 @@ sim::Result<RunFolder, std::string> RunFolder::create(const fs::path& out,
         const fs::path old = folder.path_of(file);
         if (file == kNodesFolder) fs::remove_all(old, error);
         if (!error) fs::remove(old, error);
-        if (auto gone = outcome(old, "replace", error); !gone) {
-            return sim::Failure(std::move(gone.error()));
-        }
+        TRY(outcome(old, "replace", error));
     }
     return folder;
 }

@@ -17,10 +17,6 @@ Logins::Logins(const Plan& plan, model::Cluster* cluster, sim::WallInstant start
     for (const CertificatePlan& each : security_.certificates) issue(each, sim::Duration::zero());
 }
 
-model::config::Settings Logins::settings_of(std::string_view user) const {
-    return login_settings(security_, user);
-}
-
 model::config::ClientSecurity Logins::security_of(std::string_view user) const {
     if (!is_secure()) return {};
     return config_of<model::config::ConsumerConfig>(user, {})->security;

@@ -12,6 +12,7 @@
 #include "model/config/client_security.h"
 #include "model/security/jaas.h"
 #include "scenarios/plan/plan.h"
+#include "scenarios/plan/secured_cluster.h"
 
 namespace assize::scenarios {
 
@@ -32,7 +33,7 @@ public:
     sim::Result<Config, model::config::ConfigError> config_of(
         std::string_view user, model::config::Settings settings) const {
         if (user.empty()) user = kDefaultUser;
-        if (is_secure()) settings.merge(settings_of(user));
+        if (is_secure()) settings.merge(login_settings(security_, user));
         auto config = model::config::parse<Config>(settings);
         if (config && uses_sasl(config->security.protocol)) {
             const auto jaas = model::security::Jaas::parse(*config->security.sasl_jaas_config);
@@ -65,8 +66,6 @@ private:
         std::shared_ptr<model::security::Credentials> held;
         std::optional<std::string> password = std::nullopt;  // None: the first one.
     };
-
-    model::config::Settings settings_of(std::string_view user) const;
 
     const SecurityPlan security_;
     model::Cluster* const cluster_;

@@ -24,10 +24,9 @@ World::World(sim::Simulation& simulation, const Plan& plan,
       logins_(
           std::make_unique<Logins>(plan, cluster_->model_cluster(), sim::kWallEpoch + date_shift)) {
     for (const model::NodeConfig& node : plan.cluster.nodes) {
-        using model::config::ProcessRoles;
         const std::string& name = names_[node.id] = node.name();
-        if (node.roles != ProcessRoles::kController) brokers_.push_back(name);
-        if (node.roles != ProcessRoles::kBroker) controllers_.push_back(name);
+        if (node.is_broker()) brokers_.push_back(name);
+        if (node.is_controller()) controllers_.push_back(name);
     }
     zookeepers_ = format::names_of_zookeepers(plan.cluster.zookeepers);
     nodes_ = format::names_of_nodes(plan.cluster);

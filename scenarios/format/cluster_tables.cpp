@@ -111,24 +111,14 @@ Field<ClusterScenario> written_by(Field<ClusterScenario> made,
 
 // Plans of KRaft have neither of the next two keys.
 
-std::optional<Value> write_zookeepers(const ClusterScenario& cluster, const ClusterScenario*) {
-    if (!cluster.has_zookeeper()) return std::nullopt;
-    return EnsembleSizeCodec::write(cluster.zookeepers);
-}
-
-std::optional<Value> write_first_epoch(const ClusterScenario& cluster, const ClusterScenario*) {
-    if (cluster.first_producer_epoch == 0) return std::nullopt;
-    return Value::of(std::int64_t{cluster.first_producer_epoch});
-}
-
-/// Returns a flag that a file has only if it is true.
-template <bool ClusterScenario::*kFlag>
-Field<ClusterScenario> rare_flag(const char* name, const char* documentation) {
+/// Returns a field that a plan has only if its value is not zero or false.
+template <auto member, class Codec>
+Field<ClusterScenario> rare_field(const char* name, const char* documentation) {
     return written_by(
-        field<kFlag, FlagCodec>(name, documentation),
+        field<member, Codec>(name, documentation),
         [](const ClusterScenario& cluster, const ClusterScenario*) -> std::optional<Value> {
-            if (!(cluster.*kFlag)) return std::nullopt;
-            return Value::of(true);
+            if (!(cluster.*member)) return std::nullopt;
+            return Codec::write(cluster.*member);
         });
 }
 
@@ -383,12 +373,10 @@ Fields<ClusterScenario> fields_of(TableOf<ClusterScenario>) {
             In::kScenarios),
         field<&C::roles, WordCodec<Layout, kLayoutWords>>(
             "roles", "\"combined\": each broker is also a controller", In::kScenarios),
-        written_by(
-            field<&C::zookeepers, EnsembleSizeCodec>(
-                "zookeepers",
-                "the number of ZooKeeper servers: zookeeper-1 ...; the cluster is then Kafka 3.9, "
-                "and a broker is its controller; default: 0, KRaft"),
-            write_zookeepers),
+        rare_field<&C::zookeepers, EnsembleSizeCodec>(
+            "zookeepers",
+            "the number of ZooKeeper servers: zookeeper-1 ...; the cluster is then Kafka 3.9, "
+            "and a broker is its controller; default: 0, KRaft"),
         field<&C::racks, ListCodec<TextCodec, 1>>(
             "racks",
             "the racks or sites, assigned in turn to the brokers, and likewise to the controllers "
@@ -411,14 +399,13 @@ Fields<ClusterScenario> fields_of(TableOf<ClusterScenario>) {
         field<&C::start_up, StartUp>(
             "start_up",
             "the startup time of a node's process, some seconds for a JVM; default: 0s"),
-        written_by(field<&C::first_producer_epoch, NumberCodec<std::int16_t, 0, 32766>>(
-                       "first_producer_epoch", "of each transactional id; default: 0"),
-                   write_first_epoch),
-        rare_flag<&C::refuses_early_fetches>(
+        rare_field<&C::first_producer_epoch, NumberCodec<std::int16_t, 0, 32766>>(
+            "first_producer_epoch", "of each transactional id; default: 0"),
+        rare_field<&C::refuses_early_fetches, FlagCodec>(
             "refuses_early_fetches",
             "true: a broker that is becoming the leader refuses fetches; default: they wait"),
-        rare_flag<&C::places_in_order>("places_in_order",
-                                       "true: replicas are placed without Kafka's shuffle"),
+        rare_field<&C::places_in_order, FlagCodec>(
+            "places_in_order", "true: replicas are placed without Kafka's shuffle"),
         Field<C>{.name = "nodes",
                  .documentation = "settings of single nodes, by name",
                  .read = read_nodes,

@@ -56,7 +56,7 @@ void require(ParseContext& context, SourceLocation location, bool (*holds)(const
 
 void require_identity(ParseContext& context, SourceLocation location) {
     require(
-        context, location, [](const SecurityPlan& all) { return identifies_users(all); },
+        context, location, identifies_users,
         "all clients are User:ANONYMOUS here; users need a security.protocol with SASL, or \"ssl\" "
         "with client certificates");
 }

@@ -17,7 +17,6 @@
 #include "scenarios/plan/plan.h"
 #include "scenarios/workloads/group_member/restarting_member.h"
 #include "scenarios/workloads/pipeline/folded_keys.h"
-#include "scenarios/workloads/pipeline/output_epochs.h"
 #include "scenarios/workloads/pipeline/state_restorer.h"
 #include "scenarios/workloads/producer/send_journal.h"
 #include "scenarios/workloads/producer/transactional_writer.h"

@@ -7,7 +7,7 @@
 #include <string_view>
 
 #include "scenarios/format/plan_file.h"
-#include "scenarios/workloads/pipeline/output_epochs.h"
+#include "scenarios/workloads/pipeline/state_restorer.h"
 #include "tests/scenarios/run/recorded.h"
 
 namespace assize::scenarios {

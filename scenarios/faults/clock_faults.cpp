@@ -4,7 +4,6 @@
 
 #include "scenarios/faults/effect.h"
 #include "scenarios/plan/quantity_text.h"
-#include "sim/host.h"
 
 namespace assize::scenarios {
 

@@ -10,7 +10,6 @@
 #include "model/types.h"
 #include "scenarios/faults/triggers/down_counts.h"
 #include "scenarios/faults/triggers/response_watch.h"
-#include "scenarios/plan/plan.h"
 #include "scenarios/target/fault_targets.h"
 #include "scenarios/target/operator.h"
 #include "scenarios/target/world.h"

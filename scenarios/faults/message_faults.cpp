@@ -25,9 +25,7 @@
 #include "sim/network/host_set.h"
 #include "sim/network/network.h"
 #include "sim/network/rules/frame_rule.h"
-#include "sim/process.h"
 #include "sim/random.h"
-#include "sim/simulation.h"
 
 namespace assize::scenarios {
 

@@ -15,7 +15,6 @@
 #include "sim/network/rules/refusal.h"
 #include "sim/network/rules/slow_link.h"
 #include "sim/network/rules/stall.h"
-#include "sim/simulation.h"
 
 namespace assize::scenarios {
 

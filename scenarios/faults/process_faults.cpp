@@ -5,7 +5,6 @@
 #include <memory>
 
 #include "scenarios/faults/effect.h"
-#include "sim/host.h"
 
 namespace assize::scenarios {
 

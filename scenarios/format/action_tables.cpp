@@ -1,20 +1,14 @@
 // The tables of all actions, derived from the keys that they declare in scenarios/plan/faults/.
 
 #include <algorithm>
-#include <array>
 #include <cstdint>
 #include <optional>
 #include <string>
-#include <tuple>
 #include <type_traits>
 #include <utility>
 
 #include "scenarios/format/settings_codec.h"
 #include "scenarios/format/tables.h"
-#include "scenarios/format/units.h"
-#include "scenarios/plan/cluster_mode.h"
-#include "scenarios/plan/event_kinds.h"
-#include "scenarios/plan/plan.h"
 
 namespace assize::scenarios::format {
 

@@ -1,6 +1,5 @@
 // Table of [[consumer]].
 
-#include <algorithm>
 #include <array>
 #include <set>
 

@@ -1,18 +1,14 @@
 #include <algorithm>
 #include <filesystem>
 #include <optional>
-#include <set>
 #include <sstream>
 #include <string>
 #include <utility>
 #include <vector>
 
-#include "model/cluster.h"
-#include "model/metadata/topic_name.h"
 #include "scenarios/format/codecs.h"
 #include "scenarios/format/settings_codec.h"
 #include "scenarios/format/tables.h"
-#include "scenarios/format/units.h"
 #include "scenarios/os/input_file.h"
 #include "scenarios/plan/topology.h"
 #include "sim/unicode.h"

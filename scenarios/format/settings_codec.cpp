@@ -11,7 +11,6 @@
 #include "model/config/release.h"
 #include "model/config/unsupported.h"
 #include "scenarios/format/librdkafka_keys.h"
-#include "scenarios/format/tables.h"
 #include "scenarios/plan/cluster_mode.h"
 #include "sim/numbers.h"
 

@@ -6,10 +6,8 @@
 
 #include "model/config/client_config.h"
 #include "model/config/parse.h"
-#include "scenarios/format/fields.h"
 #include "scenarios/format/settings_codec.h"
 #include "scenarios/format/units.h"
-#include "scenarios/plan/topology.h"
 
 namespace assize::scenarios::format {
 

@@ -6,7 +6,6 @@
 #include <string_view>
 #include <vector>
 
-#include "model/config/parse.h"
 #include "scenarios/format/codecs.h"
 #include "scenarios/format/fields.h"
 #include "scenarios/format/parse_context.h"

@@ -3,11 +3,9 @@
 #include <algorithm>
 #include <set>
 
-#include "model/cluster.h"
 #include "model/metadata/topic_name.h"
 #include "scenarios/format/settings_codec.h"
 #include "scenarios/format/tables.h"
-#include "scenarios/format/units.h"
 #include "scenarios/plan/topology.h"
 
 namespace assize::scenarios::format {

@@ -7,7 +7,6 @@
 #include <type_traits>
 #include <utility>
 
-#include "model/cluster.h"
 #include "model/config/parse.h"
 #include "scenarios/plan/target_text.h"
 #include "scenarios/plan/topology.h"

@@ -1,7 +1,6 @@
 #include "scenarios/generate/random_faults.h"
 
 #include <algorithm>
-#include <array>
 #include <cstdint>
 #include <span>
 #include <string_view>

@@ -10,7 +10,6 @@
 
 #include "checkers/verdict.h"
 #include "model/cluster.h"
-#include "model/config/parse.h"
 #include "scenarios/plan/app_plan.h"
 #include "scenarios/plan/fault.h"
 #include "scenarios/plan/records/record_template.h"

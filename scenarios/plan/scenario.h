@@ -8,7 +8,6 @@
 
 #include "checkers/verdict.h"
 #include "model/broker/cpu.h"
-#include "model/config/parse.h"
 #include "model/config/values.h"
 #include "model/metadata/features.h"
 #include "model/planted_bug.h"

@@ -1,7 +1,6 @@
 #include "scenarios/run/branch.h"
 
 #include <algorithm>
-#include <vector>
 
 #include "scenarios/run/fault_driver.h"
 

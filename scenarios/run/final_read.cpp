@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <set>
-#include <utility>
 
 #include "model/facts/trial.h"
 #include "model/log/log_types.h"

@@ -1,7 +1,5 @@
 #include "scenarios/run/run_config.h"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <cstdlib>
 #include <limits>

@@ -5,7 +5,6 @@
 #include <string_view>
 #include <vector>
 
-#include "scenarios/plan/plan.h"
 #include "scenarios/target/world.h"
 #include "sim/result.h"
 

@@ -9,7 +9,6 @@
 #include <utility>
 
 #include "model/broker/broker.h"
-#include "model/log/partition_log.h"
 
 namespace assize::scenarios {
 

@@ -6,7 +6,6 @@
 #include <iterator>
 #include <utility>
 
-#include "model/config/parse.h"
 #include "scenarios/target/external_clients.h"
 #include "scenarios/workloads/producer/producer_workload.h"
 #include "scenarios/workloads/producer/transactional_workload.h"

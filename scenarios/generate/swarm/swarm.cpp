@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <utility>
 
 #include "scenarios/generate/plan_of.h"
 #include "scenarios/generate/swarm/features.h"

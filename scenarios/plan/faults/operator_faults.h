@@ -9,7 +9,6 @@
 #include <variant>
 #include <vector>
 
-#include "model/config/parse.h"
 #include "scenarios/plan/faults/keys.h"
 #include "scenarios/plan/topic_plan.h"
 

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <cstdint>
-#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -11,8 +10,6 @@
 #include "model/client/consumer/record.h"
 #include "model/client/offsets.h"
 #include "model/client/rebalance_listener.h"
-#include "model/config/client_config.h"
-#include "model/planted_bug.h"
 #include "model/types.h"
 #include "scenarios/plan/plan.h"
 #include "scenarios/workloads/group_member/restarting_member.h"
@@ -22,7 +19,6 @@
 #include "scenarios/workloads/producer/transactional_writer.h"
 #include "scenarios/workloads/record_facts.h"
 #include "sim/fiber.h"
-#include "sim/network/address.h"
 
 namespace assize::scenarios {
 

@@ -7,8 +7,6 @@
 #include <utility>
 #include <vector>
 
-#include "sim/simulation.h"
-
 namespace assize::scenarios {
 
 using model::SendEnded;

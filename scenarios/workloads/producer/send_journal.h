@@ -10,7 +10,6 @@
 #include <utility>
 
 #include "model/client/producer.h"
-#include "model/config/client_config.h"
 #include "model/facts/trial.h"
 #include "scenarios/plan/plan.h"
 #include "sim/fiber.h"

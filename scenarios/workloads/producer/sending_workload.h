@@ -6,7 +6,6 @@
 #include <utility>
 #include <vector>
 
-#include "model/client/producer.h"
 #include "model/config/client_config.h"
 #include "scenarios/plan/plan.h"
 #include "scenarios/plan/records/send_stream.h"
@@ -14,8 +13,6 @@
 #include "scenarios/workloads/producer/send_journal.h"
 #include "sim/fiber.h"
 #include "sim/network/address.h"
-#include "sim/process.h"
-#include "sim/simulation.h"
 #include "sim/sync/condition.h"
 #include "sim/time.h"
 

@@ -4,7 +4,6 @@
 #include <utility>
 
 #include "model/facts/trial.h"
-#include "sim/process.h"
 
 namespace assize::scenarios {
 

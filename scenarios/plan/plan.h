@@ -10,7 +10,6 @@
 
 #include "checkers/verdict.h"
 #include "model/cluster.h"
-#include "model/config/parse.h"
 #include "scenarios/plan/app_plan.h"
 #include "scenarios/plan/fault.h"
 #include "scenarios/plan/records/record_template.h"
@@ -190,6 +189,11 @@ struct PipelinePlan {
 /// Returns Kafka's keys of a client: its `config`, and those that the rest of the plan determines.
 model::config::Settings settings_of(const ConsumerPlan& consumer);
 model::config::Settings settings_of(const ProducerPlan& producer);
+
+/// Returns the time of one client, counted from 0. `times` is empty, has one time for all clients,
+/// or has one for each.
+std::optional<sim::Duration> time_of_client(const std::vector<sim::Duration>& times,
+                                            std::size_t client);
 
 /// One process of a pipeline.
 struct WorkerPlan {

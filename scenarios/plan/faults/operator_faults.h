@@ -9,7 +9,6 @@
 #include <variant>
 #include <vector>
 
-#include "model/config/parse.h"
 #include "scenarios/plan/faults/keys.h"
 #include "scenarios/plan/topic_plan.h"
 
@@ -67,7 +66,7 @@ struct CreateTopic {
         .area = FaultArea::kOperator,
         .lasting = Lasting::kAtOnce};
     TopicPlan topic;
-    static void keys(auto) {}  // CreateTopicCodec reads the keys of a [[topic]].
+    static void keys(auto) {}  // It has the keys of a [[topic]].
     bool operator==(const CreateTopic&) const = default;
 };
 

@@ -68,7 +68,7 @@ CheckerSet::CheckerSet(RunConfig setup, sim::Trace& trace, CheckerSetOptions opt
       retention_(setup_, trace),
       white_box_(trace,
                  [this](const InvariantViolation& violation) {
-                     on_violation(property_of_invariant(violation.invariant),
+                     on_violation(row_of(violation.invariant).property,
                                   violation_of(violation, white_box_));
                  }),
       ledger_(trace),

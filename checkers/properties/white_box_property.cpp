@@ -44,23 +44,10 @@ bool is_test(Property property, const WhiteBoxExposure::Events& event) {
     return property != Property::kTimeoutsEnforced || is_expiry(event);
 }
 
-Anomaly anomaly_of(Invariant invariant) {
-    using enum Invariant;
-    constexpr auto kLocal = std::to_array({kL4, kL5, kL8});
-    constexpr auto kAboutRoles = std::to_array({kR1, kR2, kR4, kR14, kR16, kR19, kR20, kR21, kR22,
-                                                kK1, kK2, kK10, kK12, kK14, kK19, kG11, kT13});
-    if (std::ranges::count(kLocal, invariant) > 0) return Anomaly::kLocalInvariant;
-    if (std::ranges::count(kAboutRoles, invariant) > 0 || invariant >= kZ1)
-        return Anomaly::kRoleInvariant;
-    if (invariant == kT10) return Anomaly::kUnverifiedWrite;
-    const bool is_of_transactions = invariant == kP5 || (kT1 <= invariant && invariant <= kT11);
-    return is_of_transactions ? Anomaly::kTransactionInvariant : Anomaly::kReplicaInvariant;
-}
-
 void tell(PropertyVerdict& verdict, const InvariantViolation& violation) {
     verdict.summary =
         fmt::format("{} violates the invariant {}, which says that {}", violation.about,
-                    to_string(violation.invariant), violation.statement);
+                    to_string(violation.invariant), row_of(violation.invariant).meaning);
     verdict.expected = violation.expected;
     verdict.observed = violation.observed;
     verdict.witness = violation.causes;
@@ -94,44 +81,6 @@ Violation violation_of(const FatalElection& lost, const RunConfig& setup) {
 }
 
 }  // namespace
-
-Property property_of_invariant(Invariant invariant) {
-    using enum Invariant;
-    // clang-format off
-    switch (invariant) {
-        case kL1: case kL3: case kL4: case kL5: case kL7: case kL8: return Property::kLogIntegrity;
-        case kL2: case kR10: case kR13: case kR14: case kR17: case kR22:
-            return Property::kHighWatermark;
-        case kL6: case kP9: return Property::kProducerSequence;
-        case kL10: case kR6: return Property::kLogMatching;
-        case kR1: case kR2: case kK1: case kK2: case kK3: return Property::kOneLeaderPerEpoch;
-        case kR3: case kR4: case kR5: case kR15: case kR18: case kR19: case kR21:
-            return Property::kInSyncReplicas;
-        case kR7: case kR8: case kR9: case kR11: case kR12: return Property::kLeaderCompleteness;
-        case kR16: case kK4: case kK5: case kK6: case kK7: case kK8: case kK9: case kK11:
-        case kK15: case kK16:
-            return Property::kMetadataDurable;
-        case kK10: case kK12: case kK13: case kK14: return Property::kQuorumProtocol;
-        case kR20: case kK19: case kG11: case kT13: return Property::kTimeoutsEnforced;
-        case kK17: case kK18: return Property::kBrokerLifecycle;
-        case kG1: case kG4: case kG7: return Property::kGroupProtocol;
-        case kG2: return Property::kSingleOwner;
-        case kG3: return Property::kCommitMonotonic;
-        case kG9: case kG10: return Property::kOffsetsSurvive;
-        case kG8: case kP5: case kT1: case kT2: case kT3: case kT4: case kT5: case kT8:
-        case kT9: case kT10: case kT11:
-            return Property::kTransactionProtocol;
-        case kZ1: case kZ4: case kZ8: case kZ9: case kB1: return Property::kOneLeaderPerEpoch;
-        case kZ2: case kZ7: return Property::kBrokerLifecycle;
-        case kZ3: return Property::kInSyncReplicas;
-        case kZ5: case kZ6: case kZ10: case kB4: case kB5: case kB6:
-            return Property::kMetadataDurable;
-        case kB2: case kB3: case kB7: return Property::kQuorumProtocol;
-        case kZ12: return Property::kTimeoutsEnforced;
-    }
-    // clang-format on
-    return {};
-}
 
 std::span<const Property> white_box_properties() {
     return kWhiteBoxProperties;
@@ -238,7 +187,7 @@ Findings WhiteBoxProperty::finish(const RunState& run) {
 }
 
 Violation violation_of(const InvariantViolation& violation, const WhiteBox& box) {
-    return {.anomaly = anomaly_of(violation.invariant),
+    return {.anomaly = row_of(violation.invariant).anomaly,
             .scope = {.partition = violation.partition,
                       .transactional_id =
                           box.transactions().transactional_id_of(violation.producer_id)},
@@ -248,7 +197,7 @@ Violation violation_of(const InvariantViolation& violation, const WhiteBox& box)
 
 void add_invariants(Findings& findings, const WhiteBox& box) {
     for (const InvariantViolation& each : box.violations()) {
-        if (property_of_invariant(each.invariant) != findings.property) continue;
+        if (row_of(each.invariant).property != findings.property) continue;
         findings.violations.push_back(violation_of(each, box));
     }
 }

@@ -15,10 +15,7 @@
 
 namespace assize::checkers {
 
-/// Returns the property of a white-box invariant, such as "replication.log-matching" for R6. Each
-/// invariant belongs to exactly one.
-Property property_of_invariant(Invariant invariant);
-/// Returns the properties with such invariants.
+/// Returns the properties that consist of invariants of the white box.
 std::span<const Property> white_box_properties();
 
 /// Returns a violation of an invariant as one of its property.

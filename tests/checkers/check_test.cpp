@@ -123,18 +123,16 @@ TEST(CheckerSet, each_invariant_of_the_white_box_belongs_to_a_property_that_is_a
     ToldTrial trial;
     const Verdict& verdict = trial.finish();
     EXPECT_GE(all_invariants().size(), 38u);
-    for (const Invariant invariant : all_invariants()) {
-        const Property property = property_of_invariant(invariant);
-        EXPECT_NE(verdict.find(property), nullptr)
-            << to_string(invariant) << " is of " << to_string(property);
+    for (const InvariantRow& row : all_invariants()) {
+        EXPECT_NE(verdict.find(row.property), nullptr)
+            << to_string(row.invariant) << " is of " << to_string(row.property);
     }
 }
 
 TEST(CheckerSet, each_property_of_the_white_box_has_an_invariant) {
     for (const Property property : white_box_properties()) {
-        EXPECT_TRUE(std::ranges::any_of(all_invariants(), [&](Invariant invariant) {
-            return property_of_invariant(invariant) == property;
-        })) << to_string(property);
+        EXPECT_GT(std::ranges::count(all_invariants(), property, &InvariantRow::property), 0)
+            << to_string(property);
     }
 }
 

@@ -17,7 +17,9 @@ void observe_topic_id_dropped(Observation& seen) {
         const Cause cause{*topic.id_dropped_at,
                           fmt::format("a tool wrote the znode of {} without its topic id", name)};
         for (const InvariantViolation& each : box.violations()) {
-            if (each.invariant != Invariant::kZ10 || topic_of(each.partition) != name) continue;
+            if (each.invariant != Invariant::kValidIdAndTopicZnodes ||
+                topic_of(each.partition) != name)
+                continue;
             seen.add({Anomaly::kRoleInvariant}, {.partition = each.partition}, cause, each.seen_at);
         }
         for (const auto& [index, partition] : topic.partitions) {

@@ -111,14 +111,15 @@ void GroupChecker::check_step(const GroupStateChanged& fact, const Group& group)
         !group.is_classic() || fact.to == "Dead" || fact.from == fact.to ||
         std::ranges::find(kClassicSteps, Step{fact.from, fact.to}) != kClassicSteps.end();
     if (fact.from != group.state || !is_legal) {
-        violate(Invariant::kG1, group, fmt::format("a legal state after {}", group.state),
+        violate(Invariant::kValidGroupStates, group,
+                fmt::format("a legal state after {}", group.state),
                 fmt::format("{} -> {}", fact.from, fact.to), group.changed_at);
     }
     if (fact.to == "Dead") return;  // A deleted group has no generation.
     const bool is_new = fact.to == "CompletingRebalance" && group.is_classic();
     const std::int32_t least = group.generation + (is_new ? 1 : 0);
     if (fact.generation < least) {
-        violate(Invariant::kG1, group, fmt::format("generation {} or later", least),
+        violate(Invariant::kValidGroupStates, group, fmt::format("generation {} or later", least),
                 fmt::format("generation {}", fact.generation), group.changed_at);
     }
 }
@@ -128,7 +129,8 @@ void GroupChecker::check_stable(const Group& group) {
     if (group.is_classic()) return;
     for (const auto& [id, member] : group.members) {
         if (member.epoch == group.generation || member.epoch < 0) continue;
-        violate(Invariant::kG7, group, fmt::format("{} in epoch {}", id, group.generation),
+        violate(Invariant::kMemberEpochsIncrease, group,
+                fmt::format("{} in epoch {}", id, group.generation),
                 fmt::format("it is in epoch {}", member.epoch), member.assigned_at);
     }
 }
@@ -144,7 +146,7 @@ void GroupChecker::on(const GroupMemberAdded& fact, Group& group) {
         // A static member gets its old id back if the record with the new one is not committed.
         const bool is_reverted = ids.size() >= 2 && ids[ids.size() - 2] == fact.member;
         if (group.is_classic() && !is_reverted) {
-            violate(Invariant::kG4, group, "a new id for a member that joins again",
+            violate(Invariant::kUniqueMemberIds, group, "a new id for a member that joins again",
                     fmt::format("{}, which was removed", fact.member), removed->second);
         }
         group.removed.erase(removed);
@@ -157,7 +159,7 @@ void GroupChecker::on(const GroupMemberAdded& fact, Group& group) {
     for (const auto& [id, member] : group.members) {
         if (fact.instance.empty() || member.instance != fact.instance || id == fact.member)
             continue;
-        violate(Invariant::kG4, group,
+        violate(Invariant::kUniqueMemberIds, group,
                 fmt::format("one member with the instance id {}", fact.instance),
                 fmt::format("{} and {}", id, fact.member), member.assigned_at);
     }
@@ -176,7 +178,7 @@ void GroupChecker::on(const MemberAssigned& fact, Group& group) {
     Member& member = group.members[std::string(fact.member)];
     const bool leaves = !member.instance.empty() && fact.generation == kEpochOfAbsentStaticMember;
     if (!group.is_classic() && fact.generation < member.epoch && !leaves) {
-        violate(Invariant::kG7, group,
+        violate(Invariant::kMemberEpochsIncrease, group,
                 fmt::format("{} in epoch {} or later", fact.member, member.epoch),
                 fmt::format("epoch {}", fact.generation), member.assigned_at);
     }
@@ -193,7 +195,8 @@ void GroupChecker::check_owners(const Group& group, const std::string& id, const
         if (other_id == id || (group.is_classic() && other.epoch != member.epoch)) continue;
         for (const std::string& partition : member.partitions) {
             if (!other.partitions.contains(partition)) continue;
-            violate(Invariant::kG2, group, fmt::format("one member that has {}", partition),
+            violate(Invariant::kOneMemberPerPartition, group,
+                    fmt::format("one member that has {}", partition),
                     fmt::format("{} and {}", other_id, id), other.assigned_at);
         }
     }
@@ -205,7 +208,8 @@ void GroupChecker::on(const OffsetCommitted& fact, Group& group) {
     if (fact.generation < 0 || group.protocol.empty()) return;
     const auto removed = group.removed.find(fact.member);
     if (removed != group.removed.end()) {
-        violate(Invariant::kG3, group, fmt::format("a refusal: {} is no member", fact.member),
+        violate(Invariant::kOnlyCurrentMembersCommit, group,
+                fmt::format("a refusal: {} is no member", fact.member),
                 fmt::format("{}@{} was committed", fact.partition, fact.offset), removed->second);
         return;
     }
@@ -223,7 +227,8 @@ void GroupChecker::check_epoch(const OffsetCommitted& fact, const Group& group) 
     const bool still_has = !group.is_classic() && fact.generation < current && member &&
                            member->partitions.contains(fact.partition);
     if (still_has) return;
-    violate(Invariant::kG3, group, fmt::format("a refusal: generation {} is over", fact.generation),
+    violate(Invariant::kOnlyCurrentMembersCommit, group,
+            fmt::format("a refusal: generation {} is over", fact.generation),
             fmt::format("{} committed {}@{} in generation {}", fact.member, fact.partition,
                         fact.offset, current),
             group.changed_at);
@@ -233,7 +238,7 @@ void GroupChecker::on(const CommittedOffsetRemoved& fact, Group& group) {
     if (fact.reason != OffsetRemoval::kExpired) return;
     for (const auto& [id, member] : group.members) {
         if (!member.partitions.contains(fact.partition)) continue;
-        violate(Invariant::kG9, group,
+        violate(Invariant::kUsedOffsetsNeverExpire, group,
                 fmt::format("the offset of {} to stay: {} reads it", fact.partition, id),
                 "it expired", member.assigned_at);
     }

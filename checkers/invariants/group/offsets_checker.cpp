@@ -134,7 +134,7 @@ void OffsetsChecker::check(const model::CommittedOffsetFetched& fact) {
         const bool is_known = fact.coordinator_epoch >= each.coordinator_epoch;
         if (each.partition != fact.partition || !is_known) continue;
         violations_.add(
-            Invariant::kG8,
+            Invariant::kStableOffsetFetchWaits,
             {.partition = topic_.partition_of(fact.group),
              .about = fmt::format("group {}", fact.group),
              .expected = fmt::format("no offset of {} before the transaction of producer "
@@ -177,11 +177,12 @@ void OffsetsChecker::check(const model::CoordinatorLoaded& fact) {
         last = std::max(last, records.back().event);
     }
     if (offsets == fact.offsets) return;
-    violations_.add(Invariant::kG10, {.partition = std::string(fact.partition),
-                                      .about = std::string(fact.partition),
-                                      .expected = fmt::format("{} committed offsets", offsets),
-                                      .observed = fmt::format("{}", fact.offsets),
-                                      .witnesses = {last}});
+    violations_.add(Invariant::kLoadedOffsetsMatchLog,
+                    {.partition = std::string(fact.partition),
+                     .about = std::string(fact.partition),
+                     .expected = fmt::format("{} committed offsets", offsets),
+                     .observed = fmt::format("{}", fact.offsets),
+                     .witnesses = {last}});
 }
 
 }  // namespace assize::checkers

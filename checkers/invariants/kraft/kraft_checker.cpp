@@ -109,7 +109,7 @@ void KraftChecker::on(const KraftStarted& fact) {
     const std::set<std::int32_t> voters(fact.voters.begin(), fact.voters.end());
     // The model does not change voters. Otherwise they could change one at a time.
     if (!voters_.empty() && voters != voters_) {
-        violate(Invariant::kK14, fact.node,
+        violate(Invariant::kVoterListsMatch, fact.node,
                 fmt::format("names the voters {}, others {}", fmt::join(voters, ","),
                             fmt::join(voters_, ",")));
     }
@@ -121,7 +121,7 @@ void KraftChecker::on(const KraftStarted& fact) {
     }
     learn_stored(fact, node);
     if (fact.log_end != node.log_end) {
-        violate(Invariant::kK6, fact.node,
+        violate(Invariant::kMetadataLogsMatch, fact.node,
                 fmt::format("log end {} is said to be {}", node.log_end, fact.log_end));
     }
     node.started = node.are_snapshots_known = true;
@@ -148,7 +148,7 @@ void KraftChecker::learn_stored(const KraftStarted& fact, Node& node) {
     const bool forgot_vote = known && known->epoch == found.epoch && known->voted &&
                              !found.leader && found.voted != known->voted;
     if (forgot_vote) {
-        violate(Invariant::kK3, fact.node,
+        violate(Invariant::kOneValidVote, fact.node,
                 fmt::format("forgot its vote for {} in epoch {}", *known->voted, found.epoch));
     }
     if (!known && found.epoch == 0 && !found.leader && !found.voted) return;
@@ -158,14 +158,14 @@ void KraftChecker::learn_stored(const KraftStarted& fact, Node& node) {
 void KraftChecker::on(const KraftElectionStored& fact) {
     Node& node = nodes_[fact.node];
     if (node.stored && fact.epoch < node.stored->epoch) {
-        violate(Invariant::kK2, fact.node,
+        violate(Invariant::kQuorumEpochStored, fact.node,
                 fmt::format("stores epoch {} after {}", fact.epoch, node.stored->epoch));
     }
     check_one_leader(fact.node, fact.epoch, fact.leader);
     if (fact.voted) {
         const auto [vote, is_new] = node.votes.try_emplace(fact.epoch, *fact.voted);
         if (!is_new && vote->second != *fact.voted) {
-            violate(Invariant::kK3, fact.node,
+            violate(Invariant::kOneValidVote, fact.node,
                     fmt::format("votes for {} and for {} in epoch {}", vote->second, *fact.voted,
                                 fact.epoch));
         }
@@ -182,21 +182,24 @@ void KraftChecker::on(const KraftStateChanged& fact) {
                            node.stored->voted == fact.voted && node.stored->leader == fact.leader;
     // A crash may occur between the replacement of the file and the fact about it.
     if (!as_stored && !nothing_stored && !is_first) {
-        violate(Invariant::kK2, fact.node,
+        violate(Invariant::kQuorumEpochStored, fact.node,
                 fmt::format("is in epoch {} and has not stored it", fact.epoch));
     }
     if (!is_first) {
         if (fact.from != node.role || fact.from_epoch != node.epoch) {
-            violate(Invariant::kK12, fact.node, "comes from a state that it was not in");
+            violate(Invariant::kValidQuorumRoles, fact.node,
+                    "comes from a state that it was not in");
         }
         check_transition(fact);
         check_epoch_raise(fact);
     }
     if (!node.is_voter && fact.to != KraftRole::kUnattached && fact.to != KraftRole::kFollower) {
-        violate(Invariant::kK12, fact.node, fmt::format("an observer is {}", to_string(fact.to)));
+        violate(Invariant::kValidQuorumRoles, fact.node,
+                fmt::format("an observer is {}", to_string(fact.to)));
     }
     if (fact.to == KraftRole::kUnattached && fact.voted && fact.leader) {
-        violate(Invariant::kK12, fact.node, "is unattached, voted, and knows the leader");
+        violate(Invariant::kValidQuorumRoles, fact.node,
+                "is unattached, voted, and knows the leader");
     }
     node.role = fact.to;
     node.epoch = fact.epoch;
@@ -212,7 +215,7 @@ void KraftChecker::check_one_leader(std::int32_t node, std::int32_t epoch,
     if (!leader) return;
     const auto [known, is_new] = leaders_.try_emplace(epoch, *leader);
     if (!is_new && known->second != *leader) {
-        violate(Invariant::kK1, node,
+        violate(Invariant::kOneQuorumLeader, node,
                 fmt::format("epoch {} has the leaders {} and {}", epoch, known->second, *leader));
     }
 }
@@ -223,14 +226,14 @@ void KraftChecker::check_transition(const KraftStateChanged& fact) {
             ? may_follow_in_epoch(fact.from, fact.to)
             : fact.epoch > fact.from_epoch && may_follow_in_greater_epoch(fact.from, fact.to);
     if (!legal) {
-        violate(Invariant::kK12, fact.node,
+        violate(Invariant::kValidQuorumRoles, fact.node,
                 fmt::format("goes from {} in epoch {} to {} in epoch {}", to_string(fact.from),
                             fact.from_epoch, to_string(fact.to), fact.epoch));
     }
     const Node& node = nodes_[fact.node];
     if (fact.to == KraftRole::kLeader &&
         !(node.won && !node.won->pre_vote && node.won->epoch == fact.epoch)) {
-        violate(Invariant::kK12, fact.node, "leads without an election");
+        violate(Invariant::kValidQuorumRoles, fact.node, "leads without an election");
     }
 }
 
@@ -242,7 +245,7 @@ void KraftChecker::check_epoch_raise(const KraftStateChanged& fact) {
     if (fact.to == KraftRole::kCandidate) {
         const bool would_win = node.won && node.won->pre_vote && node.won->epoch == fact.from_epoch;
         if (!would_win || fact.epoch != fact.from_epoch + 1) {
-            violate(Invariant::kK13, fact.node,
+            violate(Invariant::kEpochNeedsPreVote, fact.node,
                     fmt::format("begins epoch {} without a majority that would "
                                 "vote for it",
                                 fact.epoch));
@@ -250,7 +253,7 @@ void KraftChecker::check_epoch_raise(const KraftStateChanged& fact) {
     } else if (fact.from == KraftRole::kResigned && fact.epoch == fact.from_epoch + 1) {
         return;
     } else if (fact.epoch > epoch_max_) {
-        violate(Invariant::kK13, fact.node,
+        violate(Invariant::kEpochNeedsPreVote, fact.node,
                 fmt::format("learns of epoch {}, in which no node is", fact.epoch));
     }
 }
@@ -264,16 +267,16 @@ void KraftChecker::on(const KraftVoteAnswered& fact) {
     }
     const bool behind = std::tie(fact.candidate_last_epoch, fact.candidate_log_end) <
                         std::tie(fact.own_last_epoch, fact.own_log_end);
-    if (behind) violate(Invariant::kK3, fact.node, "votes for a candidate that has less");
+    if (behind) violate(Invariant::kOneValidVote, fact.node, "votes for a candidate that has less");
     if (fact.own_log_end != node.log_end)
-        violate(Invariant::kK3, fact.node, "has another log than it says");
+        violate(Invariant::kOneValidVote, fact.node, "has another log than it says");
     if (fact.pre_vote) {
         if (fact.own_epoch != node.epoch)
-            violate(Invariant::kK13, fact.node, "a pre-vote changed its epoch");
+            violate(Invariant::kEpochNeedsPreVote, fact.node, "a pre-vote changed its epoch");
         return;
     }
     if (!node.stored || node.stored->epoch != fact.epoch || node.stored->voted != fact.candidate) {
-        violate(Invariant::kK3, fact.node, "grants a vote that it has not stored");
+        violate(Invariant::kOneValidVote, fact.node, "grants a vote that it has not stored");
     }
 }
 
@@ -281,7 +284,7 @@ void KraftChecker::on(const KraftVoteCounted& fact) {
     const Node& node = nodes_[fact.node];
     const KraftRole needed = fact.pre_vote ? KraftRole::kProspective : KraftRole::kCandidate;
     if (node.role != needed || node.epoch != fact.epoch) {
-        violate(Invariant::kK12, fact.node, "counts a vote though it does not run");
+        violate(Invariant::kValidQuorumRoles, fact.node, "counts a vote though it does not run");
     }
 }
 
@@ -289,12 +292,13 @@ void KraftChecker::on(const KraftElectionWon& fact) {
     Node& node = nodes_[fact.node];
     std::set<std::int32_t> granted(fact.granted.begin(), fact.granted.end());
     if (granted.size() < majority()) {
-        violate(Invariant::kK1, fact.node, fmt::format("wins with {} votes", granted.size()));
+        violate(Invariant::kOneQuorumLeader, fact.node,
+                fmt::format("wins with {} votes", granted.size()));
     }
     const auto& given = grants_[{fact.epoch, fact.node, fact.pre_vote}];
     for (const std::int32_t voter : granted) {
         if (voter != fact.node && !given.contains(voter)) {
-            violate(Invariant::kK3, fact.node,
+            violate(Invariant::kOneValidVote, fact.node,
                     fmt::format("counts a vote that {} did not give", voter));
         }
     }
@@ -307,19 +311,20 @@ void KraftChecker::on(const KraftElectionWon& fact) {
 void KraftChecker::on(const KraftReplicaProgressed& fact) {
     const Node& node = nodes_[fact.node];
     if (node.role != KraftRole::kLeader || node.epoch != fact.epoch) {
-        violate(Invariant::kK12, fact.node, "counts replicas though it does not lead");
+        violate(Invariant::kValidQuorumRoles, fact.node, "counts replicas though it does not lead");
     }
 }
 
 void KraftChecker::on(const KraftHighWatermarkAdvanced& fact) {
     Node& node = nodes_[fact.node];
     if (node.high_watermark && fact.to <= *node.high_watermark) {
-        violate(Invariant::kK5, fact.node,
+        violate(Invariant::kValidQuorumHighWatermark, fact.node,
                 fmt::format("high watermark {} became {}", *node.high_watermark, fact.to));
     }
-    if (fact.to > node.log_end) violate(Invariant::kK5, fact.node, "high watermark beyond the log");
+    if (fact.to > node.log_end)
+        violate(Invariant::kValidQuorumHighWatermark, fact.node, "high watermark beyond the log");
     if (fact.as_leader && node.role != KraftRole::kLeader) {
-        violate(Invariant::kK12, fact.node, "commits though it does not lead");
+        violate(Invariant::kValidQuorumRoles, fact.node, "commits though it does not lead");
     }
     if (fact.as_leader) {
         std::int64_t& committed = committed_by_[fact.epoch];
@@ -327,7 +332,7 @@ void KraftChecker::on(const KraftHighWatermarkAdvanced& fact) {
         high_watermark_max_ = std::max(high_watermark_max_.value_or(0), fact.to);
         auto& last = leader_high_watermark_;
         if (last && fact.epoch >= last->first && fact.to < last->second) {
-            violate(Invariant::kK5, fact.node,
+            violate(Invariant::kValidQuorumHighWatermark, fact.node,
                     fmt::format("the leader's high watermark {} became {}", last->second, fact.to));
         }
         if (!last || fact.epoch >= last->first) last = {fact.epoch, fact.to};
@@ -335,7 +340,7 @@ void KraftChecker::on(const KraftHighWatermarkAdvanced& fact) {
     const std::int64_t from = std::max(node.high_watermark.value_or(0), node.log_start);
     node.high_watermark = fact.to;
     if (!fact.as_leader && fact.to > committed_end_) {
-        violate(Invariant::kK6, fact.node,
+        violate(Invariant::kMetadataLogsMatch, fact.node,
                 "a follower knows of something committed that no leader did");
     }
     check_committed(fact.node, from, fact.to);
@@ -344,7 +349,7 @@ void KraftChecker::on(const KraftHighWatermarkAdvanced& fact) {
     // A majority does not make a record of an earlier epoch safe. Source: Raft, 5.4.2.
     const auto next = node.log.lower_bound(fact.to);
     if (next != node.log.begin() && std::prev(next)->second.epoch < fact.epoch) {
-        violate(Invariant::kK4, fact.node,
+        violate(Invariant::kMajorityHasCommitted, fact.node,
                 fmt::format("commits below {} without a record of epoch {}", fact.to, fact.epoch));
     }
 }
@@ -355,7 +360,8 @@ void KraftChecker::check_committed(std::int32_t id, std::int64_t from, std::int6
     for (auto it = node.log.lower_bound(from); it != node.log.end() && it->second.end <= to; ++it) {
         const auto [known, is_new] = committed_.try_emplace(it->first, it->second);
         if (!is_new && known->second != it->second) {
-            violate(Invariant::kK6, id, fmt::format("another batch is committed at {}", it->first));
+            violate(Invariant::kMetadataLogsMatch, id,
+                    fmt::format("another batch is committed at {}", it->first));
         }
         committed_end_ = std::max(committed_end_, it->second.end);
     }
@@ -370,7 +376,7 @@ void KraftChecker::check_leader_completeness(std::int32_t id) {
     }
     end = std::min(end, committed_end_);
     if (!holds(node, end)) {
-        violate(Invariant::kK7, id,
+        violate(Invariant::kQuorumLeaderHasCommitted, id,
                 fmt::format("leads without all of what is committed below {}", end));
     }
 }
@@ -395,9 +401,10 @@ void KraftChecker::check_majority_holds_committed(std::int32_t about) {
                (nodes_[voter].started && holds(nodes_[voter], committed_end_));
     });
     if (is_lost)
-        violate(Invariant::kK8, about, fmt::format("no voter has all below {}", committed_end_));
+        violate(Invariant::kSomeVoterHasCommitted, about,
+                fmt::format("no voter has all below {}", committed_end_));
     if (static_cast<std::size_t>(holders) < majority()) {
-        violate(Invariant::kK4, about,
+        violate(Invariant::kMajorityHasCommitted, about,
                 fmt::format("all records below {} are on only {} of {} voters", committed_end_,
                             holders, voters_.size()));
     }
@@ -425,7 +432,7 @@ void KraftChecker::on(const LogLoaded& fact) {
     if (fact.log_end > node.log_end && fact.log_end <= truncated_end) {
         node.log.merge(node.truncated);
     } else if (fact.log_end > std::max(node.log_end, fact.log_start)) {
-        violate(Invariant::kK6, fact.broker, "finds records that it never appended");
+        violate(Invariant::kMetadataLogsMatch, fact.broker, "finds records that it never appended");
     }
     const std::int64_t before = node.log_end;
     cut(node, fact.log_end);
@@ -455,25 +462,25 @@ void KraftChecker::on(const BatchAppended& fact) {
     Node& node = nodes_[fact.broker];
     node.truncated_end = 0;
     if (fact.base != node.log_end) {
-        violate(Invariant::kK6, fact.broker,
+        violate(Invariant::kMetadataLogsMatch, fact.broker,
                 fmt::format("appends at {} behind {}", fact.base, node.log_end));
     }
     if (!node.log.empty() && node.log.rbegin()->second.epoch > fact.leader_epoch) {
-        violate(Invariant::kK6, fact.broker, "appends a batch of an older epoch");
+        violate(Invariant::kMetadataLogsMatch, fact.broker, "appends a batch of an older epoch");
     }
     node.log[fact.base] = {.end = fact.end, .epoch = fact.leader_epoch, .crc = fact.crc};
     node.log_end = fact.end;
     if (node.forgetful_up_to) (void)is_forgetful(fact.broker);
     if (fact.origin == AppendedBy::kRaftLeader &&
         (node.role != KraftRole::kLeader || node.epoch != fact.leader_epoch)) {
-        violate(Invariant::kK12, fact.broker, "appends though it does not lead");
+        violate(Invariant::kValidQuorumRoles, fact.broker, "appends though it does not lead");
     }
 }
 
 void KraftChecker::on(const LogTruncated& fact) {
     Node& node = nodes_[fact.broker];
     if (node.high_watermark && fact.to < *node.high_watermark) {
-        violate(Invariant::kK11, fact.broker,
+        violate(Invariant::kQuorumKeepsCommitted, fact.broker,
                 fmt::format("drops down to {} what is committed below {}", fact.to,
                             *node.high_watermark));
     }
@@ -508,10 +515,12 @@ void KraftChecker::cut(Node& node, std::int64_t end) {
 void KraftChecker::on(const KraftSnapshotCreated& fact) {
     Node& node = nodes_[fact.node];
     if (!fact.fetched && (!node.high_watermark || fact.end > *node.high_watermark)) {
-        violate(Invariant::kK9, fact.node, "takes a snapshot of what is not committed");
+        violate(Invariant::kSnapshotIsCommitted, fact.node,
+                "takes a snapshot of what is not committed");
     }
     if (fact.end > committed_end_) {
-        violate(Invariant::kK9, fact.node, "has a snapshot of what is not committed");
+        violate(Invariant::kSnapshotIsCommitted, fact.node,
+                "has a snapshot of what is not committed");
     }
     node.snapshots.insert(fact.end);
 }
@@ -525,7 +534,7 @@ void KraftChecker::check_snapshot_at_log_start(std::int32_t id) {
     const Node& node = nodes_[id];
     if (node.are_snapshots_known && node.log_start > 0 &&
         !node.snapshots.contains(node.log_start)) {
-        violate(Invariant::kK9, id,
+        violate(Invariant::kSnapshotIsCommitted, id,
                 fmt::format("has no snapshot at its log start {}", node.log_start));
     }
 }
@@ -533,20 +542,23 @@ void KraftChecker::check_snapshot_at_log_start(std::int32_t id) {
 void KraftChecker::on(const KraftSnapshotLoaded& fact) {
     const Node& node = nodes_[fact.node];
     if (node.writable || fact.writable) {
-        violate(Invariant::kK10, fact.node, "a leader that may append loads a snapshot");
+        violate(Invariant::kLeaderLoadsNoSnapshot, fact.node,
+                "a leader that may append loads a snapshot");
     }
     if (!node.snapshots.contains(fact.end)) {
-        violate(Invariant::kK9, fact.node, "loads a snapshot that it does not have");
+        violate(Invariant::kSnapshotIsCommitted, fact.node,
+                "loads a snapshot that it does not have");
     }
 }
 
 void KraftChecker::on(const KraftLeadershipClaimed& fact) {
     Node& node = nodes_[fact.node];
     if (node.role != KraftRole::kLeader || node.epoch != fact.epoch) {
-        violate(Invariant::kK12, fact.node, "claims leadership though it does not lead");
+        violate(Invariant::kValidQuorumRoles, fact.node,
+                "claims leadership though it does not lead");
     }
     if (fact.applied <= fact.epoch_start || node.high_watermark.value_or(0) <= fact.epoch_start) {
-        violate(Invariant::kK7, fact.node,
+        violate(Invariant::kQuorumLeaderHasCommitted, fact.node,
                 "claims leadership before it has all that was committed");
     }
     node.writable = true;
@@ -554,7 +566,7 @@ void KraftChecker::on(const KraftLeadershipClaimed& fact) {
 
 void KraftChecker::on(const KraftFailed& fact) {
     if (fact.why == KraftFailed::kTruncatesCommitted) {
-        violate(Invariant::kK11, fact.node, fact.why);
+        violate(Invariant::kQuorumKeepsCommitted, fact.node, fact.why);
     }
 }
 
@@ -567,7 +579,7 @@ void KraftChecker::violate(Invariant invariant, std::int32_t node, const std::st
     }
     violations_.add(invariant, {.partition = std::string(kMetadataLabel),
                                 .about = fmt::format("node {}", node),
-                                .expected = std::string(statement_of(invariant)),
+                                .expected = std::string(row_of(invariant).meaning),
                                 .observed = what});
 }
 

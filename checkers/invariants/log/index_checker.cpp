@@ -42,7 +42,7 @@ bool IndexChecker::is_judged(const ReplicaRef& replica_ref) const {
 void IndexChecker::violate(const ReplicaRef& replica_ref, std::string_view what,
                            const WrongMark& wrong) {
     violations_.add(
-        Invariant::kL4,
+        Invariant::kIndexMatchesLog,
         {.partition = replica_ref.partition.label,
          .about = fmt::format("{} at {}", replica_ref.partition.label, replica_ref.broker),
          .expected = fmt::format("{}: {}", what, wrong.expected),

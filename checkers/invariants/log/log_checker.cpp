@@ -44,12 +44,14 @@ void LogChecker::on(const BatchAppended& fact, ReplicaRef replica_ref) {
     const bool may_skip = fact.origin == AppendedBy::kReplication;
     if (fact.end <= fact.base || fact.base < replica.end ||
         (fact.base > replica.end && !may_skip)) {
-        violate(Invariant::kL1, replica_ref, fmt::format("a batch that begins at {}", replica.end),
+        violate(Invariant::kContiguousBatches, replica_ref,
+                fmt::format("a batch that begins at {}", replica.end),
                 fmt::format("one of [{}, {})", fact.base, fact.end));
     }
     if (const auto last = replica.last_epoch(replica_ref.partition.removed);
         last && fact.leader_epoch < *last) {
-        violate(Invariant::kL3, replica_ref, fmt::format("an epoch of at least {}", *last),
+        violate(Invariant::kLogEpochsIncrease, replica_ref,
+                fmt::format("an epoch of at least {}", *last),
                 fmt::format("a batch at {} of epoch {}", fact.base, fact.leader_epoch));
     }
     if (fact.origin == AppendedBy::kReplication) {
@@ -80,7 +82,7 @@ void LogChecker::write(const BatchAppended& fact, const ReplicaRef& replica_ref)
     if (!batches.empty() && batches.back().end() > fact.base) {
         const auto first = std::ranges::lower_bound(batches, fact.base, {}, &BatchMark::base);
         if (!written.forked_from || fact.base < *written.forked_from) {
-            violate(Invariant::kL10, replica_ref,
+            violate(Invariant::kRecordsNeverChange, replica_ref,
                     fmt::format("offset {} of epoch {} to be written once", fact.base,
                                 fact.leader_epoch),
                     fmt::format("another batch [{}, {}) there", fact.base, fact.end),
@@ -112,7 +114,7 @@ void LogChecker::copy(const BatchAppended& fact, const ReplicaRef& replica_ref) 
     const BatchMark* original = written.find(fact.base);
     const bool may_differ = fact.end <= replica_ref.partition.cleaned_end;
     if (!original || original->end() != fact.end || (original->crc != fact.crc && !may_differ)) {
-        violate(Invariant::kR6, replica_ref,
+        violate(Invariant::kLogsMatch, replica_ref,
                 original
                     ? fmt::format("the leader's batch [{}, {}) of epoch {} with checksum {}",
                                   original->base, original->end(), fact.leader_epoch, original->crc)
@@ -129,7 +131,7 @@ void LogChecker::copy(const BatchAppended& fact, const ReplicaRef& replica_ref) 
     if (replica.runs.empty() || replica.runs.end() != fact.base) return;
     if (replica_ref.partition.removed.contains(fact.base - 1)) return;
     if (replica.runs.last_epoch() != *epoch_before) {
-        violate(Invariant::kR6, replica_ref,
+        violate(Invariant::kLogsMatch, replica_ref,
                 fmt::format("epoch {} before offset {}, as the leader of epoch {} had it",
                             *epoch_before, fact.base, fact.leader_epoch),
                 fmt::format("epoch {}", replica.runs.last_epoch()),
@@ -146,7 +148,7 @@ void LogChecker::on(const DuplicateRecognized& fact, ReplicaRef replica_ref) {
     if (written && written->forked_from) return;
     const BatchMark* batch = written ? written->find(fact.base) : nullptr;
     if (!batch || batch->end() != fact.end) {
-        violate(Invariant::kL6, replica_ref,
+        violate(Invariant::kProducerStateMatchesLog, replica_ref,
                 fmt::format("a batch [{}, {}) in the log", fact.base, fact.end),
                 "none, though another is refused as its duplicate");
     }
@@ -162,7 +164,8 @@ void LogChecker::on(const LeaderEpochAssigned& fact, ReplicaRef replica_ref) {
     starts[fact.leader_epoch] = fact.start;
     if (const auto last = replica_ref.replica.last_epoch(replica_ref.partition.removed);
         last && fact.leader_epoch < *last) {
-        violate(Invariant::kL3, replica_ref, fmt::format("an epoch of at least {}", *last),
+        violate(Invariant::kLogEpochsIncrease, replica_ref,
+                fmt::format("an epoch of at least {}", *last),
                 fmt::format("epoch {} noted at {}", fact.leader_epoch, fact.start));
     }
 }
@@ -203,7 +206,7 @@ void LogChecker::cut_gaps(const ReplicaRef& replica_ref, std::int64_t cut_at) {
 void LogChecker::on(const LogTruncated& fact, ReplicaRef replica_ref) {
     ReplicaShadow& replica = replica_ref.replica;
     if (replica.exists && (fact.from != replica.end || fact.to > fact.from)) {
-        violate(Invariant::kL2, replica_ref,
+        violate(Invariant::kLogOffsetsInOrder, replica_ref,
                 fmt::format("a cut of a log that ends at {}", replica.end),
                 fmt::format("one from {} to {}", fact.from, fact.to));
     }
@@ -247,7 +250,7 @@ void LogChecker::on(const LogRestarted& fact, ReplicaRef replica_ref) {
 void LogChecker::on(const SegmentRolled& fact, ReplicaRef replica_ref) {
     auto& segments = replica_ref.replica.segments;
     if (fact.base < replica_ref.replica.end) {
-        violate(Invariant::kL2, replica_ref,
+        violate(Invariant::kLogOffsetsInOrder, replica_ref,
                 fmt::format("a segment that begins at the log end, {}", replica_ref.replica.end),
                 fmt::format("one that begins at {}", fact.base));
     }
@@ -267,12 +270,13 @@ void LogChecker::on(const LogCleaned& fact, ReplicaRef replica_ref) {
     };
     const bool is_committed = fact.end <= std::max(replica.high_watermark, replica.lowered_from);
     if (!is_committed || !is_base(fact.base) || !is_base(fact.end) || fact.end <= fact.base) {
-        violate(Invariant::kL8, replica_ref,
+        violate(Invariant::kOnlyCommittedCompacted, replica_ref,
                 fmt::format("whole segments below {}, but for the last", replica.high_watermark),
                 fmt::format("[{}, {}) compacted", fact.base, fact.end));
     }
     if (may_compact_ && !may_compact_(replica_ref.partition.label)) {
-        violate(Invariant::kL8, replica_ref, "no compaction: cleanup.policy does not ask for it",
+        violate(Invariant::kOnlyCommittedCompacted, replica_ref,
+                "no compaction: cleanup.policy does not ask for it",
                 fmt::format("[{}, {}) compacted", fact.base, fact.end));
     }
     std::erase_if(segments, [&](std::int64_t base) { return base > fact.base && base < fact.end; });
@@ -285,7 +289,7 @@ void LogChecker::on(const LogCleaned& fact, ReplicaRef replica_ref) {
 void LogChecker::on(const LogStartMoved& fact, ReplicaRef replica_ref) {
     ReplicaShadow& replica = replica_ref.replica;
     if (replica.exists && (fact.from != replica.log_start || fact.to <= fact.from)) {
-        violate(Invariant::kL7, replica_ref,
+        violate(Invariant::kRetentionDeletesOnlyDue, replica_ref,
                 fmt::format("a log start beyond {}", replica.log_start),
                 fmt::format("from {} to {}", fact.from, fact.to));
     }
@@ -316,7 +320,8 @@ void LogChecker::check_bounds(const ReplicaRef& replica_ref) {
     const bool holds =
         r.log_start <= r.high_watermark && r.high_watermark <= r.end && r.recovery_point <= r.end;
     if (holds) return;
-    violate(Invariant::kL2, replica_ref, "log start <= high watermark <= log end >= recovery point",
+    violate(Invariant::kLogOffsetsInOrder, replica_ref,
+            "log start <= high watermark <= log end >= recovery point",
             fmt::format("log start {}, high watermark {}, log end {}, recovery point {}",
                         r.log_start, r.high_watermark, r.end, r.recovery_point));
 }

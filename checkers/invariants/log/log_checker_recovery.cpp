@@ -19,8 +19,8 @@ void LogChecker::on(const LogCreated& fact, ReplicaRef replica_ref) {
     const std::int64_t needed_from = std::max(replica.log_start, is_metadata ? fact.log_start : 0);
     const bool may_be_gone = lost_from.value_or(replica.end) <= needed_from;
     if (had_records && !may_be_gone) {
-        violate(Invariant::kL5, replica_ref, fmt::format("a log up to {}", replica.end),
-                "an empty one, made anew");
+        violate(Invariant::kRecoveryKeepsPrefix, replica_ref,
+                fmt::format("a log up to {}", replica.end), "an empty one, made anew");
     }
     if (replica.exists) fork(replica_ref, fact.log_start);
     const sim::EventId lost_at = had_records ? violations_.event() : replica.lost_at;
@@ -70,7 +70,8 @@ void LogChecker::check_recovered(const LogLoaded& fact, const ReplicaRef& replic
     const bool is_damaged =
         damage_.damaged_at(replica_ref.partition, replica_ref.broker).has_value();
     if (!is_damaged && fact.log_end > std::max(end_max, fact.log_start)) {
-        violate(Invariant::kL5, replica_ref, fmt::format("a log end of at most {}", end_max),
+        violate(Invariant::kRecoveryKeepsPrefix, replica_ref,
+                fmt::format("a log end of at most {}", end_max),
                 fmt::format("records up to {} that it never had", fact.log_end));
     }
     const auto lost_from = damage_.lost_from(replica_ref.partition, replica_ref.broker);
@@ -83,7 +84,7 @@ void LogChecker::check_recovered(const LogLoaded& fact, const ReplicaRef& replic
     const bool may_be_empty = replica.is_restarting || (is_damaged && left <= replica.log_start);
     const std::int64_t end_min = may_be_empty ? 0 : replica.end_of_records_below(left);
     if (fact.log_end < end_min) {
-        violate(Invariant::kL5, replica_ref,
+        violate(Invariant::kRecoveryKeepsPrefix, replica_ref,
                 fmt::format("the records up to {}, which no fault has hit", end_min),
                 fmt::format("a log end of {}", fact.log_end));
     }
@@ -106,7 +107,8 @@ void LogChecker::fork(const ReplicaRef& replica_ref, std::int64_t from) {
 
 void LogChecker::on(const LogClosed& fact, ReplicaRef replica_ref) {
     if (fact.log_end != replica_ref.replica.end) {
-        violate(Invariant::kL2, replica_ref, fmt::format("log end {}", replica_ref.replica.end),
+        violate(Invariant::kLogOffsetsInOrder, replica_ref,
+                fmt::format("log end {}", replica_ref.replica.end),
                 fmt::format("closed with log end {}", fact.log_end));
     }
     replica_ref.replica.recovery_point = replica_ref.replica.end;

@@ -66,7 +66,7 @@ const std::vector<Deletion>& RetentionChecker::of(std::string_view partition) co
 void RetentionChecker::violate(const ReplicaLocation& replica_ref, std::string expected,
                                std::string observed) {
     violations_.add(
-        Invariant::kL7,
+        Invariant::kRetentionDeletesOnlyDue,
         {.partition = replica_ref.partition.label,
          .about = fmt::format("{} at {}", replica_ref.partition.label, replica_ref.broker),
          .expected = std::move(expected),

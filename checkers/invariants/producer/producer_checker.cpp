@@ -52,7 +52,7 @@ void ProducerChecker::violate(const ReplicaRef& replica_ref, std::int64_t produc
                               const std::optional<ProducerMemory>& expected,
                               const std::optional<ProducerMemory>& observed, sim::EventId witness) {
     violations_.add(
-        Invariant::kL6,
+        Invariant::kProducerStateMatchesLog,
         {.partition = replica_ref.partition.label,
          .about = fmt::format("{} at {}", replica_ref.partition.label, replica_ref.broker),
          .expected = fmt::format("of producer {} it remembers {}", producer, to_string(expected)),

@@ -35,7 +35,7 @@ void SessionChecker::on(const model::ProducerIdObtained& fact, const sim::Event&
     const auto [owner, is_new] = owners_.try_emplace({fact.producer_id, fact.producer_epoch},
                                                      Owner{session_of(event), event.id});
     if (is_new || owner->second.session == session_of(event)) return;
-    violations_.add(Invariant::kP5,
+    violations_.add(Invariant::kUniqueProducerEpoch,
                     {.about = fmt::format("producer id {}", fact.producer_id),
                      .expected = fmt::format("another epoch than {}", fact.producer_epoch),
                      .observed = "two producers have it",
@@ -54,7 +54,7 @@ void SessionChecker::begin(const model::ProducerBatchSent& fact, const sim::Even
     known.batches += 1;
     if (known.batches <= kBatchesKnownToLogs) return;
     violations_.add(
-        Invariant::kP9,
+        Invariant::kAtMostFiveInFlight,
         {.about = std::string(fact.partition),
          .expected = fmt::format("at most {} batches", kBatchesKnownToLogs),
          .observed = fmt::format("{} of producer id {}", known.batches, *fact.producer_id)});

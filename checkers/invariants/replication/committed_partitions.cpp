@@ -70,7 +70,7 @@ void CommittedPartitions::check_sets(const PartitionChanged& now, sim::EventId a
     const auto check = [&](bool holds, std::string expected) {
         if (holds) return;
         violate(
-            Invariant::kR3, name_of(now), std::move(expected),
+            Invariant::kValidIsrAndElr, name_of(now), std::move(expected),
             fmt::format("replicas {}, ISR {}, ELR {}, leader {}, min ISR {}", list(now.replicas),
                         list(now.isr), list(now.elr), now.leader.value_or(-1), now.min_isr),
             {at});
@@ -84,7 +84,8 @@ void CommittedPartitions::check_sets(const PartitionChanged& now, sim::EventId a
     // A replica may be in both lists, if a reassignment is replaced by one back to the old
     // replicas.
     if (!includes(now.replicas, now.adding) || !includes(now.replicas, now.removing)) {
-        violate(Invariant::kR18, name_of(now), "replicas to add and to remove, of the replicas",
+        violate(Invariant::kReassignmentEndsInSync, name_of(now),
+                "replicas to add and to remove, of the replicas",
                 fmt::format("replicas {}, adding {}, removing {}", list(now.replicas),
                             list(now.adding), list(now.removing)),
                 {at});
@@ -96,7 +97,7 @@ void CommittedPartitions::check_epochs(const Partition& before, const PartitionC
     const PartitionChanged& old = before.state;
     const auto check = [&](bool holds, std::string expected) {
         if (holds) return;
-        violate(Invariant::kR2, name_of(now), std::move(expected),
+        violate(Invariant::kPartitionEpochsIncrease, name_of(now), std::move(expected),
                 fmt::format("partition epoch {}, leader epoch {}, leader {}", now.partition_epoch,
                             now.leader_epoch, now.leader.value_or(-1)),
                 {before.decided_at, at});
@@ -123,7 +124,7 @@ void CommittedPartitions::check_reassignment(const Partition& before, const Part
     const auto& awaited = old.adding.size() < old.removing.size() ? now.replicas : old.adding;
     // An unclean election in the same change replaces the ISR that has ended the reassignment.
     if (includes(now.isr, awaited) || (now.unclean && includes(old.isr, awaited))) return;
-    violate(Invariant::kR18, name_of(now),
+    violate(Invariant::kReassignmentEndsInSync, name_of(now),
             fmt::format("all of {} in sync when the reassignment ends", list(awaited)),
             fmt::format("ISR {}", list(now.isr)), {before.decided_at, at});
 }

@@ -32,7 +32,7 @@ void DirectoryChecker::on_activity(const sim::Event& event, const PartitionShado
         const bool has_restarted = node_tracker_.node(broker).died_at > failure.event.value();
         if (has_restarted || event.at <= failure.at) continue;
         if (log.substr(0, log.rfind('/')) != failure.directory) continue;
-        violations_.add(Invariant::kR19,
+        violations_.add(Invariant::kFailedDirectoryIsOffline,
                         {.partition = partition.label,
                          .about = fmt::format("{} at {}", partition.label, broker),
                          .expected = fmt::format("no activity after {} failed", failure.directory),

@@ -29,7 +29,7 @@ void MinIsrChecker::on_event(const Events& event) {
         const auto dynamic = lowest_.find(lowest_.contains(name) ? name : "");
         if (dynamic != lowest_.end()) least = std::min(least, dynamic->second);
         if (fact.min_isr >= least) return;
-        violations_.add(Invariant::kR22,
+        violations_.add(Invariant::kMinIsrAsConfigured,
                         {.about = fmt::format("{} at {}", log.label, fact.broker.value()),
                          .expected = fmt::format("min.insync.replicas={}", least),
                          .observed = fmt::format("a leader that needs {}", fact.min_isr)});

@@ -79,7 +79,7 @@ void ReplicationChecker::check_elr(const PartitionShadow& partition,
     const LossOracle::PartitionState& now = *losses_.in_force(partition);
     for (const std::int32_t broker : losses_.required_elr(partition)) {
         if (!before.elr.contains(broker) || now.elr.contains(broker)) continue;
-        violations_.add(Invariant::kR21,
+        violations_.add(Invariant::kReplicaStaysInElr,
                         {.about = partition.label,
                          .expected = fmt::format("broker {} to stay in the ELR", broker),
                          .observed = fmt::format("ISR [{}] and ELR [{}]", fmt::join(now.isr, ", "),
@@ -99,7 +99,7 @@ void ReplicationChecker::check_leader_of_epoch(const ReplicaRef& replica_ref, st
     const auto text = [](std::optional<std::int32_t> broker) {
         return broker ? fmt::format("broker {}", *broker) : std::string("no broker");
     };
-    violate(Invariant::kR1, replica_ref,
+    violate(Invariant::kOneLeaderPerEpoch, replica_ref,
             fmt::format("{} to lead in epoch {}", text(known->second.leader), epoch), text(leader),
             {known->second.said_at});
 }
@@ -107,8 +107,9 @@ void ReplicationChecker::check_leader_of_epoch(const ReplicaRef& replica_ref, st
 void ReplicationChecker::check_epoch_goes_up(const ReplicaRef& replica_ref, const Replica& replica,
                                              std::int32_t epoch) {
     if (epoch < replica.epoch) {
-        violate(Invariant::kR2, replica_ref, fmt::format("an epoch of at least {}", replica.epoch),
-                fmt::format("{}", epoch), {sim::EventId(replica.since)});
+        violate(Invariant::kPartitionEpochsIncrease, replica_ref,
+                fmt::format("an epoch of at least {}", replica.epoch), fmt::format("{}", epoch),
+                {sim::EventId(replica.since)});
     }
 }
 
@@ -165,7 +166,8 @@ void ReplicationChecker::check_new_leader(const ReplicaRef& replica_ref, std::in
     if (!loss || loss->cause != Loss::Cause::kNone) return;
     const ReplicaShadow& shadow = replica_ref.partition.replicas[replica_ref.broker];
     const bool is_short = shadow.end <= loss->begin;
-    violate(is_short ? Invariant::kR8 : Invariant::kR11, replica_ref,
+    violate(is_short ? Invariant::kNewLeaderHasCommitted : Invariant::kCommittedNeverChanges,
+            replica_ref,
             fmt::format("offset {} of epoch {}, committed up to {}", loss->begin,
                         committed.epoch_at(loss->begin).value_or(-1), loss->end),
             is_short ? fmt::format("a new leader whose log ends at {}", shadow.end)
@@ -191,8 +193,9 @@ void ReplicationChecker::on(const BecameFollower& fact, ReplicaRef replica_ref) 
     check_leader_of_epoch(replica_ref, epoch, leader);
     check_epoch_goes_up(replica_ref, replica, epoch);
     if (replica.role == Role::kLeader && replica.epoch == epoch) {
-        violate(Invariant::kR1, replica_ref, fmt::format("to lead in epoch {} to its end", epoch),
-                "follows in that epoch", {sim::EventId(replica.since)});
+        violate(Invariant::kOneLeaderPerEpoch, replica_ref,
+                fmt::format("to lead in epoch {} to its end", epoch), "follows in that epoch",
+                {sim::EventId(replica.since)});
     }
     replica.role = Role::kFollower;
     replica.epoch = epoch;
@@ -209,7 +212,7 @@ void ReplicationChecker::on(const FetcherStarted& fact, ReplicaRef replica_ref) 
     Replica& replica = replica_of(replica_ref);
     const std::int32_t leader = fact.leader.value();
     if (replica.fetches_from) {
-        violate(Invariant::kR16, replica_ref,
+        violate(Invariant::kFollowsCommittedMetadata, replica_ref,
                 fmt::format("to fetch from {} alone", *replica.fetches_from),
                 fmt::format("fetches from {} too", leader), {sim::EventId(replica.fetches_since)});
     }
@@ -228,7 +231,7 @@ void ReplicationChecker::on(const BatchAppended& fact, ReplicaRef replica_ref) {
     if (fact.origin != AppendedBy::kClient && fact.origin != AppendedBy::kCoordinator) return;
     const auto known = replica_ref.ghost.leaders.find(fact.leader_epoch);
     if (known != replica_ref.ghost.leaders.end() && known->second.leader != replica_ref.broker) {
-        violate(Invariant::kR1, replica_ref,
+        violate(Invariant::kOneLeaderPerEpoch, replica_ref,
                 fmt::format("only the leader of epoch {} to append in it", fact.leader_epoch),
                 fmt::format("a batch at {}", fact.base), {known->second.said_at});
     }
@@ -239,7 +242,7 @@ void ReplicationChecker::on(const HighWatermarkMoved& fact, ReplicaRef replica_r
     Replica& replica = replica_of(replica_ref);
     if (fact.reason == HighWatermarkReason::kFollower) {
         if (ghost.high_watermark_max >= 0 && fact.to > ghost.high_watermark_max) {
-            violate(Invariant::kR10, replica_ref,
+            violate(Invariant::kIsrReachesHighWatermark, replica_ref,
                     fmt::format("at most {}, the highest of any leader", ghost.high_watermark_max),
                     fmt::format("a follower's high watermark {}", fact.to));
         }
@@ -247,7 +250,8 @@ void ReplicationChecker::on(const HighWatermarkMoved& fact, ReplicaRef replica_r
     }
     if (fact.reason != HighWatermarkReason::kLeader || replica.role != Role::kLeader) return;
     if (fact.to < replica.high_watermark) {
-        violate(Invariant::kR10, replica_ref, fmt::format("at least {}", replica.high_watermark),
+        violate(Invariant::kIsrReachesHighWatermark, replica_ref,
+                fmt::format("at least {}", replica.high_watermark),
                 fmt::format("the leader's high watermark {}", fact.to),
                 {sim::EventId(replica.since)});
     }
@@ -255,7 +259,8 @@ void ReplicationChecker::on(const HighWatermarkMoved& fact, ReplicaRef replica_r
     ghost.high_watermark_max = std::max(ghost.high_watermark_max, fact.to);
     const auto in_sync = static_cast<std::int32_t>(replica.isr.size());
     if (in_sync < replica.min_isr) {
-        violate(Invariant::kR14, replica_ref, fmt::format("no progress with {} in sync", in_sync),
+        violate(Invariant::kNoCommitBelowMinIsr, replica_ref,
+                fmt::format("no progress with {} in sync", in_sync),
                 fmt::format("high watermark {} though {} must be", fact.to, replica.min_isr));
     }
     if (replica.epoch != ghost.latest_epoch) {
@@ -281,8 +286,8 @@ void ReplicationChecker::check_covered(const ReplicaRef& replica_ref, const Repl
         if (!missing || was_struck_since_fetch(replica_ref, leader, broker)) return;
         if (has_new_replica(replica_ref, leader, broker)) return;
         const bool is_short = shadow->end <= *missing;
-        violate(is_short ? Invariant::kR10 : Invariant::kR7, replica_ref,
-                fmt::format("offset {} on {}, which is in the ISR", *missing, broker),
+        violate(is_short ? Invariant::kIsrReachesHighWatermark : Invariant::kIsrHasCommitted,
+                replica_ref, fmt::format("offset {} on {}, which is in the ISR", *missing, broker),
                 is_short ? fmt::format("a high watermark of {}, though its log ends at {}", to,
                                        shadow->end)
                          : fmt::format("a high watermark of {}, though it has another record", to),
@@ -345,7 +350,7 @@ void ReplicationChecker::on(const ProduceCommitted& fact, ReplicaRef replica_ref
     const std::int64_t begin = fact.first_offset.value();
     const std::int64_t end = fact.last_offset.value() + 1;
     if (fact.high_watermark.value() < end || fact.maximal_isr < fact.min_isr) {
-        violate(Invariant::kR13, replica_ref,
+        violate(Invariant::kAcksAllWaitsForIsr, replica_ref,
                 fmt::format("high watermark {} and {} in sync", end, fact.min_isr),
                 fmt::format("high watermark {} and {} in sync", fact.high_watermark.value(),
                             fact.maximal_isr));
@@ -376,7 +381,7 @@ void ReplicationChecker::on(const ProduceCommitted& fact, ReplicaRef replica_ref
     if (damage_.struck_at(replica_ref.partition, ghost.latest_leader) > elected.value()) return;
     if (const auto missing =
             runs.first_missing_in(latest->runs, std::max(*uncommitted, latest->log_start), end)) {
-        violate(Invariant::kR13, replica_ref,
+        violate(Invariant::kAcksAllWaitsForIsr, replica_ref,
                 fmt::format("offset {} on {}, which leads in epoch {}", *missing,
                             ghost.latest_leader, ghost.latest_epoch),
                 fmt::format("acks=all answered by the leader of epoch {}", replica.epoch),
@@ -386,7 +391,7 @@ void ReplicationChecker::on(const ProduceCommitted& fact, ReplicaRef replica_ref
 
 void ReplicationChecker::on(const ProduceFailed& fact, ReplicaRef replica_ref) {
     if (fact.error == "NOT_ENOUGH_REPLICAS" && fact.first_offset) {
-        violate(Invariant::kR13, replica_ref,
+        violate(Invariant::kAcksAllWaitsForIsr, replica_ref,
                 "nothing written when NOT_ENOUGH_REPLICAS is answered",
                 fmt::format("records at {}", fact.first_offset->value()));
     }
@@ -419,7 +424,7 @@ void ReplicationChecker::on(const FollowerStateUpdated& fact, ReplicaRef replica
     const std::uint64_t struck = damage_.struck_at(replica_ref.partition, follower);
     if (struck > 0 && !is_sent_after(fact, struck)) return;
     if (shadow->end < fact.end_offset.value()) {
-        violate(Invariant::kR5, replica_ref,
+        violate(Invariant::kFollowerHasFetched, replica_ref,
                 fmt::format("{} to have all below {}", follower, fact.end_offset.value()),
                 fmt::format("its log ends at {}", shadow->end), {shadow->appended_at});
     }
@@ -438,7 +443,7 @@ void ReplicationChecker::on(const IsrChangeProposed& fact, ReplicaRef replica_re
     const std::int64_t needed =
         std::max(fact.high_watermark.value(), fact.leader_epoch_start.value());
     if (end < needed) {
-        violate(Invariant::kR15, replica_ref,
+        violate(Invariant::kJoinsIsrWhenCaughtUp, replica_ref,
                 fmt::format("{} to have all below {}", fact.joining->value(), needed),
                 fmt::format("it joins with all below {}", end));
     }
@@ -470,7 +475,7 @@ void ReplicationChecker::check_joined(const ReplicaRef& replica_ref, const Repli
             losses_.is_tainted(replica_ref.partition, broker))
             continue;
         if (const auto missing = losses_.first_committed_missing(replica_ref.partition, broker)) {
-            violate(Invariant::kR7, replica_ref,
+            violate(Invariant::kIsrHasCommitted, replica_ref,
                     fmt::format("{} to have offset {} when it is in sync", broker, *missing),
                     fmt::format("its log ends at {}", shadow->end), {shadow->appended_at});
         }
@@ -492,13 +497,13 @@ void ReplicationChecker::on(const MinIsrChanged& fact, ReplicaRef replica_ref) {
 void ReplicationChecker::on(const FollowerReadServed& fact, ReplicaRef replica_ref) {
     const std::int64_t end = fact.end.value();
     if (end > fact.high_watermark.value()) {
-        violate(Invariant::kR17, replica_ref,
+        violate(Invariant::kFollowerServesCommitted, replica_ref,
                 fmt::format("records below its high watermark {}", fact.high_watermark.value()),
                 fmt::format("serves records up to {}", end));
     }
     const std::int64_t highest = replica_ref.ghost.high_watermark_max;
     if (highest >= 0 && end > highest) {
-        violate(Invariant::kR17, replica_ref,
+        violate(Invariant::kFollowerServesCommitted, replica_ref,
                 fmt::format("records below {}, the highest of any leader", highest),
                 fmt::format("serves records up to {}", end));
     }
@@ -510,7 +515,7 @@ void ReplicationChecker::check_maximal(const ReplicaRef& replica_ref, const Repl
     if (leader.since < node_tracker_.node(replica_ref.broker).died_at) return;
     if (leader.epoch != in_force->leader_epoch) return;
     if (!std::ranges::includes(leader.maximal, in_force->isr)) {
-        violate(Invariant::kR4, replica_ref,
+        violate(Invariant::kLeaderWaitsForIsr, replica_ref,
                 fmt::format("to wait for [{}] at least", fmt::join(in_force->isr, ", ")),
                 fmt::format("waits for [{}]", fmt::join(leader.maximal, ", ")),
                 {sim::EventId(leader.since)});
@@ -536,13 +541,13 @@ void ReplicationChecker::check_dropped(const ReplicaRef& replica_ref, std::int64
     if (losses_.is_loss_legal(replica_ref.partition)) return;
     const std::string observed = fmt::format("cut from {} to {}", from, to);
     if (!anyone_has) {
-        violate(Invariant::kR9, replica_ref,
+        violate(Invariant::kSomeReplicaHasCommitted, replica_ref,
                 fmt::format("offset {} of epoch {} on some replica", first, *epoch), observed,
                 {shadow.appended_at});
     }
     if (losses_.eligible(replica_ref.partition).contains(replica_ref.broker) &&
         !losses_.is_tainted(replica_ref.partition, replica_ref.broker)) {
-        violate(Invariant::kR12, replica_ref,
+        violate(Invariant::kIsrKeepsCommitted, replica_ref,
                 fmt::format("offset {}, committed in epoch {}, to stay", first, *epoch), observed,
                 {shadow.appended_at});
     }

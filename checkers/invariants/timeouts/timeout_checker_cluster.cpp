@@ -89,7 +89,8 @@ void TimeoutChecker::check_followers(Process& node) {
                                                                         {DelayPoint::kIsrShrink}),
                               .uses_wall_clock = true};
             if (!is_overdue(node, timer)) continue;
-            violate(Invariant::kR20, fmt::format("the leader of {}", leadership.partition->label),
+            violate(Invariant::kLaggingFollowerRemoved,
+                    fmt::format("the leader of {}", leadership.partition->label),
                     fmt::format("a request to remove broker {} from the ISR", id), timer,
                     "the follower lags from here on");
             follower.is_in_isr = false;
@@ -141,7 +142,7 @@ void TimeoutChecker::check_brokers(Process& node) {
         timer.start.at = node.duties.after_delays(
             timer.start.at, {DelayPoint::kRequestQueue, DelayPoint::kControllerEvent});
         if (!is_overdue(node, timer)) return false;
-        violate(Invariant::kK19, "the active controller",
+        violate(Invariant::kSilentBrokerFenced, "the active controller",
                 fmt::format("a decision to fence broker {}", broker.first), timer,
                 "the session of the broker is renewed for the last time");
         return true;

@@ -103,7 +103,8 @@ void TimeoutChecker::check_members(Process& node) {
             timer.blocked_until =
                 node.duties.after_delays(timer.blocked_until, {DelayPoint::kCoordinatorUnload});
             if (!is_overdue(node, timer)) return false;
-            violate(Invariant::kG11, fmt::format("the coordinator of group {}", entry.first),
+            violate(Invariant::kSilentMemberRemoved,
+                    fmt::format("the coordinator of group {}", entry.first),
                     fmt::format("the removal of {}", member.first), timer,
                     "the session of the member is renewed for the last time");
             return true;
@@ -158,7 +159,7 @@ void TimeoutChecker::check_transactions(Process& node) {
                                                       {DelayPoint::kCoordinatorUnload}),
             .uses_wall_clock = true};
         if (!is_overdue(node, timer)) continue;
-        violate(Invariant::kT13, fmt::format("the coordinator of {}", id),
+        violate(Invariant::kExpiredTransactionAborted, fmt::format("the coordinator of {}", id),
                 "an abort of the transaction", timer, "the transaction begins");
         transaction.began.reset();
     }

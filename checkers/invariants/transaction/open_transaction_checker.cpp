@@ -86,7 +86,7 @@ void OpenTransactionChecker::on(const BatchAppended& fact, const ReplicaLocation
     if (is_of_replaced_leader(fact, replica_ref.partition)) return;
     const auto wrong = coordinators_.why_not_open(*fact.producer_id, replica_ref.partition.label);
     if (!wrong) return;
-    violations_.add(Invariant::kT10,
+    violations_.add(Invariant::kOpenTransactionIsKnown,
                     {.partition = replica_ref.partition.label,
                      .about = fmt::format("{}@{}", replica_ref.partition.label, fact.base),
                      .expected = fmt::format("a transaction of producer id {} (epoch {}) "
@@ -152,7 +152,7 @@ void OpenTransactionChecker::on(const TxnMarkerAppended& fact, const ReplicaLoca
     const bool is_late = fact.producer_epoch <= open->last_epoch;
     if (!is_late || !coordinators_.has_own_epoch(fact.producer_id, fact.producer_epoch)) return;
     violations_.add(
-        Invariant::kT11,
+        Invariant::kMarkerHasLaterEpoch,
         {.partition = replica_ref.partition.label,
          .about = fmt::format("{}@{}", replica_ref.partition.label, fact.base),
          .expected = fmt::format("an epoch above {}, which the records have", open->last_epoch),
@@ -175,7 +175,7 @@ void OpenTransactionChecker::on(const LastStableOffsetChanged& fact,
     const std::int64_t log_start = replica_ref.replica ? replica_ref.replica->log_start : 0;
     if (fact.last_stable_offset <= std::max(most, log_start)) return;
     violations_.add(
-        Invariant::kT8,
+        Invariant::kValidLastStableOffset,
         {.partition = replica_ref.partition.label,
          .about = fmt::format("{} at {}", replica_ref.partition.label, replica_ref.broker),
          .expected = fmt::format("a last stable offset of {} at most", most),
@@ -206,7 +206,7 @@ void OpenTransactionChecker::on_position(const EventOf<ConsumerPositionSet>& eve
         if (each.marker != kNoMarker || each.may_be_gone) continue;
         if (each.first >= fact.position_after.value()) continue;
         violations_.add(
-            Invariant::kT8,
+            Invariant::kValidLastStableOffset,
             {.partition = partition.label,
              .about = fmt::format("{} at {}", partition.label, consumer->name),
              .expected = fmt::format("a last stable offset of {} at most", each.first),

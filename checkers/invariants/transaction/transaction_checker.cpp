@@ -175,7 +175,7 @@ void TransactionChecker::on(const TransactionCoordinatorLoaded& fact, const sim:
     const auto [found, is_new] = coordinators_.try_emplace(
         {std::string(fact.partition), fact.coordinator_epoch}, event.emitter->process, event.id);
     if (is_new || found->second.first == event.emitter->process) return;
-    violate(Invariant::kT2,
+    violate(Invariant::kOneCoordinatorPerEpoch,
             {.text = std::string(fact.partition), .partition = std::string(fact.partition)},
             fmt::format("{} as the coordinator in leader epoch {}",
                         trace_.name(found->second.first), fact.coordinator_epoch),
@@ -270,7 +270,7 @@ void TransactionChecker::check_step(const Known& known, const Step& now, std::st
     const Subject about{fmt::format("transactional id {}", known.id), now.producer_id};
     const auto [owner, is_new] = ids_.try_emplace(now.producer_id, known.id);
     if (!is_new && owner->second != known.id) {
-        violate(Invariant::kT3, about, "a producer id of its own",
+        violate(Invariant::kUniqueProducerId, about, "a producer id of its own",
                 fmt::format("producer id {} of {}", now.producer_id, owner->second),
                 sim::EventId(0));
     }
@@ -284,7 +284,7 @@ void TransactionChecker::check_step(const Known& known, const Step& now, std::st
     const bool is_removed = from.empty() || known.steps.present.back().state == "Dead";
     if (is_removed) return;
     if (last == known.steps.present.rend() || !is_legal) {
-        violate(Invariant::kT1, about,
+        violate(Invariant::kValidTransactionStates, about,
                 fmt::format("a state that follows {}", known.steps.present.back().state),
                 fmt::format("{} -> {}", from, now.state), known.steps.present.back().event);
         return;
@@ -297,7 +297,8 @@ void TransactionChecker::check_step(const Known& known, const Step& now, std::st
         // A producer that does not know of the abort must be fenced (KIP-98).
         const std::int64_t least = origin->producer_epoch + (now.is_timeout ? 1 : 0);
         if (now.producer_epoch < least) {
-            violate(Invariant::kT9, about, fmt::format("epoch {} or later", least),
+            violate(Invariant::kProducerEpochsIncrease, about,
+                    fmt::format("epoch {} or later", least),
                     fmt::format("epoch {}", now.producer_epoch), origin->event);
         }
     }
@@ -319,7 +320,7 @@ void TransactionChecker::check_complete(const Known& known, const Step& decision
         }
         const bool is_written = marker && marker->event > decision.event;
         if (is_written && marker->at < end) continue;
-        violate(Invariant::kT4,
+        violate(Invariant::kMarkersFollowDecision,
                 {fmt::format("transactional id {}", known.id), decision.producer_id, partition},
                 fmt::format("a committed marker in {}", partition),
                 is_written
@@ -345,14 +346,15 @@ void TransactionChecker::on(const TransactionMarkersSent& fact) {
     if (is_of_replaced && known.steps.find(is_decision).record) return;
     const Subject about{fmt::format("transactional id {}", known.id), last.producer_id};
     if (!last.is_prepared()) {
-        violate(Invariant::kT4, about, "a decision before its markers",
+        violate(Invariant::kMarkersFollowDecision, about, "a decision before its markers",
                 fmt::format("{} while it is {}", decision_in_words(fact.commit), last.state),
                 last.event);
     } else if (fact.commit != (last.state == "PrepareCommit")) {
-        violate(Invariant::kT5, about, last.state, decision_in_words(fact.commit), last.event);
+        violate(Invariant::kMarkersAgree, about, last.state, decision_in_words(fact.commit),
+                last.event);
     } else if (fact.coordinator_epoch == last.decided_in &&
                last.written_at >= committed_end(known.log) && committed_end(known.log) > 0) {
-        violate(Invariant::kT4, about,
+        violate(Invariant::kMarkersFollowDecision, about,
                 fmt::format("a high watermark of {} above {}, where the decision is", known.log,
                             last.written_at),
                 fmt::format("{}", committed_end(known.log)), last.event);
@@ -414,10 +416,10 @@ void TransactionChecker::on(const TxnMarkerAppended& fact, const sim::Event& eve
                                     fact.producer_id, fact.producer_epoch),
                         fact.producer_id, label};
     if (other) {
-        violate(Invariant::kT5, about, decision_in_words(other->commit),
+        violate(Invariant::kMarkersAgree, about, decision_in_words(other->commit),
                 decision_in_words(fact.commit), other->event);
     } else {
-        violate(Invariant::kT4, about, "a decision of its coordinator before",
+        violate(Invariant::kMarkersFollowDecision, about, "a decision of its coordinator before",
                 decision_in_words(fact.commit) + " without one", sim::EventId(0));
     }
 }

@@ -45,9 +45,10 @@ void ControlChecker::on_event(const Events& event) {
         if (write->op != "setData" || write->version != -1 ||
             !write->path.starts_with("/brokers/topics/") || !write->path.ends_with("/state"))
             return;
-        violations_.add(Invariant::kZ3, {.about = write->path,
-                                         .expected = "a write that names the expected version",
-                                         .observed = "one for any version"});
+        violations_.add(Invariant::kConditionalStateWrites,
+                        {.about = write->path,
+                         .expected = "a write that names the expected version",
+                         .observed = "one for any version"});
     } else {
         on_replica(event, broker);
         on_process(event, broker);
@@ -94,7 +95,7 @@ void ControlChecker::on_replica(const Events& event, Broker& broker) {
         if (proposed->partition_epoch.value() >= replica().version) return;
         const std::string label(trace_.name(*name));
         violations_.add(
-            Invariant::kZ3,
+            Invariant::kConditionalStateWrites,
             {.partition = label,
              .about = fmt::format("{} at {}", label, proposed->broker.value()),
              .expected = fmt::format("a change of version {} or a later one", replica().version),
@@ -108,7 +109,7 @@ void ControlChecker::on(const ControllerActivated& fact, Broker& broker) {
     const auto election = znodes_.elections().find(fact.epoch);
     const bool is_known = election != znodes_.elections().end();
     if (is_known && election->second.broker == fact.controller) return;
-    violations_.add(Invariant::kZ1,
+    violations_.add(Invariant::kOneControllerPerEpoch,
                     {.about = fmt::format("controller epoch {}", fact.epoch),
                      .expected = is_known ? fmt::format("broker {}", election->second.broker)
                                           : "no controller before an election",
@@ -120,7 +121,7 @@ void ControlChecker::on(const ControllerActivated& fact, Broker& broker) {
 void ControlChecker::on(const BrokerZnodeCreated& fact, Broker& broker) {
     const auto znode = znodes_.registrations().find(fact.broker);
     if (znode != znodes_.registrations().end() && znode->second != fact.broker_epoch) {
-        violations_.add(Invariant::kZ4,
+        violations_.add(Invariant::kEphemeralsFollowSessions,
                         {.about = fmt::format("broker {}", fact.broker),
                          .expected = fmt::format("the czxid of its znode, {}", znode->second),
                          .observed = fmt::format("the broker epoch {}", fact.broker_epoch)});
@@ -135,7 +136,7 @@ void ControlChecker::on(const ControlRequestHandled& fact, Broker& broker) {
                            sim::EventId since) {
         if (epoch >= known) return;
         violations_.add(
-            Invariant::kZ2,
+            Invariant::kStaleRequestsRejected,
             {.about = fmt::format("broker {}", fact.broker),
              .expected = fmt::format("no request below {} epoch {}", what, known),
              .observed = fmt::format("it applies {} of broker {} with {} epoch {}",
@@ -164,7 +165,7 @@ void ControlChecker::on(const LeaderAndIsrSent& fact) {
     if (state && state->leader == fact.leader && state->leader_epoch == fact.leader_epoch &&
         std::ranges::is_permutation(state->isr, fact.isr))
         return;
-    violations_.add(Invariant::kZ8,
+    violations_.add(Invariant::kSentStateIsCommitted,
                     {.partition = label_in_request(fact),
                      .about = label_in_request(fact),
                      .expected = state ? text(*state) : "a version that is committed",

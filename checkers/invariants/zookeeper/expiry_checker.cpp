@@ -51,7 +51,7 @@ void ExpiryChecker::on(const ZkSessionExpired& fact) {
     const sim::Duration silence =
         contact ? fact.clock_ns - contact.mapped().clock : sim::Duration::zero();
     if (silence >= session->second.timeout) return;
-    violations_.add(Invariant::kZ7,
+    violations_.add(Invariant::kNoEarlySessionExpiry,
                     {.about = fmt::format("session {:#x}", fact.session),
                      .expected = "no expiry within " + session_time_text(session->second.timeout),
                      .observed = contact ? "one after " + session_time_text(silence)
@@ -69,7 +69,7 @@ void ExpiryChecker::check_overdue(const ZkSessionTouched& fact) {
         const sim::Duration silence = fact.clock_ns - contact.second.clock;
         if (silence <= session->second.timeout + setup_.cluster.zookeeper_tick * 2) return false;
         violations_.add(
-            Invariant::kZ12,
+            Invariant::kSilentSessionExpires,
             {.about = server->name,
              .expected = fmt::format("the expiry of session {:#x} after {}", contact.first,
                                      session_time_text(session->second.timeout)),

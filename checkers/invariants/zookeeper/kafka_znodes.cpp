@@ -125,7 +125,7 @@ void KafkaZnodes::on_committed(const ZkTransaction& transaction, const sim::Even
     }
     const bool elects = controller_ && controller_->won_at == transaction.changed_at;
     if (epoch_ != epoch_before + (elects ? 1 : 0)) {
-        violations_.add(Invariant::kZ1,
+        violations_.add(Invariant::kOneControllerPerEpoch,
                         {.about = "/controller_epoch",
                          .expected = fmt::format("{} after {} election", epoch_before + elects,
                                                  elects ? "an" : "no"),
@@ -176,7 +176,7 @@ void KafkaZnodes::on_producer_ids(const Write& write) {
     };
     if (!block.is_object()) return;
     if (id("block_start") <= last_producer_id_) {
-        violations_.add(Invariant::kZ10,
+        violations_.add(Invariant::kValidIdAndTopicZnodes,
                         {.about = write.change.path,
                          .expected = fmt::format("a block after the id {}", last_producer_id_),
                          .observed = fmt::format("one from {}", id("block_start")),
@@ -215,11 +215,12 @@ void KafkaZnodes::on_topic(const Write& write, const std::string& name) {
         if (id.empty() && !sessions_of_brokers_.contains(write.transaction.fact.session)) {
             topic.id_dropped_at = topic.id_dropped_at.value_or(write.transaction.changed_at);
         }
-        violations_.add(Invariant::kZ10, {.partition = name + "-0",
-                                          .about = "topic " + name,
-                                          .expected = "the id " + topic.id,
-                                          .observed = id.empty() ? "no id" : "the id " + id,
-                                          .witnesses = {write.transaction.changed_at}});
+        violations_.add(Invariant::kValidIdAndTopicZnodes,
+                        {.partition = name + "-0",
+                         .about = "topic " + name,
+                         .expected = "the id " + topic.id,
+                         .observed = id.empty() ? "no id" : "the id " + id,
+                         .witnesses = {write.transaction.changed_at}});
     }
     if (!id.empty()) topic.id = id;
     for (const auto& entry : member_of_znode(json, "partitions").items()) {
@@ -259,7 +260,7 @@ void KafkaZnodes::on_topic_removed(const Write& write, const std::string& name) 
         for (const std::int32_t broker : partition.replicas) {
             if (partition.deleted_by.contains(broker)) continue;
             const std::string label = fmt::format("{}-{}", name, index);
-            violations_.add(Invariant::kZ10,
+            violations_.add(Invariant::kValidIdAndTopicZnodes,
                             {.partition = label,
                              .about = label,
                              .expected = fmt::format("broker {} to delete its log first", broker),
@@ -336,10 +337,11 @@ void KafkaZnodes::check_writer(const Write& write, const std::string& label, con
     const auto election = elections_.find(epoch_);
     const std::int64_t session = write.transaction.fact.session;
     if (election == elections_.end() || election->second.session != session) {
-        violate(Invariant::kZ1, fmt::format("writes of the controller of epoch {} only", epoch_),
+        violate(Invariant::kOneControllerPerEpoch,
+                fmt::format("writes of the controller of epoch {} only", epoch_),
                 fmt::format("one of session {:#x}", session));
     } else if (state.controller_epoch != epoch_ || state.isr.empty()) {
-        violate(Invariant::kZ9, fmt::format("controller_epoch {}, and an ISR", epoch_),
+        violate(Invariant::kValidStateZnode, fmt::format("controller_epoch {}, and an ISR", epoch_),
                 fmt::format("controller_epoch {}, and the ISR {}", state.controller_epoch,
                             broker_lists::list(state.isr)));
     }

@@ -89,8 +89,8 @@ void Linearizability::check_close(const ZkTransaction& transaction) {
     std::ranges::sort(deleted, {}, &ZnodeChange::path);
     const std::vector<ZnodeChange> owned = tree_.deletions_for(transaction.fact.session);
     if (deleted == owned) return;
-    violate(Invariant::kZ4, transaction.fact.session, outcome_text("its end", owned),
-            outcome_text("its end", deleted));
+    violate(Invariant::kEphemeralsFollowSessions, transaction.fact.session,
+            outcome_text("its end", owned), outcome_text("its end", deleted));
 }
 
 void Linearizability::check_write(const ZkTransaction& transaction, Session& session) {
@@ -99,11 +99,12 @@ void Linearizability::check_write(const ZkTransaction& transaction, Session& ses
     const auto sent = session.writes.find(fact.xid);
     const bool is_sent = sent != session.writes.end() && sent->second.zxid == 0;
     if (is_ok && !session.is_open) {
-        violate(Invariant::kZ4, fact.session, "no write of a session that is not open",
+        violate(Invariant::kEphemeralsFollowSessions, fact.session,
+                "no write of a session that is not open",
                 outcome_text(fact.error, transaction.changes));
     }
     if (is_ok && session.is_simulated && (!is_sent || fact.xid <= session.last_applied_xid)) {
-        violate(Invariant::kZ5, fact.session,
+        violate(Invariant::kLinearizableWrites, fact.session,
                 fmt::format("a request that it sent after xid {}", session.last_applied_xid),
                 fmt::format("xid {} is applied", fact.xid));
     }
@@ -117,7 +118,8 @@ void Linearizability::check_write(const ZkTransaction& transaction, Session& ses
     if (expected.error != fact.error || expected.changes != transaction.changes) {
         const std::string wanted = outcome_text(expected.error, expected.changes);
         const std::string found = outcome_text(fact.error, transaction.changes);
-        violate(Invariant::kZ5, fact.session, wanted, found == wanted ? "other data" : found,
+        violate(Invariant::kLinearizableWrites, fact.session, wanted,
+                found == wanted ? "other data" : found,
                 {is_sent ? sent->second.sent_at : transaction.changed_at});
     }
     if (is_sent) sent->second = {{}, sent->second.sent_at, fact.zxid, std::move(expected)};
@@ -161,7 +163,7 @@ void Linearizability::on(const ZnodeWriteAnswered& fact, Session& session) {
     if (write.zxid == 0 || fact.zxid != write.zxid || fact.error != write.outcome.error ||
         fact.versions != versions || fact.created != created) {
         violate(
-            Invariant::kZ5, fact.session,
+            Invariant::kLinearizableWrites, fact.session,
             write.zxid == 0 ? "no answer before the write is committed"
                             : fmt::format("the answer of {}: {}", zxid_text(write.zxid),
                                           outcome_text(write.outcome.error, write.outcome.changes)),
@@ -181,7 +183,7 @@ void Linearizability::on(const ZnodeRead& fact, Session& session) {
                   (fact.op != "getData" || state.data.value_or("") == fact.data.value_or(""));
     if (fact.zxid > last_zxid_ || state.exists != fact.found || (fact.found && !is_same_znode)) {
         violate(
-            Invariant::kZ5, fact.session,
+            Invariant::kLinearizableWrites, fact.session,
             fmt::format("{} as of {}: {}", fact.path, zxid_text(std::min(fact.zxid, last_zxid_)),
                         state_text(state.exists, state.version, state.mzxid, state.children)),
             fmt::format("as of {}: {}", zxid_text(fact.zxid),
@@ -193,14 +195,15 @@ void Linearizability::on(const ZnodeRead& fact, Session& session) {
 /// Checks that a client does not go back in time, and has the events of its watches up to then.
 void Linearizability::see(std::int64_t id, Session& session, std::int64_t zxid) {
     if (zxid < session.seen) {
-        violate(Invariant::kZ5, id, fmt::format("a zxid of at least {}", zxid_text(session.seen)),
+        violate(Invariant::kLinearizableWrites, id,
+                fmt::format("a zxid of at least {}", zxid_text(session.seen)),
                 fmt::format("an answer of {}", zxid_text(zxid)), {session.seen_at});
     }
     session.seen = zxid;
     session.seen_at = violations_.event();
     std::erase_if(session.due, [&](const auto& due) {
         if (due.second > zxid) return false;
-        violate(Invariant::kZ5, id,
+        violate(Invariant::kLinearizableWrites, id,
                 fmt::format("the event of its watch of {} first, which {} fired", due.first.first,
                             zxid_text(due.second)),
                 fmt::format("an answer of {}", zxid_text(zxid)));

@@ -84,7 +84,7 @@ void ZabChecker::on(const ZabStarted& fact, Server& server) {
     if (!has_all && (disk.wiped_at > server.started_at || disk.disk_erred_at > 0)) {
         server.is_forgetful = true;
     } else if (!has_all) {
-        violate(Invariant::kB7, fact.server,
+        violate(Invariant::kZabStateIsDurable, fact.server,
                 fmt::format("a history up to {}, and epochs {} and {}", zxid_text(server.durable),
                             server.accepted_epoch, server.current_epoch),
                 fmt::format("one up to {}, and epochs {} and {}", zxid_text(fact.last_zxid),
@@ -100,7 +100,7 @@ void ZabChecker::on(const ZabStarted& fact, Server& server) {
 
 void ZabChecker::on(const ZabEpochStored& fact, Server& server) {
     if (fact.accepted_epoch < server.accepted_epoch || fact.current_epoch < server.current_epoch) {
-        violate(Invariant::kB7, fact.server,
+        violate(Invariant::kZabStateIsDurable, fact.server,
                 fmt::format("epochs of at least {} and {}", server.accepted_epoch,
                             server.current_epoch),
                 fmt::format("{} and {}", fact.accepted_epoch, fact.current_epoch));
@@ -121,7 +121,8 @@ void ZabChecker::on(const ZabLogSynced& fact, Server& server) {
 void ZabChecker::check_durable(std::int32_t id, std::int64_t zxid, std::string_view action) {
     const Server& server = servers_[id];
     if (zxid <= server.durable) return;
-    violate(Invariant::kB3, id, fmt::format("a log that is synced up to {}", zxid_text(zxid)),
+    violate(Invariant::kZabSyncsBeforeAck, id,
+            fmt::format("a log that is synced up to {}", zxid_text(zxid)),
             fmt::format("it {} with one synced up to {}", action, zxid_text(server.durable)),
             {server.logged_at});
 }
@@ -155,7 +156,7 @@ void ZabChecker::check_next(Invariant invariant, std::int32_t id, std::int64_t l
 }
 
 void ZabChecker::on(const ZabLogged& fact, Server& server) {
-    check_next(Invariant::kB2, fact.server, server.last, fact.zxid, fact.digest);
+    check_next(Invariant::kZabLogsInOrder, fact.server, server.last, fact.zxid, fact.digest);
     server.last = fact.zxid;
     server.logged_at = violations_.event();
 }
@@ -165,7 +166,8 @@ void ZabChecker::check_kept(std::int32_t id, std::int64_t zxid) {
     const Server& server = servers_[id];
     if (!includes(server.last, committed_) || includes(zxid, committed_)) return;
     if (follows_from_lost_data(server.leader.value_or(id))) return;
-    violate(Invariant::kB5, id, fmt::format("to keep the committed {}", zxid_text(committed_)),
+    violate(Invariant::kZabKeepsCommitted, id,
+            fmt::format("to keep the committed {}", zxid_text(committed_)),
             fmt::format("its history is cut to {}", zxid_text(zxid)), {committed_at_});
 }
 
@@ -182,7 +184,7 @@ void ZabChecker::on(const ZabSyncBegan& fact, Server&) {
 /// The snapshot may be older than the history that it replaces; the leader sends the rest.
 void ZabChecker::on(const ZabSnapshotInstalled& fact, Server& server) {
     if (!includes(committed_, fact.zxid) && !follows_from_lost_data(fact.leader)) {
-        violate(Invariant::kB6, fact.server, "a snapshot of committed transactions",
+        violate(Invariant::kZabAppliesInOrder, fact.server, "a snapshot of committed transactions",
                 fmt::format("one up to {}", zxid_text(fact.zxid)), {committed_at_});
     }
     server.last = server.durable = server.applied = fact.zxid;
@@ -190,9 +192,9 @@ void ZabChecker::on(const ZabSnapshotInstalled& fact, Server& server) {
 }
 
 void ZabChecker::on(const ZabApplied& fact, Server& server) {
-    check_next(Invariant::kB6, fact.server, server.applied, fact.zxid, fact.digest);
+    check_next(Invariant::kZabAppliesInOrder, fact.server, server.applied, fact.zxid, fact.digest);
     if (!includes(committed_, fact.zxid)) {
-        violate(Invariant::kB6, fact.server,
+        violate(Invariant::kZabAppliesInOrder, fact.server,
                 fmt::format("committed transactions, up to {}", zxid_text(committed_)),
                 fmt::format("it applies {}", zxid_text(fact.zxid)), {committed_at_});
     }
@@ -205,13 +207,13 @@ void ZabChecker::on(const ZabProposed& fact, Server& server) {
     const auto found = epochs_.find(epoch_of_zxid(fact.zxid));
     if (found == epochs_.end() || found->second.leader != fact.server ||
         counter_of_zxid(fact.zxid) != found->second.digests.size() + 1) {
-        return violate(Invariant::kB1, fact.server,
+        return violate(Invariant::kOneZabLeader, fact.server,
                        "the next zxid of an epoch of which it is the established leader",
                        fmt::format("it proposes {}", zxid_text(fact.zxid)));
     }
     Epoch& epoch = found->second;
     if (server.applied < epoch.base) {
-        violate(Invariant::kB6, fact.server,
+        violate(Invariant::kZabAppliesInOrder, fact.server,
                 fmt::format("all up to {} applied before it proposes", zxid_text(epoch.base)),
                 fmt::format("applied up to {}", zxid_text(server.applied)), {epoch.established_at});
     }
@@ -222,7 +224,7 @@ void ZabChecker::on(const ZabAcknowledged& fact, Server& server) {
     check_durable(fact.server, fact.zxid,
                   fact.new_leader ? "acknowledges NEWLEADER" : "acknowledges it");
     if (fact.epoch < server.accepted_epoch) {
-        violate(Invariant::kB1, fact.server,
+        violate(Invariant::kOneZabLeader, fact.server,
                 fmt::format("no leader before epoch {}, which it accepted", server.accepted_epoch),
                 fmt::format("it acknowledges to that of epoch {}", fact.epoch));
     }
@@ -233,7 +235,7 @@ void ZabChecker::on(const ZabAcknowledged& fact, Server& server) {
 void ZabChecker::establish(const ZabCommitted& fact) {
     const auto same = epochs_.find(fact.epoch);
     if (same != epochs_.end() && !follows_from_lost_data(fact.server)) {
-        violate(Invariant::kB1, fact.server,
+        violate(Invariant::kOneZabLeader, fact.server,
                 fmt::format("zookeeper-{} alone to lead in epoch {}, and once", same->second.leader,
                             fact.epoch),
                 "it is established in that epoch", {same->second.established_at});
@@ -244,7 +246,7 @@ void ZabChecker::establish(const ZabCommitted& fact) {
                              servers_[fact.server].accepted_at < later->second.established_at;
     if (!is_replaced && !includes(fact.zxid, committed_)) {
         if (!follows_from_lost_data(fact.server)) {
-            violate(Invariant::kB5, fact.server,
+            violate(Invariant::kZabKeepsCommitted, fact.server,
                     fmt::format("a leader with the committed {}", zxid_text(committed_)),
                     fmt::format("its history ends at {}", zxid_text(fact.zxid)), {committed_at_});
         }
@@ -266,7 +268,7 @@ void ZabChecker::on(const ZabCommitted& fact, Server& server) {
                (other.acknowledged_epoch == fact.epoch && other.acknowledged >= fact.zxid);
     };
     if (const auto copies = std::ranges::count_if(servers_, has_it); copies * 2 <= size_) {
-        violate(Invariant::kB4, fact.server,
+        violate(Invariant::kZabMajorityHasCommitted, fact.server,
                 fmt::format("{} synced by most of {} servers", zxid_text(fact.zxid), size_),
                 fmt::format("it is committed with {}", copies));
     }
@@ -274,7 +276,7 @@ void ZabChecker::on(const ZabCommitted& fact, Server& server) {
         committed_ = fact.zxid;
         committed_at_ = violations_.event();
     } else if (!includes(committed_, fact.zxid) && !follows_from_lost_data(fact.server)) {
-        violate(Invariant::kB5, fact.server,
+        violate(Invariant::kZabKeepsCommitted, fact.server,
                 fmt::format("a commit in the history of {}", zxid_text(committed_)),
                 fmt::format("one of {}", zxid_text(fact.zxid)), {committed_at_});
     }

@@ -345,8 +345,8 @@ TEST_F(ControllerCheckerTest, K16AnswersAndR16ImagesStandOnWhatIsCommitted) {
     answer(6);
     apply();
     ASSERT_EQ(told.box().violations().size(), before + 2);
-    EXPECT_EQ(told.box().violations()[before].invariant, Invariant::kK16);
-    EXPECT_EQ(told.box().violations()[before + 1].invariant, Invariant::kR16);
+    EXPECT_EQ(told.box().violations()[before].invariant, Invariant::kResponseAfterCommit);
+    EXPECT_EQ(told.box().violations()[before + 1].invariant, Invariant::kFollowsCommittedMetadata);
 }
 
 TEST_F(ControllerCheckerTest, K17ABrokersEpochIsWhereItsRegistrationIs) {

@@ -40,7 +40,7 @@ TEST_F(LogCheckerTest, L1ABatchBeginsWhereTheLogEnds) {
     told.append(1, {.base = 22, .end = 23, .epoch = 1});
     EXPECT_EQ(told.violated(), "L1");
     told.append(1, {.base = 15, .end = 24, .epoch = 1});
-    EXPECT_EQ(told.box().violations()[1].invariant, Invariant::kL1);
+    EXPECT_EQ(told.box().violations()[1].invariant, Invariant::kContiguousBatches);
 }
 
 TEST_F(LogCheckerTest, L2TheHighWatermarkIsWithinTheLog) {
@@ -343,7 +343,7 @@ TEST_F(LogCheckerTest, AViolationSaysWhatWasExpectedAndWhere) {
     const InvariantViolation* first = told.box().first_violation();
     ASSERT_NE(first, nullptr);
     EXPECT_EQ(first->about, "orders-0 at 2");
-    EXPECT_EQ(first->statement, statement_of(Invariant::kR6));
+    EXPECT_EQ(first->invariant, Invariant::kLogsMatch);
     EXPECT_EQ(first->witnesses.size(), 2u);
     EXPECT_EQ(first->seen_at, sim::EventId(told.trace().size()));
     EXPECT_EQ(to_string(*first),

@@ -48,7 +48,8 @@ protected:
     }
     bool violates_r21() {
         const auto& all = trial.judge().white_box().violations();
-        return std::ranges::count(all, Invariant::kR21, &InvariantViolation::invariant) > 0;
+        return std::ranges::count(all, Invariant::kReplicaStaysInElr,
+                                  &InvariantViolation::invariant) > 0;
     }
     /// broker-2 is in the ELR and restarts. broker-1 loses its records, and is elected as the last
     /// known leader by a controller that has dropped broker-2.

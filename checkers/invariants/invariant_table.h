@@ -1,0 +1,67 @@
+#pragma once
+
+#include <cstdint>
+#include <span>
+#include <string_view>
+
+#include "checkers/core/property_table.h"
+#include "checkers/core/violation.h"
+
+namespace assize::checkers {
+
+/// The rules that the white box checks inside the nodes. Source: docs/kafka/invariants.md.
+// clang-format off
+enum class Invariant : std::uint8_t {
+    // Logs.
+    kContiguousBatches, kLogOffsetsInOrder, kLogEpochsIncrease, kIndexMatchesLog,
+    kRecoveryKeepsPrefix, kProducerStateMatchesLog, kRetentionDeletesOnlyDue,
+    kOnlyCommittedCompacted, kRecordsNeverChange,
+    // Replication.
+    kOneLeaderPerEpoch, kPartitionEpochsIncrease, kValidIsrAndElr, kLeaderWaitsForIsr,
+    kFollowerHasFetched, kLogsMatch, kIsrHasCommitted, kNewLeaderHasCommitted,
+    kSomeReplicaHasCommitted, kIsrReachesHighWatermark, kCommittedNeverChanges, kIsrKeepsCommitted,
+    kAcksAllWaitsForIsr, kNoCommitBelowMinIsr, kJoinsIsrWhenCaughtUp, kFollowsCommittedMetadata,
+    kFollowerServesCommitted, kReassignmentEndsInSync, kFailedDirectoryIsOffline,
+    kLaggingFollowerRemoved, kReplicaStaysInElr, kMinIsrAsConfigured,
+    // KRaft's metadata quorum.
+    kOneQuorumLeader, kQuorumEpochStored, kOneValidVote, kMajorityHasCommitted,
+    kValidQuorumHighWatermark, kMetadataLogsMatch, kQuorumLeaderHasCommitted,
+    kSomeVoterHasCommitted, kSnapshotIsCommitted, kLeaderLoadsNoSnapshot, kQuorumKeepsCommitted,
+    kValidQuorumRoles, kEpochNeedsPreVote, kVoterListsMatch, kMetadataImagesMatch,
+    kResponseAfterCommit, kBrokerEpochsIncrease, kFencedBrokerLeadsNothing, kSilentBrokerFenced,
+    // Consumer groups.
+    kValidGroupStates, kOneMemberPerPartition, kOnlyCurrentMembersCommit, kUniqueMemberIds,
+    kMemberEpochsIncrease, kStableOffsetFetchWaits, kUsedOffsetsNeverExpire, kLoadedOffsetsMatchLog,
+    kSilentMemberRemoved,
+    // Producers.
+    kUniqueProducerEpoch, kAtMostFiveInFlight,
+    // Transactions.
+    kValidTransactionStates, kOneCoordinatorPerEpoch, kUniqueProducerId, kMarkersFollowDecision,
+    kMarkersAgree, kValidLastStableOffset, kProducerEpochsIncrease, kOpenTransactionIsKnown,
+    kMarkerHasLaterEpoch, kExpiredTransactionAborted,
+    // ZooKeeper, and Kafka with ZooKeeper.
+    kOneControllerPerEpoch, kStaleRequestsRejected, kConditionalStateWrites,
+    kEphemeralsFollowSessions, kLinearizableWrites, kZnodeTreesMatch, kNoEarlySessionExpiry,
+    kSentStateIsCommitted, kValidStateZnode, kValidIdAndTopicZnodes, kSilentSessionExpires,
+    // ZAB, ZooKeeper's broadcast protocol.
+    kOneZabLeader, kZabLogsInOrder, kZabSyncsBeforeAck, kZabMajorityHasCommitted,
+    kZabKeepsCommitted, kZabAppliesInOrder, kZabStateIsDurable,
+};
+// clang-format on
+
+/// A row of the table of invariants.
+struct InvariantRow {
+    Invariant invariant;
+    std::string_view id;  // The short id that older verdicts and documents use, such as "R6".
+    Property property;    // The guarantee that a violation breaks.
+    Anomaly anomaly;      // The kind of violation, which decides the caveats that can explain it.
+    std::string_view meaning;
+};
+
+std::span<const InvariantRow> all_invariants();
+const InvariantRow& row_of(Invariant invariant);
+inline std::string_view to_string(Invariant invariant) {
+    return row_of(invariant).id;
+}
+
+}  // namespace assize::checkers

@@ -6,6 +6,7 @@
 
 #include "checkers/core/property_table.h"
 #include "checkers/core/violation.h"
+#include "sim/enum_names.h"
 
 namespace assize::checkers {
 
@@ -48,6 +49,8 @@ enum class Invariant : std::uint8_t {
     kZabKeepsCommitted, kZabAppliesInOrder, kZabStateIsDurable,
 };
 // clang-format on
+/// Users see these names, such as "one_leader_per_epoch".
+ENUM_NAMES(Invariant);
 
 /// A row of the table of invariants.
 struct InvariantRow {
@@ -60,8 +63,5 @@ struct InvariantRow {
 
 std::span<const InvariantRow> all_invariants();
 const InvariantRow& row_of(Invariant invariant);
-inline std::string_view to_string(Invariant invariant) {
-    return row_of(invariant).id;
-}
 
 }  // namespace assize::checkers

@@ -25,7 +25,7 @@ struct InvariantViolation {
     std::int64_t producer_id = -1;         // The same.
 };
 
-/// Returns one line: "R6 of orders-0: <meaning>: expected ..., observed ... (events 3, 17)".
+/// Returns "logs_match of orders-0: <meaning>: expected ..., observed ... (events 3, 17)".
 std::string to_string(const InvariantViolation& violation);
 
 /// Collects violations, at most `kMaxEach` for each invariant and partition.

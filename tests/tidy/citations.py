@@ -1,7 +1,8 @@
 """Finds references in comments whose page, heading or invariant does not exist.
 
 A comment refers to a page of the repository by its path, and to a section by GitHub's anchor of its
-heading: docs/kafka/rules.md#produce. A checker refers to an invariant: R7. Both must exist.
+heading: docs/kafka/rules.md#produce. The table of invariants refers to a row by its id: R7. All
+must exist.
 """
 
 import re
@@ -15,7 +16,7 @@ _PAGE = re.compile(r"(?<![\w./-])([\w./-]+\.md)\b(?:#([\w-]+))?")
 _OLD_NUMBER = re.compile(r"\b(?:semantics|interface|protocol)\b[^\n]{0,12}\b\d+\.\d+")
 _INVARIANT = re.compile(r"\b([CKLPR][1-9]\d?)\b")
 _HEADING = re.compile(r"^#+ +(.+?) *$", re.MULTILINE)
-_ROW = re.compile(r"^\| ([A-Z]\d+) \|", re.MULTILINE)
+_ROW = re.compile(r"^\| `\w+` \| ([A-Z]\d+) \|", re.MULTILINE)
 
 
 @dataclass(frozen=True)

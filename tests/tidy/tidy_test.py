@@ -53,7 +53,7 @@ class Planted(unittest.TestCase):
 
     def test_a_citation_that_leads_nowhere_is_caught(self):
         rules = {"docs/kafka/rules.md": "# Rules\n\n## Changes of the ISR\n",
-                 "docs/kafka/invariants.md": "| R7 | Each member has all records. | |\n"}
+                 "docs/kafka/invariants.md": "| `isr_is_full` | R7 | It has all records. | |\n"}
         for path, line, words in (
             ("model/a.h", "// Source: semantics.md 3.8.", "cites semantics.md, which is not"),
             ("model/a.h", "// As protocol 3.2 has it.", "cites a section by its number"),
@@ -67,7 +67,7 @@ class Planted(unittest.TestCase):
 
     def test_a_citation_that_leads_somewhere_is_clean(self):
         pages = {"docs/kafka/rules.md": "# Rules\n\n## Changes of the ISR\n",
-                 "docs/kafka/invariants.md": "| R7 | Each member has all records. | |\n"}
+                 "docs/kafka/invariants.md": "| `isr_is_full` | R7 | It has all records. | |\n"}
         self.assertEqual(findings({
             **pages,
             "docs/README.md": "[rules](kafka/rules.md)\n",

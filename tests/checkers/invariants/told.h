@@ -152,13 +152,13 @@ public:
     sim::Trace& trace() { return trace_; }
     sim::Instant now() const { return now_; }
 
-    /// The ids of all that was violated, in order: "R6 R7".
+    /// Returns the names of the violated invariants in order: "logs_match isr_has_committed".
     std::string violated() const {
-        std::string ids;
+        std::string names;
         for (const InvariantViolation& violation : box_.violations()) {
-            ids += (ids.empty() ? "" : " ") + std::string(to_string(violation.invariant));
+            names += (names.empty() ? "" : " ") + std::string(to_string(violation.invariant));
         }
-        return ids;
+        return names;
     }
 
     static sim::HostId host(std::int32_t broker) {

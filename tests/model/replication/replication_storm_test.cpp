@@ -40,7 +40,8 @@ private:
     void on_leader(const BecameLeader& fact) {  // R1
         const auto known = leaders_.emplace(fact.leader_epoch, fact.broker).first->second;
         if (known != fact.broker) complain("two leaders in an epoch");
-        if (fact.start_offset < Offset(committed)) complain("R8: a leader lacks what is committed");
+        if (fact.start_offset < Offset(committed))
+            complain("new_leader_has_committed: a leader lacks what is committed");
     }
     void on_high_watermark(const HighWatermarkMoved& fact) {  // R10
         if (fact.reason != HighWatermarkReason::kLeader) return;

@@ -92,7 +92,7 @@ TEST_F(GroupCheckerTest,
     commit("ann", 2);
     EXPECT_EQ(told.violated(), "");
     commit("ann", 2, "orders-1");
-    EXPECT_EQ(told.violated(), "G3");
+    EXPECT_EQ(told.violated(), "only_current_members_commit");
 }
 
 TEST_F(GroupCheckerTest, accepts_a_group_that_begins_anew_after_its_coordinator_lost_it) {
@@ -108,21 +108,21 @@ TEST_F(GroupCheckerTest, accepts_a_group_that_begins_anew_after_its_coordinator_
 TEST_F(GroupCheckerTest, rejects_a_step_that_the_protocol_does_not_have) {
     enter("", "Empty", 0);
     enter("Empty", "Stable", 1);
-    EXPECT_EQ(told.violated(), "G1");
+    EXPECT_EQ(told.violated(), "valid_group_states");
 }
 
 TEST_F(GroupCheckerTest, rejects_a_generation_that_is_used_twice) {
     enter("", "Stable", 3);
     enter("Stable", "PreparingRebalance", 3);
     enter("PreparingRebalance", "CompletingRebalance", 3);
-    EXPECT_EQ(told.violated(), "G1");
+    EXPECT_EQ(told.violated(), "valid_group_states");
 }
 
 TEST_F(GroupCheckerTest, rejects_a_partition_that_two_members_get_in_one_generation) {
     enter("", "Stable", 1);
     assign("ann", 1, "orders-0");
     assign("bob", 1, "orders-0 orders-1");
-    EXPECT_EQ(told.violated(), "G2");
+    EXPECT_EQ(told.violated(), "one_member_per_partition");
 }
 
 TEST_F(GroupCheckerTest, rejects_commits_of_an_old_generation_and_of_a_removed_member) {
@@ -130,20 +130,20 @@ TEST_F(GroupCheckerTest, rejects_commits_of_an_old_generation_and_of_a_removed_m
     add("ann");
     rebalance(2);
     commit("ann", 1);
-    EXPECT_EQ(told.violated(), "G3");
+    EXPECT_EQ(told.violated(), "only_current_members_commit");
     remove("ann");
     commit("ann", 2);
-    EXPECT_EQ(told.violated(), "G3 G3");
+    EXPECT_EQ(told.violated(), "only_current_members_commit only_current_members_commit");
 }
 
 TEST_F(GroupCheckerTest, rejects_a_member_id_that_comes_back_and_an_instance_id_of_two) {
     enter("", "Stable", 1);
     add("ann", "first");
     add("bob", "first");
-    EXPECT_EQ(told.violated(), "G4");
+    EXPECT_EQ(told.violated(), "unique_member_ids");
     remove("ann");
     add("ann");
-    EXPECT_EQ(told.violated(), "G4 G4");
+    EXPECT_EQ(told.violated(), "unique_member_ids unique_member_ids");
 }
 
 TEST_F(GroupCheckerTest, accepts_a_new_group_that_is_dropped_and_made_again) {
@@ -163,7 +163,7 @@ TEST_F(GroupCheckerTest, a_group_that_is_made_again_has_none_of_the_dropped_memb
     add("ann-2", "ann");
     EXPECT_EQ(told.violated(), "");
     add("bob-2", "bob");
-    EXPECT_EQ(told.violated(), "G4");
+    EXPECT_EQ(told.violated(), "unique_member_ids");
 }
 
 TEST_F(GroupCheckerTest, a_new_group_may_be_dropped_after_its_first_join_phase_but_not_later) {
@@ -174,7 +174,7 @@ TEST_F(GroupCheckerTest, a_new_group_may_be_dropped_after_its_first_join_phase_b
     enter("CompletingRebalance", "Stable", 1);
     EXPECT_EQ(told.violated(), "");
     enter("Empty", "PreparingRebalance", 0);
-    EXPECT_TRUE(told.violated().starts_with("G1"));
+    EXPECT_TRUE(told.violated().starts_with("valid_group_states"));
 }
 
 TEST_F(GroupCheckerTest, rejects_a_stable_group_with_a_member_that_lags_behind) {
@@ -182,7 +182,7 @@ TEST_F(GroupCheckerTest, rejects_a_stable_group_with_a_member_that_lags_behind) 
     enter("", "Reconciling", 3);
     assign("ann", 2, "orders-0");
     enter("Reconciling", "Stable", 3);
-    EXPECT_EQ(told.violated(), "G7");
+    EXPECT_EQ(told.violated(), "member_epochs_increase");
 }
 
 TEST_F(GroupCheckerTest, only_a_static_member_may_leave_for_a_while) {
@@ -196,14 +196,14 @@ TEST_F(GroupCheckerTest, only_a_static_member_may_leave_for_a_while) {
     add("bob");
     assign("bob", 3, "orders-1");
     assign("bob", -2, "");
-    EXPECT_EQ(told.violated(), "G7");
+    EXPECT_EQ(told.violated(), "member_epochs_increase");
 }
 
 TEST_F(GroupCheckerTest, rejects_an_offset_that_expires_while_a_member_reads_the_partition) {
     enter("", "Stable", 1);
     assign("ann", 1, "orders-0");
     expire();
-    EXPECT_EQ(told.violated(), "G9");
+    EXPECT_EQ(told.violated(), "used_offsets_never_expire");
 }
 
 TEST_F(GroupCheckerTest, rejects_a_coordinator_that_loads_less_than_was_committed) {
@@ -214,7 +214,7 @@ TEST_F(GroupCheckerTest, rejects_a_coordinator_that_loads_less_than_was_committe
     EXPECT_EQ(told.violated(), "");
     told.tell(2, CoordinatorLoaded{
                      .partition = "", .coordinator_epoch = 2, .end = 1, .groups = 1, .offsets = 0});
-    EXPECT_EQ(told.violated(), "G10");
+    EXPECT_EQ(told.violated(), "loaded_offsets_match_log");
 }
 
 }  // namespace

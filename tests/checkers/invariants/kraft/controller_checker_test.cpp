@@ -88,11 +88,11 @@ TEST_F(ControllerCheckerTest, R2EpochsGoUp) {
     commit(next);
     EXPECT_EQ(told.violated(), "");
     commit(next);
-    EXPECT_EQ(told.violated(), "R2");
+    EXPECT_EQ(told.violated(), "partition_epochs_increase");
     next.partition_epoch = 3;
     next.leader = 1;
     commit(next);
-    EXPECT_EQ(told.violated(), "R2 R2");
+    EXPECT_EQ(told.violated(), "partition_epochs_increase partition_epochs_increase");
 }
 
 /// Broker 1 leads in epoch 1 with the ISR {1, 2}, and only it has the records [0, 10).
@@ -130,14 +130,14 @@ TEST_F(LeaderOfAnEarlierEpoch, R10AsksNothingOfANewReplicaOnABrokerOfItsIsr) {
 TEST_F(LeaderOfAnEarlierEpoch, R10HoldsForAReplicaThatOnlyLeftTheIsr) {
     begin_next_epoch({1});
     told.high_watermark(1, 0, 10);
-    EXPECT_EQ(told.violated(), "R10");
+    EXPECT_EQ(told.violated(), "isr_reaches_high_watermark");
 }
 
 TEST_F(LeaderOfAnEarlierEpoch, R10HoldsForANewReplicaThatCanBeElected) {
     begin_next_epoch({1, 2});
     told.create(2);
     told.high_watermark(1, 0, 10);
-    EXPECT_EQ(told.violated(), "R10");
+    EXPECT_EQ(told.violated(), "isr_reaches_high_watermark");
 }
 
 TEST_F(ControllerCheckerTest, ADecisionThatIsNotCommittedDoesNotCount) {
@@ -164,13 +164,13 @@ TEST_F(ControllerCheckerTest, R3IsrAndElrAreDistinctReplicas) {
     auto bad = partition();
     bad.isr = {1, 9};
     commit(bad);
-    EXPECT_EQ(told.violated(), "R3");
+    EXPECT_EQ(told.violated(), "valid_isr_and_elr");
     auto both = partition();
     both.topic_id = "other";
     both.isr = {1};
     both.elr = {1};
     commit(both);
-    EXPECT_EQ(told.violated(), "R3 R3");
+    EXPECT_EQ(told.violated(), "valid_isr_and_elr valid_isr_and_elr");
 }
 
 TEST_F(ControllerCheckerTest, R3ThereIsNoElrWhenEnoughAreInSync) {
@@ -182,14 +182,14 @@ TEST_F(ControllerCheckerTest, R3ThereIsNoElrWhenEnoughAreInSync) {
     state.partition_epoch = 2;
     state.isr = {1, 3};
     commit(state);
-    EXPECT_EQ(told.violated(), "R3");
+    EXPECT_EQ(told.violated(), "valid_isr_and_elr");
 }
 
 TEST_F(ControllerCheckerTest, R3TheLeaderIsInSync) {
     auto state = partition();
     state.leader = 3;
     commit(state);
-    EXPECT_EQ(told.violated(), "R3");
+    EXPECT_EQ(told.violated(), "valid_isr_and_elr");
 }
 
 TEST_F(ControllerCheckerTest, R4ALeaderWaitsForTheIsrThatTheControllerKnows) {
@@ -208,7 +208,7 @@ TEST_F(ControllerCheckerTest, R4ALeaderWaitsForTheIsrThatTheControllerKnows) {
     next.partition_epoch = 2;
     next.isr = {1, 2, 3};
     commit(next);
-    EXPECT_EQ(told.violated(), "R4");
+    EXPECT_EQ(told.violated(), "leader_waits_for_isr");
 }
 
 TEST_F(ControllerCheckerTest, R15AReplicaJoinsTheIsrUnfencedAndWithItsCurrentBrokerEpoch) {
@@ -219,7 +219,7 @@ TEST_F(ControllerCheckerTest, R15AReplicaJoinsTheIsrUnfencedAndWithItsCurrentBro
     next.isr = {1, 2, 3};
     next.isr_broker_epochs = {-1, -1, 9};
     commit(next);
-    EXPECT_EQ(told.violated(), "R15");
+    EXPECT_EQ(told.violated(), "joins_isr_when_caught_up");
     next.partition_epoch = 3;
     next.isr = {1, 2};
     commit(next);
@@ -227,7 +227,7 @@ TEST_F(ControllerCheckerTest, R15AReplicaJoinsTheIsrUnfencedAndWithItsCurrentBro
     next.isr = {1, 2, 3};
     next.isr_broker_epochs = {-1, -1, 10};
     commit(next);
-    EXPECT_EQ(told.violated(), "R15");
+    EXPECT_EQ(told.violated(), "joins_isr_when_caught_up");
 }
 
 TEST_F(ControllerCheckerTest, R18AReassignmentEndsWhenItsNewReplicasAreInSync) {
@@ -256,7 +256,7 @@ TEST_F(ControllerCheckerTest, R18AReassignmentDoesNotEndWithoutItsNewReplicas) {
     state.adding = {};
     state.removing = {};
     commit(state);
-    EXPECT_EQ(told.violated(), "R18");
+    EXPECT_EQ(told.violated(), "reassignment_ends_in_sync");
 }
 
 TEST_F(ControllerCheckerTest, R18AReassignmentToFewerReplicasEndsWithAllOfThemInSync) {
@@ -268,7 +268,7 @@ TEST_F(ControllerCheckerTest, R18AReassignmentToFewerReplicasEndsWithAllOfThemIn
     state.replicas = {1, 2};
     state.removing = {};
     commit(state);
-    EXPECT_EQ(told.violated(), "R18");
+    EXPECT_EQ(told.violated(), "reassignment_ends_in_sync");
 }
 
 TEST_F(ControllerCheckerTest, R18AReplicaMayBeAddedAndRemovedAtOnce) {
@@ -283,7 +283,7 @@ TEST_F(ControllerCheckerTest, R18AReassignmentIsOfReplicas) {
     auto state = partition();
     state.adding = {7};
     commit(state);
-    EXPECT_EQ(told.violated(), "R18");
+    EXPECT_EQ(told.violated(), "reassignment_ends_in_sync");
 }
 
 TEST_F(ControllerCheckerTest, R8AnUncleanElectionByTheControllerAllowsALoss) {
@@ -318,7 +318,7 @@ TEST_F(ControllerCheckerTest, R8AnUncleanElectionByTheControllerAllowsALoss) {
     told.append(2, {.base = 0, .end = 10, .epoch = 2});
     told.high_watermark(2, 0, 10);
     lead(1, 3);
-    EXPECT_EQ(told.violated(), "R11");
+    EXPECT_EQ(told.violated(), "committed_never_changes");
 }
 
 TEST_F(ControllerCheckerTest, K15EqualOffsetsMakeEqualImages) {
@@ -326,7 +326,7 @@ TEST_F(ControllerCheckerTest, K15EqualOffsetsMakeEqualImages) {
     apply(2, 7);
     EXPECT_EQ(told.violated(), "");
     apply(3, 8);
-    EXPECT_EQ(told.violated(), "K15");
+    EXPECT_EQ(told.violated(), "metadata_images_match");
 }
 
 TEST_F(ControllerCheckerTest, K16AnswersAndR16ImagesStandOnWhatIsCommitted) {
@@ -356,7 +356,7 @@ TEST_F(ControllerCheckerTest, K17ABrokersEpochIsWhereItsRegistrationIs) {
     register_broker(1, 11, true, "b");  // The same life asks again.
     EXPECT_EQ(told.violated(), "");
     register_broker(1, 11, true, "c");
-    EXPECT_EQ(told.violated(), "K17");
+    EXPECT_EQ(told.violated(), "broker_epochs_increase");
 }
 
 TEST_F(ControllerCheckerTest, K18AFencedBrokerIsNotElected) {
@@ -364,7 +364,7 @@ TEST_F(ControllerCheckerTest, K18AFencedBrokerIsNotElected) {
     auto state = partition();
     state.leader_elected = true;
     commit(state);
-    EXPECT_EQ(told.violated(), "K18");
+    EXPECT_EQ(told.violated(), "fenced_broker_leads_nothing");
 }
 
 TEST_F(ControllerCheckerTest, K18ALaggingBrokerIsNotUnfenced) {
@@ -386,7 +386,7 @@ TEST_F(ControllerCheckerTest, K18ALaggingBrokerIsNotUnfenced) {
     unfence(1, 10, 12);
     EXPECT_EQ(told.violated(), "");
     unfence(2, 11, 10);
-    EXPECT_EQ(told.violated(), "K18");
+    EXPECT_EQ(told.violated(), "fenced_broker_leads_nothing");
 }
 
 TEST_F(ControllerCheckerTest, K18ABrokerThatShutsDownLeadsNothing) {
@@ -400,7 +400,7 @@ TEST_F(ControllerCheckerTest, K18ABrokerThatShutsDownLeadsNothing) {
     EXPECT_EQ(told.violated(), "");
     fact.leads = 1;
     told.tell(4, fact);
-    EXPECT_EQ(told.violated(), "K18");
+    EXPECT_EQ(told.violated(), "fenced_broker_leads_nothing");
 }
 
 }  // namespace

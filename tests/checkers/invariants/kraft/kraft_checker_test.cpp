@@ -181,18 +181,18 @@ TEST_F(KraftCheckerTest, K1AnEpochHasOneLeader) {
     store(3, 1, 1, std::nullopt);
     EXPECT_EQ(told.violated(), "");
     store(3, 1, 2, std::nullopt);
-    EXPECT_EQ(told.violated(), "K1");
+    EXPECT_EQ(told.violated(), "one_quorum_leader");
 }
 
 TEST_F(KraftCheckerTest, K1NobodyWinsWithoutAMajority) {
     won(3, 0, true, {3});
-    EXPECT_EQ(told.violated(), "K1");
+    EXPECT_EQ(told.violated(), "one_quorum_leader");
 }
 
 TEST_F(KraftCheckerTest, K2EpochsNeverGoDown) {
     store(3, 5, std::nullopt, std::nullopt);
     store(3, 4, std::nullopt, std::nullopt);
-    EXPECT_EQ(told.violated(), "K2");
+    EXPECT_EQ(told.violated(), "quorum_epoch_stored");
 }
 
 TEST_F(KraftCheckerTest, K2AnEpochIsStoredBeforeANodeIsInIt) {
@@ -204,31 +204,31 @@ TEST_F(KraftCheckerTest, K2AnEpochIsStoredBeforeANodeIsInIt) {
                               .leader = std::nullopt,
                               .voted = std::nullopt,
                               .reason = KraftReason::kEpochLearned});
-    EXPECT_EQ(first(), "K2");
+    EXPECT_EQ(first(), "quorum_epoch_stored");
 }
 
 TEST_F(KraftCheckerTest, K3AVoterVotesOnceInAnEpoch) {
     store(3, 1, std::nullopt, 1);
     EXPECT_EQ(told.violated(), "");
     store(3, 1, std::nullopt, 2);
-    EXPECT_EQ(told.violated(), "K3");
+    EXPECT_EQ(told.violated(), "one_valid_vote");
 }
 
 TEST_F(KraftCheckerTest, K3AVoterVotesForNoCandidateWithAShorterLog) {
     store(2, 2, std::nullopt, 3);
     grant(2, 3, 2, false, 2, 0, 2);
-    EXPECT_EQ(told.violated(), "K3");
+    EXPECT_EQ(told.violated(), "one_valid_vote");
 }
 
 TEST_F(KraftCheckerTest, K3VotesAreCountedThatWereGiven) {
     won(3, 0, true, {2, 3});
-    EXPECT_EQ(told.violated(), "K3");
+    EXPECT_EQ(told.violated(), "one_valid_vote");
 }
 
 TEST_F(KraftCheckerTest, K4AMajorityHasWhatIsCommitted) {
     append(1, 2, 3, 1, AppendedBy::kRaftLeader);
     commit(1, 1, 3);
-    EXPECT_EQ(told.violated(), "K4");
+    EXPECT_EQ(told.violated(), "majority_has_committed");
 }
 
 TEST_F(KraftCheckerTest, K4ALeaderCommitsOnlyWithARecordOfItsOwnEpoch) {
@@ -241,25 +241,25 @@ TEST_F(KraftCheckerTest, K4ALeaderCommitsOnlyWithARecordOfItsOwnEpoch) {
     elect(2, 2, 3, {1}, 3);
     EXPECT_EQ(told.violated(), "");
     commit(2, 3, 3);
-    EXPECT_EQ(told.violated(), "K4");
+    EXPECT_EQ(told.violated(), "majority_has_committed");
 }
 
 TEST_F(KraftCheckerTest, K5TheHighWatermarkNeverGoesDown) {
     commit(1, 1, 1);
-    EXPECT_EQ(first(), "K5");
+    EXPECT_EQ(first(), "valid_quorum_high_watermark");
 }
 
 TEST_F(KraftCheckerTest, K5TheHighWatermarkIsWithinTheLog) {
     commit(2, 1, 2, false);
     EXPECT_EQ(told.violated(), "");
     commit(3, 1, 1, false);
-    EXPECT_EQ(told.violated(), "K5");
+    EXPECT_EQ(told.violated(), "valid_quorum_high_watermark");
 }
 
 TEST_F(KraftCheckerTest, K6AllHaveTheSameAtWhatIsCommitted) {
     append(3, 0, 2, 1, AppendedBy::kReplication, 77);
     commit(3, 1, 2, false);
-    EXPECT_EQ(told.violated(), "R6 K6");
+    EXPECT_EQ(told.violated(), "logs_match metadata_logs_match");
 }
 
 TEST_F(KraftCheckerTest, K7ALeaderHasAllThatIsCommitted) {
@@ -268,7 +268,7 @@ TEST_F(KraftCheckerTest, K7ALeaderHasAllThatIsCommitted) {
     change(3, {kUnattached, 0, kUnattached, 1});
     EXPECT_EQ(told.violated(), "");
     elect(3, 1, 2, {2}, 0);
-    EXPECT_NE(told.violated().find("K7"), std::string::npos);
+    EXPECT_NE(told.violated().find("quorum_leader_has_committed"), std::string::npos);
 }
 
 TEST_F(KraftCheckerTest, K7AResumedLeaderOfAnOldEpochNeedNotKnowLaterCommits) {
@@ -295,10 +295,11 @@ TEST_F(KraftCheckerTest, K7AResumedLeaderOfAnOldEpochNeedNotKnowLaterCommits) {
 
 TEST_F(KraftCheckerTest, K8WhatIsCommittedIsOnSomeVoter) {
     cut(2, 2, 0);
-    EXPECT_EQ(told.violated(), "K4");  // Node 1 has it yet.
+    EXPECT_EQ(told.violated(), "majority_has_committed");  // Node 1 has it yet.
     cut(1, 2, 0);
-    EXPECT_EQ(told.violated().find("K8"), told.violated().rfind("K8"));
-    EXPECT_NE(told.violated().find("K8"), std::string::npos);
+    EXPECT_EQ(told.violated().find("some_voter_has_committed"),
+              told.violated().rfind("some_voter_has_committed"));
+    EXPECT_NE(told.violated().find("some_voter_has_committed"), std::string::npos);
 }
 
 TEST_F(KraftCheckerTest, K14AllNameTheSameVoters) {
@@ -318,7 +319,7 @@ TEST_F(KraftCheckerTest, K14AllNameTheSameVoters) {
     start(2, {1, 2, 3});
     EXPECT_EQ(told.violated(), "");
     start(3, {1, 2, 3, 4});
-    EXPECT_EQ(told.violated(), "K14");
+    EXPECT_EQ(told.violated(), "voter_lists_match");
 }
 
 TEST_F(KraftCheckerTest, K9ASnapshotIsOfWhatIsCommitted) {
@@ -333,7 +334,7 @@ TEST_F(KraftCheckerTest, K9ASnapshotIsOfWhatIsCommitted) {
     EXPECT_EQ(told.violated(), "");
     fact.end = 3;
     tell(1, fact);
-    EXPECT_EQ(first(), "K9");
+    EXPECT_EQ(first(), "snapshot_is_committed");
 }
 
 TEST_F(KraftCheckerTest, K9ThereIsASnapshotWhereTheLogBegins) {
@@ -342,7 +343,7 @@ TEST_F(KraftCheckerTest, K9ThereIsASnapshotWhereTheLogBegins) {
                           .from = 0,
                           .to = 2,
                           .reason = LogStartReason::kSnapshot});
-    EXPECT_NE(told.violated().find("K9"), std::string::npos);
+    EXPECT_NE(told.violated().find("snapshot_is_committed"), std::string::npos);
 }
 
 TEST_F(KraftCheckerTest, K10ALeaderLoadsNoSnapshot) {
@@ -359,14 +360,14 @@ TEST_F(KraftCheckerTest, K10ALeaderLoadsNoSnapshot) {
     EXPECT_EQ(told.violated(), "");
     fact.writable = true;
     tell(1, fact);
-    EXPECT_EQ(told.violated(), "K10");
+    EXPECT_EQ(told.violated(), "leader_loads_no_snapshot");
 }
 
 TEST_F(KraftCheckerTest, K11NoLeaderAsksToTruncateCommittedRecords) {
     tell(3, KraftFailed{.node = 3, .why = "cannot truncate the metadata log"});
     EXPECT_EQ(told.violated(), "");
     tell(2, KraftFailed{.node = 2, .why = std::string(KraftFailed::kTruncatesCommitted)});
-    EXPECT_EQ(first(), "K11");
+    EXPECT_EQ(first(), "quorum_keeps_committed");
 }
 
 TEST_F(KraftCheckerTest, K11NobodyDropsWhatItKnowsToBeCommitted) {
@@ -375,17 +376,17 @@ TEST_F(KraftCheckerTest, K11NobodyDropsWhatItKnowsToBeCommitted) {
     EXPECT_EQ(told.violated(), "");
     commit(2, 1, 2, false);
     cut(2, 2, 1);
-    EXPECT_EQ(first(), "K11");
+    EXPECT_EQ(first(), "quorum_keeps_committed");
 }
 
 TEST_F(KraftCheckerTest, K12ALeaderDoesNotFollowInItsEpoch) {
     change(1, {KraftRole::kLeader, 1, KraftRole::kFollower, 1, 1, std::nullopt});
-    EXPECT_EQ(first(), "K12");
+    EXPECT_EQ(first(), "valid_quorum_roles");
 }
 
 TEST_F(KraftCheckerTest, K12OnlyTheLeaderAppends) {
     append(2, 2, 3, 1, AppendedBy::kRaftLeader);
-    EXPECT_EQ(first(), "K12");
+    EXPECT_EQ(first(), "valid_quorum_roles");
 }
 
 TEST_F(KraftCheckerTest, K13NoEpochBeginsWithoutAMajorityInSight) {
@@ -393,7 +394,7 @@ TEST_F(KraftCheckerTest, K13NoEpochBeginsWithoutAMajorityInSight) {
     change(3, {kUnattached, 0, kProspective, 0});
     EXPECT_EQ(told.violated(), "");
     change(3, {kProspective, 0, kCandidate, 1, std::nullopt, 3});
-    EXPECT_EQ(told.violated(), "K13");
+    EXPECT_EQ(told.violated(), "epoch_needs_pre_vote");
 }
 
 // --- What a node finds on its disk.
@@ -426,19 +427,19 @@ TEST_F(KraftRestartTest, AVoteCountsThatIsOnDiskThoughNobodySaidSo) {
     grant(2, 3, 2, false, 2, 2, 2);
     EXPECT_EQ(told.violated(), "");
     store(2, 2, std::nullopt, 1);
-    EXPECT_EQ(told.violated(), "K3");
+    EXPECT_EQ(told.violated(), "one_valid_vote");
 }
 
 TEST_F(KraftRestartTest, K3AVoterDoesNotForgetItsVote) {
     start(2, {.epoch = 1});
-    EXPECT_EQ(told.violated(), "K3");
+    EXPECT_EQ(told.violated(), "one_valid_vote");
 }
 
 TEST_F(KraftRestartTest, K1AnEpochHasOneLeaderOnAllDisks) {
     start(3, {.epoch = 1, .leader = 1}, 0);
     EXPECT_EQ(told.violated(), "");
     start(3, {.epoch = 1, .leader = 2}, 0);
-    EXPECT_EQ(told.violated(), "K1");
+    EXPECT_EQ(told.violated(), "one_quorum_leader");
 }
 
 // --- Voters that lost their disks. [0, 2) is committed on nodes 1 and 2.
@@ -472,7 +473,7 @@ TEST_F(KraftRestartTest, ViolationsUnrelatedToAWipedVoterAreStillReported) {
     told.wipe(2);
     start(2, {.epoch = 0}, 0);
     store(3, 1, 2, std::nullopt);
-    EXPECT_EQ(told.violated(), "K1");
+    EXPECT_EQ(told.violated(), "one_quorum_leader");
     EXPECT_FALSE(told.box().quorum().metadata_lost());
 }
 
@@ -486,7 +487,7 @@ TEST_F(KraftRestartTest, AWipedVoterThatHasCaughtUpCountsAsANormalVoter) {
     change(2, {kFollower, 1, kProspective, 1});
     change(2, {kProspective, 1, kUnattached, 1});
     elect(3, 1, 2, {2}, 0);
-    EXPECT_NE(told.violated().find("K7"), std::string::npos);
+    EXPECT_NE(told.violated().find("quorum_leader_has_committed"), std::string::npos);
     EXPECT_FALSE(told.box().quorum().metadata_lost());
 }
 

@@ -151,7 +151,7 @@ TEST_F(IndexCheckerTest, ATruncationIntoAnEarlierSegmentKeepsItsEarlierIndexEntr
     index(OffsetMark{29, 200});
     EXPECT_EQ(told.violated(), "");
     index(TimeMark{70, 19});
-    EXPECT_EQ(told.violated(), "L4") << "that entry was there already";
+    EXPECT_EQ(told.violated(), "index_matches_log") << "that entry was there already";
 }
 
 TEST_F(IndexCheckerTest, AcceptsATruncationThatAPowerLossUndoes) {
@@ -188,7 +188,7 @@ TEST_F(IndexCheckerTest, AcceptsARestartThatAPowerLossUndoesWithASegmentThatRete
     told.load(1, {.log_end = 40, .log_start = 30});
     say_indexes(0, {{9, 0}}, {{50, 9}});
     say_indexes(30, {{39, 0}}, {{90, 39}});
-    EXPECT_EQ(told.violated().find("L4"), std::string::npos) << told.violated();
+    EXPECT_EQ(told.violated().find("index_matches_log"), std::string::npos) << told.violated();
 }
 
 TEST_F(IndexCheckerTest, AcceptsWhatAFullScanFinds) {
@@ -233,7 +233,7 @@ TEST_F(IndexCheckerTest, ALookUpThatEndsWithTheFirstSegmentThatHasSuchARecord) {
     look_up(80, 35, 40, 20);
     EXPECT_EQ(told.violated(), "");
     look_up(65, 35, 40, 20);
-    EXPECT_EQ(told.violated(), "L4") << "the first segment has a record of time 70";
+    EXPECT_EQ(told.violated(), "index_matches_log") << "the first segment has a record of time 70";
 }
 
 TEST_F(IndexCheckerTest, WhatIsOlderThanTheTraceIsNotChecked) {
@@ -255,7 +255,7 @@ TEST_F(IndexCheckerTest, DiskCorruptionExemptsFromTheCheck) {
 
 TEST_F(IndexCheckerTest, RejectsAWrongPosition) {
     index(OffsetMark{19, 200});
-    EXPECT_EQ(told.violated(), "L4");
+    EXPECT_EQ(told.violated(), "index_matches_log");
     const InvariantViolation* first = told.box().first_violation();
     ASSERT_NE(first, nullptr);
     EXPECT_EQ(first->expected, "in its offset index: a batch that ends with 19 at position 100");
@@ -264,76 +264,76 @@ TEST_F(IndexCheckerTest, RejectsAWrongPosition) {
 
 TEST_F(IndexCheckerTest, RejectsAnOffsetWithWhichNoBatchEnds) {
     index(OffsetMark{18, 100});
-    EXPECT_EQ(told.violated(), "L4");
+    EXPECT_EQ(told.violated(), "index_matches_log");
 }
 
 TEST_F(IndexCheckerTest, RejectsEntriesThatDoNotAscend) {
     index(OffsetMark{19, 100});
     index(OffsetMark{19, 100});
-    EXPECT_EQ(told.violated(), "L4");
+    EXPECT_EQ(told.violated(), "index_matches_log");
 }
 
 TEST_F(IndexCheckerTest, RejectsAPositionThatGoesOnFromTheSegmentBefore) {
     roll(30);
     append(30, 40);
     index(OffsetMark{39, 300}, 30);
-    EXPECT_EQ(told.violated(), "L4");
+    EXPECT_EQ(told.violated(), "index_matches_log");
 }
 
 TEST_F(IndexCheckerTest, RejectsAnEntryInASegmentThatIsOver) {
     roll(30);
     append(30, 40);
     index(OffsetMark{29, 200}, 0);
-    EXPECT_EQ(told.violated(), "L4");
+    EXPECT_EQ(told.violated(), "index_matches_log");
 }
 
 TEST_F(IndexCheckerTest, RejectsATimestampThatIsNotTheLargest) {
     index(TimeMark{60, 29});
-    EXPECT_EQ(told.violated(), "L4");
+    EXPECT_EQ(told.violated(), "index_matches_log");
 }
 
 TEST_F(IndexCheckerTest, RejectsATimestampOfAnotherBatch) {
     index(TimeMark{70, 29});
-    EXPECT_EQ(told.violated(), "L4");
+    EXPECT_EQ(told.violated(), "index_matches_log");
 }
 
 TEST_F(IndexCheckerTest, RejectsAnEntryThatATruncationLeft) {
     truncate(30, 20);
     say_indexes(0, {{19, 100}, {29, 200}});
-    EXPECT_EQ(told.violated(), "L4");
+    EXPECT_EQ(told.violated(), "index_matches_log");
 }
 
 TEST_F(IndexCheckerTest, RejectsATimeThatATruncationLeft) {
     append(30, 90);
     truncate(40, 30);
     say_indexes(0, {}, {{70, 19}, {90, 39}});
-    EXPECT_EQ(told.violated(), "L4");
+    EXPECT_EQ(told.violated(), "index_matches_log");
 }
 
 TEST_F(IndexCheckerTest, RejectsAWrongIndexAfterALoad) {
     told.crash(1);
     told.load(1, {.log_end = 30});
     say_indexes(0, {{19, 100}, {29, 201}});
-    EXPECT_EQ(told.violated(), "L4");
+    EXPECT_EQ(told.violated(), "index_matches_log");
 }
 
 TEST_F(IndexCheckerTest, RejectsAWrongTimeAfterALoad) {
     told.crash(1);
     told.load(1, {.log_end = 30});
     say_indexes(0, {}, {{50, 9}, {60, 29}});
-    EXPECT_EQ(told.violated(), "L4");
+    EXPECT_EQ(told.violated(), "index_matches_log");
 }
 
 TEST_F(IndexCheckerTest, RejectsALookUpThatMissesTheFirst) {
     look_up(50, 12);
-    EXPECT_EQ(told.violated(), "L4");
+    EXPECT_EQ(told.violated(), "index_matches_log");
     look_up(60, std::nullopt);
-    EXPECT_EQ(told.violated(), "L4 L4");
+    EXPECT_EQ(told.violated(), "index_matches_log index_matches_log");
 }
 
 TEST_F(IndexCheckerTest, RejectsALookUpThatFindsWhatIsTooEarly) {
     look_up(65, 5);
-    EXPECT_EQ(told.violated(), "L4");
+    EXPECT_EQ(told.violated(), "index_matches_log");
 }
 
 TEST_F(IndexCheckerTest, RejectsALookUpThatFindsWhatWasGivenUp) {
@@ -344,12 +344,12 @@ TEST_F(IndexCheckerTest, RejectsALookUpThatFindsWhatWasGivenUp) {
                                .to = 15,
                                .reason = LogStartReason::kDeleteRecords});
     look_up(55, 12, 30, 15);
-    EXPECT_EQ(told.violated(), "L4");
+    EXPECT_EQ(told.violated(), "index_matches_log");
 }
 
 TEST_F(IndexCheckerTest, RejectsALookUpThatFindsWhatIsNotThere) {
     look_up(71, 30);
-    EXPECT_EQ(told.violated(), "L4");
+    EXPECT_EQ(told.violated(), "index_matches_log");
 }
 
 }  // namespace

@@ -38,7 +38,7 @@ TEST_F(LogCheckerTest, L1ABatchBeginsWhereTheLogEnds) {
     told.append(1, {.base = 20, .end = 21, .epoch = 1});
     EXPECT_EQ(told.violated(), "");
     told.append(1, {.base = 22, .end = 23, .epoch = 1});
-    EXPECT_EQ(told.violated(), "L1");
+    EXPECT_EQ(told.violated(), "contiguous_batches");
     told.append(1, {.base = 15, .end = 24, .epoch = 1});
     EXPECT_EQ(told.box().violations()[1].invariant, Invariant::kContiguousBatches);
 }
@@ -47,24 +47,24 @@ TEST_F(LogCheckerTest, L2TheHighWatermarkIsWithinTheLog) {
     told.high_watermark(1, 0, 20);
     EXPECT_EQ(told.violated(), "");
     told.high_watermark(1, 20, 21);
-    EXPECT_EQ(told.violated(), "L2");
+    EXPECT_EQ(told.violated(), "log_offsets_in_order");
 }
 
 TEST_F(LogCheckerTest, L2TheRecoveryPointIsWithinTheLog) {
     told.flushed(1, 0, 21);
-    EXPECT_EQ(told.violated(), "L2");
+    EXPECT_EQ(told.violated(), "log_offsets_in_order");
 }
 
 TEST_F(LogCheckerTest, L2ATruncationIsOfTheLogThatThereIs) {
     told.truncate(2, {.from = 12, .to = 5});
-    EXPECT_EQ(told.violated(), "L2");
+    EXPECT_EQ(told.violated(), "log_offsets_in_order");
 }
 
 TEST_F(LogCheckerTest, L3EpochsNeverGoDown) {
     told.append(1, {.base = 20, .end = 21, .epoch = 3});
     EXPECT_EQ(told.violated(), "");
     told.append(1, {.base = 21, .end = 22, .epoch = 2});
-    EXPECT_EQ(told.violated(), "L3");
+    EXPECT_EQ(told.violated(), "log_epochs_increase");
 }
 
 TEST_F(LogCheckerTest, L3AnEpochThatIsNotedIsNoOlderThanTheRecords) {
@@ -76,7 +76,7 @@ TEST_F(LogCheckerTest, L3AnEpochThatIsNotedIsNoOlderThanTheRecords) {
     note(2);
     EXPECT_EQ(told.violated(), "");
     note(0);
-    EXPECT_EQ(told.violated(), "L3");
+    EXPECT_EQ(told.violated(), "log_epochs_increase");
 }
 
 TEST_F(LogCheckerTest, L5ACrashLosesNothing) {
@@ -85,7 +85,7 @@ TEST_F(LogCheckerTest, L5ACrashLosesNothing) {
     EXPECT_EQ(told.violated(), "");
     told.crash(1);
     told.load(1, {.log_end = 10});
-    EXPECT_EQ(told.violated(), "L5");
+    EXPECT_EQ(told.violated(), "recovery_keeps_prefix");
 }
 
 TEST_F(LogCheckerTest, L5PowerLossLosesNothingThatWasFlushed) {
@@ -97,13 +97,13 @@ TEST_F(LogCheckerTest, L5PowerLossLosesNothingThatWasFlushed) {
     told.flushed(1, 10, 20);
     told.lose_power(1);
     told.load(1, {.log_end = 10});
-    EXPECT_EQ(told.violated(), "L5");
+    EXPECT_EQ(told.violated(), "recovery_keeps_prefix");
 }
 
 TEST_F(LogCheckerTest, L5NothingComesBackThatWasNeverThere) {
     told.crash(2);
     told.load(2, {.log_end = 15});
-    EXPECT_EQ(told.violated(), "L5");
+    EXPECT_EQ(told.violated(), "recovery_keeps_prefix");
 }
 
 TEST_F(LogCheckerTest, L5OnlyATruncationThatIsNotFlushedIsUndone) {
@@ -115,7 +115,7 @@ TEST_F(LogCheckerTest, L5OnlyATruncationThatIsNotFlushedIsUndone) {
     told.truncation_flushed(2, 5);
     told.lose_power(2);
     told.load(2, {.log_end = 10});
-    EXPECT_EQ(told.violated(), "L5");
+    EXPECT_EQ(told.violated(), "recovery_keeps_prefix");
 }
 
 TEST_F(LogCheckerTest, L5ATruncationIsUndoneThoughTheLogStartWasAboveAllRecords) {
@@ -134,7 +134,7 @@ TEST_F(LogCheckerTest, L5ATruncationIsUndoneThoughTheLogStartWasAboveAllRecords)
     told.truncate(2, {.from = 10, .to = 5});
     told.lose_power(2);
     told.load(2, {.log_end = 11});
-    EXPECT_EQ(told.violated(), "L5");
+    EXPECT_EQ(told.violated(), "recovery_keeps_prefix");
 }
 
 TEST_F(LogCheckerTest, L5ACutInTheMiddleOfABatchTakesItWhole) {
@@ -146,7 +146,7 @@ TEST_F(LogCheckerTest, L5ACutInTheMiddleOfABatchTakesItWhole) {
     EXPECT_EQ(told.violated(), "");
     told.crash(1);
     told.load(1, {.log_end = 10});
-    EXPECT_EQ(told.violated(), "L5");
+    EXPECT_EQ(told.violated(), "recovery_keeps_prefix");
 }
 
 TEST_F(LogCheckerTest, L5ALogThatEndedInAGapMayFallBackToWhereTheGapBegins) {
@@ -162,7 +162,7 @@ TEST_F(LogCheckerTest, L5ALogThatEndedInAGapMayFallBackToWhereTheGapBegins) {
     told.flushed(1, 20, 22);
     told.lose_power(1);
     told.load(1, {.log_end = 20});
-    EXPECT_EQ(told.violated(), "L5") << "the gap is gone";
+    EXPECT_EQ(told.violated(), "recovery_keeps_prefix") << "the gap is gone";
 }
 
 TEST_F(LogCheckerTest, L5ACutOfACompactedPartMayLeaveNothing) {
@@ -193,7 +193,7 @@ TEST_F(LogCheckerTest, L5ARestartOfTheLogThatIsNotFlushedLeavesAnyEnd) {
     told.truncation_flushed(2, 100);
     told.crash(2);
     told.load(2, {.log_end = 5});
-    EXPECT_EQ(told.violated(), "L5");
+    EXPECT_EQ(told.violated(), "recovery_keeps_prefix");
 }
 
 TEST_F(LogCheckerTest, L5IsNotCheckedOfADiskThatRotsOrIsWiped) {
@@ -208,7 +208,7 @@ TEST_F(LogCheckerTest, L5IsNotCheckedOfADiskThatRotsOrIsWiped) {
 TEST_F(LogCheckerTest, L5ALogIsNotRecreatedWhileTheDiskIsThere) {
     told.crash(2);
     told.create(2);
-    EXPECT_EQ(told.violated(), "L5");
+    EXPECT_EQ(told.violated(), "recovery_keeps_prefix");
 }
 
 TEST_F(LogCheckerTest, L6ADuplicateIsOfABatchInTheLog) {
@@ -224,9 +224,9 @@ TEST_F(LogCheckerTest, L6ADuplicateIsOfABatchInTheLog) {
     refuse(10, 20);
     EXPECT_EQ(told.violated(), "");
     refuse(10, 15);
-    EXPECT_EQ(told.violated(), "L6");
+    EXPECT_EQ(told.violated(), "producer_state_matches_log");
     refuse(20, 25);
-    EXPECT_EQ(told.violated(), "L6 L6");
+    EXPECT_EQ(told.violated(), "producer_state_matches_log producer_state_matches_log");
 }
 
 TEST_F(LogCheckerTest, L7TheLogStartGoesUp) {
@@ -241,18 +241,19 @@ TEST_F(LogCheckerTest, L7TheLogStartGoesUp) {
     move(0, 10);
     EXPECT_EQ(told.violated(), "");
     move(10, 5);
-    EXPECT_EQ(told.violated(), "L7");
+    EXPECT_EQ(told.violated(), "retention_deletes_only_due");
 }
 
 TEST_F(LogCheckerTest, L8CompactionReplacesWholeSegmentsOfWhatIsCommitted) {
     told.tell(1, SegmentRolled{.broker = 1, .topic_id = Told::kTopicId, .base = 20});
     told.tell(1, cleaning(0, 20));
-    EXPECT_EQ(told.violated(), "L8") << "nothing is committed";
+    EXPECT_EQ(told.violated(), "only_committed_compacted") << "nothing is committed";
     told.high_watermark(1, 0, 20);
     told.tell(1, cleaning(0, 20));
-    EXPECT_EQ(told.violated(), "L8");
+    EXPECT_EQ(told.violated(), "only_committed_compacted");
     told.tell(1, cleaning(0, 10));
-    EXPECT_EQ(told.violated(), "L8 L8") << "a part of a segment";
+    EXPECT_EQ(told.violated(), "only_committed_compacted only_committed_compacted")
+        << "a part of a segment";
 }
 
 TEST_F(LogCheckerTest, L8OnlyTopicsThatAskForItAreCompacted) {
@@ -260,7 +261,7 @@ TEST_F(LogCheckerTest, L8OnlyTopicsThatAskForItAreCompacted) {
     told.tell(1, SegmentRolled{.broker = 1, .topic_id = Told::kTopicId, .base = 20});
     told.high_watermark(1, 0, 20);
     told.tell(1, cleaning(0, 20));
-    EXPECT_EQ(told.violated(), "L8");
+    EXPECT_EQ(told.violated(), "only_committed_compacted");
 }
 
 TEST_F(LogCheckerTest, R6AFollowerMayLackWhatItsLeaderHasCompacted) {
@@ -272,7 +273,7 @@ TEST_F(LogCheckerTest, R6AFollowerMayLackWhatItsLeaderHasCompacted) {
     EXPECT_EQ(told.violated(), "");
     told.append(1, {.base = 30, .end = 40, .epoch = 1});
     told.replicate(2, {.base = 30, .end = 40, .epoch = 1, .crc = 78});
-    EXPECT_EQ(told.violated(), "R6");
+    EXPECT_EQ(told.violated(), "logs_match");
 }
 
 TEST_F(LogCheckerTest, L10AnOffsetIsWrittenOnceInAnEpoch) {
@@ -281,7 +282,7 @@ TEST_F(LogCheckerTest, L10AnOffsetIsWrittenOnceInAnEpoch) {
     EXPECT_EQ(told.violated(), "");
     told.truncate(1, {.from = 20, .to = 10});
     told.append(1, {.base = 10, .end = 20, .epoch = 2, .crc = 78});
-    EXPECT_EQ(told.violated(), "L10");
+    EXPECT_EQ(told.violated(), "records_never_change");
 }
 
 TEST_F(LogCheckerTest, L10WhatAPowerLossTookMayBeWrittenAnew) {
@@ -306,15 +307,15 @@ TEST_F(LogCheckerTest, L10AControllerThatLostItsDiskMayRepeatEpochs) {
         told.wipe(3);
         create();
         told.append(3, {.base = 0, .end = 7, .epoch = 1, .crc = 99}, AppendedBy::kClient, log, log);
-        EXPECT_EQ(told.violated(), log == kMetadata ? "" : "L10");
+        EXPECT_EQ(told.violated(), log == kMetadata ? "" : "records_never_change");
     }
 }
 
 TEST_F(LogCheckerTest, R6AFollowerHasWhatTheLeaderWrote) {
     told.replicate(2, {.base = 10, .end = 20, .epoch = 1, .crc = 5});
-    EXPECT_EQ(told.violated(), "R6");
+    EXPECT_EQ(told.violated(), "logs_match");
     told.replicate(2, {.base = 20, .end = 30, .epoch = 1});
-    EXPECT_EQ(told.violated(), "R6 R6");
+    EXPECT_EQ(told.violated(), "logs_match logs_match");
 }
 
 TEST_F(LogCheckerTest, R6AFollowerHasTheSameBeforeANewEpoch) {
@@ -325,7 +326,7 @@ TEST_F(LogCheckerTest, R6AFollowerHasTheSameBeforeANewEpoch) {
     told.append(2, {.base = 10, .end = 20, .epoch = 3});
     told.append(2, {.base = 20, .end = 30, .epoch = 4});
     told.replicate(3, {.base = 20, .end = 30, .epoch = 4});
-    EXPECT_EQ(told.violated(), "R6");
+    EXPECT_EQ(told.violated(), "logs_match");
 }
 
 TEST_F(LogCheckerTest, R6AFollowerDoesNotBeginInTheMiddleOfAnEpoch) {
@@ -335,7 +336,7 @@ TEST_F(LogCheckerTest, R6AFollowerDoesNotBeginInTheMiddleOfAnEpoch) {
     told.append(1, {.base = 20, .end = 30, .epoch = 3});
     told.append(1, {.base = 30, .end = 40, .epoch = 3});
     told.replicate(3, {.base = 30, .end = 40, .epoch = 3});
-    EXPECT_EQ(told.violated(), "R6");
+    EXPECT_EQ(told.violated(), "logs_match");
 }
 
 TEST_F(LogCheckerTest, AViolationSaysWhatWasExpectedAndWhere) {
@@ -346,10 +347,11 @@ TEST_F(LogCheckerTest, AViolationSaysWhatWasExpectedAndWhere) {
     EXPECT_EQ(first->invariant, Invariant::kLogsMatch);
     EXPECT_EQ(first->witnesses.size(), 2u);
     EXPECT_EQ(first->seen_at, sim::EventId(told.trace().size()));
-    EXPECT_EQ(to_string(*first),
-              "R6 of orders-0 at 2: logs that agree at an offset and epoch agree below: expected "
-              "the leader's batch [10, 20) of epoch 1 with checksum 1010, observed [10, 20) with "
-              "checksum 5 (events 8, 10)");
+    EXPECT_EQ(
+        to_string(*first),
+        "logs_match of orders-0 at 2: logs that agree at an offset and epoch agree below: expected "
+        "the leader's batch [10, 20) of epoch 1 with checksum 1010, observed [10, 20) with "
+        "checksum 5 (events 8, 10)");
 }
 
 TEST(WhiteBox, CallsAtTheFirstViolation) {

@@ -198,11 +198,11 @@ TEST_F(LogDamageTest, a_log_may_be_created_again_in_another_directory_only_after
         told.append(1, {.base = 0, .end = 1, .epoch = 0});
     };
     create("/data-b/orders-0");
-    EXPECT_EQ(told.violated(), "L5");
+    EXPECT_EQ(told.violated(), "recovery_keeps_prefix");
     told.tell(1, model::LogDirectoryFailed{
                      .broker = 1, .path = "/data-b", .operation = "append", .error = "io"});
     create("/data/orders-0");
-    EXPECT_EQ(told.violated(), "L5") << "no second one";
+    EXPECT_EQ(told.violated(), "recovery_keeps_prefix") << "no second one";
 }
 
 }  // namespace

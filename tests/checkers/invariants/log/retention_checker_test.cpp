@@ -85,7 +85,7 @@ TEST_F(RetentionCheckerTest, segments_go_as_long_as_enough_stays) {
     EXPECT_EQ(told.violated(), "");
     EXPECT_EQ(to_string(deletions().at(0).limit), "retention.bytes");
     remove(10, 20, RetentionReason::kSize);
-    EXPECT_EQ(told.violated(), "L7");
+    EXPECT_EQ(told.violated(), "retention_deletes_only_due");
 }
 
 TEST_F(RetentionCheckerTest, a_truncation_drops_the_segment_that_begins_there) {
@@ -131,7 +131,7 @@ TEST_F(RetentionCheckerTest, rejects_deleting_a_segment_that_is_not_old_enough) 
     told.wait(sim::Duration::seconds(30));
     remove(0, 10, RetentionReason::kTime);
     move_start(0, 10);
-    EXPECT_EQ(told.violated(), "L7");
+    EXPECT_EQ(told.violated(), "retention_deletes_only_due");
     EXPECT_FALSE(deletions().at(0).is_due);
     EXPECT_EQ(deletions()[0].early_because, "");
 }
@@ -140,36 +140,37 @@ TEST_F(RetentionCheckerTest, a_clock_that_is_a_little_wrong_is_no_exemption) {
     told.wait(sim::Duration::seconds(30));
     terms->clock_ahead_ms = 10'000;
     remove(0, 10, RetentionReason::kTime);
-    EXPECT_EQ(told.violated(), "L7");
+    EXPECT_EQ(told.violated(), "retention_deletes_only_due");
 }
 
 TEST_F(RetentionCheckerTest, rejects_a_deletion_without_a_limit) {
     terms = RetentionTerms();
     remove(0, 10, RetentionReason::kTime);
-    EXPECT_EQ(told.violated(), "L7");
+    EXPECT_EQ(told.violated(), "retention_deletes_only_due");
     remove(10, 20, RetentionReason::kSize);
-    EXPECT_EQ(told.violated(), "L7 L7");
+    EXPECT_EQ(told.violated(), "retention_deletes_only_due retention_deletes_only_due");
 }
 
 TEST_F(RetentionCheckerTest, rejects_deleting_a_segment_that_is_not_committed) {
     told.high_watermark(1, 30, 5, HighWatermarkReason::kFollower);
     remove(0, 10, RetentionReason::kSize);
-    EXPECT_EQ(told.violated(), "L7");
+    EXPECT_EQ(told.violated(), "retention_deletes_only_due");
 }
 
 TEST_F(RetentionCheckerTest, rejects_deleting_a_segment_other_than_the_first) {
     remove(10, 20, RetentionReason::kSize);
-    EXPECT_EQ(told.violated(), "L7 L7") << "nor does it leave enough";
+    EXPECT_EQ(told.violated(), "retention_deletes_only_due retention_deletes_only_due")
+        << "nor does it leave enough";
 }
 
 TEST_F(RetentionCheckerTest, rejects_deleting_a_segment_above_the_log_start) {
     remove(0, 10, RetentionReason::kLogStart);
-    EXPECT_EQ(told.violated(), "L7");
+    EXPECT_EQ(told.violated(), "retention_deletes_only_due");
 }
 
 TEST_F(RetentionCheckerTest, rejects_a_log_start_that_moves_without_a_deletion) {
     move_start(0, 10);
-    EXPECT_EQ(told.violated(), "L7");
+    EXPECT_EQ(told.violated(), "retention_deletes_only_due");
     EXPECT_FALSE(deletions().at(0).is_due);
 }
 

@@ -250,7 +250,7 @@ TEST_F(ProducerCheckerTest, DiskCorruptionExemptsFromTheCheck) {
 TEST_F(ProducerCheckerTest, RejectsAWrongSequence) {
     append({.base = 0, .end = 5, .sequence = 0});
     say(5, {.epoch = 0, .last_sequence = 5});
-    EXPECT_EQ(told.violated(), "L6");
+    EXPECT_EQ(told.violated(), "producer_state_matches_log");
     const InvariantViolation* first = told.box().first_violation();
     ASSERT_NE(first, nullptr);
     EXPECT_EQ(first->about, "orders-0 at 1");
@@ -263,46 +263,47 @@ TEST_F(ProducerCheckerTest, RejectsAnEpochThatDidNotChange) {
     append_two();
     append({.base = 10, .end = 11, .sequence = 0, .epoch = 1});
     say(11, {.epoch = 0, .last_sequence = 0});
-    EXPECT_EQ(told.violated(), "L6");
+    EXPECT_EQ(told.violated(), "producer_state_matches_log");
 }
 
 TEST_F(ProducerCheckerTest, RejectsASequenceThatANewEpochKept) {
     append_two();
     mark(10, 4, 1);
     say(11, {.epoch = 1, .last_sequence = 9, .coordinator_epoch = 4});
-    EXPECT_EQ(told.violated(), "L6");
+    EXPECT_EQ(told.violated(), "producer_state_matches_log");
 }
 
 TEST_F(ProducerCheckerTest, RejectsATransactionThatIsNotOpenedOrNotClosed) {
     append({.base = 0, .end = 2, .sequence = 0, .transactional = true});
     say(2, {.epoch = 0, .last_sequence = 1});
-    EXPECT_EQ(told.violated(), "L6");
+    EXPECT_EQ(told.violated(), "producer_state_matches_log");
     append({.base = 2, .end = 3, .sequence = 2, .transactional = true});
     say(3, {.epoch = 0, .last_sequence = 2, .txn_first_offset = 2});
-    EXPECT_EQ(told.violated(), "L6") << "of what it says it is held to the rest";
+    EXPECT_EQ(told.violated(), "producer_state_matches_log")
+        << "of what it says it is held to the rest";
     mark(3, 1);
     say(4, {.epoch = 0, .last_sequence = 2, .coordinator_epoch = 1, .txn_first_offset = 2});
-    EXPECT_EQ(told.violated(), "L6 L6");
+    EXPECT_EQ(told.violated(), "producer_state_matches_log producer_state_matches_log");
 }
 
 TEST_F(ProducerCheckerTest, RejectsACoordinatorEpochThatIsNotTheMarkers) {
     mark(0, 4);
     say(1, {.epoch = 0, .coordinator_epoch = 3});
-    EXPECT_EQ(told.violated(), "L6");
+    EXPECT_EQ(told.violated(), "producer_state_matches_log");
 }
 
 TEST_F(ProducerCheckerTest, RejectsAStateThatATruncationDidNotReset) {
     append_two();
     truncate(10, 5);
     say_all(5, {.epoch = 0, .last_sequence = 9});
-    EXPECT_EQ(told.violated(), "L6");
+    EXPECT_EQ(told.violated(), "producer_state_matches_log");
 }
 
 TEST_F(ProducerCheckerTest, RejectsAProducerThatATruncationForgot) {
     append_two();
     truncate(10, 5);
     go_on(5);
-    EXPECT_EQ(told.violated(), "L6");
+    EXPECT_EQ(told.violated(), "producer_state_matches_log");
 }
 
 TEST_F(ProducerCheckerTest, RejectsAProducerThatALoadForgot) {
@@ -311,7 +312,7 @@ TEST_F(ProducerCheckerTest, RejectsAProducerThatALoadForgot) {
     told.crash(1);
     told.load(1, {.log_end = 10, .log_start = 5, .high_watermark = 5});
     told.tell(1, LogClosed{.broker = 1, .topic_id = Told::kTopicId, .log_end = 10});
-    EXPECT_EQ(told.violated(), "L6");
+    EXPECT_EQ(told.violated(), "producer_state_matches_log");
 }
 
 TEST_F(ProducerCheckerTest, RejectsAProducerThatCompactionForgot) {
@@ -319,7 +320,7 @@ TEST_F(ProducerCheckerTest, RejectsAProducerThatCompactionForgot) {
     go_on(10);
     truncate(11, 10);
     go_on(10);
-    EXPECT_EQ(told.violated(), "L6");
+    EXPECT_EQ(told.violated(), "producer_state_matches_log");
 }
 
 TEST_F(ProducerCheckerTest, RejectsAProducerThatALoadMadeUp) {
@@ -327,14 +328,14 @@ TEST_F(ProducerCheckerTest, RejectsAProducerThatALoadMadeUp) {
     told.crash(1);
     told.load(1, {.log_end = 5});
     say_all(5, {.epoch = 0, .last_sequence = 4}, 8);
-    EXPECT_EQ(told.violated(), "L6");
+    EXPECT_EQ(told.violated(), "producer_state_matches_log");
 }
 
 TEST_F(ProducerCheckerTest, RejectsAStateThatARestartKept) {
     append_two();
     told.tell(1, LogRestarted{.broker = 1, .topic_id = Told::kTopicId, .from = 10, .at = 20});
     say_all(20, {.epoch = 0, .last_sequence = 9});
-    EXPECT_EQ(told.violated(), "L6");
+    EXPECT_EQ(told.violated(), "producer_state_matches_log");
 }
 
 TEST_F(ProducerCheckerTest, WhatADurableTruncationCutDoesNotComeBack) {
@@ -345,14 +346,14 @@ TEST_F(ProducerCheckerTest, WhatADurableTruncationCutDoesNotComeBack) {
     told.lose_power(1);
     told.load(1, {.log_end = 5});
     say_all(5, {.epoch = 0, .last_sequence = 9});
-    EXPECT_EQ(told.violated(), "L6");
+    EXPECT_EQ(told.violated(), "producer_state_matches_log");
 }
 
 TEST_F(ProducerCheckerTest, RejectsTheExpiryOfAProducerWithAnOpenTransaction) {
     append({.base = 0, .end = 2, .sequence = 0, .transactional = true});
     say(2, {.epoch = 0, .last_sequence = 1, .txn_first_offset = 0});
     expire();
-    EXPECT_EQ(told.violated(), "L6");
+    EXPECT_EQ(told.violated(), "producer_state_matches_log");
 }
 
 TEST_F(ProducerCheckerTest, RejectsAStateOfAProducerThatExpiredAndBeganAnew) {
@@ -362,7 +363,7 @@ TEST_F(ProducerCheckerTest, RejectsAStateOfAProducerThatExpiredAndBeganAnew) {
     expire();
     append({.base = 2, .end = 3, .sequence = 0});
     say(3, {.epoch = 0, .last_sequence = 0, .coordinator_epoch = 4});
-    EXPECT_EQ(told.violated(), "L6");
+    EXPECT_EQ(told.violated(), "producer_state_matches_log");
 }
 
 }  // namespace

@@ -36,7 +36,7 @@ TEST_F(DirectoryCheckerTest, R19AReplicaInAFailedDirectoryFollowsNobody) {
     fail("/a");
     told.wait(sim::Duration::milliseconds(1));
     follow();
-    EXPECT_EQ(told.violated(), "R19");
+    EXPECT_EQ(told.violated(), "failed_directory_is_offline");
 }
 
 TEST_F(DirectoryCheckerTest, R19AnOperationInFlightMayEndAfterItsDirectoryFailed) {

@@ -103,24 +103,24 @@ TEST_F(ReplicationCheckerTest, R1AnEpochHasOneLeader) {
     lead(2, 2);
     EXPECT_EQ(told.violated(), "");
     lead(3, 2);
-    EXPECT_EQ(told.violated(), "R1");
+    EXPECT_EQ(told.violated(), "one_leader_per_epoch");
 }
 
 TEST_F(ReplicationCheckerTest, R1AllFollowersOfAnEpochFollowTheSameLeader) {
     lead(2, 2);
     follow(1, 3, 2);
-    EXPECT_EQ(told.violated(), "R1");
+    EXPECT_EQ(told.violated(), "one_leader_per_epoch");
 }
 
 TEST_F(ReplicationCheckerTest, R1OnlyTheLeaderAppends) {
     told.append(2, {.base = 10, .end = 11, .epoch = 1});
-    EXPECT_EQ(told.violated(), "R1");
+    EXPECT_EQ(told.violated(), "one_leader_per_epoch");
 }
 
 TEST_F(ReplicationCheckerTest, R2ABrokersEpochNeverGoesDownInOneIncarnation) {
     follow(3, 2, 4);
     follow(3, 1, 1);
-    EXPECT_EQ(told.violated(), "R2");
+    EXPECT_EQ(told.violated(), "partition_epochs_increase");
 }
 
 TEST_F(ReplicationCheckerTest, R2ABrokerMayBeginAnewWithAnOlderEpoch) {
@@ -142,14 +142,14 @@ TEST_F(ReplicationCheckerTest, R22ALeaderHasTheConfiguredMinIsrOrOneThatItHad) {
     lead(1, 2, {1, 2, 3}, 2);
     EXPECT_EQ(told.violated(), "");
     lead(1, 3, {1, 2, 3}, 1);
-    EXPECT_EQ(told.violated(), "R22");
+    EXPECT_EQ(told.violated(), "min_isr_as_configured");
 }
 
 TEST_F(ReplicationCheckerTest, R5TheLeaderBelievesNoFollowerToHaveMore) {
     fetched(2, 10);
     EXPECT_EQ(told.violated(), "");
     fetched(2, 11);
-    EXPECT_EQ(told.violated(), "R5");
+    EXPECT_EQ(told.violated(), "follower_has_fetched");
 }
 
 TEST_F(ReplicationCheckerTest, R5IsNotCheckedOfAFetchFromBeforeALoss) {
@@ -165,7 +165,7 @@ TEST_F(ReplicationCheckerTest, R7AReplicaThatJoinsTheIsrHasAllThatIsCommitted) {
     told.truncate(3, {.from = 10, .to = 5});
     EXPECT_EQ(told.violated(), "");
     isr(1, {1, 2, 3});
-    EXPECT_EQ(told.violated(), "R7");
+    EXPECT_EQ(told.violated(), "isr_has_committed");
 }
 
 TEST_F(ReplicationCheckerTest, R7AnIsrMemberHasTheSameRecords) {
@@ -176,7 +176,7 @@ TEST_F(ReplicationCheckerTest, R7AnIsrMemberHasTheSameRecords) {
     told.replicate(2, {.base = 10, .end = 12, .epoch = 1});
     propose(3, 12, 10);
     told.high_watermark(1, 10, 12);
-    EXPECT_EQ(told.violated(), "L3 R7");
+    EXPECT_EQ(told.violated(), "log_epochs_increase isr_has_committed");
 }
 
 /// Broker 3 led epoch 2, and has an uncommitted record of it at 10. Then broker 1 led epoch 3, and
@@ -223,7 +223,7 @@ TEST_F(UncommittedRecordTest, R7AFollowerMustDropItWhereTheLeadersLogWasNotCompa
     told.replicate(4, {.base = 0, .end = 10, .epoch = 1});
     told.replicate(4, {.base = 10, .end = 20, .epoch = 3});
     follow_copy();
-    EXPECT_EQ(told.violated(), "R7");
+    EXPECT_EQ(told.violated(), "isr_has_committed");
 }
 
 TEST_F(ReplicationCheckerTest, R8ANewLeaderHasAllThatIsCommitted) {
@@ -231,7 +231,7 @@ TEST_F(ReplicationCheckerTest, R8ANewLeaderHasAllThatIsCommitted) {
     told.truncate(3, {.from = 10, .to = 5});
     isr(1, {1, 2, 3});
     lead(3, 2);
-    EXPECT_EQ(told.violated(), "R7 R8");
+    EXPECT_EQ(told.violated(), "isr_has_committed new_leader_has_committed");
 }
 
 TEST_F(ReplicationCheckerTest, R8ARecordThatAllReplicasLostIsALegalLoss) {
@@ -248,7 +248,7 @@ TEST_F(ReplicationCheckerTest, R8ARecordThatOnlyOneReplicaLostIsAnIllegalLoss) {
     told.lose_power(2);
     told.load(2, {.log_end = 0});
     lead(2, 2);
-    EXPECT_EQ(told.violated(), "R8");
+    EXPECT_EQ(told.violated(), "new_leader_has_committed");
 }
 
 TEST_F(ReplicationCheckerTest, R8AReplicaThatLostNothingMayLead) {
@@ -272,25 +272,26 @@ TEST_F(ReplicationCheckerTest, R9SomeoneHasWhatIsCommitted) {
     EXPECT_EQ(told.violated(), "");
     isr(1, {2, 3, 1});
     told.truncate(1, {.from = 10, .to = 5});
-    EXPECT_EQ(told.violated(), "R7 R7 R9 R12");
+    EXPECT_EQ(told.violated(),
+              "isr_has_committed isr_has_committed some_replica_has_committed isr_keeps_committed");
 }
 
 TEST_F(ReplicationCheckerTest, R10TheHighWatermarkCoversWhatAllInSyncHave) {
     told.append(1, {.base = 10, .end = 12, .epoch = 1});
     told.replicate(2, {.base = 10, .end = 12, .epoch = 1});
     told.high_watermark(1, 10, 12);
-    EXPECT_EQ(told.violated(), "R10");
+    EXPECT_EQ(told.violated(), "isr_reaches_high_watermark");
 }
 
 TEST_F(ReplicationCheckerTest, R10ARetryIsNotAcknowledgedIfAReplicaLostItWithoutAFault) {
     told.truncate(2, {.from = 10, .to = 5});
     acknowledge(1, {.first = 0, .last = 9, .high_watermark = 10});
-    EXPECT_EQ(told.violated(), "R12 R10");
+    EXPECT_EQ(told.violated(), "isr_keeps_committed isr_reaches_high_watermark");
 }
 
 TEST_F(ReplicationCheckerTest, R10ALeadersHighWatermarkNeverGoesDown) {
     told.high_watermark(1, 10, 9);
-    EXPECT_EQ(told.violated(), "R10");
+    EXPECT_EQ(told.violated(), "isr_reaches_high_watermark");
 }
 
 TEST_F(ReplicationCheckerTest, R10NoFollowersHighWatermarkIsBeyondAllLeaders) {
@@ -300,14 +301,14 @@ TEST_F(ReplicationCheckerTest, R10NoFollowersHighWatermarkIsBeyondAllLeaders) {
     told.append(1, {.base = 10, .end = 12, .epoch = 1});
     told.replicate(2, {.base = 10, .end = 12, .epoch = 1});
     told.high_watermark(2, 10, 11, HighWatermarkReason::kFollower);
-    EXPECT_EQ(told.violated(), "R10");
+    EXPECT_EQ(told.violated(), "isr_reaches_high_watermark");
 }
 
 TEST_F(ReplicationCheckerTest, R11WhatIsCommittedStays) {
     isr(1, {1, 2});
     told.truncate(3, {.from = 10, .to = 5});
     told.append(3, {.base = 5, .end = 12, .epoch = 1, .crc = 9}, AppendedBy::kRaftLeader);
-    EXPECT_EQ(told.violated(), "L10");  // The same offsets twice in an epoch.
+    EXPECT_EQ(told.violated(), "records_never_change");  // The same offsets twice in an epoch.
 }
 
 TEST_F(ReplicationCheckerTest, R11ANewLeaderHasNoOtherRecord) {
@@ -316,7 +317,7 @@ TEST_F(ReplicationCheckerTest, R11ANewLeaderHasNoOtherRecord) {
     told.append(3, {.base = 5, .end = 12, .epoch = 2});
     isr(1, {1, 2, 3});
     lead(3, 3);
-    EXPECT_EQ(told.violated(), "R7 R11");
+    EXPECT_EQ(told.violated(), "isr_has_committed committed_never_changes");
 }
 
 TEST_F(ReplicationCheckerTest, R12AnIsrMemberDropsNothingCommitted) {
@@ -325,16 +326,16 @@ TEST_F(ReplicationCheckerTest, R12AnIsrMemberDropsNothingCommitted) {
     told.truncate(2, {.from = 12, .to = 10});
     EXPECT_EQ(told.violated(), "");
     told.truncate(2, {.from = 10, .to = 9});
-    EXPECT_EQ(told.violated(), "R12");
+    EXPECT_EQ(told.violated(), "isr_keeps_committed");
 }
 
 TEST_F(ReplicationCheckerTest, R13AcksAllIsAnsweredWhenItIsCommittedByEnough) {
     acknowledge(1, {.first = 0, .last = 9, .high_watermark = 10});
     EXPECT_EQ(told.violated(), "");
     acknowledge(1, {.first = 0, .last = 9, .high_watermark = 9});
-    EXPECT_EQ(told.violated(), "R13");
+    EXPECT_EQ(told.violated(), "acks_all_waits_for_isr");
     acknowledge(1, {.first = 0, .last = 9, .high_watermark = 10, .in_sync = 1, .min_isr = 2});
-    EXPECT_EQ(told.violated(), "R13 R13");
+    EXPECT_EQ(told.violated(), "acks_all_waits_for_isr acks_all_waits_for_isr");
 }
 
 TEST_F(ReplicationCheckerTest, R13AnOldLeaderAcknowledgesNothingThatTheNewOneLacks) {
@@ -343,7 +344,7 @@ TEST_F(ReplicationCheckerTest, R13AnOldLeaderAcknowledgesNothingThatTheNewOneLac
     EXPECT_EQ(told.violated(), "");
     told.append(1, {.base = 10, .end = 11, .epoch = 1});
     acknowledge(1, {.first = 10, .last = 10, .high_watermark = 11});
-    EXPECT_EQ(told.violated(), "R13");
+    EXPECT_EQ(told.violated(), "acks_all_waits_for_isr");
 }
 
 /// The replica of the latest leader was moved away, and came back empty.
@@ -355,7 +356,7 @@ TEST_F(ReplicationCheckerTest, R13AnOldLeaderMayAnswerARetryOfCommittedRecords) 
     EXPECT_EQ(told.violated(), violated);
     told.append(1, {.base = 10, .end = 11, .epoch = 1});
     acknowledge(1, {.first = 9, .last = 10, .high_watermark = 11});
-    EXPECT_EQ(told.violated(), violated + " R13");
+    EXPECT_EQ(told.violated(), violated + " acks_all_waits_for_isr");
 }
 
 TEST_F(ReplicationCheckerTest, R13NothingIsWrittenWhenTooFewAreInSync) {
@@ -371,14 +372,14 @@ TEST_F(ReplicationCheckerTest, R13NothingIsWrittenWhenTooFewAreInSync) {
     EXPECT_EQ(told.violated(), "");
     fact.first_offset = Offset(10);
     told.tell(1, fact);
-    EXPECT_EQ(told.violated(), "R13");
+    EXPECT_EQ(told.violated(), "acks_all_waits_for_isr");
 }
 
 TEST_F(ReplicationCheckerTest, R14NothingIsCommittedWithTooFewInSync) {
     lead(1, 2, {1}, 2);
     told.append(1, {.base = 10, .end = 11, .epoch = 2});
     told.high_watermark(1, 10, 11);
-    EXPECT_EQ(told.violated(), "R14");
+    EXPECT_EQ(told.violated(), "no_commit_below_min_isr");
 }
 
 TEST_F(ReplicationCheckerTest, R14HowManyMustBeInSyncMayChange) {
@@ -399,7 +400,7 @@ TEST_F(ReplicationCheckerTest, R14HowManyMustBeInSyncMayChange) {
     EXPECT_EQ(told.violated(), "");
     change_min_isr(1, 2, 2);
     told.high_watermark(1, 11, 12);
-    EXPECT_EQ(told.violated(), "R14");
+    EXPECT_EQ(told.violated(), "no_commit_below_min_isr");
 }
 
 TEST_F(ReplicationCheckerTest, R17AFollowerServesWhatIsCommitted) {
@@ -415,16 +416,16 @@ TEST_F(ReplicationCheckerTest, R17AFollowerServesWhatIsCommitted) {
     serve(10, 10);
     EXPECT_EQ(told.violated(), "");
     serve(5, 4);
-    EXPECT_EQ(told.violated(), "R17");
+    EXPECT_EQ(told.violated(), "follower_serves_committed");
     serve(11, 11);  // What no leader ever committed.
-    EXPECT_EQ(told.violated(), "R17 R17");
+    EXPECT_EQ(told.violated(), "follower_serves_committed follower_serves_committed");
 }
 
 TEST_F(ReplicationCheckerTest, R15AReplicaThatJoinsTheIsrHasReachedTheHighWatermark) {
     propose(3, 10, 10);
     EXPECT_EQ(told.violated(), "");
     propose(3, 9, 10);
-    EXPECT_EQ(told.violated(), "R15");
+    EXPECT_EQ(told.violated(), "joins_isr_when_caught_up");
 }
 
 TEST_F(ReplicationCheckerTest, R16AFollowerFetchesFromOneAtATime) {
@@ -444,7 +445,7 @@ TEST_F(ReplicationCheckerTest, R16AFollowerFetchesFromOneAtATime) {
     start(2);
     EXPECT_EQ(told.violated(), "");
     start(1);
-    EXPECT_EQ(told.violated(), "R16");
+    EXPECT_EQ(told.violated(), "follows_committed_metadata");
 }
 
 TEST_F(ReplicationCheckerTest, ATopicOfTheSameNameRecreatedIsAnother) {

@@ -30,11 +30,12 @@ protected:
     std::string after(sim::Duration duration) {
         told.wait(duration);
         receive("Metadata", 3);
-        std::string ids;
-        for (const std::string id : {"R20", "K19", "G11", "T13"}) {
-            if (told.violated().find(id) != std::string::npos) ids += id;
+        std::string names;
+        for (const std::string name : {"lagging_follower_removed", "silent_broker_fenced",
+                                       "silent_member_removed", "expired_transaction_aborted"}) {
+            if (told.violated().find(name) != std::string::npos) names += name;
         }
-        return ids;
+        return names;
     }
     void fail_write(const char* partition, std::optional<Offset> offset = std::nullopt) {
         told.tell(1,
@@ -91,7 +92,7 @@ protected:
 
 TEST_F(LaggingFollower, has_to_leave_after_one_and_a_half_timeouts) {
     EXPECT_EQ(after(3200_ms), "");
-    EXPECT_EQ(after(100_ms), "R20");
+    EXPECT_EQ(after(100_ms), "lagging_follower_removed");
 }
 
 TEST_F(LaggingFollower, stays_if_it_has_all_records) {
@@ -102,7 +103,7 @@ TEST_F(LaggingFollower, stays_if_it_has_all_records) {
 TEST_F(LaggingFollower, has_to_leave_if_it_fetches_but_never_catches_up) {
     told.wait(2_s);
     fetch(1);
-    EXPECT_EQ(after(2_s), "R20");
+    EXPECT_EQ(after(2_s), "lagging_follower_removed");
 }
 
 TEST_F(LaggingFollower, stays_if_it_reaches_earlier_log_ends_in_time) {
@@ -132,7 +133,7 @@ TEST_F(LaggingFollower, a_pause_gives_the_leader_one_more_interval) {
     told.wait(10_s);
     told.tell(1, sim::ProcessResumed{});
     EXPECT_EQ(after(1200_ms), "");
-    EXPECT_EQ(after(100_ms), "R20");
+    EXPECT_EQ(after(100_ms), "lagging_follower_removed");
 }
 
 TEST_F(LaggingFollower, a_delayed_check_counts_until_it_continues) {
@@ -140,26 +141,26 @@ TEST_F(LaggingFollower, a_delayed_check_counts_until_it_continues) {
     EXPECT_EQ(after(10_s), "");
     told.tell(1, WorkResumed{DelayPoint::kIsrShrink, ""});
     EXPECT_EQ(after(1200_ms), "");
-    EXPECT_EQ(after(100_ms), "R20");
+    EXPECT_EQ(after(100_ms), "lagging_follower_removed");
 }
 
 TEST_F(LaggingFollower, a_delay_at_another_point_or_node_gives_no_time) {
     told.tell(1, WorkDelayed{DelayPoint::kRequestQueue, "", 60_s});
     told.tell(4, WorkDelayed{DelayPoint::kIsrShrink, "", 60_s});
-    EXPECT_EQ(after(3300_ms), "R20");
+    EXPECT_EQ(after(3300_ms), "lagging_follower_removed");
 }
 
 TEST_F(LaggingFollower, a_clock_that_is_set_back_lengthens_the_timeout) {
     told.world(sim::WallClockJumped{.host = Told::host(1), .by = 0_s - 5_s});
     told.world(sim::WallClockJumped{.host = Told::host(2), .by = 0_s - 50_s});
     EXPECT_EQ(after(8_s), "");
-    EXPECT_EQ(after(1_s), "R20");
+    EXPECT_EQ(after(1_s), "lagging_follower_removed");
 }
 
 TEST_F(LaggingFollower, a_slow_clock_lengthens_the_timeout) {
     told.world(sim::WallDriftChanged{.host = Told::host(1), .parts_per_billion = -500'000'000});
     EXPECT_EQ(after(6_s), "");
-    EXPECT_EQ(after(1_s), "R20");
+    EXPECT_EQ(after(1_s), "lagging_follower_removed");
 }
 
 TEST_F(LaggingFollower, a_leader_with_a_slow_disk_may_be_late) {
@@ -197,7 +198,7 @@ protected:
 TEST_F(SilentBroker, has_to_be_fenced_whatever_other_brokers_send) {
     EXPECT_EQ(after(2400_ms), "");
     receive("BrokerHeartbeat", 3);
-    EXPECT_EQ(after(200_ms), "K19");
+    EXPECT_EQ(after(200_ms), "silent_broker_fenced");
 }
 
 TEST_F(SilentBroker, a_heartbeat_renews_its_session) {
@@ -210,7 +211,7 @@ TEST_F(SilentBroker, a_heartbeat_that_has_waited_renews_its_session_later) {
     receive("BrokerHeartbeat", 2);
     told.tell(1, WorkDelayed{DelayPoint::kRequestQueue, "", 3_s});
     EXPECT_EQ(after(5400_ms), "");
-    EXPECT_EQ(after(200_ms), "K19");
+    EXPECT_EQ(after(200_ms), "silent_broker_fenced");
 }
 
 TEST_F(SilentBroker, the_decision_need_not_be_committed) {
@@ -248,7 +249,7 @@ TEST_F(SilentMember, has_to_be_removed_whatever_other_members_send) {
     enter("classic", "Stable");
     EXPECT_EQ(after(2200_ms), "");
     receive("Heartbeat", 3);
-    EXPECT_EQ(after(100_ms), "G11");
+    EXPECT_EQ(after(100_ms), "silent_member_removed");
 }
 
 TEST_F(SilentMember, a_commit_renews_its_session) {
@@ -279,7 +280,7 @@ TEST_F(SilentMember, stays_while_the_coordinator_cannot_write) {
     told.wait(2_s);
     fail_write("__consumer_offsets-0");
     EXPECT_EQ(after(700_ms), "");
-    EXPECT_EQ(after(100_ms), "G11");
+    EXPECT_EQ(after(100_ms), "silent_member_removed");
 }
 
 // --- T13.
@@ -321,7 +322,7 @@ TEST_F(OpenTransaction, has_to_be_aborted_although_it_grows) {
     change("Ongoing", "Ongoing", 1);
     commit_write(1);
     EXPECT_EQ(after(2200_ms), "");
-    EXPECT_EQ(after(100_ms), "T13");
+    EXPECT_EQ(after(100_ms), "expired_transaction_aborted");
 }
 
 TEST_F(OpenTransaction, the_abort_need_not_be_committed) {
@@ -340,7 +341,7 @@ TEST_F(OpenTransaction, stays_while_the_coordinator_cannot_write) {
     told.wait(3_s);
     fail_write(kPartition);
     EXPECT_EQ(after(1200_ms), "");
-    EXPECT_EQ(after(100_ms), "T13");
+    EXPECT_EQ(after(100_ms), "expired_transaction_aborted");
 }
 
 TEST_F(OpenTransaction, is_left_to_the_next_coordinator) {

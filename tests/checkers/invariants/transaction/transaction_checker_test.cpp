@@ -117,13 +117,13 @@ TEST_F(TransactionCheckerTest, rejects_a_commit_that_becomes_an_abort) {
     state({"Empty", "Ongoing", 0});
     state({"Ongoing", "PrepareCommit", 1});
     state({"PrepareCommit", "CompleteAbort", 1, ""});
-    EXPECT_EQ(violated(), "T1");
+    EXPECT_EQ(violated(), "valid_transaction_states");
 }
 
 TEST_F(TransactionCheckerTest, rejects_two_transactional_ids_with_one_producer_id) {
     begin();
     state({.from = "", .to = "Empty", .epoch = 0, .partitions = "", .id = "other"});
-    EXPECT_EQ(violated(), "T3");
+    EXPECT_EQ(violated(), "unique_producer_id");
 }
 
 TEST_F(TransactionCheckerTest, rejects_markers_before_the_decision_is_committed) {
@@ -132,7 +132,7 @@ TEST_F(TransactionCheckerTest, rejects_markers_before_the_decision_is_committed)
     append(0);
     write({"Ongoing", "PrepareCommit", 1});
     send_markers(true, 1);
-    EXPECT_EQ(violated(), "T4");
+    EXPECT_EQ(violated(), "markers_follow_decision");
 }
 
 TEST_F(TransactionCheckerTest, rejects_a_marker_without_a_decision) {
@@ -140,7 +140,7 @@ TEST_F(TransactionCheckerTest, rejects_a_marker_without_a_decision) {
     state({"Empty", "Ongoing", 0});
     append(0);
     append_marker(true, 1);
-    EXPECT_EQ(violated(), "T4");
+    EXPECT_EQ(violated(), "markers_follow_decision");
 }
 
 TEST_F(TransactionCheckerTest, rejects_a_transaction_that_is_complete_without_its_marker) {
@@ -149,7 +149,7 @@ TEST_F(TransactionCheckerTest, rejects_a_transaction_that_is_complete_without_it
     append(0);
     state({"Ongoing", "PrepareCommit", 1});
     state({"PrepareCommit", "CompleteCommit", 1, ""});
-    EXPECT_EQ(violated(), "T4");
+    EXPECT_EQ(violated(), "markers_follow_decision");
 }
 
 /// The coordinator has decided to commit a record at offset 0, and sends its marker twice.
@@ -195,7 +195,7 @@ TEST_F(RepeatedMarker, completes_a_transaction_when_the_first_one_is_committed) 
 
 TEST_F(RepeatedMarker, does_not_complete_a_transaction_while_neither_is_committed) {
     state({"PrepareCommit", "CompleteCommit", 1, ""});
-    EXPECT_EQ(violated(), "T4");
+    EXPECT_EQ(violated(), "markers_follow_decision");
 }
 
 /// The topic "orders" was deleted, and has the id Told::kTopicId now.
@@ -233,7 +233,7 @@ TEST_F(MarkerInNewTopic, completes_a_transaction) {
 TEST_F(MarkerInNewTopic, is_needed_if_the_coordinator_had_the_topic_before_the_decision) {
     append(0);
     decide();
-    EXPECT_EQ(complete(), "T4");
+    EXPECT_EQ(complete(), "markers_follow_decision");
 }
 
 TEST_F(MarkerInNewTopic, may_be_missing_if_the_coordinator_got_the_topic_after_the_decision) {
@@ -255,7 +255,7 @@ TEST_F(TransactionCheckerTest, rejects_a_marker_against_the_decision) {
     append(0);
     state({"Ongoing", "PrepareCommit", 1});
     append_marker(false, 1);
-    EXPECT_EQ(violated(), "T5");
+    EXPECT_EQ(violated(), "markers_agree");
 }
 
 TEST_F(TransactionCheckerTest, rejects_a_last_stable_offset_behind_the_begin_of_a_transaction) {
@@ -263,7 +263,7 @@ TEST_F(TransactionCheckerTest, rejects_a_last_stable_offset_behind_the_begin_of_
     state({"Empty", "Ongoing", 0});
     append(0);
     stable(1);
-    EXPECT_EQ(violated(), "T8");
+    EXPECT_EQ(violated(), "valid_last_stable_offset");
 }
 
 TEST_F(TransactionCheckerTest, a_truncation_into_a_later_batch_leaves_a_transaction_open) {
@@ -273,14 +273,14 @@ TEST_F(TransactionCheckerTest, a_truncation_into_a_later_batch_leaves_a_transact
     append(0, 2);
     told.truncate(1, {.from = 3, .to = 2});
     stable(1);
-    EXPECT_EQ(violated(), "T8");
+    EXPECT_EQ(violated(), "valid_last_stable_offset");
 }
 
 TEST_F(TransactionCheckerTest, rejects_an_epoch_that_goes_down) {
     begin();
     state({"Empty", "Empty", 3, ""});
     state({"Empty", "Ongoing", 2});
-    EXPECT_EQ(violated(), "T9");
+    EXPECT_EQ(violated(), "producer_epochs_increase");
 }
 
 TEST_F(TransactionCheckerTest, accepts_a_timeout_only_if_it_raises_the_epoch) {
@@ -291,7 +291,7 @@ TEST_F(TransactionCheckerTest, accepts_a_timeout_only_if_it_raises_the_epoch) {
     state({"CompleteAbort", "Ongoing", 1});
     EXPECT_EQ(violated(), "");
     state({"Ongoing", "PrepareAbort", 1, "orders-0", "pay", kTransactionTimeoutReason});
-    EXPECT_EQ(violated(), "T9");
+    EXPECT_EQ(violated(), "producer_epochs_increase");
 }
 
 TEST_F(TransactionCheckerTest, rejects_a_reset_into_an_open_transaction_with_read_committed) {
@@ -316,7 +316,7 @@ TEST_F(TransactionCheckerTest, rejects_a_reset_into_an_open_transaction_with_rea
     reset(3, 0);
     EXPECT_EQ(violated(), "");
     reset(3, 1);
-    EXPECT_EQ(violated(), "T8");
+    EXPECT_EQ(violated(), "valid_last_stable_offset");
 }
 
 TEST_F(TransactionCheckerTest, a_coordinator_ignores_only_the_epoch_that_it_could_not_commit) {
@@ -329,7 +329,7 @@ TEST_F(TransactionCheckerTest, a_coordinator_ignores_only_the_epoch_that_it_coul
     write({"Empty", "Empty", 3, ""});
     time_out(4);
     state({"Empty", "Ongoing", 1});
-    EXPECT_EQ(violated(), "T9");
+    EXPECT_EQ(violated(), "producer_epochs_increase");
 }
 
 TEST_F(TransactionCheckerTest, a_log_that_lost_a_marker_may_go_on_with_a_deleted_transaction) {
@@ -344,7 +344,7 @@ TEST_F(TransactionCheckerTest, a_log_that_lost_a_marker_may_go_on_with_a_deleted
     EXPECT_EQ(violated(), "");
     append_marker(false, 1);
     append(1);
-    EXPECT_EQ(violated(), "T10") << "this one opens a transaction";
+    EXPECT_EQ(violated(), "open_transaction_is_known") << "this one opens a transaction";
 }
 
 TEST_F(TransactionCheckerTest, a_log_that_began_anew_cannot_go_on_with_a_deleted_transaction) {
@@ -352,7 +352,7 @@ TEST_F(TransactionCheckerTest, a_log_that_began_anew_cannot_go_on_with_a_deleted
     lose_from(1);
     told.restart(1, 1, 1);
     append(0);
-    EXPECT_EQ(violated(), "T10");
+    EXPECT_EQ(violated(), "open_transaction_is_known");
 }
 
 /// The coordinator of epoch 1 loads the decision at offset 2.
@@ -401,7 +401,7 @@ TEST_F(DecisionOfEarlierCoordinator, must_not_be_forgotten_if_it_was_committed) 
 TEST_F(TransactionCheckerTest, rejects_a_late_record_that_opens_an_unknown_transaction) {
     begin_and_abort();
     append(1);
-    EXPECT_EQ(violated(), "T10");
+    EXPECT_EQ(violated(), "open_transaction_is_known");
 }
 
 TEST_F(TransactionCheckerTest, rejects_a_marker_with_the_epoch_of_the_records) {
@@ -410,7 +410,7 @@ TEST_F(TransactionCheckerTest, rejects_a_marker_with_the_epoch_of_the_records) {
     append(1);
     state({"Ongoing", "PrepareCommit", 1});
     append_marker(true, 1);
-    EXPECT_EQ(violated(), "T11");
+    EXPECT_EQ(violated(), "marker_has_later_epoch");
 }
 
 // --- Producers.
@@ -422,7 +422,7 @@ TEST_F(TransactionCheckerTest, rejects_two_producers_with_one_epoch) {
                                              .producer_epoch = 0,
                                              .reason = "test"});
     }
-    EXPECT_EQ(violated(), "P5");
+    EXPECT_EQ(violated(), "unique_producer_epoch");
 }
 
 TEST_F(TransactionCheckerTest, a_coordinator_that_cannot_commit_repeats_its_abort_many_times) {
@@ -431,7 +431,7 @@ TEST_F(TransactionCheckerTest, a_coordinator_that_cannot_commit_repeats_its_abor
     for (int i = 0; i < 20; ++i) write({"Ongoing", "PrepareAbort", 1});
     EXPECT_EQ(violated(), "");
     write({"CompleteCommit", "Ongoing", 1});
-    EXPECT_EQ(violated(), "T1");
+    EXPECT_EQ(violated(), "valid_transaction_states");
 }
 
 class CompactedMarker : public TransactionCheckerTest {
@@ -528,7 +528,7 @@ TEST_F(TransactionCheckerTest, rejects_a_sixth_batch_in_flight) {
                                        .attempt = 1,
                                        .acks = -1,
                                        .producer_id = 7});
-        EXPECT_EQ(violated(), batch < 6 ? "" : "P9");
+        EXPECT_EQ(violated(), batch < 6 ? "" : "at_most_five_in_flight");
     }
 }
 

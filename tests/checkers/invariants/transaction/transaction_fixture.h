@@ -150,9 +150,9 @@ protected:
     std::string violated() const {
         std::string found;
         for (const InvariantViolation& each : told.box().violations()) {
-            const std::string id(to_string(each.invariant));
+            const std::string_view id = row_of(each.invariant).id;
             if (id.starts_with('T') || id.starts_with('P')) {
-                found += (found.empty() ? "" : " ") + id;
+                found += (found.empty() ? "" : " ") + std::string(to_string(each.invariant));
             }
         }
         return found;

@@ -61,7 +61,7 @@ TEST_F(KafkaZnodesTest, the_invariants_of_replication_are_checked_in_the_znodes)
     znodes.decide(2, 0, {1, 2, 3});
     znodes.decide(2, 1, {1, 3});
     znodes.decide(1, 2, {1, 4});
-    EXPECT_EQ(told.violated(), "R2 R3 R3");
+    EXPECT_EQ(told.violated(), "partition_epochs_increase valid_isr_and_elr valid_isr_and_elr");
 }
 
 TEST_F(KafkaZnodesTest, a_replica_may_leave_the_assignment_before_it_leaves_the_isr) {
@@ -92,7 +92,7 @@ TEST_F(KafkaZnodesTest, a_write_of_a_replaced_controller_violates_z1) {
     znodes.elect(2);
     znodes.controller = 1;
     znodes.decide(1, 1, {1});
-    EXPECT_EQ(told.violated(), "Z1");
+    EXPECT_EQ(told.violated(), "one_controller_per_epoch");
 }
 
 TEST_F(KafkaZnodesTest, an_election_that_skips_an_epoch_or_a_second_controller_violates_z1) {
@@ -100,7 +100,7 @@ TEST_F(KafkaZnodesTest, an_election_that_skips_an_epoch_or_a_second_controller_v
     told.tell(2, ControllerActivated{2, 1, 0, 0});
     znodes.epoch += 1;
     znodes.elect(2);
-    EXPECT_EQ(told.violated(), "Z1 Z1");
+    EXPECT_EQ(told.violated(), "one_controller_per_epoch one_controller_per_epoch");
 }
 
 TEST_F(KafkaZnodesTest, a_broker_that_applies_a_request_with_an_old_epoch_violates_z2) {
@@ -110,7 +110,7 @@ TEST_F(KafkaZnodesTest, a_broker_that_applies_a_request_with_an_old_epoch_violat
     EXPECT_EQ(told.violated(), "");
     obey(1, 7);
     obey(2, 6);
-    EXPECT_EQ(told.violated(), "Z2 Z2");
+    EXPECT_EQ(told.violated(), "stale_requests_rejected stale_requests_rejected");
 }
 
 TEST_F(KafkaZnodesTest, a_change_of_any_version_or_of_an_old_one_violates_z3) {
@@ -128,7 +128,7 @@ TEST_F(KafkaZnodesTest, a_change_of_any_version_or_of_an_old_one_violates_z3) {
                                    {},
                                    Offset(0),
                                    Offset(0)});
-    EXPECT_EQ(told.violated(), "Z3 Z3");
+    EXPECT_EQ(told.violated(), "conditional_state_writes conditional_state_writes");
 }
 
 TEST_F(KafkaZnodesTest, a_leader_that_is_told_of_no_successor_may_keep_its_version) {
@@ -150,7 +150,7 @@ TEST_F(KafkaZnodesTest, a_leader_that_is_told_of_no_successor_may_keep_its_versi
 
 TEST_F(KafkaZnodesTest, a_broker_epoch_that_is_not_the_czxid_violates_z4) {
     told.tell(2, BrokerZnodeCreated{2, 6, 2});
-    EXPECT_EQ(told.violated(), "Z4");
+    EXPECT_EQ(told.violated(), "ephemerals_follow_sessions");
 }
 
 TEST_F(KafkaZnodesTest, a_state_that_was_sent_but_never_committed_violates_z8) {
@@ -158,7 +158,7 @@ TEST_F(KafkaZnodesTest, a_state_that_was_sent_but_never_committed_violates_z8) {
     EXPECT_EQ(told.violated(), "");
     send_state(2, 0);
     send_state(1, 1);
-    EXPECT_EQ(told.violated(), "Z8 Z8");
+    EXPECT_EQ(told.violated(), "sent_state_is_committed sent_state_is_committed");
 }
 
 TEST_F(KafkaZnodesTest, a_state_without_an_isr_or_with_an_old_controller_epoch_violates_z9) {
@@ -166,14 +166,14 @@ TEST_F(KafkaZnodesTest, a_state_without_an_isr_or_with_an_old_controller_epoch_v
     znodes.decide(1, 1, {1});
     znodes.epoch = 1;
     znodes.decide(-1, 2, {});
-    EXPECT_EQ(told.violated(), "Z9 Z9");
+    EXPECT_EQ(told.violated(), "valid_state_znode valid_state_znode");
 }
 
 TEST_F(KafkaZnodesTest, overlapping_producer_ids_and_a_new_topic_id_violate_z10) {
     znodes.put("/latest_producer_id_block", R"({"block_start":"0","block_end":"999"})").commit(1);
     znodes.put("/latest_producer_id_block", R"({"block_start":"999","block_end":"9"})").commit(1);
     znodes.assign({1, 2, 3}, "another-id");
-    EXPECT_EQ(told.violated(), "Z10 Z10");
+    EXPECT_EQ(told.violated(), "valid_id_and_topic_znodes valid_id_and_topic_znodes");
 }
 
 TEST_F(KafkaZnodesTest, a_topic_that_goes_before_one_of_its_logs_violates_z10) {
@@ -182,7 +182,7 @@ TEST_F(KafkaZnodesTest, a_topic_that_goes_before_one_of_its_logs_violates_z10) {
     const std::string topic = ToldZnodes::kTopic;
     znodes.remove(ToldZnodes::kState).remove(topic + "/partitions/0");
     znodes.remove(topic + "/partitions").remove(topic).commit(1);
-    EXPECT_EQ(told.violated(), "Z10");
+    EXPECT_EQ(told.violated(), "valid_id_and_topic_znodes");
 }
 
 TEST_F(KafkaZnodesTest, controller_roles_caches_and_registrations_are_compared_for_z11) {

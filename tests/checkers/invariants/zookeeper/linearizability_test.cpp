@@ -70,14 +70,14 @@ TEST_F(LinearizabilityTest, a_write_may_take_effect_after_its_connection_was_los
 TEST_F(LinearizabilityTest, a_write_that_ignores_its_version_is_rejected) {
     send(1, "setData", "/a", 5);
     znodes.put("/a", "y").commit(1, 1);
-    EXPECT_EQ(told.violated(), "Z5");
+    EXPECT_EQ(told.violated(), "linearizable_writes");
 }
 
 TEST_F(LinearizabilityTest, a_failed_multi_that_changes_a_znode_is_rejected) {
     send(1, "setData", "/a");
     send(1, "check", "/b", -1, 1);
     znodes.put("/a", "y").commit(1, 1, "NONODE");
-    EXPECT_EQ(told.violated(), "Z5");
+    EXPECT_EQ(told.violated(), "linearizable_writes");
 }
 
 TEST_F(LinearizabilityTest, an_answer_before_the_commit_or_with_another_result_is_rejected) {
@@ -86,19 +86,19 @@ TEST_F(LinearizabilityTest, an_answer_before_the_commit_or_with_another_result_i
     send(2, "setData", "/a");
     znodes.put("/a", "y").commit(1, 2);
     answer(2, 4, "OK", {2});
-    EXPECT_EQ(told.violated(), "Z5 Z5");
+    EXPECT_EQ(told.violated(), "linearizable_writes linearizable_writes");
 }
 
 TEST_F(LinearizabilityTest, a_write_that_is_applied_out_of_order_twice_or_unsent_is_rejected) {
     send(1, "setData", "/a");
     send(2, "setData", "/a");
     for (const std::int32_t xid : {2, 1, 2, 3}) znodes.put("/a", "y").commit(1, xid);
-    EXPECT_EQ(told.violated(), "Z5 Z5 Z5");
+    EXPECT_EQ(told.violated(), "linearizable_writes linearizable_writes linearizable_writes");
 }
 
 TEST_F(LinearizabilityTest, changes_of_a_real_client_must_fit_the_tree) {
     znodes.put("/b/c").commit(2);
-    EXPECT_EQ(told.violated(), "Z5");
+    EXPECT_EQ(told.violated(), "linearizable_writes");
 }
 
 TEST_F(LinearizabilityTest, a_read_may_be_stale_but_neither_wrong_nor_older_than_the_last) {
@@ -108,7 +108,7 @@ TEST_F(LinearizabilityTest, a_read_may_be_stale_but_neither_wrong_nor_older_than
     EXPECT_EQ(told.violated(), "");
     read(4, "x", 3);
     read(3, "x", 3);
-    EXPECT_EQ(told.violated(), "Z5 Z5");
+    EXPECT_EQ(told.violated(), "linearizable_writes linearizable_writes");
 }
 
 TEST_F(LinearizabilityTest, the_event_of_a_watch_must_come_before_newer_data) {
@@ -119,21 +119,21 @@ TEST_F(LinearizabilityTest, the_event_of_a_watch_must_come_before_newer_data) {
     read(4, "z", 4, true);
     EXPECT_EQ(told.violated(), "");
     read(5, "zz", 5);
-    EXPECT_EQ(told.violated(), "Z5");
+    EXPECT_EQ(told.violated(), "linearizable_writes");
 }
 
 TEST_F(LinearizabilityTest, an_ephemeral_znode_that_outlasts_its_session_violates_z4) {
     znodes.put("/e", "", 2).put("/f", "", 2).commit(2);
     znodes.remove("/e").expire(2);
     znodes.put("/g", "", 2).commit(2);
-    EXPECT_EQ(told.violated(), "Z4 Z4");
+    EXPECT_EQ(told.violated(), "ephemerals_follow_sessions ephemerals_follow_sessions");
 }
 
 TEST_F(LinearizabilityTest, servers_with_different_trees_after_a_zxid_violate_z6) {
     told.tell(2, ZkTransactionApplied{2, 3, 2, 1, "multi", "OK", 0});
     EXPECT_EQ(told.violated(), "");
     told.tell(3, ZkTransactionApplied{3, 3, 2, 1, "multi", "OK", 1});
-    EXPECT_EQ(told.violated(), "Z6");
+    EXPECT_EQ(told.violated(), "znode_trees_match");
 }
 
 TEST_F(LinearizabilityTest, a_session_that_expires_early_violates_z7) {
@@ -142,7 +142,7 @@ TEST_F(LinearizabilityTest, a_session_that_expires_early_violates_z7) {
     told.tell(1, ZkSessionExpired{1, 1, sim::MonotonicInstant::origin() + 7_s, false});
     EXPECT_EQ(told.violated(), "");
     told.tell(1, ZkSessionExpired{1, 2, sim::MonotonicInstant::origin() + 7_s, false});
-    EXPECT_EQ(told.violated(), "Z7");
+    EXPECT_EQ(told.violated(), "no_early_session_expiry");
 }
 
 TEST_F(LinearizabilityTest, a_silent_session_that_does_not_expire_violates_z12) {
@@ -150,7 +150,7 @@ TEST_F(LinearizabilityTest, a_silent_session_that_does_not_expire_violates_z12) 
     touch(2, 11_s);
     EXPECT_EQ(told.violated(), "");
     touch(2, 12_s);
-    EXPECT_EQ(told.violated(), "Z12");
+    EXPECT_EQ(told.violated(), "silent_session_expires");
 }
 
 }  // namespace

@@ -68,40 +68,40 @@ TEST_F(ZabCheckerTest, an_epoch_with_two_leaders_violates_b1) {
     store(3, kFirst);
     tell(ZabAcknowledged{2, 1, kFirst, true});
     tell(ZabCommitted{3, 1, 0});
-    EXPECT_EQ(told.violated().substr(0, 2), "B1");
+    EXPECT_TRUE(told.violated().starts_with("one_zab_leader"));
 }
 
 TEST_F(ZabCheckerTest, a_proposal_of_a_follower_or_with_a_gap_violates_b1) {
     propose(kFirst + 1, 2);
     propose(kFirst + 2);
-    EXPECT_EQ(told.violated(), "B1 B1");
+    EXPECT_EQ(told.violated(), "one_zab_leader one_zab_leader");
 }
 
 TEST_F(ZabCheckerTest, a_logged_transaction_with_other_bytes_or_after_a_gap_violates_b2) {
     propose(kFirst + 1);
     tell(ZabLogged{2, kFirst + 1, 8});
     tell(ZabLogged{3, kFirst + 1, 7});
-    EXPECT_EQ(told.violated(), "B2 B2");
+    EXPECT_EQ(told.violated(), "zab_logs_in_order zab_logs_in_order");
 }
 
 TEST_F(ZabCheckerTest, current_epoch_and_newleader_before_the_sync_violate_b3) {
     tell(ZabLogged{3, kFirst, 7});
     tell(ZabEpochStored{3, 1, 1});
     tell(ZabAcknowledged{3, 1, kFirst, true});
-    EXPECT_EQ(told.violated(), "B3 B3");
+    EXPECT_EQ(told.violated(), "zab_syncs_before_ack zab_syncs_before_ack");
 }
 
 TEST_F(ZabCheckerTest, a_commit_by_the_leader_alone_violates_b4) {
     propose(kFirst + 1);
     store(1, kFirst + 1);
     tell(ZabCommitted{1, 1, kFirst + 1});
-    EXPECT_EQ(told.violated(), "B4");
+    EXPECT_EQ(told.violated(), "zab_majority_has_committed");
 }
 
 TEST_F(ZabCheckerTest, a_leader_without_a_committed_transaction_violates_b5) {
     tell(ZabTruncated{2, kFirst, 0});
     establish(3, 2, 2, 0);
-    EXPECT_EQ(told.violated(), "B5 B5");
+    EXPECT_EQ(told.violated(), "zab_keeps_committed zab_keeps_committed");
     EXPECT_FALSE(told.box().metadata_lost());
 }
 
@@ -110,13 +110,13 @@ TEST_F(ZabCheckerTest, applying_too_early_or_twice_violates_b6) {
     tell(ZabApplied{1, kFirst, 7});
     propose(kFirst + 1);
     tell(ZabApplied{1, kFirst + 1, 7});
-    EXPECT_EQ(told.violated(), "B6 B6");
+    EXPECT_EQ(told.violated(), "zab_applies_in_order zab_applies_in_order");
 }
 
 TEST_F(ZabCheckerTest, a_leader_that_proposes_before_it_has_applied_its_history_violates_b6) {
     establish(2, 1, 2, kFirst);
     propose(zxid(2, 1), 2);
-    EXPECT_EQ(told.violated(), "B6");
+    EXPECT_EQ(told.violated(), "zab_applies_in_order");
 }
 
 TEST_F(ZabCheckerTest, a_power_failure_may_take_only_what_was_not_synced) {
@@ -127,7 +127,7 @@ TEST_F(ZabCheckerTest, a_power_failure_may_take_only_what_was_not_synced) {
     EXPECT_EQ(told.violated(), "");
     told.lose_power(2);
     boot(2, 0, 1);
-    EXPECT_EQ(told.violated(), "B7");
+    EXPECT_EQ(told.violated(), "zab_state_is_durable");
 }
 
 TEST_F(ZabCheckerTest, an_election_with_a_wiped_server_loses_metadata_and_violates_nothing) {
@@ -163,7 +163,7 @@ TEST_F(ZabCheckerTest, a_wiped_server_that_has_served_again_explains_nothing) {
     tell(ZabStateChanged{2, ZabState::kFollowing, ZabPhase::kBroadcast, 1, 1, kFirst,
                          ZabReason::kPhaseCompleted});
     establish(3, 2, 2, 0);
-    EXPECT_EQ(told.violated(), "B5");
+    EXPECT_EQ(told.violated(), "zab_keeps_committed");
 }
 
 }  // namespace

@@ -319,7 +319,8 @@ TEST_F(GroupPropertiesTest, a_commit_of_an_old_generation_must_be_refused) {
     enter("CompletingRebalance", "Stable", 2);
     write_offset(3, 1);
     EXPECT_EQ(status(Property::kCommitMonotonic), "violated*");
-    EXPECT_THAT(verdict(Property::kCommitMonotonic).summary, HasSubstr("G3"));
+    EXPECT_THAT(verdict(Property::kCommitMonotonic).summary,
+                HasSubstr("only_current_members_commit"));
 }
 
 // --- group.offsets-survive

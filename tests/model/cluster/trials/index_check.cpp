@@ -66,8 +66,8 @@ void check_offset_index(const sim::Disk& disk, const Segment& segment,
         const auto position = wire::load_big_endian<std::int32_t>(bytes.data() + at + 4);
         const Batch* batch = batch_with_last_offset(segment, offset);
         if (batch && batch->position == position) continue;
-        wrong.push_back(fmt::format("L4: {}.index says offset {} is at {}; {}", segment.path,
-                                    offset, position,
+        wrong.push_back(fmt::format("index_matches_log: {}.index says offset {} is at {}; {}",
+                                    segment.path, offset, position,
                                     batch ? fmt::format("it is at {}", batch->position)
                                           : std::string("no batch ends there")));
     }
@@ -87,9 +87,9 @@ void check_time_index(const sim::Disk& disk, const Segment& segment,
             holder->has_timestamp_max) {
             continue;
         }
-        wrong.push_back(
-            fmt::format("L4: {}.timeindex says that {} is the largest timestamp up to offset {}",
-                        segment.path, timestamp, offset));
+        wrong.push_back(fmt::format(
+            "index_matches_log: {}.timeindex says that {} is the largest timestamp up to offset {}",
+            segment.path, timestamp, offset));
     }
 }
 

@@ -199,37 +199,37 @@ TEST(RaftInvariantsTest, k1_two_leaders_of_an_epoch_are_rejected) {
     Story story;
     story.elect();
     story.stored(3, 1, 2);
-    EXPECT_EQ(story.broken(), "K1");
+    EXPECT_EQ(story.broken(), "one_quorum_leader");
 }
 
 TEST(RaftInvariantsTest, k1_an_election_won_by_a_minority_is_rejected) {
     Story story;
     story.becomes(1, kUnattached, 0, kProspective, 0);
     story.wins(1, 0, true, {1});
-    EXPECT_EQ(story.broken(), "K1");
+    EXPECT_EQ(story.broken(), "one_quorum_leader");
 }
 
 TEST(RaftInvariantsTest, k2_an_epoch_that_goes_back_is_rejected) {
     Story story;
     story.elect();
     story.stored(3, 0);
-    EXPECT_EQ(story.broken(), "K2");
+    EXPECT_EQ(story.broken(), "quorum_epoch_stored");
 }
 
 TEST(RaftInvariantsTest, k2_an_epoch_that_a_restart_forgets_is_rejected) {
     Story story;
     story.elect();
     story.started(3, 0);
-    EXPECT_EQ(story.broken(), "K2");
+    EXPECT_EQ(story.broken(), "quorum_epoch_stored");
 }
 
 TEST(RaftInvariantsTest, k2_a_state_that_is_not_stored_is_rejected) {
     Story story;
     story.elect();
     story.becomes(1, kLeader, 1, kUnattached, 1);
-    EXPECT_EQ(story.broken(), "K12");
+    EXPECT_EQ(story.broken(), "valid_quorum_roles");
     story.changed(2, kFollower, 1, kProspective, 1);
-    EXPECT_EQ(story.broken(), "K12 K2");
+    EXPECT_EQ(story.broken(), "valid_quorum_roles quorum_epoch_stored");
 }
 
 TEST(RaftInvariantsTest, k3_two_votes_in_an_epoch_are_rejected_even_across_a_restart) {
@@ -237,7 +237,7 @@ TEST(RaftInvariantsTest, k3_two_votes_in_an_epoch_are_rejected_even_across_a_res
     story.elect();
     story.started(2, 1);
     story.stored(2, 1, {}, 3);
-    EXPECT_EQ(story.broken(), "K3");
+    EXPECT_EQ(story.broken(), "one_valid_vote");
 }
 
 TEST(RaftInvariantsTest, k3_a_vote_for_a_shorter_log_is_rejected) {
@@ -245,20 +245,20 @@ TEST(RaftInvariantsTest, k3_a_vote_for_a_shorter_log_is_rejected) {
     story.appended(2, 0, 5);
     story.stored(2, 0, {}, 1);
     story.grants(2, 1, 0, false, {.last_epoch = 1, .end = 4}, {.last_epoch = 1, .end = 5});
-    EXPECT_EQ(story.broken(), "K3");
+    EXPECT_EQ(story.broken(), "one_valid_vote");
 }
 
 TEST(RaftInvariantsTest, k3_a_vote_that_is_not_stored_is_rejected) {
     Story story;
     story.grants(2, 1, 0, false, {}, {});
-    EXPECT_EQ(story.broken(), "K3");
+    EXPECT_EQ(story.broken(), "one_valid_vote");
 }
 
 TEST(RaftInvariantsTest, k3_a_vote_that_nobody_gave_is_rejected) {
     Story story;
     story.becomes(1, kUnattached, 0, kProspective, 0);
     story.wins(1, 0, true, {1, 2});
-    EXPECT_EQ(story.broken(), "K3");
+    EXPECT_EQ(story.broken(), "one_valid_vote");
 }
 
 TEST(RaftInvariantsTest, k4_what_a_minority_has_is_not_committed) {
@@ -266,7 +266,7 @@ TEST(RaftInvariantsTest, k4_what_a_minority_has_is_not_committed) {
     story.elect();
     story.appended(1, 0, 5);
     story.high_watermark(1, 5, true);
-    EXPECT_EQ(story.broken(), "K4");
+    EXPECT_EQ(story.broken(), "majority_has_committed");
 }
 
 TEST(RaftInvariantsTest, k4_another_batch_at_the_same_offset_does_not_count) {
@@ -275,21 +275,23 @@ TEST(RaftInvariantsTest, k4_another_batch_at_the_same_offset_does_not_count) {
     story.appended(1, 0, 5);
     story.appended(2, 0, 5, 1, 8);
     story.high_watermark(1, 5, true);
-    EXPECT_EQ(story.broken(), "K4");
+    EXPECT_EQ(story.broken(), "majority_has_committed");
 }
 
 TEST(RaftInvariantsTest, k4_a_disk_that_forgets_what_was_acknowledged_is_rejected) {
     Story story;
     story.commit();
     story.started(2, 1, 0, 0);
-    EXPECT_EQ(story.broken(), "K4");
+    EXPECT_EQ(story.broken(), "majority_has_committed");
 }
 
 TEST(RaftInvariantsTest, k5_a_high_watermark_that_falls_is_rejected) {
     Story story;
     story.commit();
     story.high_watermark(1, 4, true);
-    EXPECT_EQ(story.broken(), "K5 K5");  // As a node's, and as the leader's.
+    EXPECT_EQ(story.broken(),
+              "valid_quorum_high_watermark valid_quorum_high_watermark");  // As a node's, and as
+                                                                           // the leader's.
 }
 
 TEST(RaftInvariantsTest, k5_a_new_leader_that_commits_less_is_rejected) {
@@ -305,10 +307,10 @@ TEST(RaftInvariantsTest, k5_a_new_leader_that_commits_less_is_rejected) {
     story.wins(3, 2, false, {2, 3});
     EXPECT_EQ(story.broken(), "");
     story.becomes(3, kCandidate, 2, kLeader, 2, 3, 3);
-    EXPECT_EQ(story.broken(), "K7");
+    EXPECT_EQ(story.broken(), "quorum_leader_has_committed");
     story.appended(3, 0, 3, 1, 7);
     story.high_watermark(3, 3, true, 2);
-    EXPECT_NE(story.broken().find("K5"), std::string::npos);
+    EXPECT_NE(story.broken().find("valid_quorum_high_watermark"), std::string::npos);
 }
 
 TEST(RaftInvariantsTest, k6_two_batches_committed_at_one_offset_are_rejected) {
@@ -316,7 +318,7 @@ TEST(RaftInvariantsTest, k6_two_batches_committed_at_one_offset_are_rejected) {
     story.commit();
     story.appended(3, 0, 5, 1, 8);
     story.high_watermark(3, 5, false);
-    EXPECT_EQ(story.broken(), "K6");
+    EXPECT_EQ(story.broken(), "metadata_logs_match");
 }
 
 TEST(RaftInvariantsTest, k6_a_follower_that_knows_more_than_its_leader_is_rejected) {
@@ -324,21 +326,21 @@ TEST(RaftInvariantsTest, k6_a_follower_that_knows_more_than_its_leader_is_reject
     story.elect();
     story.appended(2, 0, 5);
     story.high_watermark(2, 5, false);
-    EXPECT_EQ(story.broken(), "K6");
+    EXPECT_EQ(story.broken(), "metadata_logs_match");
 }
 
 TEST(RaftInvariantsTest, k6_a_gap_in_a_log_is_rejected) {
     Story story;
     story.elect();
     story.appended(1, 3, 5);
-    EXPECT_EQ(story.broken(), "K6");
+    EXPECT_EQ(story.broken(), "metadata_logs_match");
 }
 
 TEST(RaftInvariantsTest, k7_leadership_claimed_before_all_is_applied_is_rejected) {
     Story story;
     story.commit();
     story.tell(KraftLeadershipClaimed{.node = 1, .epoch = 1, .epoch_start = 5, .applied = 5});
-    EXPECT_EQ(story.broken(), "K7");
+    EXPECT_EQ(story.broken(), "quorum_leader_has_committed");
 }
 
 TEST(RaftInvariantsTest, k9_a_snapshot_of_what_is_not_committed_is_rejected) {
@@ -346,7 +348,9 @@ TEST(RaftInvariantsTest, k9_a_snapshot_of_what_is_not_committed_is_rejected) {
     story.commit();
     story.appended(1, 5, 6);
     story.snapshot(1, 6);
-    EXPECT_EQ(story.broken(), "K9 K9");  // The node could know, and everybody can.
+    EXPECT_EQ(
+        story.broken(),
+        "snapshot_is_committed snapshot_is_committed");  // The node could know, and everybody can.
 }
 
 TEST(RaftInvariantsTest, k9_a_log_that_does_not_start_at_a_snapshot_is_rejected) {
@@ -354,7 +358,7 @@ TEST(RaftInvariantsTest, k9_a_log_that_does_not_start_at_a_snapshot_is_rejected)
     story.commit();
     story.snapshot(1, 5);
     story.log_start_moved(1, 4);
-    EXPECT_EQ(story.broken(), "K9");
+    EXPECT_EQ(story.broken(), "snapshot_is_committed");
 }
 
 TEST(RaftInvariantsTest, k9_the_snapshot_at_log_start_must_not_go) {
@@ -363,7 +367,7 @@ TEST(RaftInvariantsTest, k9_the_snapshot_at_log_start_must_not_go) {
     story.snapshot(1, 5);
     story.log_start_moved(1, 5);
     story.tell(KraftSnapshotDeleted{.node = 1, .end = 5, .epoch = 1});
-    EXPECT_EQ(story.broken(), "K9");
+    EXPECT_EQ(story.broken(), "snapshot_is_committed");
 }
 
 TEST(RaftInvariantsTest, k10_a_leader_that_loads_a_snapshot_is_rejected) {
@@ -374,7 +378,7 @@ TEST(RaftInvariantsTest, k10_a_leader_that_loads_a_snapshot_is_rejected) {
     EXPECT_EQ(story.broken(), "");
     story.tell(KraftSnapshotLoaded{
         .node = 1, .end = 5, .epoch = 1, .role = KraftRole::kLeader, .writable = false});
-    EXPECT_EQ(story.broken(), "K10");
+    EXPECT_EQ(story.broken(), "leader_loads_no_snapshot");
 }
 
 TEST(RaftInvariantsTest, k11_a_truncation_below_the_high_watermark_is_rejected) {
@@ -382,25 +386,25 @@ TEST(RaftInvariantsTest, k11_a_truncation_below_the_high_watermark_is_rejected) 
     story.commit();
     story.appended(3, 0, 5);  // So that a majority still has it.
     story.truncated(2, 5, 4);
-    EXPECT_EQ(story.broken(), "K11");
+    EXPECT_EQ(story.broken(), "quorum_keeps_committed");
 }
 
 TEST(RaftInvariantsTest, k12_what_only_some_roles_do_is_rejected_of_others) {
     Story story;
     story.tell(
         KraftVoteCounted{.node = 1, .voter = 2, .epoch = 0, .pre_vote = true, .granted = true});
-    EXPECT_EQ(story.broken(), "K12");
+    EXPECT_EQ(story.broken(), "valid_quorum_roles");
     story.tell(
         KraftReplicaProgressed{.node = 1, .epoch = 0, .replica = 2, .voter = true, .end = 0});
-    EXPECT_EQ(story.broken(), "K12 K12");
+    EXPECT_EQ(story.broken(), "valid_quorum_roles valid_quorum_roles");
     story.becomes(9, kUnattached, 0, kProspective, 0);
-    EXPECT_EQ(story.broken(), "K12 K12 K12");
+    EXPECT_EQ(story.broken(), "valid_quorum_roles valid_quorum_roles valid_quorum_roles");
 }
 
 TEST(RaftInvariantsTest, k12_a_node_that_is_unattached_does_not_know_the_leader_and_have_voted) {
     Story story;
     story.becomes(2, kUnattached, 0, kUnattached, 0, 1, 3);
-    EXPECT_EQ(story.broken(), "K12");
+    EXPECT_EQ(story.broken(), "valid_quorum_roles");
 }
 
 TEST(RaftInvariantsTest, k12_a_leader_without_an_election_is_rejected) {
@@ -410,26 +414,26 @@ TEST(RaftInvariantsTest, k12_a_leader_without_an_election_is_rejected) {
     story.wins(1, 0, true, {1, 2});
     story.becomes(1, kProspective, 0, kCandidate, 1, {}, 1);
     story.becomes(1, kCandidate, 1, kLeader, 1, 1, 1);
-    EXPECT_EQ(story.broken(), "K12");
+    EXPECT_EQ(story.broken(), "valid_quorum_roles");
 }
 
 TEST(RaftInvariantsTest, k13_an_epoch_begun_without_a_pre_vote_is_rejected) {
     Story story;
     story.becomes(1, kUnattached, 0, kProspective, 0);
     story.becomes(1, kProspective, 0, kCandidate, 1, {}, 1);
-    EXPECT_EQ(story.broken(), "K13");
+    EXPECT_EQ(story.broken(), "epoch_needs_pre_vote");
 }
 
 TEST(RaftInvariantsTest, k13_an_epoch_that_nobody_began_is_rejected) {
     Story story;
     story.becomes(1, kUnattached, 0, kUnattached, 4);
-    EXPECT_EQ(story.broken(), "K13");
+    EXPECT_EQ(story.broken(), "epoch_needs_pre_vote");
 }
 
 TEST(RaftInvariantsTest, k13_a_pre_vote_that_changes_the_voters_epoch_is_rejected) {
     Story story;
     story.grants(2, 1, 5, true, {}, {}, 5);
-    EXPECT_EQ(story.broken(), "K13");
+    EXPECT_EQ(story.broken(), "epoch_needs_pre_vote");
 }
 
 }  // namespace

@@ -10,7 +10,7 @@ namespace assize::checkers {
 
 /// Returns the guarantee for the records that a group or pipeline processes; none if the property
 /// is not about them. A group has it if each of its members has: that follows from when they
-/// commit. Source: C7 and T12; KIP-447.
+/// commit. Source: `processing_follows_commits` and `one_output_per_input`; KIP-447.
 std::optional<Guarantee> guarantee_for_group(Property property, const RunConfig& setup,
                                              std::string_view group);
 

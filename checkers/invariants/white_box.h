@@ -33,9 +33,9 @@
 
 namespace assize::checkers {
 
-/// Checks each fact of a run with the invariants of logs (L), replication (R), the metadata quorum
-/// (K) or ZooKeeper (Z, B), consumer groups (G), producers (P) and transactions (T). Must get all
-/// facts from the first one on.
+/// Checks each fact of a run with the invariants of logs, replication, the metadata quorum or
+/// ZooKeeper, consumer groups, producers and transactions. Must get all facts from the first one
+/// on.
 ///
 /// Memory: 24 bytes for each batch that a leader wrote. For each replica, the epochs of its
 /// offsets, 32 bytes for the position of each batch, and 24 bytes for each batch of an idempotent

@@ -37,7 +37,7 @@ namespace assize::checkers::state {
 ///
 /// Time is linear in the records. Memory is linear in the batches and in the distinct keys; the
 /// records of a batch add a few bytes each (PackedVector).
-/// Source: docs/kafka/invariants.md#histories-of-clients, C1 to C7.
+/// Source: docs/kafka/invariants.md#histories-of-clients.
 class Ledger {
 public:
     using FactsOfLogs =

@@ -82,7 +82,7 @@ void QuorumController::on_commit(const std::vector<kraft::CommittedBatch>& batch
 }
 
 void QuorumController::on_load_snapshot(const kraft::SnapshotContents& snapshot) {
-    INVARIANT(!is_active(), "the active controller never loads a snapshot (K10)");
+    INVARIANT(!is_active(), "the active controller never loads a snapshot");
     const LogPosition last{.epoch = snapshot.id.epoch,
                            .offset = snapshot.id.offset - RecordCount(1)};
     const auto loaded = loader_.load(last, snapshot.records);

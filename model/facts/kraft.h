@@ -308,7 +308,7 @@ struct KraftFailed {
     static constexpr std::string_view kName = "kraft_failed";
     static constexpr std::string_view kMeaning =
         "a node of the metadata quorum stopped because of a fatal error";
-    /// The error that violates K11.
+    /// The error that violates `quorum_keeps_committed`.
     static constexpr std::string_view kTruncatesCommitted =
         "the leader requested the truncation of committed records";
     std::int32_t node;

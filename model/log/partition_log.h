@@ -48,14 +48,14 @@ struct StampingRules;
 /// have to.
 /// Requires: goes before its LogDirectory does.
 /// Source: UnifiedLog, LocalLog, LogLoader of Kafka 3.9/4.x.
-/// Departs, so that L1-L9 hold after any power loss: a truncation, and each rewritten epoch file,
-/// is synced; segments are cut from the last to the first; a segment begins at the log end, and
-/// recovery cuts at a gap before one above the recovery point; it syncs what it fixes; a flush
-/// across a truncation or a roll begins anew; a rebuild of producers reads the batches above the
-/// high watermark, so that transactions whose markers lie there stay unstable. Departs, for
-/// simplicity: index files are not preallocated; what Kafka does in Partition for a follower whose
-/// first batch straddles the log start is done in append_as_follower(). A fiber that is killed in
-/// the middle of a truncation, by a disk slow enough, leaves the log closed.
+/// Departs, so that the invariants of logs hold after any power loss: a truncation, and each
+/// rewritten epoch file, is synced; segments are cut from the last to the first; a segment begins
+/// at the log end, and recovery cuts at a gap before one above the recovery point; it syncs what it
+/// fixes; a flush across a truncation or a roll begins anew; a rebuild of producers reads the
+/// batches above the high watermark, so that transactions whose markers lie there stay unstable.
+/// Departs, for simplicity: index files are not preallocated; what Kafka does in Partition for a
+/// follower whose first batch straddles the log start is done in append_as_follower(). A fiber that
+/// is killed in the middle of a truncation, by a disk slow enough, leaves the log closed.
 class PartitionLog : public std::enable_shared_from_this<PartitionLog> {
 public:
     template <class T>

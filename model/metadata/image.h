@@ -76,7 +76,8 @@ struct ConfigResource {
 
 /// The state of the cluster at an offset of the metadata log. A value type: copies are cheap
 /// because they share unchanged parts, and a copy never changes.
-/// Invariant: images of the same prefix of the log are equal on all nodes (K15).
+/// Invariant: images of the same prefix of the log are equal on all nodes
+/// (`metadata_images_match`).
 struct MetadataImage {
     std::optional<LogPosition> applied = std::nullopt;  // The last applied record.
     Shared<std::map<BrokerId, BrokerRegistration>> brokers = {};

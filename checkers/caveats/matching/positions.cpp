@@ -60,7 +60,8 @@ const state::Logs::Deletion* deletion_before_reset(const Incident& incident, con
         return nullptr;
     const auto* deletion = logs[incident.partition].deletion_of(incident.last);
     if (!deletion || deletion->event >= incident.began) return nullptr;
-    // The run knows the due deletions only of topics that still exist. L7 has checked the others.
+    // The run knows the due deletions only of topics that still exist. `retention_deletes_only_due`
+    // has checked the others.
     const auto* of_topic = logs[incident.partition].topic_deletion();
     const bool is_due =
         (of_topic && of_topic != deletion) ||

@@ -20,7 +20,8 @@ namespace assize::checkers {
 /// The epoch of a static member of the new protocol that left and may return (KIP-848).
 inline constexpr std::int32_t kEpochOfAbsentStaticMember = -2;
 
-/// Checks G1 to G4, G7 and G9: the consumer groups, as their coordinators report them.
+/// Checks the states, members, assignments and commits of consumer groups, as their coordinators
+/// report them.
 ///
 /// A group has one entry for each broker that coordinates it, since a replaced coordinator may not
 /// have noticed it yet. After loading, a coordinator reports all its groups.

@@ -16,9 +16,9 @@
 
 namespace assize::checkers {
 
-/// Checks G8: a stable read returns no offset of a partition that has a pending offset in an open
-/// transaction. Checks G10: after loading its partition of __consumer_offsets, a coordinator has
-/// the number of committed offsets that follows from the records below the log end offset. An
+/// Checks that a stable read returns no offset of a partition that has a pending offset in an open
+/// transaction. Also checks that, after loading its partition of __consumer_offsets, a coordinator
+/// has the number of committed offsets that follows from the records below the log end offset. An
 /// offset in a transaction counts once its commit marker is written.
 ///
 /// Memory: 24 bytes for each committed offset, and 90 more in a transaction.

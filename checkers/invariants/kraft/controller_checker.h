@@ -18,8 +18,8 @@
 
 namespace assize::checkers {
 
-/// Finds the decisions of KRaft's controllers that are committed, and checks R15, R16 and K15 to
-/// K18 in them.
+/// Finds the decisions of KRaft's controllers that are committed, and checks them: the epochs and
+/// the fencing of brokers, the replicas that join an ISR, and the images of the metadata.
 ///
 /// A decision counts once it is committed: when a node has applied the record at its offset, in the
 /// epoch of the decision. Until then it is pending, and is dropped if another record has that

@@ -237,7 +237,7 @@ void KraftChecker::check_transition(const KraftStateChanged& fact) {
     }
 }
 
-/// Checks K13: only a candidate that won the pre-vote, or a leader that resigned, begins an epoch.
+/// Checks that only a candidate that won the pre-vote, or a leader that resigned, begins an epoch.
 /// All other nodes learn of it.
 void KraftChecker::check_epoch_raise(const KraftStateChanged& fact) {
     if (fact.epoch <= fact.from_epoch) return;
@@ -354,7 +354,7 @@ void KraftChecker::on(const KraftHighWatermarkAdvanced& fact) {
     }
 }
 
-/// Checks K6: compares the committed records of a node with those of other nodes.
+/// Compares the committed records of a node with those of other nodes.
 void KraftChecker::check_committed(std::int32_t id, std::int64_t from, std::int64_t to) {
     const Node& node = nodes_[id];
     for (auto it = node.log.lower_bound(from); it != node.log.end() && it->second.end <= to; ++it) {

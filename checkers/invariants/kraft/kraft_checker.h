@@ -19,7 +19,7 @@
 
 namespace assize::checkers {
 
-/// Checks K1 to K14 from the facts of the nodes of the metadata quorum.
+/// Checks the elections, the logs and the snapshots of the nodes of the metadata quorum.
 ///
 /// A voter whose disk lost synced data is *forgetful* until it has all committed records again, and
 /// has passed the epochs in which it may have voted. After the election of a leader that needed the
@@ -72,7 +72,7 @@ private:
         bool writable = false;
         Log log;
         /// The records of the last truncation, and their end. They return if a crash interrupts it;
-        /// L5 checks that they return only then.
+        /// the LogChecker checks that they return only then.
         Log truncated;
         std::int64_t truncated_end = 0;
         std::int64_t log_start = 0;

@@ -17,9 +17,9 @@
 
 namespace assize::checkers {
 
-/// Checks L4: each index entry describes the batch at its position, both when it is added and when
-/// indexes are loaded or truncated; and a search by timestamp returns the same record as a scan of
-/// the first segment that has a match.
+/// Checks that each index entry describes the batch at its position, both when it is added and when
+/// indexes are loaded or truncated; and that a search by timestamp returns the same record as a
+/// scan of the first segment that has a match.
 ///
 /// Not checked: disks with bit rot, segments that are older than the trace or were compacted, and
 /// which record of a batch a search returns.

@@ -15,9 +15,9 @@
 
 namespace assize::checkers {
 
-/// Checks L1, L2, L3, L5, L6 (for duplicates; see producer_checker.h), L7 (for log start offsets;
-/// see retention_checker.h), L8, L10 and R6 (in Raft's form). Maintains the shadow of each
-/// replica's log, which other checkers read.
+/// Checks the batches, offsets and epochs of each log, its recovery and its compaction, and that it
+/// matches the leader's log as in Raft. Producer states and retention have their own checkers.
+/// Maintains the shadow of each replica's log, which other checkers read.
 class LogChecker {
 public:
     using Events =

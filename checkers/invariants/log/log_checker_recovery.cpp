@@ -4,7 +4,7 @@
 
 #include "checkers/invariants/log/log_checker.h"
 
-// Checks L5: the log that a broker finds after a restart.
+// Checks the log that a broker finds after a restart.
 
 namespace assize::checkers {
 

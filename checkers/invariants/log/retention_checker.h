@@ -45,9 +45,9 @@ struct Deletion {
 /// Returns the name for users: "retention.ms", "retention.bytes" or "DeleteRecords".
 std::string_view to_string(Deletion::Limit limit);
 
-/// Checks L7: retention deletes whole segments from the front of a log, only committed records, and
-/// only those beyond the limits of the topic. The age of records is determined by their timestamps
-/// and the true time, never by the broker.
+/// Checks that retention deletes whole segments from the front of a log, only committed records,
+/// and only those beyond the limits of the topic. The age of records is determined by their
+/// timestamps and the true time, never by the broker.
 ///
 /// A broker with a wrong wall clock, as in Kafka, deletes records that are due according to that
 /// clock. This violates no invariant, but the deletion is recorded as early.

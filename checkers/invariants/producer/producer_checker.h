@@ -18,8 +18,8 @@
 
 namespace assize::checkers {
 
-/// Checks L6: the producer state of a log follows from its batches, after each batch and after each
-/// rebuild. The same rule applies to all replicas, so they agree at equal offsets.
+/// Checks that the producer state of a log follows from its batches, after each batch and after
+/// each rebuild. The same rule applies to all replicas, so they agree at equal offsets.
 ///
 /// A state that was rebuilt after a load or a truncation may lack batches that are no longer on the
 /// disk: those below an earlier log start offset, those before the producer expired, and, if the

@@ -13,7 +13,7 @@
 
 namespace assize::checkers {
 
-/// Checks P5 and P9: a producer id and epoch belong to one producer, and an idempotent producer has
+/// Checks that a producer id and epoch belong to one producer, and that an idempotent producer has
 /// at most five batches of a partition in flight to a leader, since a log only stores the last
 /// five.
 class SessionChecker {

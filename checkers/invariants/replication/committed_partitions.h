@@ -13,8 +13,8 @@
 
 namespace assize::checkers {
 
-/// The committed states of partitions, wherever the cluster keeps its metadata. Checks R2, R3 and
-/// R18 in them, and passes them to the checks of replication.
+/// The committed states of partitions, wherever the cluster keeps its metadata. Checks their
+/// epochs, ISRs, ELRs and reassignments, and passes the states to the checks of replication.
 ///
 /// The ControllerChecker finds what is committed with KRaft, and KafkaZnodes with ZooKeeper.
 class CommittedPartitions {

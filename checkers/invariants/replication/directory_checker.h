@@ -15,7 +15,7 @@
 
 namespace assize::checkers {
 
-/// Checks R19: a replica in a failed log directory has no role until its broker restarts.
+/// Checks that a replica in a failed log directory has no role until its broker restarts.
 /// Source: Kafka, ReplicaManager.handleLogDirFailure.
 class DirectoryChecker {
 public:

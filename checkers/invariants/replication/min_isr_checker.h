@@ -12,7 +12,7 @@
 
 namespace assize::checkers {
 
-/// Checks R22: the min.insync.replicas of a new leader, on which R13 and R14 rely, is configured.
+/// Checks that a new leader has the configured min.insync.replicas. Other checks rely on it.
 ///
 /// A leader may know of a change late, so the lowest value that the key has had counts.
 /// Source: Kafka's documentation, "Topic-Level Configs" and "Updating Broker Configs".

@@ -73,7 +73,7 @@ void ReplicationChecker::on_in_force(PartitionShadow& partition, LossOracle::Par
     }
 }
 
-/// Checks R21. A replica that never enters the ELR is noticed by the loss oracle.
+/// Checks that replicas stay in the ELR. The loss oracle notices one that never enters the ELR.
 void ReplicationChecker::check_elr(const PartitionShadow& partition,
                                    const LossOracle::PartitionState& before) {
     const LossOracle::PartitionState& now = *losses_.in_force(partition);
@@ -158,7 +158,7 @@ void ReplicationChecker::on(const BecameLeader& fact, ReplicaRef replica_ref) {
     check_maximal(replica_ref, replica);
 }
 
-/// Checks R8 and R11, unless the loss is allowed.
+/// Checks that a new leader has all committed records, unless the loss is allowed.
 void ReplicationChecker::check_new_leader(const ReplicaRef& replica_ref, std::int32_t epoch) {
     const EpochRuns committed = losses_.committed(replica_ref.partition);
     const auto loss = losses_.on_new_leader(replica_ref.partition, replica_ref.broker, epoch,
@@ -270,7 +270,7 @@ void ReplicationChecker::on(const HighWatermarkMoved& fact, ReplicaRef replica_r
     losses_.commit(replica_ref.partition, replica_ref.broker, fact.to);
 }
 
-/// Checks R10 and R7: all replicas that the leader waits for, and the ISR of the controller, have
+/// Checks that all replicas that the leader waits for, and the ISR of the controller, have
 /// the leader's records in [from, to), unless a reassignment has deleted them since.
 void ReplicationChecker::check_covered(const ReplicaRef& replica_ref, const Replica& leader,
                                        std::int64_t from, std::int64_t to, const Brokers& except) {
@@ -457,7 +457,7 @@ void ReplicationChecker::on(const IsrCommitted& fact, ReplicaRef replica_ref) {
     check_maximal(replica_ref, replica);
 }
 
-/// Checks R7 for replicas that join the ISR.
+/// Checks that the replicas that join the ISR have all committed records.
 void ReplicationChecker::check_joined(const ReplicaRef& replica_ref, const Replica& leader,
                                       const Brokers& isr) {
     if (leader.role != Role::kLeader || leader.epoch != replica_ref.ghost.latest_epoch) return;
@@ -493,7 +493,7 @@ void ReplicationChecker::on(const MinIsrChanged& fact, ReplicaRef replica_ref) {
     if (replica.epoch == fact.leader_epoch.value()) replica.min_isr = fact.to;
 }
 
-/// Checks R17: the high watermark of a follower is at most the highest one of any leader.
+/// Checks that the high watermark of a follower is at most the highest one of any leader.
 void ReplicationChecker::on(const FollowerReadServed& fact, ReplicaRef replica_ref) {
     const std::int64_t end = fact.end.value();
     if (end > fact.high_watermark.value()) {
@@ -524,7 +524,7 @@ void ReplicationChecker::check_maximal(const ReplicaRef& replica_ref, const Repl
 
 // --- Losses --------------------------------------------------------------------------------
 
-/// Checks R12 and R9: the records that a replica drops are not committed, or the replica is not in
+/// Checks that the records that a replica drops are not committed, or the replica is not in
 /// sync and others have them.
 void ReplicationChecker::check_dropped(const ReplicaRef& replica_ref, std::int64_t from,
                                        std::int64_t to) {

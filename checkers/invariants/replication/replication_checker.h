@@ -16,8 +16,7 @@
 
 namespace assize::checkers {
 
-/// Checks R1, R2 (for brokers), R4, R5, R7 to R17, and R21: leaders, followers, and committed
-/// records.
+/// Checks the roles of leaders and followers, the ISR, and the committed records.
 ///
 /// The loss oracle determines which records are committed, and which losses are allowed.
 class ReplicationChecker {

@@ -20,7 +20,7 @@
 
 namespace assize::checkers {
 
-/// Checks R20, K19, G11 and T13: a node acts when one of its timeouts has expired.
+/// Checks that a node acts when one of its timeouts has expired.
 ///
 /// The node has to decide, or to try. The result may need a quorum or a network, which a fault can
 /// take away. A node is checked when it receives a message, which shows that it runs.

@@ -6,7 +6,7 @@
 
 #include "checkers/invariants/timeouts/timeout_checker.h"
 
-// The timeouts of leaders (R20) and of the active controller (K19).
+// The timeouts of leaders and of the active controller.
 
 namespace assize::checkers {
 

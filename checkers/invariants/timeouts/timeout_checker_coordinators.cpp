@@ -4,7 +4,7 @@
 
 #include "checkers/invariants/timeouts/timeout_checker.h"
 
-// The timeouts of the coordinators of groups (G11) and of transactions (T13).
+// The timeouts of the coordinators of groups and of transactions.
 
 namespace assize::checkers {
 

@@ -18,7 +18,7 @@
 
 namespace assize::checkers {
 
-/// Checks T8, T10 and T11: the transactions in each log, from their first record to their marker.
+/// Checks the transactions in each log, from their first record to their marker.
 ///
 /// Transactions are kept until their markers are committed. A replica that misses a marker has an
 /// UndetectedDivergence, if compaction was allowed to remove the marker.

@@ -24,7 +24,7 @@ namespace assize::checkers {
 inline constexpr std::string_view kBatchIsLateFromHere =
     "from here on the leader has to refuse the batch";
 
-/// Checks T1 to T5 and T9: transactions, as their coordinators report them, and their markers.
+/// Checks transactions, as their coordinators report them, and their markers.
 ///
 /// A state counts once its record is in __transaction_state. The records of a replaced coordinator,
 /// which may write for a while, are dropped and do not count.

@@ -14,8 +14,8 @@
 
 namespace assize::checkers {
 
-/// Compares what brokers and controllers do with the znodes: checks Z1 to Z4 and Z8, and finds the
-/// disagreements that Z11 forbids once the faults have ended.
+/// Compares what brokers and controllers do with the znodes. It also finds the disagreements that
+/// must be gone once the faults have ended.
 class ControlChecker {
 public:
     using Events =

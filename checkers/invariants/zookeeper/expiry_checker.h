@@ -11,7 +11,7 @@
 
 namespace assize::checkers {
 
-/// Checks Z7 and Z12: ZooKeeper's leader ends a silent session after its timeout, and not before.
+/// Checks that ZooKeeper's leader ends a silent session after its timeout, and not before.
 /// Times are readings of the leader's own clock. It is checked when it renews another session,
 /// which shows that it runs.
 class ExpiryChecker {

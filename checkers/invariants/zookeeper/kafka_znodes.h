@@ -19,7 +19,8 @@
 
 namespace assize::checkers {
 
-/// Kafka's committed metadata, read from the transactions of ZooKeeper. Checks Z1, Z9 and Z10.
+/// Kafka's committed metadata, read from the transactions of ZooKeeper. Checks the writes of
+/// controller epochs, partition states, producer ids and topics.
 ///
 /// A controller reports a decision only when ZooKeeper has answered, which may be late or never. So
 /// the checkers drop these reports, and get each committed change from here instead, restated as

@@ -23,7 +23,7 @@ struct ZkTransaction {
     sim::EventId changed_at;          // The first of its events.
 };
 
-/// Checks Z4 and Z5: the writes to ZooKeeper are linearizable, and clients see them in order.
+/// Checks that the writes to ZooKeeper are linearizable, and that clients see them in order.
 ///
 /// The order of the zxids is the candidate, so no search is needed. It is a linearization if each
 /// write is first applied between its invocation and its answer, and if the requests in this order

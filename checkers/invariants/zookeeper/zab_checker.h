@@ -14,7 +14,7 @@
 
 namespace assize::checkers {
 
-/// Checks B1 to B7: the servers of ZooKeeper agree on one sequence of transactions, and keep it.
+/// Checks that the servers of ZooKeeper agree on one sequence of transactions, and keep it.
 ///
 /// A history is named by its last zxid: each epoch continues one earlier history. A server whose
 /// disk lost synced data by a fault is *forgetful* until it serves again. ZooKeeper does not

@@ -16,7 +16,7 @@
 namespace assize::checkers {
 
 /// The checkers of a cluster with ZooKeeper. Gives them each transaction when the first server has
-/// applied it, and checks Z6 in the reports of the other servers.
+/// applied it, and checks that the other servers have the same tree.
 ///
 /// After the ensemble has lost committed transactions, only Kafka's metadata is still followed.
 class ZooKeeperChecker {

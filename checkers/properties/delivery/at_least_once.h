@@ -10,7 +10,7 @@ void add_missing_sends(Findings& findings, const RunState& run);
 /// delivery.at-least-once: each acknowledged send is delivered to the final read, and to each
 /// consumer that runs at the end, from its first position on. Records that were deleted by
 /// retention or on request do not count. A consumer group processes each record from its first
-/// position on. Source: C3 and C7.
+/// position on. Source: `acknowledged_is_delivered` and `processing_follows_commits`.
 class AtLeastOnce final : public LedgerProperty {
 public:
     /// Requires: the arguments outlive this object.

@@ -24,7 +24,8 @@ Violation violation_of(const Duplicate& duplicate, const state::Ledger& ledger);
 
 /// delivery.at-most-once: no send is in the log at two offsets, and no reader gets one twice.
 /// Truncated copies, such as those of a replaced leader, only count if one reader got both.
-/// A consumer group processes no record twice. Source: P6, C5 and C7.
+/// A consumer group processes no record twice. Source: `written_at_most_once`,
+/// `delivered_at_most_once` and `processing_follows_commits`.
 class AtMostOnce final : public LedgerProperty {
 public:
     /// Requires: the arguments outlive this object.

@@ -5,8 +5,8 @@
 namespace assize::checkers {
 
 /// delivery.exactly-once: at least once and at most once. A pipeline has exactly one committed
-/// result for each input, which follows from all inputs before it (T12). The exposure is the
-/// balance of the ledger: each send and each offset is counted in exactly one row.
+/// result for each input, which follows from all inputs before it (`one_output_per_input`). The
+/// exposure is the balance of the ledger: each send and each offset is counted in exactly one row.
 class ExactlyOnce final : public LedgerProperty {
 public:
     /// Requires: the arguments outlive this object.

@@ -26,9 +26,10 @@ bool was_set_back(const state::Ledger& ledger, const state::CommitRequest* highe
 std::vector<Regress> find_regressions(const RunState& run);
 Violation violation_of(const Regress& found, const state::Ledger& ledger);
 
-/// group.commit-monotonic: coordinators only accept commits of the current generation (G3), and a
-/// committed offset only decreases if the position of the consumer did (by a seek, a reset, or a
-/// truncated log), or if it was committed from outside of the group.
+/// group.commit-monotonic: coordinators only accept commits of the current generation
+/// (`only_current_members_commit`), and a committed offset only decreases if the position of the
+/// consumer did (by a seek, a reset, or a truncated log), or if it was committed from outside of
+/// the group.
 class CommitMonotonic final : public PropertyChecker {
 public:
     /// Requires: the arguments outlive this object, and handle each event.

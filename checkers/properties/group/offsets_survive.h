@@ -33,7 +33,8 @@ Violation violation_of(const StaleFetch& stale);
 
 /// group.offsets-survive: after a commit was acknowledged to a consumer, each OffsetFetch returns
 /// that offset or a later commit, until it expires or is deleted.
-/// Source: G5 and C11; docs/kafka/rules.md#coordinators.
+/// Source: `offset_fetch_returns_last_commit` and `committed_offset_is_returned`;
+/// docs/kafka/rules.md#coordinators.
 class OffsetsSurvive final : public PropertyChecker {
 public:
     using Events = EventOfAll<OffsetsTopic::Events,

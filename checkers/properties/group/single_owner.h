@@ -21,7 +21,8 @@ namespace assize::checkers {
 ///
 /// A consumer is no longer a current member after its coordinator has removed it, and in a classic
 /// group after it missed a generation. It may not have noticed yet, but its commits are rejected.
-/// Such zombies are counted, and are no violation. Source: G2 and G6.
+/// Such zombies are counted, and are no violation. Source: `one_member_per_partition` and
+/// `one_consumer_per_partition`.
 ///
 /// Without the facts of coordinators, two owners are current members if they have the same
 /// generation, or if one uses the protocol of KIP-848 and both started so recently that none of

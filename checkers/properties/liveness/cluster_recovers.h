@@ -14,7 +14,7 @@ namespace assize::checkers {
 
 /// liveness.cluster-recovers: after healing, all nodes that should run serve again, and each
 /// partition has a leader and all its running replicas in sync. With ZooKeeper, the brokers
-/// also come to agree with the znodes (Z11).
+/// also come to agree with the znodes (`brokers_agree_with_znodes`).
 /// Vacuous if no fault occurred. Undecided if the run ended before the healing did.
 class ClusterRecovers final : public PropertyChecker {
 public:

@@ -23,7 +23,7 @@ namespace assize::checkers {
 /// does not have the partition in an open transaction: then no marker will be written, and
 /// read_committed consumers wait forever. It is also a violation if the coordinator does not end
 /// the transaction within transaction.timeout.ms and the interval of its checks. Vacuous without
-/// transactions. Source: T10; docs/kafka/rules.md#transactions.
+/// transactions. Source: `open_transaction_is_known`; docs/kafka/rules.md#transactions.
 class TransactionsClose final : public PropertyChecker {
 public:
     using Events = EventOf<model::TransactionStateChanged, model::HealingEnded>;

@@ -15,7 +15,7 @@ namespace assize::checkers {
 /// in one partition, unless the application chose the partitions, and are there in the order of
 /// their sends. A key may move once for each change of the number of
 /// partitions.
-/// Source: C13 and P10.
+/// Source: `keys_delivered_in_order` and `same_key_same_partition`.
 class KeyOrder final : public LedgerProperty {
 public:
     using Events = EventOf<model::PartitionChanged, model::FaultBegan>;

@@ -6,7 +6,7 @@ namespace assize::checkers {
 
 /// order.offset-stable: an offset of a partition always has the same record, for all readers, and
 /// for the producer that got the offset in a response. A topic that is created again starts from
-/// the beginning. Source: C2.
+/// the beginning. Source: `one_record_per_offset`.
 class OffsetStable final : public LedgerProperty {
 public:
     using LedgerProperty::LedgerProperty;

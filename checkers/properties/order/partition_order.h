@@ -8,7 +8,7 @@ namespace assize::checkers {
 /// below its first position, until the partition is assigned again or its position is changed (by a
 /// seek, auto.offset.reset, or a truncation that it detected). order.offset-stable
 /// checks that all readers get the same record at an offset. Together, both guarantee the same
-/// order for all readers. Source: C4.
+/// order for all readers. Source: `read_in_offset_order`.
 class PartitionOrder final : public LedgerProperty {
 public:
     using LedgerProperty::LedgerProperty;

@@ -25,7 +25,7 @@ std::vector<Reordering> find_reorderings(const state::Ledger& ledger, OrderOf or
 Violation violation_of(const Reordering& found, const state::Ledger& ledger);
 
 /// order.producer: the records that one incarnation of a producer sends to a partition are there in
-/// the order of their sends. Source: P7 and C6.
+/// the order of their sends. Source: `written_in_order` and `delivered_in_order`.
 class ProducerOrder final : public LedgerProperty {
 public:
     using LedgerProperty::LedgerProperty;

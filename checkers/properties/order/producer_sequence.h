@@ -15,15 +15,15 @@
 namespace assize::checkers {
 
 /// producer.sequence: in the log of each leader, the batches of a producer id and epoch have
-/// sequence numbers without gaps (P1) and duplicates (P2). The epochs of a producer increase and
-/// begin with sequence number 0 (P4), even if a marker raises them. Batches recognized as
-/// duplicates are in the log (L6 of the white box), and a producer has at most as many batches in
-/// flight as a log can recognize (P9).
+/// sequence numbers without gaps and duplicates. The epochs of a producer increase and
+/// begin with sequence number 0, even if a marker raises them. Batches recognized as
+/// duplicates are in the log (`producer_state_matches_log`), and a producer has at most as many
+/// batches in flight as a log can recognize (`at_most_five_in_flight`).
 ///
 /// The first batch of a producer in a log may have any number, as may the first one after the log
 /// has removed the state of the producer. After a truncation or a restart the numbers continue from
-/// the state that the log has rebuilt, which L6 compares with its batches. Vacuous if no batch has
-/// a producer id.
+/// the state that the log has rebuilt, which `producer_state_matches_log` compares with its
+/// batches. Vacuous if no batch has a producer id.
 class ProducerSequence final : public PropertyChecker {
 public:
     using Events =

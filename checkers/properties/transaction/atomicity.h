@@ -6,7 +6,7 @@ namespace assize::checkers {
 
 /// atomicity.transaction: all records and offsets of a transaction are committed, or none of them,
 /// and the result that the producer got is correct. Partitions without a marker do not count yet.
-/// Vacuous without transactions. Source: T5 and T6.
+/// Vacuous without transactions. Source: `markers_agree` and `atomic_transactions`.
 class Atomicity final : public LedgerProperty {
 public:
     using LedgerProperty::LedgerProperty;

@@ -142,7 +142,8 @@ TEST_F(AlterPartitionTest, checks_are_made_in_kafkas_order) {
     }
 }
 
-// R15: a replica that joins is registered, active, and has the broker epoch with which it fetched.
+// `joins_isr_when_caught_up`: a replica that joins is registered, active, and has the broker epoch
+// with which it fetched.
 TEST_F(AlterPartitionTest,
        only_a_broker_that_is_active_in_the_epoch_of_its_fetch_may_join_the_isr) {
     Wanted stale = wanted();

@@ -9,7 +9,8 @@
 
 namespace assize::model::controller {
 
-/// Returns the violation of R3 or R18 in a partition, or an empty text.
+/// Returns the violation of `valid_isr_and_elr` or `reassignment_ends_in_sync` in a partition, or
+/// an empty text.
 inline std::string broken_in(const ClusterView& view, const PartitionRef& ref) {
     const PartitionRegistration& partition = ref.registration;
     const auto min_isr = static_cast<std::size_t>(std::min<std::int64_t>(
@@ -36,7 +37,8 @@ inline std::string broken_in(const ClusterView& view, const PartitionRef& ref) {
     return {};
 }
 
-/// Returns the violation of R2 between two consecutive images, or an empty text.
+/// Returns the violation of `partition_epochs_increase` between two consecutive images, or an empty
+/// text.
 inline std::string broken_between(const MetadataImage& before, const MetadataImage& after) {
     std::string broken;
     for_each_partition(before, [&](const PartitionRef& old) {

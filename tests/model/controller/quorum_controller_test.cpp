@@ -161,7 +161,8 @@ TEST_F(QuorumControllerTest, a_transaction_that_nobody_ended_is_aborted) {
     });
 }
 
-// K17: the epoch is the offset of the registration, whatever else is in progress.
+// `broker_epochs_increase`: the epoch is the offset of the registration, whatever else is in
+// progress.
 TEST_F(QuorumControllerTest, a_brokers_epoch_is_the_offset_of_its_registration) {
     play([&](sim::Fiber& fiber, Tasks& tasks) {
         lead();

@@ -32,18 +32,18 @@ class Witness : public sim::TraceSubscriber {
 public:
     void on_event(const sim::Event& event) override {
         if (const auto* fact = event.as<MetadataApplied>()) {
-            // K15: equal offsets, equal images.
+            // `metadata_images_match`: equal offsets, equal images.
             const auto [known, is_new] = digests_.emplace(fact->end, fact->digest);
             if (known->second != fact->digest) {
                 wrong.push_back("images differ at " + std::to_string(fact->end));
             }
         } else if (const auto* activation = event.as<ControllerActivated>()) {
-            // K16: one active controller per epoch.
+            // `response_after_commit`: one active controller per epoch.
             if (!epochs_.insert(activation->epoch).second) wrong.push_back("two in an epoch");
             activations += 1;
             active = activation->controller;
         } else if (const auto* broker = event.as<BrokerRegistrationAccepted>()) {
-            // K17: the epoch is the offset.
+            // `broker_epochs_increase`: the epoch is the offset.
             if (broker->broker_epoch != broker->offset) wrong.push_back("epoch is no offset");
         } else if (event.as<ControllerFailed>()) {
             wrong.push_back("a controller failed");
@@ -175,7 +175,8 @@ private:
     std::uint64_t incarnations_ = 0;
 };
 
-// K7, K15, K16, K17 through crashes and power failures of any node.
+// `quorum_leader_has_committed`, `metadata_images_match`, `response_after_commit`,
+// `broker_epochs_increase` through crashes and power failures of any node.
 TEST(ControllerQuorumTest, what_was_acknowledged_is_there_on_all_nodes_after_any_crashes) {
     for (std::uint64_t seed = 1; seed <= 10; ++seed) {
         ControllerQuorum quorum(seed);

@@ -1,5 +1,6 @@
-// Random requests, committed or lost: partitions satisfy R2, R3 and R18, and the state of a
-// controller equals its log.
+// Random requests, committed or lost: partitions satisfy `partition_epochs_increase`,
+// `valid_isr_and_elr` and `reassignment_ends_in_sync`, and the state of a controller equals its
+// log.
 
 #include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>

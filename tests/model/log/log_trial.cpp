@@ -112,7 +112,7 @@ void LogTrial::open(sim::Fiber& fiber, LogDirectory& directory) {
     check_reads(fiber, model_.log_start, 1 << 20);
 }
 
-/// L5: the log is a stretch of what was written, and ends where it has to.
+/// `recovery_keeps_prefix`: the log is a stretch of what was written, and ends where it has to.
 void LogTrial::check_survival(const std::vector<ModelBatch>& found) {
     const std::int64_t end = log_->log_end_offset().value();
     const std::int64_t start = log_->log_start_offset().value();
@@ -369,7 +369,8 @@ void LogTrial::truncate(sim::Fiber& fiber, const Command& command) {
     epoch_ += 1;  // A follower truncates for a new leader.
 }
 
-/// L7: only whole segments from the front, below the high watermark, and only as many as needed.
+/// `retention_deletes_only_due`: only whole segments from the front, below the high watermark, and
+/// only as many as needed.
 void LogTrial::retention(sim::Fiber& fiber) {
     const auto bases = log_->segment_bases();
     intended_ = model_;
@@ -416,7 +417,7 @@ void LogTrial::check_state() {
     check_producers();
 }
 
-/// L6 and L9. What was in segments that are gone may be forgotten.
+/// Checks the producer states. What was in segments that are gone may be forgotten.
 void LogTrial::check_producers() {
     const std::int64_t front = log_->segment_bases().front().value();
     const auto& actual = log_->producer_states().producers();
@@ -449,7 +450,7 @@ void LogTrial::read(sim::Fiber& fiber, const Command& command) {
                 static_cast<std::int32_t>(command.b % 3000));
 }
 
-/// L4: reads and look-ups find what a scan of the model finds.
+/// `index_matches_log`: reads and look-ups find what a scan of the model finds.
 void LogTrial::check_reads(sim::Fiber& fiber, std::int64_t from, std::int32_t max_bytes) {
     const auto data = log_->read(
         fiber,

@@ -147,7 +147,7 @@ TEST(ReplayTest, clearing_the_elr_is_a_change_of_each_partition_that_has_one) {
     EXPECT_EQ(image.topics.find(topic.topic_id, 1)->partition_epoch, PartitionEpoch(10));
 }
 
-// K15, and snapshots: the records of an image create an equal image.
+// `metadata_images_match`, and snapshots: the records of an image create an equal image.
 RC_GTEST_PROP(ReplayTest, an_image_is_what_its_own_records_amount_to, (std::uint64_t seed)) {
     RandomLog log(seed);
     for (int i = 0; i < 60; ++i) log.next();

@@ -165,8 +165,9 @@ TEST(LeaderStateTest, a_new_assignment_keeps_what_is_known_of_remaining_replicas
     EXPECT_EQ(leader.find(BrokerId(4))->end_offset(), std::nullopt);
 }
 
-// R10: HW <= LEO, and HW <= LEO(r) for every member of the maximal ISR; R14: and it does not move
-// below the minimum; within an epoch it does not go back.
+// `isr_reaches_high_watermark`: HW <= LEO, and HW <= LEO(r) for every member of the maximal ISR;
+// `no_commit_below_min_isr`: and it does not move below the minimum; within an epoch it does not go
+// back.
 RC_GTEST_PROP(LeaderStateTest, no_order_of_fetches_and_isr_changes_breaks_the_high_watermark, ()) {
     LeaderState leader = leader_of(brokers({1, 2, 3, 4}), brokers({1, 2, 3}));
     const FakeEligibility eligibility;

@@ -37,29 +37,29 @@ public:
     int started = 0;
 
 private:
-    void on_leader(const BecameLeader& fact) {  // R1
+    void on_leader(const BecameLeader& fact) {  // `one_leader_per_epoch`
         const auto known = leaders_.emplace(fact.leader_epoch, fact.broker).first->second;
         if (known != fact.broker) complain("two leaders in an epoch");
         if (fact.start_offset < Offset(committed))
             complain("new_leader_has_committed: a leader lacks what is committed");
     }
-    void on_high_watermark(const HighWatermarkMoved& fact) {  // R10
+    void on_high_watermark(const HighWatermarkMoved& fact) {  // `isr_reaches_high_watermark`
         if (fact.reason != HighWatermarkReason::kLeader) return;
         if (fact.to < fact.from) complain("a leader's high watermark went back");
         committed = std::max(committed, fact.to);
     }
-    // R12, for what the follower knows to be committed: a zombie's tail may begin below what the
-    // others have committed meanwhile, and is none of it.
+    // `isr_keeps_committed`, for what the follower knows to be committed: a zombie's tail may begin
+    // below what the others have committed meanwhile, and is none of it.
     void on_truncation(const TruncationDecided& fact) {
         truncations += 1;
         if (fact.to < fact.high_watermark) complain("what is committed is cut off");
     }
-    void on_proposal(const IsrChangeProposed& fact) {  // R15
+    void on_proposal(const IsrChangeProposed& fact) {  // `joins_isr_when_caught_up`
         if (!fact.joining) return;
         if (*fact.joining_end < fact.high_watermark) complain("one joins below the watermark");
         if (*fact.joining_end < fact.leader_epoch_start) complain("one joins below the epoch");
     }
-    void on_commit(const ProduceCommitted& fact) {  // R13
+    void on_commit(const ProduceCommitted& fact) {  // `acks_all_waits_for_isr`
         if (fact.high_watermark <= fact.last_offset) complain("told before it was committed");
         if (fact.maximal_isr < fact.min_isr) complain("told with too few in sync");
     }
@@ -196,7 +196,7 @@ private:
 
 class StormTest : public testing::TestWithParam<std::uint64_t> {};
 
-// R1, R6, R8-R13, R15 and V3, V5: with crashes, cuts, power losses of one at a time, and clean
+// Checks the invariants of replication with crashes, cuts, power losses of one at a time, and clean
 // elections.
 TEST_P(StormTest, what_was_acknowledged_by_all_is_on_all_replicas_after_random_faults) {
     Storm storm(GetParam());

@@ -79,7 +79,7 @@ protected:
     std::int64_t end_ = 10;
 };
 
-TEST_F(ControllerCheckerTest, R2EpochsGoUp) {
+TEST_F(ControllerCheckerTest, epochs_go_up) {
     commit(partition());
     auto next = partition();
     next.partition_epoch = 2;
@@ -120,20 +120,20 @@ protected:
     }
 };
 
-TEST_F(LeaderOfAnEarlierEpoch, R10AsksNothingOfANewReplicaOnABrokerOfItsIsr) {
+TEST_F(LeaderOfAnEarlierEpoch, the_high_watermark_ignores_a_new_replica_on_a_broker_of_its_isr) {
     begin_next_epoch({1});
     told.create(2);
     told.high_watermark(1, 0, 10);
     EXPECT_EQ(told.violated(), "");
 }
 
-TEST_F(LeaderOfAnEarlierEpoch, R10HoldsForAReplicaThatOnlyLeftTheIsr) {
+TEST_F(LeaderOfAnEarlierEpoch, the_high_watermark_must_cover_a_replica_that_only_left_the_isr) {
     begin_next_epoch({1});
     told.high_watermark(1, 0, 10);
     EXPECT_EQ(told.violated(), "isr_reaches_high_watermark");
 }
 
-TEST_F(LeaderOfAnEarlierEpoch, R10HoldsForANewReplicaThatCanBeElected) {
+TEST_F(LeaderOfAnEarlierEpoch, the_high_watermark_must_cover_a_new_replica_that_can_be_elected) {
     begin_next_epoch({1, 2});
     told.create(2);
     told.high_watermark(1, 0, 10);
@@ -160,7 +160,7 @@ TEST_F(ControllerCheckerTest, ADecisionOfAnOldLeaderWhereOthersCommittedBeforeDo
     EXPECT_EQ(told.violated(), "");
 }
 
-TEST_F(ControllerCheckerTest, R3IsrAndElrAreDistinctReplicas) {
+TEST_F(ControllerCheckerTest, isr_and_elr_are_distinct_replicas) {
     auto bad = partition();
     bad.isr = {1, 9};
     commit(bad);
@@ -173,7 +173,7 @@ TEST_F(ControllerCheckerTest, R3IsrAndElrAreDistinctReplicas) {
     EXPECT_EQ(told.violated(), "valid_isr_and_elr valid_isr_and_elr");
 }
 
-TEST_F(ControllerCheckerTest, R3ThereIsNoElrWhenEnoughAreInSync) {
+TEST_F(ControllerCheckerTest, there_is_no_elr_when_enough_are_in_sync) {
     auto state = partition();
     state.isr = {1};
     state.elr = {2};
@@ -185,14 +185,14 @@ TEST_F(ControllerCheckerTest, R3ThereIsNoElrWhenEnoughAreInSync) {
     EXPECT_EQ(told.violated(), "valid_isr_and_elr");
 }
 
-TEST_F(ControllerCheckerTest, R3TheLeaderIsInSync) {
+TEST_F(ControllerCheckerTest, the_leader_is_in_sync) {
     auto state = partition();
     state.leader = 3;
     commit(state);
     EXPECT_EQ(told.violated(), "valid_isr_and_elr");
 }
 
-TEST_F(ControllerCheckerTest, R4ALeaderWaitsForTheIsrThatTheControllerKnows) {
+TEST_F(ControllerCheckerTest, a_leader_waits_for_the_isr_that_the_controller_knows) {
     commit(partition());
     BecameLeader fact{.broker = BrokerId(1),
                       .topic_id = Told::kTopicId,
@@ -211,7 +211,7 @@ TEST_F(ControllerCheckerTest, R4ALeaderWaitsForTheIsrThatTheControllerKnows) {
     EXPECT_EQ(told.violated(), "leader_waits_for_isr");
 }
 
-TEST_F(ControllerCheckerTest, R15AReplicaJoinsTheIsrUnfencedAndWithItsCurrentBrokerEpoch) {
+TEST_F(ControllerCheckerTest, a_replica_joins_the_isr_unfenced_and_with_its_current_broker_epoch) {
     register_broker(3, 10, false);
     commit(partition());
     auto next = partition();
@@ -230,7 +230,7 @@ TEST_F(ControllerCheckerTest, R15AReplicaJoinsTheIsrUnfencedAndWithItsCurrentBro
     EXPECT_EQ(told.violated(), "joins_isr_when_caught_up");
 }
 
-TEST_F(ControllerCheckerTest, R18AReassignmentEndsWhenItsNewReplicasAreInSync) {
+TEST_F(ControllerCheckerTest, a_reassignment_ends_when_its_new_replicas_are_in_sync) {
     auto state = partition();
     state.replicas = {1, 2, 3, 4};
     state.adding = {4};
@@ -245,7 +245,7 @@ TEST_F(ControllerCheckerTest, R18AReassignmentEndsWhenItsNewReplicasAreInSync) {
     EXPECT_EQ(told.violated(), "");
 }
 
-TEST_F(ControllerCheckerTest, R18AReassignmentDoesNotEndWithoutItsNewReplicas) {
+TEST_F(ControllerCheckerTest, a_reassignment_does_not_end_without_its_new_replicas) {
     auto state = partition();
     state.replicas = {1, 2, 3, 4};
     state.adding = {4};
@@ -259,7 +259,7 @@ TEST_F(ControllerCheckerTest, R18AReassignmentDoesNotEndWithoutItsNewReplicas) {
     EXPECT_EQ(told.violated(), "reassignment_ends_in_sync");
 }
 
-TEST_F(ControllerCheckerTest, R18AReassignmentToFewerReplicasEndsWithAllOfThemInSync) {
+TEST_F(ControllerCheckerTest, a_reassignment_to_fewer_replicas_ends_with_all_of_them_in_sync) {
     auto state = partition();
     state.isr = {1};
     state.removing = {3};
@@ -271,7 +271,7 @@ TEST_F(ControllerCheckerTest, R18AReassignmentToFewerReplicasEndsWithAllOfThemIn
     EXPECT_EQ(told.violated(), "reassignment_ends_in_sync");
 }
 
-TEST_F(ControllerCheckerTest, R18AReplicaMayBeAddedAndRemovedAtOnce) {
+TEST_F(ControllerCheckerTest, a_replica_may_be_added_and_removed_at_once) {
     auto state = partition();
     state.adding = {3};
     state.removing = {3};
@@ -279,14 +279,14 @@ TEST_F(ControllerCheckerTest, R18AReplicaMayBeAddedAndRemovedAtOnce) {
     EXPECT_EQ(told.violated(), "");
 }
 
-TEST_F(ControllerCheckerTest, R18AReassignmentIsOfReplicas) {
+TEST_F(ControllerCheckerTest, a_reassignment_is_of_replicas) {
     auto state = partition();
     state.adding = {7};
     commit(state);
     EXPECT_EQ(told.violated(), "reassignment_ends_in_sync");
 }
 
-TEST_F(ControllerCheckerTest, R8AnUncleanElectionByTheControllerAllowsALoss) {
+TEST_F(ControllerCheckerTest, an_unclean_election_by_the_controller_allows_a_loss) {
     const auto lead = [&](std::int32_t broker, std::int32_t epoch) {
         told.tell(broker, BecameLeader{.broker = BrokerId(broker),
                                        .topic_id = Told::kTopicId,
@@ -321,7 +321,7 @@ TEST_F(ControllerCheckerTest, R8AnUncleanElectionByTheControllerAllowsALoss) {
     EXPECT_EQ(told.violated(), "committed_never_changes");
 }
 
-TEST_F(ControllerCheckerTest, K15EqualOffsetsMakeEqualImages) {
+TEST_F(ControllerCheckerTest, equal_offsets_make_equal_images) {
     apply(1, 7);
     apply(2, 7);
     EXPECT_EQ(told.violated(), "");
@@ -329,7 +329,7 @@ TEST_F(ControllerCheckerTest, K15EqualOffsetsMakeEqualImages) {
     EXPECT_EQ(told.violated(), "metadata_images_match");
 }
 
-TEST_F(ControllerCheckerTest, K16AnswersAndR16ImagesStandOnWhatIsCommitted) {
+TEST_F(ControllerCheckerTest, answers_and_images_stand_on_what_is_committed) {
     told.tell(
         4,
         KraftHighWatermarkAdvanced{
@@ -349,7 +349,7 @@ TEST_F(ControllerCheckerTest, K16AnswersAndR16ImagesStandOnWhatIsCommitted) {
     EXPECT_EQ(told.box().violations()[before + 1].invariant, Invariant::kFollowsCommittedMetadata);
 }
 
-TEST_F(ControllerCheckerTest, K17ABrokersEpochIsWhereItsRegistrationIs) {
+TEST_F(ControllerCheckerTest, a_brokers_epoch_is_where_its_registration_is) {
     register_broker(1, 10, true);
     register_broker(1, 11, true, "b");
     EXPECT_EQ(told.violated(), "");
@@ -359,7 +359,7 @@ TEST_F(ControllerCheckerTest, K17ABrokersEpochIsWhereItsRegistrationIs) {
     EXPECT_EQ(told.violated(), "broker_epochs_increase");
 }
 
-TEST_F(ControllerCheckerTest, K18AFencedBrokerIsNotElected) {
+TEST_F(ControllerCheckerTest, a_fenced_broker_is_not_elected) {
     register_broker(1, 10, true);
     auto state = partition();
     state.leader_elected = true;
@@ -367,7 +367,7 @@ TEST_F(ControllerCheckerTest, K18AFencedBrokerIsNotElected) {
     EXPECT_EQ(told.violated(), "fenced_broker_leads_nothing");
 }
 
-TEST_F(ControllerCheckerTest, K18ALaggingBrokerIsNotUnfenced) {
+TEST_F(ControllerCheckerTest, a_lagging_broker_is_not_unfenced) {
     register_broker(1, 10, true);
     register_broker(2, 11, true);
     const auto unfence = [&](std::int32_t broker, std::int64_t epoch, std::int64_t metadata) {
@@ -389,7 +389,7 @@ TEST_F(ControllerCheckerTest, K18ALaggingBrokerIsNotUnfenced) {
     EXPECT_EQ(told.violated(), "fenced_broker_leads_nothing");
 }
 
-TEST_F(ControllerCheckerTest, K18ABrokerThatShutsDownLeadsNothing) {
+TEST_F(ControllerCheckerTest, a_broker_that_shuts_down_leads_nothing) {
     BrokerShutdownGranted fact{.controller = 4,
                                .epoch = 1,
                                .broker = 1,

@@ -177,25 +177,25 @@ TEST_F(KraftCheckerOfOneVoter, LosesNothingWhenItCrashes) {
     EXPECT_FALSE(told.box().quorum().metadata_lost());
 }
 
-TEST_F(KraftCheckerTest, K1AnEpochHasOneLeader) {
+TEST_F(KraftCheckerTest, an_epoch_has_one_leader) {
     store(3, 1, 1, std::nullopt);
     EXPECT_EQ(told.violated(), "");
     store(3, 1, 2, std::nullopt);
     EXPECT_EQ(told.violated(), "one_quorum_leader");
 }
 
-TEST_F(KraftCheckerTest, K1NobodyWinsWithoutAMajority) {
+TEST_F(KraftCheckerTest, nobody_wins_without_a_majority) {
     won(3, 0, true, {3});
     EXPECT_EQ(told.violated(), "one_quorum_leader");
 }
 
-TEST_F(KraftCheckerTest, K2EpochsNeverGoDown) {
+TEST_F(KraftCheckerTest, epochs_never_go_down) {
     store(3, 5, std::nullopt, std::nullopt);
     store(3, 4, std::nullopt, std::nullopt);
     EXPECT_EQ(told.violated(), "quorum_epoch_stored");
 }
 
-TEST_F(KraftCheckerTest, K2AnEpochIsStoredBeforeANodeIsInIt) {
+TEST_F(KraftCheckerTest, an_epoch_is_stored_before_a_node_is_in_it) {
     tell(3, KraftStateChanged{.node = 3,
                               .from = KraftRole::kUnattached,
                               .from_epoch = 0,
@@ -207,31 +207,31 @@ TEST_F(KraftCheckerTest, K2AnEpochIsStoredBeforeANodeIsInIt) {
     EXPECT_EQ(first(), "quorum_epoch_stored");
 }
 
-TEST_F(KraftCheckerTest, K3AVoterVotesOnceInAnEpoch) {
+TEST_F(KraftCheckerTest, a_voter_votes_once_in_an_epoch) {
     store(3, 1, std::nullopt, 1);
     EXPECT_EQ(told.violated(), "");
     store(3, 1, std::nullopt, 2);
     EXPECT_EQ(told.violated(), "one_valid_vote");
 }
 
-TEST_F(KraftCheckerTest, K3AVoterVotesForNoCandidateWithAShorterLog) {
+TEST_F(KraftCheckerTest, a_voter_votes_for_no_candidate_with_a_shorter_log) {
     store(2, 2, std::nullopt, 3);
     grant(2, 3, 2, false, 2, 0, 2);
     EXPECT_EQ(told.violated(), "one_valid_vote");
 }
 
-TEST_F(KraftCheckerTest, K3VotesAreCountedThatWereGiven) {
+TEST_F(KraftCheckerTest, votes_are_counted_that_were_given) {
     won(3, 0, true, {2, 3});
     EXPECT_EQ(told.violated(), "one_valid_vote");
 }
 
-TEST_F(KraftCheckerTest, K4AMajorityHasWhatIsCommitted) {
+TEST_F(KraftCheckerTest, a_majority_has_what_is_committed) {
     append(1, 2, 3, 1, AppendedBy::kRaftLeader);
     commit(1, 1, 3);
     EXPECT_EQ(told.violated(), "majority_has_committed");
 }
 
-TEST_F(KraftCheckerTest, K4ALeaderCommitsOnlyWithARecordOfItsOwnEpoch) {
+TEST_F(KraftCheckerTest, a_leader_commits_only_with_a_record_of_its_own_epoch) {
     using enum KraftRole;
     append(1, 2, 3, 1, AppendedBy::kRaftLeader);
     append(2, 2, 3, 1, AppendedBy::kReplication);
@@ -244,25 +244,25 @@ TEST_F(KraftCheckerTest, K4ALeaderCommitsOnlyWithARecordOfItsOwnEpoch) {
     EXPECT_EQ(told.violated(), "majority_has_committed");
 }
 
-TEST_F(KraftCheckerTest, K5TheHighWatermarkNeverGoesDown) {
+TEST_F(KraftCheckerTest, the_high_watermark_never_goes_down) {
     commit(1, 1, 1);
     EXPECT_EQ(first(), "valid_quorum_high_watermark");
 }
 
-TEST_F(KraftCheckerTest, K5TheHighWatermarkIsWithinTheLog) {
+TEST_F(KraftCheckerTest, the_high_watermark_is_within_the_log) {
     commit(2, 1, 2, false);
     EXPECT_EQ(told.violated(), "");
     commit(3, 1, 1, false);
     EXPECT_EQ(told.violated(), "valid_quorum_high_watermark");
 }
 
-TEST_F(KraftCheckerTest, K6AllHaveTheSameAtWhatIsCommitted) {
+TEST_F(KraftCheckerTest, all_have_the_same_at_what_is_committed) {
     append(3, 0, 2, 1, AppendedBy::kReplication, 77);
     commit(3, 1, 2, false);
     EXPECT_EQ(told.violated(), "logs_match metadata_logs_match");
 }
 
-TEST_F(KraftCheckerTest, K7ALeaderHasAllThatIsCommitted) {
+TEST_F(KraftCheckerTest, a_leader_has_all_that_is_committed) {
     change(2, {KraftRole::kUnattached, 1, KraftRole::kUnattached, 1, std::nullopt, 1});
     using enum KraftRole;
     change(3, {kUnattached, 0, kUnattached, 1});
@@ -271,7 +271,7 @@ TEST_F(KraftCheckerTest, K7ALeaderHasAllThatIsCommitted) {
     EXPECT_NE(told.violated().find("quorum_leader_has_committed"), std::string::npos);
 }
 
-TEST_F(KraftCheckerTest, K7AResumedLeaderOfAnOldEpochNeedNotKnowLaterCommits) {
+TEST_F(KraftCheckerTest, a_resumed_leader_of_an_old_epoch_need_not_know_later_commits) {
     using enum KraftRole;
     // Node 2 wins epoch 2, and sleeps before it says so.
     change(2, {kUnattached, 1, kProspective, 1});
@@ -293,7 +293,7 @@ TEST_F(KraftCheckerTest, K7AResumedLeaderOfAnOldEpochNeedNotKnowLaterCommits) {
     EXPECT_EQ(told.violated(), "");
 }
 
-TEST_F(KraftCheckerTest, K8WhatIsCommittedIsOnSomeVoter) {
+TEST_F(KraftCheckerTest, what_is_committed_is_on_some_voter) {
     cut(2, 2, 0);
     EXPECT_EQ(told.violated(), "majority_has_committed");  // Node 1 has it yet.
     cut(1, 2, 0);
@@ -302,7 +302,7 @@ TEST_F(KraftCheckerTest, K8WhatIsCommittedIsOnSomeVoter) {
     EXPECT_NE(told.violated().find("some_voter_has_committed"), std::string::npos);
 }
 
-TEST_F(KraftCheckerTest, K14AllNameTheSameVoters) {
+TEST_F(KraftCheckerTest, all_name_the_same_voters) {
     const auto start = [&](std::int32_t node, std::vector<std::int32_t> voters) {
         tell(node, KraftStarted{.node = node,
                                 .directory_id = "d",
@@ -322,7 +322,7 @@ TEST_F(KraftCheckerTest, K14AllNameTheSameVoters) {
     EXPECT_EQ(told.violated(), "voter_lists_match");
 }
 
-TEST_F(KraftCheckerTest, K9ASnapshotIsOfWhatIsCommitted) {
+TEST_F(KraftCheckerTest, a_snapshot_is_of_what_is_committed) {
     KraftSnapshotCreated fact{.node = 1,
                               .end = 2,
                               .epoch = 1,
@@ -337,7 +337,7 @@ TEST_F(KraftCheckerTest, K9ASnapshotIsOfWhatIsCommitted) {
     EXPECT_EQ(first(), "snapshot_is_committed");
 }
 
-TEST_F(KraftCheckerTest, K9ThereIsASnapshotWhereTheLogBegins) {
+TEST_F(KraftCheckerTest, there_is_a_snapshot_where_the_log_begins) {
     tell(1, LogStartMoved{.broker = 1,
                           .topic_id = kLogId,
                           .from = 0,
@@ -346,7 +346,7 @@ TEST_F(KraftCheckerTest, K9ThereIsASnapshotWhereTheLogBegins) {
     EXPECT_NE(told.violated().find("snapshot_is_committed"), std::string::npos);
 }
 
-TEST_F(KraftCheckerTest, K10ALeaderLoadsNoSnapshot) {
+TEST_F(KraftCheckerTest, a_leader_loads_no_snapshot) {
     tell(1, KraftSnapshotCreated{.node = 1,
                                  .end = 2,
                                  .epoch = 1,
@@ -363,14 +363,14 @@ TEST_F(KraftCheckerTest, K10ALeaderLoadsNoSnapshot) {
     EXPECT_EQ(told.violated(), "leader_loads_no_snapshot");
 }
 
-TEST_F(KraftCheckerTest, K11NoLeaderAsksToTruncateCommittedRecords) {
+TEST_F(KraftCheckerTest, no_leader_asks_to_truncate_committed_records) {
     tell(3, KraftFailed{.node = 3, .why = "cannot truncate the metadata log"});
     EXPECT_EQ(told.violated(), "");
     tell(2, KraftFailed{.node = 2, .why = std::string(KraftFailed::kTruncatesCommitted)});
     EXPECT_EQ(first(), "quorum_keeps_committed");
 }
 
-TEST_F(KraftCheckerTest, K11NobodyDropsWhatItKnowsToBeCommitted) {
+TEST_F(KraftCheckerTest, nobody_drops_what_it_knows_to_be_committed) {
     append(3, 0, 2, 1, AppendedBy::kReplication);
     cut(3, 2, 1);
     EXPECT_EQ(told.violated(), "");
@@ -379,17 +379,17 @@ TEST_F(KraftCheckerTest, K11NobodyDropsWhatItKnowsToBeCommitted) {
     EXPECT_EQ(first(), "quorum_keeps_committed");
 }
 
-TEST_F(KraftCheckerTest, K12ALeaderDoesNotFollowInItsEpoch) {
+TEST_F(KraftCheckerTest, a_leader_does_not_follow_in_its_epoch) {
     change(1, {KraftRole::kLeader, 1, KraftRole::kFollower, 1, 1, std::nullopt});
     EXPECT_EQ(first(), "valid_quorum_roles");
 }
 
-TEST_F(KraftCheckerTest, K12OnlyTheLeaderAppends) {
+TEST_F(KraftCheckerTest, only_the_leader_appends) {
     append(2, 2, 3, 1, AppendedBy::kRaftLeader);
     EXPECT_EQ(first(), "valid_quorum_roles");
 }
 
-TEST_F(KraftCheckerTest, K13NoEpochBeginsWithoutAMajorityInSight) {
+TEST_F(KraftCheckerTest, no_epoch_begins_without_a_majority_in_sight) {
     using enum KraftRole;
     change(3, {kUnattached, 0, kProspective, 0});
     EXPECT_EQ(told.violated(), "");
@@ -430,12 +430,12 @@ TEST_F(KraftRestartTest, AVoteCountsThatIsOnDiskThoughNobodySaidSo) {
     EXPECT_EQ(told.violated(), "one_valid_vote");
 }
 
-TEST_F(KraftRestartTest, K3AVoterDoesNotForgetItsVote) {
+TEST_F(KraftRestartTest, a_voter_does_not_forget_its_vote) {
     start(2, {.epoch = 1});
     EXPECT_EQ(told.violated(), "one_valid_vote");
 }
 
-TEST_F(KraftRestartTest, K1AnEpochHasOneLeaderOnAllDisks) {
+TEST_F(KraftRestartTest, an_epoch_has_one_leader_on_all_disks) {
     start(3, {.epoch = 1, .leader = 1}, 0);
     EXPECT_EQ(told.violated(), "");
     start(3, {.epoch = 1, .leader = 2}, 0);

@@ -34,7 +34,7 @@ LogCleaned cleaning(std::int64_t base, std::int64_t end) {
             .bytes_after = 100};
 }
 
-TEST_F(LogCheckerTest, L1ABatchBeginsWhereTheLogEnds) {
+TEST_F(LogCheckerTest, a_batch_begins_where_the_log_ends) {
     told.append(1, {.base = 20, .end = 21, .epoch = 1});
     EXPECT_EQ(told.violated(), "");
     told.append(1, {.base = 22, .end = 23, .epoch = 1});
@@ -43,31 +43,31 @@ TEST_F(LogCheckerTest, L1ABatchBeginsWhereTheLogEnds) {
     EXPECT_EQ(told.box().violations()[1].invariant, Invariant::kContiguousBatches);
 }
 
-TEST_F(LogCheckerTest, L2TheHighWatermarkIsWithinTheLog) {
+TEST_F(LogCheckerTest, the_high_watermark_is_within_the_log) {
     told.high_watermark(1, 0, 20);
     EXPECT_EQ(told.violated(), "");
     told.high_watermark(1, 20, 21);
     EXPECT_EQ(told.violated(), "log_offsets_in_order");
 }
 
-TEST_F(LogCheckerTest, L2TheRecoveryPointIsWithinTheLog) {
+TEST_F(LogCheckerTest, the_recovery_point_is_within_the_log) {
     told.flushed(1, 0, 21);
     EXPECT_EQ(told.violated(), "log_offsets_in_order");
 }
 
-TEST_F(LogCheckerTest, L2ATruncationIsOfTheLogThatThereIs) {
+TEST_F(LogCheckerTest, a_truncation_is_of_the_log_that_there_is) {
     told.truncate(2, {.from = 12, .to = 5});
     EXPECT_EQ(told.violated(), "log_offsets_in_order");
 }
 
-TEST_F(LogCheckerTest, L3EpochsNeverGoDown) {
+TEST_F(LogCheckerTest, epochs_never_go_down) {
     told.append(1, {.base = 20, .end = 21, .epoch = 3});
     EXPECT_EQ(told.violated(), "");
     told.append(1, {.base = 21, .end = 22, .epoch = 2});
     EXPECT_EQ(told.violated(), "log_epochs_increase");
 }
 
-TEST_F(LogCheckerTest, L3AnEpochThatIsNotedIsNoOlderThanTheRecords) {
+TEST_F(LogCheckerTest, an_epoch_that_is_noted_is_no_older_than_the_records) {
     const auto note = [&](std::int32_t epoch) {
         told.tell(1,
                   LeaderEpochAssigned{
@@ -79,7 +79,7 @@ TEST_F(LogCheckerTest, L3AnEpochThatIsNotedIsNoOlderThanTheRecords) {
     EXPECT_EQ(told.violated(), "log_epochs_increase");
 }
 
-TEST_F(LogCheckerTest, L5ACrashLosesNothing) {
+TEST_F(LogCheckerTest, a_crash_loses_nothing) {
     told.crash(1);
     told.load(1, {.log_end = 20});
     EXPECT_EQ(told.violated(), "");
@@ -88,7 +88,7 @@ TEST_F(LogCheckerTest, L5ACrashLosesNothing) {
     EXPECT_EQ(told.violated(), "recovery_keeps_prefix");
 }
 
-TEST_F(LogCheckerTest, L5PowerLossLosesNothingThatWasFlushed) {
+TEST_F(LogCheckerTest, power_loss_loses_nothing_that_was_flushed) {
     told.flushed(1, 0, 10);
     told.lose_power(1);
     told.load(1, {.log_end = 10, .recovery_point = 10});
@@ -100,13 +100,13 @@ TEST_F(LogCheckerTest, L5PowerLossLosesNothingThatWasFlushed) {
     EXPECT_EQ(told.violated(), "recovery_keeps_prefix");
 }
 
-TEST_F(LogCheckerTest, L5NothingComesBackThatWasNeverThere) {
+TEST_F(LogCheckerTest, nothing_comes_back_that_was_never_there) {
     told.crash(2);
     told.load(2, {.log_end = 15});
     EXPECT_EQ(told.violated(), "recovery_keeps_prefix");
 }
 
-TEST_F(LogCheckerTest, L5OnlyATruncationThatIsNotFlushedIsUndone) {
+TEST_F(LogCheckerTest, only_a_truncation_that_is_not_flushed_is_undone) {
     told.truncate(2, {.from = 10, .to = 5});
     told.lose_power(2);
     told.load(2, {.log_end = 10});
@@ -118,7 +118,7 @@ TEST_F(LogCheckerTest, L5OnlyATruncationThatIsNotFlushedIsUndone) {
     EXPECT_EQ(told.violated(), "recovery_keeps_prefix");
 }
 
-TEST_F(LogCheckerTest, L5ATruncationIsUndoneThoughTheLogStartWasAboveAllRecords) {
+TEST_F(LogCheckerTest, a_truncation_is_undone_though_the_log_start_was_above_all_records) {
     told.high_watermark(2, 0, 10);
     told.tell(2, LogStartMoved{.broker = 2,
                                .topic_id = Told::kTopicId,
@@ -137,7 +137,7 @@ TEST_F(LogCheckerTest, L5ATruncationIsUndoneThoughTheLogStartWasAboveAllRecords)
     EXPECT_EQ(told.violated(), "recovery_keeps_prefix");
 }
 
-TEST_F(LogCheckerTest, L5ACutInTheMiddleOfABatchTakesItWhole) {
+TEST_F(LogCheckerTest, a_cut_in_the_middle_of_a_batch_takes_it_whole) {
     told.append(1, {.base = 20, .end = 30, .epoch = 1, .crc = 9});
     told.truncate(1, {.from = 30, .to = 25});
     told.truncation_flushed(1, 25);
@@ -149,7 +149,7 @@ TEST_F(LogCheckerTest, L5ACutInTheMiddleOfABatchTakesItWhole) {
     EXPECT_EQ(told.violated(), "recovery_keeps_prefix");
 }
 
-TEST_F(LogCheckerTest, L5ALogThatEndedInAGapMayFallBackToWhereTheGapBegins) {
+TEST_F(LogCheckerTest, a_log_that_ended_in_a_gap_may_fall_back_to_where_the_gap_begins) {
     told.append(1, {.base = 20, .end = 30, .epoch = 1, .crc = 9});
     told.truncate(1, {.from = 30, .to = 25});
     told.truncation_flushed(1, 25);
@@ -165,7 +165,7 @@ TEST_F(LogCheckerTest, L5ALogThatEndedInAGapMayFallBackToWhereTheGapBegins) {
     EXPECT_EQ(told.violated(), "recovery_keeps_prefix") << "the gap is gone";
 }
 
-TEST_F(LogCheckerTest, L5ACutOfACompactedPartMayLeaveNothing) {
+TEST_F(LogCheckerTest, a_cut_of_a_compacted_part_may_leave_nothing) {
     told.tell(1, SegmentRolled{.broker = 1, .topic_id = Told::kTopicId, .base = 20});
     told.high_watermark(1, 0, 20);
     told.tell(1, cleaning(0, 20));
@@ -181,7 +181,7 @@ TEST_F(LogCheckerTest, L5ACutOfACompactedPartMayLeaveNothing) {
     EXPECT_EQ(told.violated(), "");
 }
 
-TEST_F(LogCheckerTest, L5ARestartOfTheLogThatIsNotFlushedLeavesAnyEnd) {
+TEST_F(LogCheckerTest, a_restart_of_the_log_that_is_not_flushed_leaves_any_end) {
     told.restart(2, 10, 100);
     told.crash(2);
     told.load(2, {.log_end = 0});
@@ -196,7 +196,7 @@ TEST_F(LogCheckerTest, L5ARestartOfTheLogThatIsNotFlushedLeavesAnyEnd) {
     EXPECT_EQ(told.violated(), "recovery_keeps_prefix");
 }
 
-TEST_F(LogCheckerTest, L5IsNotCheckedOfADiskThatRotsOrIsWiped) {
+TEST_F(LogCheckerTest, recovery_is_not_checked_on_a_disk_that_rots_or_is_wiped) {
     told.rot(1);
     told.crash(1);
     told.load(1, {.log_end = 0});
@@ -205,13 +205,13 @@ TEST_F(LogCheckerTest, L5IsNotCheckedOfADiskThatRotsOrIsWiped) {
     EXPECT_EQ(told.violated(), "");
 }
 
-TEST_F(LogCheckerTest, L5ALogIsNotRecreatedWhileTheDiskIsThere) {
+TEST_F(LogCheckerTest, a_log_is_not_recreated_while_the_disk_is_there) {
     told.crash(2);
     told.create(2);
     EXPECT_EQ(told.violated(), "recovery_keeps_prefix");
 }
 
-TEST_F(LogCheckerTest, L6ADuplicateIsOfABatchInTheLog) {
+TEST_F(LogCheckerTest, a_duplicate_is_of_a_batch_in_the_log) {
     const auto refuse = [&](std::int64_t base, std::int64_t end) {
         told.tell(1, DuplicateRecognized{.broker = 1,
                                          .topic_id = Told::kTopicId,
@@ -229,7 +229,7 @@ TEST_F(LogCheckerTest, L6ADuplicateIsOfABatchInTheLog) {
     EXPECT_EQ(told.violated(), "producer_state_matches_log producer_state_matches_log");
 }
 
-TEST_F(LogCheckerTest, L7TheLogStartGoesUp) {
+TEST_F(LogCheckerTest, the_log_start_goes_up) {
     const auto move = [&](std::int64_t from, std::int64_t to) {
         told.tell(1, LogStartMoved{.broker = 1,
                                    .topic_id = Told::kTopicId,
@@ -244,7 +244,7 @@ TEST_F(LogCheckerTest, L7TheLogStartGoesUp) {
     EXPECT_EQ(told.violated(), "retention_deletes_only_due");
 }
 
-TEST_F(LogCheckerTest, L8CompactionReplacesWholeSegmentsOfWhatIsCommitted) {
+TEST_F(LogCheckerTest, compaction_replaces_whole_segments_of_what_is_committed) {
     told.tell(1, SegmentRolled{.broker = 1, .topic_id = Told::kTopicId, .base = 20});
     told.tell(1, cleaning(0, 20));
     EXPECT_EQ(told.violated(), "only_committed_compacted") << "nothing is committed";
@@ -256,7 +256,7 @@ TEST_F(LogCheckerTest, L8CompactionReplacesWholeSegmentsOfWhatIsCommitted) {
         << "a part of a segment";
 }
 
-TEST_F(LogCheckerTest, L8OnlyTopicsThatAskForItAreCompacted) {
+TEST_F(LogCheckerTest, only_topics_that_ask_for_it_are_compacted) {
     told.box().set_compaction_rule([](std::string_view partition) { return partition == "c-0"; });
     told.tell(1, SegmentRolled{.broker = 1, .topic_id = Told::kTopicId, .base = 20});
     told.high_watermark(1, 0, 20);
@@ -264,7 +264,7 @@ TEST_F(LogCheckerTest, L8OnlyTopicsThatAskForItAreCompacted) {
     EXPECT_EQ(told.violated(), "only_committed_compacted");
 }
 
-TEST_F(LogCheckerTest, R6AFollowerMayLackWhatItsLeaderHasCompacted) {
+TEST_F(LogCheckerTest, a_follower_may_lack_what_its_leader_has_compacted) {
     told.append(1, {.base = 20, .end = 30, .epoch = 1});
     told.tell(1, SegmentRolled{.broker = 1, .topic_id = Told::kTopicId, .base = 30});
     told.high_watermark(1, 0, 30);
@@ -276,7 +276,7 @@ TEST_F(LogCheckerTest, R6AFollowerMayLackWhatItsLeaderHasCompacted) {
     EXPECT_EQ(told.violated(), "logs_match");
 }
 
-TEST_F(LogCheckerTest, L10AnOffsetIsWrittenOnceInAnEpoch) {
+TEST_F(LogCheckerTest, an_offset_is_written_once_in_an_epoch) {
     told.truncate(1, {.from = 20, .to = 10});
     told.append(1, {.base = 10, .end = 20, .epoch = 2, .crc = 77});
     EXPECT_EQ(told.violated(), "");
@@ -285,7 +285,7 @@ TEST_F(LogCheckerTest, L10AnOffsetIsWrittenOnceInAnEpoch) {
     EXPECT_EQ(told.violated(), "records_never_change");
 }
 
-TEST_F(LogCheckerTest, L10WhatAPowerLossTookMayBeWrittenAnew) {
+TEST_F(LogCheckerTest, what_a_power_loss_took_may_be_written_anew) {
     told.lose_power(1);
     told.load(1, {.log_end = 10});
     told.append(1, {.base = 10, .end = 12, .epoch = 1, .crc = 99});
@@ -294,7 +294,7 @@ TEST_F(LogCheckerTest, L10WhatAPowerLossTookMayBeWrittenAnew) {
 
 /// It has lost its epochs with its disk, and counts from 1 again. No broker leads twice in an
 /// epoch.
-TEST_F(LogCheckerTest, L10AControllerThatLostItsDiskMayRepeatEpochs) {
+TEST_F(LogCheckerTest, a_controller_that_lost_its_disk_may_repeat_epochs) {
     constexpr const char* kMetadata = "__cluster_metadata-0";
     for (const char* log : {kMetadata, "orders-1"}) {
         const auto create = [&] {
@@ -311,14 +311,14 @@ TEST_F(LogCheckerTest, L10AControllerThatLostItsDiskMayRepeatEpochs) {
     }
 }
 
-TEST_F(LogCheckerTest, R6AFollowerHasWhatTheLeaderWrote) {
+TEST_F(LogCheckerTest, a_follower_has_what_the_leader_wrote) {
     told.replicate(2, {.base = 10, .end = 20, .epoch = 1, .crc = 5});
     EXPECT_EQ(told.violated(), "logs_match");
     told.replicate(2, {.base = 20, .end = 30, .epoch = 1});
     EXPECT_EQ(told.violated(), "logs_match logs_match");
 }
 
-TEST_F(LogCheckerTest, R6AFollowerHasTheSameBeforeANewEpoch) {
+TEST_F(LogCheckerTest, a_follower_has_the_same_before_a_new_epoch) {
     told.create(3);
     told.replicate(3, {.base = 0, .end = 10, .epoch = 1});
     // Broker 3 leads in epoch 2, broker 2 in epoch 3, neither having what the other wrote.
@@ -329,7 +329,7 @@ TEST_F(LogCheckerTest, R6AFollowerHasTheSameBeforeANewEpoch) {
     EXPECT_EQ(told.violated(), "logs_match");
 }
 
-TEST_F(LogCheckerTest, R6AFollowerDoesNotBeginInTheMiddleOfAnEpoch) {
+TEST_F(LogCheckerTest, a_follower_does_not_begin_in_the_middle_of_an_epoch) {
     told.create(3);
     told.replicate(3, {.base = 0, .end = 10, .epoch = 1});
     told.append(3, {.base = 10, .end = 30, .epoch = 2});

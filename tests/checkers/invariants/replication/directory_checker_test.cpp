@@ -32,27 +32,27 @@ protected:
     Told told;
 };
 
-TEST_F(DirectoryCheckerTest, R19AReplicaInAFailedDirectoryFollowsNobody) {
+TEST_F(DirectoryCheckerTest, a_replica_in_a_failed_directory_follows_nobody) {
     fail("/a");
     told.wait(sim::Duration::milliseconds(1));
     follow();
     EXPECT_EQ(told.violated(), "failed_directory_is_offline");
 }
 
-TEST_F(DirectoryCheckerTest, R19AnOperationInFlightMayEndAfterItsDirectoryFailed) {
+TEST_F(DirectoryCheckerTest, an_operation_in_flight_may_end_after_its_directory_failed) {
     fail("/a");
     follow();
     EXPECT_EQ(told.violated(), "");
 }
 
-TEST_F(DirectoryCheckerTest, R19ReplicasInOtherDirectoriesGoOn) {
+TEST_F(DirectoryCheckerTest, replicas_in_other_directories_go_on) {
     fail("/b");
     told.wait(sim::Duration::milliseconds(1));
     follow();
     EXPECT_EQ(told.violated(), "");
 }
 
-TEST_F(DirectoryCheckerTest, R19AfterARestartTheDirectoryIsTriedAgain) {
+TEST_F(DirectoryCheckerTest, after_a_restart_the_directory_is_tried_again) {
     fail("/a");
     told.wait(sim::Duration::milliseconds(1));
     told.crash(1);
@@ -61,7 +61,7 @@ TEST_F(DirectoryCheckerTest, R19AfterARestartTheDirectoryIsTriedAgain) {
     EXPECT_EQ(told.violated(), "");
 }
 
-TEST(DirectoryChecker, R19TheRestartOfABrokerThatNeverHadALogCounts) {
+TEST(DirectoryChecker, the_restart_of_a_broker_that_never_had_a_log_counts) {
     Told told;
     told.tell(1,
               LogDirectoryFailed{.broker = 1, .path = "/a", .operation = "load", .error = "EIO"});

@@ -46,7 +46,7 @@ protected:
                                                                  .previous_epoch = 0,
                                                                  .fenced = true});
     }
-    bool violates_r21() {
+    bool violates_elr_rule() {
         const auto& all = trial.judge().white_box().violations();
         return std::ranges::count(all, Invariant::kReplicaStaysInElr,
                                   &InvariantViolation::invariant) > 0;
@@ -68,25 +68,25 @@ protected:
 
 TEST_F(EligibleLossTest, a_replica_that_stopped_in_order_rules_out_the_last_known_leader) {
     EXPECT_EQ(elect_last_known_leader(sim::Death::kReturned), Loss::Cause::kNone);
-    EXPECT_TRUE(violates_r21());
+    EXPECT_TRUE(violates_elr_rule());
 }
 
 TEST_F(EligibleLossTest, a_replica_leaves_the_elr_when_it_registers_after_a_crash) {
     EXPECT_EQ(elect_last_known_leader(sim::Death::kCrash), Loss::Cause::kAllLost);
-    EXPECT_FALSE(violates_r21());
+    EXPECT_FALSE(violates_elr_rule());
 }
 
 TEST_F(EligibleLossTest, a_replica_that_crashed_stays_in_the_elr_until_it_registers) {
     trial.decide({.isr = {1}, .elr = {2, 3}});
     trial.crash("broker-2");
     trial.decide({.isr = {1}, .elr = {3}});
-    EXPECT_TRUE(violates_r21());
+    EXPECT_TRUE(violates_elr_rule());
 }
 
 TEST_F(EligibleLossTest, the_elr_is_cleared_when_the_isr_is_large_enough) {
     trial.decide({.isr = {1}, .elr = {2, 3}});
     trial.decide({.isr = {1, 2}});
-    EXPECT_FALSE(violates_r21());
+    EXPECT_FALSE(violates_elr_rule());
 }
 
 TEST_F(EligibleLossTest, replicas_that_left_a_small_isr_must_save_the_records_of_the_last_member) {

@@ -99,38 +99,38 @@ protected:
     Told told;
 };
 
-TEST_F(ReplicationCheckerTest, R1AnEpochHasOneLeader) {
+TEST_F(ReplicationCheckerTest, an_epoch_has_one_leader) {
     lead(2, 2);
     EXPECT_EQ(told.violated(), "");
     lead(3, 2);
     EXPECT_EQ(told.violated(), "one_leader_per_epoch");
 }
 
-TEST_F(ReplicationCheckerTest, R1AllFollowersOfAnEpochFollowTheSameLeader) {
+TEST_F(ReplicationCheckerTest, all_followers_of_an_epoch_follow_the_same_leader) {
     lead(2, 2);
     follow(1, 3, 2);
     EXPECT_EQ(told.violated(), "one_leader_per_epoch");
 }
 
-TEST_F(ReplicationCheckerTest, R1OnlyTheLeaderAppends) {
+TEST_F(ReplicationCheckerTest, only_the_leader_appends) {
     told.append(2, {.base = 10, .end = 11, .epoch = 1});
     EXPECT_EQ(told.violated(), "one_leader_per_epoch");
 }
 
-TEST_F(ReplicationCheckerTest, R2ABrokersEpochNeverGoesDownInOneIncarnation) {
+TEST_F(ReplicationCheckerTest, a_brokers_epoch_never_goes_down_in_one_incarnation) {
     follow(3, 2, 4);
     follow(3, 1, 1);
     EXPECT_EQ(told.violated(), "partition_epochs_increase");
 }
 
-TEST_F(ReplicationCheckerTest, R2ABrokerMayBeginAnewWithAnOlderEpoch) {
+TEST_F(ReplicationCheckerTest, a_broker_may_begin_anew_with_an_older_epoch) {
     follow(3, 2, 4);
     told.crash(3);
     follow(3, 1, 1);
     EXPECT_EQ(told.violated(), "");
 }
 
-TEST_F(ReplicationCheckerTest, R22ALeaderHasTheConfiguredMinIsrOrOneThatItHad) {
+TEST_F(ReplicationCheckerTest, a_leader_has_the_configured_min_isr_or_one_that_it_had) {
     const RunConfig setup{.topics = {{.name = "orders", .min_insync_replicas = 3}}};
     told.box().set_config(setup);
     const auto configure = [&](std::string_view type, const char* name, const char* value) {
@@ -145,14 +145,14 @@ TEST_F(ReplicationCheckerTest, R22ALeaderHasTheConfiguredMinIsrOrOneThatItHad) {
     EXPECT_EQ(told.violated(), "min_isr_as_configured");
 }
 
-TEST_F(ReplicationCheckerTest, R5TheLeaderBelievesNoFollowerToHaveMore) {
+TEST_F(ReplicationCheckerTest, the_leader_believes_no_follower_to_have_more) {
     fetched(2, 10);
     EXPECT_EQ(told.violated(), "");
     fetched(2, 11);
     EXPECT_EQ(told.violated(), "follower_has_fetched");
 }
 
-TEST_F(ReplicationCheckerTest, R5IsNotCheckedOfAFetchFromBeforeALoss) {
+TEST_F(ReplicationCheckerTest, a_fetch_from_before_a_loss_is_not_checked) {
     told.lose_power(2);
     told.load(2, {.log_end = 0});
     follow(2, 1, 1);
@@ -160,7 +160,7 @@ TEST_F(ReplicationCheckerTest, R5IsNotCheckedOfAFetchFromBeforeALoss) {
     EXPECT_EQ(told.violated(), "");
 }
 
-TEST_F(ReplicationCheckerTest, R7AReplicaThatJoinsTheIsrHasAllThatIsCommitted) {
+TEST_F(ReplicationCheckerTest, a_replica_that_joins_the_isr_has_all_that_is_committed) {
     isr(1, {1, 2});
     told.truncate(3, {.from = 10, .to = 5});
     EXPECT_EQ(told.violated(), "");
@@ -168,10 +168,13 @@ TEST_F(ReplicationCheckerTest, R7AReplicaThatJoinsTheIsrHasAllThatIsCommitted) {
     EXPECT_EQ(told.violated(), "isr_has_committed");
 }
 
-TEST_F(ReplicationCheckerTest, R7AnIsrMemberHasTheSameRecords) {
+TEST_F(ReplicationCheckerTest, an_isr_member_has_the_same_records) {
     isr(1, {1, 2});
     told.truncate(3, {.from = 10, .to = 5});
-    told.append(3, {.base = 5, .end = 12, .epoch = 0, .crc = 3});  // L3, and R1 is not known.
+    told.append(3, {.base = 5,
+                    .end = 12,
+                    .epoch = 0,
+                    .crc = 3});  // `log_epochs_increase`, and `one_leader_per_epoch` is not known.
     told.append(1, {.base = 10, .end = 12, .epoch = 1});
     told.replicate(2, {.base = 10, .end = 12, .epoch = 1});
     propose(3, 12, 10);
@@ -206,7 +209,7 @@ protected:
     }
 };
 
-TEST_F(UncommittedRecordTest, R7AFollowerKeepsItWhereCompactionEmptiedTheLeadersLog) {
+TEST_F(UncommittedRecordTest, a_follower_keeps_it_where_compaction_emptied_the_leaders_log) {
     told.tell(1, LogCleaned{.broker = 1,
                             .topic_id = Told::kTopicId,
                             .base = 0,
@@ -219,14 +222,14 @@ TEST_F(UncommittedRecordTest, R7AFollowerKeepsItWhereCompactionEmptiedTheLeaders
     EXPECT_EQ(told.violated(), "");
 }
 
-TEST_F(UncommittedRecordTest, R7AFollowerMustDropItWhereTheLeadersLogWasNotCompacted) {
+TEST_F(UncommittedRecordTest, a_follower_must_drop_it_where_the_leaders_log_was_not_compacted) {
     told.replicate(4, {.base = 0, .end = 10, .epoch = 1});
     told.replicate(4, {.base = 10, .end = 20, .epoch = 3});
     follow_copy();
     EXPECT_EQ(told.violated(), "isr_has_committed");
 }
 
-TEST_F(ReplicationCheckerTest, R8ANewLeaderHasAllThatIsCommitted) {
+TEST_F(ReplicationCheckerTest, a_new_leader_has_all_that_is_committed) {
     isr(1, {1, 2});
     told.truncate(3, {.from = 10, .to = 5});
     isr(1, {1, 2, 3});
@@ -234,7 +237,7 @@ TEST_F(ReplicationCheckerTest, R8ANewLeaderHasAllThatIsCommitted) {
     EXPECT_EQ(told.violated(), "isr_has_committed new_leader_has_committed");
 }
 
-TEST_F(ReplicationCheckerTest, R8ARecordThatAllReplicasLostIsALegalLoss) {
+TEST_F(ReplicationCheckerTest, a_record_that_all_replicas_lost_is_a_legal_loss) {
     for (const std::int32_t broker : {1, 2, 3}) told.lose_power(broker);
     for (const std::int32_t broker : {1, 2, 3}) told.load(broker, {.log_end = 0});
     lead(2, 2);
@@ -244,28 +247,28 @@ TEST_F(ReplicationCheckerTest, R8ARecordThatAllReplicasLostIsALegalLoss) {
     EXPECT_EQ(told.violated(), "");
 }
 
-TEST_F(ReplicationCheckerTest, R8ARecordThatOnlyOneReplicaLostIsAnIllegalLoss) {
+TEST_F(ReplicationCheckerTest, a_record_that_only_one_replica_lost_is_an_illegal_loss) {
     told.lose_power(2);
     told.load(2, {.log_end = 0});
     lead(2, 2);
     EXPECT_EQ(told.violated(), "new_leader_has_committed");
 }
 
-TEST_F(ReplicationCheckerTest, R8AReplicaThatLostNothingMayLead) {
+TEST_F(ReplicationCheckerTest, a_replica_that_lost_nothing_may_lead) {
     told.lose_power(2);
     told.load(2, {.log_end = 10});
     lead(2, 2);
     EXPECT_EQ(told.violated(), "");
 }
 
-TEST_F(ReplicationCheckerTest, R8AnUncleanElectionMayLose) {
+TEST_F(ReplicationCheckerTest, an_unclean_election_may_lose) {
     isr(1, {1, 2});
     told.truncate(3, {.from = 10, .to = 5});
     lead(3, 2, {3});
     EXPECT_EQ(told.violated(), "");
 }
 
-TEST_F(ReplicationCheckerTest, R9SomeoneHasWhatIsCommitted) {
+TEST_F(ReplicationCheckerTest, someone_has_what_is_committed) {
     isr(1, {1});
     told.truncate(2, {.from = 10, .to = 0});
     told.truncate(3, {.from = 10, .to = 0});
@@ -276,25 +279,25 @@ TEST_F(ReplicationCheckerTest, R9SomeoneHasWhatIsCommitted) {
               "isr_has_committed isr_has_committed some_replica_has_committed isr_keeps_committed");
 }
 
-TEST_F(ReplicationCheckerTest, R10TheHighWatermarkCoversWhatAllInSyncHave) {
+TEST_F(ReplicationCheckerTest, the_high_watermark_covers_what_all_in_sync_have) {
     told.append(1, {.base = 10, .end = 12, .epoch = 1});
     told.replicate(2, {.base = 10, .end = 12, .epoch = 1});
     told.high_watermark(1, 10, 12);
     EXPECT_EQ(told.violated(), "isr_reaches_high_watermark");
 }
 
-TEST_F(ReplicationCheckerTest, R10ARetryIsNotAcknowledgedIfAReplicaLostItWithoutAFault) {
+TEST_F(ReplicationCheckerTest, a_retry_is_not_acknowledged_if_a_replica_lost_it_without_a_fault) {
     told.truncate(2, {.from = 10, .to = 5});
     acknowledge(1, {.first = 0, .last = 9, .high_watermark = 10});
     EXPECT_EQ(told.violated(), "isr_keeps_committed isr_reaches_high_watermark");
 }
 
-TEST_F(ReplicationCheckerTest, R10ALeadersHighWatermarkNeverGoesDown) {
+TEST_F(ReplicationCheckerTest, a_leaders_high_watermark_never_goes_down) {
     told.high_watermark(1, 10, 9);
     EXPECT_EQ(told.violated(), "isr_reaches_high_watermark");
 }
 
-TEST_F(ReplicationCheckerTest, R10NoFollowersHighWatermarkIsBeyondAllLeaders) {
+TEST_F(ReplicationCheckerTest, no_followers_high_watermark_is_beyond_all_leaders) {
     told.high_watermark(2, 0, 10, HighWatermarkReason::kFollower);
     EXPECT_EQ(told.violated(), "");
     isr(1, {1, 3});
@@ -304,14 +307,14 @@ TEST_F(ReplicationCheckerTest, R10NoFollowersHighWatermarkIsBeyondAllLeaders) {
     EXPECT_EQ(told.violated(), "isr_reaches_high_watermark");
 }
 
-TEST_F(ReplicationCheckerTest, R11WhatIsCommittedStays) {
+TEST_F(ReplicationCheckerTest, what_is_committed_stays) {
     isr(1, {1, 2});
     told.truncate(3, {.from = 10, .to = 5});
     told.append(3, {.base = 5, .end = 12, .epoch = 1, .crc = 9}, AppendedBy::kRaftLeader);
     EXPECT_EQ(told.violated(), "records_never_change");  // The same offsets twice in an epoch.
 }
 
-TEST_F(ReplicationCheckerTest, R11ANewLeaderHasNoOtherRecord) {
+TEST_F(ReplicationCheckerTest, a_new_leader_has_no_other_record) {
     isr(1, {1, 2});
     told.truncate(3, {.from = 10, .to = 5});
     told.append(3, {.base = 5, .end = 12, .epoch = 2});
@@ -320,7 +323,7 @@ TEST_F(ReplicationCheckerTest, R11ANewLeaderHasNoOtherRecord) {
     EXPECT_EQ(told.violated(), "isr_has_committed committed_never_changes");
 }
 
-TEST_F(ReplicationCheckerTest, R12AnIsrMemberDropsNothingCommitted) {
+TEST_F(ReplicationCheckerTest, an_isr_member_drops_nothing_committed) {
     told.append(1, {.base = 10, .end = 12, .epoch = 1});
     told.replicate(2, {.base = 10, .end = 12, .epoch = 1});
     told.truncate(2, {.from = 12, .to = 10});
@@ -329,7 +332,7 @@ TEST_F(ReplicationCheckerTest, R12AnIsrMemberDropsNothingCommitted) {
     EXPECT_EQ(told.violated(), "isr_keeps_committed");
 }
 
-TEST_F(ReplicationCheckerTest, R13AcksAllIsAnsweredWhenItIsCommittedByEnough) {
+TEST_F(ReplicationCheckerTest, acks_all_is_answered_when_it_is_committed_by_enough) {
     acknowledge(1, {.first = 0, .last = 9, .high_watermark = 10});
     EXPECT_EQ(told.violated(), "");
     acknowledge(1, {.first = 0, .last = 9, .high_watermark = 9});
@@ -338,7 +341,7 @@ TEST_F(ReplicationCheckerTest, R13AcksAllIsAnsweredWhenItIsCommittedByEnough) {
     EXPECT_EQ(told.violated(), "acks_all_waits_for_isr acks_all_waits_for_isr");
 }
 
-TEST_F(ReplicationCheckerTest, R13AnOldLeaderAcknowledgesNothingThatTheNewOneLacks) {
+TEST_F(ReplicationCheckerTest, an_old_leader_acknowledges_nothing_that_the_new_one_lacks) {
     lead(2, 2);
     acknowledge(1, {.first = 0, .last = 9, .high_watermark = 10});
     EXPECT_EQ(told.violated(), "");
@@ -348,10 +351,10 @@ TEST_F(ReplicationCheckerTest, R13AnOldLeaderAcknowledgesNothingThatTheNewOneLac
 }
 
 /// The replica of the latest leader was moved away, and came back empty.
-TEST_F(ReplicationCheckerTest, R13AnOldLeaderMayAnswerARetryOfCommittedRecords) {
+TEST_F(ReplicationCheckerTest, an_old_leader_may_answer_a_retry_of_committed_records) {
     lead(2, 2);
     told.truncate(2, {.from = 10, .to = 0});
-    const std::string violated = told.violated();  // R12: broker 2 was in sync.
+    const std::string violated = told.violated();  // `isr_keeps_committed`: broker 2 was in sync.
     acknowledge(1, {.first = 0, .last = 9, .high_watermark = 10});
     EXPECT_EQ(told.violated(), violated);
     told.append(1, {.base = 10, .end = 11, .epoch = 1});
@@ -359,7 +362,7 @@ TEST_F(ReplicationCheckerTest, R13AnOldLeaderMayAnswerARetryOfCommittedRecords) 
     EXPECT_EQ(told.violated(), violated + " acks_all_waits_for_isr");
 }
 
-TEST_F(ReplicationCheckerTest, R13NothingIsWrittenWhenTooFewAreInSync) {
+TEST_F(ReplicationCheckerTest, nothing_is_written_when_too_few_are_in_sync) {
     ProduceFailed fact{.broker = BrokerId(1),
                        .topic_id = Told::kTopicId,
                        .leader_epoch = LeaderEpoch(1),
@@ -375,14 +378,14 @@ TEST_F(ReplicationCheckerTest, R13NothingIsWrittenWhenTooFewAreInSync) {
     EXPECT_EQ(told.violated(), "acks_all_waits_for_isr");
 }
 
-TEST_F(ReplicationCheckerTest, R14NothingIsCommittedWithTooFewInSync) {
+TEST_F(ReplicationCheckerTest, nothing_is_committed_with_too_few_in_sync) {
     lead(1, 2, {1}, 2);
     told.append(1, {.base = 10, .end = 11, .epoch = 2});
     told.high_watermark(1, 10, 11);
     EXPECT_EQ(told.violated(), "no_commit_below_min_isr");
 }
 
-TEST_F(ReplicationCheckerTest, R14HowManyMustBeInSyncMayChange) {
+TEST_F(ReplicationCheckerTest, how_many_must_be_in_sync_may_change) {
     const auto change_min_isr = [&](std::int32_t from, std::int32_t to, std::int32_t epoch) {
         told.tell(1, MinIsrChanged{.broker = BrokerId(1),
                                    .topic_id = Told::kTopicId,
@@ -403,7 +406,7 @@ TEST_F(ReplicationCheckerTest, R14HowManyMustBeInSyncMayChange) {
     EXPECT_EQ(told.violated(), "no_commit_below_min_isr");
 }
 
-TEST_F(ReplicationCheckerTest, R17AFollowerServesWhatIsCommitted) {
+TEST_F(ReplicationCheckerTest, a_follower_serves_what_is_committed) {
     const auto serve = [&](std::int64_t end, std::int64_t high_watermark) {
         told.tell(2, FollowerReadServed{.broker = BrokerId(2),
                                         .topic_id = Told::kTopicId,
@@ -421,14 +424,14 @@ TEST_F(ReplicationCheckerTest, R17AFollowerServesWhatIsCommitted) {
     EXPECT_EQ(told.violated(), "follower_serves_committed follower_serves_committed");
 }
 
-TEST_F(ReplicationCheckerTest, R15AReplicaThatJoinsTheIsrHasReachedTheHighWatermark) {
+TEST_F(ReplicationCheckerTest, a_replica_that_joins_the_isr_has_reached_the_high_watermark) {
     propose(3, 10, 10);
     EXPECT_EQ(told.violated(), "");
     propose(3, 9, 10);
     EXPECT_EQ(told.violated(), "joins_isr_when_caught_up");
 }
 
-TEST_F(ReplicationCheckerTest, R16AFollowerFetchesFromOneAtATime) {
+TEST_F(ReplicationCheckerTest, a_follower_fetches_from_one_at_a_time) {
     const auto start = [&](std::int32_t leader) {
         told.tell(3, FetcherStarted{.broker = BrokerId(3),
                                     .topic_id = Told::kTopicId,

@@ -62,7 +62,7 @@ protected:
     Told told;
 };
 
-// --- R20, and the time that every node has.
+// --- `lagging_follower_removed`, and the time that every node has.
 
 class LaggingFollower : public TimeoutTest {
 protected:
@@ -178,7 +178,7 @@ TEST_F(LaggingFollower, a_restart_ends_the_leadership) {
     EXPECT_EQ(after(60_s), "");
 }
 
-// --- K19.
+// --- `silent_broker_fenced`.
 
 class SilentBroker : public TimeoutTest {
 protected:
@@ -225,7 +225,7 @@ TEST_F(SilentBroker, a_controller_that_resigned_fences_nobody) {
     EXPECT_EQ(after(60_s), "");
 }
 
-// --- G11.
+// --- `silent_member_removed`.
 
 class SilentMember : public TimeoutTest {
 protected:
@@ -283,7 +283,7 @@ TEST_F(SilentMember, stays_while_the_coordinator_cannot_write) {
     EXPECT_EQ(after(100_ms), "silent_member_removed");
 }
 
-// --- T13.
+// --- `expired_transaction_aborted`.
 
 class OpenTransaction : public TimeoutTest {
 protected:

@@ -88,14 +88,14 @@ TEST_F(KafkaZnodesTest, malformed_znodes_of_a_real_client_are_tolerated) {
     EXPECT_EQ(told.violated(), "");
 }
 
-TEST_F(KafkaZnodesTest, a_write_of_a_replaced_controller_violates_z1) {
+TEST_F(KafkaZnodesTest, a_write_of_a_replaced_controller_is_a_violation) {
     znodes.elect(2);
     znodes.controller = 1;
     znodes.decide(1, 1, {1});
     EXPECT_EQ(told.violated(), "one_controller_per_epoch");
 }
 
-TEST_F(KafkaZnodesTest, an_election_that_skips_an_epoch_or_a_second_controller_violates_z1) {
+TEST_F(KafkaZnodesTest, an_election_that_skips_an_epoch_or_a_second_controller_is_a_violation) {
     told.tell(1, ControllerActivated{1, 1, 0, 0});
     told.tell(2, ControllerActivated{2, 1, 0, 0});
     znodes.epoch += 1;
@@ -103,7 +103,7 @@ TEST_F(KafkaZnodesTest, an_election_that_skips_an_epoch_or_a_second_controller_v
     EXPECT_EQ(told.violated(), "one_controller_per_epoch one_controller_per_epoch");
 }
 
-TEST_F(KafkaZnodesTest, a_broker_that_applies_a_request_with_an_old_epoch_violates_z2) {
+TEST_F(KafkaZnodesTest, a_broker_that_applies_a_request_with_an_old_epoch_is_a_violation) {
     told.tell(2, BrokerZnodeCreated{2, 7, 2});
     obey(2, 7);
     obey(1, 6, "STALE_BROKER_EPOCH");
@@ -113,7 +113,7 @@ TEST_F(KafkaZnodesTest, a_broker_that_applies_a_request_with_an_old_epoch_violat
     EXPECT_EQ(told.violated(), "stale_requests_rejected stale_requests_rejected");
 }
 
-TEST_F(KafkaZnodesTest, a_change_of_any_version_or_of_an_old_one_violates_z3) {
+TEST_F(KafkaZnodesTest, a_change_of_any_version_or_of_an_old_one_is_a_violation) {
     told.tell(1, ZnodeWriteSent{1, 1, 0, 1, "setData", ToldZnodes::kState, "", -1, false, false});
     told.tell(1, LeaderAndIsrHandled{1, 1, "orders", 0, Told::kTopicId, 1, 1, 1, {1}, "NONE"});
     told.tell(1, IsrChangeProposed{BrokerId(1),
@@ -148,12 +148,12 @@ TEST_F(KafkaZnodesTest, a_leader_that_is_told_of_no_successor_may_keep_its_versi
     EXPECT_EQ(told.violated(), "");
 }
 
-TEST_F(KafkaZnodesTest, a_broker_epoch_that_is_not_the_czxid_violates_z4) {
+TEST_F(KafkaZnodesTest, a_broker_epoch_that_is_not_the_czxid_is_a_violation) {
     told.tell(2, BrokerZnodeCreated{2, 6, 2});
     EXPECT_EQ(told.violated(), "ephemerals_follow_sessions");
 }
 
-TEST_F(KafkaZnodesTest, a_state_that_was_sent_but_never_committed_violates_z8) {
+TEST_F(KafkaZnodesTest, a_state_that_was_sent_but_never_committed_is_a_violation) {
     send_state(1, 0);
     EXPECT_EQ(told.violated(), "");
     send_state(2, 0);
@@ -161,7 +161,7 @@ TEST_F(KafkaZnodesTest, a_state_that_was_sent_but_never_committed_violates_z8) {
     EXPECT_EQ(told.violated(), "sent_state_is_committed sent_state_is_committed");
 }
 
-TEST_F(KafkaZnodesTest, a_state_without_an_isr_or_with_an_old_controller_epoch_violates_z9) {
+TEST_F(KafkaZnodesTest, a_state_without_an_isr_or_with_an_old_controller_epoch_is_a_violation) {
     znodes.epoch = 0;
     znodes.decide(1, 1, {1});
     znodes.epoch = 1;
@@ -169,14 +169,14 @@ TEST_F(KafkaZnodesTest, a_state_without_an_isr_or_with_an_old_controller_epoch_v
     EXPECT_EQ(told.violated(), "valid_state_znode valid_state_znode");
 }
 
-TEST_F(KafkaZnodesTest, overlapping_producer_ids_and_a_new_topic_id_violate_z10) {
+TEST_F(KafkaZnodesTest, overlapping_producer_ids_and_a_new_topic_id_are_violations) {
     znodes.put("/latest_producer_id_block", R"({"block_start":"0","block_end":"999"})").commit(1);
     znodes.put("/latest_producer_id_block", R"({"block_start":"999","block_end":"9"})").commit(1);
     znodes.assign({1, 2, 3}, "another-id");
     EXPECT_EQ(told.violated(), "valid_id_and_topic_znodes valid_id_and_topic_znodes");
 }
 
-TEST_F(KafkaZnodesTest, a_topic_that_goes_before_one_of_its_logs_violates_z10) {
+TEST_F(KafkaZnodesTest, a_topic_that_goes_before_one_of_its_logs_is_a_violation) {
     for (const std::int32_t id : {1, 2})
         told.tell(id, StopReplicaHandled{id, 1, "orders", 0, -2, true, "NONE"});
     const std::string topic = ToldZnodes::kTopic;
@@ -185,7 +185,7 @@ TEST_F(KafkaZnodesTest, a_topic_that_goes_before_one_of_its_logs_violates_z10) {
     EXPECT_EQ(told.violated(), "valid_id_and_topic_znodes");
 }
 
-TEST_F(KafkaZnodesTest, controller_roles_caches_and_registrations_are_compared_for_z11) {
+TEST_F(KafkaZnodesTest, controller_roles_caches_and_registrations_are_compared) {
     told.tell(1, BrokerStateChanged{1, BrokerState::kRecovery, BrokerState::kRunning});
     EXPECT_EQ(disagreement(), "the owner of /controller is not an active controller");
     told.tell(1, ControllerActivated{1, 1, 0, 0});
@@ -200,7 +200,7 @@ TEST_F(KafkaZnodesTest, controller_roles_caches_and_registrations_are_compared_f
     EXPECT_EQ(disagreement(), "b1 runs, but is not registered");
 }
 
-TEST_F(KafkaZnodesTest, a_role_in_an_earlier_topic_of_the_same_name_does_not_count_for_z11) {
+TEST_F(KafkaZnodesTest, a_role_in_an_earlier_topic_of_the_same_name_does_not_count) {
     told.tell(1, BrokerStateChanged{1, BrokerState::kRecovery, BrokerState::kRunning});
     told.tell(1, ControllerActivated{1, 1, 0, 0});
     told.tell(1, BecameFollower{BrokerId(1), Told::kTopicId, LeaderEpoch(1), PartitionEpoch(1),

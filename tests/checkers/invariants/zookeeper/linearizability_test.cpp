@@ -122,21 +122,21 @@ TEST_F(LinearizabilityTest, the_event_of_a_watch_must_come_before_newer_data) {
     EXPECT_EQ(told.violated(), "linearizable_writes");
 }
 
-TEST_F(LinearizabilityTest, an_ephemeral_znode_that_outlasts_its_session_violates_z4) {
+TEST_F(LinearizabilityTest, an_ephemeral_znode_that_outlasts_its_session_is_a_violation) {
     znodes.put("/e", "", 2).put("/f", "", 2).commit(2);
     znodes.remove("/e").expire(2);
     znodes.put("/g", "", 2).commit(2);
     EXPECT_EQ(told.violated(), "ephemerals_follow_sessions ephemerals_follow_sessions");
 }
 
-TEST_F(LinearizabilityTest, servers_with_different_trees_after_a_zxid_violate_z6) {
+TEST_F(LinearizabilityTest, servers_with_different_trees_after_a_zxid_are_violations) {
     told.tell(2, ZkTransactionApplied{2, 3, 2, 1, "multi", "OK", 0});
     EXPECT_EQ(told.violated(), "");
     told.tell(3, ZkTransactionApplied{3, 3, 2, 1, "multi", "OK", 1});
     EXPECT_EQ(told.violated(), "znode_trees_match");
 }
 
-TEST_F(LinearizabilityTest, a_session_that_expires_early_violates_z7) {
+TEST_F(LinearizabilityTest, a_session_that_expires_early_is_a_violation) {
     touch(1, 1_s);
     touch(2, 2_s);
     told.tell(1, ZkSessionExpired{1, 1, sim::MonotonicInstant::origin() + 7_s, false});
@@ -145,7 +145,7 @@ TEST_F(LinearizabilityTest, a_session_that_expires_early_violates_z7) {
     EXPECT_EQ(told.violated(), "no_early_session_expiry");
 }
 
-TEST_F(LinearizabilityTest, a_silent_session_that_does_not_expire_violates_z12) {
+TEST_F(LinearizabilityTest, a_silent_session_that_does_not_expire_is_a_violation) {
     touch(1, 1_s);
     touch(2, 11_s);
     EXPECT_EQ(told.violated(), "");

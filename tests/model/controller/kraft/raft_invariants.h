@@ -10,8 +10,8 @@
 
 namespace assize::model::kraft {
 
-/// The checkers for K1 to K13, for a simulation with only a quorum. A violation is a line that
-/// begins with its invariant.
+/// The checks of the metadata quorum, for a simulation with only a quorum. A violation is a line
+/// that begins with its invariant.
 class RaftInvariants final : public sim::TraceSubscriber {
 public:
     void on_event(const sim::Event& event) override {

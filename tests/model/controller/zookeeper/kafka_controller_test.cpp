@@ -232,7 +232,8 @@ TEST_F(ZkController, PreferredLeaderReturnsAtTheNextCheckOfTheBalance) {
 }
 
 TEST_F(ZkController, NextControllerDrawsANewIdForATopicWhoseIdAToolDropped) {
-    checks_ = ClusterWorld::Checks::kNone;  // This bug of Kafka violates Z10.
+    // This bug of Kafka violates `valid_id_and_topic_znodes`.
+    checks_ = ClusterWorld::Checks::kNone;
     start();
     create(R"("0":[2])");
     const auto id = [&] {

@@ -72,7 +72,7 @@ CheckerSet::CheckerSet(RunConfig setup, sim::Trace& trace, CheckerSetOptions opt
                                   violation_of(violation, white_box_));
                  }),
       ledger_(trace),
-      attribution_(caveat_catalogue(), run_, groups_, offsets_survive_) {
+      attribution_(caveat_catalogue(), run_, white_box_, groups_, offsets_survive_) {
     white_box_.set_unclean_rule(
         [this](std::string_view partition) { return run_.may_elect_uncleanly(partition); });
     if (setup_.has_zookeeper()) {

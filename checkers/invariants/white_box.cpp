@@ -9,9 +9,8 @@ WhiteBox::WhiteBox(sim::Trace& trace, Violations::Callback on_violation)
     : trace_(trace),
       violations_(std::move(on_violation)),
       shadows_(trace),
-      differences_(shadows_),
-      damage_(trace, shadows_, node_tracker_, indexes_, differences_),
-      losses_(shadows_, shutdowns_, damage_, differences_),
+      damage_(trace, shadows_, node_tracker_, indexes_),
+      losses_(shadows_, shutdowns_, damage_),
       quorum_(violations_),
       producers_(shadows_, node_tracker_, violations_),
       indexes_(shadows_, node_tracker_, violations_),
@@ -23,15 +22,10 @@ WhiteBox::WhiteBox(sim::Trace& trace, Violations::Callback on_violation)
       groups_(violations_),
       offsets_(shadows_, violations_),
       transactions_(trace, shadows_, violations_),
-      open_transactions_(shadows_, damage_, transactions_, retention_, differences_, violations_),
+      open_transactions_(shadows_, damage_, transactions_, violations_),
       sessions_(violations_),
       directories_(shadows_, node_tracker_, damage_, violations_),
       timeouts_(trace, shadows_, node_tracker_, controllers_, violations_) {
-    differences_.set_loss_rule([this](const PartitionShadow& partition) {
-        return std::ranges::any_of(losses_.losses(), [&](const Loss& loss) {
-            return loss.is_legal() && loss.is_in(partition.label);
-        });
-    });
     add_checkers();
     trace_.subscribe(*this);
 }
@@ -49,7 +43,12 @@ void WhiteBox::use_zookeeper(const RunConfig& setup, KafkaZnodes::Restate restat
                        });
     losses_.use_zookeeper();
     transactions_.use_zookeeper();
-    router_ = Router();
+    add_checkers();
+}
+
+void WhiteBox::set_trackers(CauseTrackers& trackers) {
+    trackers_ = &trackers;
+    losses_.set_trackers(trackers);
     add_checkers();
 }
 
@@ -60,16 +59,13 @@ void WhiteBox::set_config(const RunConfig& setup) {
 }
 
 void WhiteBox::add_checkers() {
+    router_ = Router();
     router_.add<&WhiteBox::track_nodes>(*this);
     router_.add(node_tracker_);
     router_.add(shutdowns_);
-    router_.add(differences_);
+    if (trackers_) trackers_->add_before_logs(router_);
     router_.add(damage_);
-    if (zookeeper_) {
-        router_.add<&UndetectedDivergences::on_leader>(differences_);
-    } else {
-        router_.add<&WhiteBox::note_losses_of_quorum>(*this);
-    }
+    if (!zookeeper_) router_.add<&WhiteBox::note_losses_of_quorum>(*this);
     // The loss oracle must handle an event before the checkers that need it.
     router_.add(losses_);
     router_.add(replication_);
@@ -86,6 +82,8 @@ void WhiteBox::add_checkers() {
     }
     router_.add(groups_);
     router_.add(offsets_);
+    router_.add<&TransactionChecker::on_loaded>(transactions_);
+    if (trackers_) trackers_->add_after_logs(router_);
     router_.add(open_transactions_);
     router_.add<&OpenTransactionChecker::on_position>(open_transactions_);
     router_.add(transactions_);

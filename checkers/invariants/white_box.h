@@ -6,6 +6,7 @@
 
 #include "checkers/core/event_of.h"
 #include "checkers/core/router.h"
+#include "checkers/invariants/cause_trackers.h"
 #include "checkers/invariants/group/group_checker.h"
 #include "checkers/invariants/group/offsets_checker.h"
 #include "checkers/invariants/kraft/controller_checker.h"
@@ -14,7 +15,6 @@
 #include "checkers/invariants/log/log_checker.h"
 #include "checkers/invariants/log/log_damage.h"
 #include "checkers/invariants/log/retention_checker.h"
-#include "checkers/invariants/log/undetected_divergence.h"
 #include "checkers/invariants/producer/producer_checker.h"
 #include "checkers/invariants/producer/session_checker.h"
 #include "checkers/invariants/replication/directory_checker.h"
@@ -70,6 +70,8 @@ public:
         return zookeeper_ && KafkaZnodes::is_decision(event);
     }
 
+    /// Lets the trackers of known bugs see the events. Requires: no event was given yet.
+    void set_trackers(CauseTrackers& trackers);
     /// Sets the rule for allowed unclean elections. Without one, all are allowed.
     void set_unclean_rule(LossOracle::UncleanRule rule) {
         losses_.set_unclean_rule(std::move(rule));
@@ -86,6 +88,7 @@ public:
     const LossOracle& losses() const { return losses_; }
     /// Returns the logs of all replicas, as of the last event.
     const Shadows& shadows() const { return shadows_; }
+    Shadows& shadows() { return shadows_; }
     const KraftChecker& quorum() const { return quorum_; }
     /// Returns null with KRaft.
     const ZooKeeperChecker* zookeeper() const { return zookeeper_ ? &*zookeeper_ : nullptr; }
@@ -94,9 +97,9 @@ public:
         return zookeeper_ ? zookeeper_->zab().metadata_lost() : quorum_.metadata_lost();
     }
     const TransactionChecker& transactions() const { return transactions_; }
+    const OpenTransactionChecker& open_transactions() const { return open_transactions_; }
     /// Returns the records that faults may have removed from logs, as of the last event.
     const LogDamage& damage() const { return damage_; }
-    const UndetectedDivergences& differences() const { return differences_; }
     /// Sets the retention limits. Without them, brokers may delete any old records.
     void set_retention_rule(RetentionChecker::Rule rule) { retention_.set_rule(std::move(rule)); }
     /// Returns the records that retention and DeleteRecords have deleted.
@@ -118,7 +121,7 @@ private:
     NodeTracker node_tracker_;
     UncleanShutdowns shutdowns_;
     Shadows shadows_;
-    UndetectedDivergences differences_;
+    CauseTrackers* trackers_ = nullptr;
     LogDamage damage_;
     LossOracle losses_;
     KraftChecker quorum_;

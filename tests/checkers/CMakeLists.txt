@@ -6,7 +6,7 @@ assize_test(
   state/cluster/coordinator_records_test.cpp
   invariants/replication/directory_checker_test.cpp
   state/cluster/epoch_runs_test.cpp
-  invariants/transaction/forgotten_records_test.cpp
+  caveats/forgotten_records_test.cpp
   invariants/group/group_checker_test.cpp
   invariants/log/index_checker_test.cpp
   invariants/kraft/kraft_checker_test.cpp

@@ -32,7 +32,7 @@ Cause cause_of(const UncommittedRecord& record) {
 }
 
 void observe_coordinator_loads_uncommitted_state(Observation& seen) {
-    for (const UncommittedRecord& each : seen.run().white_box().transactions().forgotten().all()) {
+    for (const UncommittedRecord& each : seen.trackers().white_box.forgotten_records.all()) {
         const Cause cause = cause_of(each);
         seen.add(kTransactionInvariants, {.transactional_id = each.id}, cause);
         add_broken_transactions(seen, each.id, each.written, std::max(*each.used, *each.forgotten),

@@ -13,7 +13,7 @@ void observe_ignored_sync(Observation& seen) {
     for (const std::string& partition : seen.run().partitions()) {
         const ReplicaShadow* leader = log_of_leader(seen, partition);
         if (!leader) continue;
-        const UndetectedDivergence* hole = seen.run().white_box().differences().find(
+        const UndetectedDivergence* hole = seen.trackers().white_box.divergences.find(
             *seen.losses().logs_of(partition), *seen.losses().in_force(partition)->leader);
         if (!hole || hole->cause != UndetectedDivergence::Cause::kFalseSync ||
             leader->end > hole->end || !are_followers_stuck_from(seen, partition, hole->from))

@@ -17,7 +17,7 @@ void observe_marker_compacted_before_copy(Observation& seen) {
     for (const auto& [id, partitions] : seen.run().white_box().transactions().partitions_by_id()) {
         for (const std::string& partition : partitions) {
             const UndetectedDivergence* difference =
-                seen.run().white_box().differences().first_in(partition);
+                seen.trackers().white_box.divergences.first_in(partition);
             if (!difference || difference->cause != kCause) continue;
             add_stuck_transaction(
                 seen, id,

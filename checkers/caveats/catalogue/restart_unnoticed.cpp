@@ -17,7 +17,7 @@ void observe_restart_unnoticed(Observation& seen) {
     // A follower that keeps such records can end inside a batch of its leader, which it refuses.
     for (const std::string& partition : seen.run().partitions()) {
         const UndetectedDivergence* first =
-            seen.run().white_box().differences().first_in(partition);
+            seen.trackers().white_box.divergences.first_in(partition);
         if (!first || first->cause != UndetectedDivergence::Cause::kReusedEpoch ||
             !are_followers_stuck_from(seen, partition, first->from + 1))
             continue;

@@ -14,9 +14,11 @@ namespace assize::checkers {
 class Attribution {
 public:
     /// Requires: all outlive this.
-    Attribution(std::span<const Caveat* const> catalogue, const RunState& run,
+    Attribution(std::span<const Caveat* const> catalogue, const RunState& run, WhiteBox& box,
                 const GroupDelivery& groups, const OffsetsSurvive& offset_fetches)
-        : catalogue_(catalogue), trackers_(run), sources_{run, trackers_, groups, offset_fetches} {}
+        : catalogue_(catalogue),
+          trackers_(run, box),
+          sources_{run, trackers_, groups, offset_fetches} {}
 
     void add_to(Router& router) { trackers_.add_to(router); }
 
@@ -26,6 +28,7 @@ public:
     /// Returns the cause of a violation, or null. Of several, it is the one that least accuses
     /// Kafka.
     const Occurrence* cause_of(const Violation& violation) const;
+    const Trackers& trackers() const { return trackers_; }
     const std::vector<Occurrence>& occurrences() const { return occurrences_; }
     /// Forgets all occurrences but the first `count`.
     void keep_first(std::size_t count) {

@@ -323,7 +323,7 @@ void add_low_stable_offset(Observation& seen, UndetectedDivergence::Cause cause)
         const ReplicaShadow* log = log_of_leader(seen, reader.partition);
         if (!log || !reader.consumer.reads_committed) continue;
         const std::int32_t leader = *seen.losses().in_force(reader.partition)->leader;
-        const auto* difference = seen.run().white_box().differences().find(
+        const auto* difference = seen.trackers().white_box.divergences.find(
             *seen.losses().logs_of(reader.partition), leader);
         if (!difference || difference->cause != cause ||
             reader.next > std::max(difference->end, log->log_start))
@@ -374,7 +374,7 @@ void add_divergence(Observation& seen, UndetectedDivergence::Cause cause) {
     logs.emplace_back(kMetadataLabel);
     for (const std::string& partition : logs) {
         const UndetectedDivergence* first =
-            seen.run().white_box().differences().first_in(partition);
+            seen.trackers().white_box.divergences.first_in(partition);
         if (!first || first->cause != cause) continue;
         seen.add(kTransactionInvariants |
                      Anomalies{Anomaly::kLocalInvariant, Anomaly::kReplicaInvariant},

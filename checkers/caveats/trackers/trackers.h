@@ -14,6 +14,7 @@
 #include "checkers/caveats/trackers/transaction_requests.h"
 #include "checkers/caveats/trackers/uncached_partitions.h"
 #include "checkers/caveats/trackers/unread_markers.h"
+#include "checkers/caveats/trackers/white_box_trackers.h"
 #include "checkers/caveats/trackers/withdrawals.h"
 #include "checkers/core/router.h"
 #include "checkers/properties/run_state.h"
@@ -23,12 +24,13 @@ namespace assize::checkers {
 /// The events that caveats need and that no checker keeps.
 struct Trackers {
     /// Requires: `run` outlives this, and sees each event first.
-    explicit Trackers(const RunState& state) : run(state) {}
+    Trackers(const RunState& state, WhiteBox& box) : run(state), white_box(box) {}
 
     /// Adds the trackers that can find anything with the configuration of the run.
     void add_to(Router& router);
 
     const RunState& run;
+    WhiteBoxTrackers white_box;
     DamagedMessages damaged_messages{run.trace()};
     InventedErrors invented_errors{run.trace()};
     NodeFailures node_failures{run.trace()};

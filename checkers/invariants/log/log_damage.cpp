@@ -104,16 +104,13 @@ void LogDamage::on_log(const sim::Event& event) {
         shadows_, event, [&]<class F>(const F& fact, const PartitionShadow& partition) {
             if constexpr (std::is_same_v<F, model::LogCreated>) {
                 Log& log = logs_[{partition.number, fact.broker}];
-                if (is_in_failed_directory(log, fact.broker, fact.path)) log.lost_from = 0;
+                if (has_other_log(partition, fact.broker, fact.path)) log.lost_from = 0;
                 const std::pair replica_ref(node_tracker_.host_of(fact.broker).value_or(-1),
                                             std::string(fact.path));
                 if (without_topic_id_.erase(replica_ref) > 0) log.lost_pages_from = 0;
                 read(fact, partition, 0);
             }
-            if constexpr (std::is_same_v<F, model::LogLoaded>) {
-                note_undetected_divergence(fact, partition);
-                read(fact, partition, fact.log_end);
-            }
+            if constexpr (std::is_same_v<F, model::LogLoaded>) read(fact, partition, fact.log_end);
             if constexpr (std::is_same_v<F, model::LogTruncated>) cut(fact, partition, fact.to);
             if constexpr (std::is_same_v<F, model::LogRestarted>) cut(fact, partition, 0);
         });
@@ -122,33 +119,6 @@ void LogDamage::on_log(const sim::Event& event) {
             Log& log = logs_[{partition.number, fact.broker}];
             log.has_unsynced_truncation = !log.unsynced.empty();
         });
-}
-
-/// Returns true if a broker with a failed directory has another log than the known one at `path`.
-bool LogDamage::is_in_failed_directory(const Log& log, std::int32_t broker,
-                                       std::string_view path) const {
-    return !log.directory.empty() && log.directory != path &&
-           had_failed_directory_.contains(broker);
-}
-
-/// Recovery trusts the segments below the recovery point, so it does not end the log at lost ones.
-void LogDamage::note_undetected_divergence(const model::LogLoaded& fact,
-                                           const PartitionShadow& partition) {
-    const auto add = [&](UndetectedDivergence::Cause cause, std::int64_t from) {
-        differences_.add(partition, fact.broker, cause, from, sim::EventId(now_));
-    };
-    const Log& log = logs_[{partition.number, fact.broker}];
-    if (log.undone_from && *log.undone_from < fact.log_end) {
-        add(UndetectedDivergence::Cause::kFalseSync, *log.undone_from);
-    }
-    const ReplicaShadow* shadow = partition.find(fact.broker);
-    const bool was_emptied = shadow && fact.log_end < std::min(shadow->end, partition.cleaned_end);
-    if (was_emptied && shadow->end_of_records_below(shadow->end) <= fact.log_end) {
-        add(UndetectedDivergence::Cause::kEmptyEnd, fact.log_end);
-    }
-    if (is_in_failed_directory(log, fact.broker, fact.path)) {
-        add(UndetectedDivergence::Cause::kSecondLog, 0);
-    }
 }
 
 // --- Faults --------------------------------------------------------------------------------
@@ -329,6 +299,18 @@ std::string_view LogDamage::directory_of(const PartitionShadow& partition,
                                          std::int32_t broker) const {
     const Log* log = find(partition, broker);
     return log ? std::string_view(log->directory) : std::string_view();
+}
+
+std::optional<std::int64_t> LogDamage::undone_from(const PartitionShadow& partition,
+                                                   std::int32_t broker) const {
+    const Log* log = find(partition, broker);
+    return log ? log->undone_from : std::nullopt;
+}
+
+bool LogDamage::has_other_log(const PartitionShadow& partition, std::int32_t broker,
+                              std::string_view path) const {
+    const std::string_view known = directory_of(partition, broker);
+    return !known.empty() && known != path && had_failed_directory_.contains(broker);
 }
 
 std::int64_t LogDamage::kept_end(const PartitionShadow& partition, std::int32_t broker) const {

@@ -11,7 +11,6 @@
 
 #include "checkers/core/event_of.h"
 #include "checkers/invariants/log/index_checker.h"
-#include "checkers/invariants/log/undetected_divergence.h"
 #include "checkers/state/cluster/node_tracker.h"
 #include "checkers/state/cluster/replica_logs.h"
 #include "model/facts.h"
@@ -27,7 +26,6 @@ namespace assize::checkers {
 /// - Bit rot and misdirected writes damage the log from their offset on. So do torn and lost pages
 ///   in a segment that recovery does not scan.
 ///
-/// A log that is read with records beyond an undone sync has an UndetectedDivergence.
 /// Crashes of a process, and slow, stuck or failing operations, remove no records.
 class LogDamage {
 public:
@@ -37,12 +35,8 @@ public:
 
     /// Requires: the arguments outlive this object.
     LogDamage(const sim::Trace& trace, Shadows& shadows, const NodeTracker& node_tracker,
-              const IndexChecker& indexes, UndetectedDivergences& differences)
-        : trace_(trace),
-          shadows_(shadows),
-          node_tracker_(node_tracker),
-          indexes_(indexes),
-          differences_(differences) {}
+              const IndexChecker& indexes)
+        : trace_(trace), shadows_(shadows), node_tracker_(node_tracker), indexes_(indexes) {}
 
     /// Must be called for each event, before all others see it.
     void begin(sim::EventId event);
@@ -66,6 +60,13 @@ public:
     /// another replica leads.
     std::optional<std::int64_t> damaged_at(const PartitionShadow& partition,
                                            std::int32_t broker) const;
+    /// Returns the first offset at which a power failure may have undone a sync, until the log is
+    /// read.
+    std::optional<std::int64_t> undone_from(const PartitionShadow& partition,
+                                            std::int32_t broker) const;
+    /// Returns true if a broker with a failed directory has another log than the one at `path`.
+    bool has_other_log(const PartitionShadow& partition, std::int32_t broker,
+                       std::string_view path) const;
     /// Returns the end of the records that a replica can still have: none after a wipe.
     std::int64_t kept_end(const PartitionShadow& partition, std::int32_t broker) const;
     /// Returns the directory of a log on the broker's disk: "/data/orders-0". Empty if unknown.
@@ -104,8 +105,6 @@ private:
     void on_lost_pages(const sim::Event& event);
     void on_sync(const sim::Event& event, std::string_view path);
     void on_log(const sim::Event& event);
-    bool is_in_failed_directory(const Log& log, std::int32_t broker, std::string_view path) const;
-    void note_undetected_divergence(const model::LogLoaded& fact, const PartitionShadow& partition);
     void hit(const ReplicaRef& replica_ref, std::int64_t from, bool was_durable);
     /// Calls `visit(place)` for the logs of a host that have the file or directory.
     template <class Visit>
@@ -117,7 +116,6 @@ private:
     Shadows& shadows_;
     const NodeTracker& node_tracker_;
     const IndexChecker& indexes_;
-    UndetectedDivergences& differences_;
     std::map<ReplicaKey, Log> logs_;
     std::vector<Hit> hits_;
     /// The hosts and directories of logs that are being created, and whose topic id is not synced.

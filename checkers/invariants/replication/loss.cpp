@@ -4,6 +4,36 @@
 
 namespace assize::checkers {
 
+std::string_view to_string(UndetectedDivergence::Cause cause) {
+    using enum UndetectedDivergence::Cause;
+    switch (cause) {
+        case kFalseSync:
+            return "its disk had ignored or failed syncs and lost power, so records may be missing "
+                   "in the middle of its log, or be back after a truncation";
+        case kMissedMarker:
+            return "compaction had removed a marker before this replica copied it "
+                   "(delete.retention.ms), so the next marker ends that transaction";
+        case kSecondLog:
+            return "it has a second log of the partition in a directory that had failed";
+        case kEmptyEnd:
+            return "its log was truncated where compaction had left no record, so it ended earlier "
+                   "after a restart";
+        case kDeletedEpoch:
+            return "it had kept divergent records where its leader had deleted all, and has the "
+                   "producer states of these";
+        case kDeletedDivergence:
+            return "it had deleted divergent records, so it did not truncate, and never copied the "
+                   "records at these offsets";
+        case kCompactedEpoch:
+            return "it had kept divergent records at offsets that its leader never got because of "
+                   "compaction";
+        case kReusedEpoch:
+            return "its leader had lost records, and wrote others at their offsets in the same "
+                   "leader epoch";
+    }
+    return "";
+}
+
 std::string Loss::cause_in_words() const {
     const std::string elected = fmt::format("broker-{} became the leader of {} in epoch {}", leader,
                                             partition, leader_epoch);

@@ -6,10 +6,31 @@
 #include <string_view>
 #include <vector>
 
-#include "checkers/invariants/log/undetected_divergence.h"
 #include "sim/trace.h"
 
 namespace assize::checkers {
+
+/// A reason why the log of a replica may differ from the committed records below its end. Kafka
+/// does not notice that: the replica can join the ISR, and be elected.
+struct UndetectedDivergence {
+    enum class Cause : std::uint8_t {
+        kFalseSync,     // Its disk lost writes or a truncation that it had reported as synced.
+        kMissedMarker,  // Compaction removed a marker before the replica had copied it.
+        kSecondLog,     // It has another log in a directory that had failed.
+        kEmptyEnd,      // It was truncated where compaction had left no record, and then restarted.
+        kDeletedEpoch,  // It kept divergent records, since the leader had deleted those offsets.
+        kDeletedDivergence,  // It deleted divergent records, so no epoch made it truncate.
+        kCompactedEpoch,     // It kept divergent records, since its leader never got those offsets.
+        kReusedEpoch,        // Its leader lost records, and went on in the same epoch.
+    };
+    Cause cause;
+    std::int64_t from;  // The offsets [from, end) may differ.
+    std::int64_t end;
+    sim::EventId since;
+};
+
+/// Returns a phrase about the replica: "its disk had lost ...".
+std::string_view to_string(UndetectedDivergence::Cause cause);
 
 /// Committed records that a new leader does not have: they are gone.
 /// An unclean election is recorded even if no record is missing (begin == end): a leader of an

@@ -1,24 +1,12 @@
 #include "checkers/invariants/replication/loss_oracle.h"
 
 #include <algorithm>
-#include <type_traits>
 #include <utility>
 
 #include "checkers/core/witness.h"
 #include "model/facts.h"
 
 namespace assize::checkers {
-
-namespace {
-
-std::int32_t min_isr_in(const model::BecameLeader& fact) {
-    return fact.min_isr;
-}
-std::int32_t min_isr_in(const model::MinIsrChanged& fact) {
-    return fact.to;
-}
-
-}  // namespace
 
 LossOracle::Ghost& LossOracle::ghost_of(const PartitionShadow& partition) {
     if (partition.number >= ghosts_.size()) ghosts_.resize(partition.number + 1);
@@ -41,18 +29,11 @@ const LossOracle::Ghost* LossOracle::latest_ghost(std::string_view partition) co
 // --- Taint ---------------------------------------------------------------------------------
 
 void LossOracle::on_event(const Events& event) {
-    with_partition<model::BecameLeader, model::MinIsrChanged>(
-        shadows_, event, [&]<class F>(const F& fact, const PartitionShadow& partition) {
-            Ghost& ghost = ghost_of(partition);
-            if constexpr (std::is_same_v<F, model::BecameLeader>) {
-                add_loss_of_late_leader(partition, fact);
-                note_restart_of_leader(partition, fact, event.id);
-                if (metadata_lost_) add_loss_by_old_metadata(partition, fact, event.id);
-            }
-            if (!ghost.in_force || ghost.in_force->leader != fact.broker.value()) return;
-            ghost.stale_min_isr.on_leader(fact.broker.value(), min_isr_in(fact));
-            update_stale_min_isr(ghost);
-        });
+    with_partition<model::BecameLeader>(shadows_, event, [&](const auto& fact, const auto& log) {
+        add_loss_of_late_leader(log, fact);
+        note_restart_of_leader(log, fact, event.id);
+        if (metadata_lost_) add_loss_by_old_metadata(log, fact, event.id);
+    });
     for (const LogDamage::Hit& hit : damage_.hits()) {
         Ghost& ghost = ghost_of(*hit.partition);
         const auto known = ghost.tainted.try_emplace(hit.broker, Taint{hit.from, event.id}).first;
@@ -70,15 +51,11 @@ void LossOracle::on_event(const Events& event) {
         const PartitionShadow* partition = shadows_.find(event, moved->topic_id);
         if (partition) on_log_start(*partition, *moved);
     } else if (const auto* config = event.as<model::ConfigChanged>()) {
-        if (config->key != "min.insync.replicas") return;
-        min_isr_changed_at_ = event.id;
-        min_isr_offset_ = config->offset;
+        if (config->key == "min.insync.replicas") min_isr_changed_at_ = event.id;
     } else if (const auto* feature = event.as<model::FeatureLevelChanged>()) {
         if (feature->feature == "eligible.leader.replicas.version" && feature->level == 0) {
             has_elr_ = false;
         }
-    } else if (const auto* applied = event.as<model::MetadataApplied>()) {
-        metadata_begins_[applied->node] = applied->from;
     } else if (has_zookeeper_ && event.as<model::ControllerActivated>()) {
         for (const Ghost& ghost : ghosts_) {
             if (!ghost.in_force) continue;
@@ -157,8 +134,8 @@ const EpochRuns& LossOracle::committed(const PartitionShadow& partition) {
     return ghost_of(partition).committed;
 }
 
-std::int64_t LossOracle::committed_end(const PartitionShadow& partition) {
-    return ghost_of(partition).committed_end;
+std::int64_t LossOracle::committed_end(const PartitionShadow& partition) const {
+    return partition.number < ghosts_.size() ? ghosts_[partition.number].committed_end : 0;
 }
 
 /// O2. A loss stays allowed until the next replica leads, whatever happens to the logs until then.

@@ -10,11 +10,10 @@
 #include <utility>
 #include <vector>
 
+#include "checkers/invariants/cause_trackers.h"
 #include "checkers/invariants/log/log_damage.h"
-#include "checkers/invariants/log/undetected_divergence.h"
 #include "checkers/invariants/replication/eligible_replicas.h"
 #include "checkers/invariants/replication/loss.h"
-#include "checkers/invariants/replication/stale_min_isr.h"
 #include "checkers/invariants/replication/unclean_shutdowns.h"
 #include "checkers/state/cluster/replica_logs.h"
 #include "model/facts.h"
@@ -33,8 +32,8 @@ namespace assize::checkers {
 /// commit by a fetch from before the fault. A log that became shorter without a fault taints
 /// nothing. O1: each member of E that is not tainted has all committed records. O2: a loss is
 /// allowed after an unclean election that was permitted; or, from the offset on where
-///     the new leader is tainted, after all of E were tainted; or from the UndetectedDivergence of
-///     the new leader on; or after an election from the ELR that a StaleMinIsr has made unclean;
+///     the new leader is tainted, after all of E were tainted; or if the CauseTrackers know why the
+///     new leader may lack the records;
 ///     or, with ZooKeeper, from the offset on where the new leader is tainted, if it stayed in the
 ///     ISR across a change of the controller, or joined it while it was tainted, or after a
 ///     cancelled reassignment has dropped all members of the ISR.
@@ -44,15 +43,13 @@ class LossOracle {
 public:
     using Events =
         EventOf<WorldFacts, model::ConfigChanged, model::LogStartMoved, model::TopicDeleted,
-                model::BecameLeader, model::MinIsrChanged, model::MetadataApplied,
-                model::FeatureLevelChanged, model::ControllerActivated>;
+                model::BecameLeader, model::FeatureLevelChanged, model::ControllerActivated>;
 
     using Brokers = std::set<std::int32_t>;
 
     /// Requires: all outlive this.
-    LossOracle(Shadows& shadows, const UncleanShutdowns& shutdowns, const LogDamage& damage,
-               const UndetectedDivergences& differences)
-        : shadows_(shadows), shutdowns_(shutdowns), damage_(damage), differences_(differences) {}
+    LossOracle(Shadows& shadows, const UncleanShutdowns& shutdowns, const LogDamage& damage)
+        : shadows_(shadows), shutdowns_(shutdowns), damage_(damage) {}
 
     /// The state of a partition in the committed metadata.
     struct PartitionState {
@@ -79,6 +76,9 @@ public:
     /// Without a rule each unclean election is permitted. With one only those that it permits,
     /// those that an operator asked for, and the election of the last known leader (KIP-966).
     void set_unclean_rule(UncleanRule rule) { may_elect_uncleanly_ = std::move(rule); }
+
+    /// Without trackers, no loss has a known bug as its cause.
+    void set_trackers(CauseTrackers& trackers) { trackers_ = &trackers; }
 
     /// Called if the configuration enables eligible leader replicas. Then the records must survive
     /// as long as one replica that has to be eligible has them.
@@ -120,9 +120,9 @@ public:
     // --- Results.
 
     const EpochRuns& committed(const PartitionShadow& partition);
-    std::int64_t committed_end(const PartitionShadow& partition);
+    std::int64_t committed_end(const PartitionShadow& partition) const;
     /// Returns null if no controller said anything.
-    const PartitionState* in_force(const PartitionShadow& partition);
+    const PartitionState* in_force(const PartitionShadow& partition) const;
     /// The same by name, "orders-0": of the latest topic of that name. Null if it was deleted.
     const PartitionState* in_force(std::string_view partition) const;
     /// Returns the logs of that partition. Null if no controller said anything.
@@ -174,7 +174,6 @@ private:
         std::int64_t committed_end = 0;
         std::optional<PartitionState> in_force;
         EligibleReplicas elr;
-        StaleMinIsr stale_min_isr;
         Brokers leader_isr;
         Taints tainted;
         /// The tainted members of the ISR that Kafka with ZooKeeper does not know to be tainted.
@@ -213,7 +212,6 @@ private:
     void note_election(const PartitionShadow& partition, const PartitionState& state);
     void note_overlooked(const PartitionShadow& partition, const Brokers& members,
                          Loss::Cause cause);
-    void update_stale_min_isr(Ghost& ghost) const;
     void on_log_start(const PartitionShadow& partition, const model::LogStartMoved& fact);
     void note_whether_all_lost(const PartitionShadow& partition, Ghost& ghost);
     static std::int64_t divergence_offset(const PartitionShadow& partition,
@@ -226,14 +224,11 @@ private:
     Shadows& shadows_;
     const UncleanShutdowns& shutdowns_;
     const LogDamage& damage_;
-    const UndetectedDivergences& differences_;
+    CauseTrackers* trackers_ = nullptr;
     UncleanRule may_elect_uncleanly_;
     bool has_elr_ = false;
     bool has_zookeeper_ = false;
     sim::EventId min_isr_changed_at_{0};
-    std::int64_t min_isr_offset_ = -1;  // Of that change in the metadata log.
-    /// By node: the begin of the metadata that it applied last. Its logs follow all before that.
-    std::map<std::int32_t, std::int64_t> metadata_begins_;
     std::vector<Ghost> ghosts_;  // By the partition's number.
     std::vector<Loss> losses_;
     std::map<std::string, sim::EventId, std::less<>> deleted_;  // By topic: its last deletion.

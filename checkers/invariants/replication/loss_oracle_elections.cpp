@@ -74,18 +74,6 @@ bool LossOracle::is_permitted(const Ghost& ghost, const PartitionState& state) c
            may_elect_uncleanly_(ghost.partition->label);
 }
 
-void LossOracle::update_stale_min_isr(Ghost& ghost) const {
-    const PartitionState& state = *ghost.in_force;
-    const auto applied = metadata_begins_.find(state.leader.value_or(-1));
-    ghost.stale_min_isr.update(
-        {.leader = state.leader,
-         .isr = state.isr,
-         .elr = state.elr,
-         .min_isr = state.min_isr,
-         .committed_end = ghost.committed_end,
-         .leader_lags = applied != metadata_begins_.end() && applied->second <= min_isr_offset_});
-}
-
 /// Notes what the leader in the next state may lack. Requires: there is a state before it.
 void LossOracle::note_election(const PartitionShadow& partition, const PartitionState& state) {
     Ghost& ghost = ghost_of(partition);
@@ -93,9 +81,9 @@ void LossOracle::note_election(const PartitionShadow& partition, const Partition
         ghost.unclean = Unclean{.at = state.decided_at, .cause = cause, .from = from};
         ghost.last_unclean_epoch = state.leader_epoch;
     };
-    if (const auto from = ghost.stale_min_isr.may_lack_from(state.leader.value_or(-1))) {
-        return note_unclean(Loss::Cause::kStaleMinIsr, *from);
-    }
+    const auto known =
+        trackers_ ? trackers_->shortfall_of(partition, state.leader.value_or(-1)) : std::nullopt;
+    if (known) return note_unclean(known->cause, known->from);
     if (state.has_dropped_isr) {
         if (isr_dropped_at(partition.label)) return;
         note_unclean(Loss::Cause::kIsrDropped, 0);
@@ -150,7 +138,7 @@ void LossOracle::on_in_force(PartitionShadow& partition, PartitionState state) {
     ghost.proposed.erase(ghost.proposed.begin(), ghost.proposed.lower_bound(state.partition_epoch));
     if (state.leader) ghost.last_elected = state.leader;
     ghost.in_force = std::move(state);
-    update_stale_min_isr(ghost);
+    if (trackers_) trackers_->on_in_force(partition);
     Brokers now = all_eligible_in(ghost);
     now.insert(ghost.in_force->last_known_elr.begin(), ghost.in_force->last_known_elr.end());
     // A damaged record stays on the disk while its replica leaves the ISR and returns.
@@ -181,8 +169,9 @@ void LossOracle::on_view(const ViewEvents& event) {
         unclean_in_view_.emplace(name, state);
 }
 
-const LossOracle::PartitionState* LossOracle::in_force(const PartitionShadow& partition) {
-    const Ghost& ghost = ghost_of(partition);
+const LossOracle::PartitionState* LossOracle::in_force(const PartitionShadow& partition) const {
+    if (partition.number >= ghosts_.size()) return nullptr;
+    const Ghost& ghost = ghosts_[partition.number];
     return ghost.in_force ? &*ghost.in_force : nullptr;
 }
 

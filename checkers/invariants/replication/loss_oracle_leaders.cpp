@@ -37,7 +37,8 @@ std::int64_t LossOracle::divergence_offset(const PartitionShadow& partition,
 /// The shadow of the leader does not show which records differ, so none is known to be missing.
 void LossOracle::add_loss_by_difference(const PartitionShadow& partition, std::int32_t leader,
                                         std::int32_t leader_epoch, sim::EventId at) {
-    const UndetectedDivergence* difference = differences_.find(partition, leader);
+    const UndetectedDivergence* difference =
+        trackers_ ? trackers_->divergence_of(partition, leader) : nullptr;
     if (!difference) return;
     losses_.push_back({.partition = partition.label,
                        .begin = difference->from,

@@ -27,17 +27,8 @@ bool is_of_replaced_leader(const BatchAppended& fact, const PartitionShadow& par
 }  // namespace
 
 void OpenTransactionChecker::on_event(const Events& event) {
-    now_ = event.at;
-    with_partition<LogCleaned>(shadows_, event, [&](const auto& fact, const auto& partition) {
-        has_cleaned_ = true;
-        note_removable_markers(fact, partition);
-    });
-    if (const auto* appended = event.as<BatchAppended>()) {
-        const bool may_miss_marker = has_cleaned_ && !markers_.empty();
-        if (!writes_in_transaction(*appended) && before_cut_.empty() && !may_miss_marker) return;
-    } else if (logs_.empty() && before_cut_.empty()) {
-        return;
-    }
+    const auto* appended = event.as<BatchAppended>();
+    if (appended ? !writes_in_transaction(*appended) && before_cut_.empty() : !has_any()) return;
     with_partition<BatchAppended, TxnMarkerAppended, LastStableOffsetChanged, LogCleaned,
                    LogTruncated, LogTruncationFlushed, LogLoaded, LogCreated, LogRestarted>(
         shadows_, event, [&](const auto& fact, PartitionShadow& partition) {
@@ -45,10 +36,16 @@ void OpenTransactionChecker::on_event(const Events& event) {
         });
 }
 
+std::span<const OpenTransactionChecker::InLog> OpenTransactionChecker::in(
+    const ReplicaKey& replica) const {
+    const auto log = logs_.find(replica);
+    return log == logs_.end() ? std::span<const InLog>() : log->second;
+}
+
 OpenTransactionChecker::InLog* OpenTransactionChecker::find_open(Transactions& transactions,
                                                                  std::int64_t producer_id) {
     const auto found = std::ranges::find_if(transactions, [&](const InLog& each) {
-        return each.producer_id == producer_id && each.marker == kNoMarker;
+        return each.producer_id == producer_id && each.is_open();
     });
     return found == transactions.end() ? nullptr : &*found;
 }
@@ -57,14 +54,12 @@ OpenTransactionChecker::InLog* OpenTransactionChecker::find_open(Transactions& t
 void OpenTransactionChecker::forget_committed(Transactions& transactions,
                                               const ReplicaLocation& replica_ref) {
     const std::int64_t committed = replica_ref.replica ? replica_ref.replica->high_watermark : 0;
-    std::erase_if(transactions, [&](const InLog& each) {
-        return each.marker != kNoMarker && each.marker < committed;
-    });
+    std::erase_if(transactions,
+                  [&](const InLog& each) { return !each.is_open() && each.marker < committed; });
 }
 
 void OpenTransactionChecker::on(const BatchAppended& fact, const ReplicaLocation& replica_ref) {
     before_cut_.erase(replica_ref.key);
-    note_missed_markers(fact, replica_ref);
     if (!writes_in_transaction(fact)) return;
     Transactions& transactions = logs_[replica_ref.key];
     const std::int64_t epoch = fact.producer_epoch.value_or(0);
@@ -98,52 +93,7 @@ void OpenTransactionChecker::on(const BatchAppended& fact, const ReplicaLocation
                      .producer_id = *fact.producer_id});
 }
 
-void OpenTransactionChecker::note_removable_markers(const LogCleaned& fact,
-                                                    const PartitionShadow& partition) {
-    if (markers_.empty()) return;
-    const auto terms = retention_.terms(partition.label, fact.broker, now_);
-    // The cleaner rounds its times to milliseconds.
-    const sim::Duration least_age =
-        terms.value_or(RetentionTerms()).marker_age - sim::Duration::milliseconds(1);
-    for (auto& [key, markers] : markers_) {
-        if (key.first != partition.number) continue;
-        const auto end = markers.lower_bound({fact.end, 0});
-        for (auto each = markers.lower_bound({fact.base, 0}); each != end; ++each) {
-            each->second.may_be_removed |= now_ - each->second.written_at >= least_age;
-        }
-    }
-}
-
-/// A marker is removed delete.retention.ms after the records of its transaction. A replica that
-/// copies the log later may still have these records.
-void OpenTransactionChecker::note_missed_markers(const BatchAppended& fact,
-                                                 const ReplicaLocation& replica_ref) {
-    const std::int64_t passed = std::min(fact.base, replica_ref.partition.cleaned_end);
-    const auto log = passed > 0 ? logs_.find(replica_ref.key) : logs_.end();
-    if (log == logs_.end()) return;
-    for (const InLog& each : log->second) {
-        const auto markers = markers_.find({replica_ref.partition.number, each.producer_id});
-        if (each.marker != kNoMarker || markers == markers_.end()) continue;
-        const auto was_compacted = [&](const Markers::value_type& marker) {
-            const auto& [offset, epoch] = marker.first;
-            const EpochRuns* runs = replica_ref.partition.runs_before_cleaning(offset, offset + 1);
-            return marker.second.may_be_removed && runs && runs->epoch_at(offset) == epoch;
-        };
-        const auto first = markers->second.lower_bound({each.first, 0});
-        const auto end = markers->second.lower_bound({std::max(passed, each.first), 0});
-        if (std::none_of(first, end, was_compacted)) continue;
-        // If it takes aborted records for committed ones, its cleaner removes earlier records.
-        differences_.add(replica_ref.partition, replica_ref.broker,
-                         UndetectedDivergence::Cause::kMissedMarker, 0, violations_.event());
-    }
-}
-
 void OpenTransactionChecker::on(const TxnMarkerAppended& fact, const ReplicaLocation& replica_ref) {
-    if (const auto epoch =
-            replica_ref.replica ? replica_ref.replica->runs.epoch_at(fact.base) : std::nullopt) {
-        markers_[{replica_ref.partition.number, fact.producer_id}].try_emplace(
-            {fact.base, *epoch}, Marker{.written_at = now_});
-    }
     const auto log = logs_.find(replica_ref.key);
     if (log == logs_.end()) return;
     InLog* open = find_open(log->second, fact.producer_id);
@@ -166,7 +116,7 @@ void OpenTransactionChecker::on(const LastStableOffsetChanged& fact,
     const auto log = logs_.find(replica_ref.key);
     if (log == logs_.end()) return;
     for (InLog& each : log->second) {
-        if (each.marker != kNoMarker && each.marker < fact.high_watermark) each.is_stable = true;
+        if (!each.is_open() && each.marker < fact.high_watermark) each.is_stable = true;
     }
     const auto unstable = std::ranges::find_if(
         log->second, [](const InLog& each) { return !each.is_stable && !each.may_be_gone; });
@@ -203,7 +153,7 @@ void OpenTransactionChecker::on_position(const EventOf<ConsumerPositionSet>& eve
     };
     if (log == logs_.end() || std::ranges::any_of(partition.replicas, has_deleted)) return;
     for (const InLog& each : log->second) {
-        if (each.marker != kNoMarker || each.may_be_gone) continue;
+        if (!each.is_open() || each.may_be_gone) continue;
         if (each.first >= fact.position_after.value()) continue;
         violations_.add(
             Invariant::kValidLastStableOffset,
@@ -235,13 +185,13 @@ void OpenTransactionChecker::cut(const ReplicaLocation& replica_ref, std::int64_
     const bool is_damaged =
         damage_.damaged_at(replica_ref.partition, replica_ref.broker).has_value();
     std::erase_if(log->second, [&](const InLog& each) {
-        if (each.first < log_start) return each.marker != kNoMarker && each.marker < end;
+        if (each.first < log_start) return !each.is_open() && each.marker < end;
         return each.first >= end || is_damaged;
     });
     for (InLog& each : log->second) {
         each.may_be_gone = each.first < log_start;
         if (each.marker >= end) each.marker = kNoMarker;
-        if (each.marker == kNoMarker) each.is_stable = false;
+        if (each.is_open()) each.is_stable = false;
         each.last_epoch = kNoEpoch;  // Its last records may be lost.
     }
 }

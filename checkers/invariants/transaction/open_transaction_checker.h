@@ -2,14 +2,12 @@
 
 #include <cstdint>
 #include <map>
-#include <utility>
+#include <span>
 #include <vector>
 
 #include "checkers/core/event_of.h"
 #include "checkers/core/run_config.h"
 #include "checkers/invariants/log/log_damage.h"
-#include "checkers/invariants/log/retention_checker.h"
-#include "checkers/invariants/log/undetected_divergence.h"
 #include "checkers/invariants/transaction/transaction_checker.h"
 #include "checkers/invariants/violation.h"
 #include "checkers/state/cluster/replica_logs.h"
@@ -20,8 +18,7 @@ namespace assize::checkers {
 
 /// Checks the transactions in each log, from their first record to their marker.
 ///
-/// Transactions are kept until their markers are committed. A replica that misses a marker has an
-/// UndetectedDivergence, if compaction was allowed to remove the marker.
+/// Transactions are kept until their markers are committed.
 class OpenTransactionChecker {
 public:
     using Events =
@@ -32,13 +29,11 @@ public:
     /// Requires: the arguments outlive this object.
     OpenTransactionChecker(Shadows& shadows, const LogDamage& damage,
                            const TransactionChecker& coordinators,
-                           const RetentionChecker& retention, UndetectedDivergences& differences,
+
                            Violations& violations)
         : shadows_(shadows),
           damage_(damage),
           coordinators_(coordinators),
-          retention_(retention),
-          differences_(differences),
           violations_(violations) {}
 
     /// Without it no position is checked. Requires: both outlive this object.
@@ -51,7 +46,7 @@ public:
     /// Checks that auto.offset.reset puts a consumer with read_committed into no open transaction.
     void on_position(const EventOf<model::ConsumerPositionSet>& event);
 
-private:
+    /// A transaction in the log of a replica.
     struct InLog {
         std::int64_t producer_id;
         std::int64_t first;
@@ -61,7 +56,15 @@ private:
         bool is_stable = false;  // Stays true if the high watermark of a follower goes back.
         /// Its begin is deleted, and the log has rebuilt its state since: it may not know it.
         bool may_be_gone = false;
+
+        bool is_open() const { return marker == kNoMarker; }
     };
+    /// Returns the transactions of a log that are still kept.
+    std::span<const InLog> in(const ReplicaKey& replica) const;
+    /// Returns true if any log has had transactions since it was created.
+    bool has_any() const { return !logs_.empty() || !before_cut_.empty(); }
+
+private:
     using Transactions = std::vector<InLog>;  // By their first offsets.
     static constexpr std::int64_t kNoMarker = -1;
     static constexpr std::int64_t kNoEpoch = -1;
@@ -76,8 +79,6 @@ private:
     void on(const model::LogCreated& fact, const ReplicaLocation& replica_ref);
     void on(const model::LogRestarted& fact, const ReplicaLocation& replica_ref);
 
-    void note_missed_markers(const model::BatchAppended& fact, const ReplicaLocation& replica_ref);
-    void note_removable_markers(const model::LogCleaned& fact, const PartitionShadow& partition);
     static void forget_committed(Transactions& transactions, const ReplicaLocation& replica_ref);
     void cut(const ReplicaLocation& replica_ref, std::int64_t end);
     static InLog* find_open(Transactions& transactions, std::int64_t producer_id);
@@ -85,21 +86,9 @@ private:
     Shadows& shadows_;
     const LogDamage& damage_;
     const TransactionChecker& coordinators_;
-    const RetentionChecker& retention_;
-    UndetectedDivergences& differences_;
     Violations& violations_;
     const RunConfig* setup_ = nullptr;
     const sim::Trace* trace_ = nullptr;
-    struct Marker {
-        sim::Instant written_at;
-        bool may_be_removed = false;  // A cleaner has passed it after delete.retention.ms.
-    };
-    using Markers =
-        std::map<std::pair<std::int64_t, std::int32_t>, Marker>;  // By offset and epoch.
-    sim::Instant now_ = sim::Instant::origin();
-    /// The markers of each producer, by the number of the partition and its id.
-    std::map<std::pair<std::size_t, std::int64_t>, Markers> markers_;
-    bool has_cleaned_ = false;                 // True after the first compaction of any log.
     std::map<ReplicaKey, Transactions> logs_;  // Only logs with transactions.
     /// The transactions before a truncation that is not durable yet. A power failure may undo it.
     std::map<ReplicaKey, Transactions> before_cut_;

@@ -68,11 +68,6 @@ void TransactionChecker::on_event(const Events& event) {
         on(*loaded, event);
     } else if (const auto* failed = event.as<ProduceFailed>()) {
         on(*failed, event);
-    } else if (const auto* verified = event.as<TransactionVerified>()) {
-        const Step* last = last_step(verified->producer_id);
-        const bool lacks_it = last && !last->partitions.contains(verified->partition);
-        using enum ForgottenRecords::Latest;
-        forgotten_.on(*verified, event.id, lacks_it ? kLacksIt : kHasIt);
     } else if (const auto* deleted = event.as<TopicDeleted>()) {
         deleted_topics_[deleted->topic] = {};
     } else if (const auto* created = event.as<TopicCreated>()) {
@@ -162,15 +157,18 @@ void TransactionChecker::on(const ProduceFailed& fact, const sim::Event& event) 
 
 // --- Coordinators.
 
-void TransactionChecker::on(const TransactionCoordinatorLoaded& fact, const sim::Event& event) {
+void TransactionChecker::on_loaded(const EventOf<TransactionCoordinatorLoaded>& event) {
+    const auto& fact = *event.as<TransactionCoordinatorLoaded>();
     std::int32_t& epoch = loaded_epochs_[std::string(fact.partition)];
     epoch = std::max(epoch, fact.coordinator_epoch);
     for (auto& [id, known] : known_) {
         if (known.log != fact.partition || fact.coordinator_epoch < epoch) continue;
         known.steps.on_loaded(shadows_.log_of_leader(known.log, epoch), fact.end);
         known.loaded = event.id;
-        note_uncommitted(known);
     }
+}
+
+void TransactionChecker::on(const TransactionCoordinatorLoaded& fact, const sim::Event& event) {
     if (!event.emitter) return;
     const auto [found, is_new] = coordinators_.try_emplace(
         {std::string(fact.partition), fact.coordinator_epoch}, event.emitter->process, event.id);
@@ -180,39 +178,6 @@ void TransactionChecker::on(const TransactionCoordinatorLoaded& fact, const sim:
             fmt::format("{} as the coordinator in leader epoch {}",
                         trace_.name(found->second.first), fact.coordinator_epoch),
             std::string(trace_.name(event.emitter->process)), found->second.second);
-}
-
-void TransactionChecker::note_uncommitted(const Known& known) {
-    const sim::EventId loaded = known.loaded;
-    const std::int64_t committed = committed_end(known.log);
-    for (const Step& step : known.steps.absent) {
-        if (step.written_at >= committed) forgotten_.on_absent(step.event, loaded);
-    }
-    const Step* safe = nullptr;
-    for (const Step& step : known.steps.present) {
-        // The last one may be committed, and yet be overwritten in the log of another replica.
-        const bool is_safe = step.written_at < committed && &step != &known.steps.present.back();
-        if (is_safe) safe = &step;
-        if (is_safe || step.state != "Ongoing") continue;
-        for (const std::string& partition : step.partitions) {
-            if (safe && safe->state == "Ongoing" && safe->partitions.contains(partition)) continue;
-            forgotten_.add({.kind = UncommittedRecord::Kind::kAddition,
-                            .id = known.id,
-                            .written = step.event,
-                            .producer_epoch = step.producer_epoch,
-                            .partition = partition,
-                            .loaded = loaded});
-        }
-    }
-    // A coordinator whose write timed out goes on from the state before it.
-    const std::vector<Step>& steps = known.steps.present;
-    for (std::size_t i = 1; i < steps.size(); ++i) {
-        const bool is_overwritten =
-            steps[i - 1].state == "Ongoing" &&
-            steps[i].coordinator_epoch == steps[i - 1].coordinator_epoch &&
-            !std::ranges::includes(steps[i].partitions, steps[i - 1].partitions);
-        if (is_overwritten) forgotten_.on_absent(steps[i - 1].event, loaded);
-    }
 }
 
 void TransactionChecker::on(const TransactionStateChanged& fact, const sim::Event& event) {
@@ -338,7 +303,6 @@ void TransactionChecker::on(const TransactionMarkersSent& fact) {
     const auto found = known_.find(fact.transactional_id);
     if (found == known_.end() || found->second.steps.present.empty()) return;
     const Known& known = found->second;
-    note_early_markers(known, fact);
     const Step& last = known.steps.present.back();
     if (fact.coordinator_epoch < last.coordinator_epoch) return;
     const bool is_of_replaced = fact.coordinator_epoch < loaded_epochs_[known.log];
@@ -359,21 +323,6 @@ void TransactionChecker::on(const TransactionMarkersSent& fact) {
                             last.written_at),
                 fmt::format("{}", committed_end(known.log)), last.event);
     }
-}
-
-void TransactionChecker::note_early_markers(const Known& known,
-                                            const TransactionMarkersSent& fact) {
-    const auto is_decision = [&](const Step& step) {
-        return step.is_decision_of(fact) && step.coordinator_epoch <= fact.coordinator_epoch;
-    };
-    const auto [step, is_present] = known.steps.find(is_decision);
-    if (!step || step->decided_in == fact.coordinator_epoch) return;
-    if (is_present && step->written_at < committed_end(known.log)) return;
-    forgotten_.add({.kind = UncommittedRecord::Kind::kDecision,
-                    .id = known.id,
-                    .written = step->event,
-                    .used = violations_.event()});
-    if (!is_present) forgotten_.on_absent(step->event, known.loaded);
 }
 
 void TransactionChecker::on(const BatchAppended& fact) {

@@ -11,7 +11,6 @@
 
 #include "checkers/core/event_of.h"
 #include "checkers/core/offsets_topic.h"
-#include "checkers/invariants/transaction/forgotten_records.h"
 #include "checkers/invariants/violation.h"
 #include "checkers/state/cluster/coordinator_records.h"
 #include "checkers/state/cluster/replica_logs.h"
@@ -30,16 +29,18 @@ inline constexpr std::string_view kBatchIsLateFromHere =
 /// which may write for a while, are dropped and do not count.
 class TransactionChecker {
 public:
-    using Events = EventOfAll<
-        OffsetsTopic::Events,
-        EventOf<model::BatchAppended, model::HighWatermarkMoved, model::TxnMarkerAppended,
-                model::TransactionStateChanged, model::TransactionMarkersSent,
-                model::TransactionCoordinatorLoaded, model::TransactionVerified,
-                model::ProduceFailed, model::TopicDeleted, model::TopicCreated>>;
+    using Events =
+        EventOfAll<OffsetsTopic::Events,
+                   EventOf<model::BatchAppended, model::HighWatermarkMoved,
+                           model::TxnMarkerAppended, model::TransactionStateChanged,
+                           model::TransactionMarkersSent, model::TransactionCoordinatorLoaded,
+                           model::ProduceFailed, model::TopicDeleted, model::TopicCreated>>;
 
     TransactionChecker(const sim::Trace& trace, const Shadows& shadows, Violations& violations)
         : trace_(trace), shadows_(shadows), violations_(violations) {}
 
+    /// Notes the states that a new coordinator has loaded. Must be called before on_event().
+    void on_loaded(const EventOf<model::TransactionCoordinatorLoaded>& event);
     void on_event(const Events& event);
     /// With ZooKeeper a broker may have a replica of a topic that is not in its metadata cache.
     void use_zookeeper() { has_zookeeper_ = true; }
@@ -52,7 +53,6 @@ public:
     sim::EventId last_change(std::int64_t producer_id) const;
     /// Returns true if the decision of a marker has increased the epoch of the producer.
     bool has_own_epoch(std::int64_t producer_id, std::int64_t marker_epoch) const;
-    const ForgottenRecords& forgotten() const { return forgotten_; }
 
     using Partitions = std::set<std::string, std::less<>>;
     /// Returns an empty text if no coordinator has had the producer id.
@@ -60,13 +60,6 @@ public:
     /// Returns all transactional ids, each with the partitions of its last state.
     std::map<std::string, Partitions> partitions_by_id() const;
 
-private:
-    /// The part of the cluster that a violation is about.
-    struct Subject {
-        std::string text;
-        std::int64_t producer_id = -1;
-        std::string partition = {};
-    };
     /// A state of a transactional id in the log.
     struct Step {
         std::string state;
@@ -86,11 +79,25 @@ private:
                    state == (markers.commit ? "PrepareCommit" : "PrepareAbort");
         }
     };
+    /// The states of one transactional id.
     struct Known {
         std::string id;
         std::string log;                 // Its partition of __transaction_state.
         CoordinatorRecords<Step> steps;  // The most recent ones.
         sim::EventId loaded{0};          // By the latest coordinator.
+    };
+    const std::map<std::string, Known, std::less<>>& by_id() const { return known_; }
+    /// Returns the last state of a producer's transactional id that is in the log, or null.
+    const Step* last_step(std::int64_t producer_id) const;
+    /// Returns the highest high watermark of any leader of the partition, or 0 if there was none.
+    std::int64_t committed_end(std::string_view partition) const;
+
+private:
+    /// The part of the cluster that a violation is about.
+    struct Subject {
+        std::string text;
+        std::int64_t producer_id = -1;
+        std::string partition = {};
     };
     struct Decision {
         std::int64_t epoch;  // Epoch of the markers.
@@ -124,9 +131,6 @@ private:
     void on(const model::TxnMarkerAppended& fact, const sim::Event& event);
     void on(const model::HighWatermarkMoved& fact, const sim::Event& event);
 
-    const Step* last_step(std::int64_t producer_id) const;
-    void note_uncommitted(const Known& known);
-    void note_early_markers(const Known& known, const model::TransactionMarkersSent& fact);
     void note_decision(const Known& known, const Step& now);
     void check_step(const Known& known, const Step& now, std::string_view from,
                     const sim::Event& event);
@@ -134,14 +138,12 @@ private:
     void note_new_partition(const model::HighWatermarkMoved& fact, const sim::Event& event);
     std::int64_t end_for_marker(const std::string& partition, const Step& decision,
                                 const sim::Event& completion) const;
-    std::int64_t committed_end(std::string_view partition) const;
     void violate(Invariant invariant, Subject subject, std::string expected, std::string observed,
                  sim::EventId witness);
 
     const sim::Trace& trace_;
     const Shadows& shadows_;
     Violations& violations_;
-    ForgottenRecords forgotten_;
     OffsetsTopic topic_{"__transaction_state"};
     std::map<std::string, Known, std::less<>> known_;          // By transactional id.
     std::map<std::int64_t, std::string> ids_;                  // By producer id.

@@ -10,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "checkers/caveats/trackers/white_box_trackers.h"
 #include "checkers/invariants/white_box.h"
 #include "model/facts.h"
 #include "sim/disk/facts.h"
@@ -149,6 +150,7 @@ public:
     }
 
     WhiteBox& box() { return box_; }
+    const WhiteBoxTrackers& trackers() const { return trackers_; }
     sim::Trace& trace() { return trace_; }
     sim::Instant now() const { return now_; }
 
@@ -172,6 +174,7 @@ private:
     sim::Trace trace_;
     sim::Instant now_ = sim::Instant::origin();
     WhiteBox box_;
+    WhiteBoxTrackers trackers_{box_};
 };
 
 }  // namespace assize::checkers

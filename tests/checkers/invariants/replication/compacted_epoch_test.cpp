@@ -36,7 +36,8 @@ protected:
         trial.copy(3, 4, 1);
         trial.truncate(3, 4);
         trial.load(3, 3);
-        return trial.judge().white_box().differences().first_in("orders-0") != nullptr;
+        const WhiteBoxTrackers& trackers = trial.judge().attribution().trackers().white_box;
+        return trackers.divergences.first_in("orders-0") != nullptr;
     }
 
     ToldTrial trial;

@@ -20,10 +20,9 @@ TEST(LossOfMetadata, a_topic_that_is_created_again_lacks_the_records_of_the_lost
         NodeTracker lives;
         Violations violations;
         const IndexChecker indexes(shadows, lives, violations);
-        UndetectedDivergences differences(shadows);
-        const LogDamage damage(trace, shadows, lives, indexes, differences);
+        const LogDamage damage(trace, shadows, lives, indexes);
         const UncleanShutdowns shutdowns{};
-        LossOracle oracle(shadows, shutdowns, damage, differences);
+        LossOracle oracle(shadows, shutdowns, damage);
         PartitionShadow& before = shadows.find_by_label("orders-0", "a");
         PartitionShadow& after = shadows.find_by_label("orders-0", "b");
         oracle.on_in_force(before, {.leader_epoch = 3, .leader = 1, .isr = {1}});

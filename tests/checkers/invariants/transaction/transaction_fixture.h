@@ -99,7 +99,7 @@ protected:
                                 .bytes_after = 0});
         if (with_marker) append_at_replaced_leader(1, 0, true);
         batch({.broker = 2, .base = 2}, 0, 0, true, false);
-        return told.box().differences().first_in("orders-0") != nullptr;
+        return told.trackers().divergences.first_in("orders-0") != nullptr;
     }
     void stable(std::int64_t offset) {
         told.tell(1, LastStableOffsetChanged{.broker = 1,
@@ -108,7 +108,7 @@ protected:
                                              .high_watermark = end_});
     }
     bool is_forgotten(std::string_view id = "pay") {
-        return std::ranges::count(told.box().transactions().forgotten().all(), id,
+        return std::ranges::count(told.trackers().forgotten_records.all(), id,
                                   &UncommittedRecord::id) > 0;
     }
     void begin() {

@@ -9,6 +9,7 @@
 #include <string_view>
 #include <vector>
 
+#include "checkers/caveats/trackers/white_box_trackers.h"
 #include "checkers/invariants/white_box.h"
 #include "client_history.h"
 #include "model/cluster.h"
@@ -137,6 +138,7 @@ private:
     ClientHistory history_;  // Outlives the trace.
     sim::Simulation simulation_;
     checkers::WhiteBox white_box_;
+    checkers::WhiteBoxTrackers trackers_{white_box_};
     std::unique_ptr<sim::TraceFile> trace_file_;
     sim::Random random_;  // For faults.
     std::vector<sim::HostId> client_hosts_;

@@ -1,6 +1,8 @@
-#include "checkers/invariants/transaction/forgotten_records.h"
+#include "checkers/caveats/trackers/forgotten_records.h"
 
 #include <gtest/gtest.h>
+
+#include "checkers/invariants/white_box.h"
 
 namespace assize::checkers {
 namespace {
@@ -30,7 +32,9 @@ protected:
     void forget() { forgotten.on_absent(kWritten, sim::EventId(4)); }
 
     static constexpr sim::EventId kWritten{1};
-    ForgottenRecords forgotten;
+    sim::Trace trace;
+    WhiteBox box{trace};
+    ForgottenRecords forgotten{box.transactions()};
 };
 
 TEST_F(ForgottenRecordsTest, APartitionIsConfirmedAndThenForgotten) {

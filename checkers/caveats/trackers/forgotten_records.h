@@ -3,9 +3,9 @@
 #include <cstdint>
 #include <optional>
 #include <string>
-#include <string_view>
 #include <vector>
 
+#include "checkers/invariants/transaction/transaction_checker.h"
 #include "model/facts.h"
 #include "sim/trace.h"
 
@@ -34,6 +34,15 @@ struct UncommittedRecord {
 /// docs/kafka/lost-decision-of-transaction.md.
 class ForgottenRecords {
 public:
+    using Events = EventOf<model::TransactionVerified, model::TransactionMarkersSent,
+                           model::TransactionCoordinatorLoaded>;
+
+    /// Requires: `coordinators` outlives this object.
+    explicit ForgottenRecords(const TransactionChecker& coordinators)
+        : coordinators_(coordinators) {}
+
+    /// Requires: TransactionChecker::on_loaded() has seen the event.
+    void on_event(const Events& event);
     /// Keeps only the first use of a decision, whose markers are sent in several requests.
     void add(UncommittedRecord record);
     /// Whether the latest coordinator has the partition in the transaction. If it lacks it, the
@@ -48,6 +57,14 @@ public:
     std::vector<UncommittedRecord> all() const;
 
 private:
+    using Known = TransactionChecker::Known;
+    using Step = TransactionChecker::Step;
+
+    void note_uncommitted(const Known& known);
+    void note_early_markers(const Known& known, const model::TransactionMarkersSent& fact,
+                            sim::EventId now);
+
+    const TransactionChecker& coordinators_;
     std::vector<UncommittedRecord> records_;
 };
 

@@ -1,0 +1,212 @@
+#include "checkers/caveats/trackers/undetected_divergences.h"
+
+#include <algorithm>
+#include <type_traits>
+
+namespace assize::checkers {
+
+void UndetectedDivergences::on_log(const LogEvents& event) {
+    with_partition<model::BecameLeader>(
+        shadows_, event, [&](const auto& fact, const PartitionShadow& partition) {
+            compare_own_deleted(partition, fact.broker.value(), event.id);
+            compare_compacted(partition, fact.broker.value(), event.id);
+            if (box_.zookeeper()) compare_reused(partition, fact, event.id);
+        });
+    with_partition<model::LogLoaded>(shadows_, event, [&](const auto& fact, const auto& partition) {
+        on_loaded(fact, partition, event.id);
+    });
+    with_partition<model::LogTruncated, model::LogCreated, model::LogRestarted,
+                   model::LogStartMoved>(
+        shadows_, event, [&]<class F>(const F& fact, const PartitionShadow& partition) {
+            const ReplicaKey key(partition.number, fact.broker);
+            if constexpr (std::is_same_v<F, model::LogStartMoved>) {
+                if (fact.reason != model::LogStartReason::kLeader) return;
+                compare_deleted(partition, fact.broker, fact.to, event.id);
+            } else if constexpr (std::is_same_v<F, model::LogTruncated>) {
+                const UndetectedDivergence* known = find(partition, fact.broker);
+                if (known && known->from >= fact.to) of_replicas_.erase(key);
+                compare_deleted(partition, fact.broker, fact.to, event.id);
+            } else {
+                of_replicas_.erase(key);
+            }
+        });
+}
+
+/// Recovery trusts the segments below the recovery point, so it does not end the log at lost ones.
+void UndetectedDivergences::on_loaded(const model::LogLoaded& fact,
+                                      const PartitionShadow& partition, sim::EventId now) {
+    const auto undone_from = box_.damage().undone_from(partition, fact.broker);
+    if (undone_from && *undone_from < fact.log_end) {
+        add(partition, fact.broker, kFalseSync, *undone_from, now);
+    }
+    const ReplicaShadow* shadow = partition.find(fact.broker);
+    const bool was_emptied = shadow && fact.log_end < std::min(shadow->end, partition.cleaned_end);
+    // Compacted offsets are committed, so only an allowed loss allows their truncation.
+    const auto is_allowed = [&](const Loss& loss) {
+        return loss.is_legal() && loss.is_in(partition.label);
+    };
+    if (was_emptied && shadow->end_of_records_below(shadow->end) <= fact.log_end &&
+        std::ranges::any_of(box_.losses().losses(), is_allowed)) {
+        add(partition, fact.broker, kEmptyEnd, fact.log_end, now);
+    }
+    if (box_.damage().has_other_log(partition, fact.broker, fact.path)) {
+        add(partition, fact.broker, kSecondLog, 0, now);
+    }
+}
+
+void UndetectedDivergences::on_transaction(const TransactionEvents& event) {
+    with_partition<model::LogCleaned>(shadows_, event, [&](const auto& fact, const auto& log) {
+        has_cleaned_ = true;
+        if (!markers_.empty()) note_removable_markers(fact, log, event.at);
+    });
+    if (!box_.open_transactions().has_any()) return;
+    with_partition<model::TxnMarkerAppended>(shadows_, event, [&](const auto& fact, auto& log) {
+        const ReplicaShadow* replica = log.find(fact.broker);
+        if (const auto epoch = replica ? replica->runs.epoch_at(fact.base) : std::nullopt) {
+            markers_[{log.number, fact.producer_id}].try_emplace({fact.base, *epoch},
+                                                                 Marker{.written_at = event.at});
+        }
+    });
+    if (!has_cleaned_) return;
+    with_partition<model::BatchAppended>(shadows_, event, [&](const auto& fact, const auto& log) {
+        note_missed_markers(fact, log, event.id);
+    });
+}
+
+void UndetectedDivergences::note_removable_markers(const model::LogCleaned& fact,
+                                                   const PartitionShadow& partition,
+                                                   sim::Instant now) {
+    const auto terms = box_.retention().terms(partition.label, fact.broker, now);
+    // The cleaner rounds its times to milliseconds.
+    const sim::Duration least_age =
+        terms.value_or(RetentionTerms()).marker_age - sim::Duration::milliseconds(1);
+    for (auto& [key, markers] : markers_) {
+        if (key.first != partition.number) continue;
+        const auto end = markers.lower_bound({fact.end, 0});
+        for (auto each = markers.lower_bound({fact.base, 0}); each != end; ++each) {
+            each->second.may_be_removed |= now - each->second.written_at >= least_age;
+        }
+    }
+}
+
+/// A marker is removed delete.retention.ms after the records of its transaction. A replica that
+/// copies the log later may still have these records.
+void UndetectedDivergences::note_missed_markers(const model::BatchAppended& fact,
+                                                const PartitionShadow& partition,
+                                                sim::EventId now) {
+    const std::int64_t passed = std::min(fact.base, partition.cleaned_end);
+    if (passed <= 0) return;
+    const auto was_compacted = [&](const Markers::value_type& marker) {
+        const auto& [offset, epoch] = marker.first;
+        const EpochRuns* runs = partition.runs_before_cleaning(offset, offset + 1);
+        return marker.second.may_be_removed && runs && runs->epoch_at(offset) == epoch;
+    };
+    for (const auto& each : box_.open_transactions().in({partition.number, fact.broker})) {
+        const auto markers = markers_.find({partition.number, each.producer_id});
+        if (!each.is_open() || markers == markers_.end()) continue;
+        const auto first = markers->second.lower_bound({each.first, 0});
+        const auto end = markers->second.lower_bound({std::max(passed, each.first), 0});
+        if (std::none_of(first, end, was_compacted)) continue;
+        // If it takes aborted records for committed ones, its cleaner removes earlier records.
+        add(partition, fact.broker, kMissedMarker, 0, now);
+    }
+}
+
+/// Adds the differences of followers that have more records of a leader's epoch than it has.
+/// Only Kafka with ZooKeeper lets a broker go on in its epoch after a restart.
+void UndetectedDivergences::compare_reused(const PartitionShadow& partition,
+                                           const model::BecameLeader& fact, sim::EventId now) {
+    const ReplicaShadow* own = partition.find(fact.broker.value());
+    if (!own || own->lost_at.value() == 0) return;
+    for (const auto& [id, other] : partition.replicas) {
+        if (other.end <= own->end || other.runs.empty() ||
+            other.runs.last_epoch() != fact.leader_epoch.value())
+            continue;
+        add(partition, id, kReusedEpoch, own->end, now);
+    }
+}
+
+/// A leader knows no epochs below its log start, so a follower truncates only down to there. No
+/// invariant compares deleted records, so first_in() need not know of it.
+void UndetectedDivergences::compare_deleted(const PartitionShadow& partition, std::int32_t broker,
+                                            std::int64_t below, sim::EventId now) {
+    if (partition.leaders.empty()) return;
+    const ReplicaShadow* leader = partition.find(partition.leaders.rbegin()->second);
+    const ReplicaShadow* follower = partition.find(broker);
+    if (!leader || !follower) return;
+    add_first_conflict({partition.number, broker}, follower->runs, leader->deleted,
+                       {.cause = kDeletedEpoch, .from = 0, .end = below, .since = now});
+}
+
+/// A follower whose records are all deleted has no epoch for its fetch, and goes on from its end if
+/// the leader's log has grown that far. Called before it leads, when it may have later records.
+void UndetectedDivergences::compare_own_deleted(const PartitionShadow& partition,
+                                                std::int32_t broker, sim::EventId now) {
+    if (partition.leaders.empty()) return;
+    const ReplicaShadow* leader = partition.find(partition.leaders.rbegin()->second);
+    const ReplicaShadow* own = partition.find(broker);
+    if (!leader || !own) return;
+    EpochRuns led = leader->deleted;
+    led.append_from(leader->runs, leader->log_start, leader->end);
+    add_first_conflict(
+        {partition.number, broker}, own->deleted, led,
+        {.cause = kDeletedDivergence, .from = 0, .end = own->log_start, .since = now});
+}
+
+/// A leader that copied a compacted log takes the first batch that it got of an epoch for the begin
+/// of that epoch, so a follower truncates only down to there. Called before that follower leads.
+void UndetectedDivergences::compare_compacted(const PartitionShadow& partition, std::int32_t broker,
+                                              sim::EventId now) {
+    const ReplicaShadow* own = partition.find(broker);
+    if (!own || partition.cleaned_end == 0) return;
+    for (const auto& [id, other] : partition.replicas) {
+        const bool has_led = std::ranges::any_of(
+            partition.leaders, [leader = id](const auto& each) { return each.second == leader; });
+        if (id == broker || !has_led) continue;
+        for (const Gap& gap : other.gaps) {
+            if (!partition.removed.contains(gap.begin)) continue;
+            EpochRuns skipped;
+            skipped.append_from(other.runs, gap.begin, gap.end);
+            add_first_conflict({partition.number, broker}, own->runs, skipped,
+                               {.cause = kCompactedEpoch, .from = 0, .end = gap.end, .since = now});
+        }
+    }
+}
+
+/// Adds a difference that begins at the first conflict below its end.
+void UndetectedDivergences::add_first_conflict(ReplicaKey replica, const EpochRuns& own,
+                                               const EpochRuns& of_leader,
+                                               UndetectedDivergence difference) {
+    const auto from = own.first_conflict_with(of_leader, difference.end);
+    if (!from) return;
+    difference.from = *from;
+    difference.end = std::min(difference.end, of_leader.end());
+    of_replicas_.try_emplace(replica, difference);
+}
+
+/// Adds a difference of all offsets from `from` on that any replica has now.
+void UndetectedDivergences::add(const PartitionShadow& partition, std::int32_t broker,
+                                UndetectedDivergence::Cause cause, std::int64_t from,
+                                sim::EventId now) {
+    UndetectedDivergence difference{.cause = cause, .from = from, .end = from, .since = now};
+    for (const auto& [id, replica] : partition.replicas) {
+        difference.end = std::max(difference.end, replica.end);
+    }
+    first_.try_emplace(partition.label, difference);
+    const auto known = of_replicas_.try_emplace({partition.number, broker}, difference).first;
+    known->second.from = std::min(known->second.from, difference.from);
+    known->second.end = std::max(known->second.end, difference.end);
+}
+
+const UndetectedDivergence* UndetectedDivergences::find(const PartitionShadow& partition,
+                                                        std::int32_t broker) const {
+    const auto found = of_replicas_.find({partition.number, broker});
+    return found == of_replicas_.end() ? nullptr : &found->second;
+}
+
+const UndetectedDivergence* UndetectedDivergences::first_in(std::string_view partition) const {
+    const auto found = first_.find(partition);
+    return found == first_.end() ? nullptr : &found->second;
+}
+
+}  // namespace assize::checkers

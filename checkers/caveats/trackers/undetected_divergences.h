@@ -1,0 +1,76 @@
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "checkers/core/event_of.h"
+#include "checkers/invariants/white_box.h"
+#include "model/facts.h"
+
+namespace assize::checkers {
+
+/// The replicas with an UndetectedDivergence. Source: docs/caveats.md.
+class UndetectedDivergences {
+public:
+    using LogEvents = EventOf<model::LogTruncated, model::LogCreated, model::LogRestarted,
+                              model::LogStartMoved, model::LogLoaded, model::BecameLeader>;
+    using TransactionEvents =
+        EventOf<model::BatchAppended, model::TxnMarkerAppended, model::LogCleaned>;
+
+    /// Requires: `box` outlives this object.
+    explicit UndetectedDivergences(WhiteBox& box) : box_(box), shadows_(box.shadows()) {}
+
+    /// Adds the differences of logs that are loaded, begin to lead, or delete records, and removes
+    /// all that a replica has truncated. Requires: the shadows do not show the event yet.
+    void on_log(const LogEvents& event);
+    /// Adds the differences of replicas that miss a marker, if compaction was allowed to remove it.
+    /// Requires: the shadows show the event, and the open transactions do not.
+    void on_transaction(const TransactionEvents& event);
+
+    /// Returns null if the replica has no difference now.
+    const UndetectedDivergence* find(const PartitionShadow& partition, std::int32_t broker) const;
+    /// Returns the first difference that any replica of "orders-0" ever had, or null. Followers may
+    /// have copied it.
+    const UndetectedDivergence* first_in(std::string_view partition) const;
+
+private:
+    using enum UndetectedDivergence::Cause;
+    struct Marker {
+        sim::Instant written_at;
+        bool may_be_removed = false;  // A cleaner has passed it after delete.retention.ms.
+    };
+    /// By offset and epoch.
+    using Markers = std::map<std::pair<std::int64_t, std::int32_t>, Marker>;
+
+    void on_loaded(const model::LogLoaded& fact, const PartitionShadow& partition,
+                   sim::EventId now);
+    void note_removable_markers(const model::LogCleaned& fact, const PartitionShadow& partition,
+                                sim::Instant now);
+    void note_missed_markers(const model::BatchAppended& fact, const PartitionShadow& partition,
+                             sim::EventId now);
+    void compare_reused(const PartitionShadow& partition, const model::BecameLeader& fact,
+                        sim::EventId now);
+    void add(const PartitionShadow& partition, std::int32_t broker,
+             UndetectedDivergence::Cause cause, std::int64_t from, sim::EventId now);
+    void compare_deleted(const PartitionShadow& partition, std::int32_t broker, std::int64_t below,
+                         sim::EventId now);
+    void compare_own_deleted(const PartitionShadow& partition, std::int32_t broker,
+                             sim::EventId now);
+    void compare_compacted(const PartitionShadow& partition, std::int32_t broker, sim::EventId now);
+    void add_first_conflict(ReplicaKey replica, const EpochRuns& own, const EpochRuns& of_leader,
+                            UndetectedDivergence difference);
+
+    const WhiteBox& box_;
+    Shadows& shadows_;
+    /// The markers of each producer, by the number of the partition and the producer id.
+    std::map<std::pair<std::size_t, std::int64_t>, Markers> markers_;
+    bool has_cleaned_ = false;  // True after the first compaction of any log.
+    std::map<ReplicaKey, UndetectedDivergence> of_replicas_;
+    std::map<std::string, UndetectedDivergence, std::less<>> first_;  // By partition.
+};
+
+}  // namespace assize::checkers

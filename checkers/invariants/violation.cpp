@@ -17,24 +17,33 @@ std::string to_string(const InvariantViolation& violation) {
                        events);
 }
 
-void Violations::add(Invariant invariant, Finding finding) {
+ViolationAbout about_partition(std::string_view partition) {
+    return {std::string(partition), std::string(partition)};
+}
+
+ViolationAbout about_replica(const std::string& partition, std::int32_t broker) {
+    return {fmt::format("{} at {}", partition, broker), partition};
+}
+
+void Violations::add(Invariant invariant, ViolationAbout about, std::string expected,
+                     std::string observed, std::vector<sim::EventId> witnesses,
+                     std::vector<WitnessStep> causes) {
     const auto known = std::ranges::count_if(all_, [&](const InvariantViolation& each) {
-        return each.invariant == invariant && each.partition == finding.partition;
+        return each.invariant == invariant && each.partition == about.partition;
     });
     if (static_cast<std::size_t>(known) >= kMaxEach) return;
-    std::erase_if(finding.witnesses,
-                  [this](sim::EventId id) { return id.value() == 0 || id == event_; });
-    std::ranges::sort(finding.witnesses);
-    finding.witnesses.push_back(event_);
+    std::erase_if(witnesses, [this](sim::EventId id) { return id.value() == 0 || id == event_; });
+    std::ranges::sort(witnesses);
+    witnesses.push_back(event_);
     all_.push_back({.invariant = invariant,
-                    .about = std::move(finding.about),
-                    .expected = std::move(finding.expected),
-                    .observed = std::move(finding.observed),
-                    .witnesses = std::move(finding.witnesses),
+                    .about = std::move(about.text),
+                    .expected = std::move(expected),
+                    .observed = std::move(observed),
+                    .witnesses = std::move(witnesses),
                     .seen_at = event_,
-                    .causes = std::move(finding.causes),
-                    .partition = std::move(finding.partition),
-                    .producer_id = finding.producer_id});
+                    .causes = std::move(causes),
+                    .partition = std::move(about.partition),
+                    .producer_id = about.producer_id});
     if (on_violation_) on_violation_(all_.back());
 }
 

@@ -28,6 +28,15 @@ struct InvariantViolation {
 /// Returns "logs_match of orders-0: <meaning>: expected ..., observed ... (events 3, 17)".
 std::string to_string(const InvariantViolation& violation);
 
+/// The part of the cluster that a violation is about.
+struct ViolationAbout {
+    std::string text;            // "group billing"
+    std::string partition = {};  // The log that it is about, if there is one.
+    std::int64_t producer_id = -1;
+};
+ViolationAbout about_partition(std::string_view partition);
+ViolationAbout about_replica(const std::string& partition, std::int32_t broker);
+
 /// Collects violations, at most `kMaxEach` for each invariant and partition.
 class Violations {
 public:
@@ -40,17 +49,9 @@ public:
     void set_event(sim::EventId event) { event_ = event; }
     sim::EventId event() const { return event_; }
 
-    /// A violation reported by a checker.
-    struct Finding {
-        std::string partition = {};
-        std::string about;
-        std::string expected;
-        std::string observed;
-        std::vector<sim::EventId> witnesses = {};  // Without the current event.
-        std::vector<WitnessStep> causes = {};
-        std::int64_t producer_id = -1;
-    };
-    void add(Invariant invariant, Finding finding);
+    /// Adds a violation at the current event, which need not be among the `witnesses`.
+    void add(Invariant invariant, ViolationAbout about, std::string expected, std::string observed,
+             std::vector<sim::EventId> witnesses = {}, std::vector<WitnessStep> causes = {});
 
     const std::vector<InvariantViolation>& all() const { return all_; }
 

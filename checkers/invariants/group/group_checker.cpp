@@ -71,10 +71,8 @@ void GroupChecker::forget_assignments(std::string_view topic) {
 
 void GroupChecker::violate(Invariant invariant, const Group& group, std::string expected,
                            std::string observed, sim::EventId witness) {
-    violations_.add(invariant, {.about = fmt::format("group {}", group.id),
-                                .expected = std::move(expected),
-                                .observed = std::move(observed),
-                                .witnesses = {witness}});
+    violations_.add(invariant, {fmt::format("group {}", group.id)}, std::move(expected),
+                    std::move(observed), {witness});
 }
 
 // --- States and generations.

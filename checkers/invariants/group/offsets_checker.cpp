@@ -133,16 +133,15 @@ void OffsetsChecker::check(const model::CommittedOffsetFetched& fact) {
     for (const Pending& each : found->second.present) {
         const bool is_known = fact.coordinator_epoch >= each.coordinator_epoch;
         if (each.partition != fact.partition || !is_known) continue;
-        violations_.add(
-            Invariant::kStableOffsetFetchWaits,
-            {.partition = topic_.partition_of(fact.group),
-             .about = fmt::format("group {}", fact.group),
-             .expected = fmt::format("no offset of {} before the transaction of producer "
-                                     "id {} has ended",
-                                     fact.partition, each.producer_id),
-             .observed = fact.offset ? fmt::format("offset {}", *fact.offset)
-                                     : std::string("the answer that it has none"),
-             .witnesses = {each.event}});
+        violations_.add(Invariant::kStableOffsetFetchWaits,
+                        {.text = fmt::format("group {}", fact.group),
+                         .partition = topic_.partition_of(fact.group)},
+                        fmt::format("no offset of {} before the transaction of producer "
+                                    "id {} has ended",
+                                    fact.partition, each.producer_id),
+                        fact.offset ? fmt::format("offset {}", *fact.offset)
+                                    : std::string("the answer that it has none"),
+                        {each.event});
         return;
     }
 }
@@ -177,12 +176,9 @@ void OffsetsChecker::check(const model::CoordinatorLoaded& fact) {
         last = std::max(last, records.back().event);
     }
     if (offsets == fact.offsets) return;
-    violations_.add(Invariant::kLoadedOffsetsMatchLog,
-                    {.partition = std::string(fact.partition),
-                     .about = std::string(fact.partition),
-                     .expected = fmt::format("{} committed offsets", offsets),
-                     .observed = fmt::format("{}", fact.offsets),
-                     .witnesses = {last}});
+    violations_.add(Invariant::kLoadedOffsetsMatchLog, about_partition(fact.partition),
+                    fmt::format("{} committed offsets", offsets), fmt::format("{}", fact.offsets),
+                    {last});
 }
 
 }  // namespace assize::checkers

@@ -49,14 +49,6 @@ void ControllerChecker::on_event(const Events& event) {
     if (const auto* granted = event.as<BrokerShutdownGranted>()) return on(*granted);
 }
 
-void ControllerChecker::violate(Invariant invariant, std::string about, std::string expected,
-                                std::string observed, std::vector<sim::EventId> witnesses) {
-    violations_.add(invariant, {.about = std::move(about),
-                                .expected = std::move(expected),
-                                .observed = std::move(observed),
-                                .witnesses = std::move(witnesses)});
-}
-
 // --- Commits of decisions ------------------------------------------------------------------
 
 void ControllerChecker::decide(std::int64_t offset, std::int32_t epoch, Decision decision) {
@@ -69,14 +61,15 @@ void ControllerChecker::on(const MetadataApplied& fact) {
     const auto [known, is_new] = applied_.try_emplace(
         fact.end, Applied{.digest = fact.digest, .said_at = violations_.event()});
     if (!is_new && known->second.digest != fact.digest) {
-        violate(Invariant::kMetadataImagesMatch, fmt::format("node {}", fact.node),
-                fmt::format("an image of digest {} at {}", known->second.digest, fact.end),
-                fmt::format("one of digest {}", fact.digest), {known->second.said_at});
+        violations_.add(Invariant::kMetadataImagesMatch, {fmt::format("node {}", fact.node)},
+                        fmt::format("an image of digest {} at {}", known->second.digest, fact.end),
+                        fmt::format("one of digest {}", fact.digest), {known->second.said_at});
     }
     if (quorum_.high_watermark() && fact.end > *quorum_.high_watermark()) {
-        violate(Invariant::kFollowsCommittedMetadata, fmt::format("node {}", fact.node),
-                fmt::format("at most {} applied, which is committed", *quorum_.high_watermark()),
-                fmt::format("applied up to {}", fact.end), {});
+        violations_.add(
+            Invariant::kFollowsCommittedMetadata, {fmt::format("node {}", fact.node)},
+            fmt::format("at most {} applied, which is committed", *quorum_.high_watermark()),
+            fmt::format("applied up to {}", fact.end));
     }
     if (fact.snapshot && fact.epochs.empty()) return;
     for (std::size_t i = 0; i < fact.epochs.size(); ++i) {
@@ -143,19 +136,21 @@ void ControllerChecker::check_brokers(const PartitionChanged* before, const Part
         const bool is_current =
             i >= now.isr_broker_epochs.size() || now.isr_broker_epochs[i] == broker->second.epoch;
         if (broker->second.fenced || !is_current) {
-            violate(Invariant::kJoinsIsrWhenCaughtUp, name_of(now),
-                    fmt::format("{}, unfenced, with epoch {} to join", broker_name(now.isr[i]),
-                                broker->second.epoch),
-                    broker->second.fenced ? "it is fenced"
-                                          : fmt::format("epoch {}", now.isr_broker_epochs[i]),
-                    {broker->second.said_at, at});
+            violations_.add(Invariant::kJoinsIsrWhenCaughtUp, {name_of(now)},
+                            fmt::format("{}, unfenced, with epoch {} to join",
+                                        broker_name(now.isr[i]), broker->second.epoch),
+                            broker->second.fenced
+                                ? "it is fenced"
+                                : fmt::format("epoch {}", now.isr_broker_epochs[i]),
+                            {broker->second.said_at, at});
         }
     }
     const bool elected = now.leader && now.leader_elected;
     const auto leader = elected ? brokers_.find(*now.leader) : brokers_.end();
     if (leader != brokers_.end() && leader->second.fenced) {
-        violate(Invariant::kFencedBrokerLeadsNothing, name_of(now), "a leader that is not fenced",
-                fmt::format("{} elected", broker_name(*now.leader)), {leader->second.said_at, at});
+        violations_.add(
+            Invariant::kFencedBrokerLeadsNothing, {name_of(now)}, "a leader that is not fenced",
+            fmt::format("{} elected", broker_name(*now.leader)), {leader->second.said_at, at});
     }
 }
 
@@ -175,9 +170,10 @@ void ControllerChecker::take(std::int64_t offset, const Pending& pending,
     const bool is_same_again =
         fact.incarnation == broker.incarnation && fact.broker_epoch == broker.epoch;
     if (!is_same_again && (fact.broker_epoch <= broker.epoch || fact.broker_epoch != offset)) {
-        violate(Invariant::kBrokerEpochsIncrease, broker_name(fact.broker),
-                fmt::format("epoch {}, where the registration is, beyond {}", offset, broker.epoch),
-                fmt::format("epoch {}", fact.broker_epoch), {broker.said_at, pending.decided_at});
+        violations_.add(
+            Invariant::kBrokerEpochsIncrease, {broker_name(fact.broker)},
+            fmt::format("epoch {}, where the registration is, beyond {}", offset, broker.epoch),
+            fmt::format("epoch {}", fact.broker_epoch), {broker.said_at, pending.decided_at});
     }
     broker = {.epoch = fact.broker_epoch,
               .incarnation = fact.incarnation,
@@ -190,17 +186,17 @@ void ControllerChecker::take(std::int64_t, const Pending& pending,
                              const BrokerFencingChanged& fact) {
     Broker& broker = brokers_[fact.broker];
     if (broker.registered && fact.broker_epoch != broker.epoch) {
-        violate(Invariant::kBrokerEpochsIncrease, broker_name(fact.broker),
-                fmt::format("its epoch {}", broker.epoch),
-                fmt::format("a change of its epoch {}", fact.broker_epoch),
-                {broker.said_at, pending.decided_at});
+        violations_.add(Invariant::kBrokerEpochsIncrease, {broker_name(fact.broker)},
+                        fmt::format("its epoch {}", broker.epoch),
+                        fmt::format("a change of its epoch {}", fact.broker_epoch),
+                        {broker.said_at, pending.decided_at});
     }
     const bool is_unfenced = broker.fenced && !fact.fenced;
     if (is_unfenced && fact.metadata_offset && *fact.metadata_offset < fact.broker_epoch) {
-        violate(Invariant::kFencedBrokerLeadsNothing, broker_name(fact.broker),
-                fmt::format("metadata up to its registration at {}", fact.broker_epoch),
-                fmt::format("unfenced with metadata up to {}", *fact.metadata_offset),
-                {pending.decided_at});
+        violations_.add(Invariant::kFencedBrokerLeadsNothing, {broker_name(fact.broker)},
+                        fmt::format("metadata up to its registration at {}", fact.broker_epoch),
+                        fmt::format("unfenced with metadata up to {}", *fact.metadata_offset),
+                        {pending.decided_at});
     }
     broker.epoch = fact.broker_epoch;
     broker.fenced = fact.fenced;
@@ -219,15 +215,17 @@ void ControllerChecker::take(std::int64_t, const Pending& pending, const BrokerU
 
 void ControllerChecker::on(const WriteOperationCompleted& fact) {
     if (!quorum_.high_watermark() || fact.end <= *quorum_.high_watermark()) return;
-    violate(Invariant::kResponseAfterCommit, fmt::format("controller {}", fact.controller),
-            fmt::format("an answer on records below {}", *quorum_.high_watermark()),
-            fmt::format("{} answered on records below {}", fact.operation, fact.end), {});
+    violations_.add(Invariant::kResponseAfterCommit,
+                    {fmt::format("controller {}", fact.controller)},
+                    fmt::format("an answer on records below {}", *quorum_.high_watermark()),
+                    fmt::format("{} answered on records below {}", fact.operation, fact.end));
 }
 
 void ControllerChecker::on(const BrokerShutdownGranted& fact) {
     if (!fact.controlled || fact.leads == 0) return;
-    violate(Invariant::kFencedBrokerLeadsNothing, broker_name(fact.broker),
-            "to lead nothing when it goes", fmt::format("it leads {} partitions", fact.leads), {});
+    violations_.add(Invariant::kFencedBrokerLeadsNothing, {broker_name(fact.broker)},
+                    "to lead nothing when it goes",
+                    fmt::format("it leads {} partitions", fact.leads));
 }
 
 }  // namespace assize::checkers

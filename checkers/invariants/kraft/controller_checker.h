@@ -86,8 +86,6 @@ private:
 
     void check_brokers(const model::PartitionChanged* before, const model::PartitionChanged& now,
                        sim::EventId at);
-    void violate(Invariant invariant, std::string about, std::string expected, std::string observed,
-                 std::vector<sim::EventId> witnesses);
 
     Shadows& shadows_;
     const KraftChecker& quorum_;

@@ -577,10 +577,9 @@ void KraftChecker::violate(Invariant invariant, std::int32_t node, const std::st
         metadata_lost_->seen_at = violations_.event();
         return;
     }
-    violations_.add(invariant, {.partition = std::string(kMetadataLabel),
-                                .about = fmt::format("node {}", node),
-                                .expected = std::string(row_of(invariant).meaning),
-                                .observed = what});
+    violations_.add(
+        invariant, {.text = fmt::format("node {}", node), .partition = std::string(kMetadataLabel)},
+        std::string(row_of(invariant).meaning), what);
 }
 
 }  // namespace assize::checkers

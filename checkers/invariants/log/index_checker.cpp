@@ -41,13 +41,10 @@ bool IndexChecker::is_judged(const ReplicaRef& replica_ref) const {
 
 void IndexChecker::violate(const ReplicaRef& replica_ref, std::string_view what,
                            const WrongMark& wrong) {
-    violations_.add(
-        Invariant::kIndexMatchesLog,
-        {.partition = replica_ref.partition.label,
-         .about = fmt::format("{} at {}", replica_ref.partition.label, replica_ref.broker),
-         .expected = fmt::format("{}: {}", what, wrong.expected),
-         .observed = wrong.observed,
-         .witnesses = {replica_ref.replica ? replica_ref.replica->appended_at : sim::EventId(0)}});
+    violations_.add(Invariant::kIndexMatchesLog,
+                    about_replica(replica_ref.partition.label, replica_ref.broker),
+                    fmt::format("{}: {}", what, wrong.expected), wrong.observed,
+                    {replica_ref.replica ? replica_ref.replica->appended_at : sim::EventId(0)});
 }
 
 // --- Content of the files ------------------------------------------------------------------

@@ -24,12 +24,8 @@ void LogChecker::on_event(const Events& event) {
 void LogChecker::violate(Invariant invariant, const ReplicaRef& replica_ref, std::string expected,
                          std::string observed, std::vector<sim::EventId> witnesses) {
     if (witnesses.empty()) witnesses.push_back(replica_ref.replica.appended_at);
-    violations_.add(invariant, {.partition = replica_ref.partition.label,
-                                .about = fmt::format("{} at {}", replica_ref.partition.label,
-                                                     replica_ref.broker),
-                                .expected = std::move(expected),
-                                .observed = std::move(observed),
-                                .witnesses = std::move(witnesses)});
+    violations_.add(invariant, about_replica(replica_ref.partition.label, replica_ref.broker),
+                    std::move(expected), std::move(observed), std::move(witnesses));
 }
 
 // --- Appending -----------------------------------------------------------------------------

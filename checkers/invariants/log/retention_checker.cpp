@@ -65,13 +65,10 @@ const std::vector<Deletion>& RetentionChecker::of(std::string_view partition) co
 
 void RetentionChecker::violate(const ReplicaLocation& replica_ref, std::string expected,
                                std::string observed) {
-    violations_.add(
-        Invariant::kRetentionDeletesOnlyDue,
-        {.partition = replica_ref.partition.label,
-         .about = fmt::format("{} at {}", replica_ref.partition.label, replica_ref.broker),
-         .expected = std::move(expected),
-         .observed = std::move(observed),
-         .witnesses = {replica_ref.replica ? replica_ref.replica->appended_at : sim::EventId(0)}});
+    violations_.add(Invariant::kRetentionDeletesOnlyDue,
+                    about_replica(replica_ref.partition.label, replica_ref.broker),
+                    std::move(expected), std::move(observed),
+                    {replica_ref.replica ? replica_ref.replica->appended_at : sim::EventId(0)});
 }
 
 // --- Segments ------------------------------------------------------------------------------

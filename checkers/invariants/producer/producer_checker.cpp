@@ -51,13 +51,10 @@ void ProducerChecker::on_event(const Events& event) {
 void ProducerChecker::violate(const ReplicaRef& replica_ref, std::int64_t producer,
                               const std::optional<ProducerMemory>& expected,
                               const std::optional<ProducerMemory>& observed, sim::EventId witness) {
-    violations_.add(
-        Invariant::kProducerStateMatchesLog,
-        {.partition = replica_ref.partition.label,
-         .about = fmt::format("{} at {}", replica_ref.partition.label, replica_ref.broker),
-         .expected = fmt::format("of producer {} it remembers {}", producer, to_string(expected)),
-         .observed = to_string(observed),
-         .witnesses = {witness}});
+    violations_.add(Invariant::kProducerStateMatchesLog,
+                    about_replica(replica_ref.partition.label, replica_ref.broker),
+                    fmt::format("of producer {} it remembers {}", producer, to_string(expected)),
+                    to_string(observed), {witness});
 }
 
 ProducerChecker::Log* ProducerChecker::find(const ReplicaRef& replica_ref) {

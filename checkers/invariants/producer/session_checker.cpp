@@ -35,12 +35,11 @@ void SessionChecker::on(const model::ProducerIdObtained& fact, const sim::Event&
     const auto [owner, is_new] = owners_.try_emplace({fact.producer_id, fact.producer_epoch},
                                                      Owner{session_of(event), event.id});
     if (is_new || owner->second.session == session_of(event)) return;
-    violations_.add(Invariant::kUniqueProducerEpoch,
-                    {.about = fmt::format("producer id {}", fact.producer_id),
-                     .expected = fmt::format("another epoch than {}", fact.producer_epoch),
-                     .observed = "two producers have it",
-                     .witnesses = {owner->second.event},
-                     .producer_id = fact.producer_id});
+    violations_.add(
+        Invariant::kUniqueProducerEpoch,
+        {.text = fmt::format("producer id {}", fact.producer_id), .producer_id = fact.producer_id},
+        fmt::format("another epoch than {}", fact.producer_epoch), "two producers have it",
+        {owner->second.event});
 }
 
 void SessionChecker::begin(const model::ProducerBatchSent& fact, const sim::Event& event) {
@@ -53,11 +52,9 @@ void SessionChecker::begin(const model::ProducerBatchSent& fact, const sim::Even
     if (known.broker != fact.broker.value()) known = {.broker = fact.broker.value()};
     known.batches += 1;
     if (known.batches <= kBatchesKnownToLogs) return;
-    violations_.add(
-        Invariant::kAtMostFiveInFlight,
-        {.about = std::string(fact.partition),
-         .expected = fmt::format("at most {} batches", kBatchesKnownToLogs),
-         .observed = fmt::format("{} of producer id {}", known.batches, *fact.producer_id)});
+    violations_.add(Invariant::kAtMostFiveInFlight, {std::string(fact.partition)},
+                    fmt::format("at most {} batches", kBatchesKnownToLogs),
+                    fmt::format("{} of producer id {}", known.batches, *fact.producer_id));
 }
 
 void SessionChecker::end(std::string_view partition, const sim::Event& event) {

@@ -69,8 +69,8 @@ void CommittedPartitions::check_sets(const PartitionChanged& now, sim::EventId a
     using namespace broker_lists;
     const auto check = [&](bool holds, std::string expected) {
         if (holds) return;
-        violate(
-            Invariant::kValidIsrAndElr, name_of(now), std::move(expected),
+        violations_.add(
+            Invariant::kValidIsrAndElr, {name_of(now)}, std::move(expected),
             fmt::format("replicas {}, ISR {}, ELR {}, leader {}, min ISR {}", list(now.replicas),
                         list(now.isr), list(now.elr), now.leader.value_or(-1), now.min_isr),
             {at});
@@ -84,11 +84,11 @@ void CommittedPartitions::check_sets(const PartitionChanged& now, sim::EventId a
     // A replica may be in both lists, if a reassignment is replaced by one back to the old
     // replicas.
     if (!includes(now.replicas, now.adding) || !includes(now.replicas, now.removing)) {
-        violate(Invariant::kReassignmentEndsInSync, name_of(now),
-                "replicas to add and to remove, of the replicas",
-                fmt::format("replicas {}, adding {}, removing {}", list(now.replicas),
-                            list(now.adding), list(now.removing)),
-                {at});
+        violations_.add(Invariant::kReassignmentEndsInSync, {name_of(now)},
+                        "replicas to add and to remove, of the replicas",
+                        fmt::format("replicas {}, adding {}, removing {}", list(now.replicas),
+                                    list(now.adding), list(now.removing)),
+                        {at});
     }
 }
 
@@ -97,10 +97,10 @@ void CommittedPartitions::check_epochs(const Partition& before, const PartitionC
     const PartitionChanged& old = before.state;
     const auto check = [&](bool holds, std::string expected) {
         if (holds) return;
-        violate(Invariant::kPartitionEpochsIncrease, name_of(now), std::move(expected),
-                fmt::format("partition epoch {}, leader epoch {}, leader {}", now.partition_epoch,
-                            now.leader_epoch, now.leader.value_or(-1)),
-                {before.decided_at, at});
+        violations_.add(Invariant::kPartitionEpochsIncrease, {name_of(now)}, std::move(expected),
+                        fmt::format("partition epoch {}, leader epoch {}, leader {}",
+                                    now.partition_epoch, now.leader_epoch, now.leader.value_or(-1)),
+                        {before.decided_at, at});
     };
     check(now.partition_epoch > old.partition_epoch,
           fmt::format("a partition epoch beyond {}", old.partition_epoch));
@@ -124,17 +124,9 @@ void CommittedPartitions::check_reassignment(const Partition& before, const Part
     const auto& awaited = old.adding.size() < old.removing.size() ? now.replicas : old.adding;
     // An unclean election in the same change replaces the ISR that has ended the reassignment.
     if (includes(now.isr, awaited) || (now.unclean && includes(old.isr, awaited))) return;
-    violate(Invariant::kReassignmentEndsInSync, name_of(now),
-            fmt::format("all of {} in sync when the reassignment ends", list(awaited)),
-            fmt::format("ISR {}", list(now.isr)), {before.decided_at, at});
-}
-
-void CommittedPartitions::violate(Invariant invariant, std::string about, std::string expected,
-                                  std::string observed, std::vector<sim::EventId> witnesses) {
-    violations_.add(invariant, {.about = std::move(about),
-                                .expected = std::move(expected),
-                                .observed = std::move(observed),
-                                .witnesses = std::move(witnesses)});
+    violations_.add(Invariant::kReassignmentEndsInSync, {name_of(now)},
+                    fmt::format("all of {} in sync when the reassignment ends", list(awaited)),
+                    fmt::format("ISR {}", list(now.isr)), {before.decided_at, at});
 }
 
 }  // namespace assize::checkers

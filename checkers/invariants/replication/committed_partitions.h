@@ -50,8 +50,6 @@ private:
     void check_epochs(const Partition& before, const model::PartitionChanged& now, sim::EventId at);
     void check_reassignment(const Partition& before, const model::PartitionChanged& now,
                             sim::EventId at);
-    void violate(Invariant invariant, std::string about, std::string expected, std::string observed,
-                 std::vector<sim::EventId> witnesses);
 
     ReplicationChecker& replication_;
     Violations& violations_;

@@ -33,11 +33,9 @@ void DirectoryChecker::on_activity(const sim::Event& event, const PartitionShado
         if (has_restarted || event.at <= failure.at) continue;
         if (log.substr(0, log.rfind('/')) != failure.directory) continue;
         violations_.add(Invariant::kFailedDirectoryIsOffline,
-                        {.partition = partition.label,
-                         .about = fmt::format("{} at {}", partition.label, broker),
-                         .expected = fmt::format("no activity after {} failed", failure.directory),
-                         .observed = std::string(event.kind.name),
-                         .witnesses = {failure.event}});
+                        about_replica(partition.label, broker),
+                        fmt::format("no activity after {} failed", failure.directory),
+                        std::string(event.kind.name), {failure.event});
         return;
     }
 }

@@ -30,9 +30,9 @@ void MinIsrChecker::on_event(const Events& event) {
         if (dynamic != lowest_.end()) least = std::min(least, dynamic->second);
         if (fact.min_isr >= least) return;
         violations_.add(Invariant::kMinIsrAsConfigured,
-                        {.about = fmt::format("{} at {}", log.label, fact.broker.value()),
-                         .expected = fmt::format("min.insync.replicas={}", least),
-                         .observed = fmt::format("a leader that needs {}", fact.min_isr)});
+                        {fmt::format("{} at {}", log.label, fact.broker.value())},
+                        fmt::format("min.insync.replicas={}", least),
+                        fmt::format("a leader that needs {}", fact.min_isr));
     });
 }
 

@@ -52,13 +52,9 @@ void ReplicationChecker::violate(Invariant invariant, const ReplicaRef& replica_
                                  std::string expected, std::string observed,
                                  std::vector<sim::EventId> witnesses,
                                  std::vector<WitnessStep> causes) {
-    violations_.add(invariant, {.partition = replica_ref.partition.label,
-                                .about = fmt::format("{} at {}", replica_ref.partition.label,
-                                                     replica_ref.broker),
-                                .expected = std::move(expected),
-                                .observed = std::move(observed),
-                                .witnesses = std::move(witnesses),
-                                .causes = std::move(causes)});
+    violations_.add(invariant, about_replica(replica_ref.partition.label, replica_ref.broker),
+                    std::move(expected), std::move(observed), std::move(witnesses),
+                    std::move(causes));
 }
 
 void ReplicationChecker::on_in_force(PartitionShadow& partition, LossOracle::PartitionState state) {
@@ -79,13 +75,13 @@ void ReplicationChecker::check_elr(const PartitionShadow& partition,
     const LossOracle::PartitionState& now = *losses_.in_force(partition);
     for (const std::int32_t broker : losses_.required_elr(partition)) {
         if (!before.elr.contains(broker) || now.elr.contains(broker)) continue;
-        violations_.add(Invariant::kReplicaStaysInElr,
-                        {.about = partition.label,
-                         .expected = fmt::format("broker {} to stay in the ELR", broker),
-                         .observed = fmt::format("ISR [{}] and ELR [{}]", fmt::join(now.isr, ", "),
-                                                 fmt::join(now.elr, ", ")),
-                         .causes = {{before.decided_at, "the replica is in the ELR"},
-                                    {now.decided_at, "the controller drops it"}}});
+        violations_.add(Invariant::kReplicaStaysInElr, {partition.label},
+                        fmt::format("broker {} to stay in the ELR", broker),
+                        fmt::format("ISR [{}] and ELR [{}]", fmt::join(now.isr, ", "),
+                                    fmt::join(now.elr, ", ")),
+                        {},
+                        {{before.decided_at, "the replica is in the ELR"},
+                         {now.decided_at, "the controller drops it"}});
     }
 }
 

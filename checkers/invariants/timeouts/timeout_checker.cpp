@@ -132,12 +132,10 @@ bool TimeoutChecker::is_overdue(const Process& node, const Timer& timer) const {
 
 void TimeoutChecker::violate(Invariant invariant, std::string about, std::string_view action,
                              const Timer& timer, std::string_view start) {
-    violations_.add(
-        invariant,
-        {.about = std::move(about),
-         .expected = fmt::format("{} after {} ms", action, whole_milliseconds(timer.timeout)),
-         .observed = fmt::format("none after {} ms", whole_milliseconds(now_ - timer.start.at)),
-         .causes = {{timer.start.event, std::string(start)}}});
+    violations_.add(invariant, {std::move(about)},
+                    fmt::format("{} after {} ms", action, whole_milliseconds(timer.timeout)),
+                    fmt::format("none after {} ms", whole_milliseconds(now_ - timer.start.at)), {},
+                    {{timer.start.event, std::string(start)}});
 }
 
 }  // namespace assize::checkers

@@ -81,16 +81,16 @@ void OpenTransactionChecker::on(const BatchAppended& fact, const ReplicaLocation
     if (is_of_replaced_leader(fact, replica_ref.partition)) return;
     const auto wrong = coordinators_.why_not_open(*fact.producer_id, replica_ref.partition.label);
     if (!wrong) return;
-    violations_.add(Invariant::kOpenTransactionIsKnown,
-                    {.partition = replica_ref.partition.label,
-                     .about = fmt::format("{}@{}", replica_ref.partition.label, fact.base),
-                     .expected = fmt::format("a transaction of producer id {} (epoch {}) "
-                                             "that includes the partition",
-                                             *fact.producer_id, epoch),
-                     .observed = *wrong,
-                     .causes = {{coordinators_.last_change(*fact.producer_id),
-                                 std::string(kBatchIsLateFromHere)}},
-                     .producer_id = *fact.producer_id});
+    violations_.add(
+        Invariant::kOpenTransactionIsKnown,
+        {.text = fmt::format("{}@{}", replica_ref.partition.label, fact.base),
+         .partition = replica_ref.partition.label,
+         .producer_id = *fact.producer_id},
+        fmt::format("a transaction of producer id {} (epoch {}) "
+                    "that includes the partition",
+                    *fact.producer_id, epoch),
+        *wrong, {},
+        {{coordinators_.last_change(*fact.producer_id), std::string(kBatchIsLateFromHere)}});
 }
 
 void OpenTransactionChecker::on(const TxnMarkerAppended& fact, const ReplicaLocation& replica_ref) {
@@ -101,14 +101,12 @@ void OpenTransactionChecker::on(const TxnMarkerAppended& fact, const ReplicaLoca
     open->marker = fact.base;
     const bool is_late = fact.producer_epoch <= open->last_epoch;
     if (!is_late || !coordinators_.has_own_epoch(fact.producer_id, fact.producer_epoch)) return;
-    violations_.add(
-        Invariant::kMarkerHasLaterEpoch,
-        {.partition = replica_ref.partition.label,
-         .about = fmt::format("{}@{}", replica_ref.partition.label, fact.base),
-         .expected = fmt::format("an epoch above {}, which the records have", open->last_epoch),
-         .observed = fmt::format("epoch {}", fact.producer_epoch),
-         .witnesses = {open->began},
-         .producer_id = fact.producer_id});
+    violations_.add(Invariant::kMarkerHasLaterEpoch,
+                    {.text = fmt::format("{}@{}", replica_ref.partition.label, fact.base),
+                     .partition = replica_ref.partition.label,
+                     .producer_id = fact.producer_id},
+                    fmt::format("an epoch above {}, which the records have", open->last_epoch),
+                    fmt::format("epoch {}", fact.producer_epoch), {open->began});
 }
 
 void OpenTransactionChecker::on(const LastStableOffsetChanged& fact,
@@ -126,13 +124,13 @@ void OpenTransactionChecker::on(const LastStableOffsetChanged& fact,
     if (fact.last_stable_offset <= std::max(most, log_start)) return;
     violations_.add(
         Invariant::kValidLastStableOffset,
-        {.partition = replica_ref.partition.label,
-         .about = fmt::format("{} at {}", replica_ref.partition.label, replica_ref.broker),
-         .expected = fmt::format("a last stable offset of {} at most", most),
-         .observed = fmt::format("{}, with the high watermark at {}", fact.last_stable_offset,
-                                 fact.high_watermark),
-         .witnesses = {is_begun ? unstable->began : sim::EventId(0)},
-         .producer_id = is_begun ? unstable->producer_id : -1});
+        {.text = fmt::format("{} at {}", replica_ref.partition.label, replica_ref.broker),
+         .partition = replica_ref.partition.label,
+         .producer_id = is_begun ? unstable->producer_id : -1},
+        fmt::format("a last stable offset of {} at most", most),
+        fmt::format("{}, with the high watermark at {}", fact.last_stable_offset,
+                    fact.high_watermark),
+        {is_begun ? unstable->began : sim::EventId(0)});
 }
 
 /// A transaction that is open now and began below the position was also open when it was listed.
@@ -155,14 +153,13 @@ void OpenTransactionChecker::on_position(const EventOf<ConsumerPositionSet>& eve
     for (const InLog& each : log->second) {
         if (!each.is_open() || each.may_be_gone) continue;
         if (each.first >= fact.position_after.value()) continue;
-        violations_.add(
-            Invariant::kValidLastStableOffset,
-            {.partition = partition.label,
-             .about = fmt::format("{} at {}", partition.label, consumer->name),
-             .expected = fmt::format("a last stable offset of {} at most", each.first),
-             .observed = fmt::format("a position that is reset to {}", fact.position_after.value()),
-             .witnesses = {each.began},
-             .producer_id = each.producer_id});
+        violations_.add(Invariant::kValidLastStableOffset,
+                        {.text = fmt::format("{} at {}", partition.label, consumer->name),
+                         .partition = partition.label,
+                         .producer_id = each.producer_id},
+                        fmt::format("a last stable offset of {} at most", each.first),
+                        fmt::format("a position that is reset to {}", fact.position_after.value()),
+                        {each.began});
     }
 }
 

@@ -47,6 +47,11 @@ std::string_view state_before(std::string_view from) {
     return from == "PrepareEpochFence" ? "Ongoing" : from;
 }
 
+ViolationAbout about_transaction(const std::string& id, std::int64_t producer_id,
+                                 const std::string& partition = {}) {
+    return {"transactional id " + id, partition, producer_id};
+}
+
 std::string decision_in_words(bool commit) {
     return commit ? "a commit" : "an abort";
 }
@@ -76,16 +81,6 @@ void TransactionChecker::on_event(const Events& event) {
     } else {
         topic_.on_event(event);
     }
-}
-
-void TransactionChecker::violate(Invariant invariant, Subject subject, std::string expected,
-                                 std::string observed, sim::EventId witness) {
-    violations_.add(invariant, {.partition = std::move(subject.partition),
-                                .about = std::move(subject.text),
-                                .expected = std::move(expected),
-                                .observed = std::move(observed),
-                                .witnesses = {witness},
-                                .producer_id = subject.producer_id});
 }
 
 // --- Commits.
@@ -173,11 +168,10 @@ void TransactionChecker::on(const TransactionCoordinatorLoaded& fact, const sim:
     const auto [found, is_new] = coordinators_.try_emplace(
         {std::string(fact.partition), fact.coordinator_epoch}, event.emitter->process, event.id);
     if (is_new || found->second.first == event.emitter->process) return;
-    violate(Invariant::kOneCoordinatorPerEpoch,
-            {.text = std::string(fact.partition), .partition = std::string(fact.partition)},
-            fmt::format("{} as the coordinator in leader epoch {}",
-                        trace_.name(found->second.first), fact.coordinator_epoch),
-            std::string(trace_.name(event.emitter->process)), found->second.second);
+    violations_.add(Invariant::kOneCoordinatorPerEpoch, about_partition(fact.partition),
+                    fmt::format("{} as the coordinator in leader epoch {}",
+                                trace_.name(found->second.first), fact.coordinator_epoch),
+                    std::string(trace_.name(event.emitter->process)), {found->second.second});
 }
 
 void TransactionChecker::on(const TransactionStateChanged& fact, const sim::Event& event) {
@@ -232,12 +226,11 @@ void TransactionChecker::note_decision(const Known& known, const Step& now) {
 
 void TransactionChecker::check_step(const Known& known, const Step& now, std::string_view from,
                                     const sim::Event& event) {
-    const Subject about{fmt::format("transactional id {}", known.id), now.producer_id};
+    const ViolationAbout about = about_transaction(known.id, now.producer_id);
     const auto [owner, is_new] = ids_.try_emplace(now.producer_id, known.id);
     if (!is_new && owner->second != known.id) {
-        violate(Invariant::kUniqueProducerId, about, "a producer id of its own",
-                fmt::format("producer id {} of {}", now.producer_id, owner->second),
-                sim::EventId(0));
+        violations_.add(Invariant::kUniqueProducerId, about, "a producer id of its own",
+                        fmt::format("producer id {} of {}", now.producer_id, owner->second));
     }
     if (known.steps.present.empty()) return;
     // The coordinator ignores a record that was not committed in time.
@@ -249,9 +242,10 @@ void TransactionChecker::check_step(const Known& known, const Step& now, std::st
     const bool is_removed = from.empty() || known.steps.present.back().state == "Dead";
     if (is_removed) return;
     if (last == known.steps.present.rend() || !is_legal) {
-        violate(Invariant::kValidTransactionStates, about,
-                fmt::format("a state that follows {}", known.steps.present.back().state),
-                fmt::format("{} -> {}", from, now.state), known.steps.present.back().event);
+        violations_.add(Invariant::kValidTransactionStates, about,
+                        fmt::format("a state that follows {}", known.steps.present.back().state),
+                        fmt::format("{} -> {}", from, now.state),
+                        {known.steps.present.back().event});
         return;
     }
     const auto origin = std::find_if(last, known.steps.present.rend(), [&](const Step& step) {
@@ -262,9 +256,9 @@ void TransactionChecker::check_step(const Known& known, const Step& now, std::st
         // A producer that does not know of the abort must be fenced (KIP-98).
         const std::int64_t least = origin->producer_epoch + (now.is_timeout ? 1 : 0);
         if (now.producer_epoch < least) {
-            violate(Invariant::kProducerEpochsIncrease, about,
-                    fmt::format("epoch {} or later", least),
-                    fmt::format("epoch {}", now.producer_epoch), origin->event);
+            violations_.add(Invariant::kProducerEpochsIncrease, about,
+                            fmt::format("epoch {} or later", least),
+                            fmt::format("epoch {}", now.producer_epoch), {origin->event});
         }
     }
     if (last->is_prepared() && now.state.starts_with("Complete"))
@@ -285,13 +279,13 @@ void TransactionChecker::check_complete(const Known& known, const Step& decision
         }
         const bool is_written = marker && marker->event > decision.event;
         if (is_written && marker->at < end) continue;
-        violate(Invariant::kMarkersFollowDecision,
-                {fmt::format("transactional id {}", known.id), decision.producer_id, partition},
-                fmt::format("a committed marker in {}", partition),
-                is_written
-                    ? fmt::format("it is at {}, and the high watermark is {}", marker->at, end)
-                    : std::string("there is none"),
-                decision.event);
+        violations_.add(
+            Invariant::kMarkersFollowDecision,
+            about_transaction(known.id, decision.producer_id, partition),
+            fmt::format("a committed marker in {}", partition),
+            is_written ? fmt::format("it is at {}, and the high watermark is {}", marker->at, end)
+                       : std::string("there is none"),
+            {decision.event});
     }
 }
 
@@ -308,20 +302,21 @@ void TransactionChecker::on(const TransactionMarkersSent& fact) {
     const bool is_of_replaced = fact.coordinator_epoch < loaded_epochs_[known.log];
     const auto is_decision = [&](const Step& step) { return step.is_decision_of(fact); };
     if (is_of_replaced && known.steps.find(is_decision).record) return;
-    const Subject about{fmt::format("transactional id {}", known.id), last.producer_id};
+    const ViolationAbout about = about_transaction(known.id, last.producer_id);
     if (!last.is_prepared()) {
-        violate(Invariant::kMarkersFollowDecision, about, "a decision before its markers",
-                fmt::format("{} while it is {}", decision_in_words(fact.commit), last.state),
-                last.event);
+        violations_.add(
+            Invariant::kMarkersFollowDecision, about, "a decision before its markers",
+            fmt::format("{} while it is {}", decision_in_words(fact.commit), last.state),
+            {last.event});
     } else if (fact.commit != (last.state == "PrepareCommit")) {
-        violate(Invariant::kMarkersAgree, about, last.state, decision_in_words(fact.commit),
-                last.event);
+        violations_.add(Invariant::kMarkersAgree, about, last.state, decision_in_words(fact.commit),
+                        {last.event});
     } else if (fact.coordinator_epoch == last.decided_in &&
                last.written_at >= committed_end(known.log) && committed_end(known.log) > 0) {
-        violate(Invariant::kMarkersFollowDecision, about,
-                fmt::format("a high watermark of {} above {}, where the decision is", known.log,
-                            last.written_at),
-                fmt::format("{}", committed_end(known.log)), last.event);
+        violations_.add(Invariant::kMarkersFollowDecision, about,
+                        fmt::format("a high watermark of {} above {}, where the decision is",
+                                    known.log, last.written_at),
+                        fmt::format("{}", committed_end(known.log)), {last.event});
     }
 }
 
@@ -361,15 +356,16 @@ void TransactionChecker::on(const TxnMarkerAppended& fact, const sim::Event& eve
             if (!other) other = &*each;
         }
     }
-    const Subject about{fmt::format("{}@{} (producer id {}, epoch {})", label, fact.base,
-                                    fact.producer_id, fact.producer_epoch),
-                        fact.producer_id, label};
+    const ViolationAbout about{fmt::format("{}@{} (producer id {}, epoch {})", label, fact.base,
+                                           fact.producer_id, fact.producer_epoch),
+                               label, fact.producer_id};
     if (other) {
-        violate(Invariant::kMarkersAgree, about, decision_in_words(other->commit),
-                decision_in_words(fact.commit), other->event);
+        violations_.add(Invariant::kMarkersAgree, about, decision_in_words(other->commit),
+                        decision_in_words(fact.commit), {other->event});
     } else {
-        violate(Invariant::kMarkersFollowDecision, about, "a decision of its coordinator before",
-                decision_in_words(fact.commit) + " without one", sim::EventId(0));
+        violations_.add(Invariant::kMarkersFollowDecision, about,
+                        "a decision of its coordinator before",
+                        decision_in_words(fact.commit) + " without one");
     }
 }
 

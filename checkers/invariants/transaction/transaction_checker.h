@@ -93,12 +93,6 @@ public:
     std::int64_t committed_end(std::string_view partition) const;
 
 private:
-    /// The part of the cluster that a violation is about.
-    struct Subject {
-        std::string text;
-        std::int64_t producer_id = -1;
-        std::string partition = {};
-    };
     struct Decision {
         std::int64_t epoch;  // Epoch of the markers.
         bool commit;
@@ -138,8 +132,6 @@ private:
     void note_new_partition(const model::HighWatermarkMoved& fact, const sim::Event& event);
     std::int64_t end_for_marker(const std::string& partition, const Step& decision,
                                 const sim::Event& completion) const;
-    void violate(Invariant invariant, Subject subject, std::string expected, std::string observed,
-                 sim::EventId witness);
 
     const sim::Trace& trace_;
     const Shadows& shadows_;

@@ -45,10 +45,8 @@ void ControlChecker::on_event(const Events& event) {
         if (write->op != "setData" || write->version != -1 ||
             !write->path.starts_with("/brokers/topics/") || !write->path.ends_with("/state"))
             return;
-        violations_.add(Invariant::kConditionalStateWrites,
-                        {.about = write->path,
-                         .expected = "a write that names the expected version",
-                         .observed = "one for any version"});
+        violations_.add(Invariant::kConditionalStateWrites, {write->path},
+                        "a write that names the expected version", "one for any version");
     } else {
         on_replica(event, broker);
         on_process(event, broker);
@@ -94,13 +92,11 @@ void ControlChecker::on_replica(const Events& event, Broker& broker) {
     } else if (const auto* proposed = event.as<IsrChangeProposed>()) {
         if (proposed->partition_epoch.value() >= replica().version) return;
         const std::string label(trace_.name(*name));
-        violations_.add(
-            Invariant::kConditionalStateWrites,
-            {.partition = label,
-             .about = fmt::format("{} at {}", label, proposed->broker.value()),
-             .expected = fmt::format("a change of version {} or a later one", replica().version),
-             .observed = fmt::format("one of version {}", proposed->partition_epoch.value()),
-             .witnesses = {replica().applied_at}});
+        violations_.add(Invariant::kConditionalStateWrites,
+                        about_replica(label, proposed->broker.value()),
+                        fmt::format("a change of version {} or a later one", replica().version),
+                        fmt::format("one of version {}", proposed->partition_epoch.value()),
+                        {replica().applied_at});
     }
 }
 
@@ -110,11 +106,11 @@ void ControlChecker::on(const ControllerActivated& fact, Broker& broker) {
     const bool is_known = election != znodes_.elections().end();
     if (is_known && election->second.broker == fact.controller) return;
     violations_.add(Invariant::kOneControllerPerEpoch,
-                    {.about = fmt::format("controller epoch {}", fact.epoch),
-                     .expected = is_known ? fmt::format("broker {}", election->second.broker)
-                                          : "no controller before an election",
-                     .observed = fmt::format("broker {} is active", fact.controller),
-                     .witnesses = {is_known ? election->second.won_at : sim::EventId(0)}});
+                    {fmt::format("controller epoch {}", fact.epoch)},
+                    is_known ? fmt::format("broker {}", election->second.broker)
+                             : "no controller before an election",
+                    fmt::format("broker {} is active", fact.controller),
+                    {is_known ? election->second.won_at : sim::EventId(0)});
 }
 
 /// The session may have ended by the time that the broker learns of its znode.
@@ -122,9 +118,9 @@ void ControlChecker::on(const BrokerZnodeCreated& fact, Broker& broker) {
     const auto znode = znodes_.registrations().find(fact.broker);
     if (znode != znodes_.registrations().end() && znode->second != fact.broker_epoch) {
         violations_.add(Invariant::kEphemeralsFollowSessions,
-                        {.about = fmt::format("broker {}", fact.broker),
-                         .expected = fmt::format("the czxid of its znode, {}", znode->second),
-                         .observed = fmt::format("the broker epoch {}", fact.broker_epoch)});
+                        {fmt::format("broker {}", fact.broker)},
+                        fmt::format("the czxid of its znode, {}", znode->second),
+                        fmt::format("the broker epoch {}", fact.broker_epoch));
     }
     broker.epoch = fact.broker_epoch;
     broker.registered_at = violations_.event();
@@ -135,13 +131,11 @@ void ControlChecker::on(const ControlRequestHandled& fact, Broker& broker) {
     const auto check = [&](std::string_view what, std::int64_t epoch, std::int64_t known,
                            sim::EventId since) {
         if (epoch >= known) return;
-        violations_.add(
-            Invariant::kStaleRequestsRejected,
-            {.about = fmt::format("broker {}", fact.broker),
-             .expected = fmt::format("no request below {} epoch {}", what, known),
-             .observed = fmt::format("it applies {} of broker {} with {} epoch {}",
-                                     to_string(fact.kind), fact.controller, what, epoch),
-             .witnesses = {since}});
+        violations_.add(Invariant::kStaleRequestsRejected, {fmt::format("broker {}", fact.broker)},
+                        fmt::format("no request below {} epoch {}", what, known),
+                        fmt::format("it applies {} of broker {} with {} epoch {}",
+                                    to_string(fact.kind), fact.controller, what, epoch),
+                        {since});
     };
     check("controller", fact.controller_epoch, broker.controller_epoch, broker.obeyed_at);
     check("broker", fact.broker_epoch, broker.epoch, broker.registered_at);
@@ -165,12 +159,10 @@ void ControlChecker::on(const LeaderAndIsrSent& fact) {
     if (state && state->leader == fact.leader && state->leader_epoch == fact.leader_epoch &&
         std::ranges::is_permutation(state->isr, fact.isr))
         return;
-    violations_.add(Invariant::kSentStateIsCommitted,
-                    {.partition = label_in_request(fact),
-                     .about = label_in_request(fact),
-                     .expected = state ? text(*state) : "a version that is committed",
-                     .observed = fmt::format("version {}: {}", fact.partition_epoch, text(fact)),
-                     .witnesses = {state ? state->written_at : sim::EventId(0)}});
+    violations_.add(Invariant::kSentStateIsCommitted, about_partition(label_in_request(fact)),
+                    state ? text(*state) : "a version that is committed",
+                    fmt::format("version {}: {}", fact.partition_epoch, text(fact)),
+                    {state ? state->written_at : sim::EventId(0)});
 }
 
 // --- After the faults ----------------------------------------------------------------------

@@ -51,12 +51,11 @@ void ExpiryChecker::on(const ZkSessionExpired& fact) {
     const sim::Duration silence =
         contact ? fact.clock_ns - contact.mapped().clock : sim::Duration::zero();
     if (silence >= session->second.timeout) return;
-    violations_.add(Invariant::kNoEarlySessionExpiry,
-                    {.about = fmt::format("session {:#x}", fact.session),
-                     .expected = "no expiry within " + session_time_text(session->second.timeout),
-                     .observed = contact ? "one after " + session_time_text(silence)
-                                         : "one by a leader that never gave it its timeout",
-                     .witnesses = {contact ? contact.mapped().event : sim::EventId(0)}});
+    violations_.add(Invariant::kNoEarlySessionExpiry, {fmt::format("session {:#x}", fact.session)},
+                    "no expiry within " + session_time_text(session->second.timeout),
+                    contact ? "one after " + session_time_text(silence)
+                            : "one by a leader that never gave it its timeout",
+                    {contact ? contact.mapped().event : sim::EventId(0)});
 }
 
 /// A deadline is rounded up to a tick. A second tick is the tolerance.
@@ -68,13 +67,11 @@ void ExpiryChecker::check_overdue(const ZkSessionTouched& fact) {
         if (session == sessions_.end() || session->second.is_ending) return false;
         const sim::Duration silence = fact.clock_ns - contact.second.clock;
         if (silence <= session->second.timeout + setup_.cluster.zookeeper_tick * 2) return false;
-        violations_.add(
-            Invariant::kSilentSessionExpires,
-            {.about = server->name,
-             .expected = fmt::format("the expiry of session {:#x} after {}", contact.first,
-                                     session_time_text(session->second.timeout)),
-             .observed = "none after " + session_time_text(silence),
-             .causes = {{contact.second.event, "the session is renewed for the last time"}}});
+        violations_.add(Invariant::kSilentSessionExpires, {server->name},
+                        fmt::format("the expiry of session {:#x} after {}", contact.first,
+                                    session_time_text(session->second.timeout)),
+                        "none after " + session_time_text(silence), {},
+                        {{contact.second.event, "the session is renewed for the last time"}});
         return true;
     });
 }

@@ -125,12 +125,10 @@ void KafkaZnodes::on_committed(const ZkTransaction& transaction, const sim::Even
     }
     const bool elects = controller_ && controller_->won_at == transaction.changed_at;
     if (epoch_ != epoch_before + (elects ? 1 : 0)) {
-        violations_.add(Invariant::kOneControllerPerEpoch,
-                        {.about = "/controller_epoch",
-                         .expected = fmt::format("{} after {} election", epoch_before + elects,
-                                                 elects ? "an" : "no"),
-                         .observed = std::to_string(epoch_),
-                         .witnesses = {transaction.changed_at}});
+        violations_.add(
+            Invariant::kOneControllerPerEpoch, {"/controller_epoch"},
+            fmt::format("{} after {} election", epoch_before + elects, elects ? "an" : "no"),
+            std::to_string(epoch_), {transaction.changed_at});
     }
     if (elects) elections_.insert_or_assign(epoch_, *controller_);
 }
@@ -176,11 +174,10 @@ void KafkaZnodes::on_producer_ids(const Write& write) {
     };
     if (!block.is_object()) return;
     if (id("block_start") <= last_producer_id_) {
-        violations_.add(Invariant::kValidIdAndTopicZnodes,
-                        {.about = write.change.path,
-                         .expected = fmt::format("a block after the id {}", last_producer_id_),
-                         .observed = fmt::format("one from {}", id("block_start")),
-                         .witnesses = {write.transaction.changed_at}});
+        violations_.add(Invariant::kValidIdAndTopicZnodes, {write.change.path},
+                        fmt::format("a block after the id {}", last_producer_id_),
+                        fmt::format("one from {}", id("block_start")),
+                        {write.transaction.changed_at});
     }
     last_producer_id_ = id("block_end");
 }
@@ -216,11 +213,8 @@ void KafkaZnodes::on_topic(const Write& write, const std::string& name) {
             topic.id_dropped_at = topic.id_dropped_at.value_or(write.transaction.changed_at);
         }
         violations_.add(Invariant::kValidIdAndTopicZnodes,
-                        {.partition = name + "-0",
-                         .about = "topic " + name,
-                         .expected = "the id " + topic.id,
-                         .observed = id.empty() ? "no id" : "the id " + id,
-                         .witnesses = {write.transaction.changed_at}});
+                        {.text = "topic " + name, .partition = name + "-0"}, "the id " + topic.id,
+                        id.empty() ? "no id" : "the id " + id, {write.transaction.changed_at});
     }
     if (!id.empty()) topic.id = id;
     for (const auto& entry : member_of_znode(json, "partitions").items()) {
@@ -260,12 +254,9 @@ void KafkaZnodes::on_topic_removed(const Write& write, const std::string& name) 
         for (const std::int32_t broker : partition.replicas) {
             if (partition.deleted_by.contains(broker)) continue;
             const std::string label = fmt::format("{}-{}", name, index);
-            violations_.add(Invariant::kValidIdAndTopicZnodes,
-                            {.partition = label,
-                             .about = label,
-                             .expected = fmt::format("broker {} to delete its log first", broker),
-                             .observed = "the znode of the topic is deleted",
-                             .witnesses = {write.transaction.changed_at}});
+            violations_.add(Invariant::kValidIdAndTopicZnodes, about_partition(label),
+                            fmt::format("broker {} to delete its log first", broker),
+                            "the znode of the topic is deleted", {write.transaction.changed_at});
         }
     }
 }
@@ -325,14 +316,9 @@ void KafkaZnodes::on_state(const Write& write, const std::string& topic, std::in
 void KafkaZnodes::check_writer(const Write& write, const std::string& label, const State& state) {
     const auto violate = [&](Invariant invariant, std::string expected, std::string observed) {
         const auto election = elections_.find(epoch_);
-        violations_.add(
-            invariant,
-            {.partition = label,
-             .about = label,
-             .expected = std::move(expected),
-             .observed = std::move(observed),
-             .witnesses = {election == elections_.end() ? sim::EventId(0) : election->second.won_at,
-                           state.written_at}});
+        violations_.add(invariant, about_partition(label), std::move(expected), std::move(observed),
+                        {election == elections_.end() ? sim::EventId(0) : election->second.won_at,
+                         state.written_at});
     };
     const auto election = elections_.find(epoch_);
     const std::int64_t session = write.transaction.fact.session;

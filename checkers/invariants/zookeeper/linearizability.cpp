@@ -47,10 +47,8 @@ std::vector<ZnodeWriteSent> operations_for(const ZkTransaction& transaction) {
 
 void Linearizability::violate(Invariant invariant, std::int64_t session, std::string expected,
                               std::string observed, std::vector<sim::EventId> witnesses) {
-    violations_.add(invariant, {.about = fmt::format("session {:#x}", session),
-                                .expected = std::move(expected),
-                                .observed = std::move(observed),
-                                .witnesses = std::move(witnesses)});
+    violations_.add(invariant, {fmt::format("session {:#x}", session)}, std::move(expected),
+                    std::move(observed), std::move(witnesses));
 }
 
 // --- Transactions --------------------------------------------------------------------------

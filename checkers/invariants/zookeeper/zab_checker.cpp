@@ -43,10 +43,8 @@ void ZabChecker::on_event(const Events& event) {
 void ZabChecker::violate(Invariant invariant, std::int32_t id, std::string expected,
                          std::string observed, std::vector<sim::EventId> witnesses) {
     if (metadata_lost_) return;
-    violations_.add(invariant, {.about = fmt::format("zookeeper-{}", id),
-                                .expected = std::move(expected),
-                                .observed = std::move(observed),
-                                .witnesses = std::move(witnesses)});
+    violations_.add(invariant, {fmt::format("zookeeper-{}", id)}, std::move(expected),
+                    std::move(observed), std::move(witnesses));
 }
 
 bool ZabChecker::includes(std::int64_t history, std::int64_t zxid) const {

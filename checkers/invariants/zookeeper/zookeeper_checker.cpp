@@ -55,12 +55,9 @@ void ZooKeeperChecker::check_digest(const ZkTransactionApplied& fact) {
     const Digest& first =
         digests_.try_emplace(fact.zxid, Digest{fact.digest, violations_.event()}).first->second;
     if (first.value == fact.digest) return;
-    violations_.add(
-        Invariant::kZnodeTreesMatch,
-        {.about = fmt::format("zookeeper-{}", fact.server),
-         .expected = fmt::format("a tree of digest {} after {}", first.value, zxid_text(fact.zxid)),
-         .observed = fmt::format("one of digest {}", fact.digest),
-         .witnesses = {first.said_at}});
+    violations_.add(Invariant::kZnodeTreesMatch, {fmt::format("zookeeper-{}", fact.server)},
+                    fmt::format("a tree of digest {} after {}", first.value, zxid_text(fact.zxid)),
+                    fmt::format("one of digest {}", fact.digest), {first.said_at});
 }
 
 }  // namespace assize::checkers

@@ -6,11 +6,12 @@
 #include <array>
 #include <utility>
 
+#include <type_traits>
 #include "checkers/core/field.h"
 
-// The time that nodes have, and the requests that renew sessions.
-
 namespace assize::checkers {
+
+using namespace model;
 
 namespace {
 
@@ -21,6 +22,23 @@ constexpr auto kRequestsOfMembers = std::to_array<std::string_view>(
 
 std::int64_t whole_milliseconds(sim::Duration duration) {
     return duration / sim::Duration::milliseconds(1);
+}
+
+/// A group coordinator repeats a removal that it could not write after this time.
+constexpr sim::Duration kRemovalBackoff = sim::Duration::milliseconds(500);
+
+/// Returns the state of a group or a transactional id, which is created at its first use.
+template <class States>
+auto& state_in(States& states, std::string_view name, const OffsetsTopic& topic) {
+    const auto found = states.find(name);
+    if (found != states.end()) return found->second;
+    return states[std::string(name)] = {.partition = topic.partition_of(name)};
+}
+
+template <class Instants>
+sim::Instant last_of(const Instants& instants, std::string_view partition) {
+    const auto found = instants.find(partition);
+    return found == instants.end() ? sim::Instant::origin() : found->second;
 }
 
 }  // namespace
@@ -61,28 +79,28 @@ void TimeoutChecker::on_world(const EventOf<WorldFacts>& event) {
     }
 }
 
-void TimeoutChecker::on_delay(const EventOf<model::WorkDelayed, model::WorkResumed>& event) {
+void TimeoutChecker::on_delay(const EventOf<WorkDelayed, WorkResumed>& event) {
     Duties* duties = duties_of(event);
     if (!duties) return;
-    if (const auto* began = event.as<model::WorkDelayed>()) {
+    if (const auto* began = event.as<WorkDelayed>()) {
         Delayed& delayed = duties->delayed[began->point];
         delayed = {delayed.waiting + 1, std::max(delayed.until, event.at + began->by)};
         return;
     }
-    Delayed& delayed = duties->delayed[event.as<model::WorkResumed>()->point];
+    Delayed& delayed = duties->delayed[event.as<WorkResumed>()->point];
     delayed.until = --delayed.waiting == 0 ? event.at : std::max(delayed.until, event.at);
 }
 
-sim::Instant TimeoutChecker::Duties::after_delays(
-    sim::Instant time, std::initializer_list<model::DelayPoint> points) const {
-    for (const model::DelayPoint point : points) {
+sim::Instant TimeoutChecker::Duties::after_delays(sim::Instant time,
+                                                  std::initializer_list<DelayPoint> points) const {
+    for (const DelayPoint point : points) {
         const auto found = delayed.find(point);
         if (found != delayed.end()) time = std::max(time, found->second.until);
     }
     return time;
 }
 
-void TimeoutChecker::on_message(const EventOf<model::MessageReceived>& event) {
+void TimeoutChecker::on_message(const EventOf<MessageReceived>& event) {
     if (!duties_of(event)) return;
     Process& node = process_of(event);
     now_ = event.at;
@@ -93,8 +111,8 @@ void TimeoutChecker::on_message(const EventOf<model::MessageReceived>& event) {
         check_members(node);
         check_transactions(node);
     }
-    const auto& message = *event.as<model::MessageReceived>();
-    if (message.side != model::MessageSide::kRequest) return;
+    const auto& message = *event.as<MessageReceived>();
+    if (message.side != MessageSide::kRequest) return;
     on_request(message.api, message.peer.value(), node.duties, {event.at, event.id});
 }
 
@@ -136,6 +154,277 @@ void TimeoutChecker::violate(Invariant invariant, std::string about, std::string
                     fmt::format("{} after {} ms", action, whole_milliseconds(timer.timeout)),
                     fmt::format("none after {} ms", whole_milliseconds(now_ - timer.start.at)), {},
                     {{timer.start.event, std::string(start)}});
+}
+
+void TimeoutChecker::on_cluster(const ClusterFacts& event) {
+    Duties* duties = duties_of(event);
+    if (!duties) return;
+    const auto* appended = event.as<BatchAppended>();
+    if (appended && appended->origin == AppendedBy::kReplication) return;
+    on_leader(event, *duties);
+    on_controller(event, *duties);
+}
+
+// --- Lagging followers ---------------------------------------------------------------------
+
+void TimeoutChecker::on_leader(const ClusterFacts& event, Duties& duties) {
+    const Start now{event.at, event.id};
+    const auto set_isr = [&](Leadership& leadership, const auto& fact) {
+        leadership.isr_since = now.at;
+        for (auto& [id, follower] : leadership.followers) {
+            follower.is_in_isr = std::ranges::count(fact.isr, BrokerId(id)) > 0;
+        }
+    };
+    with_partition<BecameLeader>(shadows_, event, [&](const auto& fact, const auto& partition) {
+        Leadership leadership{.partition = &partition, .log_end = fact.start_offset.value()};
+        // A follower counts as lagging until its first fetch, even if it has all records.
+        for (const BrokerId id : fact.isr) {
+            if (id != fact.broker) leadership.followers[id.value()].behind = now;
+        }
+        set_isr(leadership, fact);
+        duties.leaderships.insert_or_assign(partition.number, std::move(leadership));
+        duties.may_lag.insert(partition.number);
+    });
+    with_partition<BatchAppended, FollowerStateUpdated, IsrChangeProposed, IsrCommitted,
+                   IsrChangeReverted, BecameFollower, ReplicaStopped>(
+        shadows_, event, [&]<class F>(const F& fact, const PartitionShadow& partition) {
+            const auto found = duties.leaderships.find(partition.number);
+            if (found == duties.leaderships.end()) return;
+            Leadership& leadership = found->second;
+            duties.may_lag.insert(partition.number);
+            if constexpr (std::is_same_v<F, BatchAppended>) {
+                leadership.log_end = fact.end;
+                for (auto& [id, follower] : leadership.followers) {
+                    if (!follower.behind) follower = {follower.is_in_isr, now, fact.end};
+                }
+            } else if constexpr (std::is_same_v<F, FollowerStateUpdated>) {
+                Follower& follower = leadership.followers[fact.follower.value()];
+                if (follower.behind && fact.end_offset.value() < follower.needs) return;
+                follower = {follower.is_in_isr, now, leadership.log_end};
+                if (fact.end_offset.value() >= leadership.log_end) follower.behind.reset();
+            } else if constexpr (std::is_same_v<F, IsrChangeProposed>) {
+                leadership.isr_since.reset();
+            } else if constexpr (requires { fact.isr; }) {
+                set_isr(leadership, fact);
+            } else {
+                duties.leaderships.erase(found);
+            }
+        });
+}
+
+void TimeoutChecker::check_followers(Process& node) {
+    const sim::Duration timeout = node.timeouts->replica_lag_time_max;
+    auto& leaderships = node.duties.leaderships;
+    std::erase_if(node.duties.may_lag, [&](std::size_t number) {
+        const auto found = leaderships.find(number);
+        const auto is_behind = [](const auto& each) { return each.second.behind.has_value(); };
+        return found == leaderships.end() ||
+               std::ranges::none_of(found->second.followers, is_behind);
+    });
+    for (const std::size_t number : node.duties.may_lag) {
+        Leadership& leadership = leaderships.at(number);
+        if (!leadership.isr_since) continue;
+        for (auto& [id, follower] : leadership.followers) {
+            if (!follower.is_in_isr || !follower.behind) continue;
+            const Timer timer{.start = *follower.behind,
+                              .timeout = timeout,
+                              .check_interval = timeout / 2,
+                              .blocked_until = node.duties.after_delays(*leadership.isr_since,
+                                                                        {DelayPoint::kIsrShrink}),
+                              .uses_wall_clock = true};
+            if (!is_overdue(node, timer)) continue;
+            violate(Invariant::kLaggingFollowerRemoved,
+                    fmt::format("the leader of {}", leadership.partition->label),
+                    fmt::format("a request to remove broker {} from the ISR", id), timer,
+                    "the follower lags from here on");
+            follower.is_in_isr = false;
+        }
+    }
+}
+
+// --- Silent brokers ------------------------------------------------------------------------
+
+void TimeoutChecker::on_controller(const ClusterFacts& event, Duties& duties) {
+    const Start now{event.at, event.id};
+    if (const auto* activated = event.as<ControllerActivated>()) {
+        // A controller that has been replaced does not know the brokers that its successor
+        // unfenced.
+        if (activated->epoch < controller_epoch_) return;
+        controller_epoch_ = activated->epoch;
+        duties.is_controller = true;
+        for (const std::int32_t broker : controllers_.unfenced_brokers()) {
+            duties.unfenced[broker] = now;
+        }
+    }
+    if (!duties.is_controller) return;
+    if (event.as<ControllerResigned>() || event.as<KraftStateChanged>()) {
+        duties.is_controller = false;
+        duties.unfenced.clear();
+    } else if (const auto* changed = event.as<BrokerFencingChanged>()) {
+        if (!changed->fenced) {
+            duties.unfenced[changed->broker] = now;
+            return;
+        }
+        duties.unfenced.erase(changed->broker);
+        duties.fenced_at = now.at;
+    } else if (const auto* registered = event.as<BrokerRegistrationAccepted>()) {
+        if (registered->fenced) duties.unfenced.erase(registered->broker);
+    } else if (const auto* unregistered = event.as<BrokerUnregistered>()) {
+        duties.unfenced.erase(unregistered->broker);
+    }
+}
+
+void TimeoutChecker::check_brokers(Process& node) {
+    const sim::Duration timeout = node.timeouts->broker_session_timeout;
+    std::erase_if(node.duties.unfenced, [&](const auto& broker) {
+        // The controller fences one broker at a time.
+        Timer timer{.start = broker.second,
+                    .timeout = timeout,
+                    .check_interval = timeout / 8,
+                    .blocked_until = node.duties.fenced_at};
+        // A heartbeat that has waited renews the session when it is handled.
+        timer.start.at = node.duties.after_delays(
+            timer.start.at, {DelayPoint::kRequestQueue, DelayPoint::kControllerEvent});
+        if (!is_overdue(node, timer)) return false;
+        violate(Invariant::kSilentBrokerFenced, "the active controller",
+                fmt::format("a decision to fence broker {}", broker.first), timer,
+                "the session of the broker is renewed for the last time");
+        return true;
+    });
+}
+
+void TimeoutChecker::on_coordinator(const CoordinatorFacts& event) {
+    offsets_topic_.on_event(event);
+    transactions_topic_.on_event(event);
+    if (const auto* changed = event.as<ConfigChanged>()) {
+        has_session_of_group_ |= changed->key == "consumer.session.timeout.ms";
+    }
+    if (const auto* joined = event.as<ConsumerRebalanceEnded>(); joined && setup_) {
+        const ConsumerSetup* consumer = setup_->consumer(trace_.name(event.emitter->process));
+        if (!consumer || !consumer->membership) return;
+        members_.try_emplace(std::string(joined->member),
+                             Member{process_of(event).host, consumer->membership->session_timeout});
+    }
+    Duties* duties = duties_of(event);
+    if (!duties) return;
+    with_partition<ProduceFailed>(shadows_, event, [&](const auto&, const auto& partition) {
+        duties->write_failed_at.insert_or_assign(partition.label, event.at);
+    });
+    on_group(event, *duties);
+    on_transaction(event, *duties);
+}
+
+// --- Silent members ------------------------------------------------------------------------
+
+void TimeoutChecker::on_group(const CoordinatorFacts& event, Duties& duties) {
+    const Start now{event.at, event.id};
+    const auto members_in = [&](const auto& fact) -> auto& {
+        return state_in(duties.groups, fact.group, offsets_topic_).members;
+    };
+    if (const auto* changed = event.as<GroupStateChanged>()) {
+        Group& group = state_in(duties.groups, changed->group, offsets_topic_);
+        if (changed->to == "Dead") group.members.clear();
+        // The end of a classic rebalance renews all sessions, and so does a change of the protocol.
+        if (group.is_classic) {
+            for (auto& [id, last] : group.members) last = now;
+        }
+        group.is_classic = changed->protocol != "consumer";
+        group.is_stable = changed->to == "Stable";
+    } else if (const auto* added = event.as<GroupMemberAdded>()) {
+        members_in(*added)[std::string(added->member)] = now;
+    } else if (const auto* assigned = event.as<MemberAssigned>()) {
+        members_in(*assigned).try_emplace(std::string(assigned->member), now);
+    } else if (const auto* removed = event.as<GroupMemberRemoved>()) {
+        members_in(*removed).erase(std::string(removed->member));
+    } else if (const auto* pending = event.as<OffsetPending>()) {
+        const auto member = members_in(*pending).find(pending->member);
+        if (member != members_in(*pending).end()) member->second = now;
+    } else if (const auto* unloaded = event.as<CoordinatorUnloaded>()) {
+        std::erase_if(duties.groups, [&](const auto& each) {
+            return each.second.partition == unloaded->partition;
+        });
+    }
+}
+
+void TimeoutChecker::check_members(Process& node) {
+    for (auto& entry : node.duties.groups) {
+        Group& group = entry.second;
+        // In a classic rebalance members wait for responses, and send no heartbeats.
+        if (group.is_classic ? !group.is_stable : has_session_of_group_) continue;
+        std::erase_if(group.members, [&](const auto& member) {
+            const auto known = members_.find(member.first);
+            if (known == members_.end()) return false;
+            Timer timer{.start = member.second, .timeout = known->second.session_timeout};
+            if (!group.is_classic) {
+                timer.timeout = std::max(timer.timeout, node.timeouts->consumer_session_timeout);
+                timer.blocked_until =
+                    last_of(node.duties.write_failed_at, group.partition) + kRemovalBackoff;
+            }
+            timer.start.at = node.duties.after_delays(
+                timer.start.at, {DelayPoint::kRequestQueue, DelayPoint::kGroupEvent});
+            timer.blocked_until =
+                node.duties.after_delays(timer.blocked_until, {DelayPoint::kCoordinatorUnload});
+            if (!is_overdue(node, timer)) return false;
+            violate(Invariant::kSilentMemberRemoved,
+                    fmt::format("the coordinator of group {}", entry.first),
+                    fmt::format("the removal of {}", member.first), timer,
+                    "the session of the member is renewed for the last time");
+            return true;
+        });
+    }
+}
+
+// --- Open transactions ---------------------------------------------------------------------
+
+/// A change takes effect in the coordinator only if its write succeeds. A transaction that another
+/// coordinator began is left out, because its begin was measured with another clock.
+void TimeoutChecker::on_transaction(const CoordinatorFacts& event, Duties& duties) {
+    if (const auto* changed = event.as<TransactionStateChanged>()) {
+        Transaction& transaction =
+            state_in(duties.transactions, changed->transactional_id, transactions_topic_);
+        const bool goes_on = changed->from == "Ongoing" && changed->to == "Ongoing";
+        if (!goes_on) transaction.began.reset();
+        transaction.pending.reset();
+        if (changed->to != "Ongoing" || (goes_on && !transaction.began)) return;
+        transaction.pending = changed->written_at;
+        transaction.timeout = sim::Duration::milliseconds(changed->timeout_ms);
+    } else if (const auto* unloaded = event.as<TransactionCoordinatorUnloaded>()) {
+        std::erase_if(duties.transactions, [&](const auto& each) {
+            return each.second.partition == unloaded->partition;
+        });
+    }
+    if (duties.transactions.empty()) return;
+    with_partition<ProduceCommitted, ProduceFailed>(
+        shadows_, event, [&](const auto& fact, const PartitionShadow& partition) {
+            for (auto& [id, transaction] : duties.transactions) {
+                if (!transaction.pending || fact.first_offset != Offset(*transaction.pending) ||
+                    transaction.partition != partition.label) {
+                    continue;
+                }
+                transaction.pending.reset();
+                transaction.written_at = event.at;
+                const bool begins = !transaction.began && event.as<ProduceCommitted>();
+                if (begins) transaction.began = Start{event.at, event.id};
+            }
+        });
+}
+
+void TimeoutChecker::check_transactions(Process& node) {
+    for (auto& [id, transaction] : node.duties.transactions) {
+        if (!transaction.began || transaction.pending) continue;
+        const sim::Instant failed_at = last_of(node.duties.write_failed_at, transaction.partition);
+        const Timer timer{
+            .start = *transaction.began,
+            .timeout = transaction.timeout,
+            .check_interval = node.timeouts->transaction_check_interval,
+            .blocked_until = node.duties.after_delays(std::max(transaction.written_at, failed_at),
+                                                      {DelayPoint::kCoordinatorUnload}),
+            .uses_wall_clock = true};
+        if (!is_overdue(node, timer)) continue;
+        violate(Invariant::kExpiredTransactionAborted, fmt::format("the coordinator of {}", id),
+                "an abort of the transaction", timer, "the transaction begins");
+        transaction.began.reset();
+    }
 }
 
 }  // namespace assize::checkers

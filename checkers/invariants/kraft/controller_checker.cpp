@@ -82,7 +82,8 @@ void ControllerChecker::on(const MetadataApplied& fact) {
         const std::int64_t offset = first->first;
         const Pending pending = std::move(first->second);
         pending_.erase(first);
-        if (!was_replaced(offset, pending.epoch)) commit(offset, pending);
+        if (was_replaced(offset, pending.epoch)) continue;
+        std::visit([&](const auto& each) { take(offset, pending, each); }, pending.decision);
     }
 }
 
@@ -111,10 +112,6 @@ bool ControllerChecker::was_replaced(std::int64_t offset, std::int32_t epoch) co
     if (after == committed_.begin()) return false;
     const Run& run = std::prev(after)->second;
     return offset < run.end && run.epoch != epoch;
-}
-
-void ControllerChecker::commit(std::int64_t offset, const Pending& pending) {
-    std::visit([&](const auto& decision) { take(offset, pending, decision); }, pending.decision);
 }
 
 // --- Partitions ----------------------------------------------------------------------------

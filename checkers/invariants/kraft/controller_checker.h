@@ -2,10 +2,7 @@
 
 #include <cstdint>
 #include <map>
-#include <optional>
-#include <set>
 #include <string>
-#include <utility>
 #include <variant>
 #include <vector>
 
@@ -77,7 +74,6 @@ private:
     void on(const model::BrokerShutdownGranted& fact);
 
     void decide(std::int64_t offset, std::int32_t epoch, Decision decision);
-    void commit(std::int64_t offset, const Pending& pending);
     void take(std::int64_t offset, const Pending& pending, const PartitionDecision& decision);
     void take(std::int64_t offset, const Pending& pending,
               const model::BrokerRegistrationAccepted& fact);

@@ -14,12 +14,6 @@ namespace {
 
 constexpr std::string_view kMetadataTopicIdText = "AAAAAAAAAAAAAAAAAAAAAQ";
 
-/// Returns true if a fact about a log is about the metadata log.
-template <class F>
-bool is_metadata(const F& fact) {
-    return fact.topic_id == kMetadataTopicIdText;
-}
-
 bool may_follow_in_epoch(KraftRole from, KraftRole to) {
     using enum KraftRole;
     switch (from) {
@@ -42,21 +36,17 @@ bool may_follow_in_greater_epoch(KraftRole from, KraftRole to) {
 }  // namespace
 
 void KraftChecker::on_event(const Events& event) {
-    const auto quorum = [&]<class... F>(std::type_identity<std::tuple<F...>>) {
-        const auto try_one = [&](const auto* fact) {
-            if (fact) on(*fact);
-        };
-        (try_one(event.as<F>()), ...);
+    const auto handle = [&](const auto* fact) {
+        if (!fact) return;
+        // The facts about logs have a topic id, and only the metadata log matters here.
+        if constexpr (requires { fact->topic_id; }) {
+            if (fact->topic_id != kMetadataTopicIdText) return;
+        }
+        on(*fact);
     };
-    quorum(std::type_identity<KraftFacts>());
-    const auto log = [&]<class... F>(std::type_identity<std::tuple<F...>>) {
-        const auto try_one = [&](const auto* fact) {
-            if (fact && is_metadata(*fact)) on(*fact);
-        };
-        (try_one(event.as<F>()), ...);
-    };
-    log(std::type_identity<std::tuple<LogCreated, LogLoaded, BatchAppended, LogTruncated,
-                                      LogRestarted, LogStartMoved>>());
+    [&]<class... Facts>(const EventOf<Facts...>& any) {
+        (handle(any.template as<Facts>()), ...);
+    }(event);
 }
 
 // --- Voters that lost synced data.
@@ -435,7 +425,7 @@ void KraftChecker::on(const LogLoaded& fact) {
         violate(Invariant::kMetadataLogsMatch, fact.broker, "finds records that it never appended");
     }
     const std::int64_t before = node.log_end;
-    cut(node, fact.log_end);
+    node.log.erase(node.log.lower_bound(fact.log_end), node.log.end());
     node.log_end = fact.log_end;
     node.log_start = fact.log_start;
     node.high_watermark = std::nullopt;
@@ -486,7 +476,7 @@ void KraftChecker::on(const LogTruncated& fact) {
     }
     node.truncated = Log(node.log.lower_bound(fact.to), node.log.end());
     node.truncated_end = node.log_end;
-    cut(node, fact.to);
+    node.log.erase(node.log.lower_bound(fact.to), node.log.end());
     node.log_end = fact.to;
     check_majority_holds_committed(fact.broker);
 }
@@ -504,10 +494,6 @@ void KraftChecker::on(const LogStartMoved& fact) {
     Node& node = nodes_[fact.broker];
     node.log_start = fact.to;
     check_snapshot_at_log_start(fact.broker);
-}
-
-void KraftChecker::cut(Node& node, std::int64_t end) {
-    node.log.erase(node.log.lower_bound(end), node.log.end());
 }
 
 // --- Snapshots.

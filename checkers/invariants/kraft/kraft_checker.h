@@ -5,9 +5,7 @@
 #include <optional>
 #include <set>
 #include <string>
-#include <string_view>
 #include <tuple>
-#include <type_traits>
 #include <utility>
 #include <vector>
 
@@ -114,7 +112,6 @@ private:
     void check_majority_holds_committed(std::int32_t about);
     void check_snapshot_at_log_start(std::int32_t node);
     void check_committed(std::int32_t node, std::int64_t from, std::int64_t to);
-    void cut(Node& node, std::int64_t end);
     void learn_stored(const model::KraftStarted& fact, Node& node);
     bool is_forgetful(std::int32_t node);
     void note_forgetful_majority(const model::KraftElectionWon& fact);

@@ -129,27 +129,21 @@ void IndexChecker::on(const IndexEntriesAdded& fact, const ReplicaRef& replica_r
                        {fmt::format("segment {}", *log->files.active()),
                         fmt::format("segment {}", fact.segment)});
     }
-    if (fact.last_offset && fact.position) {
-        const OffsetMark mark{*fact.last_offset, *fact.position};
-        if (const auto wrong = log->files.check(mark))
-            violate(replica_ref, "in its offset index", *wrong);
-        if (mark.last_offset <= log->last_indexed) {
-            violate(replica_ref, "in its offset index",
-                    {fmt::format("an offset beyond {}", log->last_indexed),
-                     fmt::format("{}", mark.last_offset)});
+    const auto check = [&](std::string_view index, const auto& mark, std::int64_t& last) {
+        if (const auto wrong = log->files.check(mark)) violate(replica_ref, index, *wrong);
+        if (mark.last_offset <= last) {
+            violate(replica_ref, index,
+                    {fmt::format("an offset beyond {}", last), std::to_string(mark.last_offset)});
         }
-        log->last_indexed = mark.last_offset;
+        last = mark.last_offset;
+    };
+    if (fact.last_offset && fact.position) {
+        check("in its offset index", OffsetMark{*fact.last_offset, *fact.position},
+              log->last_indexed);
     }
     if (fact.largest_timestamp_ms && fact.timestamp_offset) {
-        const TimeMark mark{*fact.largest_timestamp_ms, *fact.timestamp_offset};
-        if (const auto wrong = log->files.check(mark))
-            violate(replica_ref, "in its time index", *wrong);
-        if (mark.last_offset <= log->last_timestamp) {
-            violate(replica_ref, "in its time index",
-                    {fmt::format("an offset beyond {}", log->last_timestamp),
-                     fmt::format("{}", mark.last_offset)});
-        }
-        log->last_timestamp = mark.last_offset;
+        check("in its time index", TimeMark{*fact.largest_timestamp_ms, *fact.timestamp_offset},
+              log->last_timestamp);
     }
 }
 

@@ -283,10 +283,9 @@ std::optional<std::int64_t> LogDamage::lost_from(const PartitionShadow& partitio
                                                  std::int32_t broker) const {
     const Log* log = find(partition, broker);
     if (!log) return std::nullopt;
-    if (!log->lost_from || !log->damaged_from) {
-        return log->lost_from ? log->lost_from : log->damaged_from;
-    }
-    return std::min(*log->lost_from, *log->damaged_from);
+    std::optional<std::int64_t> from = log->lost_from;
+    if (log->damaged_from) lower(from, *log->damaged_from);
+    return from;
 }
 
 std::optional<std::int64_t> LogDamage::damaged_at(const PartitionShadow& partition,

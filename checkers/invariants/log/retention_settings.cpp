@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <charconv>
-#include <utility>
 
 #include "checkers/core/field.h"
 #include "checkers/core/witness.h"

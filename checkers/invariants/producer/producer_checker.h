@@ -1,13 +1,9 @@
 #pragma once
 
-#include <cstddef>
 #include <cstdint>
 #include <map>
 #include <optional>
 #include <set>
-#include <string>
-#include <string_view>
-#include <utility>
 
 #include "checkers/core/event_of.h"
 #include "checkers/invariants/producer/producer_fold.h"

@@ -49,13 +49,13 @@ struct Loss {
         /// Only with ZooKeeper. A change of a reassignment deleted the logs of the whole ISR.
         kIsrDropped,
     };
-    std::string partition;  // "orders-0"
-    std::int64_t begin;     // The first missing offset ...
-    std::int64_t end;       // ... of those committed below this one.
+    std::string partition;   // "orders-0"
+    std::int64_t begin = 0;  // The first missing offset ...
+    std::int64_t end = 0;    // ... of those committed below this one.
     std::int32_t leader;
     std::int32_t leader_epoch;
     sim::EventId elected_at;  // When the new leader began to lead.
-    Cause cause;
+    Cause cause = Cause::kNone;
     std::vector<sim::EventId> because = {};  // The election, or the faults.
     std::optional<UndetectedDivergence> difference = std::nullopt;
     std::vector<std::int32_t> struck = {};  // The brokers from which faults took the records.

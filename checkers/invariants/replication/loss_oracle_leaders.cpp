@@ -85,8 +85,7 @@ std::optional<Loss> LossOracle::on_new_leader(const PartitionShadow& partition, 
               .end = ghost.committed_end,
               .leader = leader,
               .leader_epoch = leader_epoch,
-              .elected_at = at,
-              .cause = Loss::Cause::kNone};
+              .elected_at = at};
     if (!missing && !unclean) {
         if (all_lost) note_uncommitted_loss(partition, std::move(loss), *all_lost);
         return std::nullopt;
@@ -141,15 +140,10 @@ void LossOracle::note_restart_of_leader(const PartitionShadow& partition,
     const bool leads_again = ghost.latest_leader == leader && partition.leaders.contains(epoch) &&
                              ghost.in_force && ghost.in_force->leader_epoch == epoch;
     if (!leads_again || !ghost.all_lost || first_committed_missing(partition, leader)) return;
-    note_uncommitted_loss(partition,
-                          {.partition = partition.label,
-                           .begin = 0,
-                           .end = 0,
-                           .leader = leader,
-                           .leader_epoch = epoch,
-                           .elected_at = at,
-                           .cause = Loss::Cause::kNone},
-                          *ghost.all_lost);
+    note_uncommitted_loss(
+        partition,
+        {.partition = partition.label, .leader = leader, .leader_epoch = epoch, .elected_at = at},
+        *ghost.all_lost);
 }
 
 void LossOracle::on_late_high_watermark(const PartitionShadow& partition, std::int64_t to,

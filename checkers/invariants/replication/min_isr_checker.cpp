@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <cstdlib>
 
-#include "checkers/core/field.h"
+#include "checkers/core/witness.h"
 
 namespace assize::checkers {
 

@@ -22,15 +22,13 @@ std::set<std::int32_t> numbers_of(const std::vector<BrokerId>& brokers) {
 }  // namespace
 
 void ReplicationChecker::on_event(const Events& event) {
-    const bool done = with_partition<BatchAppended, HighWatermarkMoved, FollowerStateUpdated,
-                                     ProduceCommitted, BecameLeader, BecameFollower, ReplicaStopped,
-                                     IsrChangeProposed, IsrCommitted, IsrChangeReverted,
-                                     FetcherStarted, FetcherStopped, ProduceFailed, LogTruncated,
-                                     LogRestarted, MinIsrChanged, FollowerReadServed>(
+    with_partition<BatchAppended, HighWatermarkMoved, FollowerStateUpdated, ProduceCommitted,
+                   BecameLeader, BecameFollower, ReplicaStopped, IsrChangeProposed, IsrCommitted,
+                   IsrChangeReverted, FetcherStarted, FetcherStopped, ProduceFailed, LogTruncated,
+                   LogRestarted, MinIsrChanged, FollowerReadServed>(
         shadows_, event, [&](const auto& fact, PartitionShadow& partition) {
             on(fact, {partition, ghost_of(partition), number_of(fact.broker)});
         });
-    if (done) return;
     if (const auto* registered = event.as<BrokerRegistered>()) {
         registered_at_[registered->broker] = event.id.value();
         registered_as_[registered->broker] = registered->epoch;

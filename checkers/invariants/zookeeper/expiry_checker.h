@@ -2,7 +2,6 @@
 
 #include <cstdint>
 #include <map>
-#include <optional>
 
 #include "checkers/core/event_of.h"
 #include "checkers/core/run_config.h"

@@ -112,7 +112,7 @@ void KafkaZnodes::on_committed(const ZkTransaction& transaction, const sim::Even
         } else if (deletes) {
             continue;
         } else if (change.path == "/controller_epoch") {
-            on_controller_epoch(write);
+            epoch_ = number_of_znode(change.data.value_or(""));
         } else if (change.path == "/latest_producer_id_block") {
             on_producer_ids(write);
         } else if (parent == "/admin/delete_topics") {
@@ -141,10 +141,6 @@ void KafkaZnodes::on_controller(const Write& write) {
     if (write.change.kind != ZnodeChange::Kind::kCreate) return;
     controller_ = {number_of_json(member_of_znode(json_of_znode(write.change), "brokerid")),
                    write.change.owner, write.transaction.changed_at};
-}
-
-void KafkaZnodes::on_controller_epoch(const Write& write) {
-    epoch_ = number_of_znode(write.change.data.value_or(""));
 }
 
 void KafkaZnodes::on_registration(const Write& write, std::int32_t broker) {
@@ -314,13 +310,12 @@ void KafkaZnodes::on_state(const Write& write, const std::string& topic, std::in
 }
 
 void KafkaZnodes::check_writer(const Write& write, const std::string& label, const State& state) {
+    const auto election = elections_.find(epoch_);
     const auto violate = [&](Invariant invariant, std::string expected, std::string observed) {
-        const auto election = elections_.find(epoch_);
         violations_.add(invariant, about_partition(label), std::move(expected), std::move(observed),
                         {election == elections_.end() ? sim::EventId(0) : election->second.won_at,
                          state.written_at});
     };
-    const auto election = elections_.find(epoch_);
     const std::int64_t session = write.transaction.fact.session;
     if (election == elections_.end() || election->second.session != session) {
         violate(Invariant::kOneControllerPerEpoch,

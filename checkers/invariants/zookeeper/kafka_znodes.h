@@ -105,7 +105,6 @@ private:
     using Settings = std::map<std::string, std::string>;
 
     void on_controller(const Write& write);
-    void on_controller_epoch(const Write& write);
     void on_registration(const Write& write, std::int32_t broker);
     void on_topic(const Write& write, const std::string& name);
     void on_topic_removed(const Write& write, const std::string& name);

@@ -5,8 +5,6 @@
 #include <algorithm>
 #include <array>
 
-#include "checkers/jepsen/describe.h"
-
 namespace assize::checkers {
 
 std::string_view to_string(Dependency dependency) {

@@ -9,7 +9,6 @@
 #include <vector>
 
 #include "checkers/jepsen/anomaly_checks.h"
-#include "checkers/jepsen/describe.h"
 
 namespace assize::checkers {
 

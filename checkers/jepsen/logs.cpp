@@ -1,5 +1,6 @@
 #include "checkers/jepsen/logs.h"
 
+#include <fmt/format.h>
 #include <algorithm>
 
 namespace assize::checkers {
@@ -125,6 +126,24 @@ std::optional<std::uint32_t> Logs::rank_at(MessageId message, std::int64_t offse
         ranks, offset, {}, [this](std::uint32_t entry) { return entries_[entry].offset; });
     const bool is_known = at != ranks.end() && entries_[*at].offset == offset;
     return is_known ? static_cast<std::uint32_t>(at - ranks.begin()) : *last;
+}
+
+std::string naming(const History& history, MessageId message) {
+    return fmt::format("{} of key {}", to_string(history.value_of(message)),
+                       to_string(history.name_of(history.key_of(message))));
+}
+
+std::string naming(const History& history, OpId op) {
+    return fmt::format("#{}", history[op].index);
+}
+
+std::vector<MessageId> between(const Logs& logs, KeyId key, std::uint32_t first,
+                               std::uint32_t second) {
+    std::vector<MessageId> found;
+    for (std::uint32_t rank = first + 1; rank < second && found.size() < kMaxListed; ++rank) {
+        found.push_back(logs.message_at(key, rank));
+    }
+    return found;
 }
 
 }  // namespace assize::checkers

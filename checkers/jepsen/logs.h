@@ -6,6 +6,7 @@
 #include <span>
 #include <vector>
 
+#include <string>
 #include "checkers/jepsen/history.h"
 
 namespace assize::checkers {
@@ -73,5 +74,18 @@ private:
     std::vector<std::uint32_t> first_at_rank_;  // Entries that begin a rank ...
     std::vector<std::uint32_t> key_begin_;      // ... and where in those a key begins.
 };
+
+/// How many things an anomaly lists at most; what is left out is counted.
+constexpr std::size_t kMaxListed = 32;
+
+/// "41 of key 3".
+std::string naming(const History& history, MessageId message);
+
+/// "#12": the operation that ended at index 12.
+std::string naming(const History& history, OpId op);
+
+/// The messages between two ranks of a key, at most kMaxListed.
+std::vector<MessageId> between(const Logs& logs, KeyId key, std::uint32_t first,
+                               std::uint32_t second);
 
 }  // namespace assize::checkers

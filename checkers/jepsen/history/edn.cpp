@@ -1,4 +1,4 @@
-#include "checkers/jepsen/history/edn.h"
+#include "checkers/jepsen/history/operation_reader.h"
 
 #include <fmt/format.h>
 

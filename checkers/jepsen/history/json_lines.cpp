@@ -1,4 +1,4 @@
-#include "checkers/jepsen/history/json_lines.h"
+#include "checkers/jepsen/history/operation_reader.h"
 
 #include <simdjson.h>
 

@@ -91,4 +91,17 @@ private:
     std::uint32_t group_ = History::kNoGroup;
 };
 
+/// Reads op maps in EDN: one vector of them, or one after another. Sets count as lists, tags and
+/// what is discarded by #_ are left out.
+/// Written by hand, since Debian packages no EDN library for C++: small, strict, and with the
+/// place of everything. Forms may lie 100 deep.
+/// Source: github.com/edn-format/edn.
+/// Returns what is wrong with the file, if anything is.
+std::optional<ReadError> read_edn(Source& source, OperationReader& operations);
+
+/// Reads op maps in JSON, one a line; blank lines mean nothing. A line may be 64 MiB long, and
+/// its values may lie 100 deep.
+/// Returns what is wrong with the file, if anything is.
+std::optional<ReadError> read_json_lines(Source& source, OperationReader& operations);
+
 }  // namespace assize::checkers

@@ -2,8 +2,6 @@
 
 #include <string_view>
 
-#include "checkers/jepsen/history/edn.h"
-#include "checkers/jepsen/history/json_lines.h"
 #include "checkers/jepsen/history/operation_reader.h"
 
 namespace assize::checkers {

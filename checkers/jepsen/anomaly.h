@@ -62,7 +62,7 @@ enum class Trait : std::uint8_t {
 };
 
 struct HistoryAnomaly {
-    AnomalyKind kind;
+    AnomalyKind kind = {};  // HistoryFindings sets the kind and the trait.
     Trait trait = Trait::kNone;
     std::vector<Detail> details;
     std::string expected;

@@ -4,13 +4,13 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <cstddef>
 #include <functional>
 #include <map>
 #include <span>
 #include <string_view>
 
+#include "sim/numbers.h"
 #include "sim/spelling.h"
 
 namespace assize::checkers {
@@ -61,13 +61,6 @@ Refusal take_line(std::string_view line, std::uint32_t number, GivenByKey& given
     return {};
 }
 
-// The number that a text says, from 0 on; -1 when it says none.
-std::int64_t parse_number(std::string_view text) {
-    std::int64_t number = -1;
-    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-    return error == std::errc{} && end == text.data() + text.size() ? number : -1;
-}
-
 /// Takes one key after another out of what was given.
 class OptionReader {
 public:
@@ -92,7 +85,8 @@ public:
     std::int64_t number(std::string_view key, std::int64_t least, std::int64_t otherwise) {
         const auto found = given_.find(key);
         if (found == given_.end()) return otherwise;
-        const std::int64_t number = parse_number(found->second.value);
+        const std::int64_t number =
+            sim::parse_number<std::int64_t>(found->second.value).value_or(-1);
         if (number >= least) return number;
         refuse(found->second, key, fmt::format("a number from {} on", least));
         return otherwise;

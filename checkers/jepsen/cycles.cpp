@@ -240,8 +240,7 @@ bool covers(Dependencies all, Dependencies some) {
     return all.ww >= some.ww && all.wr >= some.wr && all.realtime >= some.realtime;
 }
 
-HistoryAnomaly anomaly_of(const Logs& logs, const DependencyGraph& graph, AnomalyKind kind,
-                          const Cycle& cycle) {
+HistoryAnomaly anomaly_of(const Logs& logs, const DependencyGraph& graph, const Cycle& cycle) {
     std::vector<OpId> ops;
     std::vector<std::string> edges;
     std::vector<std::string> reasons;
@@ -253,8 +252,7 @@ HistoryAnomaly anomaly_of(const Logs& logs, const DependencyGraph& graph, Anomal
     }
     std::vector<std::string> names;
     for (const OpId op : ops) names.push_back(naming(logs.history(), op));
-    return {.kind = kind,
-            .details = {{"cycle", ops}, {"edges", edges}, {"steps", reasons}},
+    return {.details = {{"cycle", ops}, {"edges", edges}, {"steps", reasons}},
             .expected =
                 fmt::format("{} happened one after another in some order", fmt::join(names, ", ")),
             .observed = fmt::format("{}", fmt::join(reasons, "; ")),
@@ -275,7 +273,7 @@ std::vector<bool> check_reads_of_the_future(const Logs& logs, const DependencyGr
             if (!writer || history[*writer].invoked <= history[reader].finished) continue;
             told[at] = told[writer->value()] = true;
             findings.add(kG1cRealtime, Trait::kFuture, [&] {
-                return anomaly_of(logs, graph, kG1cRealtime,
+                return anomaly_of(logs, graph,
                                   {{.op = *writer, .before_next = Dependency::kWr},
                                    {.op = reader, .before_next = Dependency::kRealtime}});
             });
@@ -319,7 +317,7 @@ private:
             const Cycle cycle = short_cycle(graph_, search.counted, component);
             for (const CycleStep& step : cycle) told[step.op.value()] = true;
             findings_.add(search.kind, search.trait,
-                          [&] { return anomaly_of(logs_, graph_, search.kind, cycle); });
+                          [&] { return anomaly_of(logs_, graph_, cycle); });
         }
         told_.push_back({.counted = search.counted, .nodes = std::move(told)});
     }

@@ -3,14 +3,8 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <array>
 
 namespace assize::checkers {
-
-std::string_view to_string(Dependency dependency) {
-    constexpr std::array<std::string_view, 3> kNames{"ww", "wr", "realtime"};
-    return kNames[static_cast<std::size_t>(dependency)];
-}
 
 DependencyGraph::DependencyGraph(const Logs& logs)
     : logs_(logs), history_(logs.history()), operations_(static_cast<Node>(logs.history().size())) {

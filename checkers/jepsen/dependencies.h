@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "checkers/jepsen/logs.h"
+#include "sim/enum_names.h"
 
 namespace assize::checkers {
 
@@ -15,7 +16,7 @@ enum class Dependency : std::uint8_t {
     kWr,        // The other polled its message.
     kRealtime,  // It had ended well before the other began.
 };
-std::string_view to_string(Dependency dependency);
+ENUM_NAMES(Dependency);
 
 /// Which dependencies count.
 struct Dependencies {

@@ -123,7 +123,6 @@ private:
         if (std::any_of(first, key.commits.end(), lower)) return;
         findings_.add(AnomalyKind::kGroupDeliversTwice, [&] {
             return HistoryAnomaly{
-                .kind = AnomalyKind::kGroupDeliversTwice,
                 .details = {{"group", name_of(group)},
                             {"key", history_.key_of(polled.message)},
                             {"value", polled.message},
@@ -155,7 +154,6 @@ private:
     void regress(const GroupCommit& before, const Committed& now, std::uint32_t group, OpId op) {
         findings_.add(AnomalyKind::kCommittedOffsetRegress, [&] {
             return HistoryAnomaly{
-                .kind = AnomalyKind::kCommittedOffsetRegress,
                 .details = {{"group", name_of(group)},
                             {"key", now.key},
                             {"committed", before.offset},
@@ -203,7 +201,6 @@ private:
               const GroupCommit& later) {
         findings_.add(AnomalyKind::kGroupLosesRecords, [&] {
             return HistoryAnomaly{
-                .kind = AnomalyKind::kGroupLosesRecords,
                 .details = {{"group", name_of(group)},
                             {"key", entry.key},
                             {"value", entry.message},

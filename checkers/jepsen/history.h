@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "checkers/jepsen/history/dense_ids.h"
+#include "sim/enum_names.h"
 #include "sim/trace.h"
 
 namespace assize::checkers {
@@ -28,11 +29,11 @@ std::string to_string(const Value& value);
 
 /// How an operation ended: surely done, surely not done, or nobody knows.
 enum class Outcome : std::uint8_t { kOk, kFail, kInfo };
-std::string_view to_string(Outcome outcome);
+ENUM_NAMES(Outcome);
 
 /// What was asked for. Operations of other kinds are skipped by the readers.
 enum class OpKind : std::uint8_t { kSend, kPoll, kTxn, kAssign, kSubscribe, kCommit };
-std::string_view to_string(OpKind kind);
+ENUM_NAMES(OpKind);
 /// Whether an operation of that kind may send or poll messages.
 constexpr bool moves_messages(OpKind kind) {
     return kind == OpKind::kSend || kind == OpKind::kPoll || kind == OpKind::kTxn;
@@ -82,9 +83,10 @@ public:
         std::uint32_t finished;  // ... and ended: kNever for what never did.
         Outcome outcome;         // kInfo for what never ended.
         OpKind kind;
-        std::uint32_t first_sent;  // Its part of the three arrays ends where the next one's begins.
-        std::uint32_t first_polled;
-        std::uint32_t first_key;
+        /// Its part of each array ends where the part of the next operation begins. Set by add().
+        std::uint32_t first_sent = 0;
+        std::uint32_t first_polled = 0;
+        std::uint32_t first_key = 0;
         std::uint32_t first_committed = 0;
         /// The consumer group of an assign, subscribe or commit, if the file names it.
         std::uint32_t group = kNoGroup;

@@ -79,7 +79,6 @@ void check_inconsistent_offsets(const Logs& logs, HistoryFindings& findings) {
                 values.push_back(entry.message);
             }
             return HistoryAnomaly{
-                .kind = AnomalyKind::kInconsistentOffsets,
                 .details = {{"key", first.key},
                             {"offset", first.offset},
                             {"index", rank},
@@ -104,8 +103,7 @@ void check_duplicates(const Logs& logs, HistoryFindings& findings) {
             std::vector<std::int64_t> some(
                 where.begin(),
                 where.begin() + static_cast<std::ptrdiff_t>(std::min(where.size(), kMaxListed)));
-            HistoryAnomaly anomaly{.kind = AnomalyKind::kDuplicate,
-                                   .details = {{"key", history.key_of(id)},
+            HistoryAnomaly anomaly{.details = {{"key", history.key_of(id)},
                                                {"value", id},
                                                {"count", static_cast<std::int64_t>(where.size())},
                                                {"offsets", some}},
@@ -133,7 +131,6 @@ void check_aborted_reads(const Logs& logs, HistoryFindings& findings) {
                 is_ok ? AnomalyKind::kG1a : AnomalyKind::kAbortedReadInAbortedReader;
             findings.add(kind, [&] {
                 return HistoryAnomaly{
-                    .kind = kind,
                     .details = {{"key", history.key_of(polled.message)},
                                 {"value", polled.message},
                                 {"reader", reader},
@@ -159,7 +156,6 @@ void check_garbage_reads(const Logs& logs, HistoryFindings& findings) {
             told[polled.message.value()] = true;
             findings.add(AnomalyKind::kGarbageRead, [&] {
                 return HistoryAnomaly{
-                    .kind = AnomalyKind::kGarbageRead,
                     .details = {{"key", history.key_of(polled.message)},
                                 {"value", polled.message},
                                 {"offset", polled.offset},
@@ -185,7 +181,6 @@ void check_precommitted_reads(const Logs& logs, HistoryFindings& findings) {
             if (sent_by[polled.message.value()] != at) continue;
             findings.add(AnomalyKind::kPrecommittedRead, [&] {
                 return HistoryAnomaly{
-                    .kind = AnomalyKind::kPrecommittedRead,
                     .details = {{"key", history.key_of(polled.message)},
                                 {"value", polled.message},
                                 {"op", op}},
@@ -214,7 +209,6 @@ void check_lost_writes(const Logs& logs, HistoryFindings& findings) {
         last = entry.message;
         findings.add(AnomalyKind::kLostWrite, [&] {
             return HistoryAnomaly{
-                .kind = AnomalyKind::kLostWrite,
                 .details = {{"key", entry.key},
                             {"value", entry.message},
                             {"offset", entry.offset},
@@ -261,7 +255,6 @@ void check_unseen(const Logs& logs, HistoryFindings& findings) {
         }
         if (by_key.size() > kMaxListed) by_key.resize(kMaxListed);
         HistoryAnomaly anomaly{
-            .kind = AnomalyKind::kUnseen,
             .details = {{"count", count}, {"unseen", by_key}, {"messages", messages}},
             .expected = "all that was acknowledged has been polled at the end",
             .observed = fmt::format("{} never polled: {}", count, fmt::join(by_key, ", ")),

@@ -26,13 +26,11 @@ std::int64_t delta(const Position& from, const Position& to) {
 }
 
 // Requires: delta(from, to) != 1.
-HistoryAnomaly anomaly_of(const Logs& logs, AnomalyKind kind, const Position& from,
-                          const Position& to) {
+HistoryAnomaly anomaly_of(const Logs& logs, const Position& from, const Position& to) {
     const History& history = logs.history();
     const std::int64_t distance = delta(from, to);
     const bool is_skip = distance > 1;
     HistoryAnomaly anomaly{
-        .kind = kind,
         .details = {{"key", history.key_of(from.message)},
                     {"values", std::vector<MessageId>{from.message, to.message}},
                     {"delta", distance}},
@@ -111,8 +109,8 @@ private:
         if (const Position* before = last_.find(key)) {
             const std::int64_t distance = delta(*before, to);
             if (distance != 1 && std::ranges::find(exempt, key) == exempt.end()) {
-                const AnomalyKind kind = distance > 1 ? skip : back;
-                findings_.add(kind, [&] { return anomaly_of(logs_, kind, *before, to); });
+                findings_.add(distance > 1 ? skip : back,
+                              [&] { return anomaly_of(logs_, *before, to); });
             }
         }
         last_.remember(key, to);
@@ -167,7 +165,7 @@ private:
             if (distance == 1) continue;
             const AnomalyKind kind =
                 distance > 1 ? AnomalyKind::kPollSkip : AnomalyKind::kNonmonotonicPoll;
-            findings_.add(kind, [&] { return anomaly_of(logs_, kind, *before, to); });
+            findings_.add(kind, [&] { return anomaly_of(logs_, *before, to); });
         }
         begun_.forget_all();
         if (outcome != Outcome::kOk) return;
@@ -187,9 +185,8 @@ private:
             if (!before) continue;
             const Position to{sent.message, logs_.rank_of(sent), op};
             if (delta(*before, to) >= 1) continue;
-            findings_.add(AnomalyKind::kNonmonotonicSend, [&] {
-                return anomaly_of(logs_, AnomalyKind::kNonmonotonicSend, *before, to);
-            });
+            findings_.add(AnomalyKind::kNonmonotonicSend,
+                          [&] { return anomaly_of(logs_, *before, to); });
         }
         begun_.forget_all();
         for (const Sent& sent : history.sent_by(op)) {
@@ -212,8 +209,7 @@ struct Acknowledged {
 
 HistoryAnomaly anomaly_of(const Logs& logs, const Acknowledged& first, const Acknowledged& later) {
     const History& history = logs.history();
-    return {.kind = AnomalyKind::kAppendNotLinearizable,
-            .details = {{"key", history.key_of(first.message)},
+    return {.details = {{"key", history.key_of(first.message)},
                         {"values", std::vector<MessageId>{first.message, later.message}},
                         {"ops", std::vector<OpId>{first.writer, later.writer}}},
             .expected = fmt::format("{} lies behind {}: {} had ended before {} began",

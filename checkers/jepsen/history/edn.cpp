@@ -2,9 +2,9 @@
 
 #include <fmt/format.h>
 
-#include <charconv>
 #include <string>
 
+#include "sim/numbers.h"
 #include "sim/unicode.h"
 
 namespace assize::checkers {
@@ -188,13 +188,11 @@ bool EdnReader::read_unicode_escape(SourcePosition place) {
     while (digits.size() < 4 && !ends_token(source_.peek())) {
         digits.push_back(static_cast<char>(source_.next()));
     }
-    std::uint32_t point = 0;
-    const auto [end, error] =
-        std::from_chars(digits.data(), digits.data() + digits.size(), point, 16);
-    if (digits.size() != 4 || error != std::errc{} || end != digits.data() + 4) {
+    const auto point = sim::parse_number<std::uint32_t>(digits, 16);
+    if (digits.size() != 4 || !point) {
         return refuse(place, "a string with \\u and not four hexadecimal digits");
     }
-    sim::append_utf8(token_, point);
+    sim::append_utf8(token_, *point);
     return true;
 }
 
@@ -232,11 +230,8 @@ bool EdnReader::add_token(SourcePosition place) {
         std::string_view digits = token_;
         if (digits.starts_with('+')) digits.remove_prefix(1);
         if (digits.ends_with('N')) digits.remove_suffix(1);
-        std::int64_t integer = 0;
-        const char* const last = digits.data() + digits.size();
-        const auto [end, error] = std::from_chars(digits.data(), last, integer);
-        if (error == std::errc{} && end == last) {
-            forms_.add_integer(integer, place);
+        if (const auto integer = sim::parse_number<std::int64_t>(digits)) {
+            forms_.add_integer(*integer, place);
         } else {
             forms_.add_text(FormKind::kOther, token_, place);
         }

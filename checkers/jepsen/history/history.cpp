@@ -1,7 +1,6 @@
 #include "checkers/jepsen/history.h"
 
-#include <array>
-#include <charconv>
+#include "sim/numbers.h"
 
 namespace assize::checkers {
 
@@ -9,22 +8,20 @@ namespace {
 
 constexpr std::int64_t kPlainInteger = std::int64_t{1} << 62;  // From here on, digits are a text.
 
+// Returns the part of an array that belongs to an operation. It ends where the next part begins.
 template <class T>
-std::span<const T> part(const std::vector<T>& all, std::uint32_t begin, std::size_t end) {
+std::span<const T> part(const std::vector<T>& all, std::span<const History::Operation> operations,
+                        OpId id, std::uint32_t History::Operation::*first) {
+    const std::size_t begin = operations[id.value()].*first;
+    const std::size_t next = id.value() + std::size_t{1};
+    const std::size_t end = next < operations.size() ? operations[next].*first : all.size();
     return std::span(all).subspan(begin, end - begin);
 }
 
-// The number that a text spells, if its spelling is the usual one: "07" is a text.
-std::optional<std::int64_t> as_integer(std::string_view text) {
-    std::int64_t number = 0;
-    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-    if (error != std::errc{} || end != text.data() + text.size()) return std::nullopt;
-    return std::to_string(number) == text ? std::optional(number) : std::nullopt;
-}
-
+// Returns the number that a text spells, if its spelling is the usual one: "07" stays a text.
 Value value_from(std::string_view text) {
-    const auto number = as_integer(text);
-    return number ? Value(*number) : Value(text);
+    const auto number = sim::parse_number<std::int64_t>(text);
+    return number && std::to_string(*number) == text ? Value(*number) : Value(text);
 }
 
 }  // namespace
@@ -34,17 +31,6 @@ std::string to_string(const Value& value) {
     return std::string(std::get<std::string_view>(value));
 }
 
-std::string_view to_string(Outcome outcome) {
-    constexpr std::array<std::string_view, 3> kNames{"ok", "fail", "info"};
-    return kNames[static_cast<std::size_t>(outcome)];
-}
-
-std::string_view to_string(OpKind kind) {
-    constexpr std::array<std::string_view, 6> kNames{"send",   "poll",      "txn",
-                                                     "assign", "subscribe", "commit"};
-    return kNames[static_cast<std::size_t>(kind)];
-}
-
 std::uint64_t History::MessageHash::operator()(const Message& message) const {
     std::uint64_t mixed = static_cast<std::uint64_t>(message.code) * 0x9e3779b97f4a7c15u;
     mixed = (mixed ^ (mixed >> 29) ^ message.key.value()) * 0xbf58476d1ce4e5b9u;
@@ -52,27 +38,19 @@ std::uint64_t History::MessageHash::operator()(const Message& message) const {
 }
 
 std::span<const Sent> History::sent_by(OpId id) const {
-    const std::size_t next = id.value() + std::size_t{1};
-    return part(sent_, operations_[id.value()].first_sent,
-                next < operations_.size() ? operations_[next].first_sent : sent_.size());
+    return part(sent_, operations_, id, &Operation::first_sent);
 }
 
 std::span<const Polled> History::polled_by(OpId id) const {
-    const std::size_t next = id.value() + std::size_t{1};
-    return part(polled_, operations_[id.value()].first_polled,
-                next < operations_.size() ? operations_[next].first_polled : polled_.size());
+    return part(polled_, operations_, id, &Operation::first_polled);
 }
 
 std::span<const KeyId> History::keys_of(OpId id) const {
-    const std::size_t next = id.value() + std::size_t{1};
-    return part(key_lists_, operations_[id.value()].first_key,
-                next < operations_.size() ? operations_[next].first_key : key_lists_.size());
+    return part(key_lists_, operations_, id, &Operation::first_key);
 }
 
 std::span<const Committed> History::committed_by(OpId id) const {
-    const std::size_t next = id.value() + std::size_t{1};
-    return part(committed_, operations_[id.value()].first_committed,
-                next < operations_.size() ? operations_[next].first_committed : committed_.size());
+    return part(committed_, operations_, id, &Operation::first_committed);
 }
 
 Value History::name_of(KeyId key) const {

@@ -50,6 +50,11 @@ bool OperationReader::refuse(const Form& form, std::string what) {
     return false;
 }
 
+/// Returns true if the form is of that kind, and rejects it otherwise.
+bool OperationReader::expect(const Form& form, FormKind kind, std::string_view what) {
+    return form.kind == kind || refuse(form, expected(what, form));
+}
+
 std::optional<ReadError> OperationReader::add(const Forms& forms) {
     sent_.clear();
     polled_.clear();
@@ -77,9 +82,7 @@ bool OperationReader::read(const Forms& forms) {
         ++skipped_["nemesis"];
         return true;
     }
-    if (process.kind != FormKind::kInteger) {
-        return refuse(process, expected("the number of a process or nemesis", process));
-    }
+    if (!expect(process, FormKind::kInteger, "the number of a process or nemesis")) return false;
     const Form& type = forms[fields.at[kTypeField]];
     if (std::ranges::find(kTypeNames, forms.text(type)) == kTypeNames.end()) {
         return refuse(type, type.kind == FormKind::kText
@@ -88,7 +91,7 @@ bool OperationReader::read(const Forms& forms) {
                                 : expected("a type", type));
     }
     const Form& f = forms[fields.at[kFField]];
-    if (f.kind != FormKind::kText) return refuse(f, expected("the name of an operation", f));
+    if (!expect(f, FormKind::kText, "the name of an operation")) return false;
     const auto kind = std::ranges::find(kKindNames, forms.text(f));
     if (!read_group(forms, fields)) return false;
     // Others commit in other ways: without a group nobody knows whose offsets these are.
@@ -106,9 +109,7 @@ bool OperationReader::read(const Forms& forms) {
 }
 
 bool OperationReader::read_fields(const Forms& forms, Fields& fields) {
-    if (forms[0].kind != FormKind::kMap) {
-        return refuse(forms[0], expected("an operation (a map)", forms[0]));
-    }
+    if (!expect(forms[0], FormKind::kMap, "an operation (a map)")) return false;
     for (std::size_t name = 1; name < forms[0].end;) {
         const std::size_t value = forms[name].end;
         if (!read_field(forms, name, value, fields)) return false;
@@ -148,10 +149,8 @@ bool OperationReader::read_index(const Forms& forms, const Fields& fields) {
         return true;
     }
     const Form& index = forms[at];
-    if (index.kind != FormKind::kInteger || index.integer < 0) {
-        return refuse(index, index.kind == FormKind::kInteger ? "an index below zero"
-                                                              : expected("an index", index));
-    }
+    if (!expect(index, FormKind::kInteger, "an index")) return false;
+    if (index.integer < 0) return refuse(index, "an index below zero");
     if (index.integer == last_index_) {
         return refuse(index, fmt::format("index {} a second time", index.integer));
     }
@@ -184,14 +183,11 @@ bool OperationReader::read_value(const Forms& forms, const Fields& fields, OpKin
     if (at == 0 || is_nothing(forms[at])) {
         // What ended badly may leave out what was asked for: the invocation has said it.
         if (type == "fail" || type == "info") return true;
-        return refuse(forms[at], fmt::format("{} {} without value", type,
-                                             kKindNames[static_cast<std::size_t>(kind)]));
+        return refuse(forms[at], fmt::format("{} {} without value", type, to_string(kind)));
     }
     if (kind == OpKind::kCommit) return read_commit(forms, at);
     if (kind == OpKind::kAssign || kind == OpKind::kSubscribe) return read_keys(forms, at);
-    if (forms[at].kind != FormKind::kList) {
-        return refuse(forms[at], expected("a list of micro-operations", forms[at]));
-    }
+    if (!expect(forms[at], FormKind::kList, "a list of micro-operations")) return false;
     for (std::size_t micro = at + 1; micro < forms[at].end; micro = forms[micro].end) {
         if (!read_micro_op(forms, micro, kind)) return false;
     }
@@ -206,16 +202,15 @@ std::vector<std::size_t> OperationReader::parts_of(const Forms& forms, std::size
 
 bool OperationReader::read_micro_op(const Forms& forms, std::size_t at, OpKind kind) {
     const Form& micro = forms[at];
-    if (micro.kind != FormKind::kList)
-        return refuse(micro, expected("[send ...] or [poll]", micro));
+    if (!expect(micro, FormKind::kList, "[send ...] or [poll]")) return false;
     const std::vector<std::size_t> parts = parts_of(forms, at);
     const std::string_view name = parts.empty() ? "" : forms.text(forms[parts[0]]);
     if (name != "send" && name != "poll") {
         return refuse(parts.empty() ? micro : forms[parts[0]], "expected [send ...] or [poll]");
     }
     if ((kind == OpKind::kSend && name == "poll") || (kind == OpKind::kPoll && name == "send")) {
-        return refuse(micro, fmt::format("a {} within a {}; only a txn has both", name,
-                                         kKindNames[static_cast<std::size_t>(kind)]));
+        return refuse(micro,
+                      fmt::format("a {} within a {}; only a txn has both", name, to_string(kind)));
     }
     if (name == "send") {
         return parts.size() == 3 ? read_send(forms, parts)
@@ -249,16 +244,12 @@ bool OperationReader::read_send(const Forms& forms, const std::vector<std::size_
 }
 
 bool OperationReader::read_poll(const Forms& forms, std::size_t map) {
-    if (forms[map].kind != FormKind::kMap) {
-        return refuse(forms[map], expected("what was polled, by key", forms[map]));
-    }
+    if (!expect(forms[map], FormKind::kMap, "what was polled, by key")) return false;
     for (std::size_t name = map + 1; name < forms[map].end;) {
         const auto key = read_key(forms, forms[name]);
         if (!key) return false;
         const std::size_t list = forms[name].end;
-        if (forms[list].kind != FormKind::kList) {
-            return refuse(forms[list], expected("a list of [offset, value]", forms[list]));
-        }
+        if (!expect(forms[list], FormKind::kList, "a list of [offset, value]")) return false;
         for (std::size_t at = list + 1; at < forms[list].end; at = forms[at].end) {
             const std::size_t offset = at + 1;
             if (forms[at].kind != FormKind::kList || forms[at].end != at + 3) {
@@ -275,13 +266,9 @@ bool OperationReader::read_poll(const Forms& forms, std::size_t map) {
 }
 
 bool OperationReader::read_rebalances(const Forms& forms, std::size_t log) {
-    if (forms[log].kind != FormKind::kList) {
-        return refuse(forms[log], expected("a list of rebalances", forms[log]));
-    }
+    if (!expect(forms[log], FormKind::kList, "a list of rebalances")) return false;
     for (const std::size_t entry : parts_of(forms, log)) {
-        if (forms[entry].kind != FormKind::kMap) {
-            return refuse(forms[entry], expected("a rebalance (a map)", forms[entry]));
-        }
+        if (!expect(forms[entry], FormKind::kMap, "a rebalance (a map)")) return false;
         const std::vector<std::size_t> parts = parts_of(forms, entry);
         for (std::size_t name = 0; name < parts.size(); name += 2) {
             if (forms.text(forms[parts[name]]) != "keys") continue;
@@ -292,9 +279,7 @@ bool OperationReader::read_rebalances(const Forms& forms, std::size_t log) {
 }
 
 bool OperationReader::read_keys(const Forms& forms, std::size_t list) {
-    if (forms[list].kind != FormKind::kList) {
-        return refuse(forms[list], expected("a list of keys", forms[list]));
-    }
+    if (!expect(forms[list], FormKind::kList, "a list of keys")) return false;
     for (std::size_t at = list + 1; at < forms[list].end; at = forms[at].end) {
         const auto key = read_key(forms, forms[at]);
         if (!key) return false;
@@ -306,17 +291,13 @@ bool OperationReader::read_keys(const Forms& forms, std::size_t list) {
 bool OperationReader::read_group(const Forms& forms, const Fields& fields) {
     const std::size_t at = fields.at[kGroupField];
     if (at == 0 || is_nothing(forms[at])) return true;
-    if (forms[at].kind != FormKind::kText) {
-        return refuse(forms[at], expected("the name of a group", forms[at]));
-    }
+    if (!expect(forms[at], FormKind::kText, "the name of a group")) return false;
     group_ = history_.group_named(forms.text(forms[at]));
     return true;
 }
 
 bool OperationReader::read_commit(const Forms& forms, std::size_t map) {
-    if (forms[map].kind != FormKind::kMap) {
-        return refuse(forms[map], expected("offsets by key", forms[map]));
-    }
+    if (!expect(forms[map], FormKind::kMap, "offsets by key")) return false;
     for (std::size_t name = map + 1; name < forms[map].end;) {
         const auto key = read_key(forms, forms[name]);
         const std::size_t offset = forms[name].end;
@@ -349,7 +330,7 @@ std::optional<MessageId> OperationReader::read_message(const Forms& forms, KeyId
 }
 
 bool OperationReader::read_offset(const Form& form) {
-    if (form.kind != FormKind::kInteger) return refuse(form, expected("an offset", form));
+    if (!expect(form, FormKind::kInteger, "an offset")) return false;
     return form.integer >= 0 || refuse(form, fmt::format("an offset of {}", form.integer));
 }
 
@@ -400,9 +381,6 @@ bool OperationReader::end(const Forms& forms, const Fields& fields, OpKind kind)
          .finished = position_,
          .outcome = outcome,
          .kind = kind,
-         .first_sent = 0,
-         .first_polled = 0,
-         .first_key = 0,
          .group = group_},
         says_what ? std::span<const Sent>(sent_) : std::span<const Sent>(invocation->second.sent),
         polled_,
@@ -427,10 +405,7 @@ std::optional<ReadError> OperationReader::finish() {
                       .invoked = invocation.position,
                       .finished = History::kNever,
                       .outcome = Outcome::kInfo,
-                      .kind = invocation.kind,
-                      .first_sent = 0,
-                      .first_polled = 0,
-                      .first_key = 0},
+                      .kind = invocation.kind},
                      invocation.sent, {}, invocation.keys, invocation.committed);
     }
     return std::nullopt;

@@ -52,6 +52,7 @@ private:
     };
 
     bool refuse(const Form& form, std::string what);
+    bool expect(const Form& form, FormKind kind, std::string_view what);
     bool read(const Forms& forms);
     bool read_fields(const Forms& forms, Fields& fields);
     bool read_field(const Forms& forms, std::size_t name, std::size_t value, Fields& fields);

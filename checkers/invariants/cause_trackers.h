@@ -16,6 +16,8 @@ namespace assize::checkers {
 /// the white box reports a violation at that event.
 class CauseTrackers {
 public:
+    virtual ~CauseTrackers() = default;
+
     /// Adds the handlers that get an event before the logs and the loss oracle show it.
     virtual void add_before_logs(Router& router) = 0;
     /// Adds the handlers that get an event when the logs show it, before transactions are checked.
@@ -33,9 +35,6 @@ public:
     /// Returns null if there is no known reason why the log of the replica may differ.
     virtual const UndetectedDivergence* divergence_of(const PartitionShadow& partition,
                                                       std::int32_t broker) const = 0;
-
-protected:
-    ~CauseTrackers() = default;
 };
 
 }  // namespace assize::checkers

@@ -37,7 +37,7 @@ void UndetectedDivergences::on_loaded(const model::LogLoaded& fact,
                                       const PartitionShadow& partition, sim::EventId now) {
     const auto undone_from = box_.damage().undone_from(partition, fact.broker);
     if (undone_from && *undone_from < fact.log_end) {
-        add(partition, fact.broker, kFalseSync, *undone_from, now);
+        add(partition, fact.broker, Why::kFalseSync, *undone_from, now);
     }
     const ReplicaShadow* shadow = partition.find(fact.broker);
     const bool was_emptied = shadow && fact.log_end < std::min(shadow->end, partition.cleaned_end);
@@ -47,10 +47,10 @@ void UndetectedDivergences::on_loaded(const model::LogLoaded& fact,
     };
     if (was_emptied && shadow->end_of_records_below(shadow->end) <= fact.log_end &&
         std::ranges::any_of(box_.losses().losses(), is_allowed)) {
-        add(partition, fact.broker, kEmptyEnd, fact.log_end, now);
+        add(partition, fact.broker, Why::kEmptyEnd, fact.log_end, now);
     }
     if (box_.damage().has_other_log(partition, fact.broker, fact.path)) {
-        add(partition, fact.broker, kSecondLog, 0, now);
+        add(partition, fact.broker, Why::kSecondLog, 0, now);
     }
 }
 
@@ -108,7 +108,7 @@ void UndetectedDivergences::note_missed_markers(const model::BatchAppended& fact
         const auto end = markers->second.lower_bound({std::max(passed, each.first), 0});
         if (std::none_of(first, end, was_compacted)) continue;
         // If it takes aborted records for committed ones, its cleaner removes earlier records.
-        add(partition, fact.broker, kMissedMarker, 0, now);
+        add(partition, fact.broker, Why::kMissedMarker, 0, now);
     }
 }
 
@@ -122,7 +122,7 @@ void UndetectedDivergences::compare_reused(const PartitionShadow& partition,
         if (other.end <= own->end || other.runs.empty() ||
             other.runs.last_epoch() != fact.leader_epoch.value())
             continue;
-        add(partition, id, kReusedEpoch, own->end, now);
+        add(partition, id, Why::kReusedEpoch, own->end, now);
     }
 }
 
@@ -135,7 +135,7 @@ void UndetectedDivergences::compare_deleted(const PartitionShadow& partition, st
     const ReplicaShadow* follower = partition.find(broker);
     if (!leader || !follower) return;
     add_first_conflict({partition.number, broker}, follower->runs, leader->deleted,
-                       {.cause = kDeletedEpoch, .from = 0, .end = below, .since = now});
+                       {.cause = Why::kDeletedEpoch, .from = 0, .end = below, .since = now});
 }
 
 /// A follower whose records are all deleted has no epoch for its fetch, and goes on from its end if
@@ -150,7 +150,7 @@ void UndetectedDivergences::compare_own_deleted(const PartitionShadow& partition
     led.append_from(leader->runs, leader->log_start, leader->end);
     add_first_conflict(
         {partition.number, broker}, own->deleted, led,
-        {.cause = kDeletedDivergence, .from = 0, .end = own->log_start, .since = now});
+        {.cause = Why::kDeletedDivergence, .from = 0, .end = own->log_start, .since = now});
 }
 
 /// A leader that copied a compacted log takes the first batch that it got of an epoch for the begin
@@ -167,8 +167,9 @@ void UndetectedDivergences::compare_compacted(const PartitionShadow& partition, 
             if (!partition.removed.contains(gap.begin)) continue;
             EpochRuns skipped;
             skipped.append_from(other.runs, gap.begin, gap.end);
-            add_first_conflict({partition.number, broker}, own->runs, skipped,
-                               {.cause = kCompactedEpoch, .from = 0, .end = gap.end, .since = now});
+            add_first_conflict(
+                {partition.number, broker}, own->runs, skipped,
+                {.cause = Why::kCompactedEpoch, .from = 0, .end = gap.end, .since = now});
         }
     }
 }
@@ -185,9 +186,8 @@ void UndetectedDivergences::add_first_conflict(ReplicaKey replica, const EpochRu
 }
 
 /// Adds a difference of all offsets from `from` on that any replica has now.
-void UndetectedDivergences::add(const PartitionShadow& partition, std::int32_t broker,
-                                UndetectedDivergence::Cause cause, std::int64_t from,
-                                sim::EventId now) {
+void UndetectedDivergences::add(const PartitionShadow& partition, std::int32_t broker, Why cause,
+                                std::int64_t from, sim::EventId now) {
     UndetectedDivergence difference{.cause = cause, .from = from, .end = from, .since = now};
     for (const auto& [id, replica] : partition.replicas) {
         difference.end = std::max(difference.end, replica.end);

@@ -38,7 +38,7 @@ public:
     const UndetectedDivergence* first_in(std::string_view partition) const;
 
 private:
-    using enum UndetectedDivergence::Cause;
+    using Why = UndetectedDivergence::Cause;
     struct Marker {
         sim::Instant written_at;
         bool may_be_removed = false;  // A cleaner has passed it after delete.retention.ms.
@@ -54,8 +54,8 @@ private:
                              sim::EventId now);
     void compare_reused(const PartitionShadow& partition, const model::BecameLeader& fact,
                         sim::EventId now);
-    void add(const PartitionShadow& partition, std::int32_t broker,
-             UndetectedDivergence::Cause cause, std::int64_t from, sim::EventId now);
+    void add(const PartitionShadow& partition, std::int32_t broker, Why cause, std::int64_t from,
+             sim::EventId now);
     void compare_deleted(const PartitionShadow& partition, std::int32_t broker, std::int64_t below,
                          sim::EventId now);
     void compare_own_deleted(const PartitionShadow& partition, std::int32_t broker,

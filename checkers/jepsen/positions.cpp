@@ -145,52 +145,42 @@ public:
             sent_.keep(history.keys_of(op));
             return;
         }
-        check_polls(op, outcome);
-        if (outcome != Outcome::kFail) check_sends(op);
+        // Operations of any outcome must go on where the last that ended well has stopped: after a
+        // failure the client seeks back.
+        check_first(op, history.polled_by(op), polled_, AnomalyKind::kNonmonotonicPoll,
+                    AnomalyKind::kPollSkip);
+        if (outcome == Outcome::kOk) remember(op, history.polled_by(op), polled_);
+        if (outcome == Outcome::kFail) return;
+        check_first(op, history.sent_by(op), sent_, AnomalyKind::kNonmonotonicSend, std::nullopt);
+        remember(op, history.sent_by(op), sent_);
     }
 
 private:
-    // Operations of any outcome must go on where the last that ended well has stopped: after a
-    // failure the client seeks back.
-    void check_polls(OpId op, Outcome outcome) {
-        const History& history = logs_.history();
-        for (const Polled& polled : history.polled_by(op)) {
-            const KeyId key = history.key_of(polled.message);
+    // Compares the first message of each key with the position before the operation. A skip is an
+    // anomaly only if `skip` is set.
+    template <class Messages>
+    void check_first(OpId op, Messages messages, const ByKey<Position>& last, AnomalyKind back,
+                     std::optional<AnomalyKind> skip) {
+        for (const auto& each : messages) {
+            const KeyId key = logs_.history().key_of(each.message);
             if (begun_.find(key)) continue;
             begun_.remember(key, op);
-            const Position* before = polled_.find(key);
+            const Position* before = last.find(key);
             if (!before) continue;
-            const Position to{polled.message, logs_.rank_of(polled), op};
+            const Position to{each.message, logs_.rank_of(each), op};
             const std::int64_t distance = delta(*before, to);
-            if (distance == 1) continue;
-            const AnomalyKind kind =
-                distance > 1 ? AnomalyKind::kPollSkip : AnomalyKind::kNonmonotonicPoll;
-            findings_.add(kind, [&] { return anomaly_of(logs_, *before, to); });
-        }
-        begun_.forget_all();
-        if (outcome != Outcome::kOk) return;
-        for (const Polled& polled : history.polled_by(op)) {
-            polled_.remember(history.key_of(polled.message),
-                             {polled.message, logs_.rank_of(polled), op});
-        }
-    }
-
-    void check_sends(OpId op) {
-        const History& history = logs_.history();
-        for (const Sent& sent : history.sent_by(op)) {
-            const KeyId key = history.key_of(sent.message);
-            if (begun_.find(key)) continue;
-            begun_.remember(key, op);
-            const Position* before = sent_.find(key);
-            if (!before) continue;
-            const Position to{sent.message, logs_.rank_of(sent), op};
-            if (delta(*before, to) >= 1) continue;
-            findings_.add(AnomalyKind::kNonmonotonicSend,
+            if (distance == 1 || (distance > 1 && !skip)) continue;
+            findings_.add(distance > 1 ? *skip : back,
                           [&] { return anomaly_of(logs_, *before, to); });
         }
         begun_.forget_all();
-        for (const Sent& sent : history.sent_by(op)) {
-            sent_.remember(history.key_of(sent.message), {sent.message, logs_.rank_of(sent), op});
+    }
+
+    template <class Messages>
+    void remember(OpId op, Messages messages, ByKey<Position>& last) const {
+        for (const auto& each : messages) {
+            last.remember(logs_.history().key_of(each.message),
+                          {each.message, logs_.rank_of(each), op});
         }
     }
 

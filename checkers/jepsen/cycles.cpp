@@ -1,11 +1,11 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <vector>
-
 #include <cstdint>
 #include <deque>
 #include <optional>
+#include <vector>
+
 #include "checkers/jepsen/anomaly_checks.h"
 #include "checkers/jepsen/dependencies.h"
 

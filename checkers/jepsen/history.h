@@ -3,6 +3,7 @@
 #include <compare>
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <span>
 #include <string>
@@ -10,7 +11,6 @@
 #include <variant>
 #include <vector>
 
-#include <functional>
 #include "sim/enum_names.h"
 #include "sim/trace.h"
 

@@ -1,6 +1,7 @@
 #include "checkers/jepsen/logs.h"
 
 #include <fmt/format.h>
+
 #include <algorithm>
 
 namespace assize::checkers {

@@ -4,9 +4,9 @@
 
 #include <algorithm>
 #include <map>
+#include <optional>
 #include <vector>
 
-#include <optional>
 #include "checkers/jepsen/anomaly_checks.h"
 
 namespace assize::checkers {

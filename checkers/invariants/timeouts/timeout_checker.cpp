@@ -4,9 +4,9 @@
 
 #include <algorithm>
 #include <array>
+#include <type_traits>
 #include <utility>
 
-#include <type_traits>
 #include "checkers/core/field.h"
 
 namespace assize::checkers {

@@ -1,9 +1,8 @@
-#include "checkers/jepsen/history/operation_reader.h"
-
 #include <fmt/format.h>
 
 #include <string>
 
+#include "checkers/jepsen/history/operation_reader.h"
 #include "sim/numbers.h"
 #include "sim/unicode.h"
 

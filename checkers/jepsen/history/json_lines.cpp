@@ -1,5 +1,3 @@
-#include "checkers/jepsen/history/operation_reader.h"
-
 #include <simdjson.h>
 
 #include <algorithm>
@@ -10,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "checkers/jepsen/history/operation_reader.h"
 #include "sim/unicode.h"
 
 namespace assize::checkers {

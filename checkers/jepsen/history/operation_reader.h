@@ -1,5 +1,6 @@
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -7,7 +8,6 @@
 #include <string_view>
 #include <vector>
 
-#include <cstddef>
 #include "checkers/jepsen/history.h"
 #include "checkers/jepsen/history/source.h"
 

@@ -3,6 +3,7 @@
 #include <compare>
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <span>
 #include <string>
@@ -10,10 +11,51 @@
 #include <variant>
 #include <vector>
 
-#include "checkers/jepsen/history/dense_ids.h"
+#include "sim/enum_names.h"
 #include "sim/trace.h"
 
 namespace assize::checkers {
+
+/// Numbers things in the order in which they are first seen: 0, 1, 2, ... A hash table that is
+/// never walked, so that the order of its slots shows nowhere.
+template <class Thing, class Hash>
+class DenseIds {
+public:
+    /// The number of what equals `thing`, which is a new one if there is none yet.
+    template <class Like>
+    std::uint32_t id_of(const Like& thing) {
+        if ((things_.size() + 1) * 2 > slots_.size()) grow();
+        std::uint32_t& slot = slots_[slot_of(thing)];
+        if (slot == kEmpty) {
+            slot = static_cast<std::uint32_t>(things_.size());
+            things_.emplace_back(thing);
+        }
+        return slot;
+    }
+
+    const Thing& operator[](std::uint32_t id) const { return things_[id]; }
+    std::size_t size() const { return things_.size(); }
+
+private:
+    static constexpr std::uint32_t kEmpty = UINT32_MAX;
+
+    template <class Like>
+    std::size_t slot_of(const Like& thing) const {
+        std::size_t at = Hash{}(thing) & (slots_.size() - 1);
+        while (slots_[at] != kEmpty && !(things_[slots_[at]] == thing)) {
+            at = (at + 1) & (slots_.size() - 1);
+        }
+        return at;
+    }
+
+    void grow() {
+        slots_.assign(slots_.empty() ? 64 : slots_.size() * 2, kEmpty);
+        for (std::uint32_t id = 0; id < things_.size(); ++id) slots_[slot_of(things_[id])] = id;
+    }
+
+    std::vector<Thing> things_;
+    std::vector<std::uint32_t> slots_;  // A power of two, at most half full.
+};
 
 /// One topic-partition, as the history calls it.
 using KeyId = sim::Id<struct KeyIdTag, std::uint32_t>;
@@ -28,11 +70,11 @@ std::string to_string(const Value& value);
 
 /// How an operation ended: surely done, surely not done, or nobody knows.
 enum class Outcome : std::uint8_t { kOk, kFail, kInfo };
-std::string_view to_string(Outcome outcome);
+ENUM_NAMES(Outcome);
 
 /// What was asked for. Operations of other kinds are skipped by the readers.
 enum class OpKind : std::uint8_t { kSend, kPoll, kTxn, kAssign, kSubscribe, kCommit };
-std::string_view to_string(OpKind kind);
+ENUM_NAMES(OpKind);
 /// Whether an operation of that kind may send or poll messages.
 constexpr bool moves_messages(OpKind kind) {
     return kind == OpKind::kSend || kind == OpKind::kPoll || kind == OpKind::kTxn;
@@ -82,9 +124,10 @@ public:
         std::uint32_t finished;  // ... and ended: kNever for what never did.
         Outcome outcome;         // kInfo for what never ended.
         OpKind kind;
-        std::uint32_t first_sent;  // Its part of the three arrays ends where the next one's begins.
-        std::uint32_t first_polled;
-        std::uint32_t first_key;
+        /// Its part of each array ends where the part of the next operation begins. Set by add().
+        std::uint32_t first_sent = 0;
+        std::uint32_t first_polled = 0;
+        std::uint32_t first_key = 0;
         std::uint32_t first_committed = 0;
         /// The consumer group of an assign, subscribe or commit, if the file names it.
         std::uint32_t group = kNoGroup;

@@ -6,7 +6,6 @@
 #include <vector>
 
 #include "checkers/jepsen/anomaly_checks.h"
-#include "checkers/jepsen/describe.h"
 #include "sim/stable_sort.h"
 
 namespace assize::checkers {
@@ -27,13 +26,11 @@ std::int64_t delta(const Position& from, const Position& to) {
 }
 
 // Requires: delta(from, to) != 1.
-HistoryAnomaly anomaly_of(const Logs& logs, AnomalyKind kind, const Position& from,
-                          const Position& to) {
+HistoryAnomaly anomaly_of(const Logs& logs, const Position& from, const Position& to) {
     const History& history = logs.history();
     const std::int64_t distance = delta(from, to);
     const bool is_skip = distance > 1;
     HistoryAnomaly anomaly{
-        .kind = kind,
         .details = {{"key", history.key_of(from.message)},
                     {"values", std::vector<MessageId>{from.message, to.message}},
                     {"delta", distance}},
@@ -112,8 +109,8 @@ private:
         if (const Position* before = last_.find(key)) {
             const std::int64_t distance = delta(*before, to);
             if (distance != 1 && std::ranges::find(exempt, key) == exempt.end()) {
-                const AnomalyKind kind = distance > 1 ? skip : back;
-                findings_.add(kind, [&] { return anomaly_of(logs_, kind, *before, to); });
+                findings_.add(distance > 1 ? skip : back,
+                              [&] { return anomaly_of(logs_, *before, to); });
             }
         }
         last_.remember(key, to);
@@ -148,53 +145,42 @@ public:
             sent_.keep(history.keys_of(op));
             return;
         }
-        check_polls(op, outcome);
-        if (outcome != Outcome::kFail) check_sends(op);
+        // Operations of any outcome must go on where the last that ended well has stopped: after a
+        // failure the client seeks back.
+        check_first(op, history.polled_by(op), polled_, AnomalyKind::kNonmonotonicPoll,
+                    AnomalyKind::kPollSkip);
+        if (outcome == Outcome::kOk) remember(op, history.polled_by(op), polled_);
+        if (outcome == Outcome::kFail) return;
+        check_first(op, history.sent_by(op), sent_, AnomalyKind::kNonmonotonicSend, std::nullopt);
+        remember(op, history.sent_by(op), sent_);
     }
 
 private:
-    // Operations of any outcome must go on where the last that ended well has stopped: after a
-    // failure the client seeks back.
-    void check_polls(OpId op, Outcome outcome) {
-        const History& history = logs_.history();
-        for (const Polled& polled : history.polled_by(op)) {
-            const KeyId key = history.key_of(polled.message);
+    // Compares the first message of each key with the position before the operation. A skip is an
+    // anomaly only if `skip` is set.
+    template <class Messages>
+    void check_first(OpId op, Messages messages, const ByKey<Position>& last, AnomalyKind back,
+                     std::optional<AnomalyKind> skip) {
+        for (const auto& each : messages) {
+            const KeyId key = logs_.history().key_of(each.message);
             if (begun_.find(key)) continue;
             begun_.remember(key, op);
-            const Position* before = polled_.find(key);
+            const Position* before = last.find(key);
             if (!before) continue;
-            const Position to{polled.message, logs_.rank_of(polled), op};
+            const Position to{each.message, logs_.rank_of(each), op};
             const std::int64_t distance = delta(*before, to);
-            if (distance == 1) continue;
-            const AnomalyKind kind =
-                distance > 1 ? AnomalyKind::kPollSkip : AnomalyKind::kNonmonotonicPoll;
-            findings_.add(kind, [&] { return anomaly_of(logs_, kind, *before, to); });
+            if (distance == 1 || (distance > 1 && !skip)) continue;
+            findings_.add(distance > 1 ? *skip : back,
+                          [&] { return anomaly_of(logs_, *before, to); });
         }
         begun_.forget_all();
-        if (outcome != Outcome::kOk) return;
-        for (const Polled& polled : history.polled_by(op)) {
-            polled_.remember(history.key_of(polled.message),
-                             {polled.message, logs_.rank_of(polled), op});
-        }
     }
 
-    void check_sends(OpId op) {
-        const History& history = logs_.history();
-        for (const Sent& sent : history.sent_by(op)) {
-            const KeyId key = history.key_of(sent.message);
-            if (begun_.find(key)) continue;
-            begun_.remember(key, op);
-            const Position* before = sent_.find(key);
-            if (!before) continue;
-            const Position to{sent.message, logs_.rank_of(sent), op};
-            if (delta(*before, to) >= 1) continue;
-            findings_.add(AnomalyKind::kNonmonotonicSend, [&] {
-                return anomaly_of(logs_, AnomalyKind::kNonmonotonicSend, *before, to);
-            });
-        }
-        begun_.forget_all();
-        for (const Sent& sent : history.sent_by(op)) {
-            sent_.remember(history.key_of(sent.message), {sent.message, logs_.rank_of(sent), op});
+    template <class Messages>
+    void remember(OpId op, Messages messages, ByKey<Position>& last) const {
+        for (const auto& each : messages) {
+            last.remember(logs_.history().key_of(each.message),
+                          {each.message, logs_.rank_of(each), op});
         }
     }
 
@@ -203,6 +189,71 @@ private:
     ByKey<Position> polled_;
     ByKey<Position> sent_;
     ByKey<OpId> begun_;  // The keys that this operation has come to.
+};
+
+// The message at a later offset whose send was acknowledged first.
+struct Acknowledged {
+    MessageId message;
+    OpId writer;
+};
+
+HistoryAnomaly anomaly_of(const Logs& logs, const Acknowledged& first, const Acknowledged& later) {
+    const History& history = logs.history();
+    return {.details = {{"key", history.key_of(first.message)},
+                        {"values", std::vector<MessageId>{first.message, later.message}},
+                        {"ops", std::vector<OpId>{first.writer, later.writer}}},
+            .expected = fmt::format("{} lies behind {}: {} had ended before {} began",
+                                    naming(history, later.message), naming(history, first.message),
+                                    naming(history, first.writer), naming(history, later.writer)),
+            .observed = "it lies before it",
+            .ops = {first.writer, later.writer}};
+}
+
+// Walks one key's log from its end.
+class Backwards {
+public:
+    Backwards(const Logs& logs, HistoryFindings& findings) : logs_(logs), findings_(findings) {}
+
+    void judge(std::span<const Logs::Entry> key) {
+        std::optional<Acknowledged> behind;
+        for (std::size_t end = key.size(); end > 0;) {
+            std::size_t begin = end - 1;
+            while (begin > 0 && key[begin - 1].offset == key[end - 1].offset) --begin;
+            const auto here = key.subspan(begin, end - begin);
+            for (const Logs::Entry& entry : here) compare(entry, behind);
+            for (const Logs::Entry& entry : here) take(entry, behind);
+            end = begin;
+        }
+    }
+
+private:
+    // A duplicate counts as the copy that causes no anomaly.
+    void compare(const Logs::Entry& entry, const std::optional<Acknowledged>& behind) {
+        const History& history = logs_.history();
+        const auto writer = logs_.writer_of(entry.message);
+        if (!behind || !writer || history[*writer].outcome == Outcome::kFail) return;
+        if (!is_at(entry, *logs_.last_rank(entry.message))) return;
+        if (history[behind->writer].finished >= history[*writer].invoked) return;
+        findings_.add(AnomalyKind::kAppendNotLinearizable, [&] {
+            return anomaly_of(logs_, *behind, {entry.message, *writer});
+        });
+    }
+
+    void take(const Logs::Entry& entry, std::optional<Acknowledged>& behind) {
+        const History& history = logs_.history();
+        const auto writer = logs_.writer_of(entry.message);
+        if (!writer || history[*writer].outcome != Outcome::kOk) return;
+        if (!is_at(entry, *logs_.first_rank(entry.message))) return;
+        if (behind && history[behind->writer].finished <= history[*writer].finished) return;
+        behind = Acknowledged{.message = entry.message, .writer = *writer};
+    }
+
+    bool is_at(const Logs::Entry& entry, std::uint32_t rank) const {
+        return logs_.offset_at(entry.key, rank) == entry.offset;
+    }
+
+    const Logs& logs_;
+    HistoryFindings& findings_;
 };
 
 }  // namespace
@@ -224,6 +275,16 @@ void check_along_processes(const Logs& logs, HistoryFindings& findings) {
             judge.begin_process();
         }
         judge.judge(op);
+    }
+}
+
+void check_append_order(const Logs& logs, HistoryFindings& findings) {
+    if (!logs.history().has_invocations()) return;
+    const auto entries = logs.entries();
+    Backwards judge(logs, findings);
+    for (std::size_t begin = 0, end = 0; begin < entries.size(); begin = end) {
+        while (end < entries.size() && entries[end].key == entries[begin].key) ++end;
+        judge.judge(entries.subspan(begin, end - begin));
     }
 }
 

@@ -2,10 +2,7 @@
 
 #include <cstdint>
 #include <map>
-#include <optional>
-#include <set>
 #include <string>
-#include <utility>
 #include <variant>
 #include <vector>
 
@@ -18,8 +15,8 @@
 
 namespace assize::checkers {
 
-/// Finds the decisions of KRaft's controllers that are committed, and checks R15, R16 and K15 to
-/// K18 in them.
+/// Finds the decisions of KRaft's controllers that are committed, and checks them: the epochs and
+/// the fencing of brokers, the replicas that join an ISR, and the images of the metadata.
 ///
 /// A decision counts once it is committed: when a node has applied the record at its offset, in the
 /// epoch of the decision. Until then it is pending, and is dropped if another record has that
@@ -77,7 +74,6 @@ private:
     void on(const model::BrokerShutdownGranted& fact);
 
     void decide(std::int64_t offset, std::int32_t epoch, Decision decision);
-    void commit(std::int64_t offset, const Pending& pending);
     void take(std::int64_t offset, const Pending& pending, const PartitionDecision& decision);
     void take(std::int64_t offset, const Pending& pending,
               const model::BrokerRegistrationAccepted& fact);
@@ -86,8 +82,6 @@ private:
 
     void check_brokers(const model::PartitionChanged* before, const model::PartitionChanged& now,
                        sim::EventId at);
-    void violate(Invariant invariant, std::string about, std::string expected, std::string observed,
-                 std::vector<sim::EventId> witnesses);
 
     Shadows& shadows_;
     const KraftChecker& quorum_;

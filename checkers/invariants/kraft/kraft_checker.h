@@ -5,9 +5,7 @@
 #include <optional>
 #include <set>
 #include <string>
-#include <string_view>
 #include <tuple>
-#include <type_traits>
 #include <utility>
 #include <vector>
 
@@ -19,7 +17,7 @@
 
 namespace assize::checkers {
 
-/// Checks K1 to K14 from the facts of the nodes of the metadata quorum.
+/// Checks the elections, the logs and the snapshots of the nodes of the metadata quorum.
 ///
 /// A voter whose disk lost synced data is *forgetful* until it has all committed records again, and
 /// has passed the epochs in which it may have voted. After the election of a leader that needed the
@@ -72,7 +70,7 @@ private:
         bool writable = false;
         Log log;
         /// The records of the last truncation, and their end. They return if a crash interrupts it;
-        /// L5 checks that they return only then.
+        /// the LogChecker checks that they return only then.
         Log truncated;
         std::int64_t truncated_end = 0;
         std::int64_t log_start = 0;
@@ -114,7 +112,6 @@ private:
     void check_majority_holds_committed(std::int32_t about);
     void check_snapshot_at_log_start(std::int32_t node);
     void check_committed(std::int32_t node, std::int64_t from, std::int64_t to);
-    void cut(Node& node, std::int64_t end);
     void learn_stored(const model::KraftStarted& fact, Node& node);
     bool is_forgetful(std::int32_t node);
     void note_forgetful_majority(const model::KraftElectionWon& fact);

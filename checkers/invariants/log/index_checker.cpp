@@ -41,13 +41,10 @@ bool IndexChecker::is_judged(const ReplicaRef& replica_ref) const {
 
 void IndexChecker::violate(const ReplicaRef& replica_ref, std::string_view what,
                            const WrongMark& wrong) {
-    violations_.add(
-        Invariant::kL4,
-        {.partition = replica_ref.partition.label,
-         .about = fmt::format("{} at {}", replica_ref.partition.label, replica_ref.broker),
-         .expected = fmt::format("{}: {}", what, wrong.expected),
-         .observed = wrong.observed,
-         .witnesses = {replica_ref.replica ? replica_ref.replica->appended_at : sim::EventId(0)}});
+    violations_.add(Invariant::kIndexMatchesLog,
+                    about_replica(replica_ref.partition.label, replica_ref.broker),
+                    fmt::format("{}: {}", what, wrong.expected), wrong.observed,
+                    {replica_ref.replica ? replica_ref.replica->appended_at : sim::EventId(0)});
 }
 
 // --- Content of the files ------------------------------------------------------------------
@@ -132,27 +129,21 @@ void IndexChecker::on(const IndexEntriesAdded& fact, const ReplicaRef& replica_r
                        {fmt::format("segment {}", *log->files.active()),
                         fmt::format("segment {}", fact.segment)});
     }
-    if (fact.last_offset && fact.position) {
-        const OffsetMark mark{*fact.last_offset, *fact.position};
-        if (const auto wrong = log->files.check(mark))
-            violate(replica_ref, "in its offset index", *wrong);
-        if (mark.last_offset <= log->last_indexed) {
-            violate(replica_ref, "in its offset index",
-                    {fmt::format("an offset beyond {}", log->last_indexed),
-                     fmt::format("{}", mark.last_offset)});
+    const auto check = [&](std::string_view index, const auto& mark, std::int64_t& last) {
+        if (const auto wrong = log->files.check(mark)) violate(replica_ref, index, *wrong);
+        if (mark.last_offset <= last) {
+            violate(replica_ref, index,
+                    {fmt::format("an offset beyond {}", last), std::to_string(mark.last_offset)});
         }
-        log->last_indexed = mark.last_offset;
+        last = mark.last_offset;
+    };
+    if (fact.last_offset && fact.position) {
+        check("in its offset index", OffsetMark{*fact.last_offset, *fact.position},
+              log->last_indexed);
     }
     if (fact.largest_timestamp_ms && fact.timestamp_offset) {
-        const TimeMark mark{*fact.largest_timestamp_ms, *fact.timestamp_offset};
-        if (const auto wrong = log->files.check(mark))
-            violate(replica_ref, "in its time index", *wrong);
-        if (mark.last_offset <= log->last_timestamp) {
-            violate(replica_ref, "in its time index",
-                    {fmt::format("an offset beyond {}", log->last_timestamp),
-                     fmt::format("{}", mark.last_offset)});
-        }
-        log->last_timestamp = mark.last_offset;
+        check("in its time index", TimeMark{*fact.largest_timestamp_ms, *fact.timestamp_offset},
+              log->last_timestamp);
     }
 }
 

@@ -24,12 +24,8 @@ void LogChecker::on_event(const Events& event) {
 void LogChecker::violate(Invariant invariant, const ReplicaRef& replica_ref, std::string expected,
                          std::string observed, std::vector<sim::EventId> witnesses) {
     if (witnesses.empty()) witnesses.push_back(replica_ref.replica.appended_at);
-    violations_.add(invariant, {.partition = replica_ref.partition.label,
-                                .about = fmt::format("{} at {}", replica_ref.partition.label,
-                                                     replica_ref.broker),
-                                .expected = std::move(expected),
-                                .observed = std::move(observed),
-                                .witnesses = std::move(witnesses)});
+    violations_.add(invariant, about_replica(replica_ref.partition.label, replica_ref.broker),
+                    std::move(expected), std::move(observed), std::move(witnesses));
 }
 
 // --- Appending -----------------------------------------------------------------------------
@@ -44,12 +40,14 @@ void LogChecker::on(const BatchAppended& fact, ReplicaRef replica_ref) {
     const bool may_skip = fact.origin == AppendedBy::kReplication;
     if (fact.end <= fact.base || fact.base < replica.end ||
         (fact.base > replica.end && !may_skip)) {
-        violate(Invariant::kL1, replica_ref, fmt::format("a batch that begins at {}", replica.end),
+        violate(Invariant::kContiguousBatches, replica_ref,
+                fmt::format("a batch that begins at {}", replica.end),
                 fmt::format("one of [{}, {})", fact.base, fact.end));
     }
     if (const auto last = replica.last_epoch(replica_ref.partition.removed);
         last && fact.leader_epoch < *last) {
-        violate(Invariant::kL3, replica_ref, fmt::format("an epoch of at least {}", *last),
+        violate(Invariant::kLogEpochsIncrease, replica_ref,
+                fmt::format("an epoch of at least {}", *last),
                 fmt::format("a batch at {} of epoch {}", fact.base, fact.leader_epoch));
     }
     if (fact.origin == AppendedBy::kReplication) {
@@ -80,7 +78,7 @@ void LogChecker::write(const BatchAppended& fact, const ReplicaRef& replica_ref)
     if (!batches.empty() && batches.back().end() > fact.base) {
         const auto first = std::ranges::lower_bound(batches, fact.base, {}, &BatchMark::base);
         if (!written.forked_from || fact.base < *written.forked_from) {
-            violate(Invariant::kL10, replica_ref,
+            violate(Invariant::kRecordsNeverChange, replica_ref,
                     fmt::format("offset {} of epoch {} to be written once", fact.base,
                                 fact.leader_epoch),
                     fmt::format("another batch [{}, {}) there", fact.base, fact.end),
@@ -112,7 +110,7 @@ void LogChecker::copy(const BatchAppended& fact, const ReplicaRef& replica_ref) 
     const BatchMark* original = written.find(fact.base);
     const bool may_differ = fact.end <= replica_ref.partition.cleaned_end;
     if (!original || original->end() != fact.end || (original->crc != fact.crc && !may_differ)) {
-        violate(Invariant::kR6, replica_ref,
+        violate(Invariant::kLogsMatch, replica_ref,
                 original
                     ? fmt::format("the leader's batch [{}, {}) of epoch {} with checksum {}",
                                   original->base, original->end(), fact.leader_epoch, original->crc)
@@ -129,7 +127,7 @@ void LogChecker::copy(const BatchAppended& fact, const ReplicaRef& replica_ref) 
     if (replica.runs.empty() || replica.runs.end() != fact.base) return;
     if (replica_ref.partition.removed.contains(fact.base - 1)) return;
     if (replica.runs.last_epoch() != *epoch_before) {
-        violate(Invariant::kR6, replica_ref,
+        violate(Invariant::kLogsMatch, replica_ref,
                 fmt::format("epoch {} before offset {}, as the leader of epoch {} had it",
                             *epoch_before, fact.base, fact.leader_epoch),
                 fmt::format("epoch {}", replica.runs.last_epoch()),
@@ -146,7 +144,7 @@ void LogChecker::on(const DuplicateRecognized& fact, ReplicaRef replica_ref) {
     if (written && written->forked_from) return;
     const BatchMark* batch = written ? written->find(fact.base) : nullptr;
     if (!batch || batch->end() != fact.end) {
-        violate(Invariant::kL6, replica_ref,
+        violate(Invariant::kProducerStateMatchesLog, replica_ref,
                 fmt::format("a batch [{}, {}) in the log", fact.base, fact.end),
                 "none, though another is refused as its duplicate");
     }
@@ -162,7 +160,8 @@ void LogChecker::on(const LeaderEpochAssigned& fact, ReplicaRef replica_ref) {
     starts[fact.leader_epoch] = fact.start;
     if (const auto last = replica_ref.replica.last_epoch(replica_ref.partition.removed);
         last && fact.leader_epoch < *last) {
-        violate(Invariant::kL3, replica_ref, fmt::format("an epoch of at least {}", *last),
+        violate(Invariant::kLogEpochsIncrease, replica_ref,
+                fmt::format("an epoch of at least {}", *last),
                 fmt::format("epoch {} noted at {}", fact.leader_epoch, fact.start));
     }
 }
@@ -203,7 +202,7 @@ void LogChecker::cut_gaps(const ReplicaRef& replica_ref, std::int64_t cut_at) {
 void LogChecker::on(const LogTruncated& fact, ReplicaRef replica_ref) {
     ReplicaShadow& replica = replica_ref.replica;
     if (replica.exists && (fact.from != replica.end || fact.to > fact.from)) {
-        violate(Invariant::kL2, replica_ref,
+        violate(Invariant::kLogOffsetsInOrder, replica_ref,
                 fmt::format("a cut of a log that ends at {}", replica.end),
                 fmt::format("one from {} to {}", fact.from, fact.to));
     }
@@ -247,7 +246,7 @@ void LogChecker::on(const LogRestarted& fact, ReplicaRef replica_ref) {
 void LogChecker::on(const SegmentRolled& fact, ReplicaRef replica_ref) {
     auto& segments = replica_ref.replica.segments;
     if (fact.base < replica_ref.replica.end) {
-        violate(Invariant::kL2, replica_ref,
+        violate(Invariant::kLogOffsetsInOrder, replica_ref,
                 fmt::format("a segment that begins at the log end, {}", replica_ref.replica.end),
                 fmt::format("one that begins at {}", fact.base));
     }
@@ -267,12 +266,13 @@ void LogChecker::on(const LogCleaned& fact, ReplicaRef replica_ref) {
     };
     const bool is_committed = fact.end <= std::max(replica.high_watermark, replica.lowered_from);
     if (!is_committed || !is_base(fact.base) || !is_base(fact.end) || fact.end <= fact.base) {
-        violate(Invariant::kL8, replica_ref,
+        violate(Invariant::kOnlyCommittedCompacted, replica_ref,
                 fmt::format("whole segments below {}, but for the last", replica.high_watermark),
                 fmt::format("[{}, {}) compacted", fact.base, fact.end));
     }
     if (may_compact_ && !may_compact_(replica_ref.partition.label)) {
-        violate(Invariant::kL8, replica_ref, "no compaction: cleanup.policy does not ask for it",
+        violate(Invariant::kOnlyCommittedCompacted, replica_ref,
+                "no compaction: cleanup.policy does not ask for it",
                 fmt::format("[{}, {}) compacted", fact.base, fact.end));
     }
     std::erase_if(segments, [&](std::int64_t base) { return base > fact.base && base < fact.end; });
@@ -285,7 +285,7 @@ void LogChecker::on(const LogCleaned& fact, ReplicaRef replica_ref) {
 void LogChecker::on(const LogStartMoved& fact, ReplicaRef replica_ref) {
     ReplicaShadow& replica = replica_ref.replica;
     if (replica.exists && (fact.from != replica.log_start || fact.to <= fact.from)) {
-        violate(Invariant::kL7, replica_ref,
+        violate(Invariant::kRetentionDeletesOnlyDue, replica_ref,
                 fmt::format("a log start beyond {}", replica.log_start),
                 fmt::format("from {} to {}", fact.from, fact.to));
     }
@@ -316,9 +316,120 @@ void LogChecker::check_bounds(const ReplicaRef& replica_ref) {
     const bool holds =
         r.log_start <= r.high_watermark && r.high_watermark <= r.end && r.recovery_point <= r.end;
     if (holds) return;
-    violate(Invariant::kL2, replica_ref, "log start <= high watermark <= log end >= recovery point",
+    violate(Invariant::kLogOffsetsInOrder, replica_ref,
+            "log start <= high watermark <= log end >= recovery point",
             fmt::format("log start {}, high watermark {}, log end {}, recovery point {}",
                         r.log_start, r.high_watermark, r.end, r.recovery_point));
+}
+
+// --- Recovery ------------------------------------------------------------------------------
+
+void LogChecker::on(const LogCreated& fact, ReplicaRef replica_ref) {
+    ReplicaShadow& replica = replica_ref.replica;
+    const bool had_records = replica.exists && replica.end > replica.log_start;
+    const auto lost_from = damage_.lost_from(replica_ref.partition, replica_ref.broker);
+    // A metadata log needs no records below its snapshot.
+    const bool is_metadata = replica_ref.partition.label == kMetadataLabel;
+    const std::int64_t needed_from = std::max(replica.log_start, is_metadata ? fact.log_start : 0);
+    const bool may_be_gone = lost_from.value_or(replica.end) <= needed_from;
+    if (had_records && !may_be_gone) {
+        violate(Invariant::kRecoveryKeepsPrefix, replica_ref,
+                fmt::format("a log up to {}", replica.end), "an empty one, made anew");
+    }
+    if (replica.exists) fork(replica_ref, fact.log_start);
+    const sim::EventId lost_at = had_records ? violations_.event() : replica.lost_at;
+    replica = ReplicaShadow();
+    replica.exists = true;
+    replica.loaded_at = violations_.event();
+    replica.lost_at = lost_at;
+    replica.log_start = replica.end = replica.high_watermark = replica.recovery_point =
+        fact.log_start;
+    replica.segments = {fact.log_start};
+}
+
+void LogChecker::on(const LogLoaded& fact, ReplicaRef replica_ref) {
+    ReplicaShadow& replica = replica_ref.replica;
+    const bool known = replica.exists;
+    if (known) check_recovered(fact, replica_ref);
+    if (fact.log_end > replica.end && replica.before_cut) {
+        replica.runs.append_from(replica.before_cut->runs, replica.end, fact.log_end);
+        replica.gaps = replica.before_cut->gaps;
+    }
+    const std::int64_t end_known = replica.end;
+    if (known && fact.log_end < end_known) {
+        replica.lost_at = violations_.event();
+        fork(replica_ref, fact.log_end);
+    }
+    replica.exists = true;
+    replica.loaded_at = violations_.event();
+    replica.runs.cut_end(fact.log_end);
+    std::erase_if(replica.gaps, [&](const Gap& gap) { return gap.end > fact.log_end; });
+    replica.before_cut.reset();
+    replica.is_restarting = false;
+    replica.end = fact.log_end;
+    replica.move_log_start(fact.log_start);
+    replica.high_watermark = fact.high_watermark;
+    replica.lowered_from = 0;
+    replica.recovery_point = std::min(fact.recovery_point, fact.log_end);
+    replica.segments.clear();
+    replica.epoch_starts.clear();
+    check_bounds(replica_ref);
+}
+
+void LogChecker::check_recovered(const LogLoaded& fact, const ReplicaRef& replica_ref) {
+    const ReplicaShadow& replica = replica_ref.replica;
+    const std::int64_t end_max =
+        replica.before_cut ? std::max(replica.end, replica.before_cut->end) : replica.end;
+    // Checksums do not cover offsets, so damaged offsets can have any value.
+    const bool is_damaged =
+        damage_.damaged_at(replica_ref.partition, replica_ref.broker).has_value();
+    if (!is_damaged && fact.log_end > std::max(end_max, fact.log_start)) {
+        violate(Invariant::kRecoveryKeepsPrefix, replica_ref,
+                fmt::format("a log end of at most {}", end_max),
+                fmt::format("records up to {} that it never had", fact.log_end));
+    }
+    const auto lost_from = damage_.lost_from(replica_ref.partition, replica_ref.broker);
+    std::int64_t left = std::min(lost_from.value_or(replica.end), replica.end);
+    // Only a controller that lost its log leaves a gap here. No metadata can be applied after it.
+    if (replica_ref.partition.label == kMetadataLabel && !replica.gaps.empty()) {
+        left = std::min(left, replica.gaps.front().begin);
+    }
+    // Damage can be in deleted records, which are back if the log start was not durable.
+    const bool may_be_empty = replica.is_restarting || (is_damaged && left <= replica.log_start);
+    const std::int64_t end_min = may_be_empty ? 0 : replica.end_of_records_below(left);
+    if (fact.log_end < end_min) {
+        violate(Invariant::kRecoveryKeepsPrefix, replica_ref,
+                fmt::format("the records up to {}, which no fault has hit", end_min),
+                fmt::format("a log end of {}", fact.log_end));
+    }
+}
+
+/// Notes that a replica lost its records from that offset on. If it leads again in the same epoch,
+/// it may write other records at the same offsets. A controller that lost its whole log has lost
+/// its epoch, too, and counts from 1 again.
+void LogChecker::fork(const ReplicaRef& replica_ref, std::int64_t from) {
+    const auto note = [from](WrittenInEpoch& written) {
+        written.forked_from = std::min(written.forked_from.value_or(from), from);
+    };
+    const EpochRuns& runs = replica_ref.replica.runs;
+    if (from == 0 && replica_ref.partition.label == kMetadataLabel) {
+        for (auto& [epoch, written] : replica_ref.partition.epochs) note(written);
+    } else if (!runs.empty()) {
+        note(replica_ref.partition.epochs[runs.last_epoch()]);
+    }
+}
+
+void LogChecker::on(const LogClosed& fact, ReplicaRef replica_ref) {
+    if (fact.log_end != replica_ref.replica.end) {
+        violate(Invariant::kLogOffsetsInOrder, replica_ref,
+                fmt::format("log end {}", replica_ref.replica.end),
+                fmt::format("closed with log end {}", fact.log_end));
+    }
+    replica_ref.replica.recovery_point = replica_ref.replica.end;
+}
+
+void LogChecker::on(const LogSetAside&, ReplicaRef replica_ref) {
+    replica_ref.replica = ReplicaShadow();
 }
 
 }  // namespace assize::checkers

@@ -13,8 +13,8 @@
 
 namespace assize::checkers {
 
-/// The committed states of partitions, wherever the cluster keeps its metadata. Checks R2, R3 and
-/// R18 in them, and passes them to the checks of replication.
+/// The committed states of partitions, wherever the cluster keeps its metadata. Checks their
+/// epochs, ISRs, ELRs and reassignments, and passes the states to the checks of replication.
 ///
 /// The ControllerChecker finds what is committed with KRaft, and KafkaZnodes with ZooKeeper.
 class CommittedPartitions {
@@ -50,8 +50,6 @@ private:
     void check_epochs(const Partition& before, const model::PartitionChanged& now, sim::EventId at);
     void check_reassignment(const Partition& before, const model::PartitionChanged& now,
                             sim::EventId at);
-    void violate(Invariant invariant, std::string about, std::string expected, std::string observed,
-                 std::vector<sim::EventId> witnesses);
 
     ReplicationChecker& replication_;
     Violations& violations_;

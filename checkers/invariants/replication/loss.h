@@ -6,10 +6,31 @@
 #include <string_view>
 #include <vector>
 
-#include "checkers/invariants/log/undetected_divergence.h"
 #include "sim/trace.h"
 
 namespace assize::checkers {
+
+/// A reason why the log of a replica may differ from the committed records below its end. Kafka
+/// does not notice that: the replica can join the ISR, and be elected.
+struct UndetectedDivergence {
+    enum class Cause : std::uint8_t {
+        kFalseSync,     // Its disk lost writes or a truncation that it had reported as synced.
+        kMissedMarker,  // Compaction removed a marker before the replica had copied it.
+        kSecondLog,     // It has another log in a directory that had failed.
+        kEmptyEnd,      // It was truncated where compaction had left no record, and then restarted.
+        kDeletedEpoch,  // It kept divergent records, since the leader had deleted those offsets.
+        kDeletedDivergence,  // It deleted divergent records, so no epoch made it truncate.
+        kCompactedEpoch,     // It kept divergent records, since its leader never got those offsets.
+        kReusedEpoch,        // Its leader lost records, and went on in the same epoch.
+    };
+    Cause cause;
+    std::int64_t from;  // The offsets [from, end) may differ.
+    std::int64_t end;
+    sim::EventId since;
+};
+
+/// Returns a phrase about the replica: "its disk had lost ...".
+std::string_view to_string(UndetectedDivergence::Cause cause);
 
 /// Committed records that a new leader does not have: they are gone.
 /// An unclean election is recorded even if no record is missing (begin == end): a leader of an
@@ -28,13 +49,13 @@ struct Loss {
         /// Only with ZooKeeper. A change of a reassignment deleted the logs of the whole ISR.
         kIsrDropped,
     };
-    std::string partition;  // "orders-0"
-    std::int64_t begin;     // The first missing offset ...
-    std::int64_t end;       // ... of those committed below this one.
+    std::string partition;   // "orders-0"
+    std::int64_t begin = 0;  // The first missing offset ...
+    std::int64_t end = 0;    // ... of those committed below this one.
     std::int32_t leader;
     std::int32_t leader_epoch;
     sim::EventId elected_at;  // When the new leader began to lead.
-    Cause cause;
+    Cause cause = Cause::kNone;
     std::vector<sim::EventId> because = {};  // The election, or the faults.
     std::optional<UndetectedDivergence> difference = std::nullopt;
     std::vector<std::int32_t> struck = {};  // The brokers from which faults took the records.

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <cstdlib>
 
-#include "checkers/core/field.h"
+#include "checkers/core/witness.h"
 
 namespace assize::checkers {
 
@@ -29,10 +29,10 @@ void MinIsrChecker::on_event(const Events& event) {
         const auto dynamic = lowest_.find(lowest_.contains(name) ? name : "");
         if (dynamic != lowest_.end()) least = std::min(least, dynamic->second);
         if (fact.min_isr >= least) return;
-        violations_.add(Invariant::kR22,
-                        {.about = fmt::format("{} at {}", log.label, fact.broker.value()),
-                         .expected = fmt::format("min.insync.replicas={}", least),
-                         .observed = fmt::format("a leader that needs {}", fact.min_isr)});
+        violations_.add(Invariant::kMinIsrAsConfigured,
+                        {fmt::format("{} at {}", log.label, fact.broker.value())},
+                        fmt::format("min.insync.replicas={}", least),
+                        fmt::format("a leader that needs {}", fact.min_isr));
     });
 }
 

@@ -112,7 +112,7 @@ void KafkaZnodes::on_committed(const ZkTransaction& transaction, const sim::Even
         } else if (deletes) {
             continue;
         } else if (change.path == "/controller_epoch") {
-            on_controller_epoch(write);
+            epoch_ = number_of_znode(change.data.value_or(""));
         } else if (change.path == "/latest_producer_id_block") {
             on_producer_ids(write);
         } else if (parent == "/admin/delete_topics") {
@@ -125,12 +125,10 @@ void KafkaZnodes::on_committed(const ZkTransaction& transaction, const sim::Even
     }
     const bool elects = controller_ && controller_->won_at == transaction.changed_at;
     if (epoch_ != epoch_before + (elects ? 1 : 0)) {
-        violations_.add(Invariant::kZ1,
-                        {.about = "/controller_epoch",
-                         .expected = fmt::format("{} after {} election", epoch_before + elects,
-                                                 elects ? "an" : "no"),
-                         .observed = std::to_string(epoch_),
-                         .witnesses = {transaction.changed_at}});
+        violations_.add(
+            Invariant::kOneControllerPerEpoch, {"/controller_epoch"},
+            fmt::format("{} after {} election", epoch_before + elects, elects ? "an" : "no"),
+            std::to_string(epoch_), {transaction.changed_at});
     }
     if (elects) elections_.insert_or_assign(epoch_, *controller_);
 }
@@ -143,10 +141,6 @@ void KafkaZnodes::on_controller(const Write& write) {
     if (write.change.kind != ZnodeChange::Kind::kCreate) return;
     controller_ = {number_of_json(member_of_znode(json_of_znode(write.change), "brokerid")),
                    write.change.owner, write.transaction.changed_at};
-}
-
-void KafkaZnodes::on_controller_epoch(const Write& write) {
-    epoch_ = number_of_znode(write.change.data.value_or(""));
 }
 
 void KafkaZnodes::on_registration(const Write& write, std::int32_t broker) {
@@ -176,11 +170,10 @@ void KafkaZnodes::on_producer_ids(const Write& write) {
     };
     if (!block.is_object()) return;
     if (id("block_start") <= last_producer_id_) {
-        violations_.add(Invariant::kZ10,
-                        {.about = write.change.path,
-                         .expected = fmt::format("a block after the id {}", last_producer_id_),
-                         .observed = fmt::format("one from {}", id("block_start")),
-                         .witnesses = {write.transaction.changed_at}});
+        violations_.add(Invariant::kValidIdAndTopicZnodes, {write.change.path},
+                        fmt::format("a block after the id {}", last_producer_id_),
+                        fmt::format("one from {}", id("block_start")),
+                        {write.transaction.changed_at});
     }
     last_producer_id_ = id("block_end");
 }
@@ -215,11 +208,9 @@ void KafkaZnodes::on_topic(const Write& write, const std::string& name) {
         if (id.empty() && !sessions_of_brokers_.contains(write.transaction.fact.session)) {
             topic.id_dropped_at = topic.id_dropped_at.value_or(write.transaction.changed_at);
         }
-        violations_.add(Invariant::kZ10, {.partition = name + "-0",
-                                          .about = "topic " + name,
-                                          .expected = "the id " + topic.id,
-                                          .observed = id.empty() ? "no id" : "the id " + id,
-                                          .witnesses = {write.transaction.changed_at}});
+        violations_.add(Invariant::kValidIdAndTopicZnodes,
+                        {.text = "topic " + name, .partition = name + "-0"}, "the id " + topic.id,
+                        id.empty() ? "no id" : "the id " + id, {write.transaction.changed_at});
     }
     if (!id.empty()) topic.id = id;
     for (const auto& entry : member_of_znode(json, "partitions").items()) {
@@ -259,12 +250,9 @@ void KafkaZnodes::on_topic_removed(const Write& write, const std::string& name) 
         for (const std::int32_t broker : partition.replicas) {
             if (partition.deleted_by.contains(broker)) continue;
             const std::string label = fmt::format("{}-{}", name, index);
-            violations_.add(Invariant::kZ10,
-                            {.partition = label,
-                             .about = label,
-                             .expected = fmt::format("broker {} to delete its log first", broker),
-                             .observed = "the znode of the topic is deleted",
-                             .witnesses = {write.transaction.changed_at}});
+            violations_.add(Invariant::kValidIdAndTopicZnodes, about_partition(label),
+                            fmt::format("broker {} to delete its log first", broker),
+                            "the znode of the topic is deleted", {write.transaction.changed_at});
         }
     }
 }
@@ -322,24 +310,19 @@ void KafkaZnodes::on_state(const Write& write, const std::string& topic, std::in
 }
 
 void KafkaZnodes::check_writer(const Write& write, const std::string& label, const State& state) {
-    const auto violate = [&](Invariant invariant, std::string expected, std::string observed) {
-        const auto election = elections_.find(epoch_);
-        violations_.add(
-            invariant,
-            {.partition = label,
-             .about = label,
-             .expected = std::move(expected),
-             .observed = std::move(observed),
-             .witnesses = {election == elections_.end() ? sim::EventId(0) : election->second.won_at,
-                           state.written_at}});
-    };
     const auto election = elections_.find(epoch_);
+    const auto violate = [&](Invariant invariant, std::string expected, std::string observed) {
+        violations_.add(invariant, about_partition(label), std::move(expected), std::move(observed),
+                        {election == elections_.end() ? sim::EventId(0) : election->second.won_at,
+                         state.written_at});
+    };
     const std::int64_t session = write.transaction.fact.session;
     if (election == elections_.end() || election->second.session != session) {
-        violate(Invariant::kZ1, fmt::format("writes of the controller of epoch {} only", epoch_),
+        violate(Invariant::kOneControllerPerEpoch,
+                fmt::format("writes of the controller of epoch {} only", epoch_),
                 fmt::format("one of session {:#x}", session));
     } else if (state.controller_epoch != epoch_ || state.isr.empty()) {
-        violate(Invariant::kZ9, fmt::format("controller_epoch {}, and an ISR", epoch_),
+        violate(Invariant::kValidStateZnode, fmt::format("controller_epoch {}, and an ISR", epoch_),
                 fmt::format("controller_epoch {}, and the ISR {}", state.controller_epoch,
                             broker_lists::list(state.isr)));
     }

@@ -19,7 +19,8 @@
 
 namespace assize::checkers {
 
-/// Kafka's committed metadata, read from the transactions of ZooKeeper. Checks Z1, Z9 and Z10.
+/// Kafka's committed metadata, read from the transactions of ZooKeeper. Checks the writes of
+/// controller epochs, partition states, producer ids and topics.
 ///
 /// A controller reports a decision only when ZooKeeper has answered, which may be late or never. So
 /// the checkers drop these reports, and get each committed change from here instead, restated as
@@ -104,7 +105,6 @@ private:
     using Settings = std::map<std::string, std::string>;
 
     void on_controller(const Write& write);
-    void on_controller_epoch(const Write& write);
     void on_registration(const Write& write, std::int32_t broker);
     void on_topic(const Write& write, const std::string& name);
     void on_topic_removed(const Write& write, const std::string& name);

@@ -10,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "checkers/caveats/trackers/white_box_trackers.h"
 #include "checkers/invariants/white_box.h"
 #include "model/facts.h"
 #include "sim/disk/facts.h"
@@ -149,16 +150,17 @@ public:
     }
 
     WhiteBox& box() { return box_; }
+    const WhiteBoxTrackers& trackers() const { return trackers_; }
     sim::Trace& trace() { return trace_; }
     sim::Instant now() const { return now_; }
 
-    /// The ids of all that was violated, in order: "R6 R7".
+    /// Returns the names of the violated invariants in order: "logs_match isr_has_committed".
     std::string violated() const {
-        std::string ids;
+        std::string names;
         for (const InvariantViolation& violation : box_.violations()) {
-            ids += (ids.empty() ? "" : " ") + std::string(to_string(violation.invariant));
+            names += (names.empty() ? "" : " ") + std::string(to_string(violation.invariant));
         }
-        return ids;
+        return names;
     }
 
     static sim::HostId host(std::int32_t broker) {
@@ -172,6 +174,7 @@ private:
     sim::Trace trace_;
     sim::Instant now_ = sim::Instant::origin();
     WhiteBox box_;
+    WhiteBoxTrackers trackers_{box_};
 };
 
 }  // namespace assize::checkers

@@ -79,7 +79,7 @@ protected:
     std::int64_t end_ = 10;
 };
 
-TEST_F(ControllerCheckerTest, R2EpochsGoUp) {
+TEST_F(ControllerCheckerTest, epochs_go_up) {
     commit(partition());
     auto next = partition();
     next.partition_epoch = 2;
@@ -88,11 +88,11 @@ TEST_F(ControllerCheckerTest, R2EpochsGoUp) {
     commit(next);
     EXPECT_EQ(told.violated(), "");
     commit(next);
-    EXPECT_EQ(told.violated(), "R2");
+    EXPECT_EQ(told.violated(), "partition_epochs_increase");
     next.partition_epoch = 3;
     next.leader = 1;
     commit(next);
-    EXPECT_EQ(told.violated(), "R2 R2");
+    EXPECT_EQ(told.violated(), "partition_epochs_increase partition_epochs_increase");
 }
 
 /// Broker 1 leads in epoch 1 with the ISR {1, 2}, and only it has the records [0, 10).
@@ -120,24 +120,24 @@ protected:
     }
 };
 
-TEST_F(LeaderOfAnEarlierEpoch, R10AsksNothingOfANewReplicaOnABrokerOfItsIsr) {
+TEST_F(LeaderOfAnEarlierEpoch, the_high_watermark_ignores_a_new_replica_on_a_broker_of_its_isr) {
     begin_next_epoch({1});
     told.create(2);
     told.high_watermark(1, 0, 10);
     EXPECT_EQ(told.violated(), "");
 }
 
-TEST_F(LeaderOfAnEarlierEpoch, R10HoldsForAReplicaThatOnlyLeftTheIsr) {
+TEST_F(LeaderOfAnEarlierEpoch, the_high_watermark_must_cover_a_replica_that_only_left_the_isr) {
     begin_next_epoch({1});
     told.high_watermark(1, 0, 10);
-    EXPECT_EQ(told.violated(), "R10");
+    EXPECT_EQ(told.violated(), "isr_reaches_high_watermark");
 }
 
-TEST_F(LeaderOfAnEarlierEpoch, R10HoldsForANewReplicaThatCanBeElected) {
+TEST_F(LeaderOfAnEarlierEpoch, the_high_watermark_must_cover_a_new_replica_that_can_be_elected) {
     begin_next_epoch({1, 2});
     told.create(2);
     told.high_watermark(1, 0, 10);
-    EXPECT_EQ(told.violated(), "R10");
+    EXPECT_EQ(told.violated(), "isr_reaches_high_watermark");
 }
 
 TEST_F(ControllerCheckerTest, ADecisionThatIsNotCommittedDoesNotCount) {
@@ -160,20 +160,20 @@ TEST_F(ControllerCheckerTest, ADecisionOfAnOldLeaderWhereOthersCommittedBeforeDo
     EXPECT_EQ(told.violated(), "");
 }
 
-TEST_F(ControllerCheckerTest, R3IsrAndElrAreDistinctReplicas) {
+TEST_F(ControllerCheckerTest, isr_and_elr_are_distinct_replicas) {
     auto bad = partition();
     bad.isr = {1, 9};
     commit(bad);
-    EXPECT_EQ(told.violated(), "R3");
+    EXPECT_EQ(told.violated(), "valid_isr_and_elr");
     auto both = partition();
     both.topic_id = "other";
     both.isr = {1};
     both.elr = {1};
     commit(both);
-    EXPECT_EQ(told.violated(), "R3 R3");
+    EXPECT_EQ(told.violated(), "valid_isr_and_elr valid_isr_and_elr");
 }
 
-TEST_F(ControllerCheckerTest, R3ThereIsNoElrWhenEnoughAreInSync) {
+TEST_F(ControllerCheckerTest, there_is_no_elr_when_enough_are_in_sync) {
     auto state = partition();
     state.isr = {1};
     state.elr = {2};
@@ -182,17 +182,17 @@ TEST_F(ControllerCheckerTest, R3ThereIsNoElrWhenEnoughAreInSync) {
     state.partition_epoch = 2;
     state.isr = {1, 3};
     commit(state);
-    EXPECT_EQ(told.violated(), "R3");
+    EXPECT_EQ(told.violated(), "valid_isr_and_elr");
 }
 
-TEST_F(ControllerCheckerTest, R3TheLeaderIsInSync) {
+TEST_F(ControllerCheckerTest, the_leader_is_in_sync) {
     auto state = partition();
     state.leader = 3;
     commit(state);
-    EXPECT_EQ(told.violated(), "R3");
+    EXPECT_EQ(told.violated(), "valid_isr_and_elr");
 }
 
-TEST_F(ControllerCheckerTest, R4ALeaderWaitsForTheIsrThatTheControllerKnows) {
+TEST_F(ControllerCheckerTest, a_leader_waits_for_the_isr_that_the_controller_knows) {
     commit(partition());
     BecameLeader fact{.broker = BrokerId(1),
                       .topic_id = Told::kTopicId,
@@ -208,10 +208,10 @@ TEST_F(ControllerCheckerTest, R4ALeaderWaitsForTheIsrThatTheControllerKnows) {
     next.partition_epoch = 2;
     next.isr = {1, 2, 3};
     commit(next);
-    EXPECT_EQ(told.violated(), "R4");
+    EXPECT_EQ(told.violated(), "leader_waits_for_isr");
 }
 
-TEST_F(ControllerCheckerTest, R15AReplicaJoinsTheIsrUnfencedAndWithItsCurrentBrokerEpoch) {
+TEST_F(ControllerCheckerTest, a_replica_joins_the_isr_unfenced_and_with_its_current_broker_epoch) {
     register_broker(3, 10, false);
     commit(partition());
     auto next = partition();
@@ -219,7 +219,7 @@ TEST_F(ControllerCheckerTest, R15AReplicaJoinsTheIsrUnfencedAndWithItsCurrentBro
     next.isr = {1, 2, 3};
     next.isr_broker_epochs = {-1, -1, 9};
     commit(next);
-    EXPECT_EQ(told.violated(), "R15");
+    EXPECT_EQ(told.violated(), "joins_isr_when_caught_up");
     next.partition_epoch = 3;
     next.isr = {1, 2};
     commit(next);
@@ -227,10 +227,10 @@ TEST_F(ControllerCheckerTest, R15AReplicaJoinsTheIsrUnfencedAndWithItsCurrentBro
     next.isr = {1, 2, 3};
     next.isr_broker_epochs = {-1, -1, 10};
     commit(next);
-    EXPECT_EQ(told.violated(), "R15");
+    EXPECT_EQ(told.violated(), "joins_isr_when_caught_up");
 }
 
-TEST_F(ControllerCheckerTest, R18AReassignmentEndsWhenItsNewReplicasAreInSync) {
+TEST_F(ControllerCheckerTest, a_reassignment_ends_when_its_new_replicas_are_in_sync) {
     auto state = partition();
     state.replicas = {1, 2, 3, 4};
     state.adding = {4};
@@ -245,7 +245,7 @@ TEST_F(ControllerCheckerTest, R18AReassignmentEndsWhenItsNewReplicasAreInSync) {
     EXPECT_EQ(told.violated(), "");
 }
 
-TEST_F(ControllerCheckerTest, R18AReassignmentDoesNotEndWithoutItsNewReplicas) {
+TEST_F(ControllerCheckerTest, a_reassignment_does_not_end_without_its_new_replicas) {
     auto state = partition();
     state.replicas = {1, 2, 3, 4};
     state.adding = {4};
@@ -256,10 +256,10 @@ TEST_F(ControllerCheckerTest, R18AReassignmentDoesNotEndWithoutItsNewReplicas) {
     state.adding = {};
     state.removing = {};
     commit(state);
-    EXPECT_EQ(told.violated(), "R18");
+    EXPECT_EQ(told.violated(), "reassignment_ends_in_sync");
 }
 
-TEST_F(ControllerCheckerTest, R18AReassignmentToFewerReplicasEndsWithAllOfThemInSync) {
+TEST_F(ControllerCheckerTest, a_reassignment_to_fewer_replicas_ends_with_all_of_them_in_sync) {
     auto state = partition();
     state.isr = {1};
     state.removing = {3};
@@ -268,10 +268,10 @@ TEST_F(ControllerCheckerTest, R18AReassignmentToFewerReplicasEndsWithAllOfThemIn
     state.replicas = {1, 2};
     state.removing = {};
     commit(state);
-    EXPECT_EQ(told.violated(), "R18");
+    EXPECT_EQ(told.violated(), "reassignment_ends_in_sync");
 }
 
-TEST_F(ControllerCheckerTest, R18AReplicaMayBeAddedAndRemovedAtOnce) {
+TEST_F(ControllerCheckerTest, a_replica_may_be_added_and_removed_at_once) {
     auto state = partition();
     state.adding = {3};
     state.removing = {3};
@@ -279,14 +279,14 @@ TEST_F(ControllerCheckerTest, R18AReplicaMayBeAddedAndRemovedAtOnce) {
     EXPECT_EQ(told.violated(), "");
 }
 
-TEST_F(ControllerCheckerTest, R18AReassignmentIsOfReplicas) {
+TEST_F(ControllerCheckerTest, a_reassignment_is_of_replicas) {
     auto state = partition();
     state.adding = {7};
     commit(state);
-    EXPECT_EQ(told.violated(), "R18");
+    EXPECT_EQ(told.violated(), "reassignment_ends_in_sync");
 }
 
-TEST_F(ControllerCheckerTest, R8AnUncleanElectionByTheControllerAllowsALoss) {
+TEST_F(ControllerCheckerTest, an_unclean_election_by_the_controller_allows_a_loss) {
     const auto lead = [&](std::int32_t broker, std::int32_t epoch) {
         told.tell(broker, BecameLeader{.broker = BrokerId(broker),
                                        .topic_id = Told::kTopicId,
@@ -318,18 +318,18 @@ TEST_F(ControllerCheckerTest, R8AnUncleanElectionByTheControllerAllowsALoss) {
     told.append(2, {.base = 0, .end = 10, .epoch = 2});
     told.high_watermark(2, 0, 10);
     lead(1, 3);
-    EXPECT_EQ(told.violated(), "R11");
+    EXPECT_EQ(told.violated(), "committed_never_changes");
 }
 
-TEST_F(ControllerCheckerTest, K15EqualOffsetsMakeEqualImages) {
+TEST_F(ControllerCheckerTest, equal_offsets_make_equal_images) {
     apply(1, 7);
     apply(2, 7);
     EXPECT_EQ(told.violated(), "");
     apply(3, 8);
-    EXPECT_EQ(told.violated(), "K15");
+    EXPECT_EQ(told.violated(), "metadata_images_match");
 }
 
-TEST_F(ControllerCheckerTest, K16AnswersAndR16ImagesStandOnWhatIsCommitted) {
+TEST_F(ControllerCheckerTest, answers_and_images_stand_on_what_is_committed) {
     told.tell(
         4,
         KraftHighWatermarkAdvanced{
@@ -345,29 +345,29 @@ TEST_F(ControllerCheckerTest, K16AnswersAndR16ImagesStandOnWhatIsCommitted) {
     answer(6);
     apply();
     ASSERT_EQ(told.box().violations().size(), before + 2);
-    EXPECT_EQ(told.box().violations()[before].invariant, Invariant::kK16);
-    EXPECT_EQ(told.box().violations()[before + 1].invariant, Invariant::kR16);
+    EXPECT_EQ(told.box().violations()[before].invariant, Invariant::kResponseAfterCommit);
+    EXPECT_EQ(told.box().violations()[before + 1].invariant, Invariant::kFollowsCommittedMetadata);
 }
 
-TEST_F(ControllerCheckerTest, K17ABrokersEpochIsWhereItsRegistrationIs) {
+TEST_F(ControllerCheckerTest, a_brokers_epoch_is_where_its_registration_is) {
     register_broker(1, 10, true);
     register_broker(1, 11, true, "b");
     EXPECT_EQ(told.violated(), "");
     register_broker(1, 11, true, "b");  // The same life asks again.
     EXPECT_EQ(told.violated(), "");
     register_broker(1, 11, true, "c");
-    EXPECT_EQ(told.violated(), "K17");
+    EXPECT_EQ(told.violated(), "broker_epochs_increase");
 }
 
-TEST_F(ControllerCheckerTest, K18AFencedBrokerIsNotElected) {
+TEST_F(ControllerCheckerTest, a_fenced_broker_is_not_elected) {
     register_broker(1, 10, true);
     auto state = partition();
     state.leader_elected = true;
     commit(state);
-    EXPECT_EQ(told.violated(), "K18");
+    EXPECT_EQ(told.violated(), "fenced_broker_leads_nothing");
 }
 
-TEST_F(ControllerCheckerTest, K18ALaggingBrokerIsNotUnfenced) {
+TEST_F(ControllerCheckerTest, a_lagging_broker_is_not_unfenced) {
     register_broker(1, 10, true);
     register_broker(2, 11, true);
     const auto unfence = [&](std::int32_t broker, std::int64_t epoch, std::int64_t metadata) {
@@ -386,10 +386,10 @@ TEST_F(ControllerCheckerTest, K18ALaggingBrokerIsNotUnfenced) {
     unfence(1, 10, 12);
     EXPECT_EQ(told.violated(), "");
     unfence(2, 11, 10);
-    EXPECT_EQ(told.violated(), "K18");
+    EXPECT_EQ(told.violated(), "fenced_broker_leads_nothing");
 }
 
-TEST_F(ControllerCheckerTest, K18ABrokerThatShutsDownLeadsNothing) {
+TEST_F(ControllerCheckerTest, a_broker_that_shuts_down_leads_nothing) {
     BrokerShutdownGranted fact{.controller = 4,
                                .epoch = 1,
                                .broker = 1,
@@ -400,7 +400,7 @@ TEST_F(ControllerCheckerTest, K18ABrokerThatShutsDownLeadsNothing) {
     EXPECT_EQ(told.violated(), "");
     fact.leads = 1;
     told.tell(4, fact);
-    EXPECT_EQ(told.violated(), "K18");
+    EXPECT_EQ(told.violated(), "fenced_broker_leads_nothing");
 }
 
 }  // namespace

@@ -99,7 +99,7 @@ protected:
                                 .bytes_after = 0});
         if (with_marker) append_at_replaced_leader(1, 0, true);
         batch({.broker = 2, .base = 2}, 0, 0, true, false);
-        return told.box().differences().first_in("orders-0") != nullptr;
+        return told.trackers().divergences.first_in("orders-0") != nullptr;
     }
     void stable(std::int64_t offset) {
         told.tell(1, LastStableOffsetChanged{.broker = 1,
@@ -108,7 +108,7 @@ protected:
                                              .high_watermark = end_});
     }
     bool is_forgotten(std::string_view id = "pay") {
-        return std::ranges::count(told.box().transactions().forgotten().all(), id,
+        return std::ranges::count(told.trackers().forgotten_records.all(), id,
                                   &UncommittedRecord::id) > 0;
     }
     void begin() {
@@ -150,9 +150,9 @@ protected:
     std::string violated() const {
         std::string found;
         for (const InvariantViolation& each : told.box().violations()) {
-            const std::string id(to_string(each.invariant));
+            const std::string_view id = row_of(each.invariant).id;
             if (id.starts_with('T') || id.starts_with('P')) {
-                found += (found.empty() ? "" : " ") + id;
+                found += (found.empty() ? "" : " ") + std::string(to_string(each.invariant));
             }
         }
         return found;

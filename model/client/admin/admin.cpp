@@ -65,12 +65,9 @@ Admin::Admin(sim::Fiber& owner, std::vector<sim::Address> bootstrap, config::Adm
 AdminResult<wire::MetadataResponse> Admin::metadata(sim::Fiber& fiber, std::string_view topic) {
     wire::MetadataRequest request{.allow_auto_topic_creation = false};
     request.topics->push_back({.name = std::string(topic)});
-    auto answer = ask_any(fiber, request, versions::kMetadata);
-    if (!answer) return answer;
-    connections_.learn(fiber.process().simulation(), *answer);
-    if (answer->topics.empty()) return empty_metadata_error();
-    const ErrorCode error = answer->topics.front().error_code;
-    if (error != ErrorCode::kNone) return admin_failure(error);
+    auto answer = TRY(ask_any(fiber, request, versions::kMetadata));
+    connections_.learn(fiber.process().simulation(), answer);
+    TRY(first_verdict(answer.topics));
     return answer;
 }
 
@@ -89,10 +86,7 @@ AdminResult<Uuid> Admin::create_topic(sim::Fiber& fiber, const NewTopic& topic) 
                                             .timeout_ms = timeout_ms()};
     return retry(fiber, [&]() -> AdminResult<Uuid> {
         const auto answer = TRY(ask_controller(fiber, request, versions::kCreateTopics));
-        if (answer.topics.empty()) return empty_metadata_error();
-        const auto& told = answer.topics.front();
-        if (told.error_code != ErrorCode::kNone)
-            return admin_failure(told.error_code, told.error_message);
+        const auto told = TRY(first_item(answer.topics));
         return told.topic_id;
     });
 }
@@ -102,9 +96,7 @@ AdminResult<void> Admin::delete_topic(sim::Fiber& fiber, std::string_view topic)
                                             .timeout_ms = timeout_ms()};
     return retry(fiber, [&]() -> AdminResult<void> {
         const auto answer = TRY(ask_controller(fiber, request, versions::kDeleteTopics));
-        if (answer.responses.empty()) return empty_metadata_error();
-        return admin_verdict(answer.responses.front().error_code,
-                             answer.responses.front().error_message);
+        return first_verdict(answer.responses);
     });
 }
 
@@ -115,17 +107,14 @@ AdminResult<void> Admin::create_partitions(sim::Fiber& fiber, std::string_view t
         {.name = std::string(topic), .count = count, .assignments = std::nullopt});
     return retry(fiber, [&]() -> AdminResult<void> {
         const auto answer = TRY(ask_controller(fiber, request, versions::kCreatePartitions));
-        if (answer.results.empty()) return empty_metadata_error();
-        return admin_verdict(answer.results.front().error_code,
-                             answer.results.front().error_message);
+        return first_verdict(answer.results);
     });
 }
 
 AdminResult<std::vector<DescribedPartition>> Admin::describe_topic(sim::Fiber& fiber,
                                                                    std::string_view topic) {
-    const auto known = retry(fiber, [&] { return metadata(fiber, topic); });
-    if (!known) return sim::Failure(known.error());
-    auto told = known->topics.front().partitions;
+    const auto known = TRY(retry(fiber, [&] { return metadata(fiber, topic); }));
+    auto told = known.topics.front().partitions;
     std::ranges::sort(told, {}, &wire::MetadataResponse::Topic::Partition::partition_index);
     std::vector<DescribedPartition> partitions;
     for (const auto& partition : told) {
@@ -149,11 +138,7 @@ AdminResult<Offset> Admin::delete_records(sim::Fiber& fiber, const TopicPartitio
         {.partition_index = partition.partition, .offset = before ? before->value() : -1});
     return retry(fiber, [&]() -> AdminResult<Offset> {
         const auto answer = TRY(ask_leader(fiber, partition, request, versions::kDeleteRecords));
-        if (answer.topics.empty() || answer.topics.front().partitions.empty()) {
-            return empty_metadata_error();
-        }
-        const auto& told = answer.topics.front().partitions.front();
-        if (told.error_code != ErrorCode::kNone) return admin_failure(told.error_code);
+        const auto told = TRY(first_partition(answer.topics));
         return Offset(told.low_watermark);
     });
 }
@@ -181,11 +166,7 @@ AdminResult<ListedOffset> Admin::offset_at(sim::Fiber& fiber, const TopicPartiti
         {.partition_index = partition.partition, .timestamp = timestamp});
     return retry(fiber, [&]() -> AdminResult<ListedOffset> {
         const auto answer = TRY(ask_leader(fiber, partition, request, versions::kListOffsets));
-        if (answer.topics.empty() || answer.topics.front().partitions.empty()) {
-            return empty_metadata_error();
-        }
-        const auto& told = answer.topics.front().partitions.front();
-        if (told.error_code != ErrorCode::kNone) return admin_failure(told.error_code);
+        const auto told = TRY(first_partition(answer.topics));
         ListedOffset listed{.offset = Offset(told.offset), .leader_epoch = std::nullopt};
         if (told.leader_epoch >= 0) listed.leader_epoch = LeaderEpoch(told.leader_epoch);
         return listed;
@@ -237,9 +218,7 @@ AdminResult<void> Admin::alter_config(sim::Fiber& fiber, ConfigResource resource
                                                  .value = std::move(value)});
     return retry(fiber, [&]() -> AdminResult<void> {
         const auto answer = TRY(ask_any(fiber, request, versions::kIncrementalAlterConfigs));
-        if (answer.responses.empty()) return empty_metadata_error();
-        return admin_verdict(answer.responses.front().error_code,
-                             answer.responses.front().error_message);
+        return first_verdict(answer.responses);
     });
 }
 
@@ -251,17 +230,14 @@ AdminResult<void> Admin::elect_leader(sim::Fiber& fiber, const TopicPartition& p
         {.topic = partition.topic, .partitions = {partition.partition}});
     // Only the request is repeated, as in Kafka's client, and not an election that was refused.
     const auto answer = retry(fiber, [&]() -> AdminResult<wire::ElectLeadersResponse> {
-        auto response = ask_controller(fiber, request, versions::kElectLeaders);
-        if (response && response->error_code != ErrorCode::kNone) {
-            return admin_failure(response->error_code);
-        }
+        auto response = TRY(ask_controller(fiber, request, versions::kElectLeaders));
+        TRY(admin_verdict(response.error_code));
         return response;
     });
     if (!answer) return sim::Failure(answer.error());
     const auto& topics = answer->replica_election_results;
-    if (topics.empty() || topics.front().partition_result.empty()) return empty_metadata_error();
-    const auto& told = topics.front().partition_result.front();
-    return admin_verdict(told.error_code, told.error_message);
+    if (topics.empty()) return empty_metadata_error();
+    return first_verdict(topics.front().partition_result);
 }
 
 AdminResult<void> Admin::reassign(sim::Fiber& fiber, const TopicPartition& partition,
@@ -274,13 +250,9 @@ AdminResult<void> Admin::reassign(sim::Fiber& fiber, const TopicPartition& parti
     return retry(fiber, [&]() -> AdminResult<void> {
         const auto answer =
             TRY(ask_controller(fiber, request, versions::kAlterPartitionReassignments));
-        if (answer.error_code != ErrorCode::kNone) {
-            return admin_failure(answer.error_code, answer.error_message);
-        }
-        const auto& topics = answer.responses;
-        if (topics.empty() || topics.front().partitions.empty()) return empty_metadata_error();
-        const auto& told = topics.front().partitions.front();
-        return admin_verdict(told.error_code, told.error_message);
+        TRY(admin_verdict(answer.error_code, answer.error_message));
+        if (answer.responses.empty()) return empty_metadata_error();
+        return first_verdict(answer.responses.front().partitions);
     });
 }
 

@@ -70,51 +70,42 @@ DescribedGroup described(const ClassicGroupInResponse& told, BrokerId coordinato
 
 // Requests for one type of group do not find groups of the other.
 AdminResult<DescribedGroup> Admin::describe_group(sim::Fiber& fiber, std::string_view group) {
-    return ask_coordinator(
-        fiber, CoordinatorType::kGroup, group,
-        [&](Coordinator& coordinator) -> AdminResult<DescribedGroup> {
-            const wire::ConsumerGroupDescribeRequest modern{.group_ids = {std::string(group)}};
-            const auto answer = coordinator.call(fiber, modern, versions::kConsumerGroupDescribe);
-            if (!answer) return admin_failure(answer.error());
-            if (answer->groups.empty()) return empty_metadata_error();
-            const auto& told = answer->groups.front();
-            if (told.error_code == wire::ErrorCode::kNone) {
-                return described(told, coordinator.broker());
-            }
-            if (told.error_code != wire::ErrorCode::kGroupIdNotFound &&
-                told.error_code != wire::ErrorCode::kUnsupportedVersion) {
-                return admin_failure(told.error_code, told.error_message);
-            }
-            const wire::DescribeGroupsRequest classic{.groups = {std::string(group)}};
-            const auto other = coordinator.call(fiber, classic, versions::kDescribeGroups);
-            if (!other) return admin_failure(other.error());
-            if (other->groups.empty()) return empty_metadata_error();
-            const auto& classic_group = other->groups.front();
-            if (classic_group.error_code != wire::ErrorCode::kNone) {
-                return admin_failure(classic_group.error_code, classic_group.error_message);
-            }
-            // Before version 6, a group that does not exist is described as dead.
-            if (classic_group.group_state == "Dead" && config_.release == config::Release::k3_9) {
-                return admin_failure(wire::ErrorCode::kGroupIdNotFound);
-            }
-            return described(classic_group, coordinator.broker());
-        });
+    const auto attempt = [&](Coordinator& coordinator) -> AdminResult<DescribedGroup> {
+        const wire::ConsumerGroupDescribeRequest modern{.group_ids = {std::string(group)}};
+        const auto answer =
+            TRY(ask_broker(fiber, coordinator, modern, versions::kConsumerGroupDescribe));
+        const auto told = first_item(answer.groups);
+        if (told) return described(*told, coordinator.broker());
+        if (told.error().code != wire::ErrorCode::kGroupIdNotFound &&
+            told.error().code != wire::ErrorCode::kUnsupportedVersion) {
+            return sim::Failure(told.error());
+        }
+
+        const wire::DescribeGroupsRequest classic{.groups = {std::string(group)}};
+        const auto other = TRY(ask_broker(fiber, coordinator, classic, versions::kDescribeGroups));
+        const auto classic_group = TRY(first_item(other.groups));
+        // Before version 6, a group that does not exist is described as dead.
+        if (classic_group.group_state == "Dead" && config_.release == config::Release::k3_9) {
+            return admin_failure(wire::ErrorCode::kGroupIdNotFound);
+        }
+        return described(classic_group, coordinator.broker());
+    };
+    return ask_coordinator(fiber, CoordinatorType::kGroup, group, attempt);
 }
 
 AdminResult<Offsets> Admin::group_offsets(sim::Fiber& fiber, std::string_view group,
                                           RequireStable require_stable) {
-    return ask_coordinator(fiber, CoordinatorType::kGroup, group,
-                           [&](Coordinator& coordinator) -> AdminResult<Offsets> {
-                               const auto committed = fetch_offsets(
-                                   fiber, coordinator,
-                                   {.partitions = std::nullopt, .require_stable = require_stable});
-                               if (!committed) return admin_failure(committed.error());
-                               Offsets offsets;
-                               for (const auto& [partition, offset] : *committed) {
-                                   if (offset) offsets.emplace(partition, *offset);
-                               }
-                               return offsets;
-                           });
+    const auto attempt = [&](Coordinator& coordinator) -> AdminResult<Offsets> {
+        const auto committed = fetch_offsets(
+            fiber, coordinator, {.partitions = std::nullopt, .require_stable = require_stable});
+        if (!committed) return admin_failure(committed.error());
+        Offsets offsets;
+        for (const auto& [partition, offset] : *committed) {
+            if (offset) offsets.emplace(partition, *offset);
+        }
+        return offsets;
+    };
+    return ask_coordinator(fiber, CoordinatorType::kGroup, group, attempt);
 }
 
 }  // namespace assize::model::client

@@ -7,6 +7,7 @@
 #include <optional>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "model/client/admin/admin.h"
 #include "model/client/coordinator.h"
@@ -33,11 +34,46 @@ inline auto admin_failure(rpc::RpcError error) {
         std::string(to_string(error)));
 }
 
+/// Sends a request over a connection, or to a Coordinator, and waits for the response.
+template <class Request>
+AdminResult<typename Request::Response> ask_broker(sim::Fiber& fiber, auto& broker,
+                                                   const Request& request, std::int16_t version) {
+    auto answer = broker.call(fiber, request, version);
+    if (!answer) return admin_failure(answer.error());
+    return std::move(*answer);
+}
+
 /// Returns the result of a request for one item from its error in the response.
 inline AdminResult<void> admin_verdict(wire::ErrorCode code,
                                        const std::optional<std::string>& message = std::nullopt) {
     if (code != wire::ErrorCode::kNone) return admin_failure(code, message);
     return {};
+}
+
+/// Returns the first item of a list in a response. Fails: with the error of that item, or if the
+/// list is empty.
+template <class Item>
+AdminResult<Item> first_item(const std::vector<Item>& items) {
+    if (items.empty()) return empty_metadata_error();
+    const Item& item = items.front();
+    if constexpr (requires { item.error_message; }) {
+        TRY(admin_verdict(item.error_code, item.error_message));
+    } else {
+        TRY(admin_verdict(item.error_code));
+    }
+    return item;
+}
+
+/// Like first_item(), for the partitions of the first topic.
+template <class Topic>
+auto first_partition(const std::vector<Topic>& topics) {
+    return first_item(topics.empty() ? decltype(Topic::partitions)() : topics.front().partitions);
+}
+
+/// Like first_item(), for a caller that needs only the error.
+template <class Item>
+AdminResult<void> first_verdict(const std::vector<Item>& items) {
+    return first_item(items).map([](const Item&) {});
 }
 
 // Repeats an attempt until it succeeds, fails for good, or times out.
@@ -65,9 +101,7 @@ AdminResult<typename Request::Response> Admin::ask_any(sim::Fiber& fiber, const 
     if (!connection) {
         return admin_failure(wire::ErrorCode::kRequestTimedOut, "no broker can be reached");
     }
-    auto answer = connection->call(fiber, request, version);
-    if (!answer) return admin_failure(answer.error());
-    return std::move(*answer);
+    return ask_broker(fiber, *connection, request, version);
 }
 
 // With ZooKeeper, the controller is looked up again after it has not answered, or has answered
@@ -99,9 +133,7 @@ AdminResult<typename Request::Response> Admin::ask_leader(sim::Fiber& fiber,
         if (told.partition_index != partition.partition) continue;
         const auto connection = connections_.to(BrokerId(told.leader_id));
         if (!connection) return admin_failure(wire::ErrorCode::kLeaderNotAvailable);
-        auto answer = connection->call(fiber, request, version);
-        if (answer) return std::move(*answer);
-        return admin_failure(answer.error());
+        return ask_broker(fiber, *connection, request, version);
     }
     return admin_failure(wire::ErrorCode::kUnknownTopicOrPartition);
 }

@@ -14,16 +14,6 @@
 namespace assize::model::client {
 namespace {
 
-// Returns the result of a request for one item from the list in its response.
-template <class Response, class Item>
-AdminResult<void> first_verdict(const AdminResult<Response>& answer,
-                                std::vector<Item> Response::*list) {
-    if (!answer) return sim::Failure(answer.error());
-    const std::vector<Item>& items = (*answer).*list;
-    if (items.empty()) return empty_metadata_error();
-    return admin_verdict(items.front().error_code, items.front().error_message);
-}
-
 // T: a creation or a filter, which have the same fields in the same order.
 template <class T>
 T acl_on_the_wire(const security::AclBinding& acl) {
@@ -48,10 +38,10 @@ AdminResult<void> note_change(sim::Fiber& fiber, const SecurityChangeAcknowledge
 AdminResult<void> Admin::create_acl(sim::Fiber& fiber, const security::AclBinding& acl) {
     const wire::CreateAclsRequest request{
         .creations = {acl_on_the_wire<wire::CreateAclsRequest::Creation>(acl)}};
-    return retry(fiber, [&] {
+    return retry(fiber, [&]() -> AdminResult<void> {
+        const auto answer = TRY(ask_any(fiber, request, versions::kCreateAcls));
         return note_change(fiber, {"acl", acl.principal, acl.resource_name, false},
-                           first_verdict(ask_any(fiber, request, versions::kCreateAcls),
-                                         &wire::CreateAclsResponse::results));
+                           first_verdict(answer.results));
     });
 }
 
@@ -59,12 +49,10 @@ AdminResult<bool> Admin::delete_acl(sim::Fiber& fiber, const security::AclBindin
     const wire::DeleteAclsRequest request{
         .filters = {acl_on_the_wire<wire::DeleteAclsRequest::Filter>(acl)}};
     return retry(fiber, [&]() -> AdminResult<bool> {
-        const auto answer = ask_any(fiber, request, versions::kDeleteAcls);
-        const auto verdict = first_verdict(answer, &wire::DeleteAclsResponse::filter_results);
-        if (!verdict) return sim::Failure(verdict.error());
-        if (answer->filter_results.front().matching_acls.empty()) return false;
-        return note_change(fiber, {"acl", acl.principal, acl.resource_name, true}, verdict)
-            .has_value();
+        const auto answer = TRY(ask_any(fiber, request, versions::kDeleteAcls));
+        const auto told = TRY(first_item(answer.filter_results));
+        if (told.matching_acls.empty()) return false;
+        return note_change(fiber, {"acl", acl.principal, acl.resource_name, true}, {}).has_value();
     });
 }
 
@@ -86,11 +74,10 @@ AdminResult<void> Admin::alter_scram_credential(sim::Fiber& fiber, std::string_v
     } else {
         request.deletions.push_back({std::string(user), number});
     }
-    return retry(fiber, [&] {
-        return note_change(
-            fiber, {"credential", user, to_string(known), !password},
-            first_verdict(ask_any(fiber, request, versions::kAlterUserScramCredentials),
-                          &wire::AlterUserScramCredentialsResponse::results));
+    return retry(fiber, [&]() -> AdminResult<void> {
+        const auto answer = TRY(ask_any(fiber, request, versions::kAlterUserScramCredentials));
+        return note_change(fiber, {"credential", user, to_string(known), !password},
+                           first_verdict(answer.results));
     });
 }
 
@@ -102,10 +89,9 @@ AdminResult<void> Admin::alter_quota(sim::Fiber& fiber, const QuotaEntity& entit
     entry.ops.push_back({.key = std::string(key),
                          .value = static_cast<wire::Float64>(value.value_or(0)),
                          .remove = !value});
-    return retry(fiber, [&] {
-        return note_change(fiber, {"quota", key, "", !value},
-                           first_verdict(ask_any(fiber, request, versions::kAlterClientQuotas),
-                                         &wire::AlterClientQuotasResponse::entries));
+    return retry(fiber, [&]() -> AdminResult<void> {
+        const auto answer = TRY(ask_any(fiber, request, versions::kAlterClientQuotas));
+        return note_change(fiber, {"quota", key, "", !value}, first_verdict(answer.entries));
     });
 }
 

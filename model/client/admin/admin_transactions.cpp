@@ -77,13 +77,10 @@ AdminResult<std::vector<ListedTransaction>> Admin::list_transactions(
         const auto metadata = TRY(ask_any(fiber, no_topics, versions::kMetadata));
         Listed listed;
         for (const BrokerId broker : connections_.learn(fiber.process().simulation(), metadata)) {
-            const auto answer = connections_.to(broker)->call(fiber, request_for(filter),
-                                                              versions::kListTransactions);
-            if (!answer) return admin_failure(answer.error());
-            if (answer->error_code != wire::ErrorCode::kNone) {
-                return admin_failure(answer->error_code);
-            }
-            for (const auto& told : answer->transaction_states) {
+            const auto answer = TRY(ask_broker(fiber, *connections_.to(broker), request_for(filter),
+                                               versions::kListTransactions));
+            TRY(admin_verdict(answer.error_code));
+            for (const auto& told : answer.transaction_states) {
                 listed.push_back({told.transactional_id, told.producer_id, told.transaction_state});
             }
         }
@@ -96,26 +93,20 @@ AdminResult<DescribedTransaction> Admin::describe_transaction(sim::Fiber& fiber,
                                                               std::string_view transactional_id) {
     const wire::DescribeTransactionsRequest request{
         .transactional_ids = {std::string(transactional_id)}};
-    return ask_coordinator(fiber, CoordinatorType::kTransaction, transactional_id,
-                           [&](Coordinator& coordinator) -> AdminResult<DescribedTransaction> {
-                               const auto answer = coordinator.call(
-                                   fiber, request, versions::kDescribeTransactions);
-                               if (!answer) return admin_failure(answer.error());
-                               if (answer->transaction_states.empty())
-                                   return empty_metadata_error();
-                               const auto& told = answer->transaction_states.front();
-                               if (told.error_code != wire::ErrorCode::kNone)
-                                   return admin_failure(told.error_code);
-                               return described(told, coordinator.broker());
-                           });
+    const auto attempt = [&](Coordinator& coordinator) -> AdminResult<DescribedTransaction> {
+        const auto answer =
+            TRY(ask_broker(fiber, coordinator, request, versions::kDescribeTransactions));
+        const auto told = TRY(first_item(answer.transaction_states));
+        return described(told, coordinator.broker());
+    };
+    return ask_coordinator(fiber, CoordinatorType::kTransaction, transactional_id, attempt);
 }
 
 AdminResult<std::vector<DescribedTransaction>> Admin::describe_transactions(
     sim::Fiber& fiber, const std::vector<std::string>& transactional_ids) {
     std::vector<DescribedTransaction> transactions;
     for (const std::string& id : transactional_ids) {
-        auto transaction = TRY(describe_transaction(fiber, id));
-        transactions.push_back(std::move(transaction));
+        transactions.push_back(TRY(describe_transaction(fiber, id)));
     }
     return transactions;
 }
@@ -127,13 +118,7 @@ AdminResult<std::vector<DescribedProducer>> Admin::describe_producers(
     return retry(fiber, [&]() -> AdminResult<std::vector<DescribedProducer>> {
         const auto answer =
             TRY(ask_leader(fiber, partition, request, versions::kDescribeProducers));
-        if (answer.topics.empty() || answer.topics.front().partitions.empty()) {
-            return empty_metadata_error();
-        }
-        const auto& told = answer.topics.front().partitions.front();
-        if (told.error_code != wire::ErrorCode::kNone) {
-            return admin_failure(told.error_code, told.error_message);
-        }
+        const auto told = TRY(first_partition(answer.topics));
         std::vector<DescribedProducer> producers;
         for (const auto& producer : told.active_producers) producers.push_back(described(producer));
         return producers;
@@ -158,13 +143,11 @@ AdminResult<void> Admin::abort_transaction(sim::Fiber& fiber,
 AdminResult<void> Admin::fence_producers(sim::Fiber& fiber, std::string_view transactional_id) {
     const wire::InitProducerIdRequest request{.transactional_id = std::string(transactional_id),
                                               .transaction_timeout_ms = timeout_ms()};
-    return ask_coordinator(fiber, CoordinatorType::kTransaction, transactional_id,
-                           [&](Coordinator& coordinator) -> AdminResult<void> {
-                               const auto answer =
-                                   coordinator.call(fiber, request, versions::kInitProducerId);
-                               if (!answer) return admin_failure(answer.error());
-                               return admin_verdict(answer->error_code);
-                           });
+    const auto attempt = [&](Coordinator& coordinator) -> AdminResult<void> {
+        const auto answer = TRY(ask_broker(fiber, coordinator, request, versions::kInitProducerId));
+        return admin_verdict(answer.error_code);
+    };
+    return ask_coordinator(fiber, CoordinatorType::kTransaction, transactional_id, attempt);
 }
 
 }  // namespace assize::model::client

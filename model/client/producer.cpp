@@ -5,6 +5,7 @@
 
 #include "model/wire/murmur2.h"
 #include "sim/process.h"
+#include "sim/scope_exit.h"
 #include "sim/simulation.h"
 
 namespace assize::model::client {
@@ -109,21 +110,11 @@ void Producer::add_to_transaction(PartitionQueue& queue) {
 }
 
 bool Producer::flush(sim::Fiber& fiber, sim::Deadline deadline) {
-    class Flushing {
-    public:
-        explicit Flushing(RecordAccumulator& accumulator) : accumulator_(accumulator) {
-            accumulator_.begin_flush();
-        }
-        ~Flushing() { accumulator_.end_flush(); }
-        Flushing(const Flushing&) = delete;
-        Flushing& operator=(const Flushing&) = delete;
-
-    private:
-        RecordAccumulator& accumulator_;
-    };
-    const Flushing flushing(accumulator_);
+    accumulator_.begin_flush();
+    const sim::ScopeExit flushed([this] { accumulator_.end_flush(); });
     wake_senders();
-    auto waiting = accumulator_.outcomes();
+    std::vector<std::shared_ptr<BatchOutcome>> waiting;
+    for (const ProducerBatch* batch : accumulator_.unsettled()) waiting.push_back(batch->outcome());
     while (!waiting.empty()) {
         const std::shared_ptr<BatchOutcome> outcome = std::move(waiting.back());
         waiting.pop_back();

@@ -10,6 +10,16 @@
 
 namespace assize::model::client {
 
+std::vector<AbortedTransaction> aborted_in(const wire::FetchResponse::Response::Partition& answer) {
+    std::vector<AbortedTransaction> aborted;
+    if (!answer.aborted_transactions) return aborted;
+    for (const auto& told : *answer.aborted_transactions) {
+        aborted.push_back({.first_offset = Offset(told.first_offset),
+                           .producer_id = ProducerId(told.producer_id)});
+    }
+    return aborted;
+}
+
 CompletedFetch::CompletedFetch(wire::Bytes bytes, Offset position, std::optional<LeaderEpoch> epoch,
                                bool check_crcs, std::vector<AbortedTransaction> aborted)
     : rest_(std::move(bytes)),

@@ -9,6 +9,7 @@
 #include "model/types.h"
 #include "model/wire/bytes.h"
 #include "model/wire/error_code.h"
+#include "model/wire/messages/fetch.h"
 #include "model/wire/record.h"
 #include "model/wire/record_batch_view.h"
 #include "sim/result.h"
@@ -22,6 +23,9 @@ struct AbortedTransaction {
 
     auto operator<=>(const AbortedTransaction&) const = default;
 };
+
+/// Returns the aborted transactions that the response lists for one partition.
+std::vector<AbortedTransaction> aborted_in(const wire::FetchResponse::Response::Partition& answer);
 
 /// Fetched bytes of one partition, and the position in them. Batches are decompressed
 /// one by one; control batches, aborted ones and records before the position are

@@ -11,20 +11,6 @@
 
 namespace assize::model::client {
 
-namespace {
-
-std::vector<AbortedTransaction> aborted_in(const wire::FetchResponse::Response::Partition& answer) {
-    std::vector<AbortedTransaction> aborted;
-    if (!answer.aborted_transactions) return aborted;
-    for (const auto& told : *answer.aborted_transactions) {
-        aborted.push_back({.first_offset = Offset(told.first_offset),
-                           .producer_id = ProducerId(told.producer_id)});
-    }
-    return aborted;
-}
-
-}  // namespace
-
 void NodeFetcher::run(sim::Fiber& fiber) {
     for (;;) {
         while (!update_session(fiber.now())) assignment_.work.wait(fiber, next_retry(fiber));
@@ -148,15 +134,10 @@ void NodeFetcher::on_partition(sim::Fiber& fiber, PartitionState& state,
         state.prefer_replica(BrokerId(answer.preferred_read_replica),
                              fiber.now() + config_.metadata_max_age);
         assignment_.work.notify_all();
-    } else {
-        on_records(state, answer);
+    } else if (answer.records && !answer.records->empty()) {
+        state.add_fetched(CompletedFetch(*answer.records, *state.position(), state.position_epoch(),
+                                         config_.check_crcs, aborted_in(answer)));
     }
-}
-
-void NodeFetcher::on_records(PartitionState& state, const PartitionAnswer& answer) {
-    if (!answer.records || answer.records->empty()) return;
-    state.add_fetched(CompletedFetch(*answer.records, *state.position(), state.position_epoch(),
-                                     config_.check_crcs, aborted_in(answer)));
 }
 
 void NodeFetcher::on_error(sim::Fiber& fiber, PartitionState& state,

@@ -50,7 +50,6 @@ private:
     void on_response(sim::Fiber& fiber, const wire::FetchResponse& response);
     void on_no_response();
     void on_partition(sim::Fiber& fiber, PartitionState& state, const PartitionAnswer& answer);
-    void on_records(PartitionState& state, const PartitionAnswer& answer);
     void on_error(sim::Fiber& fiber, PartitionState& state, const PartitionAnswer& answer);
     void on_out_of_range(sim::Fiber& fiber, PartitionState& state);
 

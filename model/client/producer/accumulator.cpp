@@ -141,13 +141,6 @@ ProducerBatch* RecordAccumulator::oldest() const {
     return unsettled_.empty() ? nullptr : unsettled_.begin()->second;
 }
 
-std::vector<std::shared_ptr<BatchOutcome>> RecordAccumulator::outcomes() const {
-    std::vector<std::shared_ptr<BatchOutcome>> outcomes;
-    outcomes.reserve(unsettled_.size());
-    for (const auto& [age, batch] : unsettled_) outcomes.push_back(batch->outcome());
-    return outcomes;
-}
-
 std::vector<ProducerBatch*> RecordAccumulator::unsettled() const {
     std::vector<ProducerBatch*> batches;
     batches.reserve(unsettled_.size());

@@ -77,7 +77,6 @@ public:
     /// Returns the oldest batch without a result, queued or in flight, or null if there is none.
     ProducerBatch* oldest() const;
     /// Returns the batches without a result, in the order of creation.
-    std::vector<std::shared_ptr<BatchOutcome>> outcomes() const;
     std::vector<ProducerBatch*> unsettled() const;
     /// Removes batches that have a result but are still queued.
     void drop_settled(const TopicPartition& partition);

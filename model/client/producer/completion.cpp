@@ -86,7 +86,7 @@ void Completion::on_sent_without_acks(sim::Fiber& fiber, Batches batches) {
 
 void Completion::on_expired(sim::Fiber& fiber, ProducerBatch& batch) {
     const SendError verdict = batch.expiry_verdict();
-    note_failure(batch, verdict.code, ProducerSequences::Failure::kUnknown);
+    if (transactions_) transactions_->on_batch_failed(batch, verdict.code, Failure::kUnknown);
     if (transactions_ && batch.in_retry()) transactions_->sequences().on_expired(batch);
     fail(fiber, batch, verdict);
 }
@@ -104,14 +104,8 @@ void Completion::fail_batches(sim::Fiber& fiber, Which which, wire::ErrorCode er
 
 void Completion::on_partition_response(sim::Fiber& fiber, std::unique_ptr<ProducerBatch> batch,
                                        const PartitionResponse* answer) {
-    if (!answer) {
-        on_failed_attempt(fiber, std::move(batch), wire::ErrorCode::kUnknownServerError);
-        return;
-    }
-    if (answer->error_code != wire::ErrorCode::kNone) {
-        on_failed_attempt(fiber, std::move(batch), answer->error_code);
-        return;
-    }
+    const auto error = answer ? answer->error_code : wire::ErrorCode::kUnknownServerError;
+    if (error != wire::ErrorCode::kNone) return on_failed_attempt(fiber, std::move(batch), error);
     BatchPlace place;
     if (answer->base_offset >= 0) place.base_offset = Offset(answer->base_offset);
     if (answer->log_append_time_ms >= 0) place.log_append_time_ms = answer->log_append_time_ms;
@@ -141,9 +135,8 @@ void Completion::on_failed_attempt(sim::Fiber& fiber, std::unique_ptr<ProducerBa
     } else {
         // The leader may have written a batch without remaining attempts.
         const bool refused = batch->attempts() <= static_cast<std::uint32_t>(config_.retries);
-        note_failure(
-            *batch, error,
-            refused ? ProducerSequences::Failure::kRefused : ProducerSequences::Failure::kUnknown);
+        const Failure failure = refused ? Failure::kRefused : Failure::kUnknown;
+        if (transactions_) transactions_->on_batch_failed(*batch, error, failure);
         fail(fiber, *batch, batch->verdict(error));
     }
 }
@@ -175,11 +168,6 @@ void Completion::split(sim::Fiber& fiber, std::unique_ptr<ProducerBatch> batch) 
               .partition = batch->name(), .batch = batch->number(), .records = records_in(*batch)});
     batch->back_off(wire::ErrorCode::kMessageTooLarge, fiber.now());
     accumulator_.split_and_requeue(std::move(batch));
-}
-
-void Completion::note_failure(const ProducerBatch& batch, wire::ErrorCode error,
-                              ProducerSequences::Failure failure) {
-    if (transactions_) transactions_->on_batch_failed(batch, error, failure);
 }
 
 void Completion::fail(sim::Fiber& fiber, ProducerBatch& batch, const SendError& error) {

@@ -54,6 +54,7 @@ public:
     sim::Condition& transaction_work() { return transaction_work_; }
 
 private:
+    using Failure = ProducerSequences::Failure;
     using PartitionResponse = wire::ProduceResponse::Response::PartitionResponse;
 
     void on_partition_response(sim::Fiber& fiber, std::unique_ptr<ProducerBatch> batch,
@@ -65,8 +66,6 @@ private:
     void retry(sim::Fiber& fiber, std::unique_ptr<ProducerBatch> batch, wire::ErrorCode error);
     void split(sim::Fiber& fiber, std::unique_ptr<ProducerBatch> batch);
     void fail(sim::Fiber& fiber, ProducerBatch& batch, const SendError& error);
-    void note_failure(const ProducerBatch& batch, wire::ErrorCode error,
-                      ProducerSequences::Failure failure);
     void notify_of_work();
     void settle(ProducerBatch& batch, const BatchResult& result);
     void release(const ProducerBatch& batch);

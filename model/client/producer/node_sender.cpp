@@ -73,8 +73,9 @@ void NodeSender::send(sim::Fiber& fiber, Batches batches) {
         batch->begin_attempt(by_id ? metadata_.topic_id(batch->partition().topic) : std::nullopt);
     }
     if (config_.acks == config::Acks::kNone) {
-        send_without_response(fiber, request, std::move(batches));
-        return;
+        const auto sent = connection_->send_only(fiber, request.body, request.version);
+        if (!sent) return completion_.on_unsent(fiber, std::move(batches), sent.error());
+        return completion_.on_sent_without_acks(fiber, std::move(batches));
     }
     auto answer = connection_->send(fiber, request.body, request.version);
     if (!answer) {
@@ -83,15 +84,6 @@ void NodeSender::send(sim::Fiber& fiber, Batches batches) {
     }
     in_flight_.push_back(InFlight{std::move(batches), std::move(*answer)});
     arrived_.notify_all();
-}
-
-void NodeSender::send_without_response(sim::Fiber& fiber, const Request& request, Batches batches) {
-    const auto sent = connection_->send_only(fiber, request.body, request.version);
-    if (sent) {
-        completion_.on_sent_without_acks(fiber, std::move(batches));
-    } else {
-        completion_.on_unsent(fiber, std::move(batches), sent.error());
-    }
 }
 
 NodeSender::Request NodeSender::request_with(const Batches& batches) const {
@@ -123,27 +115,20 @@ NodeSender::Request NodeSender::request_with(const Batches& batches) const {
 void NodeSender::emit_sending(sim::Fiber& fiber, const Batches& batches) const {
     const sim::Incarnation incarnation = fiber.incarnation();
     for (const auto& batch : batches) {
-        const auto subjects = subjects_of(*batch, fiber);
-        std::optional<std::int64_t> producer_id;
-        std::optional<std::int64_t> producer_epoch;
-        std::optional<std::int64_t> base_sequence;
+        ProducerBatchSent fact{.partition = batch->name(),
+                               .batch = batch->number(),
+                               .broker = broker_,
+                               .records = static_cast<std::int32_t>(batch->record_count()),
+                               .crc = batch->checksum(),
+                               .attempt = batch->attempts() + 1,
+                               .acks = static_cast<std::int8_t>(config_.acks)};
         if (const auto& stamp = batch->stamp()) {
-            producer_id = stamp->id.value();
-            producer_epoch = stamp->epoch.value();
-            base_sequence = stamp->base_sequence->value();
+            fact.producer_id = stamp->id.value();
+            fact.producer_epoch = stamp->epoch.value();
+            fact.base_sequence = stamp->base_sequence->value();
         }
-        incarnation.emit(
-            ProducerBatchSent{.partition = batch->name(),
-                              .batch = batch->number(),
-                              .broker = broker_,
-                              .records = static_cast<std::int32_t>(batch->record_count()),
-                              .crc = batch->checksum(),
-                              .attempt = batch->attempts() + 1,
-                              .acks = static_cast<std::int8_t>(config_.acks),
-                              .producer_id = producer_id,
-                              .producer_epoch = producer_epoch,
-                              .base_sequence = base_sequence},
-            sim::About{.changed = sim::Changed::kYes, .subjects = subjects});
+        const auto subjects = subjects_of(*batch, fiber);
+        incarnation.emit(fact, sim::About{.changed = sim::Changed::kYes, .subjects = subjects});
     }
 }
 

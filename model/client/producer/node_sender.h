@@ -66,7 +66,6 @@ private:
     void wait_until_ready(sim::Fiber& fiber);
     sim::MonotonicInstant earliest_ready() const;
     void send(sim::Fiber& fiber, Batches batches);
-    void send_without_response(sim::Fiber& fiber, const Request& request, Batches batches);
     Request request_with(const Batches& batches) const;
     void emit_sending(sim::Fiber& fiber, const Batches& batches) const;
 

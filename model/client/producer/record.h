@@ -13,6 +13,7 @@
 #include "model/wire/bytes.h"
 #include "model/wire/error_code.h"
 #include "model/wire/record.h"
+#include "sim/enum_names.h"
 #include "sim/result.h"
 
 namespace assize::model::client {
@@ -43,9 +44,7 @@ struct RecordMetadata {
 
 /// Whether a failed record may be in a log nevertheless, now or later.
 enum class Fate : std::uint8_t { kNotWritten, kMaybeWritten };
-constexpr std::string_view to_string(Fate fate) {
-    return fate == Fate::kNotWritten ? "not_written" : "maybe_written";
-}
+ENUM_NAMES(Fate);
 
 /// Error of a record that was not acknowledged. Kafka's TimeoutException corresponds to
 /// REQUEST_TIMED_OUT, and RecordTooLargeException to MESSAGE_TOO_LARGE.

@@ -22,13 +22,6 @@ group::RebalanceProtocol protocol_of(const config::ConsumerConfig& config) {
                : group::RebalanceProtocol::kCooperative;
 }
 
-/// Returns the elements of `some` that are not in `others`. Requires: both are sorted.
-Partitions difference(const Partitions& some, const Partitions& others) {
-    Partitions rest;
-    std::ranges::set_difference(some, others, std::back_inserter(rest));
-    return rest;
-}
-
 }  // namespace
 
 ClassicMembership::ClassicMembership(sim::Fiber& owner, GroupContext context, sim::Random random)
@@ -175,7 +168,7 @@ void ClassicMembership::on_assignment(sim::Fiber& fiber, const Joined& joined) {
     const MemberIdentity member = member_.identity();
     emit_rebalance_ended(fiber, context_.coordinator.group(), member, assigned.size());
     const Partitions owned = context_.owned.all();
-    const Partitions revoked = difference(owned, assigned);
+    const Partitions revoked = without(owned, assigned);
     if (!revoked.empty()) {
         context_.owned.revoke(fiber, assigned_as_, revoked);
         member_.request_join("it revoked partitions, which others can be assigned now");
@@ -183,7 +176,7 @@ void ClassicMembership::on_assignment(sim::Fiber& fiber, const Joined& joined) {
     if (joined.assignor == "sticky") last_assignment_ = {assigned, member.generation};
     assigned_as_ = member;
     context_.commits.restart_interval(fiber.now());
-    context_.owned.assign(fiber, member, difference(assigned, owned));
+    context_.owned.assign(fiber, member, without(assigned, owned));
 }
 
 // The leader may have seen topics that match the pattern before this member did.

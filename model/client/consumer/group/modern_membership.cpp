@@ -24,14 +24,6 @@ ModernMember::Options member_options(const GroupContext& context, sim::Random& r
     return options;
 }
 
-/// Returns the elements of `some` that are not in `others`. Requires: both are sorted.
-std::vector<TopicPartition> without(const std::vector<TopicPartition>& some,
-                                    const std::vector<TopicPartition>& others) {
-    std::vector<TopicPartition> rest;
-    std::ranges::set_difference(some, others, std::back_inserter(rest));
-    return rest;
-}
-
 }  // namespace
 
 ModernMembership::ModernMembership(sim::Fiber& owner, GroupContext context, sim::Random random)

@@ -1,6 +1,8 @@
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
+#include <iterator>
 #include <string>
 #include <utility>
 #include <vector>
@@ -13,6 +15,14 @@
 #include "sim/fiber.h"
 
 namespace assize::model::client {
+
+/// Returns the elements of `some` that are not in `others`. Requires: both are sorted.
+inline std::vector<TopicPartition> without(const std::vector<TopicPartition>& some,
+                                           const std::vector<TopicPartition>& others) {
+    std::vector<TopicPartition> rest;
+    std::ranges::set_difference(some, others, std::back_inserter(rest));
+    return rest;
+}
 
 /// The partitions that a consumer reads for its group. Changes are reported to the application's
 /// listener and to the trace: an assigned partition first to the trace, a revoked one first to the

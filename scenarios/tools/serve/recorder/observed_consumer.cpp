@@ -54,12 +54,7 @@ void ObservedConsumer::deliver(const model::TopicPartition& partition, model::Of
     if (is_new || next->second != from) emit_assigned(incarnation_, partition, from);
 
     std::vector<model::client::AbortedTransaction> aborted;
-    if (setup_.reads_committed && fetched.aborted_transactions) {
-        for (const auto& each : *fetched.aborted_transactions) {
-            aborted.push_back(
-                {model::Offset(each.first_offset), model::ProducerId(each.producer_id)});
-        }
-    }
+    if (setup_.reads_committed) aborted = model::client::aborted_in(fetched);
     model::client::CompletedFetch records(*fetched.records, from, std::nullopt, true, aborted);
     for (;;) {
         const auto some = records.take(kRecordsAtOnce);

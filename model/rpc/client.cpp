@@ -6,6 +6,7 @@
 #include "model/rpc/backoff.h"
 #include "sim/network/network.h"
 #include "sim/process.h"
+#include "sim/scope_exit.h"
 #include "sim/simulation.h"
 
 namespace assize::model::rpc {
@@ -48,13 +49,9 @@ bool Client::is_connected(sim::Fiber& fiber) {
 sim::Result<void, RpcError> Client::ensure_connected(sim::Fiber& fiber, sim::Deadline deadline) {
     if (is_connected(fiber) && log_in_again_at_ <= fiber.now()) {
         used_at_ = fiber.now();
-        const auto renewed = log_in(fiber, link_, deadline);
-        if (!renewed) return renewed;
+        TRY(log_in(fiber, link_, deadline));
     }
-    if (!link_) {
-        const auto connected = connect(fiber, deadline);
-        if (!connected) return connected;
-    }
+    if (!link_) TRY(connect(fiber, deadline));
     used_at_ = fiber.now();
     return {};
 }
@@ -104,12 +101,8 @@ sim::Result<void, RpcError> Client::connect(sim::Fiber& fiber, sim::Deadline dea
 sim::Result<std::shared_ptr<Link>, RpcError> Client::attempt(sim::Fiber& fiber,
                                                              sim::Deadline deadline) {
     // Resets the flag also if the fiber is killed while it connects.
-    struct Connecting {
-        bool& flag;
-        explicit Connecting(bool& of) : flag(of) { flag = true; }
-        ~Connecting() { flag = false; }
-    };
-    const Connecting connecting(connecting_);
+    connecting_ = true;
+    const sim::ScopeExit attempted([this] { connecting_ = false; });
     last_attempt_at_ = fiber.now();
     const sim::Duration timeout = backoff(options_.connection_setup_timeout, failures_,
                                           options_.connection_setup_timeout_max, random(fiber));

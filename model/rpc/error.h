@@ -20,7 +20,13 @@ enum class RpcError : std::uint8_t {
 };
 ENUM_NAMES(RpcError);
 
-RpcError rpc_error_of(sim::NetworkError error);
+constexpr RpcError rpc_error_of(sim::NetworkError error) {
+    switch (error) {
+        case sim::NetworkError::kTimedOut: return RpcError::kTimedOut;
+        case sim::NetworkError::kRefused: return RpcError::kRefused;
+        default: return RpcError::kDisconnected;
+    }
+}
 
 /// Returns true if the error means that the client's login or rights were not sufficient.
 constexpr bool is_security_error(wire::ErrorCode error) {

@@ -25,7 +25,8 @@ sim::Result<wire::Bytes, FrameError> FrameReader::next(sim::Fiber& fiber,
     for (;;) {
         std::size_t wanted = kSizeBytes;
         if (received_.size() >= kSizeBytes) {
-            const auto size = TRY(size_at_front());
+            const auto size = wire::load_big_endian<std::uint32_t>(received_.data());
+            if (size > frame_bytes_max_) return sim::Failure(FrameError::kBadSize);
             wanted += size;
             if (received_.size() == wanted) {
                 return wire::Bytes(std::exchange(received_, {})).slice(kSizeBytes, size);
@@ -45,12 +46,6 @@ sim::Result<wire::Bytes, FrameError> FrameReader::next(sim::Fiber& fiber,
             received_.insert(received_.end(), more->begin(), more->end());
         }
     }
-}
-
-sim::Result<std::size_t, FrameError> FrameReader::size_at_front() const {
-    const auto size = wire::load_big_endian<std::uint32_t>(received_.data());
-    if (size > frame_bytes_max_) return sim::Failure(FrameError::kBadSize);
-    return size;
 }
 
 std::string FrameReader::first_bytes() const {

@@ -39,8 +39,6 @@ public:
     std::string first_bytes() const;
 
 private:
-    sim::Result<std::size_t, FrameError> size_at_front() const;
-
     std::size_t frame_bytes_max_;
     std::vector<std::byte> received_;  // Not yet returned.
 };

@@ -11,6 +11,7 @@
 #include "model/wire/frame.h"
 #include "sim/invariant.h"
 #include "sim/process.h"
+#include "sim/scope_exit.h"
 #include "sim/trace.h"
 
 namespace assize::model::rpc {
@@ -97,24 +98,9 @@ void Link::drop_used_up() {
     }
 }
 
-/// The right to receive for all waiting fibers. The next of them takes over when it ends, also if
-/// the receiving fiber is killed.
-class Link::Turn {
-public:
-    explicit Turn(Link& of) : link_(of) { link_.receiving_ = true; }
-    ~Turn() {
-        link_.receiving_ = false;
-        link_.wake_next_receiver();
-    }
-    Turn(const Turn&) = delete;
-    Turn& operator=(const Turn&) = delete;
-
-private:
-    Link& link_;
-};
-
 void Link::receive_until_settled(sim::Fiber& fiber, Ticket ticket, sim::Deadline deadline) {
-    const Turn turn(*this);
+    receiving_ = true;
+    const sim::ScopeExit turn([this] { end_turn(); });
     while (!settled(ticket)) {
         if (!receive_one(fiber, deadline)) return;
     }
@@ -155,8 +141,10 @@ void Link::on_answer(sim::Fiber& fiber, wire::Bytes frame) {
     answered.waiters.wake_all();
 }
 
-// Wakes the fiber with the next expected response, which then receives for all.
-void Link::wake_next_receiver() {
+// Called when a fiber stops receiving for all, also if it is killed. Wakes the fiber with the next
+// expected response, which takes over.
+void Link::end_turn() {
+    receiving_ = false;
     for (Ticket ticket = unanswered_; ticket < first_ + slots_.size(); ++ticket) {
         if (slot(ticket).waiters.wake_one()) return;
     }
@@ -164,7 +152,8 @@ void Link::wake_next_receiver() {
 
 void Link::look_for_end(sim::Fiber& fiber) {
     if (receiving_ || broken_ || unanswered_ < first_ + slots_.size()) return;
-    const Turn turn(*this);
+    receiving_ = true;
+    const sim::ScopeExit turn([this] { end_turn(); });
     receive_one(fiber, sim::Deadline::at(fiber.now()));
     broken_at_.reset();  // It may have ended long ago.
 }

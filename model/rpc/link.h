@@ -91,7 +91,6 @@ public:
     void emit_denial(sim::Fiber& fiber, wire::ErrorCode error) const;
 
 private:
-    class Turn;
     struct Slot {
         wire::ApiKey api;
         std::int32_t correlation_id;
@@ -110,7 +109,7 @@ private:
     bool receive_one(sim::Fiber& fiber, sim::Deadline deadline);
     void on_answer(sim::Fiber& fiber, wire::Bytes frame);
     void drop_used_up();
-    void wake_next_receiver();
+    void end_turn();
 
     sim::Connection connection_;
     FrameReader reader_;

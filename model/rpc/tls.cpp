@@ -1,7 +1,6 @@
 #include "model/rpc/tls.h"
 
 #include <algorithm>
-#include <array>
 #include <utility>
 
 #include "model/config/key_text.h"
@@ -199,20 +198,6 @@ bool has_second_round(const Flight& hello) {
 }
 
 }  // namespace
-
-std::string_view to_string(TlsError error) {
-    constexpr std::array<std::string_view, 10> kNames{"timed_out",
-                                                      "disconnected",
-                                                      "not_tls",
-                                                      "no_common_version",
-                                                      "certificate_missing",
-                                                      "certificate_untrusted",
-                                                      "certificate_not_yet_valid",
-                                                      "certificate_expired",
-                                                      "wrong_host_name",
-                                                      "no_principal"};
-    return kNames[static_cast<std::size_t>(error)];
-}
 
 sim::Result<void, TlsFailure> tls_connect(sim::Fiber& fiber, sim::Connection& connection,
                                           const TlsOptions& options, sim::Deadline deadline) {

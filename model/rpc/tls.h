@@ -11,6 +11,7 @@
 #include "model/config/values.h"
 #include "model/security/certificate.h"
 #include "model/security/principal.h"
+#include "sim/enum_names.h"
 #include "sim/fiber.h"
 #include "sim/network/connection.h"
 #include "sim/result.h"
@@ -38,7 +39,7 @@ enum class TlsError : std::uint8_t {
     kWrongHostName,
     kNoPrincipal,  // No rule of `ssl.principal.mapping.rules` matches the subject.
 };
-std::string_view to_string(TlsError error);
+ENUM_NAMES(TlsError);
 
 struct TlsFailure {
     TlsError error;

@@ -2,10 +2,7 @@
 
 #include <array>
 
-#include "model/wire/compression/gzip.h"
-#include "model/wire/compression/lz4.h"
-#include "model/wire/compression/snappy.h"
-#include "model/wire/compression/zstd.h"
+#include "model/wire/compression/codecs.h"
 
 namespace assize::model::wire {
 

@@ -7,10 +7,15 @@
 #include <string_view>
 #include <vector>
 
-#include "model/wire/compression/error.h"
 #include "sim/result.h"
 
 namespace assize::model::wire {
+
+/// Reason why decompression failed.
+enum class CompressionError : std::uint8_t {
+    kMalformed,  // Invalid or truncated data, or data after its end.
+    kTooLarge,   // The output exceeds the reader's limit.
+};
 
 /// Compression codec of a batch: bits 0-2 of its attributes.
 enum class Compression : std::uint8_t { kNone = 0, kGzip = 1, kSnappy = 2, kLz4 = 3, kZstd = 4 };

@@ -16,16 +16,10 @@ constexpr std::int16_t kKeyVersion = 0;
 constexpr std::size_t kKeySize = 4;  // Version, type.
 constexpr std::int16_t kMarkerVersion = 0;
 
-template <class M>
-constexpr ControlType kTypeOf = ControlType::kLeaderChange;
-template <>
-constexpr ControlType kTypeOf<SnapshotHeaderRecord> = ControlType::kSnapshotHeader;
-template <>
-constexpr ControlType kTypeOf<SnapshotFooterRecord> = ControlType::kSnapshotFooter;
-template <>
-constexpr ControlType kTypeOf<KRaftVersionRecord> = ControlType::kKRaftVersion;
-template <>
-constexpr ControlType kTypeOf<VotersRecord> = ControlType::kKRaftVoters;
+/// The type of each alternative of ControlMessage.
+constexpr ControlType kTypeOfMessage[] = {ControlType::kLeaderChange, ControlType::kSnapshotHeader,
+                                          ControlType::kSnapshotFooter, ControlType::kKRaftVersion,
+                                          ControlType::kKRaftVoters};
 
 std::array<std::byte, kKeySize> key_of(ControlType type) {
     std::array<std::byte, kKeySize> key{};
@@ -106,12 +100,9 @@ std::vector<std::byte> control_batch(const ControlBatchStamp& stamp,
                                      const ControlMessage& message) {
     const BatchOptions options{
         .base_offset = stamp.base_offset, .leader_epoch = stamp.leader_epoch, .control = true};
-    return std::visit(
-        [&]<class M>(const M& said) {
-            const auto value = encode_whole(said, said.version);
-            return one_record(options, stamp.timestamp_ms, kTypeOf<M>, value);
-        },
-        message);
+    const auto encoded = [](const auto& said) { return encode_whole(said, said.version); };
+    return one_record(options, stamp.timestamp_ms, kTypeOfMessage[message.index()],
+                      std::visit(encoded, message));
 }
 
 sim::Result<ControlMessage, BatchError> control_message(const ControlRecord& record) {

@@ -18,15 +18,18 @@ void Reader::fail(What what) {
     at_ = end_;
 }
 
-std::uint32_t Reader::long_uvarint() {
-    std::uint32_t value = 0;
-    for (unsigned shift = 0; shift < 32; shift += 7) {
+template <class Number>
+Number Reader::unsigned_varint() {
+    constexpr unsigned kBits = std::numeric_limits<Number>::digits;
+    Number value = 0;
+    for (unsigned shift = 0; shift < kBits; shift += 7) {
         if (at_ == end_) {
             fail(What::kTruncated);
             return 0;
         }
-        const auto byte = std::to_integer<std::uint32_t>(*at_);
-        if (shift == 28 && byte > 0x0f) break;
+        const auto byte = std::to_integer<Number>(*at_);
+        // The last byte has room for fewer than seven bits.
+        if (kBits - shift < 7 && byte >> (kBits - shift) != 0) break;
         ++at_;
         value |= (byte & 0x7f) << shift;
         if (byte < 0x80) return value;
@@ -35,21 +38,12 @@ std::uint32_t Reader::long_uvarint() {
     return 0;
 }
 
+std::uint32_t Reader::long_uvarint() {
+    return unsigned_varint<std::uint32_t>();
+}
+
 std::uint64_t Reader::uvarlong() {
-    std::uint64_t value = 0;
-    for (unsigned shift = 0; shift < 64; shift += 7) {
-        if (at_ == end_) {
-            fail(What::kTruncated);
-            return 0;
-        }
-        const auto byte = std::to_integer<std::uint64_t>(*at_);
-        if (shift == 63 && byte > 0x01) break;
-        ++at_;
-        value |= (byte & 0x7f) << shift;
-        if (byte < 0x80) return value;
-    }
-    fail(What::kBadVarint);
-    return 0;
+    return unsigned_varint<std::uint64_t>();
 }
 
 std::string Reader::string(Format format) {

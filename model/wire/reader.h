@@ -97,6 +97,8 @@ private:
         return value;
     }
 
+    template <class Number>
+    Number unsigned_varint();
     std::uint32_t long_uvarint();
 
     /// The length of null. To return std::optional here costs 2 % of a whole simulation.

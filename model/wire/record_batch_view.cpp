@@ -46,35 +46,11 @@ sim::Result<std::vector<Record>, BatchError> own_records(RecordReader& reader, s
 
 }  // namespace
 
-std::optional<LeaderEpoch> RecordBatchView::leader_epoch() const {
-    const auto epoch = load<std::int32_t>(layout::kLeaderEpoch);
-    if (epoch < 0) return std::nullopt;
-    return LeaderEpoch(epoch);
-}
-
 std::optional<ProducerStamp> RecordBatchView::producer() const {
     const auto id = producer_id();
     if (!id) return std::nullopt;
     const ProducerEpoch epoch(load<std::int16_t>(layout::kProducerEpoch));
     return ProducerStamp{.id = *id, .epoch = epoch, .base_sequence = base_sequence()};
-}
-
-std::optional<ProducerId> RecordBatchView::producer_id() const {
-    const auto id = load<std::int64_t>(layout::kProducerId);
-    if (id < 0) return std::nullopt;
-    return ProducerId(id);
-}
-
-std::optional<ProducerEpoch> RecordBatchView::producer_epoch() const {
-    const auto epoch = load<std::int16_t>(layout::kProducerEpoch);
-    if (epoch < 0) return std::nullopt;
-    return ProducerEpoch(epoch);
-}
-
-std::optional<Sequence> RecordBatchView::base_sequence() const {
-    const auto sequence = load<std::int32_t>(layout::kBaseSequence);
-    if (sequence < 0) return std::nullopt;
-    return Sequence(sequence);
 }
 
 std::optional<Sequence> RecordBatchView::last_sequence() const {

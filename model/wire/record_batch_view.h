@@ -45,7 +45,9 @@ public:
     /// Returns the number of records; after compaction, less than the number of offsets.
     std::int32_t record_count() const { return load<std::int32_t>(layout::kRecordCount); }
     /// Returns the epoch of the leader that appended the batch; none before the append.
-    std::optional<LeaderEpoch> leader_epoch() const;
+    std::optional<LeaderEpoch> leader_epoch() const {
+        return id_at<LeaderEpoch>(layout::kLeaderEpoch);
+    }
 
     std::uint32_t crc() const { return load<std::uint32_t>(layout::kCrc); }
     Compression compression() const { return static_cast<Compression>(attributes() & 0x07); }
@@ -63,9 +65,11 @@ public:
 
     /// Returns none if the producer is not idempotent.
     std::optional<ProducerStamp> producer() const;
-    std::optional<ProducerId> producer_id() const;
-    std::optional<ProducerEpoch> producer_epoch() const;
-    std::optional<Sequence> base_sequence() const;
+    std::optional<ProducerId> producer_id() const { return id_at<ProducerId>(layout::kProducerId); }
+    std::optional<ProducerEpoch> producer_epoch() const {
+        return id_at<ProducerEpoch>(layout::kProducerEpoch);
+    }
+    std::optional<Sequence> base_sequence() const { return id_at<Sequence>(layout::kBaseSequence); }
     /// Returns the sequence of the last offset. After 2147483647 comes 0.
     std::optional<Sequence> last_sequence() const;
 
@@ -89,6 +93,12 @@ private:
     template <class T>
     T load(std::size_t at) const {
         return load_big_endian<T>(bytes_.data() + at);
+    }
+    /// Returns none for a negative number.
+    template <class Id>
+    std::optional<Id> id_at(std::size_t at) const {
+        const auto number = load<decltype(Id(0).value())>(at);
+        return number < 0 ? std::nullopt : std::optional(Id(number));
     }
     static std::int64_t plus(std::int64_t base, std::int64_t delta) {  // Wraps on overflow.
         return static_cast<std::int64_t>(static_cast<std::uint64_t>(base) +

@@ -1,10 +1,9 @@
-#include "model/wire/compression/gzip.h"
+#include "model/wire/compression/codecs.h"
 
 #include <zlib.h>
 
 #include <limits>
 
-#include "model/wire/compression/growing_output.h"
 #include "sim/invariant.h"
 
 namespace assize::model::wire {
@@ -60,8 +59,7 @@ public:
     Inflater(const Inflater&) = delete;
     Inflater& operator=(const Inflater&) = delete;
 
-    sim::Result<std::vector<std::byte>, CompressionError> unpack(std::span<const std::byte> bytes,
-                                                                 std::size_t limit) {
+    Unpacked unpack(std::span<const std::byte> bytes, std::size_t limit) {
         inflateReset(&stream_);
         stream_.next_in = input_of(bytes);
         stream_.avail_in = static_cast<uInt>(bytes.size());
@@ -92,8 +90,7 @@ std::vector<std::byte> gzip_compress(std::span<const std::byte> bytes,
     return deflater.pack(bytes, level.value_or(Z_DEFAULT_COMPRESSION));
 }
 
-sim::Result<std::vector<std::byte>, CompressionError> gzip_decompress(
-    std::span<const std::byte> bytes, std::size_t limit) {
+Unpacked gzip_decompress(std::span<const std::byte> bytes, std::size_t limit) {
     constexpr std::size_t kMost = std::numeric_limits<std::int32_t>::max();
     if (bytes.size() > kMost || limit >= kMost) return sim::Failure(CompressionError::kTooLarge);
     static thread_local Inflater inflater;

@@ -1,17 +1,14 @@
-#include "model/wire/compression/lz4.h"
+#include "model/wire/compression/codecs.h"
 
 #include <lz4frame.h>
 
 #include <algorithm>
 
-#include "model/wire/compression/growing_output.h"
 #include "sim/invariant.h"
 
 namespace assize::model::wire {
 
 namespace {
-
-using Unpacked = sim::Result<std::vector<std::byte>, CompressionError>;
 
 LZ4F_preferences_t as_java_writes(std::optional<std::int32_t> level) {
     constexpr std::int32_t kFastMode = 9;     // Kafka uses the fast compressor for this level.

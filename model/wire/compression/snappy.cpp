@@ -1,4 +1,4 @@
-#include "model/wire/compression/snappy.h"
+#include "model/wire/compression/codecs.h"
 
 #include <snappy.h>
 
@@ -13,8 +13,6 @@
 namespace assize::model::wire {
 
 namespace {
-
-using Unpacked = sim::Result<std::vector<std::byte>, CompressionError>;
 
 constexpr std::array kMagic = {std::byte{0x82}, std::byte{'S'}, std::byte{'N'}, std::byte{'A'},
                                std::byte{'P'},  std::byte{'P'}, std::byte{'Y'}, std::byte{0}};

@@ -1,34 +1,18 @@
-#include "model/wire/compression/zstd.h"
+#include "model/wire/compression/codecs.h"
 
 #include <zstd.h>
 
 #include <memory>
 
-#include "model/wire/compression/growing_output.h"
 #include "sim/invariant.h"
 
 namespace assize::model::wire {
 
 namespace {
 
-using Unpacked = sim::Result<std::vector<std::byte>, CompressionError>;
-
-struct FreePacker {
-    void operator()(ZSTD_CCtx* context) const { ZSTD_freeCCtx(context); }
-};
-struct FreeUnpacker {
-    void operator()(ZSTD_DCtx* context) const { ZSTD_freeDCtx(context); }
-};
-
-std::unique_ptr<ZSTD_CCtx, FreePacker> make_packer() {
-    std::unique_ptr<ZSTD_CCtx, FreePacker> packer(ZSTD_createCCtx());
-    INVARIANT(packer != nullptr, "zstd has memory for a packer");
-    return packer;
-}
-
-std::unique_ptr<ZSTD_DCtx, FreeUnpacker> make_unpacker() {
+std::shared_ptr<ZSTD_DCtx> make_unpacker() {
     constexpr int kWindowLogMax = 23;
-    std::unique_ptr<ZSTD_DCtx, FreeUnpacker> unpacker(ZSTD_createDCtx());
+    std::shared_ptr<ZSTD_DCtx> unpacker(ZSTD_createDCtx(), ZSTD_freeDCtx);
     INVARIANT(unpacker != nullptr, "zstd has memory for an unpacker");
     ZSTD_DCtx_setParameter(unpacker.get(), ZSTD_d_windowLogMax, kWindowLogMax);
     return unpacker;
@@ -39,7 +23,8 @@ std::unique_ptr<ZSTD_DCtx, FreeUnpacker> make_unpacker() {
 std::vector<std::byte> zstd_compress(std::span<const std::byte> bytes,
                                      std::optional<std::int32_t> level) {
     constexpr int kLevel = 3;
-    static thread_local const auto packer = make_packer();
+    static thread_local const std::shared_ptr<ZSTD_CCtx> packer(ZSTD_createCCtx(), ZSTD_freeCCtx);
+    INVARIANT(packer != nullptr, "zstd has memory for a packer");
     std::vector<std::byte> packed(ZSTD_compressBound(bytes.size()));
     const std::size_t size = ZSTD_compressCCtx(packer.get(), packed.data(), packed.size(),
                                                bytes.data(), bytes.size(), level.value_or(kLevel));

@@ -95,4 +95,14 @@ std::vector<std::byte> encode_response(std::int32_t correlation_id, std::int16_t
     return writer.take();
 }
 
+/// Decodes the frame of a response. Returns none if its header or its message is invalid.
+/// Requires: the frame begins with its size.
+template <class M>
+std::optional<M> decode_response_frame(const Bytes& frame, std::int16_t version) {
+    Reader reader(frame.slice(kFramePrefixSize));
+    if (!decode_response_header(reader, M::kApiKey, version)) return std::nullopt;
+    auto message = decode<M>(reader, version);
+    return message ? std::optional(std::move(*message)) : std::nullopt;
+}
+
 }  // namespace assize::model::wire

@@ -1,11 +1,11 @@
 #include "model/znodes/data.h"
 #include "model/config/value.h"
+#include "sim/numbers.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <charconv>
 #include <limits>
 #include <nlohmann/json.hpp>
 #include <string_view>
@@ -123,12 +123,7 @@ Uuid random_uuid(sim::Random& random) {
 }
 
 std::optional<std::int64_t> decode_number(const Data& data) {
-    if (!data) return std::nullopt;
-    std::int64_t number = 0;
-    const char* const end = data->data() + data->size();
-    const auto parsed = std::from_chars(data->data(), end, number);
-    if (parsed.ec != std::errc() || parsed.ptr != end) return std::nullopt;
-    return number;
+    return data ? sim::parse_number<std::int64_t>(*data) : std::nullopt;
 }
 
 std::string encode_broker(const BrokerInfo& broker, sim::WallInstant now) {

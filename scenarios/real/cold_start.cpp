@@ -55,8 +55,8 @@ void write_and_read(sim::Fiber& fiber, RealSocket& leader, std::int32_t partitio
     fetch.topics.push_back({.topic = kFirstTopic,
                             .partitions = {{.partition = partition, .partition_max_bytes = 1024}}});
     const sim::Deadline deadline = fiber.after(kLimitOfColdStep);
-    if (leader.call<wire::ProduceResponse>(fiber, produce, 9, deadline)) {
-        leader.call<wire::FetchResponse>(fiber, fetch, 12, deadline);
+    if (leader.call(fiber, produce, 9, deadline)) {
+        leader.call(fiber, fetch, 12, deadline);
     }
 }
 

@@ -17,13 +17,6 @@ using model::metadata::to_broker_ids;
 constexpr sim::Duration kRoundOfPolling = sim::Duration::milliseconds(200);
 constexpr std::int16_t kMetadataWithTopicIds = 11;
 
-/// Waits as long as it takes: a node that is starting answers late, and the fiber ends with it.
-template <class Request>
-auto answer_to(sim::Fiber& fiber, RealSocket& socket, const Request& request,
-               std::int16_t version = 0) {
-    return socket.call<typename Request::Response>(fiber, request, version, sim::Deadline::never());
-}
-
 bool has_replica_out_of_sync(const model::wire::MetadataResponse& metadata) {
     return std::ranges::any_of(metadata.topics, [](const auto& topic) {
         return std::ranges::any_of(topic.partitions, [](const auto& partition) {
@@ -34,7 +27,8 @@ bool has_replica_out_of_sync(const model::wire::MetadataResponse& metadata) {
 
 }  // namespace
 
-// --- Questions.
+// --- Questions. They have no deadline, because a node that is starting responds late, and the
+// fiber ends with the node.
 
 void PolledView::poll(sim::Fiber& fiber, const std::string& node, Service service) {
     const auto ask = service == Service::kBroker       ? &PolledView::ask_broker
@@ -53,12 +47,11 @@ void PolledView::poll(sim::Fiber& fiber, const std::string& node, Service servic
 bool PolledView::ask_broker(sim::Fiber& fiber, RealSocket& socket, const std::string& node) {
     const model::wire::MetadataRequest of_all{.topics = std::nullopt,
                                               .allow_auto_topic_creation = false};
-    auto metadata = answer_to(fiber, socket, of_all, kMetadataWithTopicIds);
+    auto metadata = socket.call(fiber, of_all, kMetadataWithTopicIds);
     if (!metadata) return false;
     BrokerAnswer answer{std::move(*metadata)};
     if (has_elr_ && has_replica_out_of_sync(answer.metadata)) {
-        const auto described =
-            answer_to(fiber, socket, model::wire::DescribeTopicPartitionsRequest());
+        const auto described = socket.call(fiber, model::wire::DescribeTopicPartitionsRequest());
         if (!described) return false;
         for (const auto& topic : described->topics) {
             for (const auto& each : topic.partitions) {
@@ -79,7 +72,7 @@ bool PolledView::ask_broker(sim::Fiber& fiber, RealSocket& socket, const std::st
 bool PolledView::ask_controller(sim::Fiber& fiber, RealSocket& socket, const std::string& node) {
     const model::wire::DescribeQuorumRequest request{
         .topics = {{.topic_name = "__cluster_metadata", .partitions = {{.partition_index = 0}}}}};
-    const auto answer = answer_to(fiber, socket, request);
+    const auto answer = socket.call(fiber, request);
     if (!answer) return false;
     const bool is_described = !answer->topics.empty() && !answer->topics[0].partitions.empty();
     const Quorum* quorum = is_described ? &answer->topics[0].partitions[0] : nullptr;
@@ -95,7 +88,7 @@ bool PolledView::ask_controller(sim::Fiber& fiber, RealSocket& socket, const std
 
 bool PolledView::ask_for_moves(sim::Fiber& fiber, RealSocket& socket, const std::string& node) {
     if (active_controller() != id_of(node)) return true;
-    const auto listed = answer_to(fiber, socket, model::wire::ListPartitionReassignmentsRequest());
+    const auto listed = socket.call(fiber, model::wire::ListPartitionReassignmentsRequest());
     if (!listed) return false;
     if (listed->error_code != model::wire::ErrorCode::kNone) return true;
     moves_.clear();

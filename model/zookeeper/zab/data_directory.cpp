@@ -2,11 +2,11 @@
 
 #include <fmt/format.h>
 
-#include <charconv>
 #include <vector>
 
 #include "model/log/disk_files.h"
 #include "model/zookeeper/zab/record.h"
+#include "sim/numbers.h"
 
 namespace assize::model::zookeeper::zab {
 
@@ -22,9 +22,8 @@ void DataDirectory::sync(sim::Fiber& fiber) {
 std::set<Zxid> DataDirectory::list(sim::Fiber& fiber, std::string_view kind) {
     std::set<Zxid> zxids;
     for (const std::string& name : check(fiber, disk_.list(fiber, path_), "")) {
-        std::int64_t zxid = 0;
-        std::from_chars(name.data() + (name.find('.') + 1), name.data() + name.size(), zxid, 16);
-        if (name == file_name(kind, Zxid(zxid))) zxids.emplace(zxid);
+        const auto zxid = sim::parse_number<std::int64_t>(name.substr(name.find('.') + 1), 16);
+        if (zxid && name == file_name(kind, Zxid(*zxid))) zxids.emplace(*zxid);
     }
     return zxids;
 }

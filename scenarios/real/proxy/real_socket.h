@@ -44,18 +44,16 @@ public:
         sim::Fiber& fiber, sim::Deadline deadline = sim::Deadline::never());
 
     /// Sends a request of Kafka, and returns its response. After none, the socket is unusable.
-    template <class Response, class Request>
-    std::optional<Response> call(sim::Fiber& fiber, const Request& request, std::int16_t version,
-                                 sim::Deadline deadline) {
+    template <class Request, class Response = typename Request::Response>
+    std::optional<Response> call(sim::Fiber& fiber, const Request& request,
+                                 std::int16_t version = 0,
+                                 sim::Deadline deadline = sim::Deadline::never()) {
         namespace wire = model::wire;
         const wire::RequestHeader header{Request::kApiKey, version, ++calls_, "assize"};
         if (!send(fiber, wire::encode_request(header, request), deadline)) return std::nullopt;
         auto frame = receive_frame(fiber, deadline);
         if (!frame || wire::peek_correlation_id(*frame) != calls_) return std::nullopt;
-        wire::Reader reader(wire::Bytes(std::move(*frame)).slice(wire::kFramePrefixSize));
-        if (!decode_response_header(reader, Request::kApiKey, version)) return std::nullopt;
-        auto response = wire::decode<Response>(reader, version);
-        return response ? std::optional(std::move(*response)) : std::nullopt;
+        return wire::decode_response_frame<Response>(wire::Bytes(std::move(*frame)), version);
     }
 
     /// True if the other side has closed or reset the connection, even if bytes are left to read.

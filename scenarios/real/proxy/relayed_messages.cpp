@@ -64,10 +64,8 @@ bool is_whole_frame(std::span<const std::byte> frame) {
 
 template <class Response>
 wire::ErrorCode decode_first_error(std::span<const std::byte> frame, std::int16_t version) {
-    if (!wire::has_version<Response>(version)) return wire::ErrorCode::kNone;
-    wire::Reader reader(wire::Bytes::copy_of(frame.subspan(wire::kFramePrefixSize)));
-    if (!decode_response_header(reader, Response::kApiKey, version)) return wire::ErrorCode::kNone;
-    const auto response = wire::decode<Response>(reader, version);
+    const auto response =
+        wire::decode_response_frame<Response>(wire::Bytes::copy_of(frame), version);
     return response ? first_error(*response) : wire::ErrorCode::kNone;
 }
 

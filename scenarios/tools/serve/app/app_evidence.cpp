@@ -3,14 +3,13 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <charconv>
 #include <utility>
 
 #include "checkers/app/app_verdict.h"
 #include "model/metadata/topic_name.h"
-#include "model/wire/record_reader.h"
 #include "scenarios/plan/records/send_stream.h"
 #include "scenarios/tools/serve/app/record_identity.h"
+#include "sim/numbers.h"
 #include "sim/simulation.h"
 
 namespace assize::scenarios::serve {
@@ -25,30 +24,11 @@ std::string_view take_last_word(std::string_view& text) {
     return word;
 }
 
-/// Returns -1 unless the word is a number of that type.
-template <class Number>
-Number number_in_report(std::string_view word) {
-    Number number = -1;
-    const auto [end, error] = std::from_chars(word.begin(), word.end(), number);
-    return error == std::errc() && end == word.end() && number < INT64_MAX ? number : -1;
-}
-
 std::string identity_in_words(const IdentityPlan& plan) {
     using enum IdentityPlan::Part;
     if (plan.part == kHeader) return "header " + plan.name;
     if (plan.part == kJson) return "JSON field " + plan.name;
     return plan.part == kKey ? "key" : "value";
-}
-
-model::wire::Record owned_record(const model::wire::RecordView& view) {
-    const auto copy = [](const auto& bytes) {
-        return bytes ? std::optional(model::wire::Bytes::copy_of(*bytes)) : std::nullopt;
-    };
-    model::wire::Record record{
-        view.offset, view.timestamp_ms, copy(view.key), copy(view.value), {}};
-    for (const auto& header : view.headers)
-        record.headers.push_back({std::string(header.key), copy(header.value)});
-    return record;
 }
 
 std::string target_of(const DeliveryPlan& delivery) {
@@ -120,9 +100,9 @@ void AppEvidence::note_result(const std::string& target, std::string_view result
 void AppEvidence::on_sent(const ObservedBatch& batch, const model::wire::RecordBatchView& view) {
     const IdentityPlan* plan = identity_plan_of(batch.partition.topic);
     if (!plan || batch.attempts > 1) return;
-    auto reader = model::wire::RecordReader::open(view);
-    for (std::size_t i = 0; const auto record = reader->next(); ++i) {
-        auto identity = identity_in(owned_record(*record), *plan);
+    const auto records = view.records();
+    for (std::size_t i = 0; i < records->size(); ++i) {
+        auto identity = identity_in((*records)[i], *plan);
         if (identity) note_result(batch.partition.topic, *identity);
         identify(fmt::format("{}/{}", batch.producer, batch.sends[i]), std::move(identity));
     }
@@ -188,12 +168,13 @@ std::optional<std::string_view> AppEvidence::on_line(std::string_view line) {
     }
     if (verb != "processed") return "`accepted ID` or `processed GROUP TOPIC PARTITION OFFSET`";
     // From the end, since the name of a group can have spaces.
-    const auto offset = number_in_report<std::int64_t>(take_last_word(rest));
-    const auto index = number_in_report<std::int32_t>(take_last_word(rest));
+    const auto offset = sim::parse_number<std::int64_t>(take_last_word(rest)).value_or(-1);
+    const auto index = sim::parse_number<std::int32_t>(take_last_word(rest)).value_or(-1);
     const std::string_view topic = take_last_word(rest);
     const auto is_control = [](unsigned char each) { return each < ' ' || each == 0x7f; };
     // The last test finds a line that a crash has cut, with the next one after it.
-    if (offset < 0 || index < 0 || !model::metadata::is_valid_topic_name(topic) || rest.empty() ||
+    if (offset < 0 || offset == INT64_MAX || index < 0 ||
+        !model::metadata::is_valid_topic_name(topic) || rest.empty() ||
         std::ranges::any_of(rest, is_control) || rest.find("processed ") != rest.npos)
         return "`processed GROUP TOPIC PARTITION OFFSET`";
     const std::string partition = fmt::format("{}-{}", topic, index);

@@ -3,9 +3,9 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <charconv>
 
 #include "scenarios/tools/serve/http/routes.h"
+#include "sim/numbers.h"
 
 namespace assize::scenarios::http {
 
@@ -37,9 +37,8 @@ sim::Result<Json, Reply> parameters_of(const Request& request, const Route& rout
         const std::string& text = found.mapped();
         parameters[member.name] = text;
         if (member.type != "integer") continue;
-        std::int64_t number = -1;
-        const char* const end = text.data() + text.size();
-        if (std::from_chars(text.data(), end, number).ptr != end || number < 0)
+        const auto number = sim::parse_number<std::int64_t>(text).value_or(-1);
+        if (number < 0)
             return sim::Failure(error_reply(400, "expected a whole number from 0", member.name));
         parameters[member.name] = number;
     }

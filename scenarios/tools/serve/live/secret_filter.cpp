@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <charconv>
 
 #include "model/config/words.h"
 #include "model/wire/messages/alter_configs.h"
@@ -12,6 +11,7 @@
 #include "model/wire/messages/sasl_authenticate.h"
 #include "model/wire/messages/sasl_handshake.h"
 #include "scenarios/format/overrides.h"
+#include "sim/numbers.h"
 
 namespace assize::scenarios::serve {
 
@@ -78,7 +78,6 @@ void hide_salted_passwords(wire::AlterUserScramCredentialsRequest& request,
 template <class Request>
 std::optional<wire::Bytes> rewritten(const wire::RequestHeader& header, wire::Reader& body,
                                      const auto& change) {
-    if (!wire::has_version<Request>(header.api_version)) return std::nullopt;
     auto request = wire::decode<Request>(body, header.api_version);
     if (!request) return std::nullopt;
     change(*request);
@@ -88,12 +87,9 @@ std::optional<wire::Bytes> rewritten(const wire::RequestHeader& header, wire::Re
 /// Returns none unless the frame is a response without an error.
 template <class Response>
 std::optional<Response> success_in(const wire::Bytes& frame, std::int16_t version) {
-    const wire::Bytes content = frame.slice(wire::kFramePrefixSize);
-    wire::Reader reader(content);
-    if (!decode_response_header(reader, Response::kApiKey, version)) return std::nullopt;
-    auto response = wire::decode<Response>(reader, version);
+    auto response = wire::decode_response_frame<Response>(frame, version);
     if (!response || is_error(response->error_code)) return std::nullopt;
-    return std::move(*response);
+    return response;
 }
 
 }  // namespace
@@ -205,9 +201,7 @@ std::string SecretFilter::hide_proof(std::string_view client_final) {
     const auto attribute = [&](char name) {
         return security::scram_attribute(login.server_first, name).value_or("");
     };
-    const std::string_view digits = attribute('i');
-    std::int32_t iterations = 0;
-    std::from_chars(digits.data(), digits.data() + digits.size(), iterations);
+    const auto iterations = sim::parse_number<std::int32_t>(attribute('i')).value_or(0);
     const std::string salt = security::from_base64(attribute('s')).value_or("");
     const SessionSecrets::Salting salting{login.mechanism, salt, iterations};
     if (!client_final.starts_with("c=") || end == client_final.npos || !is_allowed(salting) ||

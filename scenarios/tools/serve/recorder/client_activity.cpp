@@ -7,6 +7,7 @@
 #include <functional>
 
 #include "model/facts.h"
+#include "model/wire/message.h"
 #include "model/wire/messages/add_offsets_to_txn.h"
 #include "model/wire/messages/add_partitions_to_txn.h"
 #include "model/wire/messages/consumer_group_heartbeat.h"
@@ -18,7 +19,6 @@
 #include "model/wire/messages/txn_offset_commit.h"
 #include "scenarios/plan/app_plan.h"
 #include "scenarios/target/recovery_check.h"
-#include "scenarios/tools/serve/recorder/decoded_body.h"
 #include "sim/facts.h"
 #include "sim/stable_sort.h"
 
@@ -49,7 +49,7 @@ template <class... Requests, class Visit>
 void visit_request(const wire::RequestHeader& header, wire::Reader body, Visit visit) {
     const auto as = [&]<class Request>(std::type_identity<Request>) {
         if (header.api_key != Request::kApiKey) return;
-        if (const auto request = body_of<Request>(header, body)) visit(*request);
+        if (const auto request = wire::decode<Request>(body, header.api_version)) visit(*request);
     };
     (as(std::type_identity<Requests>()), ...);
 }
@@ -60,30 +60,22 @@ std::optional<wire::ErrorCode> transaction_error_in(const wire::RequestHeader& h
     const auto of_whole = [](const auto& response) {
         return response ? std::optional(response->error_code) : std::nullopt;
     };
+    const auto of_parts = [](const auto& response) {
+        const wire::ErrorCode error = response ? first_error(*response) : wire::ErrorCode::kNone;
+        return is_error(error) ? std::optional(error) : std::nullopt;
+    };
+    const std::int16_t version = header.api_version;
     switch (header.api_key) {
-        case wire::ApiKey::kEndTxn: return of_whole(body_of<wire::EndTxnResponse>(header, body));
+        case wire::ApiKey::kEndTxn:
+            return of_whole(wire::decode<wire::EndTxnResponse>(body, version));
         case wire::ApiKey::kInitProducerId:
-            return of_whole(body_of<wire::InitProducerIdResponse>(header, body));
+            return of_whole(wire::decode<wire::InitProducerIdResponse>(body, version));
         case wire::ApiKey::kAddOffsetsToTxn:
-            return of_whole(body_of<wire::AddOffsetsToTxnResponse>(header, body));
+            return of_whole(wire::decode<wire::AddOffsetsToTxnResponse>(body, version));
         case wire::ApiKey::kAddPartitionsToTxn:
-            if (const auto added = body_of<wire::AddPartitionsToTxnResponse>(header, body)) {
-                for (const auto& topic : added->results_by_topic_v3_and_below) {
-                    for (const auto& each : topic.results_by_partition) {
-                        if (is_error(each.partition_error_code)) return each.partition_error_code;
-                    }
-                }
-            }
-            return std::nullopt;
+            return of_parts(wire::decode<wire::AddPartitionsToTxnResponse>(body, version));
         case wire::ApiKey::kTxnOffsetCommit:
-            if (const auto committed = body_of<wire::TxnOffsetCommitResponse>(header, body)) {
-                for (const auto& topic : committed->topics) {
-                    for (const auto& each : topic.partitions) {
-                        if (is_error(each.error_code)) return each.error_code;
-                    }
-                }
-            }
-            return std::nullopt;
+            return of_parts(wire::decode<wire::TxnOffsetCommitResponse>(body, version));
         default: return std::nullopt;
     }
 }

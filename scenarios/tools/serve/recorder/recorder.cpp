@@ -4,24 +4,25 @@
 
 #include "model/facts/controller.h"
 #include "model/metadata/topic_name.h"
+#include "model/wire/message.h"
 #include "model/wire/messages/end_txn.h"
 #include "scenarios/target/external_clients.h"
-#include "scenarios/tools/serve/recorder/decoded_body.h"
 #include "sim/simulation.h"
 
 namespace assize::scenarios::serve {
 
 namespace {
 
+namespace wire = model::wire;
+
 constexpr std::int64_t kRecordsInRequestMax = 1'000'000;
 constexpr std::int16_t kFirstEndTxnOfVersion2 = 5;  // KIP-890.
 constexpr std::int16_t kFirstProduceOfVersion2 = 12;
 
 /// Returns none unless the bytes begin with an undamaged batch of records.
-std::optional<model::wire::RecordBatchView> valid_batch_in(
-    const std::optional<model::wire::Bytes>& records) {
+std::optional<wire::RecordBatchView> valid_batch_in(const std::optional<wire::Bytes>& records) {
     if (!records) return std::nullopt;
-    const auto batch = model::wire::first_batch(records->span());
+    const auto batch = wire::first_batch(records->span());
     if (!batch || batch->is_control() || !check_crc(*batch)) return std::nullopt;
     return *batch;
 }
@@ -59,11 +60,11 @@ void Recorder::on_event(const sim::Event& event) {
 sim::Result<Exchange, DropReason> Recorder::on_request(model::BrokerId broker,
                                                        std::span<std::byte> frame,
                                                        std::uint32_t socket, std::int32_t copy) {
-    using model::wire::ApiKey;
-    frame = frame.subspan(model::wire::kFramePrefixSize);
-    const auto bytes = model::wire::Bytes::copy_of(frame);
-    model::wire::Reader reader(bytes);
-    const auto header = model::wire::decode_request_header(reader);
+    using wire::ApiKey;
+    frame = frame.subspan(wire::kFramePrefixSize);
+    const auto bytes = wire::Bytes::copy_of(frame);
+    wire::Reader reader(bytes);
+    const auto header = wire::decode_request_header(reader);
     Exchange exchange{broker, processes_.of(header ? header->client_id.value_or("") : "")};
     if (!header) return exchange;
     exchange.header = *header;
@@ -73,7 +74,7 @@ sim::Result<Exchange, DropReason> Recorder::on_request(model::BrokerId broker,
     if (header->api_key == ApiKey::kEndTxn) on_end_txn(exchange, reader);
     if (header->api_key != ApiKey::kProduce) return exchange;
 
-    const auto request = body_of<model::wire::ProduceRequest>(*exchange.header, reader);
+    const auto request = wire::decode<wire::ProduceRequest>(reader, header->api_version);
     if (!request || request->acks < -1 || request->acks > 1) return exchange;
     exchange.note.transactional_id = request->transactional_id.value_or("");
     if (const Status taken = on_produce(exchange, *request, bytes, frame); !taken) {
@@ -93,11 +94,10 @@ sim::Result<Exchange, DropReason> Recorder::on_request(model::BrokerId broker,
 }
 
 /// Requires: `request` was decoded from `copy`, which is a copy of `frame`.
-Recorder::Status Recorder::on_produce(Exchange& exchange,
-                                      const model::wire::ProduceRequest& request,
-                                      const model::wire::Bytes& copy, std::span<std::byte> frame) {
+Recorder::Status Recorder::on_produce(Exchange& exchange, const wire::ProduceRequest& request,
+                                      const wire::Bytes& copy, std::span<std::byte> frame) {
     // If a partition is listed twice, the broker takes its last batch.
-    std::map<model::TopicPartition, model::wire::RecordBatchView> batches;
+    std::map<model::TopicPartition, wire::RecordBatchView> batches;
     std::int64_t count = 0;
     for (const auto& topic : request.topic_data) {
         const std::string name = topics_.of(topic.name, topic.topic_id);
@@ -134,8 +134,8 @@ Recorder::Status Recorder::on_produce(Exchange& exchange,
 
 /// Returns null if there are too many producers for a new one.
 ObservedProducer* Recorder::producer_of(const Exchange& exchange,
-                                        const model::wire::ProduceRequest& request,
-                                        const model::wire::RecordBatchView& batch) {
+                                        const wire::ProduceRequest& request,
+                                        const wire::RecordBatchView& batch) {
     const auto id = batch.producer_id();
     // The copies of an application have the same client ids.
     const std::string client =
@@ -154,8 +154,8 @@ ObservedProducer* Recorder::producer_of(const Exchange& exchange,
     return known;
 }
 
-void Recorder::on_fetch(Exchange& exchange, model::wire::Reader& body) {
-    auto request = body_of<model::wire::FetchRequest>(*exchange.header, body);
+void Recorder::on_fetch(Exchange& exchange, wire::Reader& body) {
+    auto request = wire::decode<wire::FetchRequest>(body, exchange.header->api_version);
     // Replicas, and clients that pose as one, also get records that are not committed.
     if (!request || request->replica_id != -1 || request->replica_state.replica_id != -1) return;
     const bool reads_committed = request->isolation_level == 1;
@@ -173,8 +173,8 @@ void Recorder::on_fetch(Exchange& exchange, model::wire::Reader& body) {
     exchange.fetch = std::move(*request);
 }
 
-void Recorder::on_end_txn(Exchange& exchange, model::wire::Reader& body) {
-    const auto request = body_of<model::wire::EndTxnRequest>(*exchange.header, body);
+void Recorder::on_end_txn(Exchange& exchange, wire::Reader& body) {
+    const auto request = wire::decode<wire::EndTxnRequest>(body, exchange.header->api_version);
     if (!request) return;
     // An older client has only the guarantees of the older protocol, in any cluster.
     if (exchange.header->api_version < kFirstEndTxnOfVersion2) {
@@ -195,34 +195,34 @@ void Recorder::on_end_txn(Exchange& exchange, model::wire::Reader& body) {
 
 // --- Responses.
 
-void Recorder::on_response(const Exchange& exchange, const model::wire::Bytes& frame) {
-    if (!exchange.header || frame.size() < model::wire::kFramePrefixSize) return on_lost(exchange);
-    const model::wire::RequestHeader& asked = *exchange.header;
-    const model::wire::Bytes content = frame.slice(model::wire::kFramePrefixSize);
-    model::wire::Reader reader(content);
+void Recorder::on_response(const Exchange& exchange, const wire::Bytes& frame) {
+    if (!exchange.header || frame.size() < wire::kFramePrefixSize) return on_lost(exchange);
+    const wire::RequestHeader& asked = *exchange.header;
+    const wire::Bytes content = frame.slice(wire::kFramePrefixSize);
+    wire::Reader reader(content);
     const auto header = decode_response_header(reader, asked.api_key, asked.api_version);
     if (!header || header->correlation_id != asked.correlation_id) return on_lost(exchange);
     activity_.on_response(exchange.note, asked, reader, simulation_.now());
 
     if (exchange.consumer) {
-        const auto response = body_of<model::wire::FetchResponse>(*exchange.header, reader);
+        const auto response = wire::decode<wire::FetchResponse>(reader, asked.api_version);
         if (!response) return;
         const auto ranges =
             exchange.consumer->on_fetched(exchange.broker, exchange.fetch, *response);
         activity_.on_fetched(exchange.note, ranges, simulation_.now());
     } else if (exchange.transactions) {
-        const auto response = body_of<model::wire::EndTxnResponse>(*exchange.header, reader);
+        const auto response = wire::decode<wire::EndTxnResponse>(reader, asked.api_version);
         if (!response || is_error(response->error_code)) return;
         exchange.transactions->on_ended(exchange.ending);
     } else if (!exchange.attempts.empty()) {
-        const auto response = body_of<model::wire::ProduceResponse>(*exchange.header, reader);
+        const auto response = wire::decode<wire::ProduceResponse>(reader, asked.api_version);
         if (!response) return on_lost(exchange);
         on_produced(exchange, *response);
     }
 }
 
-void Recorder::on_produced(const Exchange& exchange, const model::wire::ProduceResponse& response) {
-    using Result = model::wire::ProduceResponse::Response::PartitionResponse;
+void Recorder::on_produced(const Exchange& exchange, const wire::ProduceResponse& response) {
+    using Result = wire::ProduceResponse::Response::PartitionResponse;
     std::map<model::TopicPartition, const Result*> results;
     for (const auto& topic : response.responses) {
         const std::string name = topics_.of(topic.name, topic.topic_id);
@@ -230,7 +230,7 @@ void Recorder::on_produced(const Exchange& exchange, const model::wire::ProduceR
     }
     for (const auto& [producer, batch] : exchange.attempts) {
         const Result* result = results[batch->partition];
-        const auto error = result ? result->error_code : model::wire::ErrorCode::kNetworkException;
+        const auto error = result ? result->error_code : wire::ErrorCode::kNetworkException;
         const std::int64_t before = producer->acknowledged();
         if (!result || is_error(error)) {
             producer->on_failed(*batch, to_string(error));

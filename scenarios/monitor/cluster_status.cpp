@@ -16,7 +16,7 @@ namespace assize::scenarios::monitor {
 
 namespace {
 
-// --- Processes and links.
+// --- Processes.
 
 std::string_view state_of_process(const World& world, const std::string& name) {
     const sim::Process& process = world.process(name);
@@ -58,37 +58,6 @@ ClientStatus status_of_client(const World& world, const std::string& name) {
     const auto acks = producer->config.find("acks");
     client.acks = acks == producer->config.end() || acks->second == "-1" ? "all" : acks->second;
     return client;
-}
-
-std::vector<BlockedLink> blocked_links_in(const World& world) {
-    const sim::Network& network = world.simulation().network();
-    std::vector<const sim::Host*> hosts;
-    for (const std::string& name : world.nodes()) hosts.push_back(&world.host(name));
-    for (const std::string& name : world.clients()) hosts.push_back(&world.host(name));
-    std::vector<BlockedLink> links;
-    const auto add = [&](const std::string& from, const std::string& to, sim::Reachability state) {
-        if (state == sim::Reachability::kOpen) return;
-        links.push_back({from, to, state == sim::Reachability::kCut ? "cut" : "stalled"});
-    };
-    for (const sim::Host* from : hosts) {
-        for (const sim::Host* to : hosts) {
-            if (from != to) add(from->name(), to->name(), network.passage(from->id(), to->id()));
-        }
-    }
-    // One client.id is listed where it differs from all real clients.
-    for (const auto& [id, number] : world.real_client_ids()) {
-        const sim::HostId part = world.host_of_real_client(id);
-        const sim::HostId whole = sim::whole_host(part);
-        const std::string name = "client(" + id + ")";
-        for (const std::string& node : world.nodes()) {
-            const sim::HostId peer = world.host_id(node);
-            const auto there = network.passage(part, peer);
-            const auto back = network.passage(peer, part);
-            if (there != network.passage(whole, peer)) add(name, node, there);
-            if (back != network.passage(peer, whole)) add(node, name, back);
-        }
-    }
-    return links;
 }
 
 // --- Topics.
@@ -221,7 +190,7 @@ ClusterStatus read_status(const World& world, Viewpoint viewpoint) {
     const ClusterView view(world, viewpoint);
     ClusterStatus status{.now = world.simulation().now(),
                          .metadata_from = view.source(),
-                         .blocked_links = blocked_links_in(world),
+                         .blocked_links = read_blocked_links(world),
                          .groups = groups_in(view),
                          .transactions = transactions_in(world, view)};
     for (const std::string& name : world.nodes()) {
@@ -237,7 +206,34 @@ ClusterStatus read_status(const World& world, Viewpoint viewpoint) {
 }
 
 std::vector<BlockedLink> read_blocked_links(const World& world) {
-    return blocked_links_in(world);
+    const sim::Network& network = world.simulation().network();
+    std::vector<const sim::Host*> hosts;
+    for (const std::string& name : world.nodes()) hosts.push_back(&world.host(name));
+    for (const std::string& name : world.clients()) hosts.push_back(&world.host(name));
+    std::vector<BlockedLink> links;
+    const auto add = [&](const std::string& from, const std::string& to, sim::Reachability state) {
+        if (state == sim::Reachability::kOpen) return;
+        links.push_back({from, to, state == sim::Reachability::kCut ? "cut" : "stalled"});
+    };
+    for (const sim::Host* from : hosts) {
+        for (const sim::Host* to : hosts) {
+            if (from != to) add(from->name(), to->name(), network.passage(from->id(), to->id()));
+        }
+    }
+    // One client.id is listed where it differs from all real clients.
+    for (const auto& [id, number] : world.real_client_ids()) {
+        const sim::HostId part = world.host_of_real_client(id);
+        const sim::HostId whole = sim::whole_host(part);
+        const std::string name = "client(" + id + ")";
+        for (const std::string& node : world.nodes()) {
+            const sim::HostId peer = world.host_id(node);
+            const auto there = network.passage(part, peer);
+            const auto back = network.passage(peer, part);
+            if (there != network.passage(whole, peer)) add(name, node, there);
+            if (back != network.passage(peer, whole)) add(node, name, back);
+        }
+    }
+    return links;
 }
 
 std::vector<GroupStatus> read_groups(const World& world) {

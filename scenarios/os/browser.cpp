@@ -13,9 +13,8 @@ sim::Result<PrivateFolder, std::string> open_in_browser(const std::string& addre
     auto folder = make_private_folder();
     if (!folder) return folder;
     const std::string file = **folder / "assize.html";
-    const auto written = write_whole_file(
-        file, fmt::format(R"(<meta http-equiv="refresh" content="0; url={}">)", address));
-    if (!written) return sim::Failure(written.error());
+    TRY(write_whole_file(
+        file, fmt::format(R"(<meta http-equiv="refresh" content="0; url={}">)", address)));
     const char* const chosen = std::getenv("BROWSER");
     const std::string browser = chosen && *chosen ? chosen : "xdg-open";
     // In the background of a shell the browser outlives this process, and ignores Ctrl-C.

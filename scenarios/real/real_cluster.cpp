@@ -159,8 +159,7 @@ RealCluster::~RealCluster() {
 }
 
 sim::Result<void, std::string> RealCluster::open_proxy() {
-    auto proxy = TRY(Proxy::open(loop_, nodes_.addresses()));
-    proxy_ = std::move(proxy);
+    proxy_ = TRY(Proxy::open(loop_, nodes_.addresses()));
     return {};
 }
 

@@ -90,9 +90,8 @@ void create_topic(sim::Fiber& fiber, real::RealTimeLoop& loop, const real::RealA
     const wire::CreateTopicsRequest create{.topics = {{"t", 1, 1}}};
     for (const auto end = fiber.after(120_s); fiber.now() < end.instant(); fiber.sleep(200_ms)) {
         real::RealSocket socket(loop, node);
-        if (!socket.call<wire::CreateTopicsResponse>(fiber, create, 7, end)) continue;
-        const auto written =
-            socket.call<wire::ProduceResponse>(fiber, produce_of_one_record(), 9, end);
+        if (!socket.call(fiber, create, 7, end)) continue;
+        const auto written = socket.call(fiber, produce_of_one_record(), 9, end);
         if (written && !is_error(first_error(*written))) return;
     }
     require_answer(false);

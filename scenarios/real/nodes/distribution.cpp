@@ -217,13 +217,11 @@ sim::Result<Distribution, std::string> find_distribution(const KafkaChoice& choi
     if (folder.empty()) {
         found->version = choice.version;
         folder = cache_folder() / ("jars-" + choice.version);
-        const auto fetched = check_versions(*found, cluster).and_then([&] {
-            return make_once(folder, [&](const std::filesystem::path& part) {
-                if (progress) progress(fmt::format("fetching Kafka {} with Maven", choice.version));
-                return fetch_jars(choice.version, part);
-            });
-        });
-        if (!fetched) return sim::Failure(fetched.error());
+        TRY(check_versions(*found, cluster));
+        TRY(make_once(folder, [&](const std::filesystem::path& part) {
+            if (progress) progress(fmt::format("fetching Kafka {} with Maven", choice.version));
+            return fetch_jars(choice.version, part);
+        }));
     }
     found->jars = jars_in(folder);
     const std::optional<std::string> version = version_of_jars(found->jars);

@@ -25,10 +25,10 @@ sim::Result<void, std::string> run_storage_tool(const Distribution& distribution
     std::vector<std::string> arguments = {"kafka.tools.StorageTool", "format",   "--cluster-id",
                                           "AAAAAAAAAAAAAAAAAAAAAQ",  "--config", "node.properties"};
     arguments.insert(arguments.end(), features.begin(), features.end());
-    auto done = write_whole_file(folder / "node.properties", properties_text(settings));
-    if (done) done = write_logging_settings(folder);
-    if (!done) return done;
-    done = run_to_end(java_command(distribution, arguments), logging_to(folder / "format.log"));
+    TRY(write_whole_file(folder / "node.properties", properties_text(settings)));
+    TRY(write_logging_settings(folder));
+    const auto done =
+        run_to_end(java_command(distribution, arguments), logging_to(folder / "format.log"));
     if (done) return done;
     return sim::Failure(fmt::format("Kafka {} cannot format a disk with `{}`:\n{}",
                                     distribution.version, fmt::join(features, " "), done.error()));
@@ -69,10 +69,9 @@ sim::Result<FormattedDisk, std::string> FormattedDisk::prepare(
     const std::vector<std::string> features = feature_arguments(cluster, distribution);
     const std::uint64_t hash = sim::hash_with_seed(fmt::to_string(fmt::join(features, " ")), 0);
     const auto cached = distribution.derived / fmt::format("{}-{:016x}", role, hash);
-    const auto made = make_once(cached, [&](const std::filesystem::path& part) {
+    TRY(make_once(cached, [&](const std::filesystem::path& part) {
         return run_storage_tool(distribution, of_tool, features, part);
-    });
-    if (!made) return sim::Failure(made.error());
+    }));
 
     FormattedDisk disk(cluster.cluster_id, node.id);
     disk.original_ = cached / "disk";
@@ -99,10 +98,8 @@ sim::Result<void, std::string> FormattedDisk::write(int disk) const {
     for (const std::filesystem::path& folder : folders_) {
         // Kafka reserves ids whose first half is 0.
         const model::Uuid id(static_cast<std::uint64_t>(node_.value()) + 1, ++number);
-        auto written =
-            write_whole_file(folder / "meta.properties",
-                             model::log::write_meta_properties({cluster_id_, node_, id}));
-        if (!written) return written;
+        TRY(write_whole_file(folder / "meta.properties",
+                             model::log::write_meta_properties({cluster_id_, node_, id})));
     }
     return {};
 }

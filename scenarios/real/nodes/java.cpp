@@ -40,16 +40,14 @@ ChildOptions logging_to(const std::filesystem::path& log) {
 sim::Result<void, std::string> write_logging_settings(const std::filesystem::path& folder) {
     const std::string pattern = "[%d{yyyy-MM-dd HH:mm:ss,SSS}] %p %m (%c)%n\n";
     // The distributions of Kafka 4 have Log4j 2. All others, and our pom.xml, have reload4j.
-    const auto written =
-        write_whole_file(folder / "log4j.properties",
+    TRY(write_whole_file(folder / "log4j.properties",
                          "log4j.rootLogger=INFO,out\n"
                          // It would write a line for each round of polling.
                          "log4j.logger.org.apache.zookeeper.server.NIOServerCnxn=WARN\n"
                          "log4j.appender.out=org.apache.log4j.ConsoleAppender\n"
                          "log4j.appender.out.layout=org.apache.log4j.PatternLayout\n"
                          "log4j.appender.out.layout.ConversionPattern=" +
-                             pattern);
-    if (!written) return written;
+                             pattern));
     return write_whole_file(folder / "log4j2.properties",
                             "rootLogger.level=INFO\n"
                             "rootLogger.appenderRef.out.ref=out\n"
@@ -63,7 +61,7 @@ sim::Result<void, std::string> write_logging_settings(const std::filesystem::pat
 sim::Result<void, std::string> run_to_end(const std::vector<std::string>& command,
                                           const ChildOptions& options) {
     ChildProcess program;
-    if (auto started = program.start(command, options); !started) return started;
+    TRY(program.start(command, options));
     while (!program.exit_status()) poll(nullptr, 0, 10);
     if (program.exit_status() == 0) return {};
     return sim::Failure(last_lines_of(options.file));

@@ -2,7 +2,6 @@
 
 #include <fmt/format.h>
 
-#include <csignal>
 #include <system_error>
 
 #include "scenarios/real/nodes/java.h"
@@ -20,7 +19,7 @@ sim::Result<void, std::string> NodeProcess::start() {
             std::filesystem::rename(setup_.data, old_disk, error);
         if (error)
             return sim::Failure(fmt::format("cannot make {}: {}", old_disk, error.message()));
-        if (auto formatted = setup_.format(++disks_); !formatted) return formatted;
+        TRY(setup_.format(++disks_));
         needs_blank_disk_ = false;
     }
     jvm_ = std::make_unique<ChildProcess>();
@@ -38,20 +37,8 @@ std::optional<int> NodeProcess::exit_status() {
     return jvm_ ? jvm_->exit_status() : std::nullopt;
 }
 
-void NodeProcess::kill() {
-    if (jvm_) jvm_->signal(SIGKILL);
-}
-
-void NodeProcess::pause() {
-    if (jvm_) jvm_->signal(SIGSTOP);
-}
-
-void NodeProcess::resume() {
-    if (jvm_) jvm_->signal(SIGCONT);
-}
-
-void NodeProcess::terminate() {
-    if (jvm_) jvm_->signal(SIGTERM);
+void NodeProcess::signal(int number) {
+    if (jvm_) jvm_->signal(number);
 }
 
 void NodeProcess::wipe() {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <csignal>
 #include <filesystem>
 #include <functional>
 #include <memory>
@@ -35,10 +36,11 @@ public:
     /// Returns the status of the last JVM as in a shell, or none if it runs or was never started.
     std::optional<int> exit_status();
 
-    void kill();       // SIGKILL
-    void pause();      // SIGSTOP
-    void resume();     // SIGCONT
-    void terminate();  // SIGTERM: an orderly shutdown.
+    void kill() { signal(SIGKILL); }
+    void pause() { signal(SIGSTOP); }
+    void resume() { signal(SIGCONT); }
+    /// Starts an orderly shutdown.
+    void terminate() { signal(SIGTERM); }
     /// Kills the JVM. The next one starts with an empty disk that is formatted for the cluster.
     void wipe();
     /// Kills the JVM and, unlike all other functions, waits for its end.
@@ -49,6 +51,8 @@ public:
     std::string end_of_log() const;
 
 private:
+    void signal(int number);
+
     Setup setup_;
     std::unique_ptr<ChildProcess> jvm_;  // Null before the first start, and after stop().
     bool needs_blank_disk_ = true;

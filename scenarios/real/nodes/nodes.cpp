@@ -121,9 +121,8 @@ sim::Result<void, std::string> Nodes::archive_classes(const Distribution& distri
     NodeProcess& jvm = nodes->node("broker-1");
     // There is no proxy, so the node must reach itself directly.
     const std::string hosts = nodes->addresses().own_address("broker-1") + " broker-1\n";
-    auto done = write_whole_file(folder / "broker-1.hosts", hosts);
-    if (done) done = jvm.start();
-    if (!done) return done;
+    TRY(write_whole_file(folder / "broker-1.hosts", hosts));
+    TRY(jvm.start());
     await_jvm(jvm, [&] {
         return read_whole_file(jvm.log()).value_or("").find("Kafka Server started") !=
                std::string::npos;

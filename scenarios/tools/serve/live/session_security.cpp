@@ -76,10 +76,9 @@ sim::Result<SessionSecurity, std::string> SessionSecurity::make(const Plan& serv
                                 ": expected secure listeners in the settings of the whole cluster");
         }
         if (!uses_tls(demands.protocol)) continue;
-        const auto tls = TRY(made.tls_of(model::security::listener_settings(
-                                             config->settings_of_file(), listener.advertised.name),
-                                         demands, host));
-        port.tls = tls;
+        port.tls = TRY(made.tls_of(model::security::listener_settings(config->settings_of_file(),
+                                                                      listener.advertised.name),
+                                   demands, host));
     }
     if (!made.plan_.clients().has_sasl()) return made;
     for (const UserPlan& user : all_users(made.plan_)) {
@@ -140,25 +139,23 @@ sim::Result<KeyStore, std::string> SessionSecurity::store_of(const Settings& set
 sim::Result<TlsContext, std::string> SessionSecurity::tls_of(
     const Settings& settings, const model::security::ListenerSecurity& listener,
     const std::string& host) {
-    auto own = store_of(settings, "ssl.keystore");
-    if (!own) return sim::Failure(own.error());
-    auto trusted = store_of(settings, "ssl.truststore");
-    if (!trusted) return sim::Failure(trusted.error());
+    KeyStore own = TRY(store_of(settings, "ssl.keystore"));
+    KeyStore trusted = TRY(store_of(settings, "ssl.truststore"));
     // A keystore may lack its root; the truststore usually has it.
-    for (const KeyStore* store : {&*own, &*trusted}) {
-        if (!own->key) break;
+    for (const KeyStore* store : {&own, &trusted}) {
+        if (!own.key) break;
         auto& all = for_clients_.certificates;
         all.insert(all.end(), store->certificates.begin(), store->certificates.end());
     }
-    if (!own->key)
+    if (!own.key)
         own = issue_certificate(authority_, "broker", {host, "localhost", "127.0.0.1", "::1"});
-    if (trusted->certificates.empty()) {
+    if (trusted.certificates.empty()) {
         trusted = authority_;
         issues_certificates_ |= listener.client_auth != SslClientAuth::kNone;
     }
     const std::string blamed =
         settings.contains("ssl.keystore.key") ? "ssl.keystore.key: " : "ssl.keystore.location: ";
-    return make_tls_context(*own, *trusted, listener.client_auth, listener.tls_versions)
+    return make_tls_context(own, trusted, listener.client_auth, listener.tls_versions)
         .map_error([&](const std::string& why) { return blamed + why; });
 }
 

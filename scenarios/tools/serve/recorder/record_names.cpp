@@ -37,7 +37,8 @@ Fingerprint fingerprint_of_any(const Record& record) {
     return {hash, record.timestamp_ms};
 }
 
-std::string printable_text(std::string_view key) {
+/// Returns a key as events show it: unchanged if it is short and printable, otherwise as a hash.
+std::string printable_key(std::string_view key) {
     constexpr std::size_t kKeyBytesMax = 64;
     const auto is_printable = [](char c) { return c >= ' ' && c <= '~'; };
     if (key.size() <= kKeyBytesMax && std::ranges::all_of(key, is_printable)) {
@@ -65,7 +66,7 @@ std::optional<SentRecords> sent_records_of(const model::wire::RecordBatchView& b
                                             : SentRecords::kNullValue;
         if (!record->key) continue;
         sent.keys.resize(count);
-        sent.keys[i] = printable_text(text_of_bytes(*record->key));
+        sent.keys[i] = printable_key(text_of_bytes(*record->key));
     }
     if (reader->error()) return std::nullopt;
     return sent;
@@ -91,11 +92,6 @@ void SendRuns::push_back(std::int64_t number) {
 std::int64_t SendRuns::operator[](std::size_t index) const {
     const Run& run = *std::prev(std::ranges::upper_bound(runs_, index, {}, &Run::index));
     return run.begin + static_cast<std::int64_t>(index - run.index);
-}
-
-std::optional<std::string> printable_key(const model::wire::Record& record) {
-    if (!record.key) return std::nullopt;
-    return printable_text(record.key->text());
 }
 
 ObservedBatch* RecordNames::find(const std::string& partition, std::uint32_t crc) {
@@ -134,7 +130,7 @@ model::wire::Record RecordNames::labelled(const model::TopicPartition& partition
                               .key = std::nullopt,
                               .value = model::wire::Bytes::copy_of(name),
                               .headers = {}};
-    if (const auto key = printable_key(record)) label.key = model::wire::Bytes::copy_of(*key);
+    if (record.key) label.key = model::wire::Bytes::copy_of(printable_key(record.key->text()));
     return label;
 }
 

@@ -23,6 +23,7 @@ struct Fingerprint {
     std::int64_t timestamp_ms = 0;
     auto operator<=>(const Fingerprint&) const = default;
 };
+
 Fingerprint fingerprint_of(const model::wire::Record& record);
 
 /// The parts of the records of a batch that the recorder needs.
@@ -31,7 +32,7 @@ struct SentRecords {
 
     std::vector<Fingerprint> fingerprints;
     std::vector<std::int32_t> value_bytes;
-    std::vector<std::optional<std::string>> keys;  // As printable_key(). Empty if none has a key.
+    std::vector<std::optional<std::string>> keys;  // As in events. Empty if none has a key.
 };
 /// Returns none if the batch has no records, or an invalid one.
 std::optional<SentRecords> sent_records_of(const model::wire::RecordBatchView& batch);
@@ -67,9 +68,6 @@ private:
     std::vector<Run> runs_;
     std::size_t size_ = 0;
 };
-
-/// Returns the key of a record for facts: itself if it is short and printable, otherwise a hash.
-std::optional<std::string> printable_key(const model::wire::Record& record);
 
 /// A batch that a real producer sent.
 struct ObservedBatch {

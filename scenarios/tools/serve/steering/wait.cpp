@@ -55,9 +55,8 @@ sim::Result<std::shared_ptr<Wait>, FieldError> Wait::read(const WaitJson& reques
         }
         wait->timeout_ = *timeout;
     }
-    auto condition =
+    wait->condition_ =
         TRY(wait->condition_of(request.contains("until") ? request["until"] : WaitJson()));
-    wait->condition_ = std::move(condition);
     return wait;
 }
 

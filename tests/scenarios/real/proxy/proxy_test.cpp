@@ -284,8 +284,8 @@ TEST_F(ProxyTest, both_nodes_of_a_call_emit_its_facts_with_the_error) {
             EXPECT_TRUE(node->send(server, encode_response(asked.correlation_id, 4, response)));
         });
         RealSocket caller = dial("broker-2", "broker-1", Service::kBroker);
-        const auto response = caller.call<wire::HeartbeatResponse>(fiber, wire::HeartbeatRequest(),
-                                                                   4, sim::Deadline::never());
+        const auto response =
+            caller.call(fiber, wire::HeartbeatRequest(), 4, sim::Deadline::never());
         EXPECT_EQ(response.value().error_code, wire::ErrorCode::kNotCoordinator);
     });
     const std::vector<std::string> expected{

@@ -9,7 +9,6 @@
 #include <vector>
 
 #include "model/client/connections.h"
-#include "model/client/consumer/member_identity.h"
 #include "model/client/consumer/node_fetcher.h"
 #include "model/client/consumer/partition_state.h"
 #include "model/client/consumer/position_keeper.h"

@@ -4,7 +4,6 @@
 #include <cstddef>
 #include <utility>
 
-#include "model/client/leader_errors.h"
 #include "model/client/versions.h"
 #include "sim/process.h"
 #include "sim/simulation.h"

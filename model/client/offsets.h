@@ -38,4 +38,12 @@ struct GroupMetadata {
 /// Whether a response waits until no transaction with offsets of the group is open.
 enum class RequireStable : std::uint8_t { kNo, kYes };
 
+/// The id of a member in its group, and its generation or member epoch.
+struct MemberIdentity {
+    std::string member_id = {};                             // Empty until assigned.
+    std::optional<std::int32_t> generation = std::nullopt;  // None if not a member.
+
+    bool operator==(const MemberIdentity&) const = default;
+};
+
 }  // namespace assize::model::client

@@ -2,7 +2,7 @@
 
 #include <string>
 
-#include "model/client/consumer/member_identity.h"
+#include "model/client/offsets.h"
 #include "model/wire/error_code.h"
 #include "sim/fiber.h"
 #include "sim/result.h"

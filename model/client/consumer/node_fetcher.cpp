@@ -5,7 +5,6 @@
 #include <utility>
 #include <vector>
 
-#include "model/client/leader_errors.h"
 #include "model/client/versions.h"
 #include "sim/process.h"
 

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "model/client/leader_errors.h"
 #include "model/client/versions.h"
 #include "model/wire/topic_entry.h"
 #include "sim/process.h"

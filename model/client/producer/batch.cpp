@@ -8,9 +8,10 @@
 #include "model/wire/record_batch_stamp.h"
 #include "model/wire/record_batch_view.h"
 #include "sim/invariant.h"
+#include "sim/process.h"
+#include "sim/simulation.h"
 
 namespace assize::model::client {
-
 namespace {
 
 /// Each part gets the sequence numbers that its records had in the whole batch.
@@ -23,6 +24,53 @@ void number_parts(wire::ProducerStamp stamp,
 }
 
 }  // namespace
+
+void BatchOutcome::settle(const BatchResult& result) {
+    INVARIANT(!result_ && !was_split(), "a batch comes to one end");
+    result_ = result;
+    changed_.notify_all();
+}
+
+void BatchOutcome::split_into(std::vector<Part> parts) {
+    INVARIANT(!result_ && !was_split(), "a batch comes to one end");
+    INVARIANT(!parts.empty() && parts.front().first == 0, "a split leaves no record behind");
+    parts_ = std::move(parts);
+    changed_.notify_all();
+}
+
+const BatchOutcome::Part& BatchOutcome::part_of(std::size_t record) const {
+    const auto behind = std::ranges::upper_bound(parts_, record, {}, &Part::first);
+    return *std::prev(behind);
+}
+
+SendResult SentRecord::get(sim::Fiber& fiber, sim::Deadline deadline) const {
+    std::size_t index = index_;
+    std::shared_ptr<BatchOutcome> outcome = outcome_;
+    for (;;) {
+        const bool changed = outcome->changed().wait_until(
+            fiber, deadline, [&] { return outcome->result() || outcome->was_split(); });
+        if (!changed) {
+            return sim::Failure(SendError{wire::ErrorCode::kRequestTimedOut, Fate::kMaybeWritten});
+        }
+        if (outcome->result()) return result_of(*outcome, index, timestamp_ms_);
+        const BatchOutcome::Part part = outcome->part_of(index);
+        index -= part.first;
+        outcome = part.outcome;
+    }
+}
+
+SendResult SentRecord::result_of(const BatchOutcome& outcome, std::size_t index,
+                                 std::int64_t timestamp_ms) {
+    const BatchResult& result = *outcome.result();
+    if (!result) return sim::Failure(result.error());
+    RecordMetadata written{.partition = outcome.partition(),
+                           .offset = std::nullopt,
+                           .timestamp_ms = result->log_append_time_ms.value_or(timestamp_ms)};
+    if (result->base_offset) {
+        written.offset = *result->base_offset + RecordCount(static_cast<std::int64_t>(index));
+    }
+    return written;
+}
 
 ProducerBatch::ProducerBatch(TopicPartition partition, const ProducerBatchOptions& options)
     : options_(options),
@@ -178,6 +226,18 @@ std::vector<std::unique_ptr<ProducerBatch>> ProducerBatch::split(const MakeBatch
     // A record that joined the last part would use the sequence number of the next batch.
     for (const auto& part : parts) part->close();
     return parts;
+}
+
+std::vector<sim::Subject> subjects_of(const ProducerBatch& batch, sim::Fiber& fiber) {
+    std::vector<sim::Subject> subjects;
+    if (batch.numbered().empty()) return subjects;
+    const sim::Process& process = fiber.process();
+    const sim::NameId producer = process.simulation().trace().intern(process.name());
+    subjects.reserve(batch.numbered().size());
+    for (const NumberedRecords& records : batch.numbered()) {
+        subjects.push_back({"send", producer, records.begin, records.end});
+    }
+    return subjects;
 }
 
 }  // namespace assize::model::client

@@ -3,8 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "model/client/leader_errors.h"
-#include "model/client/producer/batch_subjects.h"
 #include "model/facts/client.h"
 #include "sim/process.h"
 #include "sim/trace.h"

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "model/client/producer/batch_subjects.h"
 #include "model/client/versions.h"
 #include "model/facts/client.h"
 #include "sim/process.h"

@@ -3,9 +3,11 @@
 #include <type_traits>
 #include <variant>
 
-#include "model/client/producer/transaction_facts.h"
 #include "model/client/versions.h"
+#include "model/facts/transaction_client.h"
 #include "model/wire/messages/api_versions.h"
+#include "sim/process.h"
+#include "sim/simulation.h"
 
 namespace assize::model::client {
 namespace {
@@ -55,10 +57,33 @@ TransactionResult TransactionSender::await(sim::Fiber& fiber, const TransactionC
     return *call->result;
 }
 
-void TransactionSender::emit_changes(sim::Fiber& fiber) {
-    for (const ProducerChange& change : state_.take_changes()) {
-        emit_change(fiber, config_.transactional_id.value_or(""), change);
+// Emits the event producer_id_obtained or producer_failed.
+void TransactionSender::emit_change(sim::Fiber& fiber, const ProducerChange& change) const {
+    const std::string transactional_id = config_.transactional_id.value_or("");
+    sim::About about{.changed = sim::Changed::kYes};
+    if (const auto* failure = std::get_if<TransactionError>(&change)) {
+        fiber.incarnation().emit(
+            ProducerFailed{.transactional_id = transactional_id,
+                           .fatal = failure->kind == TransactionError::Kind::kFatal,
+                           .error = to_string(failure->code)},
+            about);
+        return;
     }
+    const auto& obtained = std::get<IdentityObtained>(change);
+    const ProducerIdObtained fact{.transactional_id = transactional_id,
+                                  .producer_id = obtained.identity.id.value(),
+                                  .producer_epoch = obtained.identity.epoch.value(),
+                                  .reason = obtained.reason};
+    if (transactional_id.empty()) {
+        fiber.incarnation().emit(fact, about);
+        return;
+    }
+    const sim::Subject subject = transaction_subject(fiber, transactional_id, obtained.identity);
+    fiber.incarnation().emit(fact, {.changed = sim::Changed::kYes, .subjects = {subject}});
+}
+
+void TransactionSender::emit_changes(sim::Fiber& fiber) {
+    for (const ProducerChange& change : state_.take_changes()) emit_change(fiber, change);
 }
 
 // Unsent batches fail with their transaction. Batches that were sent continue, since later sequence
@@ -157,6 +182,13 @@ Coordinator& TransactionSender::coordinator_for(const TransactionRequest& reques
             random_.split(commit ? commit->group_id : "transaction"));
     }
     return *coordinator;
+}
+
+sim::Subject transaction_subject(sim::Fiber& fiber, std::string_view transactional_id,
+                                 const ProducerIdentity& identity) {
+    sim::Trace& trace = fiber.process().simulation().trace();
+    const std::int64_t epoch = identity.epoch.value();
+    return {"transaction", trace.intern(transactional_id), epoch, epoch + 1};
 }
 
 }  // namespace assize::model::client

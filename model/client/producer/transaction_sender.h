@@ -5,6 +5,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <utility>
 
 #include "model/client/connections.h"
@@ -17,6 +18,7 @@
 #include "sim/random.h"
 #include "sim/sync/condition.h"
 #include "sim/time.h"
+#include "sim/trace.h"
 
 namespace assize::model::client {
 
@@ -52,6 +54,7 @@ public:
     void emit_changes(sim::Fiber& fiber);
 
 private:
+    void emit_change(sim::Fiber& fiber, const ProducerChange& change) const;
     void drop_batches(sim::Fiber& fiber);
     void exchange(sim::Fiber& fiber, const TransactionRequest& request);
     void ask_any_broker(sim::Fiber& fiber, const TransactionRequest& request);
@@ -74,5 +77,9 @@ private:
     std::map<std::string, std::unique_ptr<Coordinator>> coordinators_;
     std::optional<sim::MonotonicInstant> version_of_;  // Look-up time of that coordinator.
 };
+
+/// Returns the subject of facts about a transaction: see model/facts/transaction.h.
+sim::Subject transaction_subject(sim::Fiber& fiber, std::string_view transactional_id,
+                                 const ProducerIdentity& identity);
 
 }  // namespace assize::model::client

@@ -3,7 +3,7 @@
 #include <cstdint>
 #include <string>
 
-#include "model/client/consumer/member_identity.h"
+#include "model/client/offsets.h"
 #include "model/wire/error_code.h"
 
 namespace assize::model::client {

@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-#include "model/client/consumer/member_identity.h"
+#include "model/client/offsets.h"
 #include "sim/fiber.h"
 #include "sim/process.h"
 #include "sim/trace.h"

@@ -7,11 +7,11 @@
 
 #include "model/client/connections.h"
 #include "model/client/consumer/committed_positions.h"
+#include "model/client/consumer/group/group_context.h"
 #include "model/client/consumer/group/owned_partitions.h"
 #include "model/client/consumer/membership.h"
 #include "model/client/consumer/offset_commits.h"
 #include "model/client/consumer/partition_state.h"
-#include "model/client/consumer/subscription.h"
 #include "model/client/coordinator.h"
 #include "model/client/metadata.h"
 #include "model/config/client_config.h"

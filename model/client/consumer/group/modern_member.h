@@ -6,7 +6,7 @@
 #include <set>
 #include <string>
 
-#include "model/client/consumer/member_identity.h"
+#include "model/client/offsets.h"
 #include "model/types.h"
 #include "model/wire/error_code.h"
 #include "model/wire/messages/consumer_group_heartbeat.h"

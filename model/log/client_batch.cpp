@@ -8,8 +8,8 @@
 #include <string_view>
 #include <utility>
 
+#include "model/wire/batch_range.h"
 #include "model/wire/record_batch_layout.h"
-#include "model/wire/record_set_entry.h"
 
 namespace assize::model::log {
 namespace {

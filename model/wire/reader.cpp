@@ -1,9 +1,28 @@
 #include "model/wire/reader.h"
 
+#include <fmt/format.h>
+
 #include <limits>
+#include <string_view>
 
 namespace assize::model::wire {
 namespace {
+
+std::string_view name(DecodeError::What what) {
+    using enum DecodeError::What;
+    switch (what) {
+        case kTruncated: return "truncated";
+        case kBadVarint: return "bad varint";
+        case kBadLength: return "bad length";
+        case kTooManyElements: return "too many elements";
+        case kUnexpectedNull: return "unexpected null";
+        case kBadTag: return "bad tag";
+        case kTrailingBytes: return "trailing bytes";
+        case kUnknownApiKey: return "unknown api key";
+        case kUnsupportedVersion: return "unsupported version";
+    }
+    return "?";
+}
 
 using What = DecodeError::What;
 
@@ -11,6 +30,10 @@ using What = DecodeError::What;
 constexpr std::size_t kStringLengthMax = std::numeric_limits<std::int16_t>::max();
 
 }  // namespace
+
+std::string to_string(const DecodeError& error) {
+    return fmt::format("{} at byte {}", name(error.what), error.offset);
+}
 
 void Reader::fail(What what) {
     if (failure_) return;

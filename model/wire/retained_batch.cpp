@@ -3,7 +3,6 @@
 #include "model/wire/big_endian.h"
 #include "model/wire/record_batch_builder.h"
 #include "model/wire/record_batch_layout.h"
-#include "model/wire/record_batch_stamp.h"
 
 namespace assize::model::wire {
 

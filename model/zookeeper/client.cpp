@@ -3,23 +3,126 @@
 #include <algorithm>
 #include <deque>
 #include <optional>
+#include <span>
 #include <utility>
 
 #include "model/zookeeper/channel.h"
-#include "model/zookeeper/client_facts.h"
-#include "model/zookeeper/client_watches.h"
+#include "model/zookeeper/fact_emitter.h"
 #include "sim/network/network.h"
 #include "sim/scope_exit.h"
 
 namespace assize::model::zookeeper {
-
 namespace {
+
+/// Emits ZnodeWriteSent for each operation of a write; nothing for other requests.
+void emit_request(const FactEmitter& facts, std::int64_t session, std::int32_t xid,
+                  const Request& request) {
+    if (!is_write(request.op)) return;
+    const auto operations =
+        request.op == OpCode::kMulti ? std::span(request.operations) : std::span(&request, 1);
+    std::int32_t index = 0;
+    for (const Request& operation : operations) {
+        facts.emit(ZnodeWriteSent{.session = session,
+                                  .xid = xid,
+                                  .index = index++,
+                                  .count = static_cast<std::int32_t>(operations.size()),
+                                  .op = to_string(operation.op),
+                                  .path = operation.path,
+                                  .data = operation.data,
+                                  .version = operation.version,
+                                  .ephemeral = is_ephemeral(operation.mode),
+                                  .sequential = is_sequential(operation.mode)});
+    }
+}
+
+/// Emits ZnodeWriteAnswered for a write, and ZnodeRead for a read that a server has answered.
+void emit_reply(const FactEmitter& facts, std::int64_t session, std::int32_t xid,
+                const Request& request, const Reply& reply) {
+    if (is_write(request.op)) {
+        ZnodeWriteAnswered answered{session, xid, reply.zxid, to_string(reply.error), {}, {}};
+        const auto results =
+            request.op == OpCode::kMulti ? std::span(reply.results) : std::span(&reply, 1);
+        for (const Reply& result : results) {
+            if (!reply.ok()) break;
+            if (result.op == OpCode::kSetData) answered.versions.push_back(result.stat.version);
+            if (!result.path.empty()) answered.created = result.path;
+        }
+        return facts.emit(answered);
+    }
+    const bool reads_znode = request.op != OpCode::kSync && request.op != OpCode::kSetWatches &&
+                             request.op != OpCode::kPing;
+    if (!reads_znode || (!reply.ok() && reply.error != Error::kNoNode)) return;
+    facts.emit(ZnodeRead{.session = session,
+                         .xid = xid,
+                         .zxid = reply.zxid,
+                         .op = to_string(request.op),
+                         .path = request.path,
+                         .found = reply.ok(),
+                         .data = reply.data,
+                         .children = reply.stat.num_children,
+                         .version = reply.stat.version,
+                         .mzxid = reply.stat.mzxid,
+                         .pzxid = reply.stat.pzxid,
+                         .watch = sets_watch(request, reply)},
+               sim::Changed::kNo);
+}
 
 /// The longest random wait before an attempt to connect, and the wait after all servers failed.
 constexpr sim::Duration kReconnectDelay = sim::Duration::seconds(1);
 constexpr sim::Duration kPingIntervalMax = sim::Duration::seconds(10);
 
 }  // namespace
+
+/// The watches of a session that have not fired, as its client knows them.
+/// Source: ZooKeeper 3.8, ZKWatchManager.
+class ClientWatches {
+public:
+    /// Adds the watch that a request has set, if any.
+    void on_reply(const Request& request, const Reply& reply);
+    /// Removes the watches that an event fires. Returns false if there are none.
+    bool take(const WatchEvent& event);
+    /// Returns the setWatches requests for a new connection, each with about 128 KiB at most.
+    std::vector<Request> requests_to_restore(std::int64_t last_zxid) const;
+
+private:
+    PathSet data_;
+    PathSet exist_;  // On missing znodes.
+    PathSet children_;
+};
+
+void ClientWatches::on_reply(const Request& request, const Reply& reply) {
+    if (!sets_watch(request, reply)) return;
+    (lists_children(request.op) ? children_ : reply.ok() ? data_ : exist_).insert(request.path);
+}
+
+bool ClientWatches::take(const WatchEvent& event) {
+    if (event.type == EventType::kNodeChildrenChanged) return take_path(children_, event.path);
+    const bool on_data = take_path(data_, event.path);
+    const bool on_existence = take_path(exist_, event.path);
+    const bool on_children =
+        event.type == EventType::kNodeDeleted && take_path(children_, event.path);
+    return on_data || on_existence || on_children;
+}
+
+std::vector<Request> ClientWatches::requests_to_restore(std::int64_t last_zxid) const {
+    constexpr std::size_t kBytesMax = 128 * 1024;
+    std::vector<Request> requests;
+    std::size_t bytes = kBytesMax;
+    const auto add = [&](const PathSet& paths, std::vector<std::string> WatchedPaths::*list) {
+        for (const std::string& path : paths) {
+            if (bytes >= kBytesMax) {
+                requests.push_back({.op = OpCode::kSetWatches, .watched = {last_zxid}});
+                bytes = 0;
+            }
+            (requests.back().watched.*list).push_back(path);
+            bytes += path.size();
+        }
+    };
+    add(data_, &WatchedPaths::data);
+    add(exist_, &WatchedPaths::exist);
+    add(children_, &WatchedPaths::children);
+    return requests;
+}
 
 class Client::Impl {
 public:

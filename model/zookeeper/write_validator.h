@@ -8,7 +8,6 @@
 #include <string_view>
 
 #include "model/zookeeper/data_tree.h"
-#include "model/zookeeper/transaction.h"
 #include "sim/result.h"
 
 namespace assize::model::zookeeper {

@@ -5,7 +5,6 @@
 #include <string>
 #include <vector>
 
-#include "model/wire/decode_error.h"
 #include "model/wire/reader.h"
 #include "sim/result.h"
 #include "tests/conformance/json.h"

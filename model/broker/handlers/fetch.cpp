@@ -6,8 +6,8 @@
 #include "model/broker/handlers/fetch_response.h"
 #include "model/broker/handlers/leader_hint.h"
 #include "model/facts/security.h"
+#include "model/wire/batch_range.h"
 #include "model/wire/error_code.h"
-#include "model/wire/record_set_entry.h"
 #include "sim/process.h"
 
 namespace assize::model::broker {

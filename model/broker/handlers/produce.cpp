@@ -17,11 +17,11 @@
 #include "model/broker/request_needs.h"
 #include "model/broker/request_table.h"
 #include "model/metadata/topic_name.h"
+#include "model/wire/batch_range.h"
 #include "model/wire/error_code.h"
 #include "model/wire/messages/produce.h"
 #include "model/wire/record_batch_layout.h"
 #include "model/wire/record_batch_view.h"
-#include "model/wire/record_set_entry.h"
 
 namespace assize::model::broker {
 

@@ -5,7 +5,6 @@
 #include <span>
 #include <utility>
 
-#include "model/wire/record_batch_stamp.h"
 #include "model/wire/record_batch_view.h"
 #include "sim/invariant.h"
 #include "sim/process.h"

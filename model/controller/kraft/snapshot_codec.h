@@ -7,8 +7,8 @@
 
 #include "model/controller/kraft/listener.h"
 #include "model/types.h"
-#include "model/wire/batch_error.h"
 #include "model/wire/bytes.h"
+#include "model/wire/record_batch_view.h"
 #include "sim/result.h"
 
 namespace assize::model::kraft {

@@ -4,8 +4,6 @@
 #include <functional>
 #include <utility>
 
-#include "model/zookeeper/zab/connections.h"
-
 namespace assize::model::zookeeper::zab {
 
 namespace {

@@ -5,8 +5,6 @@
 #include <utility>
 #include <vector>
 
-#include "model/zookeeper/zab/connections.h"
-
 namespace assize::model::zookeeper::zab {
 
 Leader::Leader(Member& member) : member_(member), database_(member.database) {

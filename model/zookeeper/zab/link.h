@@ -2,12 +2,16 @@
 
 #include <cstddef>
 #include <deque>
+#include <functional>
+#include <map>
 #include <vector>
 
 #include "model/facts/zab.h"
 #include "model/rpc/frame_reader.h"
+#include "model/zookeeper/zab/member.h"
 #include "model/zookeeper/zab/packet.h"
 #include "sim/network/connection.h"
+#include "sim/network/listener.h"
 #include "sim/result.h"
 #include "sim/sync/condition.h"
 #include "sim/sync/task_group.h"
@@ -36,6 +40,34 @@ private:
     sim::Condition has_queued_;
     bool closed_ = false;
     sim::TaskGroup sender_;
+};
+
+/// Requires: the port is free.
+sim::Listener listen(sim::Fiber& fiber, sim::Port port);
+
+/// Starts a fiber in `tasks` that accepts connections, and one that runs `handler` for each
+/// connection from another server. Requires: `member` and `listener` outlive `tasks`.
+void accept_servers(const Member& member, sim::Listener& listener, sim::TaskGroup& tasks,
+                    std::function<void(sim::Fiber&, ServerId, sim::Connection)> handler);
+
+/// Makes the state of a connection the entry of its server in a map, until the registration is
+/// destroyed or a newer connection replaces the entry.
+template <class T>
+class Registration {
+public:
+    Registration(std::map<ServerId, T*>& map, ServerId server, T& state)
+        : map_(map), state_(&state) {
+        map[server] = state_;
+    }
+    Registration(const Registration&) = delete;
+    Registration& operator=(const Registration&) = delete;
+    ~Registration() {
+        std::erase_if(map_, [&](const auto& entry) { return entry.second == state_; });
+    }
+
+private:
+    std::map<ServerId, T*>& map_;
+    T* state_;
 };
 
 }  // namespace assize::model::zookeeper::zab

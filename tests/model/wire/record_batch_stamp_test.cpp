@@ -1,4 +1,4 @@
-#include "model/wire/record_batch_stamp.h"
+#include "model/wire/record_batch_builder.h"
 
 #include "model/wire/record_batch.h"
 #include "tests/model/wire/record_generators.h"

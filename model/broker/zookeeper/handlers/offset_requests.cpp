@@ -8,7 +8,7 @@
 #include "model/broker/zookeeper/services.h"
 #include "model/znodes/data.h"
 #include "model/znodes/paths.h"
-#include "model/zookeeper/path.h"
+#include "model/zookeeper/protocol.h"
 
 namespace assize::model::broker {
 

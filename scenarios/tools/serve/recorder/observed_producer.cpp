@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "model/facts/client.h"
-#include "model/wire/record_batch_stamp.h"
+#include "model/wire/record_batch_builder.h"
 #include "sim/simulation.h"
 
 namespace assize::scenarios::serve {

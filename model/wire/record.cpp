@@ -1,4 +1,4 @@
-#include "model/wire/record_headers.h"
+#include "model/wire/record.h"
 
 #include "model/wire/zigzag.h"
 

@@ -10,7 +10,7 @@
 #include "model/wire/batch_range.h"
 #include "model/wire/control_batch.h"
 #include "model/wire/record_reader.h"
-#include "scenarios/monitor/cluster_view.h"
+#include "scenarios/monitor/cluster_status.h"
 
 namespace assize::scenarios::monitor {
 

@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "scenarios/monitor/counters/node_counters.h"
-#include "scenarios/monitor/scrape.h"
+#include "scenarios/monitor/metrics.h"
 #include "scenarios/os/output_file.h"
 #include "sim/result.h"
 

@@ -1,7 +1,12 @@
 #include "scenarios/os/machine_state.h"
 
+#include <fcntl.h>
 #include <fmt/format.h>
+#include <unistd.h>
 
+#include <algorithm>
+#include <array>
+#include <charconv>
 #include <chrono>
 #include <ctime>
 #include <fstream>
@@ -27,6 +32,20 @@ std::string utc_now_in_ms() {
     char text[32] = {};
     std::strftime(text, sizeof text, "%F %T", gmtime_r(&seconds, &parts));
     return fmt::format("{}.{:03} UTC", text, ms % 1000);
+}
+
+std::int64_t resident_memory_bytes() {
+    const int statm = ::open("/proc/self/statm", O_RDONLY | O_CLOEXEC);
+    if (statm < 0) return 0;
+    std::array<char, 128> text{};
+    const ssize_t length = ::read(statm, text.data(), text.size());
+    ::close(statm);
+    const char* const begin = text.data();
+    const char* const end = begin + std::max<ssize_t>(length, 0);
+    const char* const space = std::find(begin, end, ' ');
+    std::int64_t pages = 0;
+    if (space != end) std::from_chars(space + 1, end, pages);
+    return pages * getpagesize();
 }
 
 }  // namespace assize::scenarios

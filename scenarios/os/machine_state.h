@@ -16,4 +16,7 @@ ProcessorTicks processor_ticks();
 /// Example: "2026-01-01 12:00:00.250 UTC".
 std::string utc_now_in_ms();
 
+/// Returns the resident memory of this process, or 0 if it is unknown. Safe in a signal handler.
+std::int64_t resident_memory_bytes();
+
 }  // namespace assize::scenarios

@@ -2,7 +2,7 @@
 
 #include <benchmark/benchmark.h>
 
-#include "scenarios/os/memory.h"
+#include "scenarios/os/machine_state.h"
 #include "tests/bench/cluster_world.h"
 #include "tests/bench/transaction_world.h"
 

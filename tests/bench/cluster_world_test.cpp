@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "scenarios/os/memory.h"
+#include "scenarios/os/machine_state.h"
 
 namespace assize::bench {
 namespace {

@@ -2,7 +2,7 @@
 
 #include <string>
 
-#include "scenarios/os/memory.h"
+#include "scenarios/os/machine_state.h"
 #include "sim/simulation.h"
 #include "tests/bench/kernel_bench.h"
 #include "tests/sim/sync/channel.h"

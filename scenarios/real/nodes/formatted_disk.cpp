@@ -8,7 +8,6 @@
 #include "model/config/words.h"
 #include "model/log/recovery/checkpoint_files.h"
 #include "scenarios/os/output_file.h"
-#include "scenarios/real/nodes/cache.h"
 #include "scenarios/real/nodes/java.h"
 #include "scenarios/real/nodes/settings.h"
 #include "sim/running_hash.h"

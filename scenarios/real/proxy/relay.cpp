@@ -1,15 +1,109 @@
 #include "scenarios/real/proxy/relay.h"
 
+#include <algorithm>
+#include <cstddef>
+#include <deque>
 #include <limits>
 #include <optional>
 #include <utility>
 
-#include "scenarios/real/proxy/relayed_messages.h"
+#include "model/rpc/message_facts.h"
+#include "model/wire/big_endian.h"
+#include "model/wire/frame.h"
+#include "model/wire/messages/add_offsets_to_txn.h"
+#include "model/wire/messages/add_partitions_to_txn.h"
+#include "model/wire/messages/allocate_producer_ids.h"
+#include "model/wire/messages/alter_partition.h"
+#include "model/wire/messages/alter_partition_reassignments.h"
+#include "model/wire/messages/api_versions.h"
+#include "model/wire/messages/begin_quorum_epoch.h"
+#include "model/wire/messages/broker_heartbeat.h"
+#include "model/wire/messages/broker_registration.h"
+#include "model/wire/messages/consumer_group_heartbeat.h"
+#include "model/wire/messages/controlled_shutdown.h"
+#include "model/wire/messages/create_partitions.h"
+#include "model/wire/messages/create_topics.h"
+#include "model/wire/messages/delete_groups.h"
+#include "model/wire/messages/delete_records.h"
+#include "model/wire/messages/delete_topics.h"
+#include "model/wire/messages/elect_leaders.h"
+#include "model/wire/messages/end_quorum_epoch.h"
+#include "model/wire/messages/end_txn.h"
+#include "model/wire/messages/envelope.h"
+#include "model/wire/messages/fetch.h"
+#include "model/wire/messages/fetch_snapshot.h"
+#include "model/wire/messages/find_coordinator.h"
+#include "model/wire/messages/heartbeat.h"
+#include "model/wire/messages/incremental_alter_configs.h"
+#include "model/wire/messages/init_producer_id.h"
+#include "model/wire/messages/join_group.h"
+#include "model/wire/messages/leader_and_isr.h"
+#include "model/wire/messages/leave_group.h"
+#include "model/wire/messages/list_offsets.h"
+#include "model/wire/messages/metadata.h"
+#include "model/wire/messages/offset_commit.h"
+#include "model/wire/messages/offset_delete.h"
+#include "model/wire/messages/offset_fetch.h"
+#include "model/wire/messages/offset_for_leader_epoch.h"
+#include "model/wire/messages/produce.h"
+#include "model/wire/messages/stop_replica.h"
+#include "model/wire/messages/sync_group.h"
+#include "model/wire/messages/txn_offset_commit.h"
+#include "model/wire/messages/update_metadata.h"
+#include "model/wire/messages/vote.h"
+#include "model/wire/messages/write_txn_markers.h"
 #include "sim/sync/task_group.h"
 
 namespace assize::scenarios::real {
-
 namespace {
+
+namespace wire = model::wire;
+
+/// A Produce with acks=0 gets no response, and stays until a later request gets one.
+constexpr std::size_t kUnansweredMax = 4096;
+
+/// A fault can cut a frame short.
+bool is_whole_frame(std::span<const std::byte> frame) {
+    return frame.size() >= wire::kFramePrefixSize &&
+           frame.size() - wire::kFramePrefixSize ==
+               wire::load_big_endian<std::uint32_t>(frame.data());
+}
+
+template <class Response>
+wire::ErrorCode decode_first_error(std::span<const std::byte> frame, std::int16_t version) {
+    const auto response =
+        wire::decode_response_frame<Response>(wire::Bytes::copy_of(frame), version);
+    return response ? first_error(*response) : wire::ErrorCode::kNone;
+}
+
+template <class... Responses>
+wire::ErrorCode first_error_among(std::span<const std::byte> frame,
+                                  const wire::RequestPeek& asked) {
+    auto error = wire::ErrorCode::kNone;
+    ((error = Responses::kApiKey == asked.api_key
+                  ? decode_first_error<Responses>(frame, asked.api_version)
+                  : error),
+     ...);
+    return error;
+}
+
+wire::ErrorCode first_error_in(std::span<const std::byte> frame, const wire::RequestPeek& asked) {
+    using namespace model::wire;
+    return first_error_among<
+        AddOffsetsToTxnResponse, AddPartitionsToTxnResponse, AllocateProducerIdsResponse,
+        AlterPartitionResponse, AlterPartitionReassignmentsResponse, ApiVersionsResponse,
+        BeginQuorumEpochResponse, BrokerHeartbeatResponse, BrokerRegistrationResponse,
+        ConsumerGroupHeartbeatResponse, ControlledShutdownResponse, CreatePartitionsResponse,
+        CreateTopicsResponse, DeleteGroupsResponse, DeleteRecordsResponse, DeleteTopicsResponse,
+        ElectLeadersResponse, EndQuorumEpochResponse, EndTxnResponse, EnvelopeResponse,
+        FetchResponse, FetchSnapshotResponse, FindCoordinatorResponse, HeartbeatResponse,
+        IncrementalAlterConfigsResponse, InitProducerIdResponse, JoinGroupResponse,
+        LeaderAndIsrResponse, LeaveGroupResponse, ListOffsetsResponse, MetadataResponse,
+        OffsetCommitResponse, OffsetDeleteResponse, OffsetFetchResponse,
+        OffsetForLeaderEpochResponse, ProduceResponse, StopReplicaResponse, SyncGroupResponse,
+        TxnOffsetCommitResponse, UpdateMetadataResponse, VoteResponse, WriteTxnMarkersResponse>(
+        frame, asked);
+}
 
 /// The two directions of one connection. Each returns the error that ended it.
 struct RelayDirections {
@@ -55,6 +149,51 @@ struct RelayDirections {
 };
 
 }  // namespace
+
+/// Whether a response is decoded to find its first error. Those of APIs that only describe or list,
+/// and of those for security, never are.
+enum class ErrorOfResponse : bool { kSkipped, kRead };
+
+/// Describes the frames of one connection with Kafka's protocol, for facts. Both functions take a
+/// frame with its size, and return none if it is cut short or its header is unknown.
+class RelayedMessages {
+public:
+    explicit RelayedMessages(sim::HostId peer) : peer_(peer) {}
+
+    std::optional<model::rpc::Message> on_request(std::span<const std::byte> frame);
+    std::optional<model::rpc::Message> on_response(std::span<const std::byte> frame,
+                                                   ErrorOfResponse error);
+
+private:
+    sim::HostId peer_;
+    std::deque<model::wire::RequestPeek> unanswered_;  // Oldest first.
+};
+
+std::optional<model::rpc::Message> RelayedMessages::on_request(std::span<const std::byte> frame) {
+    const auto asked = wire::peek_request(frame);
+    if (!asked || !is_whole_frame(frame)) return std::nullopt;
+    if (unanswered_.size() == kUnansweredMax) unanswered_.pop_front();
+    unanswered_.push_back(*asked);
+    return model::rpc::Message{asked->api_key, model::MessageSide::kRequest, peer_,
+                               asked->correlation_id, frame.size()};
+}
+
+std::optional<model::rpc::Message> RelayedMessages::on_response(std::span<const std::byte> frame,
+                                                                ErrorOfResponse error) {
+    const auto id = wire::peek_correlation_id(frame);
+    if (!id || !is_whole_frame(frame)) return std::nullopt;
+    const auto found = std::ranges::find(unanswered_, *id, &wire::RequestPeek::correlation_id);
+    if (found == unanswered_.end()) return std::nullopt;
+    const wire::RequestPeek asked = *found;
+    unanswered_.erase(unanswered_.begin(), found + 1);
+    return model::rpc::Message{
+        asked.api_key,
+        model::MessageSide::kResponse,
+        peer_,
+        *id,
+        frame.size(),
+        error == ErrorOfResponse::kRead ? first_error_in(frame, asked) : wire::ErrorCode::kNone};
+}
 
 void relay(sim::Fiber& fiber, RealSocket& node, sim::Connection& connection, Relayed kind,
            std::function<void(std::span<const std::byte>)> on_first_frame) {

@@ -13,7 +13,7 @@
 
 #include "scenarios/console/interrupt.h"
 #include "scenarios/format/units.h"
-#include "scenarios/os/memory.h"
+#include "scenarios/os/machine_state.h"
 #include "scenarios/run/exit_code.h"
 
 namespace assize::scenarios {

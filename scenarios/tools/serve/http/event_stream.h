@@ -6,7 +6,7 @@
 #include <string>
 
 #include "scenarios/os/stopwatch.h"
-#include "scenarios/tools/serve/http/api.h"
+#include "scenarios/tools/serve/http/routes.h"
 
 namespace assize::scenarios::http {
 

@@ -4,7 +4,7 @@
 
 #include <vector>
 
-#include "scenarios/tools/serve/steering/answer.h"
+#include "scenarios/tools/serve/steering/steering.h"
 
 namespace assize::scenarios::http {
 

@@ -1,10 +1,14 @@
 #include "scenarios/tools/serve/http/routes.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <chrono>
 #include <limits>
 #include <mutex>
+#include <sstream>
 
+#include "model/config/key_text.h"
 #include "reports/json/json_text.h"
 #include "reports/live/live_page.h"
 #include "scenarios/format/fault_json.h"
@@ -14,10 +18,49 @@
 #include "scenarios/tools/serve/live/live_report.h"
 #include "scenarios/tools/serve/live/mailbox.h"
 #include "scenarios/tools/serve/steering/steering.h"
+#include "sim/numbers.h"
 
 namespace assize::scenarios::http {
-
 namespace {
+
+Json schema_of_shape(Shape shape) {
+    if (shape == "Fault") return {{"$ref", "#/components/schemas/Fault"}};
+    if (shape.starts_with('['))
+        return {{"type", "array"}, {"items", schema_of_shape(shape.substr(1, shape.size() - 2))}};
+    Json schema{{"type", "object"}, {"properties", Json::object()}, {"required", Json::array()}};
+    for (const ShapeMember& member : members_of(shape)) {
+        Json& property = schema["properties"][member.name] = Json::object();
+        if (!member.is_optional) schema["required"].push_back(member.name);
+        if (member.type == "any") continue;
+        property["type"] =
+            member.is_optional ? Json::array({member.type, "null"}) : Json(member.type);
+    }
+    return schema;
+}
+
+Json content_of(Shape shape, std::string_view type = kJsonType) {
+    const Json schema = type == kJsonType ? schema_of_shape(shape) : Json{{"type", "string"}};
+    return {{std::string(type), {{"schema", schema}}}};
+}
+
+Json operation_of(const Route& route) {
+    Json operation{{"operationId", route.name}, {"summary", route.summary}};
+    if (!route.needs_token) operation["security"] = Json::array();
+    for (const ShapeMember& member : members_of(route.parameters)) {
+        const bool is_in_path = route.path.ends_with("{" + member.name + "}");
+        operation["parameters"].push_back({{"name", member.name},
+                                           {"in", is_in_path ? "path" : "query"},
+                                           {"required", !member.is_optional},
+                                           {"schema", {{"type", member.type}}}});
+    }
+    if (!route.body.empty())
+        operation["requestBody"] = {{"required", true}, {"content", content_of(route.body)}};
+    operation["responses"]["200"] = {{"description", "Success"},
+                                     {"content", content_of(route.reply, route.reply_type)}};
+    operation["responses"]["default"] = {{"description", "An error, and the field that caused it"},
+                                         {"content", content_of("error:string field:string?")}};
+    return operation;
+}
 
 using serve::Steering;
 
@@ -234,10 +277,95 @@ constexpr Route kRoutes[] = {
 };
 // clang-format on
 
+/// Returns the text in place of the route's "{id}", empty if it has none; none for another path.
+std::optional<std::string> id_text_in(const std::string& path, const Route& route) {
+    const std::size_t brace = route.path.find('{');
+    if (brace == route.path.npos) return path == route.path ? std::optional("") : std::nullopt;
+    if (!path.starts_with(route.path.substr(0, brace))) return std::nullopt;
+    return path.substr(brace);
+}
+
+const Route* route_of(const Request& request) {
+    for (const Route& route : all_routes()) {
+        if (route.method == request.method && id_text_in(request.path, route)) return &route;
+    }
+    return nullptr;
+}
+
+sim::Result<Json, Reply> parameters_of(const Request& request, const Route& route) {
+    std::map<std::string, std::string> given(request.query.begin(), request.query.end());
+    if (route.path.ends_with("{id}")) given["id"] = *id_text_in(request.path, route);
+    Json parameters = Json::object();
+    for (const ShapeMember& member : members_of(route.parameters)) {
+        const auto found = given.extract(member.name);
+        if (!found && member.is_optional) continue;
+        if (!found) return sim::Failure(error_reply(400, "the parameter is missing", member.name));
+        const std::string& text = found.mapped();
+        parameters[member.name] = text;
+        if (member.type != "integer") continue;
+        const auto number = sim::parse_number<std::int64_t>(text).value_or(-1);
+        if (number < 0)
+            return sim::Failure(error_reply(400, "expected a whole number from 0", member.name));
+        parameters[member.name] = number;
+    }
+    if (given.empty() || !route.needs_token) return parameters;
+    return sim::Failure(error_reply(400, "the route has no such parameter", given.begin()->first));
+}
+
 }  // namespace
+
+std::vector<ShapeMember> members_of(Shape shape) {
+    std::vector<ShapeMember> members;
+    std::istringstream words{std::string(shape)};
+    for (std::string word; words >> word;) {
+        const bool is_optional = word.ends_with('?');
+        if (is_optional) word.pop_back();
+        const std::size_t colon = word.find(':');
+        members.push_back({word.substr(0, colon), word.substr(colon + 1), is_optional});
+    }
+    return members;
+}
+
+Json openapi_of(std::span<const Route> routes) {
+    Json document{{"openapi", "3.1.0"}, {"info", {{"title", "assize serve"}, {"version", "1"}}}};
+    document["security"][0]["token"] = Json::array();
+    for (const Route& route : routes) {
+        document["paths"][std::string(route.path)][model::config::lowered(route.method)] =
+            operation_of(route);
+    }
+    document["components"]["securitySchemes"]["token"] = {{"type", "http"}, {"scheme", "bearer"}};
+    document["components"]["schemas"]["Fault"] = fault_schema();
+    return document;
+}
 
 std::span<const Route> all_routes() {
     return kRoutes;
+}
+
+std::optional<Reply> refusal_of(const Request& request, const Access& access) {
+    if (auto refusal = access.refusal_of_site(request)) return refusal;
+    const Route* const route = route_of(request);
+    if ((!route || route->needs_token) && !access.has_token(request))
+        return error_reply(401, "expected 'Bearer ' and the token of this session",
+                           "Authorization");
+    if (route) return std::nullopt;
+    std::vector<std::string_view> methods;
+    for (const Route& each : all_routes()) {
+        if (id_text_in(request.path, each)) methods.push_back(each.method);
+    }
+    if (methods.empty()) return error_reply(404, "no such route; /api/openapi.json lists all");
+    return error_reply(405, fmt::format("expected the method {}", fmt::join(methods, " or ")));
+}
+
+Reply answer(const Request& request, const Api& api) {
+    const Route& route = *route_of(request);
+    auto parameters = parameters_of(request, route);
+    if (!parameters) return parameters.error();
+    auto body = parse_body(request.body);
+    if (!body) return body.error();
+    Reply reply = route.handle({api, request, std::move(*parameters), std::move(*body)});
+    if (reply.status == 200) reply.type = route.reply_type;
+    return reply;
 }
 
 }  // namespace assize::scenarios::http

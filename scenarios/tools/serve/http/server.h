@@ -4,7 +4,7 @@
 
 #include "scenarios/os/listening_port.h"
 #include "scenarios/tools/serve/http/access.h"
-#include "scenarios/tools/serve/http/api.h"
+#include "scenarios/tools/serve/http/routes.h"
 
 namespace assize::scenarios::http {
 

@@ -10,7 +10,6 @@
 #include "model/wire/messages/fetch.h"
 #include "scenarios/tools/serve/recorder/reading_account.h"
 #include "scenarios/tools/serve/recorder/record_names.h"
-#include "scenarios/tools/serve/recorder/topic_names.h"
 #include "sim/process.h"
 
 namespace assize::scenarios::serve {

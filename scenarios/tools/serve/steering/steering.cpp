@@ -6,6 +6,7 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
+#include "reports/json/json_text.h"
 #include "scenarios/format/plan_file.h"
 #include "scenarios/generate/draw.h"
 #include "scenarios/target/fault_targets.h"
@@ -15,7 +16,6 @@
 #include "scenarios/tools/serve/steering/wait.h"
 
 namespace assize::scenarios::serve {
-
 namespace {
 
 /// Each fault that waits for an event looks at all events.
@@ -79,6 +79,16 @@ std::optional<FieldError> why_impossible(FaultPlan& fault, const World& world) {
 }
 
 }  // namespace
+
+SteeringAnswer SteeringAnswer::ok(const nlohmann::ordered_json& body) {
+    return {200, reports::json_text(body)};
+}
+
+SteeringAnswer SteeringAnswer::refusal(int status, const FieldError& error) {
+    nlohmann::ordered_json body{{"error", error.message}, {"field", nullptr}};
+    if (error.field) body["field"] = *error.field;
+    return {status, reports::json_text(body)};
+}
 
 // --- Faults.
 

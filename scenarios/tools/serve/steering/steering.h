@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
+#include "scenarios/format/fault_json.h"
 #include "scenarios/monitor/counters/node_counters.h"
-#include "scenarios/tools/serve/steering/answer.h"
 #include "sim/trace.h"
 
 namespace assize::scenarios {
@@ -17,6 +17,15 @@ class World;
 }
 
 namespace assize::scenarios::serve {
+
+/// The answer to a request of docs/control.md.
+struct SteeringAnswer {
+    int status;        // Of HTTP.
+    std::string body;  // JSON; {"error", "field"} unless the status is 200.
+
+    static SteeringAnswer ok(const nlohmann::ordered_json& body);
+    static SteeringAnswer refusal(int status, const FieldError& error);
+};
 
 class LiveSource;
 class RealClients;

@@ -10,7 +10,7 @@
 #include "scenarios/faults/triggers/event_trigger.h"
 #include "scenarios/os/stopwatch.h"
 #include "scenarios/tools/serve/gateway/real_clients.h"
-#include "scenarios/tools/serve/steering/answer.h"
+#include "scenarios/tools/serve/steering/steering.h"
 
 namespace assize::scenarios::serve {
 

@@ -1,7 +1,6 @@
 #include "model/client/offset_fetch.h"
 
 #include <string>
-#include <utility>
 
 #include "model/client/versions.h"
 #include "model/wire/messages/offset_fetch.h"

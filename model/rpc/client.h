@@ -8,7 +8,6 @@
 #include <optional>
 #include <string>
 #include <utility>
-#include <vector>
 
 #include "model/config/client_security.h"
 #include "model/config/release.h"

@@ -2,7 +2,6 @@
 
 #include <cstdint>
 #include <deque>
-#include <string>
 #include <string_view>
 
 #include "model/zookeeper/channel.h"

@@ -1,7 +1,6 @@
 #pragma once
 
 #include <cstdint>
-#include <string_view>
 
 #include "model/facts/zookeeper.h"
 #include "sim/process.h"

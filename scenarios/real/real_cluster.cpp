@@ -7,7 +7,6 @@
 #include <map>
 #include <optional>
 #include <set>
-#include <utility>
 
 #include "model/facts/trial.h"
 #include "scenarios/os/machine_state.h"

@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <array>
 #include <type_traits>
-#include <utility>
 #include <variant>
 
 #include "model/facts.h"

@@ -1,6 +1,5 @@
 #include "scenarios/real/view_facts.h"
 
-#include <algorithm>
 #include <cstdlib>
 
 #include "model/facts/controller.h"

@@ -1,5 +1,4 @@
 #include <algorithm>
-#include <utility>
 
 #include "model/client/admin/admin.h"
 #include "model/client/admin/admin_requests.h"

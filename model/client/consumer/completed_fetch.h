@@ -3,7 +3,6 @@
 #include <cstddef>
 #include <optional>
 #include <set>
-#include <utility>
 #include <vector>
 
 #include "model/types.h"

@@ -1,7 +1,6 @@
 #include "model/client/consumer/position_keeper.h"
 
 #include <algorithm>
-#include <utility>
 
 #include "model/client/versions.h"
 #include "model/wire/topic_entry.h"

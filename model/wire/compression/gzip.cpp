@@ -1,9 +1,9 @@
-#include "model/wire/compression/codecs.h"
 
 #include <zlib.h>
 
 #include <limits>
 
+#include "model/wire/compression/codecs.h"
 #include "sim/invariant.h"
 
 namespace assize::model::wire {

@@ -1,9 +1,9 @@
-#include "model/wire/compression/codecs.h"
 
 #include <lz4frame.h>
 
 #include <algorithm>
 
+#include "model/wire/compression/codecs.h"
 #include "sim/invariant.h"
 
 namespace assize::model::wire {

@@ -1,4 +1,3 @@
-#include "model/wire/compression/codecs.h"
 
 #include <snappy.h>
 
@@ -8,7 +7,7 @@
 #include <optional>
 
 #include "model/wire/big_endian.h"
-#include "sim/invariant.h"
+#include "model/wire/compression/codecs.h"
 
 namespace assize::model::wire {
 

@@ -2,8 +2,6 @@
 
 #include <fmt/format.h>
 
-#include <algorithm>
-
 #include "model/broker/listeners.h"
 #include "model/config/key_facts.h"
 #include "model/config/unsupported.h"

@@ -7,7 +7,6 @@
 #include <filesystem>
 #include <fstream>
 #include <string_view>
-#include <utility>
 #include <vector>
 
 #include "scenarios/format/plan_file.h"

@@ -3,7 +3,6 @@
 #include <memory>
 #include <optional>
 #include <string>
-#include <vector>
 
 #include "model/client/connections.h"
 #include "model/client/consumer/committed_positions.h"

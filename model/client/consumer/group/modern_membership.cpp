@@ -1,7 +1,6 @@
 #include "model/client/consumer/group/modern_membership.h"
 
 #include <algorithm>
-#include <iterator>
 #include <utility>
 
 #include "model/client/consumer/group/group_facts.h"

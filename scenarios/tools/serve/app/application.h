@@ -3,7 +3,6 @@
 #include <cstdint>
 #include <deque>
 #include <optional>
-#include <string>
 
 #include "model/facts/app_process.h"
 #include "scenarios/run/fault_driver.h"

@@ -8,7 +8,6 @@
 #include <string_view>
 #include <tuple>
 #include <utility>
-#include <vector>
 
 #include "model/security/scram.h"
 #include "model/wire/frame.h"

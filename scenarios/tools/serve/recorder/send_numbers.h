@@ -6,7 +6,6 @@
 #include <optional>
 #include <set>
 #include <utility>
-#include <vector>
 
 #include "model/wire/record_batch_view.h"
 #include "scenarios/tools/serve/recorder/record_names.h"

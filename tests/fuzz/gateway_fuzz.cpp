@@ -11,7 +11,7 @@
 #include "scenarios/tools/serve/gateway/real_clients.h"
 #include "scenarios/tools/serve/live/client_socket.h"
 #include "scenarios/tools/serve/live/secret_filter.h"
-#include "scenarios/tools/serve/served_plan.h"
+#include "scenarios/tools/serve/plan_with_listeners.h"
 #include "sim/simulation.h"
 #include "tests/fuzz/fuzz_target.h"
 

@@ -31,7 +31,7 @@
 #include "scenarios/tools/hunt/failing_plan.h"
 #include "scenarios/tools/hunt/hunt_json.h"
 #include "scenarios/tools/run/scenario_library.h"
-#include "scenarios/tools/serve/saved_session.h"
+#include "scenarios/tools/serve/session_replay.h"
 
 namespace assize::scenarios {
 

@@ -26,7 +26,7 @@
 #include "scenarios/os/cores.h"
 #include "scenarios/plan/suggest.h"
 #include "scenarios/tools/hunt/failing_plan.h"
-#include "scenarios/tools/serve/saved_session.h"
+#include "scenarios/tools/serve/session_replay.h"
 
 namespace assize::scenarios {
 

@@ -21,7 +21,7 @@
 #include "scenarios/format/units.h"
 #include "scenarios/os/cores.h"
 #include "scenarios/os/output_file.h"
-#include "scenarios/tools/serve/saved_session.h"
+#include "scenarios/tools/serve/session_replay.h"
 #include "scenarios/tools/sweep/sweep_report.h"
 
 namespace assize::scenarios {

@@ -13,7 +13,7 @@
 #include "scenarios/os/subprocess.h"
 #include "scenarios/run/run_folder.h"
 #include "scenarios/tools/run/saved_run.h"
-#include "scenarios/tools/serve/saved_session.h"
+#include "scenarios/tools/serve/session_replay.h"
 
 namespace assize::scenarios {
 

@@ -10,8 +10,8 @@
 #include "scenarios/format/varied_values.h"
 #include "scenarios/generate/plan_of.h"
 #include "scenarios/generate/swarm/swarm.h"
-#include "scenarios/tools/serve/saved_session.h"
-#include "scenarios/tools/serve/served_session.h"
+#include "scenarios/tools/serve/session_loop.h"
+#include "scenarios/tools/serve/session_replay.h"
 
 namespace assize::scenarios {
 

@@ -10,7 +10,7 @@
 #include "scenarios/tools/run/live_run.h"
 #include "scenarios/tools/run/saved_run.h"
 #include "scenarios/tools/run/summary.h"
-#include "scenarios/tools/serve/saved_session.h"
+#include "scenarios/tools/serve/session_replay.h"
 
 namespace assize::scenarios {
 

@@ -15,7 +15,7 @@
 #include "model/wire/record_batch_view.h"
 #include "scenarios/plan/plan.h"
 #include "scenarios/run/run.h"
-#include "scenarios/tools/serve/gateway/session.h"
+#include "scenarios/tools/serve/gateway/session_inputs.h"
 #include "scenarios/tools/serve/recorder/record_names.h"
 #include "sim/process.h"
 

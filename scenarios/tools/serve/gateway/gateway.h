@@ -12,7 +12,7 @@
 #include <vector>
 
 #include "scenarios/target/world.h"
-#include "scenarios/tools/serve/gateway/session.h"
+#include "scenarios/tools/serve/gateway/session_inputs.h"
 #include "scenarios/tools/serve/recorder/recorder.h"
 #include "scenarios/tools/serve/recorder/rejected_requests.h"
 #include "sim/network/connection.h"

@@ -17,7 +17,7 @@
 #include "scenarios/run/run_config.h"
 #include "scenarios/target/world.h"
 #include "scenarios/tools/serve/app/app_watch.h"
-#include "scenarios/tools/serve/served_plan.h"
+#include "scenarios/tools/serve/plan_with_listeners.h"
 #include "scenarios/workloads/workloads.h"
 
 namespace assize::scenarios::serve {

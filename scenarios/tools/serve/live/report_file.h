@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/tools/serve/gateway/session.h"
+#include "scenarios/tools/serve/gateway/session_inputs.h"
 
 namespace assize::scenarios::serve {
 

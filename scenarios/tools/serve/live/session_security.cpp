@@ -10,7 +10,7 @@
 #include "scenarios/os/input_file.h"
 #include "scenarios/os/output_file.h"
 #include "scenarios/plan/secured_cluster.h"
-#include "scenarios/tools/serve/served_plan.h"
+#include "scenarios/tools/serve/plan_with_listeners.h"
 #include "sim/unicode.h"
 
 namespace assize::scenarios::serve {

@@ -12,7 +12,7 @@
 #include "scenarios/target/fault_targets.h"
 #include "scenarios/tools/serve/gateway/real_clients.h"
 #include "scenarios/tools/serve/live/live_source.h"
-#include "scenarios/tools/serve/standalone_plan.h"
+#include "scenarios/tools/serve/plan_from_session.h"
 #include "scenarios/tools/serve/steering/wait.h"
 
 namespace assize::scenarios::serve {

@@ -1,4 +1,4 @@
-#include "scenarios/tools/serve/saved_session.h"
+#include "scenarios/tools/serve/session_replay.h"
 
 #include <fmt/format.h>
 
@@ -14,8 +14,8 @@
 #include "scenarios/os/subprocess.h"
 #include "scenarios/run/run_folder.h"
 #include "scenarios/tools/run/exit_status.h"
-#include "scenarios/tools/serve/served_plan.h"
-#include "scenarios/tools/serve/standalone_plan.h"
+#include "scenarios/tools/serve/plan_from_session.h"
+#include "scenarios/tools/serve/plan_with_listeners.h"
 
 namespace assize::scenarios {
 

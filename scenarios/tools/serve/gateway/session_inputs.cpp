@@ -1,4 +1,4 @@
-#include "scenarios/tools/serve/gateway/session.h"
+#include "scenarios/tools/serve/gateway/session_inputs.h"
 
 #include <fmt/format.h>
 

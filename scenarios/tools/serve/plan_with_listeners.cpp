@@ -1,4 +1,4 @@
-#include "scenarios/tools/serve/served_plan.h"
+#include "scenarios/tools/serve/plan_with_listeners.h"
 
 #include <fmt/format.h>
 

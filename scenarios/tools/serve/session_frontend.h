@@ -19,13 +19,13 @@
 #include "scenarios/os/subprocess.h"
 #include "scenarios/tools/serve/app/app_processes.h"
 #include "scenarios/tools/serve/app/app_watch.h"
-#include "scenarios/tools/serve/gateway/session.h"
+#include "scenarios/tools/serve/gateway/session_inputs.h"
 #include "scenarios/tools/serve/live/report_file.h"
 #include "sim/trace.h"
 
 namespace assize::scenarios {
 
-struct LiveSessionOptions {
+struct SessionFrontendOptions {
     std::string bootstrap_servers;
     std::string zookeeper_connect;  // Empty in KRaft.
     std::string client_config;      // A folder; empty without security.
@@ -39,13 +39,13 @@ struct LiveSessionOptions {
 
 /// The user's side of a session of `assize serve`: prints the address and the faults, runs the
 /// command, writes the recording, and decides when the session is over.
-class LiveSession final : public sim::TraceSubscriber {
+class SessionFrontend final : public sim::TraceSubscriber {
 public:
     /// Requires: this object outlives all runs of the session.
-    LiveSession(LiveSessionOptions options, const CommonOptions& common)
+    SessionFrontend(SessionFrontendOptions options, const CommonOptions& common)
         : options_(std::move(options)), common_(common) {}
 
-    ~LiveSession() override;
+    ~SessionFrontend() override;
 
     /// Begins the recording of the next cluster.
     void open(const std::filesystem::path& file, const serve::SessionHeader& header);
@@ -88,7 +88,7 @@ private:
     bool is_asked_to_end(sim::Duration elapsed) const;
     void write(const std::vector<std::byte>& bytes);
 
-    const LiveSessionOptions options_;
+    const SessionFrontendOptions options_;
     const CommonOptions& common_;
     std::optional<Stopwatch> clock_;  // Since the first cluster was ready.
     std::filesystem::path path_;

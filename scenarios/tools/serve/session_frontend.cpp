@@ -1,4 +1,4 @@
-#include "scenarios/tools/serve/live_session.h"
+#include "scenarios/tools/serve/session_frontend.h"
 
 #include <fmt/format.h>
 #include <poll.h>
@@ -45,19 +45,19 @@ std::string_view words_of_end(model::AppEnd end) {
 
 }  // namespace
 
-LiveSession::~LiveSession() {
+SessionFrontend::~SessionFrontend() {
     std::error_code is_in_use;
     std::filesystem::remove(app_folder_, is_in_use);
 }
 
-void LiveSession::open(const std::filesystem::path& file, const serve::SessionHeader& header) {
+void SessionFrontend::open(const std::filesystem::path& file, const serve::SessionHeader& header) {
     path_ = file;
     file_error_.reset();
     file_ = std::ofstream(file, std::ios::binary);
     write(to_bytes(header));
 }
 
-void LiveSession::on_ready(const serve::RealClients& clients, const serve::LiveSource& source) {
+void SessionFrontend::on_ready(const serve::RealClients& clients, const serve::LiveSource& source) {
     clients_ = &clients;
     clients.world().simulation().trace().subscribe(*this);
     if (!clock_) {
@@ -71,7 +71,7 @@ void LiveSession::on_ready(const serve::RealClients& clients, const serve::LiveS
     app_->adopt(*clients.application());
 }
 
-void LiveSession::publish_addresses() {
+void SessionFrontend::publish_addresses() {
     const auto publish = [this](const char* variable, const std::string& addresses) {
         if (addresses.empty()) return;
         say(fmt::format("{}={}", variable, addresses));
@@ -83,7 +83,7 @@ void LiveSession::publish_addresses() {
     publish_control();
 }
 
-void LiveSession::start_command() {
+void SessionFrontend::start_command() {
     if (options_.command.empty())
         return say("The cluster is ready. Press Ctrl-C to end the session and see the result.");
     std::error_code error;
@@ -105,7 +105,7 @@ void LiveSession::start_command() {
     }
 }
 
-void LiveSession::publish_control() {
+void SessionFrontend::publish_control() {
     const std::string page = fmt::format("{}/#token={}", options_.url, options_.token);
     if (options_.command.empty())
         say(fmt::format("ASSIZE_URL={}\nASSIZE_TOKEN={}", options_.url, options_.token));
@@ -123,7 +123,7 @@ void LiveSession::publish_control() {
     setenv("ASSIZE_TOKEN", options_.token.c_str(), 1);
 }
 
-void LiveSession::on_event(const sim::Event& event) {
+void SessionFrontend::on_event(const sim::Event& event) {
     if (const auto* began = event.as<model::FaultBegan>()) {
         active_faults_[began->fault] = fmt::format("{} (id {})", began->what, began->fault + 1);
         say_now("Fault started: " + active_faults_[began->fault]);
@@ -153,7 +153,7 @@ void LiveSession::on_event(const sim::Event& event) {
     }
 }
 
-void LiveSession::on_refused(const std::string& line) {
+void SessionFrontend::on_refused(const std::string& line) {
     constexpr std::size_t kLinesMax = 100;
     constexpr std::size_t kLineBytesMax = 200;
     // Clients choose the names in it.
@@ -165,7 +165,7 @@ void LiveSession::on_refused(const std::string& line) {
 
 // --- The command and its end.
 
-std::vector<serve::Input> LiveSession::poll() {
+std::vector<serve::Input> SessionFrontend::poll() {
     if (!app_) return {};
     const serve::Application& app = *clients_->application();
     const bool is_asked = is_stopping();
@@ -182,17 +182,17 @@ std::vector<serve::Input> LiveSession::poll() {
     return inputs;
 }
 
-std::vector<serve::Input> LiveSession::take_report(bool has_ended) {
+std::vector<serve::Input> SessionFrontend::take_report(bool has_ended) {
     using enum serve::ReportFile::Command;
     if (!report_) return {};
     return report_->take(!has_ended ? kRuns : command_failure_ ? kStopped : kSucceeded);
 }
 
-void LiveSession::on_turn() {
+void SessionFrontend::on_turn() {
     if (app_) app_->follow(*clients_->application());
 }
 
-bool LiveSession::is_over() {
+bool SessionFrontend::is_over() {
     const auto elapsed = sim::Duration::nanoseconds(clock_->elapsed_ns());
     if (options_.command.empty()) return is_asked_to_end(elapsed);
     has_warned_ = has_warned_ || clients_->requests() > 0;
@@ -203,7 +203,7 @@ bool LiveSession::is_over() {
     return app_ ? is_app_over() : is_command_over(elapsed);
 }
 
-bool LiveSession::is_app_over() {
+bool SessionFrontend::is_app_over() {
     const serve::Application& app = *clients_->application();
     if (!app.end() || std::ranges::any_of(app.copies(), &serve::AppCopy::runs)) return false;
     if (app_->forced_stop()) command_failure_ = app_->forced_stop();
@@ -212,7 +212,7 @@ bool LiveSession::is_app_over() {
     return true;
 }
 
-bool LiveSession::is_command_over(sim::Duration elapsed) {
+bool SessionFrontend::is_command_over(sim::Duration elapsed) {
     const std::string& program = options_.command.front();
     const std::optional<int> status = child_.exit_status();
     if (stopping_since_) {
@@ -235,7 +235,7 @@ bool LiveSession::is_command_over(sim::Duration elapsed) {
     return false;
 }
 
-void LiveSession::note_interruption() {
+void SessionFrontend::note_interruption() {
     was_interrupted_ = InterruptGuard::is_interrupt_requested();
     // A command that a limit or a signal has stopped must not look like a success.
     const auto code = LimitGuard::is_at_limit() ? ExitCode::kUndecided
@@ -245,7 +245,7 @@ void LiveSession::note_interruption() {
                         options_.command.front() + " was stopped before it had finished"};
 }
 
-bool LiveSession::is_asked_to_end(sim::Duration elapsed) const {
+bool SessionFrontend::is_asked_to_end(sim::Duration elapsed) const {
     pollfd input{.fd = STDIN_FILENO, .events = POLLRDHUP, .revents = 0};
     if (options_.ends_with_input && ::poll(&input, 1, 0) > 0) return true;
     // An application is judged by its report, which is on the same disk as the recording.
@@ -255,20 +255,20 @@ bool LiveSession::is_asked_to_end(sim::Duration elapsed) const {
 }
 
 /// Writes at once, so that a crash of the program can be replayed.
-void LiveSession::write(const std::vector<std::byte>& bytes) {
+void SessionFrontend::write(const std::vector<std::byte>& bytes) {
     if (file_error_) return;
     if (file_.write(reinterpret_cast<const char*>(bytes.data()), std::ssize(bytes)).flush()) return;
     file_error_ = fmt::format("cannot write {}: {}", path_.string(), std::strerror(errno));
     print_error(ExitCode::kCannotWrite, "warning: the session is not recorded: " + *file_error_);
 }
 
-void LiveSession::say_now(const std::string& what) const {
+void SessionFrontend::say_now(const std::string& what) const {
     const sim::Instant now = clients_->world().simulation().now();
     const std::int64_t ms = now.since_origin() / sim::Duration::milliseconds(1);
     say(fmt::format("{:4}.{:03} s  {}", ms / 1000, ms % 1000, what));
 }
 
-void LiveSession::say(std::string_view line) const {
+void SessionFrontend::say(std::string_view line) const {
     if (common_.quiet) return;
     std::fputs(fmt::format("{}\n", line).c_str(), stream());
     std::fflush(stream());

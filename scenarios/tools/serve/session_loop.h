@@ -9,7 +9,7 @@
 #include "scenarios/run/exit_code.h"
 #include "scenarios/tools/run/limits.h"
 #include "scenarios/tools/run/load_plan.h"
-#include "scenarios/tools/serve/gateway/session.h"
+#include "scenarios/tools/serve/gateway/session_inputs.h"
 #include "scenarios/tools/serve/live/session_security.h"
 
 namespace assize::scenarios {

@@ -6,7 +6,7 @@
 
 #include "model/broker/listeners.h"
 #include "scenarios/plan/plan.h"
-#include "scenarios/tools/serve/gateway/session.h"
+#include "scenarios/tools/serve/gateway/session_inputs.h"
 
 namespace assize::scenarios::serve {
 

@@ -1,4 +1,4 @@
-#include "scenarios/tools/serve/served_session.h"
+#include "scenarios/tools/serve/session_loop.h"
 
 #include <fmt/format.h>
 
@@ -27,8 +27,8 @@
 #include "scenarios/tools/serve/http/server.h"
 #include "scenarios/tools/serve/live/live_report.h"
 #include "scenarios/tools/serve/live/live_source.h"
-#include "scenarios/tools/serve/live_session.h"
-#include "scenarios/tools/serve/served_plan.h"
+#include "scenarios/tools/serve/plan_with_listeners.h"
+#include "scenarios/tools/serve/session_frontend.h"
 #include "scenarios/tools/serve/steering/steering.h"
 
 namespace assize::scenarios {
@@ -36,12 +36,12 @@ namespace assize::scenarios {
 namespace {
 
 /// The parts of `assize serve` that outlive a reset.
-class ServedSession {
+class SessionLoop {
 public:
     /// `plan` is that of the files, and `served` the same with its listeners.
-    ServedSession(const Plan& plan, const Plan& served, ServedPorts open,
-                  serve::SocketSecurity security, PrivateFolder config, const ServeOptions& options,
-                  const CommonOptions& common);
+    SessionLoop(const Plan& plan, const Plan& served, ServedPorts open,
+                serve::SocketSecurity security, PrivateFolder config, const ServeOptions& options,
+                const CommonOptions& common);
 
     ExitCode serve_all();
 
@@ -69,7 +69,7 @@ private:
     PrivateFolder client_config_;
     /// Keeps a signal that arrives between two clusters.
     std::optional<InterruptGuard> interrupt_guard_;
-    LiveSession session_;
+    SessionFrontend session_;
     serve::Mailbox mailbox_;
     serve::LiveSource source_;
     serve::Steering steering_{source_};
@@ -82,9 +82,9 @@ private:
     std::optional<http::Server> server_;
 };
 
-ServedSession::ServedSession(const Plan& plan, const Plan& served, ServedPorts open,
-                             serve::SocketSecurity security, PrivateFolder config,
-                             const ServeOptions& options, const CommonOptions& common)
+SessionLoop::SessionLoop(const Plan& plan, const Plan& served, ServedPorts open,
+                         serve::SocketSecurity security, PrivateFolder config,
+                         const ServeOptions& options, const CommonOptions& common)
     : plan_(plan),
       served_(served),
       options_(options),
@@ -109,12 +109,12 @@ ServedSession::ServedSession(const Plan& plan, const Plan& served, ServedPorts o
                     http::Api{mailbox_, steering_, live_report_});
 }
 
-serve::SocketSecurity ServedSession::with_messages(serve::SocketSecurity security) {
+serve::SocketSecurity SessionLoop::with_messages(serve::SocketSecurity security) {
     security.on_refused = [this](const std::string& line) { session_.on_refused(line); };
     return security;
 }
 
-serve::LiveSourceOptions ServedSession::source_options() {
+serve::LiveSourceOptions SessionLoop::source_options() {
     const auto on_ready = [this] {
         steering_.begin(plan_, *clients_);
         session_.on_ready(*clients_, source_);
@@ -136,7 +136,7 @@ serve::LiveSourceOptions ServedSession::source_options() {
             .on_jobs = &LimitGuard::set_paused};
 }
 
-ExitCode ServedSession::serve_all() {
+ExitCode SessionLoop::serve_all() {
     interrupt_guard_.emplace();
     ExitCode worst = ExitCode::kHeld;
     do {
@@ -147,7 +147,7 @@ ExitCode ServedSession::serve_all() {
     return with_command(worst);
 }
 
-sim::Result<ExitCode, ExitCode> ServedSession::serve_cluster() {
+sim::Result<ExitCode, ExitCode> SessionLoop::serve_cluster() {
     StepTimer phases(common_.verbose);
     // The port keeps the folders of simultaneous sessions apart.
     std::string name =
@@ -198,7 +198,7 @@ sim::Result<ExitCode, ExitCode> ServedSession::serve_cluster() {
 }
 
 /// Adds what only the session knows to the verdict of a cluster.
-void ServedSession::amend(RunResult& result) {
+void SessionLoop::amend(RunResult& result) {
     checkers::Verdict& verdict = result.verdict;
     requests_ += clients_->requests();
     const bool is_of_test = steering_.reset_request().loss != serve::ResetRequest::Loss::kNotStated;
@@ -221,7 +221,7 @@ void ServedSession::amend(RunResult& result) {
 }
 
 /// Adds an expectation about the loss of records, also to the plan, so that a replay agrees.
-void ServedSession::expect_as_test_states(checkers::Verdict& verdict) {
+void SessionLoop::expect_as_test_states(checkers::Verdict& verdict) {
     const bool expects_loss =
         steering_.reset_request().loss == serve::ResetRequest::Loss::kExpected;
     const auto& impacts = verdict.run_impact.impacts;
@@ -239,7 +239,7 @@ void ServedSession::expect_as_test_states(checkers::Verdict& verdict) {
 }
 
 /// Names the test as the source of an expectation that expect_as_test_states() has added.
-std::string ServedSession::page_for_test(std::string page) const {
+std::string SessionLoop::page_for_test(std::string page) const {
     constexpr std::string_view kOfScenario = "the scenario expects";
     if (plan_text_ == to_toml(plan_)) return page;
     for (std::size_t at = 0; (at = page.find(kOfScenario, at)) != page.npos;)
@@ -247,8 +247,8 @@ std::string ServedSession::page_for_test(std::string page) const {
     return page;
 }
 
-sim::Result<ExitCode, ExitCode> ServedSession::report(RunFolder& folder, LiveRun& live_run,
-                                                      StepTimer& phases) {
+sim::Result<ExitCode, ExitCode> SessionLoop::report(RunFolder& folder, LiveRun& live_run,
+                                                    StepTimer& phases) {
     RunResult& result = live_run.result;
     if (completed(plan_.security, plan_.cluster).clients().has_tls()) {
         // Unlike a simulation alone, this session has used the stores.
@@ -308,7 +308,7 @@ sim::Result<ExitCode, ExitCode> ServedSession::report(RunFolder& folder, LiveRun
 }
 
 /// Returns the exit code of a session whose verdicts have the exit code `judged`.
-ExitCode ServedSession::with_command(ExitCode judged) const {
+ExitCode SessionLoop::with_command(ExitCode judged) const {
     if (const auto& failure = session_.command_failure(); failure && failure->exit_status != 0) {
         const auto status = static_cast<ExitCode>(failure->exit_status);
         return print_error(judged == ExitCode::kViolated ? judged : status, failure->what);
@@ -332,8 +332,8 @@ ExitCode serve_session(const Plan& plan, const serve::SessionSecurity& security,
     if (!served) return print_error(ExitCode::kBadInput, served.error());
     auto config = security.write_client_config(open.bootstrap_servers);
     if (!config) return print_error(ExitCode::kCannotWrite, config.error());
-    return ServedSession(plan, *served, std::move(open), security.of_sockets(), std::move(*config),
-                         options, common)
+    return SessionLoop(plan, *served, std::move(open), security.of_sockets(), std::move(*config),
+                       options, common)
         .serve_all();
 }
 

@@ -1,4 +1,4 @@
-#include "scenarios/tools/serve/standalone_plan.h"
+#include "scenarios/tools/serve/plan_from_session.h"
 
 #include <fmt/format.h>
 

@@ -2,9 +2,7 @@
 
 #include <algorithm>
 #include <cstddef>
-#include <utility>
 
-#include "model/client/leader_errors.h"
 #include "model/client/versions.h"
 #include "sim/process.h"
 #include "sim/simulation.h"

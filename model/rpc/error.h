@@ -1,7 +1,6 @@
 #pragma once
 
 #include <cstdint>
-#include <string_view>
 
 #include "model/wire/error_code.h"
 #include "sim/enum_names.h"
@@ -20,7 +19,13 @@ enum class RpcError : std::uint8_t {
 };
 ENUM_NAMES(RpcError);
 
-RpcError rpc_error_of(sim::NetworkError error);
+constexpr RpcError rpc_error_of(sim::NetworkError error) {
+    switch (error) {
+        case sim::NetworkError::kTimedOut: return RpcError::kTimedOut;
+        case sim::NetworkError::kRefused: return RpcError::kRefused;
+        default: return RpcError::kDisconnected;
+    }
+}
 
 /// Returns true if the error means that the client's login or rights were not sufficient.
 constexpr bool is_security_error(wire::ErrorCode error) {

@@ -7,7 +7,6 @@
 #include "sim/invariant.h"
 
 namespace assize::model::wire {
-
 namespace {
 
 std::vector<RecordHeader> own(const RecordHeadersView& views) {
@@ -46,10 +45,20 @@ sim::Result<std::vector<Record>, BatchError> own_records(RecordReader& reader, s
 
 }  // namespace
 
-std::optional<LeaderEpoch> RecordBatchView::leader_epoch() const {
-    const auto epoch = load<std::int32_t>(layout::kLeaderEpoch);
-    if (epoch < 0) return std::nullopt;
-    return LeaderEpoch(epoch);
+std::string_view to_string(BatchError error) {
+    switch (error) {
+        case BatchError::kPartial: return "partial batch";
+        case BatchError::kBadLength: return "bad batch length";
+        case BatchError::kBadMagic: return "bad magic";
+        case BatchError::kBadCrc: return "bad checksum";
+        case BatchError::kBadAttributes: return "bad attributes";
+        case BatchError::kBadCount: return "bad record count";
+        case BatchError::kBadRecord: return "bad record";
+        case BatchError::kBadControl: return "bad control record";
+        case BatchError::kBadPacking: return "bad compressed records";
+        case BatchError::kTooLarge: return "records too large";
+    }
+    return "unknown";
 }
 
 std::optional<ProducerStamp> RecordBatchView::producer() const {
@@ -57,24 +66,6 @@ std::optional<ProducerStamp> RecordBatchView::producer() const {
     if (!id) return std::nullopt;
     const ProducerEpoch epoch(load<std::int16_t>(layout::kProducerEpoch));
     return ProducerStamp{.id = *id, .epoch = epoch, .base_sequence = base_sequence()};
-}
-
-std::optional<ProducerId> RecordBatchView::producer_id() const {
-    const auto id = load<std::int64_t>(layout::kProducerId);
-    if (id < 0) return std::nullopt;
-    return ProducerId(id);
-}
-
-std::optional<ProducerEpoch> RecordBatchView::producer_epoch() const {
-    const auto epoch = load<std::int16_t>(layout::kProducerEpoch);
-    if (epoch < 0) return std::nullopt;
-    return ProducerEpoch(epoch);
-}
-
-std::optional<Sequence> RecordBatchView::base_sequence() const {
-    const auto sequence = load<std::int32_t>(layout::kBaseSequence);
-    if (sequence < 0) return std::nullopt;
-    return Sequence(sequence);
 }
 
 std::optional<Sequence> RecordBatchView::last_sequence() const {

@@ -13,10 +13,26 @@
 #include "sim/network/network.h"
 
 namespace assize::scenarios::monitor {
-
 namespace {
 
-// --- Processes and links.
+std::optional<std::string> node_with_newest_metadata(const model::Cluster& cluster) {
+    if (const auto active = cluster.active_controller()) return cluster.name_of(*active);
+    std::optional<std::string> newest;
+    std::int64_t newest_version = 0;
+    for (const std::string& name : cluster.names()) {
+        const model::broker::NodeView* node = cluster.view(name);
+        if (!node) continue;
+        // With ZooKeeper the offsets of images are not comparable between brokers.
+        const std::int64_t version = cluster.has_zookeeper() ? node->quorum_leader().epoch.value()
+                                                             : node->image().end_offset().value();
+        if (version <= newest_version) continue;
+        newest = name;
+        newest_version = version;
+    }
+    return newest;
+}
+
+// --- Processes.
 
 std::string_view state_of_process(const World& world, const std::string& name) {
     const sim::Process& process = world.process(name);
@@ -58,37 +74,6 @@ ClientStatus status_of_client(const World& world, const std::string& name) {
     const auto acks = producer->config.find("acks");
     client.acks = acks == producer->config.end() || acks->second == "-1" ? "all" : acks->second;
     return client;
-}
-
-std::vector<BlockedLink> blocked_links_in(const World& world) {
-    const sim::Network& network = world.simulation().network();
-    std::vector<const sim::Host*> hosts;
-    for (const std::string& name : world.nodes()) hosts.push_back(&world.host(name));
-    for (const std::string& name : world.clients()) hosts.push_back(&world.host(name));
-    std::vector<BlockedLink> links;
-    const auto add = [&](const std::string& from, const std::string& to, sim::Reachability state) {
-        if (state == sim::Reachability::kOpen) return;
-        links.push_back({from, to, state == sim::Reachability::kCut ? "cut" : "stalled"});
-    };
-    for (const sim::Host* from : hosts) {
-        for (const sim::Host* to : hosts) {
-            if (from != to) add(from->name(), to->name(), network.passage(from->id(), to->id()));
-        }
-    }
-    // One client.id is listed where it differs from all real clients.
-    for (const auto& [id, number] : world.real_client_ids()) {
-        const sim::HostId part = world.host_of_real_client(id);
-        const sim::HostId whole = sim::whole_host(part);
-        const std::string name = "client(" + id + ")";
-        for (const std::string& node : world.nodes()) {
-            const sim::HostId peer = world.host_id(node);
-            const auto there = network.passage(part, peer);
-            const auto back = network.passage(peer, part);
-            if (there != network.passage(whole, peer)) add(name, node, there);
-            if (back != network.passage(peer, whole)) add(node, name, back);
-        }
-    }
-    return links;
 }
 
 // --- Topics.
@@ -217,11 +202,61 @@ std::vector<TransactionStatus> transactions_in(const World& world, const Cluster
 
 }  // namespace
 
+ClusterView::ClusterView(const World& world, Viewpoint viewpoint) : viewpoint_(viewpoint) {
+    const model::Cluster& cluster = world.model_cluster();
+    const bool is_client = viewpoint == Viewpoint::kClient;
+    for (const std::string& name : world.brokers()) {
+        const model::broker::NodeView* node = cluster.view(name);
+        if (!node || !node->running_broker()) continue;
+        const bool serves = node->broker_state() == model::BrokerState::kRunning ||
+                            node->broker_state() == model::BrokerState::kPendingControlledShutdown;
+        if (is_client && (!serves || world.process(name).paused())) continue;
+        brokers_[cluster.config_of(name).node_id] = node->running_broker();
+    }
+    if (is_client) {
+        if (brokers_.empty()) return;
+        source_ = cluster.name_of(brokers_.begin()->first);
+        image_ = brokers_.begin()->second->replicas().image();
+        return;
+    }
+    source_ = node_with_newest_metadata(cluster);
+    if (!source_) return;
+    const model::broker::NodeView& node = *cluster.view(*source_);
+    image_ = node.image();
+    // With ZooKeeper, settings reach the brokers without the controller.
+    if (cluster.has_zookeeper()) image_.configs = node.running_broker()->replicas().image().configs;
+}
+
+const model::broker::Broker* ClusterView::broker(std::optional<model::BrokerId> id) const {
+    const auto found = id ? brokers_.find(*id) : brokers_.end();
+    return found == brokers_.end() ? nullptr : found->second;
+}
+
+const model::replication::Partition* ClusterView::replica(std::optional<model::BrokerId> id,
+                                                          std::string_view topic,
+                                                          std::int32_t index) const {
+    const model::broker::Broker* holder = broker(id);
+    if (!holder) return nullptr;
+    const auto found = holder->replicas().find(topic, index);
+    return found && (*found)->log() ? found->get() : nullptr;
+}
+
+const model::replication::Partition* ClusterView::leader(std::string_view topic,
+                                                         std::int32_t index) const {
+    const model::metadata::TopicImage* known = image_.topics.find(topic);
+    const auto* state = known ? known->partition(index) : nullptr;
+    const auto* named = state ? replica(state->leader, topic, index) : nullptr;
+    if (!named || !named->is_leader()) return nullptr;
+    // ListOffsets fails with OFFSET_NOT_AVAILABLE until a new leader knows the high watermark.
+    const bool is_new = named->log()->high_watermark() < named->leader_state()->start();
+    return viewpoint_ == Viewpoint::kClient && is_new ? nullptr : named;
+}
+
 ClusterStatus read_status(const World& world, Viewpoint viewpoint) {
     const ClusterView view(world, viewpoint);
     ClusterStatus status{.now = world.simulation().now(),
                          .metadata_from = view.source(),
-                         .blocked_links = blocked_links_in(world),
+                         .blocked_links = read_blocked_links(world),
                          .groups = groups_in(view),
                          .transactions = transactions_in(world, view)};
     for (const std::string& name : world.nodes()) {
@@ -237,7 +272,34 @@ ClusterStatus read_status(const World& world, Viewpoint viewpoint) {
 }
 
 std::vector<BlockedLink> read_blocked_links(const World& world) {
-    return blocked_links_in(world);
+    const sim::Network& network = world.simulation().network();
+    std::vector<const sim::Host*> hosts;
+    for (const std::string& name : world.nodes()) hosts.push_back(&world.host(name));
+    for (const std::string& name : world.clients()) hosts.push_back(&world.host(name));
+    std::vector<BlockedLink> links;
+    const auto add = [&](const std::string& from, const std::string& to, sim::Reachability state) {
+        if (state == sim::Reachability::kOpen) return;
+        links.push_back({from, to, state == sim::Reachability::kCut ? "cut" : "stalled"});
+    };
+    for (const sim::Host* from : hosts) {
+        for (const sim::Host* to : hosts) {
+            if (from != to) add(from->name(), to->name(), network.passage(from->id(), to->id()));
+        }
+    }
+    // One client.id is listed where it differs from all real clients.
+    for (const auto& [id, number] : world.real_client_ids()) {
+        const sim::HostId part = world.host_of_real_client(id);
+        const sim::HostId whole = sim::whole_host(part);
+        const std::string name = "client(" + id + ")";
+        for (const std::string& node : world.nodes()) {
+            const sim::HostId peer = world.host_id(node);
+            const auto there = network.passage(part, peer);
+            const auto back = network.passage(peer, part);
+            if (there != network.passage(whole, peer)) add(name, node, there);
+            if (back != network.passage(peer, whole)) add(node, name, back);
+        }
+    }
+    return links;
 }
 
 std::vector<GroupStatus> read_groups(const World& world) {

@@ -7,7 +7,6 @@
 #include <map>
 #include <optional>
 #include <set>
-#include <utility>
 
 #include "model/facts/trial.h"
 #include "scenarios/os/machine_state.h"
@@ -159,8 +158,7 @@ RealCluster::~RealCluster() {
 }
 
 sim::Result<void, std::string> RealCluster::open_proxy() {
-    auto proxy = TRY(Proxy::open(loop_, nodes_.addresses()));
-    proxy_ = std::move(proxy);
+    proxy_ = TRY(Proxy::open(loop_, nodes_.addresses()));
     return {};
 }
 

@@ -1,9 +1,7 @@
 #include "model/client/consumer/position_keeper.h"
 
 #include <algorithm>
-#include <utility>
 
-#include "model/client/leader_errors.h"
 #include "model/client/versions.h"
 #include "model/wire/topic_entry.h"
 #include "sim/process.h"

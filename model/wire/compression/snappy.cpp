@@ -1,4 +1,3 @@
-#include "model/wire/compression/snappy.h"
 
 #include <snappy.h>
 
@@ -8,13 +7,11 @@
 #include <optional>
 
 #include "model/wire/big_endian.h"
-#include "sim/invariant.h"
+#include "model/wire/compression/codecs.h"
 
 namespace assize::model::wire {
 
 namespace {
-
-using Unpacked = sim::Result<std::vector<std::byte>, CompressionError>;
 
 constexpr std::array kMagic = {std::byte{0x82}, std::byte{'S'}, std::byte{'N'}, std::byte{'A'},
                                std::byte{'P'},  std::byte{'P'}, std::byte{'Y'}, std::byte{0}};

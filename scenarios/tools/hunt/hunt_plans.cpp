@@ -9,8 +9,8 @@
 #include "scenarios/format/read_scenario.h"
 #include "scenarios/generate/plan_of.h"
 #include "scenarios/generate/swarm/swarm.h"
-#include "scenarios/tools/serve/saved_session.h"
-#include "scenarios/tools/serve/served_session.h"
+#include "scenarios/tools/serve/session_loop.h"
+#include "scenarios/tools/serve/session_replay.h"
 
 namespace assize::scenarios {
 

@@ -1,7 +1,6 @@
 #include "model/client/consumer/group/modern_membership.h"
 
 #include <algorithm>
-#include <iterator>
 #include <utility>
 
 #include "model/client/consumer/group/group_facts.h"
@@ -22,14 +21,6 @@ ModernMember::Options member_options(const GroupContext& context, sim::Random& r
                                                           sim::Duration::milliseconds(1))};
     if (!context.config.client_rack.empty()) options.rack_id = context.config.client_rack;
     return options;
-}
-
-/// Returns the elements of `some` that are not in `others`. Requires: both are sorted.
-std::vector<TopicPartition> without(const std::vector<TopicPartition>& some,
-                                    const std::vector<TopicPartition>& others) {
-    std::vector<TopicPartition> rest;
-    std::ranges::set_difference(some, others, std::back_inserter(rest));
-    return rest;
 }
 
 }  // namespace

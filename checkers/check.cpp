@@ -4,7 +4,6 @@
 #include <utility>
 
 #include "checkers/caveats/catalogue.h"
-#include "checkers/explain/advice/advice_for_outages.h"
 #include "checkers/explain/advice/advise.h"
 #include "checkers/explain/impact/impact_totals.h"
 #include "checkers/explain/impact/topic_impacts.h"
@@ -237,11 +236,7 @@ Verdict CheckerSet::finish(const std::vector<Expectation>& expectations, CaveatP
     verdict.errors = errors_of(ledger_);
     verdict.run_impact = impact_collector_.add_up(verdict, run_);
     verdict.run_impact.topics = topic_impacts(ledger_, groups_.parts(run_), findings_);
-    if (!verdict.run_impact.impacts.empty()) {
-        verdict.advice = advise(verdict, run_, find_affected_sends(ledger_, groups_.parts(run_)),
-                                impact_collector_);
-    }
-    add_advice_for_outages(verdict.advice, verdict.run_impact, setup_);
+    verdict.advice = advise(verdict, run_, groups_.parts(run_), impact_collector_);
     verdict.limits = impact_collector_.check_limits(run_);
     if (!setup_.sees_nodes) without_nodes.complete(verdict);
     settle(verdict);

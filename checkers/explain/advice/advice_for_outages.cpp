@@ -1,123 +1,107 @@
-#include "checkers/explain/advice/advice_for_outages.h"
-
 #include <algorithm>
 #include <array>
 #include <functional>
-#include <set>
-#include <string>
-#include <string_view>
-#include <utility>
 
 #include "checkers/core/witness.h"
-#include "checkers/explain/advice/changes.h"
+#include "checkers/explain/advice/advice_row.h"
 #include "checkers/properties/refusals.h"
 
-namespace assize::checkers {
-
-namespace changes_for_outages {
+namespace assize::checkers::advice_rules {
 
 namespace {
-
-using Changes = std::vector<Change>;
 
 /// Long enough for a pause of the JVM or a few lost heartbeats.
 constexpr sim::Duration kShortTimeout = sim::Duration::seconds(10);
 
-Changes shorter(std::string where, sim::Duration present, sim::Duration proposed,
-                const Outage& outage) {
-    if (present <= proposed || outage.length() <= proposed) return {};
-    return {{std::move(where), in_milliseconds(present), in_milliseconds(proposed)}};
+void shorten(Situation& run, const Outage& outage, std::string where, sim::Duration present,
+             sim::Duration proposed) {
+    if (present > proposed && outage.length() > proposed)
+        run.propose(std::move(where), present, proposed);
 }
 
 /// Sets a number of the topic of an outage, if that changes it in the direction that helps.
 template <std::int32_t TopicSetup::*kNumber, std::int32_t kProposed, class Helps>
-Changes of_topic(const Outage& outage, const RunConfig& setup) {
+void of_topic(Situation& run, const Outage& outage) {
     const std::string_view name =
         outage.kind == OutageKind::kNoGroupCoordinator         ? "__consumer_offsets"
         : outage.kind == OutageKind::kNoTransactionCoordinator ? "__transaction_state"
                                                                : topic_of(outage.subject);
-    const TopicSetup* topic = setup.topic(name);
-    if (!topic || !Helps()(kProposed, topic->*kNumber)) return {};
-    return {{name.starts_with("__") ? "brokers" : "topic " + topic->name,
-             std::to_string(topic->*kNumber), std::to_string(kProposed)}};
+    const TopicSetup* topic = run.setup.topic(name);
+    if (!topic || !Helps()(kProposed, topic->*kNumber)) return;
+    run.propose(name.starts_with("__") ? "brokers" : "topic " + topic->name, topic->*kNumber,
+                kProposed);
 }
 constexpr auto more_replicas = of_topic<&TopicSetup::replication_factor, 3, std::greater<>>;
 constexpr auto lower_min_isr = of_topic<&TopicSetup::min_insync_replicas, 2, std::less<>>;
 
-Changes broker_session(const Outage& outage, const RunConfig& setup) {
+void broker_session(Situation& run, const Outage& outage) {
     constexpr sim::Duration kLeast = sim::Duration::seconds(6);
+    const ClusterSetup& cluster = run.setup.cluster;
     const sim::Duration beat =
-        setup.has_zookeeper() ? setup.cluster.zookeeper_tick : setup.cluster.heartbeat_interval;
-    return shorter("brokers", setup.cluster.session_timeout, std::max(kLeast, beat * 3), outage);
+        run.setup.has_zookeeper() ? cluster.zookeeper_tick : cluster.heartbeat_interval;
+    shorten(run, outage, "brokers", cluster.session_timeout, std::max(kLeast, beat * 3));
 }
 
-Changes replica_lag(const Outage& outage, const RunConfig& setup) {
-    return shorter("brokers", setup.cluster.replica_lag_time_max, kShortTimeout, outage);
+void replica_lag(Situation& run, const Outage& outage) {
+    shorten(run, outage, "brokers", run.setup.cluster.replica_lag_time_max, kShortTimeout);
 }
 
-Changes more_voters(const Outage&, const RunConfig& setup) {
+void more_voters(Situation& run, const Outage&) {
+    const RunConfig& setup = run.setup;
     const std::int64_t present = setup.has_zookeeper()
                                      ? std::ssize(setup.zookeepers)
                                      : std::ranges::count(setup.nodes, true, &NodeSetup::is_voter);
-    if (present >= 5) return {};
-    const auto nodes = [](std::int64_t count) {
-        return std::to_string(count) + (count == 1 ? " node" : " nodes");
-    };
+    if (present >= 5) return;
     std::set<std::string> racks;
     for (const NodeSetup& node : setup.nodes) racks.insert(node.rack);
     // One of two racks has at least half of the voters, however many there are.
-    const char* where = racks.size() == 2 && !racks.contains("") ? " in three racks" : "";
-    return {{"cluster", nodes(present), nodes(present < 3 ? 3 : 5) + where}};
+    const std::string where = racks.size() == 2 && !racks.contains("") ? " in three racks" : "";
+    run.propose("cluster", std::to_string(present) + (present == 1 ? " node" : " nodes"),
+                (present < 3 ? "3 nodes" : "5 nodes") + where);
 }
 
-/// Calls make(consumer, membership) for each member of the group of an outage.
-template <class Make>
-Changes of_members(const Outage& outage, const RunConfig& setup, Make make) {
-    Changes changes;
-    for (const ConsumerSetup& each : setup.consumers) {
-        if (!each.membership || each.membership->group != outage.subject) continue;
-        for (Change& change : make(each.name, *each.membership))
-            changes.push_back(std::move(change));
+/// Returns true if a consumer belongs to the group of an outage.
+bool is_member(const ConsumerSetup& consumer, const Outage& outage) {
+    return consumer.membership && consumer.membership->group == outage.subject;
+}
+
+void instance_id(Situation& run, const Outage& outage) {
+    for (const ConsumerSetup& each : run.setup.consumers) {
+        if (is_member(each, outage)) run.propose(each.name, "none", each.name);
     }
-    return changes;
 }
 
-Changes instance_id(const Outage& outage, const RunConfig& setup) {
-    return of_members(outage, setup, [](const std::string& name, const MembershipSetup&) {
-        return Changes{{name, "none", name}};
-    });
-}
-
-Changes member_session(const Outage& outage, const RunConfig& setup) {
+void member_session(Situation& run, const Outage& outage) {
     const bool is_of_brokers = outage.setting != "session.timeout.ms";
-    return of_members(outage, setup, [&](const std::string& name, const MembershipSetup& member) {
+    for (const ConsumerSetup& each : run.setup.consumers) {
+        if (!is_member(each, outage)) continue;
         // Three heartbeats, by the defaults of either protocol.
-        return shorter(is_of_brokers ? "brokers" : name, member.session_timeout,
-                       is_of_brokers ? sim::Duration::seconds(15) : kShortTimeout, outage);
-    });
+        shorten(run, outage, is_of_brokers ? "brokers" : each.name,
+                each.membership->session_timeout,
+                is_of_brokers ? sim::Duration::seconds(15) : kShortTimeout);
+    }
 }
 
-Changes fewer_records(const Outage& outage, const RunConfig& setup) {
-    return of_members(outage, setup, [](const std::string& name, const MembershipSetup& member) {
-        if (member.longest_processing <= std::max(member.processing, sim::Duration::seconds(1)))
-            return Changes();
-        const std::int64_t proposed =
-            std::max<std::int64_t>(sim::Duration::seconds(1) / member.processing, 1);
-        return Changes{{name, std::to_string(member.longest_processing / member.processing),
-                        std::to_string(proposed)}};
-    });
+void fewer_records(Situation& run, const Outage& outage) {
+    constexpr sim::Duration kShortPoll = sim::Duration::seconds(1);
+    for (const ConsumerSetup& each : run.setup.consumers) {
+        if (!is_member(each, outage)) continue;
+        const MembershipSetup& member = *each.membership;
+        if (member.longest_processing <= std::max(member.processing, kShortPoll)) continue;
+        run.propose(each.name, member.longest_processing / member.processing,
+                    std::max<std::int64_t>(kShortPoll / member.processing, 1));
+    }
 }
 
-Changes transaction_timeout(const Outage& outage, const RunConfig& setup) {
-    const ProducerSetup* producer = setup.producer(outage.subject);
-    return producer ? shorter(producer->name, producer->transaction_timeout, kShortTimeout, outage)
-                    : Changes();
+void transaction_timeout(Situation& run, const Outage& outage) {
+    if (const ProducerSetup* producer = run.setup.producer(outage.subject))
+        shorten(run, outage, producer->name, producer->transaction_timeout, kShortTimeout);
 }
 
-struct Row {
+struct OutageRow {
     std::string_view key;  // Outage::setting
     std::string_view cost;
-    Changes (*find)(const Outage& outage, const RunConfig& setup);
+    void (*find)(Situation& run, const Outage& outage);
 };
 
 constexpr std::string_view kOfCopies =
@@ -126,7 +110,7 @@ constexpr std::string_view kOfInSync = "an acknowledged record may be on two rep
 constexpr std::string_view kOfSession = "a broker that pauses for longer loses its partitions";
 constexpr std::string_view kOfVoters = "the quorum needs more machines";
 
-constexpr auto kRows = std::to_array<Row>({
+constexpr auto kOutageRows = std::to_array<OutageRow>({
     {"replication.factor", kOfCopies, more_replicas},
     {"offsets.topic.replication.factor",
      "each replica needs its own broker, and an existing topic has to be reassigned",
@@ -171,29 +155,24 @@ void add_addresses(std::vector<Advice>& advice, const RunConfig& setup) {
 
 }  // namespace
 
-}  // namespace changes_for_outages
-
-void add_advice_for_outages(std::vector<Advice>& advice, const RunImpact& run_impact,
-                            const RunConfig& setup) {
-    using changes_for_outages::kRows;
+void add_advice_for_outages(std::vector<Advice>& advice, const Situation& situation) {
+    const RunImpact& run_impact = situation.verdict.run_impact;
     if (run_impact.longest_write_outage || run_impact.longest_read_outage)
-        changes_for_outages::add_addresses(advice, setup);
+        add_addresses(advice, situation.setup);
     for (const Outage& outage : run_impact.cluster_outages) {
-        const auto row = std::ranges::find(kRows, outage.setting, &changes_for_outages::Row::key);
-        if (row == kRows.end()) continue;
-        for (Change& change : row->find(outage, setup)) {
+        const auto row = std::ranges::find(kOutageRows, outage.setting, &OutageRow::key);
+        if (row == kOutageRows.end()) continue;
+        Situation run = situation;
+        run.key = row->key;
+        row->find(run, outage);
+        for (Advice& change : run.changes) {
             const auto is_same = [&](const Advice& each) {
-                return each.where == change.where && each.key == row->key;
+                return each.where == change.where && each.key == change.key;
             };
-            if (std::ranges::any_of(advice, is_same)) continue;
-            advice.push_back({.property = {},
-                              .where = std::move(change.where),
-                              .key = outage.setting,
-                              .present = std::move(change.present),
-                              .proposed = std::move(change.proposed),
-                              .cost = std::string(row->cost)});
+            change.cost = row->cost;
+            if (std::ranges::none_of(advice, is_same)) advice.push_back(std::move(change));
         }
     }
 }
 
-}  // namespace assize::checkers
+}  // namespace assize::checkers::advice_rules

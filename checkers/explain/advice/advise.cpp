@@ -1,16 +1,113 @@
 #include "checkers/explain/advice/advise.h"
 
-#include <set>
-#include <string>
+#include <algorithm>
 #include <tuple>
-#include <utility>
 
+#include "checkers/core/witness.h"
 #include "checkers/explain/advice/advice_row.h"
 
 namespace assize::checkers {
 
+namespace advice_rules {
+
+namespace {
+
+void add_expired(AffectedSends& affected, const state::Ledger& ledger,
+                 const std::vector<GroupDelivery::Part>& parts) {
+    for (const GroupDelivery::Part& part : parts) {
+        if (part.skips.expired > 0) affected.unread.emplace(topic_of(part.partition));
+    }
+    const auto& logs = ledger.logs().partitions();
+    for (std::uint32_t partition = 0; partition < logs.size(); ++partition) {
+        for (const state::Logs::Deletion& deletion : logs[partition].deletions) {
+            if (!deletion.is_by_retention()) continue;
+            const bool by_time = deletion.by == state::Logs::DeletedBy::kRetentionMs;
+            (by_time ? affected.expired_by_time : affected.expired_by_size)
+                .emplace(topic_of(ledger.partition_name(partition)));
+        }
+    }
+}
+
+AffectedSends find_affected_sends(const state::Ledger& ledger,
+                                  const std::vector<GroupDelivery::Part>& parts) {
+    AffectedSends affected;
+    add_expired(affected, ledger, parts);
+    for (std::uint32_t producer = 0; producer < ledger.sends().producers(); ++producer) {
+        const auto& sends = ledger.sends().of(producer);
+        for (std::uint32_t number = 0; number < sends.size(); ++number) {
+            const state::Send& send = sends[number];
+            if (!send.invoked_at_all()) continue;
+            const auto add_to = [&](AffectedNames& names) {
+                names.producers.insert(ledger.sends().producer_name(producer));
+                names.topics.insert(ledger.word(send.topic));
+            };
+            if (ledger.record_index().is_lost({producer, number})) add_to(affected.lost);
+            if (ledger.record_index().is_duplicated({producer, number})) add_to(affected.repeated);
+            if (send.ok() || send.error == state::kNoNumber) continue;
+            const std::string& error = ledger.word(send.error);
+            if (error == "REQUEST_TIMED_OUT") add_to(affected.timed_out);
+            if (error != "MESSAGE_TOO_LARGE") continue;
+            // A record that exceeds max.request.size gets into no batch.
+            add_to(send.batch == state::kNoNumber ? affected.too_large_to_send
+                                                  : affected.too_large);
+        }
+    }
+    return affected;
+}
+
+}  // namespace
+
+void Situation::propose(std::string where, ValueText present, ValueText proposed) {
+    changes.push_back({"", std::move(where), std::string(key), present.text, proposed.text, ""});
+}
+
+std::vector<const ProducerSetup*> Situation::producers(const std::set<std::string>& names) const {
+    std::vector<const ProducerSetup*> found;
+    for (const std::string& name : names) {
+        if (const ProducerSetup* producer = setup.producer(name)) found.push_back(producer);
+    }
+    return found;
+}
+
+std::vector<const TopicSetup*> Situation::topics(const std::set<std::string>& names) const {
+    std::vector<const TopicSetup*> found;
+    for (const std::string& name : names) {
+        if (const TopicSetup* topic = setup.topic(name)) found.push_back(topic);
+    }
+    return found;
+}
+
+bool Situation::has_error_by(std::string_view client, std::string_view setting) const {
+    return std::ranges::any_of(verdict.run_impact.client_errors, [&](const ClientError& each) {
+        return each.client == client &&
+               std::ranges::count(each.settings, setting, &KeySetting::key) > 0;
+    });
+}
+
+bool Situation::is_by_power_loss(const Loss& loss) const {
+    return loss.cause == Loss::Cause::kAllLost &&
+           std::ranges::all_of(loss.struck, [&](std::int32_t broker) {
+               const Processes::Process& process = state.processes().find(setup.node_name(broker));
+               return process.lost_power_at && !process.wiped_at && !process.has_false_syncs;
+           });
+}
+
+std::vector<AdviceRow> advice_table() {
+    std::vector<AdviceRow> rows;
+    for (const auto part : {replication_rows(), processing_rows(), rejection_rows()})
+        rows.insert(rows.end(), part.begin(), part.end());
+    return rows;
+}
+
+}  // namespace advice_rules
+
 std::vector<Advice> advise(const Verdict& verdict, const RunState& state,
-                           const AffectedSends& affected, const ImpactCollector& impacts) {
+                           const std::vector<GroupDelivery::Part>& parts,
+                           const ImpactCollector& impacts) {
+    advice_rules::AffectedSends affected;
+    if (!verdict.run_impact.impacts.empty())
+        affected = advice_rules::find_affected_sends(state.ledger(), parts);
+    const advice_rules::Situation situation{verdict, state.setup(), affected, state, impacts};
     std::vector<Advice> all;
     std::set<std::tuple<std::string, std::string_view, std::string>> given;
     std::set<Impact> treated;
@@ -18,21 +115,20 @@ std::vector<Advice> advise(const Verdict& verdict, const RunState& state,
         if (!treated.insert(impact.impact).second) continue;
         // Each refusal by security has its own remedy, and no timeout helps against it.
         if (impact.impact == Impact::kRefused && !verdict.run_impact.refusals.empty()) continue;
-        for (const AdviceRow& row : advice_table()) {
+        for (const advice_rules::AdviceRow& row : advice_rules::advice_table()) {
             if (row.impact != impact.impact) continue;
-            for (Change& change :
-                 row.find({verdict, state.setup(), affected, state, impacts, row.key})) {
+            advice_rules::Situation run = situation;
+            run.key = row.key;
+            row.find(run);
+            for (Advice& change : run.changes) {
                 if (!given.emplace(change.where, row.key, change.present).second) continue;
-                all.push_back(
-                    {.property = std::string(row.property ? to_string(*row.property) : ""),
-                     .where = std::move(change.where),
-                     .key = std::string(row.key),
-                     .present = std::move(change.present),
-                     .proposed = std::move(change.proposed),
-                     .cost = std::string(row.cost)});
+                if (row.property) change.property = to_string(*row.property);
+                change.cost = row.cost;
+                all.push_back(std::move(change));
             }
         }
     }
+    advice_rules::add_advice_for_outages(all, situation);
     return all;
 }
 

@@ -252,7 +252,7 @@ TEST(AdviceTable, each_row_has_a_case) {
     for (const AdviceCase& each : all_cases()) {
         for (const std::string_view key : each.keys) tested.emplace(each.impact, key);
     }
-    for (const checkers::AdviceRow& row : checkers::advice_table()) {
+    for (const auto& row : checkers::advice_rules::advice_table()) {
         EXPECT_TRUE(tested.contains({row.impact, row.key}))
             << to_string(row.impact) << " " << row.key;
     }

@@ -1,0 +1,191 @@
+#include <algorithm>
+#include <array>
+#include <bit>
+#include <cstdlib>
+#include <functional>
+
+#include "checkers/explain/advice/advice_row.h"
+#include "checkers/properties/refusals.h"
+
+namespace assize::checkers::advice_rules {
+
+// The advice for settings that make a healthy cluster reject requests, wait or elect leaders.
+
+namespace {
+
+void fewer_internal_replicas(Situation& run) {
+    const char* topic =
+        run.key.starts_with("offsets.") ? "__consumer_offsets" : "__transaction_state";
+    const auto running = std::ranges::count_if(run.setup.nodes, [&](const NodeSetup& node) {
+        return node.is_broker && run.state.is_running(node.id);
+    });
+    const std::string present = run.setup.value_of(KeyOwner::kBrokers, "", run.key);
+    if (!why_topic_is_missing(topic, run.state) || running == 0 ||
+        std::atoll(present.c_str()) <= running)
+        return;
+    run.propose("brokers", present, running);
+}
+
+void transaction_verification(Situation& run) {
+    if (run.setup.verifies_transactions || run.setup.transaction_version >= 2) return;
+    if (std::ranges::count(run.verdict.run_impact.impacts, to_string(Property::kTransactionsClose),
+                           &ImpactTotal::property) == 0)
+        return;
+    run.propose("brokers", "false", "true");
+}
+
+void heartbeat_interval(Situation& run) {
+    constexpr sim::Duration kDefault = sim::Duration::seconds(2);
+    constexpr std::int64_t kHeartbeatsPerSession = 4;
+    const ClusterSetup& cluster = run.setup.cluster;
+    const sim::Duration proposed =
+        std::min(kDefault, cluster.session_timeout / kHeartbeatsPerSession);
+    if (run.setup.has_zookeeper() || cluster.heartbeat_interval <= proposed) return;
+    run.propose("brokers", cluster.heartbeat_interval, proposed);
+}
+
+// --- Sizes and timeouts of sends.
+
+/// Returns a limit above `limit` that a record with a value of that size does not exceed.
+std::int64_t size_for(std::int64_t largest_value, std::int64_t limit) {
+    constexpr std::int64_t kOverhead = 512;  // Of a batch with one record: key, headers, fields.
+    const auto needed = static_cast<std::uint64_t>(std::max(largest_value + kOverhead, limit + 1));
+    return static_cast<std::int64_t>(std::bit_ceil(needed));
+}
+
+void max_request_size(Situation& run) {
+    for (const ProducerSetup* producer : run.producers(run.affected.too_large_to_send.producers)) {
+        if (!run.has_error_by(producer->name, run.key)) continue;
+        run.propose(producer->name, producer->max_request_size,
+                    size_for(producer->largest_value, producer->max_request_size));
+    }
+}
+
+void max_message_bytes(Situation& run) {
+    // A record that its producer refused may exceed the limit of the topic, too.
+    AffectedNames names = run.affected.too_large;
+    const AffectedNames& unsent = run.affected.too_large_to_send;
+    names.producers.insert(unsent.producers.begin(), unsent.producers.end());
+    names.topics.insert(unsent.topics.begin(), unsent.topics.end());
+    std::int64_t largest = 0;
+    for (const ProducerSetup* producer : run.producers(names.producers))
+        largest = std::max<std::int64_t>(largest, producer->largest_value);
+    for (const TopicSetup* topic : run.topics(names.topics)) {
+        const std::int64_t limit = topic->max_message_bytes;
+        if (size_for(largest, 0) > limit || run.affected.too_large.topics.contains(topic->name))
+            run.propose("topic " + topic->name, limit, size_for(largest, limit));
+    }
+}
+
+/// Proposes Kafka's default to each producer that timed out with a shorter timeout.
+template <sim::Duration ProducerSetup::*kTimeout, std::int64_t kDefaultSeconds>
+void default_timeout(Situation& run) {
+    constexpr sim::Duration kDefault = sim::Duration::seconds(kDefaultSeconds);
+    for (const ProducerSetup* producer : run.producers(run.affected.timed_out.producers)) {
+        if (producer->*kTimeout < kDefault)
+            run.propose(producer->name, producer->*kTimeout, kDefault);
+    }
+}
+constexpr auto delivery_timeout = default_timeout<&ProducerSetup::delivery_timeout, 120>;
+constexpr auto request_timeout = default_timeout<&ProducerSetup::request_timeout, 30>;
+
+// --- The settings that a ClientError names.
+
+/// Proposes a value for the row's key wherever it is behind a refusal.
+void for_refusals(Situation& run, const std::function<std::string(const ClientError&)>& value_for) {
+    for (const ClientError& error : run.verdict.run_impact.client_errors) {
+        const auto setting = std::ranges::find(error.settings, run.key, &KeySetting::key);
+        if (!error.is_refusal || setting == error.settings.end()) continue;
+        const std::string proposed = value_for(error);
+        if (proposed != setting->value) run.propose(setting->where, setting->value, proposed);
+    }
+}
+
+void to_value(Situation& run, std::string_view value) {
+    for_refusals(run, [&](const ClientError&) { return std::string(value); });
+}
+
+void to_name_of_client(Situation& run) {
+    for_refusals(run, [](const ClientError& error) { return error.client; });
+}
+
+/// Proposes the value of the error's last setting: the one that the key conflicts with.
+void to_other_setting(Situation& run) {
+    for_refusals(run, [](const ClientError& error) { return error.settings.back().value; });
+}
+
+/// Requires: the settings of the error are the key, its minimum and its maximum.
+void to_nearest_limit(Situation& run) {
+    for_refusals(run, [](const ClientError& error) {
+        const auto number = [&](std::size_t i) {
+            return std::atoll(error.settings.at(i).value.c_str());
+        };
+        return std::to_string(std::min(std::max(number(0), number(1)), number(2)));
+    });
+}
+
+constexpr std::string_view kFewerCopies =
+    "the internal topic has fewer replicas, unless you start more brokers instead";
+
+constexpr auto kRejectionRows = std::to_array<AdviceRow>({
+    // --- Stuck.
+    {Impact::kStuck, Property::kConsumersCatchUp, "offsets.topic.replication.factor", kFewerCopies,
+     fewer_internal_replicas},
+    {Impact::kStuck, Property::kTransactionsClose, "transaction.partition.verification.enable",
+     "the first write of a transaction to each partition needs one more request",
+     transaction_verification},
+
+    // --- Refused although nothing was wrong with the cluster.
+    {Impact::kRefused, kAnyProperty, "max.request.size", "each request can use more memory",
+     max_request_size},
+    {Impact::kRefused, kAnyProperty, "max.message.bytes",
+     "each request can use more memory, also in followers and consumers", max_message_bytes},
+    {Impact::kRefused, kAnyProperty, "delivery.timeout.ms",
+     "the application learns of a failure only after that time", delivery_timeout},
+    {Impact::kRefused, kAnyProperty, "request.timeout.ms",
+     "a producer notices later that a broker does not respond", request_timeout},
+    {Impact::kRefused, kAnyProperty, "buffer.memory", "the producer uses more memory",
+     [](Situation& run) { to_value(run, "33554432"); }},
+    {Impact::kRefused, kAnyProperty, "cleanup.policy",
+     "the topic is no longer compacted, unless you give each record a key instead",
+     [](Situation& run) { to_value(run, "delete"); }},
+    {Impact::kRefused, kAnyProperty, "message.timestamp.type",
+     "records get the leader's timestamp instead of the producer's",
+     [](Situation& run) { to_value(run, "LogAppendTime"); }},
+    {Impact::kRefused, kAnyProperty, "transaction.timeout.ms", "longer transactions are aborted",
+     to_other_setting},
+    {Impact::kRefused, kAnyProperty, "transaction.state.log.replication.factor", kFewerCopies,
+     fewer_internal_replicas},
+    {Impact::kRefused, kAnyProperty, "transaction.state.log.min.isr", kFewerCopies,
+     fewer_internal_replicas},
+    {Impact::kRefused, kAnyProperty, "session.timeout.ms",
+     "the group needs that time to notice a dead member", to_nearest_limit},
+    {Impact::kRefused, kAnyProperty, "partition.assignment.strategy",
+     "to change the assignor, you first have to list both assignors on all members",
+     to_other_setting},
+    {Impact::kRefused, kAnyProperty, "group.instance.id", "each process needs an id of its own",
+     to_name_of_client},
+    {Impact::kRefused, kAnyProperty, "group.max.size", "the size of groups is no longer limited",
+     [](Situation& run) { to_value(run, "2147483647"); }},
+    {Impact::kRefused, kAnyProperty, "group.consumer.max.size",
+     "the size of groups is no longer limited",
+     [](Situation& run) { to_value(run, "2147483647"); }},
+    {Impact::kRefused, kAnyProperty, "group.remote.assignor",
+     "the brokers spread partitions evenly over the members",
+     [](Situation& run) { to_value(run, "uniform"); }},
+    {Impact::kRefused, kAnyProperty, "auto.offset.reset",
+     "a consumer without a valid position reads all records that the log still has",
+     [](Situation& run) { to_value(run, "earliest"); }},
+
+    // --- Elections although nothing was wrong with the cluster.
+    {Impact::kUnstable, kAnyProperty, "broker.heartbeat.interval.ms",
+     "brokers send more requests to the controller", heartbeat_interval},
+});
+
+}  // namespace
+
+std::span<const AdviceRow> rejection_rows() {
+    return kRejectionRows;
+}
+
+}  // namespace assize::checkers::advice_rules

@@ -1,11 +1,29 @@
 #pragma once
 
-#include "checkers/contract/guarantee.h"
+#include <string>
+#include <utility>
+
 #include "checkers/core/run_config.h"
 #include "checkers/core/violation.h"
 #include "checkers/properties/run_state.h"
+#include "checkers/verdict.h"
 
 namespace assize::checkers {
+
+/// Whether Kafka's documentation promises a property, with the reason in a sentence.
+struct Guarantee {
+    Promise promise;
+    std::string reason;
+
+    bool is_promised() const { return promise == Promise::kPromised; }
+};
+
+inline Guarantee promised(std::string reason) {
+    return {.promise = Promise::kPromised, .reason = std::move(reason)};
+}
+inline Guarantee not_promised(std::string reason) {
+    return {.promise = Promise::kNone, .reason = std::move(reason)};
+}
 
 /// The guarantees that Kafka's documentation gives for a configuration. Faults change none of them,
 /// except that progress is promised only after they have ended.

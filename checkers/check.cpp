@@ -6,7 +6,6 @@
 #include "checkers/caveats/catalogue.h"
 #include "checkers/explain/advice/advise.h"
 #include "checkers/explain/impact/impact_totals.h"
-#include "checkers/explain/impact/topic_impacts.h"
 #include "checkers/explain/impact/transaction_errors.h"
 #include "checkers/properties/delivery/acked_survives.h"
 #include "checkers/properties/delivery/at_most_once.h"

@@ -31,11 +31,11 @@ ENUM_NAMES(Impact);
 /// in the log twice, and records that a group processed twice.
 struct ImpactTotal {
     Impact impact;
-    std::int64_t records;  // At least 1.
-    std::int64_t of;       // All that it could have befallen: 60 068 acknowledged records.
-    std::string what;      // What is counted, in the plural: "acknowledged records".
-    std::string property;  // Whose verdict explains it; empty if none does.
-    std::string sentence;  // The explanation if no property has one.
+    std::int64_t records;       // At least 1.
+    std::int64_t of;            // All that it could have befallen: 60 068 acknowledged records.
+    std::string what;           // What is counted, in the plural: "acknowledged records".
+    std::string property = {};  // Whose verdict explains it; empty if none does.
+    std::string sentence = {};  // The explanation if no property has one.
 };
 
 /// The sends that failed with one error.

@@ -12,12 +12,26 @@
 #include "checkers/core/event_of.h"
 #include "checkers/core/run_config.h"
 #include "checkers/core/run_impact.h"
-#include "checkers/explain/impact/error_causes.h"
 #include "checkers/explain/impact/outage_causes.h"
 #include "checkers/properties/run_state.h"
 #include "model/facts.h"
 
 namespace assize::checkers {
+
+/// The state at the time of an error that tells its causes apart.
+enum class Circumstance : std::uint8_t {
+    kNone,
+    kInvented,       // A fault had sent this error to the client.
+    kNeverSent,      // The records got into no request.
+    kBlocked,        // send() itself timed out, after max.block.ms.
+    kNoLeader,       // Their partition had no leader.
+    kUnreachable,    // Its leader advertised an address that clients cannot reach.
+    kBelowMinIsr,    // Its ISR was too small, and the leader had rejected an attempt for that.
+    kStalledIsr,     // Its leader waited for an in-sync replica that did not fetch.
+    kAborted,        // The application had aborted the transaction of the records.
+    kReplaced,       // A newer producer with the same transactional.id had started.
+    kPolledTooLate,  // The member had exceeded max.poll.interval.ms.
+};
 
 /// Collects the errors that clients return to their applications. Those of automatic commits are
 /// not among them: Kafka's consumer only logs these.
@@ -59,8 +73,5 @@ private:
     /// The first time that a fault invented an error, by the host of the client and the error.
     std::map<std::pair<std::int64_t, std::string>, sim::EventId> invented_;
 };
-
-/// Returns "consumer-2 was told GROUP_MAX_SIZE_REACHED: its group is full: group.max.size=1".
-std::string told_in_words(const ClientError& error);
 
 }  // namespace assize::checkers

@@ -11,10 +11,7 @@
 #include <vector>
 
 #include "checkers/explain/impact/client_outages.h"
-#include "checkers/explain/impact/deletions.h"
 #include "checkers/explain/impact/impact_totals.h"
-#include "checkers/explain/impact/refusals.h"
-#include "checkers/explain/impact/service_limits.h"
 #include "checkers/properties/delivery/missing_batches.h"
 #include "sim/stable_sort.h"
 
@@ -108,10 +105,6 @@ RunImpact ImpactCollector::add_up(const Verdict& verdict, const RunState& run) c
     return run_impact;
 }
 
-std::vector<LimitVerdict> ImpactCollector::check_limits(const RunState& run) const {
-    return check_service_limits({{run, times_, faults_, outages_}, latencies_, flow_});
-}
-
 /// Elections before the first fault come from brokers that the controller takes for dead.
 std::optional<ImpactTotal> ImpactCollector::instability(const RunConfig& setup) const {
     const std::int64_t elections = outages_.elections_without_fault();
@@ -122,7 +115,6 @@ std::optional<ImpactTotal> ImpactCollector::instability(const RunConfig& setup) 
         .records = elections,
         .of = outages_.elections(),
         .what = "elections without any fault",
-        .property = {},
         .sentence = fmt::format("the controller fenced running brokers, with "
                                 "broker.heartbeat.interval.ms={} and broker.session.timeout.ms={}",
                                 cluster.heartbeat_interval / sim::Duration::milliseconds(1),

@@ -43,7 +43,8 @@ public:
     /// Returns the impact of the run, with its totals. Requires: the verdict has all properties,
     /// groups, pipelines and errors, and no fact comes afterwards.
     RunImpact add_up(const Verdict& verdict, const RunState& run) const;
-    /// Compares the run so far with RunConfig::limits.
+    /// Compares the run so far with RunConfig::limits. While the ledger is provisional, a send that
+    /// has not ended has not failed, and an outage that goes on counts up to the present.
     std::vector<LimitVerdict> check_limits(const RunState& run) const;
 
     /// Returns the min.insync.replicas of a partition's leader at the time of an event of a send;

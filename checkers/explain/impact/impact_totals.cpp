@@ -5,10 +5,15 @@
 #include <algorithm>
 #include <array>
 #include <initializer_list>
+#include <map>
+#include <set>
 #include <string>
+#include <string_view>
 #include <tuple>
 #include <utility>
 
+#include "checkers/core/witness.h"
+#include "checkers/properties/refusals.h"
 #include "sim/stable_sort.h"
 
 namespace assize::checkers {
@@ -29,6 +34,12 @@ std::int64_t exposure_of(const Verdict& verdict, Property property, std::string_
 std::int64_t violations_of(const Verdict& verdict, Property property) {
     const PropertyVerdict* found = verdict.find(property);
     return found && found->has_violation() ? found->cases : 0;
+}
+
+/// Returns the number of records that consumers without a group passed.
+std::int64_t skipped_by_consumers(const Verdict& verdict) {
+    return std::max(exposure_of(verdict, Property::kAtLeastOnce, "passed_by_consumers"),
+                    violations_of(verdict, Property::kNoSkip));
 }
 
 /// A liveness property, and the things that it is about.
@@ -95,8 +106,7 @@ private:
              .records = violations_of(verdict_, Property::kAtomicity),
              .of = exposure_of(verdict_, Property::kAtomicity, "transactions"),
              .what = "transactions",
-             .property = std::string(to_string(Property::kAtomicity)),
-             .sentence = {}});
+             .property = std::string(to_string(Property::kAtomicity))});
         const PropertyVerdict* isolation = verdict_.find(Property::kReadCommitted);
         if (!isolation || !isolation->has_violation()) return;
         // With read_uncommitted a consumer may read a record before it is committed.
@@ -106,15 +116,12 @@ private:
              .of = exposure_of(*isolation, "delivered"),
              .what = is_promised ? "records that consumers got, from aborted or open transactions"
                                  : "records that consumers got, from aborted transactions",
-             .property = isolation->name,
-             .sentence = {}});
+             .property = isolation->name});
     }
 
     void find_skipped() {
-        const std::int64_t passed =
-            exposure_of(verdict_, Property::kAtLeastOnce, "passed_by_consumers");
         add({.impact = Impact::kSkipped,
-             .records = std::max(passed, violations_of(verdict_, Property::kNoSkip)),
+             .records = skipped_by_consumers(verdict_),
              .of = exposure_of(verdict_, Property::kAtLeastOnce, "for_consumers"),
              .what = "records that consumers had to read",
              .property = explained_by({Property::kNoSkip, Property::kAtLeastOnce}),
@@ -123,7 +130,6 @@ private:
              .records = exposure_of(verdict_, Property::kAtLeastOnce, "expired_for_consumers"),
              .of = run_impact_.acknowledged,
              .what = "acknowledged records",
-             .property = {},
              .sentence = "retention deleted the records before a consumer read them"});
     }
 
@@ -144,8 +150,7 @@ private:
                  .records = violations_of(verdict_, property),
                  .of = of,
                  .what = std::string(what),
-                 .property = std::string(to_string(property)),
-                 .sentence = {}});
+                 .property = std::string(to_string(property))});
         };
         const bool by_producer = violations_of(verdict_, Property::kOrderProducer) > 0;
         add_order(by_producer ? Property::kOrderProducer : Property::kOrderKey, run_impact_.sent,
@@ -186,12 +191,7 @@ private:
     void add_incidents(Impact impact, std::int64_t records, std::int64_t of,
                        const std::string& what, std::string_view name, Property property,
                        const std::vector<GroupCause>& causes) {
-        ImpactTotal found{.impact = impact,
-                          .records = records,
-                          .of = of,
-                          .what = what,
-                          .property = {},
-                          .sentence = {}};
+        ImpactTotal found{impact, records, of, what};
         const PropertyVerdict* verdict = verdict_.find(property);
         const bool is_described = verdict && verdict->has_violation() && verdict->group == name;
         if (is_described) found.property = verdict->name;
@@ -216,8 +216,7 @@ private:
              .records = found->cases,
              .of = exposure_of(*found, progress.exposure),
              .what = std::move(what),
-             .property = found->name,
-             .sentence = {}});
+             .property = found->name});
     }
 
     const RunImpact& run_impact_;
@@ -225,14 +224,58 @@ private:
     std::vector<ImpactTotal> impacts_;
 };
 
+using state::kNoEvent;
+using state::kNoNumber;
+using state::OffsetFate;
+using state::OffsetRow;
+
+/// Returns DeletedUnread::limit.
+std::string_view limit_of(state::Logs::DeletedBy by) {
+    switch (by) {
+        case state::Logs::DeletedBy::kRetentionMs: return "retention.ms";
+        case state::Logs::DeletedBy::kRetentionBytes: return "retention.bytes";
+        case state::Logs::DeletedBy::kDeleteRecords: return "DeleteRecords";
+        case state::Logs::DeletedBy::kTopicDeletion: return "topic deletion";
+    }
+    return "?";
+}
+
+/// Whether a consumer could have read the record, and none did.
+bool is_unread(const state::Ledger& ledger, const OffsetRow& row) {
+    if (row.fate != OffsetFate::kDeleted || row.seen != kNoEvent || row.written == kNoNumber) {
+        return false;
+    }
+    if (row.compacted_elsewhere) return false;
+    const state::WrittenBatch& batch = ledger.logs().written()[row.written];
+    return batch.by_client && batch.committed != kNoEvent &&
+           ledger.logs().fate_of(batch) != state::TransactionFate::kAborted;
+}
+
+using state::Ledger;
+using state::Send;
+
+/// Counts the sends outside of transactions that failed with an error before the first fault.
+std::int64_t refused_sends(const Ledger& ledger, const FaultTimes& faults,
+                           const ClientError& error) {
+    const auto& sends = ledger.sends().of(ledger.sends().find_producer(error.client));
+    return std::ranges::count_if(sends, [&](const Send& send) {
+        return send.transaction == kNoNumber && send.error != kNoNumber &&
+               faults.is_before_faults(send.ended) && ledger.word(send.error) == error.error &&
+               ledger.word(send.topic) == error.topic;
+    });
+}
+
+std::string told_in_words(const ClientError& error) {
+    return error.client + " got the error " + error.error + (error.cause.empty() ? "" : ": ") +
+           error.cause;
+}
+
 }  // namespace
 
 void count_by_verdict(RunImpact& run_impact, const Verdict& verdict) {
     // It also knows of records that were deleted before they were due.
     run_impact.lost = std::max(run_impact.lost, violations_of(verdict, Property::kAckedSurvives));
-    run_impact.skipped =
-        std::max(exposure_of(verdict, Property::kAtLeastOnce, "passed_by_consumers"),
-                 violations_of(verdict, Property::kNoSkip));
+    run_impact.skipped = skipped_by_consumers(verdict);
     for (const GroupSummary& group : verdict.groups) run_impact.skipped += group.skipped;
     for (const PipelineSummary& pipeline : verdict.pipelines) run_impact.skipped += pipeline.lost;
     // Each record of a key that was reordered was reordered in its partition, too.
@@ -251,6 +294,158 @@ void sort_worst_first(std::vector<ImpactTotal>& impacts) {
     sim::stable_sort(impacts, [](const ImpactTotal& a, const ImpactTotal& b) {
         return std::tie(a.impact, b.records) < std::tie(b.impact, a.records);
     });
+}
+
+std::vector<DeletedUnread> find_deleted_unread(const state::Ledger& ledger) {
+    std::map<state::Logs::DeletedBy, std::int64_t> records;
+    const state::RecordIndex& record_index = ledger.record_index();
+    const auto& logs = ledger.logs().partitions();
+    for (std::uint32_t i = 0; i < record_index.partitions() && i < logs.size(); ++i) {
+        if (logs[i].deletions.empty()) continue;
+        record_index.offsets(i).for_each([&](std::int64_t offset, const OffsetRow& row) {
+            if (!is_unread(ledger, row)) return;
+            if (const state::Logs::Deletion* deletion = logs[i].deletion_of(offset)) {
+                records[deletion->by] += 1;
+            }
+        });
+    }
+    std::vector<DeletedUnread> all;
+    for (const auto& [by, count] : records) {
+        all.push_back({.limit = std::string(limit_of(by)), .records = count});
+    }
+    return all;
+}
+
+std::vector<ImpactTotal> find_expired(const std::vector<GroupDelivery::Part>& parts) {
+    std::map<std::string, std::pair<std::int64_t, std::int64_t>> groups;  // Expired, and all.
+    for (const GroupDelivery::Part& part : parts) {
+        auto& [expired, all] = groups[part.group];
+        expired += part.skips.expired;
+        all += part.repeats.records + part.skips.skipped + part.skips.never_seen;
+    }
+    std::vector<ImpactTotal> impacts;
+    for (const auto& [group, counts] : groups) {
+        const auto& [expired, all] = counts;
+        if (expired == 0) continue;
+        impacts.push_back(
+            {.impact = Impact::kSkipped,
+             .records = expired,
+             .of = all,
+             .what = fmt::format("records that group {} had to process", group),
+             .sentence = fmt::format("retention deleted them before group {} read them", group)});
+    }
+    return impacts;
+}
+
+std::vector<ImpactTotal> find_refusals(const Ledger& ledger, const FaultTimes& faults,
+                                       const RunConfig& setup, const RunImpact& run_impact) {
+    std::map<std::string_view, ImpactTotal> by_error;  // Consumers have the empty one.
+    std::set<std::string_view> consumers;
+    const auto add = [&](std::string_view key, ImpactTotal total) {
+        const auto [known, is_new] = by_error.try_emplace(key, total);
+        if (!is_new) known->second.records += total.records;
+    };
+    std::set<std::tuple<std::string_view, std::string_view, std::string_view>> counted;
+    const auto all_consumers = std::ranges::count_if(
+        setup.consumers, [](const ConsumerSetup& each) { return each.name != kCommittedReader; });
+    for (const ClientError& error : run_impact.client_errors) {
+        if (error.call == "send") {
+            // An error has an entry for each cause, and the earliest one comes first.
+            if (!error.is_refusal &&
+                !counted.emplace(error.client, error.error, error.topic).second)
+                continue;
+            const std::int64_t records =
+                error.is_refusal ? error.times : refused_sends(ledger, faults, error);
+            if (records == 0) continue;
+            add(error.error, {Impact::kRefused, records, run_impact.sent, "records sent", "",
+                              told_in_words(error)});
+        } else if (error.is_refusal && error.call == "poll" &&
+                   consumers.insert(error.client).second) {
+            add("", {Impact::kRefused, 1, all_consumers, "consumers", "", told_in_words(error)});
+        }
+    }
+    std::vector<ImpactTotal> impacts;
+    for (auto& [error, total] : by_error) impacts.push_back(std::move(total));
+    return impacts;
+}
+
+std::optional<ImpactTotal> find_refused_producers(const RunState& run) {
+    ImpactTotal impact{.impact = Impact::kRefused,
+                       .records = 0,
+                       .of = std::ssize(run.setup().producers),
+                       .what = "producers"};
+    for (const ProducerSetup& producer : run.setup().producers) {
+        auto why = why_producer_is_refused(producer, run);
+        if (why && ++impact.records == 1) impact.sentence = std::move(*why);
+    }
+    return impact.records > 0 ? std::optional(impact) : std::nullopt;
+}
+
+std::vector<ImpactTotal> find_access_impacts(const Verdict& verdict, const RunState& run) {
+    std::vector<ImpactTotal> impacts;
+    for (const auto& [property, what] : {std::pair(Property::kAuthenticated, "logins"),
+                                         std::pair(Property::kAuthorized, "decisions")}) {
+        const PropertyVerdict* found = verdict.find(property);
+        if (found && found->has_violation() && found->promise == Promise::kNone && !found->caveat)
+            impacts.push_back(
+                {Impact::kStale, found->cases, exposure_of(*found, what), what, found->name, ""});
+    }
+    // RunImpact::refusals has the reasons.
+    if (const std::int64_t refused = run.access_refusals().count(); refused > 0) {
+        const std::int64_t all = exposure_of(verdict, Property::kAuthenticated, "connections") +
+                                 exposure_of(verdict, Property::kAuthorized, "decisions");
+        impacts.push_back({Impact::kRefused, refused, std::max(all, refused),
+                           "connections and requests", "", ""});
+    }
+    return impacts;
+}
+
+std::vector<TopicImpact> topic_impacts(const state::Ledger& ledger,
+                                       const std::vector<GroupDelivery::Part>& parts,
+                                       const std::vector<Findings>& findings) {
+    std::map<std::string_view, TopicImpact> topics;
+    for (std::uint32_t producer = 0; producer < ledger.sends().producers(); ++producer) {
+        const auto& sends = ledger.sends().of(producer);
+        for (std::uint32_t number = 0; number < sends.size(); ++number) {
+            if (!sends[number].invoked_at_all()) continue;
+            const std::string& topic = ledger.word(sends[number].topic);
+            if (ledger.record_index().is_lost({producer, number})) topics[topic].lost += 1;
+            if (ledger.record_index().is_duplicated({producer, number}))
+                topics[topic].repeated_in_log += 1;
+        }
+    }
+    std::map<std::string, std::map<Property, std::int64_t>> violations;
+    for (const Findings& each : findings) {
+        each.for_each_violation([&](const Violation& violation) {
+            // Its other violations are the losses, and the skips of groups.
+            if (each.property == Property::kAtLeastOnce && violation.anomaly != Anomaly::kPollSkip)
+                return;
+            if (violation.scope.partition.empty()) return;
+            violations[std::string(topic_of(violation.scope.partition))][each.property] +=
+                violation.cases;
+        });
+    }
+    for (auto& [name, cases] : violations) {
+        TopicImpact& topic = topics[name];
+        topic.lost = std::max(topic.lost, cases[Property::kAckedSurvives]);
+        topic.skipped = std::max(cases[Property::kAtLeastOnce], cases[Property::kNoSkip]);
+        topic.reordered = std::max(cases[Property::kOrderProducer], cases[Property::kOrderKey]) +
+                          cases[Property::kOrderPartition] +
+                          (topic.lost == 0 ? cases[Property::kOffsetStable] : 0);
+    }
+    for (const GroupDelivery::Part& part : parts) {
+        TopicImpact& topic = topics[topic_of(part.partition)];
+        topic.processed_twice += part.repeats.repeated;
+        topic.skipped += part.skips.skipped;
+    }
+    std::vector<TopicImpact> harmed;
+    for (auto& [name, topic] : topics) {
+        topic.topic = name;
+        const std::int64_t records = topic.lost + topic.repeated_in_log + topic.processed_twice +
+                                     topic.reordered + topic.skipped;
+        if (records > 0) harmed.push_back(std::move(topic));
+    }
+    return harmed;
 }
 
 }  // namespace assize::checkers

@@ -1,10 +1,9 @@
-#include "checkers/explain/impact/service_limits.h"
-
 #include <fmt/format.h>
 
 #include <algorithm>
 
 #include "checkers/explain/impact/client_outages.h"
+#include "checkers/explain/impact/impact_collector.h"
 
 namespace assize::checkers {
 
@@ -57,26 +56,25 @@ LimitVerdict of_rebalances(const ServiceLimit& limit, const OutageEvidence& evid
     return {limit, most->second, fmt::format("group {} had the most rebalances", most->first)};
 }
 
-LimitVerdict check_service_limit(const ServiceLimit& limit, const ServiceEvidence& evidence) {
-    switch (limit.measure) {
-        case Measure::kFailedSends: return of_failed_sends(limit, evidence.run.ledger());
-        case Measure::kWriteOutage:
-        case Measure::kReadOutage: return of_outage(limit, evidence);
-        case Measure::kSendLatency:
-            return of_latency(limit, evidence.latencies.acknowledged().all(), "acknowledged");
-        case Measure::kEndToEnd:
-            return of_latency(limit, evidence.flow.end_to_end().all(), "processed");
-        case Measure::kRebalances: break;
-    }
-    return of_rebalances(limit, evidence);
-}
-
 }  // namespace
 
-std::vector<LimitVerdict> check_service_limits(const ServiceEvidence& evidence) {
+std::vector<LimitVerdict> ImpactCollector::check_limits(const RunState& run) const {
+    const OutageEvidence evidence{run, times_, faults_, outages_};
+    const auto check = [&](const ServiceLimit& limit) {
+        switch (limit.measure) {
+            case Measure::kFailedSends: return of_failed_sends(limit, run.ledger());
+            case Measure::kWriteOutage:
+            case Measure::kReadOutage: return of_outage(limit, evidence);
+            case Measure::kSendLatency:
+                return of_latency(limit, latencies_.acknowledged().all(), "acknowledged");
+            case Measure::kEndToEnd:
+                return of_latency(limit, flow_.end_to_end().all(), "processed");
+            case Measure::kRebalances: break;
+        }
+        return of_rebalances(limit, evidence);
+    };
     std::vector<LimitVerdict> verdicts;
-    for (const ServiceLimit& each : evidence.run.setup().limits)
-        verdicts.push_back(check_service_limit(each, evidence));
+    for (const ServiceLimit& each : run.setup().limits) verdicts.push_back(check(each));
     return verdicts;
 }
 

@@ -246,12 +246,11 @@ std::optional<sim::Instant> running_since(const Outages::Stopwatch& watch, sim::
     return span != watch.ended.end() && span->from <= at ? std::optional(span->from) : std::nullopt;
 }
 
-/// Returns true if a send timed out after max.block.ms, within a millisecond.
-bool was_blocked(const std::string& client, const state::Send& send,
+/// Returns true if a send timed out after max.block.ms, within a millisecond. `limit` is the value
+/// of that key.
+bool was_blocked(const state::Send& send, const std::string& limit,
                  const OutageEvidence& evidence) {
     if (evidence.run.ledger().word(send.error) != "REQUEST_TIMED_OUT") return false;
-    const std::string limit =
-        evidence.run.setup().value_of(KeyOwner::kProducer, client, "max.block.ms");
     const sim::Duration took = evidence.times.of(send.ended) - evidence.times.of(send.invoked);
     return !limit.empty() &&
            std::llabs(took / sim::Duration::milliseconds(1) - std::atoll(limit.c_str())) <= 1;
@@ -366,6 +365,7 @@ void ClientErrors::on_rebalance(const std::string& client,
 /// If the producer had not chosen a partition, all partitions of the topic must be in one state.
 Circumstance ClientErrors::circumstance_of_timeout(const std::string& client,
                                                    const state::Send& send,
+                                                   const std::set<std::int32_t>& unreachable,
                                                    const OutageEvidence& evidence) const {
     const state::Ledger& ledger = evidence.run.ledger();
     const std::string& topic = ledger.word(send.topic);
@@ -374,8 +374,7 @@ Circumstance ClientErrors::circumstance_of_timeout(const std::string& client,
         const Outages::Partition* partition = evidence.outages.find(name);
         if (!partition) return Circumstance::kNone;
         if (running_since(partition->without_leader, at)) return Circumstance::kNoLeader;
-        if (!unreachable_address(partition->state_at(at).leader, evidence.run.setup()).empty())
-            return Circumstance::kUnreachable;
+        if (unreachable.contains(partition->state_at(at).leader)) return Circumstance::kUnreachable;
         if (send.acks >= 0) return Circumstance::kNone;
         if (running_since(partition->uncommitted, at)) return Circumstance::kStalledIsr;
         const auto since = running_since(partition->below_min_isr, at);
@@ -413,19 +412,26 @@ std::vector<ClientError> ClientErrors::summarize(const OutageEvidence& evidence)
     };
     for (const auto& [error, has_polled_too_late] : told_)
         count(error, has_polled_too_late ? Circumstance::kPolledTooLate : Circumstance::kNone);
+    std::set<std::int32_t> unreachable;
+    for (const NodeSetup& node : run.setup().nodes) {
+        if (!unreachable_address(node.id, run.setup()).empty()) unreachable.insert(node.id);
+    }
     const state::Ledger& ledger = run.ledger();
     for (std::uint32_t producer = 0; producer < ledger.sends().producers(); ++producer) {
         const std::string& name = ledger.sends().producer_name(producer);
+        const std::string max_block =
+            run.setup().value_of(KeyOwner::kProducer, name, "max.block.ms");
         for (const state::Send& send : ledger.sends().of(producer)) {
             if (send.ok() || send.error == state::kNoNumber) continue;
             const std::string &error = ledger.word(send.error), &topic = ledger.word(send.topic);
             if (error.empty() || error == "CLIENT_CRASHED") continue;  // Nobody was told.
-            Circumstance circumstance = error == "REQUEST_TIMED_OUT"
-                                            ? circumstance_of_timeout(name, send, evidence)
-                                            : Circumstance::kNone;
+            Circumstance circumstance =
+                error == "REQUEST_TIMED_OUT"
+                    ? circumstance_of_timeout(name, send, unreachable, evidence)
+                    : Circumstance::kNone;
             if (circumstance == Circumstance::kNone && send.batch == state::kNoNumber)
-                circumstance = was_blocked(name, send, evidence) ? Circumstance::kBlocked
-                                                                 : Circumstance::kNeverSent;
+                circumstance = was_blocked(send, max_block, evidence) ? Circumstance::kBlocked
+                                                                      : Circumstance::kNeverSent;
             if (error == "TRANSACTION_ABORTABLE" && was_aborted(send, ledger))
                 circumstance = Circumstance::kAborted;
             count({.client = name,

@@ -58,7 +58,9 @@ private:
     };
 
     void on_rebalance(const std::string& client, const model::ConsumerRebalanceBegan& fact);
+    /// `unreachable` has the brokers that advertise an address that clients cannot reach.
     Circumstance circumstance_of_timeout(const std::string& client, const state::Send& send,
+                                         const std::set<std::int32_t>& unreachable,
                                          const OutageEvidence& evidence) const;
 
     const sim::Trace& trace_;

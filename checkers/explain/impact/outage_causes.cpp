@@ -193,13 +193,10 @@ private:
     OutageCause why_no_leader(const Outages::Partition& partition, const ReplicationKeys& keys,
                               TimeSpan span) const {
         const Outages::State& state = partition.state_at(span.from);
+        const std::string leader = setup_.node_name(state.leader);
         std::string text = absent_at_begin({state.leader}, span);
         const bool was_absent = !text.empty();
-        if (!was_absent) {
-            text =
-                setup_.node_name(state.leader) + " stopped being the leader" + faults.during(span);
-        }
-        const std::string leader = setup_.node_name(state.leader);
+        if (!was_absent) text = leader + " stopped being the leader" + faults.during(span);
         const std::string rejoin =
             !times.waited_for_old_session(leader, span)
                 ? ""
@@ -368,15 +365,18 @@ private:
         if (!consumer || !consumer->membership)
             return {absence ? absence->text : "its members changed"};
         const MembershipSetup& member = *consumer->membership;
-        if (has_expired && span.length() <= member.session_timeout * 5 / 4 + kOrdinaryWait) {
-            OutageCause cause = until_timeout(
-                (absence ? absence->text : why_member_was_silent(member, span)) +
-                    (absence && absence->is_in_order && known.is_static
-                         ? ". A static member (group.instance.id) does not leave its group, so the "
-                           "group waited for its"
-                         : ", and the group waited for that member's"),
-                known.is_classic ? "session.timeout.ms" : "group.consumer.session.timeout.ms",
+        const auto until_member_expires = [&](const std::string& text) {
+            return until_timeout(
+                text, known.is_classic ? "session.timeout.ms" : "group.consumer.session.timeout.ms",
                 member.session_timeout);
+        };
+        if (has_expired && span.length() <= member.session_timeout * 5 / 4 + kOrdinaryWait) {
+            OutageCause cause = until_member_expires(
+                (absence ? absence->text : why_member_was_silent(member, span)) +
+                (absence && absence->is_in_order && known.is_static
+                     ? ". A static member (group.instance.id) does not leave its group, so the "
+                       "group waited for its"
+                     : ", and the group waited for that member's"));
             // A static member takes its old place at once, but only in a classic group.
             const bool is_back = absence && !times.was_mostly_absent(owner, span);
             if (is_back && known.is_classic && !known.is_static)
@@ -386,10 +386,8 @@ private:
         if (absence && absence->is_in_order && !known.is_static && span.length() <= kOrdinaryWait)
             return {owner + " had left the group, and the rebalance had not finished yet"};
         if (absence && known.is_static && span.length() <= member.session_timeout) {
-            return until_timeout(
-                absence->text + ", and a static member keeps its partitions for up to",
-                known.is_classic ? "session.timeout.ms" : "group.consumer.session.timeout.ms",
-                member.session_timeout);
+            return until_member_expires(absence->text +
+                                        ", and a static member keeps its partitions for up to");
         }
         if (absence) return {absence->text};
         if (member.longest_processing * 2 < span.length()) {

@@ -89,7 +89,7 @@ sim::Result<void, std::string> write_audit(const audit::AuditResult& result,
                                            const std::set<audit::Harm>& fail_on) {
     audit::ExampleFiles files{.folder = folder};
     for (const audit::Row& row : result.rows) {
-        for (const audit::Cell& cell : row.cells) {
+        for (const audit::Cell& cell : row.cells.values) {
             std::ifstream file(cell.timeline);
             if (file)
                 files.pictures[cell.timeline].assign(std::istreambuf_iterator<char>(file), {});

@@ -23,7 +23,20 @@ enum class Harm : std::uint8_t {
     kWriteOutage,
     kReadOutage,
 };
-inline constexpr std::size_t kHarms = 7;
+inline constexpr std::array kAllHarms{Harm::kLost,      Harm::kNotRecovered, Harm::kDuplicated,
+                                      Harm::kReordered, Harm::kSkipped,      Harm::kWriteOutage,
+                                      Harm::kReadOutage};
+
+/// One value for each column of the table.
+template <class T>
+struct ByHarm {
+    std::array<T, kAllHarms.size()> values;
+
+    constexpr T& operator[](Harm harm) { return values[static_cast<std::size_t>(harm)]; }
+    constexpr const T& operator[](Harm harm) const {
+        return values[static_cast<std::size_t>(harm)];
+    }
+};
 /// Returns true if a run can show the absence of the harm only by reading its records.
 constexpr bool is_harm_to_records(Harm harm) {
     return harm != Harm::kNotRecovered && harm < Harm::kWriteOutage;
@@ -79,7 +92,7 @@ struct Row {
     std::int64_t runs = 0;
     std::int64_t undecided = 0;       // Further runs, which ended without a verdict.
     std::string not_applicable = {};  // The reason, if the cluster cannot have this fault.
-    std::array<Cell, kHarms> cells = {};
+    ByHarm<Cell> cells = {};
     std::string description = {};  // Sentences on the faults of its runs, with their lengths.
     Frequency frequency = Frequency::kCommon;
     /// The runs, with or without a verdict, whose acknowledged records could not all be checked.
@@ -90,8 +103,8 @@ struct Row {
 /// Returns a key that is smaller for a cell that needs attention sooner. The more common fault
 /// comes first. Duplicates come last, because most applications must tolerate them anyway.
 inline std::pair<Frequency, int> urgency_of(const Row& row, Harm harm) {
-    constexpr std::array<int, kHarms> kRankByHarm{0, 1, 6, 5, 2, 3, 4};
-    return {row.frequency, kRankByHarm[static_cast<std::size_t>(harm)]};
+    constexpr ByHarm<int> kRankByHarm{{0, 1, 6, 5, 2, 3, 4}};
+    return {row.frequency, kRankByHarm[harm]};
 }
 
 /// A bug of Kafka that some runs met, or a violation without a known cause.

@@ -27,7 +27,7 @@ AuditResult harmless_audit() {
 }
 
 Cell& do_harm(AuditResult& result, std::size_t row, Harm harm) {
-    return result.rows[row].cells[static_cast<std::size_t>(harm)] = {.runs = 3, .groups = {0, 1}};
+    return result.rows[row].cells[harm] = {.runs = 3, .groups = {0, 1}};
 }
 
 std::string audit_text(const AuditResult& result) {
@@ -88,8 +88,8 @@ TEST(AuditReport, RecordsThatCouldNotBeCheckedDoNotLookClean) {
 TEST(AuditReport, TheTableFitsTheTerminalWithHarmInEveryColumn) {
     AuditResult result = harmless_audit();
     result.rows[0].fault = "lagging-follower-then-power-loss";
-    for (std::size_t harm = 0; harm < kHarms; ++harm) {
-        Cell& cell = do_harm(result, 0, static_cast<Harm>(harm));
+    for (const Harm harm : kAllHarms) {
+        Cell& cell = do_harm(result, 0, harm);
         cell.runs = 20;
         cell.longest = sim::Duration::seconds(119);
     }
@@ -197,7 +197,7 @@ TEST(AuditReport, NamesOfTheUserBecomeNeitherMarkupNorEscapeSequences) {
 
 TEST(AuditReport, HarmsAreParsedByTheirNames) {
     EXPECT_EQ(parse_harms("read-outage,lost").value(), (std::set{Harm::kLost, Harm::kReadOutage}));
-    EXPECT_EQ(parse_harms("any").value().size(), kHarms);
+    EXPECT_EQ(parse_harms("any").value().size(), kAllHarms.size());
     EXPECT_SHOWN(parse_harms("lost,loss").error(), "\"loss\" is not an impact; expected lost, not");
     EXPECT_FALSE(parse_harms(""));
 }

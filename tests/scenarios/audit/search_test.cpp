@@ -33,9 +33,9 @@ Outcome outcome_with_loss() {
 
 TEST(HarmOfRun, ALossHasItsTopicAndItsCause) {
     const RunHarm run = harm_of(outcome_with_loss(), {});
-    EXPECT_EQ(run.of(Harm::kLost).cause,
+    EXPECT_EQ(run.columns[Harm::kLost].cause,
               "2 of 10 acknowledged records were lost: they are in no log");
-    EXPECT_EQ(run.of(Harm::kLost).topics, std::set<std::string>{"orders"});
+    EXPECT_EQ(run.columns[Harm::kLost].topics, std::set<std::string>{"orders"});
     EXPECT_FALSE(run.has(Harm::kDuplicated));
 }
 
@@ -48,7 +48,7 @@ TEST(HarmOfRun, AnOutageIsHarmOnlyIfItIsLongerThanAFailover) {
         return harm_of(outcome, {});
     };
     EXPECT_FALSE(with_outage(kLongestFailover).has(Harm::kReadOutage));
-    EXPECT_EQ(with_outage(kLongestFailover).of(Harm::kReadOutage).longest, kLongestFailover);
+    EXPECT_EQ(with_outage(kLongestFailover).columns[Harm::kReadOutage].longest, kLongestFailover);
     EXPECT_TRUE(with_outage(kLongestFailover + sim::Duration::seconds(1)).has(Harm::kReadOutage));
 }
 
@@ -69,7 +69,7 @@ TEST(HarmOfRun, AClusterThatDoesNotRecoverIsHarmAndUndecidedDurabilityIsNotClean
     outcome.failures = {{"liveness.cluster-recovers", "", "no controller", "", "", "one voter"}};
     const RunHarm run = harm_of(outcome, {});
     EXPECT_TRUE(run.has_verdict);
-    EXPECT_EQ(run.of(Harm::kNotRecovered).cause, "no controller");
+    EXPECT_EQ(run.columns[Harm::kNotRecovered].cause, "no controller");
     EXPECT_EQ(run.why_unchecked, "why");
 }
 
@@ -108,7 +108,7 @@ TEST(HarmOfRun, ABrokenPromiseWithoutAKnownCauseIsListed) {
 TEST(PriceOfFix, NamesFailedSendsAndNewHarm) {
     const RunHarm before{.sent = 1000, .latency = sim::Duration::microseconds(1'500)};
     RunHarm after{.sent = 1000, .unacknowledged = 1, .latency = sim::Duration::microseconds(4'000)};
-    after.columns[static_cast<std::size_t>(Harm::kDuplicated)].cause = "a retry";
+    after.columns[Harm::kDuplicated].cause = "a retry";
     EXPECT_EQ(price_of(std::vector{&before}, std::vector<const RunHarm*>{&after}),
               "Records are now duplicated in 1 of the runs. The median send latency rises from 1.5 "
               "to 4.0 ms. Failed sends rise from 0% to 1%.");
@@ -117,8 +117,8 @@ TEST(PriceOfFix, NamesFailedSendsAndNewHarm) {
 TEST(PriceOfFix, BeginsWithAnOutageThatIsNewHarm) {
     const RunHarm before;
     RunHarm after;
-    after.columns[static_cast<std::size_t>(Harm::kReadOutage)] = {
-        .cause = "no leader", .longest = sim::Duration::seconds(116)};
+    after.columns[Harm::kReadOutage] = {.cause = "no leader",
+                                        .longest = sim::Duration::seconds(116)};
     EXPECT_EQ(price_of(std::vector{&before}, std::vector<const RunHarm*>{&after}),
               "The longest read outage grows from 0 to 116 s, which is a new impact.");
     EXPECT_EQ(price_of(std::vector<const RunHarm*>{&after}, std::vector{&before}),
@@ -141,7 +141,7 @@ TEST(SearchOnLastReplica, TwoChangesArePreferredToASyncOfEachWrite) {
         RowRuns runs(deployment, cluster, 1, 1);
         const RowRuns::Stop never = [] { return false; };
         runs.run({{RowRuns::kUnchanged, index, 0}, {RowRuns::kUnchanged, index, 1}}, never);
-        Cell& lost = row->cells[static_cast<std::size_t>(Harm::kLost)];
+        Cell& lost = row->cells[Harm::kLost];
         for (const RunHarm* run : runs.unchanged(index)) lost.runs += run->has(Harm::kLost);
         FixSearch(runs).search(result, never);
         ASSERT_TRUE(lost.fix) << fault;
@@ -166,10 +166,10 @@ TEST(SearchOnOneNode, TheFixesTogetherGiveAClusterThatRecoversAndCanBeChecked) {
     for (std::size_t run = 0; run < 4; ++run) runs.run({{RowRuns::kUnchanged, index, run}}, never);
     for (const RunHarm* run : runs.unchanged(index)) {
         for (const Harm harm : {Harm::kLost, Harm::kNotRecovered}) {
-            row->cells[static_cast<std::size_t>(harm)].runs += run->has(harm);
+            row->cells[harm].runs += run->has(harm);
         }
     }
-    ASSERT_GT(row->cells[static_cast<std::size_t>(Harm::kNotRecovered)].runs, 0);
+    ASSERT_GT(row->cells[Harm::kNotRecovered].runs, 0);
     FixSearch(runs).search(result, never);
     ASSERT_TRUE(result.all_fixes);
     const SmallCluster fixed =
@@ -200,7 +200,7 @@ protected:
                   })};
         ASSERT_GT(lost().runs, 0);
     }
-    Cell& lost() { return result.rows[row].cells[static_cast<std::size_t>(Harm::kLost)]; }
+    Cell& lost() { return result.rows[row].cells[Harm::kLost]; }
 
     const Deployment deployment =
         read_texts({{"server.properties",
@@ -260,7 +260,7 @@ TEST_F(SearchOnLostDisk, TheExampleIsSmallerAndHasTheSameHarmOnTheSameCluster) {
     EXPECT_EQ(plan.cluster, whole.cluster);
     const Outcome outcome = attempt(plan, RowRuns::kLimits);
     EXPECT_LT(outcome.stats.events, attempt(whole).stats.events);
-    EXPECT_EQ(harm_of(outcome, {}).of(Harm::kLost).cause, lost().cause);
+    EXPECT_EQ(harm_of(outcome, {}).columns[Harm::kLost].cause, lost().cause);
 }
 
 TEST_F(SearchOnLostDisk, AnInterruptedAuditReturnsRowsWithoutRuns) {

@@ -65,20 +65,34 @@ void change_topics(Deployment& deployment, const Change& change) {
     }
 }
 
+/// The bits of KnownRemedy::harms.
+namespace prevents {
+constexpr unsigned bit_of(Harm harm) {
+    return 1U << static_cast<unsigned>(harm);
+}
+constexpr unsigned kNothing = 0;
+constexpr unsigned kLoss = bit_of(Harm::kLost);
+constexpr unsigned kNoRecovery = bit_of(Harm::kNotRecovered);
+constexpr unsigned kDuplicates = bit_of(Harm::kDuplicated);
+constexpr unsigned kReordering = bit_of(Harm::kReordered);
+constexpr unsigned kSkips = bit_of(Harm::kSkipped);
+constexpr unsigned kWriteOutage = bit_of(Harm::kWriteOutage);
+constexpr unsigned kReadOutage = bit_of(Harm::kReadOutage);
+constexpr unsigned kOutages = kWriteOutage | kReadOutage;
+constexpr unsigned kAll = ~0U;
+}  // namespace prevents
+
 /// A setting that can prevent harm.
 struct KnownRemedy {
     enum class Of : std::uint8_t { kProducers, kConsumers, kTopics, kInternalTopics, kNodes };
     enum class If : std::uint8_t { kOther, kLess, kMore };  // The present value.
-    /// By their initials: Lost, Not recovered, Duplicated, Out of order, Skipped, Write outage,
-    /// Read outage.
-    std::string_view harms;
+    unsigned harms;
     Of of;
     std::string_view key;
     If when;
     const char* proposed;
     std::string_view needs = {};  // The keys of other rows, separated by blanks.
 };
-constexpr std::string_view kInitialsOfHarms = "LNDOSWR";
 
 using RemedyOf = KnownRemedy::Of;
 using RemedyIf = KnownRemedy::If;
@@ -86,44 +100,51 @@ using RemedyIf = KnownRemedy::If;
 /// write. Timeouts return to Kafka's defaults. Rows without harms are only needed by others.
 /// A sync ends no outage, but a change that ends one may need it in order to lose nothing.
 constexpr KnownRemedy kKnownRemedies[] = {
-    {"LS", RemedyOf::kProducers, "acks", RemedyIf::kOther, "all"},
-    {"DO", RemedyOf::kProducers, "enable.idempotence", RemedyIf::kOther, "true",
-     "acks max.in.flight.requests.per.connection retries"},
-    {"", RemedyOf::kProducers, "max.in.flight.requests.per.connection", RemedyIf::kMore, "5"},
-    {"W", RemedyOf::kProducers, "retries", RemedyIf::kLess, "2147483647"},
-    {"S", RemedyOf::kConsumers, Client::kAutoOffsetStore, RemedyIf::kOther, "false"},
-    {"S", RemedyOf::kConsumers, "auto.offset.reset", RemedyIf::kOther, "earliest"},
-    {"DS", RemedyOf::kConsumers, "enable.auto.commit", RemedyIf::kOther, "false"},
-    {"R", RemedyOf::kConsumers, "group.instance.id", RemedyIf::kOther, "unique-for-each-consumer"},
-    {"LDOS", RemedyOf::kTopics, "unclean.leader.election.enable", RemedyIf::kOther, "false"},
-    {"LNDOSWR", RemedyOf::kNodes, Change::kVolumes, RemedyIf::kOther, "true"},
-    {"LNDOSWR", RemedyOf::kTopics, Change::kRacks, RemedyIf::kLess, "3"},
+    {prevents::kLoss | prevents::kSkips, RemedyOf::kProducers, "acks", RemedyIf::kOther, "all"},
+    {prevents::kDuplicates | prevents::kReordering, RemedyOf::kProducers, "enable.idempotence",
+     RemedyIf::kOther, "true", "acks max.in.flight.requests.per.connection retries"},
+    {prevents::kNothing, RemedyOf::kProducers, "max.in.flight.requests.per.connection",
+     RemedyIf::kMore, "5"},
+    {prevents::kWriteOutage, RemedyOf::kProducers, "retries", RemedyIf::kLess, "2147483647"},
+    {prevents::kSkips, RemedyOf::kConsumers, Client::kAutoOffsetStore, RemedyIf::kOther, "false"},
+    {prevents::kSkips, RemedyOf::kConsumers, "auto.offset.reset", RemedyIf::kOther, "earliest"},
+    {prevents::kDuplicates | prevents::kSkips, RemedyOf::kConsumers, "enable.auto.commit",
+     RemedyIf::kOther, "false"},
+    {prevents::kReadOutage, RemedyOf::kConsumers, "group.instance.id", RemedyIf::kOther,
+     "unique-for-each-consumer"},
+    {prevents::kLoss | prevents::kDuplicates | prevents::kReordering | prevents::kSkips,
+     RemedyOf::kTopics, "unclean.leader.election.enable", RemedyIf::kOther, "false"},
+    {prevents::kAll, RemedyOf::kNodes, Change::kVolumes, RemedyIf::kOther, "true"},
+    {prevents::kAll, RemedyOf::kTopics, Change::kRacks, RemedyIf::kLess, "3"},
     // With three replicas and a minimum ISR of one, the rows of the last replica would lose
     // records.
-    {"LNDOSWR", RemedyOf::kTopics, Change::kReplicationFactor, RemedyIf::kLess, "3",
+    {prevents::kAll, RemedyOf::kTopics, Change::kReplicationFactor, RemedyIf::kLess, "3",
      "min.insync.replicas brokers"},
-    {"NDSWR", RemedyOf::kInternalTopics, Change::kReplicationFactor, RemedyIf::kLess, "3",
-     "brokers"},
-    {"LNDOSWR", RemedyOf::kTopics, "min.insync.replicas", RemedyIf::kLess, "2",
+    {prevents::kNoRecovery | prevents::kDuplicates | prevents::kSkips | prevents::kOutages,
+     RemedyOf::kInternalTopics, Change::kReplicationFactor, RemedyIf::kLess, "3", "brokers"},
+    {prevents::kAll, RemedyOf::kTopics, "min.insync.replicas", RemedyIf::kLess, "2",
      "replication.factor brokers"},
-    {"DS", RemedyOf::kInternalTopics, "min.insync.replicas", RemedyIf::kLess, "2",
-     "replication.factor brokers"},
-    {"WR", RemedyOf::kTopics, "min.insync.replicas", RemedyIf::kMore, "2"},
-    {"R", RemedyOf::kConsumers, "session.timeout.ms", RemedyIf::kMore, "45000",
+    {prevents::kDuplicates | prevents::kSkips, RemedyOf::kInternalTopics, "min.insync.replicas",
+     RemedyIf::kLess, "2", "replication.factor brokers"},
+    {prevents::kOutages, RemedyOf::kTopics, "min.insync.replicas", RemedyIf::kMore, "2"},
+    {prevents::kReadOutage, RemedyOf::kConsumers, "session.timeout.ms", RemedyIf::kMore, "45000",
      "heartbeat.interval.ms"},
-    {"", RemedyOf::kConsumers, "heartbeat.interval.ms", RemedyIf::kMore, "3000"},
-    {"W", RemedyOf::kProducers, "request.timeout.ms", RemedyIf::kMore, "30000"},
-    {"R", RemedyOf::kConsumers, "request.timeout.ms", RemedyIf::kMore, "30000"},
-    {"WR", RemedyOf::kNodes, "replica.lag.time.max.ms", RemedyIf::kMore, "30000"},
-    {"WR", RemedyOf::kNodes, "zookeeper.session.timeout.ms", RemedyIf::kMore, "18000"},
-    {"WR", RemedyOf::kNodes, "broker.session.timeout.ms", RemedyIf::kMore, "9000",
+    {prevents::kNothing, RemedyOf::kConsumers, "heartbeat.interval.ms", RemedyIf::kMore, "3000"},
+    {prevents::kWriteOutage, RemedyOf::kProducers, "request.timeout.ms", RemedyIf::kMore, "30000"},
+    {prevents::kReadOutage, RemedyOf::kConsumers, "request.timeout.ms", RemedyIf::kMore, "30000"},
+    {prevents::kOutages, RemedyOf::kNodes, "replica.lag.time.max.ms", RemedyIf::kMore, "30000"},
+    {prevents::kOutages, RemedyOf::kNodes, "zookeeper.session.timeout.ms", RemedyIf::kMore,
+     "18000"},
+    {prevents::kOutages, RemedyOf::kNodes, "broker.session.timeout.ms", RemedyIf::kMore, "9000",
      "broker.heartbeat.interval.ms"},
-    {"", RemedyOf::kNodes, "broker.heartbeat.interval.ms", RemedyIf::kMore, "2000"},
-    {"", RemedyOf::kNodes, Change::kBrokers, RemedyIf::kLess, "3"},
-    {"LNDOSWR", RemedyOf::kNodes, Change::kVoters, RemedyIf::kLess, "3"},
-    {"LNSWR", RemedyOf::kNodes, Change::kRacks, RemedyIf::kLess, "3", "brokers"},
-    {"LNDOSWR", RemedyOf::kTopics, "flush.messages", RemedyIf::kMore, "1"},
-    {"DS", RemedyOf::kInternalTopics, "flush.messages", RemedyIf::kMore, "1"},
+    {prevents::kNothing, RemedyOf::kNodes, "broker.heartbeat.interval.ms", RemedyIf::kMore, "2000"},
+    {prevents::kNothing, RemedyOf::kNodes, Change::kBrokers, RemedyIf::kLess, "3"},
+    {prevents::kAll, RemedyOf::kNodes, Change::kVoters, RemedyIf::kLess, "3"},
+    {prevents::kLoss | prevents::kNoRecovery | prevents::kSkips | prevents::kOutages,
+     RemedyOf::kNodes, Change::kRacks, RemedyIf::kLess, "3", "brokers"},
+    {prevents::kAll, RemedyOf::kTopics, "flush.messages", RemedyIf::kMore, "1"},
+    {prevents::kDuplicates | prevents::kSkips, RemedyOf::kInternalTopics, "flush.messages",
+     RemedyIf::kMore, "1"},
 };
 
 /// Adds a change if the present value calls for it. An empty one means that no change applies.
@@ -284,9 +305,8 @@ std::vector<Candidate> candidate_changes(const Deployment& deployment, const Sma
     std::erase_if(topics, [&](const TopicTraits& topic) { return unharmed.contains(topic.name); });
 
     std::vector<Candidate> candidates;
-    const char initial = kInitialsOfHarms[static_cast<std::size_t>(harm)];
     for (const KnownRemedy& remedy : kKnownRemedies) {
-        if (remedy.harms.find(initial) == std::string_view::npos) continue;
+        if ((remedy.harms & prevents::bit_of(harm)) == 0) continue;
         Candidate candidate;
         std::set<std::ptrdiff_t> proposed;
         propose_with_needs(candidate, remedy, whole, topics, proposed);

@@ -67,7 +67,7 @@ public:
 
     void add_table() {
         Document::Row headings{"fault"};
-        for (const auto& names : wording::kHarmNames)
+        for (const auto& names : wording::kHarmNames.values)
             headings.emplace_back(std::string(names.heading));
         if (!advice_.empty()) headings.emplace_back("fix");
         std::vector<Document::Row> rows;
@@ -163,7 +163,7 @@ private:
         if (const std::string why = wording::why_empty(row); !why.empty()) return {row.fault, why};
         Document::Row cells{row.fault};
         std::set<std::string> fixes;
-        for (std::size_t harm = 0; harm < kHarms; ++harm) {
+        for (const Harm harm : kAllHarms) {
             const wording::Place place{&row, harm};
             Document::Cell& cell = cells.emplace_back(cell_text(place));
             if (place.is_unknown()) cell.tone = Tone::kUnsure;

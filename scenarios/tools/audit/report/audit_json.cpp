@@ -105,7 +105,7 @@ struct AuditJson {
     static Json of(const Row& row) {
         Json json{{"fault", row.fault}, {"runs", row.runs}};
         Json harms = Json::object(), plan, settings;
-        for (std::size_t harm = 0; harm < kHarms; ++harm) {
+        for (const Harm harm : kAllHarms) {
             const Cell& cell = row.cells[harm];
             const std::string name(wording::kHarmNames[harm].option);
             if (wording::Place{&row, harm}.is_outage()) {

@@ -45,11 +45,11 @@ std::string audit_junit(const AuditResult& result, const std::set<Harm>& fail_on
             outcomes.push_back({"skipped", incomplete});
         }
         std::string tolerated;
-        for (std::size_t harm = 0; harm < kHarms; ++harm) {
+        for (const Harm harm : kAllHarms) {
             const wording::Place place{&row, harm};
             if (place.cell().runs == 0) continue;
             const std::string body = junit_body(result, place, *advice_for(advice, place));
-            if (fail_on.contains(static_cast<Harm>(harm))) {
+            if (fail_on.contains(harm)) {
                 outcomes.push_back({"failure", harm_sentence(result, place),
                                     std::string(wording::kHarmNames[harm].option), body});
             } else {

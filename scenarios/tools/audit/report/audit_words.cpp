@@ -62,21 +62,19 @@ std::string topics_in_all(const AuditResult& result, Place place) {
 /// Returns the harmed cells, the most urgent first.
 std::vector<Place> harmed_places(const AuditResult& result) {
     std::vector<Place> places;
-    for (std::size_t harm = 0; harm < kHarms; ++harm) {
+    for (const Harm harm : kAllHarms) {
         for (const Row& row : result.rows) {
             if (row.cells[harm].runs > 0) places.push_back({&row, harm});
         }
     }
-    sim::stable_sort(places, {}, [](Place place) {
-        return urgency_of(*place.row, static_cast<Harm>(place.harm));
-    });
+    sim::stable_sort(places, {}, [](Place place) { return urgency_of(*place.row, place.harm); });
     return places;
 }
 
 /// Returns the sentences on the harm that the answer does not name. A loss is never left out.
 Texts other_harm(const AuditResult& result, const std::vector<Place>& places) {
     const Place first = places.front();
-    std::map<std::size_t, Texts> faults;
+    std::map<Harm, Texts> faults;
     for (const Place place : std::span(places).subspan(1))
         faults[place.harm].push_back(place.row->fault);
     Texts sentences;
@@ -86,7 +84,7 @@ Texts other_harm(const AuditResult& result, const std::vector<Place>& places) {
     }
     for (const auto& [harm, what] : {std::pair(Harm::kLost, "Acknowledged records are lost after "),
                                      {Harm::kNotRecovered, "The cluster does not recover from "}}) {
-        const Texts& names = faults[static_cast<std::size_t>(harm)];
+        const Texts& names = faults[harm];
         if (!names.empty()) sentences.push_back(what + listed(names, 4) + ".");
     }
     return sentences;
@@ -213,8 +211,7 @@ Answer answer_of(const AuditResult& result) {
         answer.tone = are_outages ? reports::Tone::kUnsure : reports::Tone::kBad;
         answer.sentence = harm_sentence(result, places.front());
         details = other_harm(result, places);
-        const auto lost = static_cast<std::size_t>(Harm::kLost);
-        if (unchecked.empty() && std::ranges::count(places, lost, &Place::harm) == 0) {
+        if (unchecked.empty() && std::ranges::count(places, Harm::kLost, &Place::harm) == 0) {
             details.push_back("No acknowledged record was lost in " + amount(runs, "run") + ".");
         }
     }
@@ -316,13 +313,13 @@ const Advice* advice_for(const std::vector<Advice>& advice, Place place) {
 }
 
 std::string impacts_text(const Advice& advice) {
-    std::map<std::size_t, Texts> faults;
+    std::map<Harm, Texts> faults;
     for (const Place place : advice.places) faults[place.harm].push_back(place.row->fault);
     Texts phrases;
     for (const auto& [harm, names] : faults) {
         phrases.push_back(fmt::format("{} ({})", kHarmNames[harm].noun, fmt::join(names, ", ")));
     }
-    return listed(phrases, kHarms);
+    return reports::listed(phrases);
 }
 
 std::string evidence_of(const Advice& advice) {
@@ -431,11 +428,11 @@ sim::Result<std::set<Harm>, std::string> parse_harms(std::string_view names) {
         from += name.size() + 1;
         std::string known;
         bool is_known = false;
-        for (std::size_t harm = 0; harm < kHarms; ++harm) {
+        for (const Harm harm : kAllHarms) {
             const std::string_view option = wording::kHarmNames[harm].option;
             known += fmt::format("{}, ", option);
             if (name != option && name != "any") continue;
-            harms.insert(static_cast<Harm>(harm));
+            harms.insert(harm);
             is_known = true;
         }
         if (!is_known) {
@@ -448,13 +445,12 @@ sim::Result<std::set<Harm>, std::string> parse_harms(std::string_view names) {
 
 bool may_have_harm(const Row& row, const std::set<Harm>& harms) {
     return std::ranges::any_of(harms, [&](Harm harm) {
-        return wording::Place{&row, static_cast<std::size_t>(harm)}.is_unknown();
+        return wording::Place{&row, harm}.is_unknown();
     });
 }
 
 bool has_harm(const Row& row, const std::set<Harm>& harms) {
-    return std::ranges::any_of(
-        harms, [&](Harm harm) { return row.cells[static_cast<std::size_t>(harm)].runs > 0; });
+    return std::ranges::any_of(harms, [&](Harm harm) { return row.cells[harm].runs > 0; });
 }
 
 }  // namespace assize::scenarios::audit

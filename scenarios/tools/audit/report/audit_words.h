@@ -20,8 +20,7 @@ struct HarmNames {
     std::string_view noun;
 };
 
-/// By Harm.
-inline constexpr std::array<HarmNames, kHarms> kHarmNames{{
+inline constexpr ByHarm<HarmNames> kHarmNames{{{
     {"lost", "lost", "loses acknowledged records", "lost records"},
     {"not-recovered", "not recovered", "leaves a cluster that does not recover",
      "a failure to recover"},
@@ -30,20 +29,19 @@ inline constexpr std::array<HarmNames, kHarms> kHarmNames{{
     {"skipped", "skipped", "makes consumers skip records", "skipped records"},
     {"write-outage", "write outage", "stops the producers", "write outages"},
     {"read-outage", "read outage", "stops the consumers", "read outages"},
-}};
+}}};
 
 /// A cell of the table.
 struct Place {
     const Row* row;
-    std::size_t harm;  // A Harm.
+    Harm harm;
 
     const Cell& cell() const { return row->cells[harm]; }
     /// True if no run showed the harm, but some runs could have had it unseen.
     bool is_unknown() const {
-        return cell().runs == 0 && row->unchecked > 0 &&
-               is_harm_to_records(static_cast<Harm>(harm));
+        return cell().runs == 0 && row->unchecked > 0 && is_harm_to_records(harm);
     }
-    bool is_outage() const { return harm >= static_cast<std::size_t>(Harm::kWriteOutage); }
+    bool is_outage() const { return harm >= Harm::kWriteOutage; }
 };
 
 /// Equal edits at several lines of a file.

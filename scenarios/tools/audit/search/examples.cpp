@@ -22,7 +22,7 @@ std::size_t clearest_run(const std::vector<const RunHarm*>& runs, Harm harm) {
     const auto distraction = [&](const RunHarm* run) {
         int weight = run->has(harm) ? 0 : 1;
         for (const auto& each : kHarmsToRecords) {
-            weight = 2 * weight + (each.first < harm && run->has(each.first) ? 1 : 0);
+            weight = 2 * weight + (each.harm < harm && run->has(each.harm) ? 1 : 0);
         }
         return weight;
     };
@@ -38,10 +38,9 @@ Examples::Examples(const RowRuns& runs, AuditResult& result, std::filesystem::pa
       folder_(std::move(folder)),
       program_(std::move(program)),
       workers_(workers) {
-    for (std::size_t column = 0; column < kHarms; ++column) {
-        const auto harm = static_cast<Harm>(column);
+    for (const Harm harm : kAllHarms) {
         for (std::size_t row = 0; row < result.rows.size(); ++row) {
-            if (result.rows[row].cells[column].runs == 0) continue;
+            if (result.rows[row].cells[harm].runs == 0) continue;
             const RowRuns::Job job{RowRuns::kUnchanged, row,
                                    clearest_run(runs.unchanged(row), harm)};
             const auto same = std::ranges::find(chosen_, job, &Example::job);
@@ -93,9 +92,9 @@ sim::Result<void, std::string> Examples::write_next(std::int64_t tries,
     }
     std::map<Harm, Cell*> cells;
     for (const Harm harm : example.harms) {
-        Cell& cell = result_.rows[example.job.row].cells[static_cast<std::size_t>(harm)];
+        Cell& cell = result_.rows[example.job.row].cells[harm];
         cell.plan = path;
-        cell.cause = shown.of(harm).cause;
+        cell.cause = shown.columns[harm].cause;
         cells[harm] = &cell;
     }
     if (program_.empty()) return {};
@@ -103,7 +102,7 @@ sim::Result<void, std::string> Examples::write_next(std::int64_t tries,
         for (const auto& [harm, cell] : cells) {
             cell->report = run / kReportFile;
             cell->timeline = run / kTimelineSvgFile;
-            queue_timeline(*cell, shown.of(harm), run);
+            queue_timeline(*cell, shown.columns[harm], run);
         }
     };
     waiting_.push_back({{"run", "--out", folder_, "--", path}, on_written});

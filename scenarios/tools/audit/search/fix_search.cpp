@@ -62,15 +62,14 @@ bool FixSearch::search(AuditResult& result, const RowRuns::Stop& stop) {
 
 void FixSearch::set_goals(const AuditResult& result) {
     goals_.clear();
-    for (std::size_t column = 0; column < kHarms; ++column) {
-        const auto harm = static_cast<Harm>(column);
-        const auto is_clear = [&](const Row& row) { return row.cells[column].runs == 0; };
+    for (const Harm harm : kAllHarms) {
+        const auto is_clear = [&](const Row& row) { return row.cells[harm].runs == 0; };
         if (std::ranges::all_of(result.rows, is_clear)) continue;
         // Only a loss is confined to the topics that show it: the cause of other harm can be in an
         // internal topic. All rows get the same candidates, so that their fixes are alike.
         std::set<std::size_t> groups;
         for (const Row& row : result.rows) {
-            const Indexes& harmed = row.cells[column].groups;
+            const Indexes& harmed = row.cells[harm].groups;
             if (harm == Harm::kLost) groups.insert(harmed.begin(), harmed.end());
         }
         Set set;
@@ -82,11 +81,10 @@ void FixSearch::set_goals(const AuditResult& result) {
         }
         for (std::size_t row = 0; row < result.rows.size(); ++row) {
             if (is_clear(result.rows[row])) continue;
-            const auto& cells = result.rows[row].cells;
             Goal goal{.row = row,
                       .harm = harm,
                       .candidates = set,
-                      .has_loss = cells[static_cast<std::size_t>(Harm::kLost)].runs > 0};
+                      .has_loss = result.rows[row].cells[Harm::kLost].runs > 0};
             const std::vector<const RunHarm*> runs = runs_.unchanged(row);
             for (std::size_t run = 0; run < runs.size(); ++run) goal.runs.push_back(run);
             std::stable_partition(goal.runs.begin(), goal.runs.end(),
@@ -270,7 +268,7 @@ Fix FixSearch::fix_of(const Set& set, const std::vector<std::size_t>& rows) {
 void FixSearch::fill(AuditResult& result) {
     Indexes rows;
     for (const Goal& goal : goals_) {
-        Cell& cell = result.rows[goal.row].cells[static_cast<std::size_t>(goal.harm)];
+        Cell& cell = result.rows[goal.row].cells[goal.harm];
         cell.remedy = goal.remedy;
         cell.fix.reset();
         if (goal.fix.empty()) continue;

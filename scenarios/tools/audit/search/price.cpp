@@ -36,7 +36,7 @@ std::int64_t failed_percent_of(PricedRuns runs) {
 
 std::int64_t longest_seconds_of(PricedRuns runs, Harm outage) {
     sim::Duration longest = sim::Duration::zero();
-    for (const RunHarm* run : runs) longest = std::max(longest, run->of(outage).longest);
+    for (const RunHarm* run : runs) longest = std::max(longest, run->columns[outage].longest);
     return longest / sim::Duration::seconds(1);
 }
 
@@ -48,7 +48,7 @@ std::string price_of(PricedRuns before, PricedRuns after) {
         return std::ranges::any_of(before, has_it) ? 0 : std::ranges::count_if(after, has_it);
     };
     std::vector<std::string> impacts, others;
-    for (const auto& [harm, verb] : kHarmsToRecords) {
+    for (const auto& [harm, impact, verb] : kHarmsToRecords) {
         if (const auto runs = new_runs_with(harm); runs > 0)
             impacts.push_back(fmt::format("Records are now {} in {} of the runs.", verb, runs));
     }

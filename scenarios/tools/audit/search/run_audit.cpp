@@ -105,11 +105,11 @@ void Auditor::count_runs() {
             row.why_unchecked =
                 (*std::ranges::find_if(runs, &RunHarm::is_unchecked))->why_unchecked;
         }
-        for (std::size_t column = 0; column < kHarms; ++column) {
-            Cell& cell = row.cells[column] = {};
+        for (const Harm harm : kAllHarms) {
+            Cell& cell = row.cells[harm] = {};
             std::set<std::string> topics;
             for (const RunHarm* run : runs) {
-                const RunHarm::Column& found = run->columns[column];
+                const RunHarm::Column& found = run->columns[harm];
                 cell.longest = std::max(cell.longest, found.longest);
                 if (found.cause.empty()) continue;
                 ++cell.runs;

@@ -12,12 +12,6 @@ namespace assize::scenarios::audit {
 
 namespace {
 
-using checkers::Impact;
-
-/// The impact that each of kHarmsToRecords counts.
-constexpr std::array kCountedImpacts{Impact::kLost, Impact::kRepeated, Impact::kReordered,
-                                     Impact::kSkipped};
-
 /// Only a range excludes releases. Other texts name the release in which the bug was looked for,
 /// and give no answer about another.
 std::optional<bool> release_has_bug(KafkaVersion release, const checkers::CaveatInfo& bug) {
@@ -37,23 +31,18 @@ std::string explanation_of(const checkers::ImpactTotal& total, const Outcome& ou
 }
 
 void add_record_harm(const Outcome& outcome, RunHarm& run) {
-    const auto column = [&](Harm harm) -> RunHarm::Column& {
-        return run.columns.at(static_cast<std::size_t>(harm));
-    };
     const auto& impacts = outcome.run_impact.impacts;
-    for (std::size_t i = 0; i < kCountedImpacts.size(); ++i) {
-        const auto total =
-            std::ranges::find(impacts, kCountedImpacts[i], &checkers::ImpactTotal::impact);
+    for (const auto& [harm, impact, verb] : kHarmsToRecords) {
+        const auto total = std::ranges::find(impacts, impact, &checkers::ImpactTotal::impact);
         if (total == impacts.end()) continue;
-        const auto& [harm, verb] = kHarmsToRecords[i];
-        column(harm).property = total->property;
-        column(harm).cause = fmt::format("{} of {} {} {} {}: {}", total->records, total->of,
-                                         total->what, total->records == 1 ? "was" : "were", verb,
-                                         explanation_of(*total, outcome));
+        run.columns[harm].property = total->property;
+        run.columns[harm].cause = fmt::format("{} of {} {} {} {}: {}", total->records, total->of,
+                                              total->what, total->records == 1 ? "was" : "were",
+                                              verb, explanation_of(*total, outcome));
     }
     for (const checkers::TopicImpact& topic : outcome.run_impact.topics) {
         const auto add = [&](Harm harm, std::int64_t records) {
-            if (records > 0) column(harm).topics.insert(topic.topic);
+            if (records > 0) run.columns[harm].topics.insert(topic.topic);
         };
         add(Harm::kLost, topic.lost);
         add(Harm::kDuplicated, topic.repeated_in_log + topic.processed_twice);
@@ -78,8 +67,7 @@ void add_recovery(const Outcome& outcome, RunHarm& run) {
     const std::string recovers(to_string(checkers::Property::kClusterRecovers));
     const auto failure = std::ranges::find(outcome.failures, recovers, &Failure::property);
     if (failure != outcome.failures.end()) {
-        run.columns.at(static_cast<std::size_t>(Harm::kNotRecovered)) = {.cause = failure->summary,
-                                                                         .property = recovers};
+        run.columns[Harm::kNotRecovered] = {.cause = failure->summary, .property = recovers};
         // The loss may have been established from the disks, without a read of the other records.
         if (run.has(Harm::kLost)) run.why_unchecked = failure->summary;
     }
@@ -130,10 +118,8 @@ RunHarm harm_of(const Outcome& outcome, KafkaVersion release) {
     const checkers::RunImpact& impact = outcome.run_impact;
     add_record_harm(outcome, run);
     add_recovery(outcome, run);
-    run.columns.at(static_cast<std::size_t>(Harm::kWriteOutage)) =
-        outage_column(impact.longest_write_outage, "write to");
-    run.columns.at(static_cast<std::size_t>(Harm::kReadOutage)) =
-        outage_column(impact.longest_read_outage, "read");
+    run.columns[Harm::kWriteOutage] = outage_column(impact.longest_write_outage, "write to");
+    run.columns[Harm::kReadOutage] = outage_column(impact.longest_read_outage, "read");
     for (const Failure& each : outcome.failures)
         run.violations.insert(each.property + " " + each.caveat);
     run.sent = impact.sent;
@@ -141,8 +127,7 @@ RunHarm harm_of(const Outcome& outcome, KafkaVersion release) {
     for (const checkers::LatencySummary& each : impact.latency) {
         if (each.period == checkers::FaultPeriod::kBefore) run.latency = each.median;
     }
-    const bool is_harmed = std::ranges::any_of(
-        run.columns, [](const RunHarm::Column& each) { return !each.cause.empty(); });
+    const bool is_harmed = std::ranges::any_of(kAllHarms, [&](Harm harm) { return run.has(harm); });
     run.has_verdict =
         is_harmed || (outcome.why.empty() && impact.acknowledged > 0 && !run.is_unchecked());
     return run;

@@ -16,13 +16,18 @@
 
 namespace assize::scenarios::audit {
 
-/// The columns that count records, each with the verb for them.
-inline constexpr std::array<std::pair<Harm, std::string_view>, 4> kHarmsToRecords{{
-    {Harm::kLost, "lost"},
-    {Harm::kDuplicated, "duplicated"},
-    {Harm::kReordered, "reordered"},
-    {Harm::kSkipped, "skipped"},
-}};
+/// A column that counts records, with the impact that it counts and the verb for the records.
+struct HarmToRecords {
+    Harm harm;
+    checkers::Impact impact;
+    std::string_view verb;
+};
+inline constexpr HarmToRecords kHarmsToRecords[] = {
+    {Harm::kLost, checkers::Impact::kLost, "lost"},
+    {Harm::kDuplicated, checkers::Impact::kRepeated, "duplicated"},
+    {Harm::kReordered, checkers::Impact::kReordered, "reordered"},
+    {Harm::kSkipped, checkers::Impact::kSkipped, "skipped"},
+};
 
 /// The result of one run in the terms of the table.
 struct RunHarm {
@@ -35,7 +40,7 @@ struct RunHarm {
 
     /// False if the run is no evidence about the user's cluster. It then has no harm.
     bool has_verdict = false;
-    std::array<Column, kHarms> columns = {};
+    ByHarm<Column> columns = {};
     std::vector<KnownBug> bugs = {};        // Without `fault`, `runs` and `plan`.
     std::set<std::string> violations = {};  // Each a property and its known cause, if any.
     std::int64_t sent = 0;
@@ -46,8 +51,7 @@ struct RunHarm {
     std::string why_unchecked = {};
 
     bool is_unchecked() const { return !why_unchecked.empty(); }
-    const Column& of(Harm harm) const { return columns.at(static_cast<std::size_t>(harm)); }
-    bool has(Harm harm) const { return !of(harm).cause.empty(); }
+    bool has(Harm harm) const { return !columns[harm].cause.empty(); }
 };
 
 /// Sums up a run on a cluster of that release.

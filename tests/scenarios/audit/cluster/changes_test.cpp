@@ -74,9 +74,8 @@ TEST(Changes, AllCandidatesTogetherGiveAValidClusterThatNeedsNoMore) {
                      {{"session.timeout.ms", "300000"}, {"heartbeat.interval.ms", "60000"}}}};
     const SmallCluster cluster = valid_cluster_of(weak);
     std::vector<Change> all;
-    for (std::size_t harm = 0; harm < kHarms; ++harm) {
-        for (const Candidate& each :
-             candidate_changes(weak, cluster, static_cast<Harm>(harm), {})) {
+    for (const Harm harm : kAllHarms) {
+        for (const Candidate& each : candidate_changes(weak, cluster, harm, {})) {
             EXPECT_NE(valid_cluster_of(with_changes(weak, each)).file, cluster.file) << each[0].key;
             all.insert(all.end(), each.begin(), each.end());
         }
@@ -84,8 +83,8 @@ TEST(Changes, AllCandidatesTogetherGiveAValidClusterThatNeedsNoMore) {
     const Deployment strong = with_changes(weak, all);
     EXPECT_EQ(valid_cluster_of(strong).groups[0].description,
               "3 replicas in 3 racks, min.insync.replicas=2, delete, flush.messages=1");
-    for (std::size_t harm = 0; harm < kHarms; ++harm) {
-        EXPECT_THAT(candidates_in_words(strong, static_cast<Harm>(harm)), testing::IsEmpty());
+    for (const Harm harm : kAllHarms) {
+        EXPECT_THAT(candidates_in_words(strong, harm), testing::IsEmpty());
     }
 }
 

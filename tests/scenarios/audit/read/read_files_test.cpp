@@ -197,8 +197,8 @@ TEST(ReadFiles, the_printed_edits_of_several_fixes_can_be_applied_together) {
             std::vector<Change> all;
             for (std::size_t i = 0; i < fixes.size(); ++i) {
                 if ((chosen >> i & 1) == 0) continue;
-                result.rows[0].cells[i] = {.runs = 1,
-                                           .fix = Fix{fixes[i], edits_of(fixes[i], before), ""}};
+                result.rows[0].cells.values[i] = {
+                    .runs = 1, .fix = Fix{fixes[i], edits_of(fixes[i], before), ""}};
                 all.insert(all.end(), fixes[i].begin(), fixes[i].end());
             }
             const auto advice = wording::advice_of(result);

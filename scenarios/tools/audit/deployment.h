@@ -47,6 +47,7 @@ struct KafkaVersion {
     int major = 4;
     int minor = 4;
     auto operator<=>(const KafkaVersion&) const = default;
+    std::string text() const { return std::to_string(major) + "." + std::to_string(minor); }
 };
 
 struct Node {
@@ -55,6 +56,10 @@ struct Node {
     std::optional<std::string> rack = std::nullopt;
     bool has_volume = true;               // False: see Deployment::erased_by.
     model::config::Settings config = {};  // Only the keys that the user has set.
+
+    bool is_broker() const { return roles != model::config::ProcessRoles::kController; }
+    bool is_controller() const { return roles != model::config::ProcessRoles::kBroker; }
+    bool is_combined() const { return is_broker() && is_controller(); }
 };
 
 struct Topic {
@@ -145,9 +150,16 @@ struct Deployment {
         return zookeepers == 0 && feature_version() >= KafkaVersion{4, 1};
     }
     bool has_only_combined_nodes() const {
-        return !nodes.empty() && std::ranges::all_of(nodes, [](const Node& node) {
-            return node.roles == model::config::ProcessRoles::kBrokerAndController;
-        });
+        return !nodes.empty() && std::ranges::all_of(nodes, &Node::is_combined);
+    }
+    /// Returns the ids of the brokers that the assignments of the topics name.
+    std::set<std::int32_t> brokers_with_replicas() const {
+        std::set<std::int32_t> ids;
+        for (const Topic& topic : topics) {
+            for (const auto& replicas : topic.assignment)
+                ids.insert(replicas.begin(), replicas.end());
+        }
+        return ids;
     }
 };
 

@@ -59,12 +59,10 @@ void add_assumption(Deployment& deployment, Note::Weight weight, std::string tex
 
 void assume_nodes(Deployment& deployment) {
     using enum model::config::ProcessRoles;
-    std::set<std::int32_t> holders;
+    const std::set<std::int32_t> holders = deployment.brokers_with_replicas();
     std::int64_t needed = 0;
-    for (const Topic& topic : deployment.topics) {
+    for (const Topic& topic : deployment.topics)
         needed = std::max<std::int64_t>(needed, topic.replication_factor);
-        for (const auto& ids : topic.assignment) holders.insert(ids.begin(), ids.end());
-    }
     if (deployment.nodes.empty() && deployment.topics.empty()) {
         deployment.nodes.push_back(
             {.id = 1,
@@ -101,9 +99,9 @@ void assume_release(Deployment& deployment) {
     if (!deployment.version || (deployment.zookeepers > 0 && *deployment.version > simulated)) {
         add_assumption(
             deployment, Note::Weight::kOutage,
-            fmt::format("{}, so Kafka {}.{} is assumed.",
+            fmt::format("{}, so Kafka {} is assumed.",
                         deployment.version ? "Kafka 4 cannot use ZooKeeper" : "No release is given",
-                        simulated.major, simulated.minor));
+                        simulated.text()));
         deployment.version = simulated;
     }
     const KafkaVersion version = *deployment.version;
@@ -114,12 +112,10 @@ void assume_release(Deployment& deployment) {
                        "4.1 or later.");
     }
     if (version == simulated && features == simulated) return;
-    std::string text = fmt::format(
-        "Kafka {}.{}{} is simulated as {}", version.major, version.minor,
-        features < std::min(version, simulated)
-            ? fmt::format(" with the metadata version {}.{}", features.major, features.minor)
-            : "",
-        deployment.zookeepers > 0 ? "3.9 with ZooKeeper" : "4.4");
+    const bool is_pinned = features < std::min(version, simulated);
+    std::string text = fmt::format("Kafka {}{} is simulated as {}", version.text(),
+                                   is_pinned ? " with the metadata version " + features.text() : "",
+                                   deployment.zookeepers > 0 ? "3.9 with ZooKeeper" : "4.4");
     if (!deployment.has_eligible_leaders()) {
         text += ", with its own defaults and without eligible leader replicas (KIP-966)";
     }
@@ -132,7 +128,7 @@ void assume_release(Deployment& deployment) {
             fmt::format(". It can lose more than the simulation shows, because it does not have {}",
                         fmt::join(lacking, ", "));
     }
-    const bool matters = !lacking.empty() || features < std::min(version, simulated);
+    const bool matters = !lacking.empty() || is_pinned;
     add_assumption(deployment, matters ? Note::Weight::kLoss : Note::Weight::kNone, text + ".");
 }
 
@@ -161,10 +157,9 @@ void assume_earlier_defaults(Deployment& deployment) {
         }
     }
     if (used.empty()) return;
-    add_assumption(
-        deployment, Note::Weight::kOutage,
-        fmt::format("These defaults of Kafka {}.{} are used: {}.", deployment.version->major,
-                    deployment.version->minor, fmt::join(used, ", ")));
+    add_assumption(deployment, Note::Weight::kOutage,
+                   fmt::format("These defaults of Kafka {} are used: {}.",
+                               deployment.version->text(), fmt::join(used, ", ")));
 }
 
 void assume_clients(Deployment& deployment) {

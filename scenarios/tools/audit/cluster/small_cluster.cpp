@@ -190,8 +190,8 @@ void SmallClusterWriter::choose_brokers() {
         if (topic.is_internal()) make_room(topic);
     }
     const std::size_t brokers = brokers_in(deployment_).size();
-    const auto combined = static_cast<std::size_t>(std::ranges::count(
-        deployment_.nodes, model::config::ProcessRoles::kBrokerAndController, &Node::roles));
+    const auto combined =
+        static_cast<std::size_t>(std::ranges::count_if(deployment_.nodes, &Node::is_combined));
     const std::size_t least =
         std::min(brokers, std::clamp<std::size_t>(combined, 3, kSimulatedVotersMost));
     std::size_t chosen = 0;
@@ -204,7 +204,7 @@ void SmallClusterWriter::choose_brokers() {
     const std::size_t racks = racks_.size();
     for (std::size_t i = 0; i < racks; ++i) {
         sim::stable_sort(racks_[i], {}, [](const Node* node) {
-            return std::pair(node->has_volume, node->roles == model::config::ProcessRoles::kBroker);
+            return std::pair(node->has_volume, !node->is_controller());
         });
         racks_[i].resize(static_cast<std::size_t>(needed[i]));
     }
@@ -231,9 +231,6 @@ void SmallClusterWriter::write_cluster() {
     for (const auto& rack : racks_) brokers.insert(brokers.end(), rack.begin(), rack.end());
     std::vector<const Node*> controllers = controllers_in(deployment_);
     const bool has_zookeeper = deployment_.zookeepers > 0;
-    const auto is_combined = [](const Node* node) {
-        return node->roles == model::config::ProcessRoles::kBrokerAndController;
-    };
     const std::size_t given =
         has_zookeeper ? static_cast<std::size_t>(deployment_.zookeepers) : controllers.size();
     std::size_t voters = std::min(given, kSimulatedVotersMost);
@@ -242,15 +239,15 @@ void SmallClusterWriter::write_cluster() {
         voters -= 1 - voters % 2;  // One server less survives as many failures.
         line(fmt::format("zookeepers = {}", voters));
         controllers.clear();
-    } else if (std::ranges::all_of(controllers, is_combined) &&
-               std::ranges::all_of(brokers, is_combined)) {
+    } else if (std::ranges::all_of(controllers, &Node::is_combined) &&
+               std::ranges::all_of(brokers, &Node::is_combined)) {
         line("roles = \"combined\"");
         voters = brokers.size();
         controllers.clear();
     } else {
         line(fmt::format("controllers = {}", voters));
         controllers.resize(voters);
-        if (std::ranges::any_of(controllers, is_combined)) {
+        if (std::ranges::any_of(controllers, &Node::is_combined)) {
             say(Note::Weight::kOutage,
                 "Only some nodes are both broker and controller. The two "
                 "roles are simulated on separate hosts of the same rack.");
@@ -310,7 +307,7 @@ void SmallClusterWriter::write_common_settings() {
 void SmallClusterWriter::write_node(const std::string& name, const Node& node) {
     if (!node.has_volume) cluster_.without_volume.push_back(name);
     model::config::Settings own = node.config;
-    if (node.roles != model::config::ProcessRoles::kController) {
+    if (node.is_broker()) {
         for (const auto& setting : defaults_) {
             own.emplace(setting.first, value_in({}, model::config::Scope::kBroker, setting.first));
         }

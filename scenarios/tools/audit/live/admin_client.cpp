@@ -69,9 +69,7 @@ sim::Result<void, FileError> AdminClient::connect(
           std::pair{"client.id", "assize-audit"}, std::pair{"allow.auto.create.topics", "false"}}) {
         rd_kafka_conf_set(conf.get(), key, value, nullptr, 0);
     }
-    if (command_config) {
-        if (auto applied = apply_command_config(*conf, *command_config); !applied) return applied;
-    }
+    if (command_config) TRY(apply_command_config(*conf, *command_config));
     rd_kafka_conf_set_log_cb(conf.get(), nullptr);
     rd_kafka_conf_set_error_cb(conf.get(), on_error);
     rd_kafka_conf_set_opaque(conf.get(), this);

@@ -90,7 +90,7 @@ private:
         for (const auto& [option, key] : kKeysOfJaasOptions) {
             const auto found = jaas->options.find(option);
             if (found == jaas->options.end()) continue;
-            if (auto done = set(key, found->second); !done) return done;
+            TRY(set(key, found->second));
         }
         return {};
     }
@@ -113,7 +113,7 @@ private:
         const char* password = is_pem(bytes) ? "ssl.key.password" : "ssl.keystore.password";
         const auto store = TRY(read_key_store(bytes, name, values_[password]));
         if (!store.key) return sim::Failure(name + ": it has no private key");
-        if (auto done = set("ssl.key.pem", store.pem()); !done) return done;
+        TRY(set("ssl.key.pem", store.pem()));
         return set("ssl.certificate.pem", store.pem());
     }
 

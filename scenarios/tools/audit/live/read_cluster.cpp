@@ -32,9 +32,8 @@ KafkaVersion release_of_broker(const DescribedConfig& broker, Reading& reading) 
     }
     const KafkaVersion assumed = version.value_or(KafkaVersion());
     reading.assume(Note::Weight::kLoss,
-                   fmt::format("The release is {}.{}, judging by the keys of the brokers, with the "
-                               "features of a new cluster.",
-                               assumed.major, assumed.minor));
+                   "The release is " + assumed.text() +
+                       ", judging by the keys of the brokers, with the features of a new cluster.");
     return assumed;
 }
 
@@ -54,11 +53,7 @@ Configuration configuration_of_broker(const DescribedConfig& broker, const std::
 
 // Metadata names a broker that is down only as a replica.
 void add_brokers_that_are_down(std::vector<DescribedConfig>& brokers, Reading& reading) {
-    std::set<std::int32_t> ids;
-    for (const Topic& topic : reading.deployment.topics) {
-        for (const auto& replicas : topic.assignment) ids.insert(replicas.begin(), replicas.end());
-    }
-    for (const std::int32_t id : ids) {
+    for (const std::int32_t id : reading.deployment.brokers_with_replicas()) {
         const std::string name = std::to_string(id);
         if (std::ranges::count(brokers, name, &DescribedConfig::name) > 0) continue;
         DescribedConfig down{.name = name, .own = brokers.front().own};

@@ -147,8 +147,7 @@ void read_broker_storage(const ComposeService& service, const ContainerImage& im
     std::string logs = node["log.dirs"].empty() ? node["log.dir"] : node["log.dirs"];
     if (logs.empty()) logs = image.logs;
     // Without a hostname, each container has a new one, and so a new folder.
-    const bool is_renamed =
-        has_any_part(logs, "$HOSTNAME") && !(*service.with("hostname").node)["hostname"];
+    const bool is_renamed = has_any_part(logs, "$HOSTNAME") && !service["hostname"];
     const bool is_manual = node.section.for_other_keys->edit.kind == Edit::Kind::kManual;
     for (const std::string key : {"log.dirs", "metadata.log.dir"}) {
         for (const std::string& folder : parts_of(key == "log.dirs" ? logs : node[key], ',')) {
@@ -220,7 +219,7 @@ void put_mounted_properties(const ComposeService& service, const std::string& co
     for (std::size_t i = 1; i < words.size(); ++i) {
         if (has_any_part(words[i - 1], "kafka-server-start")) used = words[i];
     }
-    for (const Yaml& each : (*service.with("configs").node)["configs"].children) {
+    for (const Yaml& each : service["configs"].children) {
         if (each["target"].text != used && !each["target"].text.ends_with("/server.properties"))
             continue;
         reading.refuse(node.path, each.line,
@@ -297,8 +296,7 @@ Configuration read_broker_service(const ComposeService& service, const Container
     if (node["zookeeper.connect"].empty() && node["process.roles"].empty()) {
         node.put_defaults("process.roles=broker,controller");
     }
-    const Yaml& scale = (*service.with("scale").node)["scale"];
-    const Yaml& count = scale ? scale : (*service.with("deploy").node)["deploy"]["replicas"];
+    const Yaml& count = service["scale"] ? service["scale"] : service["deploy"]["replicas"];
     if (count) {
         node.nodes = reading.count(
             {"replicas", service.resolved(count.text, reading), node.path, count.line}, 0);

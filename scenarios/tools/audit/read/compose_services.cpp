@@ -110,9 +110,7 @@ std::string ComposeService::resolved(std::string_view text, Reading& reading) co
 }
 
 std::string ComposeService::text_of(std::string_view key, Reading& reading) const {
-    std::vector<std::string> words;
-    for (const Yaml& each : items_or_scalar((*with(key).node)[key])) words.push_back(each.text);
-    return resolved(fmt::format("{}", fmt::join(words, " ")), reading);
+    return resolved((*this)[key].text + (*this)[key].items(" "), reading);
 }
 
 std::map<std::string, ComposeService::Variable> ComposeService::environment(

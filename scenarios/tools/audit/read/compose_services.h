@@ -32,6 +32,8 @@ struct ComposeService {
 
     /// Returns the strongest part that has the key, or else the last one.
     Part with(std::string_view key) const;
+    /// Returns the value of a key in that part.
+    const Yaml& operator[](std::string_view key) const { return (*with(key).node)[key]; }
     /// Returns the text with its variables replaced. Those without a value remain as ${NAME}.
     std::string resolved(std::string_view text, Reading& reading) const;
     /// Returns the resolved value of a key. Blanks separate the items of a list.

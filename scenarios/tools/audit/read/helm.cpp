@@ -233,8 +233,7 @@ std::vector<Configuration> read_new_chart(const ChartValues& values, Reading& re
             for (const std::string& path : {std::string(name), prefix + name}) {
                 for (const auto& each : values.all(path)) {
                     pool.put_all(each.file, each.node, reading);
-                    const bool is_set = !each.node.text.empty() || !each.node.children.empty();
-                    if (pool.nodes > 0 || path == name || !is_set) continue;
+                    if (pool.nodes > 0 || path == name || each.node.is_empty()) continue;
                     reading.ignore(
                         Note::Weight::kLoss,
                         fmt::format("{} has no effect, since {}replicaCount is 0.", path, prefix),
@@ -280,7 +279,7 @@ void note_unread_values(const ChartValues& values, bool is_new, Reading& reading
     }
     for (const std::string& path : paths) {
         const auto [file, root, node] = values[path];
-        if (node.text.empty() && node.children.empty()) continue;
+        if (node.is_empty()) continue;
         reading.ignore(Note::Weight::kLoss,
                        is_new ? fmt::format("This version of the chart has no value {}.", path)
                               : fmt::format("The chart does not use the value {} here.", path),
@@ -325,12 +324,10 @@ void read_helm_values(const std::vector<InputFile>& files, Reading& reading) {
     reading.assume(
         Note::Weight::kLoss,
         fmt::format("The values are for Bitnami's chart {} version 24, with its defaults "
-                    "and Kafka {}.{}.",
-                    is_new ? "from" : "before", deployment.version->major,
-                    deployment.version->minor),
+                    "and Kafka {}.",
+                    is_new ? "from" : "before", deployment.version->text()),
         files[0].path);
-    const bool is_external = !values["externalZookeeper.servers"].node.children.empty() ||
-                             !values["externalZookeeper.servers"].node.text.empty();
+    const bool is_external = !values["externalZookeeper.servers"].node.is_empty();
     const bool had_kraft = is_new || values.has("kraft") || tagged >= KafkaVersion{3, 5};
     const bool has_own = values.flag("zookeeper.enabled", !had_kraft, reading);
     Configuration servers;

@@ -19,10 +19,6 @@ using model::config::Scope;
 
 constexpr std::int32_t kMostNodesRead = 2000;
 
-bool stores_partitions(const Node& node) {
-    return node.roles != ProcessRoles::kController;
-}
-
 std::int32_t unused_id(const std::vector<Node>& nodes) {
     std::set<std::int32_t> used;
     for (const Node& node : nodes) used.insert(node.id);
@@ -80,8 +76,7 @@ void infer_release(const Configuration& node, Reading& reading) {
         if (!version || deployment.version) continue;
         deployment.version = version;
         reading.assume(Note::Weight::kLoss,
-                       fmt::format("The release is {}.{}, judging by {}.", version->major,
-                                   version->minor, key),
+                       fmt::format("The release is {}, judging by {}.", version->text(), key),
                        setting.path, setting.line);
     }
 }
@@ -138,15 +133,14 @@ void add_quorum(const std::vector<Configuration>& configurations, Reading& readi
     }
     if (deployment.zookeepers > 0) return;
     std::vector<Node>& nodes = deployment.nodes;
-    const auto is_voter = [](const Node& node) { return node.roles != ProcessRoles::kBroker; };
-    const auto present = std::ranges::count_if(nodes, is_voter);
+    const auto present = std::ranges::count_if(nodes, &Node::is_controller);
     if (present >= std::max(quorum.size, 1)) return;
     if (!quorum.setting) {
         return reading.refuse(configurations[0].path, configurations[0].line,
                               "no node is a controller; expected process.roles with controller, "
                               "controller.quorum.voters or zookeeper.connect");
     }
-    Node added = present > 0 ? *std::ranges::find_if(nodes, is_voter) : nodes[0];
+    Node added = present > 0 ? *std::ranges::find_if(nodes, &Node::is_controller) : nodes[0];
     if (present == 0) added.roles = ProcessRoles::kController;
     for (auto i = present; i < quorum.size; ++i) {
         added.id = unused_id(nodes);
@@ -187,10 +181,9 @@ void Configuration::put_all(const InputFile& file, const Yaml& node, Reading& re
                             "min.insync.replicas with their values",
                             node.key));
         }
-        std::vector<std::string> items;
-        for (const Yaml& item : each.children) items.push_back(item.text);
-        const std::string value = fmt::format("{}{}", each.text, fmt::join(items, ","));
-        if (each) put({each.key, value, file.path, each.line}, place_in(file, each, {}));
+        if (each)
+            put({each.key, each.text + each.items(","), file.path, each.line},
+                place_in(file, each, {}));
     }
     auto text = read_properties(node.text, file.path);
     if (!text) return reading.refuse(file.path, node.line, text.error().message);
@@ -244,7 +237,7 @@ void add_nodes(const std::vector<Configuration>& configurations, Reading& readin
         for (std::int32_t i = 0; i < each.nodes; ++i, node.id = -1) nodes.push_back(node);
         deployment.sections.push_back(each.section);
     }
-    if (std::ranges::none_of(nodes, stores_partitions)) {
+    if (std::ranges::none_of(nodes, &Node::is_broker)) {
         return reading.refuse(first.path, first.line, "no node is a broker; expected at least one");
     }
     for (Node& node : nodes) {
@@ -266,7 +259,7 @@ void add_topic(const InputFile& file, const Yaml& declaration, const std::string
         const Yaml& own = declaration[key];
         if (own) return reading.count({key, own.text, file.path, own.line}, 1);
         const auto& nodes = reading.deployment.nodes;
-        const auto broker = std::ranges::find_if(nodes, stores_partitions);
+        const auto broker = std::ranges::find_if(nodes, &Node::is_broker);
         if (broker == nodes.end() || !broker->config.contains(broker_key)) return 1;
         return reading.count({key, broker->config.at(broker_key), file.path, declaration.line}, 1);
     };
@@ -295,7 +288,7 @@ void assume_three_racks(std::string_view reason, const std::string& path, int li
     int brokers = 0;
     int controllers = 0;
     for (Node& node : reading.deployment.nodes) {
-        int& turn = stores_partitions(node) ? brokers : controllers;
+        int& turn = node.is_broker() ? brokers : controllers;
         node.rack = fmt::format("rack-{}", turn++ % 3 + 1);
     }
     reading.assume(Note::Weight::kLoss,
@@ -344,20 +337,14 @@ void match_brokers_with_replicas(Reading& reading) {
         return std::ranges::find(deployment.sources, format, &Source::format);
     };
     const auto topics = source(Format::kTopicDescriptions);
-    if (topics == deployment.sources.end() || std::ranges::none_of(nodes, stores_partitions))
-        return;
-    std::set<std::int32_t> named;
-    for (const Topic& topic : deployment.topics) {
-        for (const auto& replicas : topic.assignment)
-            named.insert(replicas.begin(), replicas.end());
-    }
+    if (topics == deployment.sources.end() || std::ranges::none_of(nodes, &Node::is_broker)) return;
+    const std::set<std::int32_t> named = deployment.brokers_with_replicas();
     for (const std::int32_t id : named) {
         const auto same = std::ranges::find(nodes, id, &Node::id);
-        if (same != nodes.end() && stores_partitions(*same)) continue;
+        if (same != nodes.end() && same->is_broker()) continue;
         if (same != nodes.end()) same->id = unused_id(nodes);
-        auto idle = std::ranges::find_if(nodes, [&](const Node& node) {
-            return stores_partitions(node) && !named.contains(node.id);
-        });
+        auto idle = std::ranges::find_if(
+            nodes, [&](const Node& node) { return node.is_broker() && !named.contains(node.id); });
         if (idle == nodes.end()) {
             if (source(Format::kServerProperties) == deployment.sources.end() ||
                 std::ssize(nodes) >= kMostNodesRead) {
@@ -366,7 +353,7 @@ void match_brokers_with_replicas(Reading& reading) {
                                                   "has fewer; expected its topics",
                                                   named.size()));
             }
-            Node added = *std::ranges::find_if(nodes, stores_partitions);
+            Node added = *std::ranges::find_if(nodes, &Node::is_broker);
             added.roles = ProcessRoles::kBroker;
             idle = nodes.insert(nodes.end(), added);
         }

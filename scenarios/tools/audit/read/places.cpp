@@ -121,8 +121,7 @@ Place place_in(const InputFile& file, const Yaml& from, const std::vector<std::s
     for (; !left.empty() && (*node)[left[0]].line != 0; left = left.subspan(1)) {
         node = &(*node)[left[0]];
     }
-    const bool is_empty = node->children.empty() && node->text.empty();
-    if (!node->is_in_flow && (left.empty() || is_empty)) {
+    if (!node->is_in_flow && (left.empty() || node->is_empty())) {
         return replacing(file, *node, nested(left, value));
     }
     const std::string entry = nested(left, value);

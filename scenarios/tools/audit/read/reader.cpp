@@ -94,8 +94,7 @@ void Reading::ignore_unread(const InputFile& file, const Yaml& map, std::string_
     const std::string paths = fmt::format(" {} ", read);
     for (const Yaml& each : map.children) {
         const std::string path = prefix + each.key;
-        const bool is_empty = each.children.empty() && each.text.empty();
-        if (is_empty || paths.find(" " + path + " ") != paths.npos) continue;
+        if (each.is_empty() || paths.find(" " + path + " ") != paths.npos) continue;
         if (each.kind == Yaml::Kind::kMap && paths.find(" " + path + ".") != paths.npos) {
             ignore_unread(file, each, read, path + ".");
         } else if (const Yaml* found = replication_setting_in(each)) {

@@ -11,7 +11,6 @@ namespace assize::scenarios::audit {
 namespace {
 
 using model::config::ProcessRoles;
-using model::config::Scope;
 
 bool is_server_properties(const InputFile& file) {
     const auto has = [&](std::string_view key) {
@@ -27,13 +26,10 @@ bool is_server_properties(const InputFile& file) {
 /// Adds brokers like the first one, until the topics have room for their replicas.
 void infer_brokers(const std::string& path, std::ptrdiff_t files, Reading& reading) {
     std::vector<Node>& nodes = reading.deployment.nodes;
-    const auto is_broker = [](const Node& node) { return node.roles != ProcessRoles::kController; };
-    Node added = *std::ranges::find_if(nodes, is_broker);
+    Node added = *std::ranges::find_if(nodes, &Node::is_broker);
     added.roles = ProcessRoles::kBroker;
     const auto voters =
-        reading.deployment.zookeepers + std::ranges::count_if(nodes, [](const Node& node) {
-            return node.roles != ProcessRoles::kBroker;
-        });
+        reading.deployment.zookeepers + std::ranges::count_if(nodes, &Node::is_controller);
     // Nobody runs several voters for a single broker, and Kafka's default needs three brokers.
     const bool has_default = !added.config.contains("offsets.topic.replication.factor");
     std::int64_t wanted = has_default || (files == 1 && voters > 1) ? 3 : 1;
@@ -41,10 +37,11 @@ void infer_brokers(const std::string& path, std::ptrdiff_t files, Reading& readi
         if (!key.ends_with("replication.factor")) continue;
         wanted = std::max(wanted, std::min<std::int64_t>(*model::config::read_number(value), 99));
     }
-    for (added.id %= 1'000'000'000; std::ranges::count_if(nodes, is_broker) < wanted; ++added.id) {
+    for (added.id %= 1'000'000'000; std::ranges::count_if(nodes, &Node::is_broker) < wanted;
+         ++added.id) {
         if (std::ranges::count(nodes, added.id, &Node::id) == 0) nodes.push_back(added);
     }
-    const auto brokers = std::ranges::count_if(nodes, is_broker);
+    const auto brokers = std::ranges::count_if(nodes, &Node::is_broker);
     reading.assume(
         Note::Weight::kLoss,
         brokers == files && files > 1

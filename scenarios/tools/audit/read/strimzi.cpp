@@ -55,15 +55,13 @@ bool read_strimzi_storage(const InputFile& file, const Yaml& spec, Section& sect
             continue;
         }
         is_persistent = false;
-        const std::string claim = "type: persistent-claim\nsize: 100Gi";
-        section.places.emplace(
-            Change::kVolumes,
-            is_jbod
-                ? place_in(file, volume, {},
-                           fmt::format(
-                               "id: {}\n  type: persistent-claim\n  size: 100Gi",
-                               reading.count({"id", volume["id"].text, file.path, volume.line}, 0)))
-                : place_in(file, storage, {}, "\n" + claim));
+        const auto id = [&] {
+            return reading.count({"id", volume["id"].text, file.path, volume.line}, 0);
+        };
+        const std::string claim =
+            is_jbod ? fmt::format("id: {}\n  type: persistent-claim\n  size: 100Gi", id())
+                    : "\ntype: persistent-claim\nsize: 100Gi";
+        section.places.emplace(Change::kVolumes, place_in(file, volume, {}, claim));
     }
     return is_persistent;
 }
@@ -146,9 +144,7 @@ void read_strimzi_cluster(const StrimziResource& cluster, const std::vector<Inpu
     };
     for (const StrimziResource& pool : strimzi_resources(files, "KafkaNodePool")) {
         if (!is_of_cluster(pool, root["metadata"]["name"].text, reading)) continue;
-        std::vector<std::string> roles;
-        for (const Yaml& role : pool.root["spec"]["roles"].children) roles.push_back(role.text);
-        add_pool(pool.file, pool.root["spec"], fmt::format("{}", fmt::join(roles, ",")));
+        add_pool(pool.file, pool.root["spec"], pool.root["spec"]["roles"].items(","));
         reading.ignore_unread(pool.file, pool.root,
                               with_pool("apiVersion kind metadata status spec.roles", "spec"));
     }

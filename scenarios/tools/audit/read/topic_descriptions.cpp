@@ -150,10 +150,7 @@ void read_topic_descriptions(const std::vector<InputFile>& files, Reading& readi
     for (const InputFile& file : files) TopicDescriptions(file, reading).read();
     std::vector<Node>& nodes = reading.deployment.nodes;
     if (!nodes.empty()) return;
-    std::set<std::int32_t> ids;
-    for (const Topic& topic : reading.deployment.topics) {
-        for (const auto& replicas : topic.assignment) ids.insert(replicas.begin(), replicas.end());
-    }
+    const std::set<std::int32_t> ids = reading.deployment.brokers_with_replicas();
     for (const std::int32_t id : ids) nodes.push_back({.id = id});
     if (ids.empty()) return;
     reading.deployment.has_known_defaults = false;

@@ -140,6 +140,13 @@ const Yaml& Yaml::operator[](std::string_view name) const {
     return found == children.end() ? missing : *found;
 }
 
+std::string Yaml::items(std::string_view separator) const {
+    std::string all;
+    for (const Yaml& each : children)
+        all.append(&each == children.data() ? "" : separator) += each.text;
+    return all;
+}
+
 sim::Result<std::vector<Yaml>, FileError> read_yaml(const std::string& text,
                                                     const std::string& path) {
     std::istringstream stream(text);

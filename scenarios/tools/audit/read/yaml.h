@@ -29,6 +29,10 @@ struct Yaml {
     const Yaml& operator[](std::string_view name) const;
     /// True unless the node is null or missing.
     explicit operator bool() const { return kind != Kind::kNull; }
+    /// True if the node has neither a text nor children.
+    bool is_empty() const { return text.empty() && children.empty(); }
+    /// Returns the texts of the children, with a separator between them.
+    std::string items(std::string_view separator) const;
 };
 
 /// Returns the documents that are not empty.

@@ -38,10 +38,9 @@ struct AuditJson {
     }
 
     static Json of(const Node& node) {
-        using model::config::ProcessRoles;
         return {{"id", node.id},
-                {"broker", node.roles != ProcessRoles::kController},
-                {"controller", node.roles != ProcessRoles::kBroker},
+                {"broker", node.is_broker()},
+                {"controller", node.is_controller()},
                 {"rack", or_null(node.rack.value_or(""))},
                 {"volume", node.has_volume}};
     }
@@ -147,14 +146,12 @@ struct AuditJson {
 std::string audit_json(const AuditResult& result, const std::string& git) {
     using Json = AuditJson::Json;
     const Deployment& deployment = result.deployment;
-    const auto version = deployment.version;
-    const Json read{
-        {"sources", AuditJson::of(deployment.sources)},
-        {"version", version ? Json(fmt::format("{}.{}", version->major, version->minor)) : Json()},
-        {"nodes", AuditJson::of(deployment.nodes)},
-        {"zookeepers", deployment.zookeepers},
-        {"clients", AuditJson::of(deployment.clients)},
-        {"groups", AuditJson::of(result.groups)}};
+    const Json read{{"sources", AuditJson::of(deployment.sources)},
+                    {"version", deployment.version ? Json(deployment.version->text()) : Json()},
+                    {"nodes", AuditJson::of(deployment.nodes)},
+                    {"zookeepers", deployment.zookeepers},
+                    {"clients", AuditJson::of(deployment.clients)},
+                    {"groups", AuditJson::of(result.groups)}};
     const Json json{{"schema", 1},
                     {"git", git},
                     {"completed", result.is_completed},

@@ -160,12 +160,11 @@ std::string listed(Texts texts, std::size_t most) {
 }
 
 std::string cluster_text(const Deployment& deployment) {
-    using model::config::ProcessRoles;
     std::int64_t brokers = 0, controllers = 0, without_volume = 0;
     std::set<std::string> racks;
     for (const Node& node : deployment.nodes) {
-        brokers += node.roles != ProcessRoles::kController;
-        controllers += node.roles != ProcessRoles::kBroker;
+        brokers += node.is_broker();
+        controllers += node.is_controller();
         without_volume += !node.has_volume;
         if (node.rack) racks.insert(*node.rack);
     }
@@ -173,9 +172,7 @@ std::string cluster_text(const Deployment& deployment) {
     const auto add = [&](std::int64_t number, std::string_view thing, std::string_view rest = "") {
         if (number > 0) parts.push_back(amount(number, thing) += rest);
     };
-    if (const auto version = deployment.version) {
-        parts.push_back(fmt::format("Kafka {}.{}", version->major, version->minor));
-    }
+    if (deployment.version) parts.push_back("Kafka " + deployment.version->text());
     const std::int64_t combined = brokers + controllers - std::ssize(deployment.nodes);
     add(combined, "node", " as broker and controller");
     add(brokers - combined, "broker");

@@ -175,7 +175,7 @@ sim::Result<AuditResult, std::string> Auditor::go() {
         runs = runs * static_cast<std::size_t>(percent) / 100;
         has_time = run_rows(runs, kMoreRunsUntil);
     }
-    if (auto listed = list_bugs(); !listed) return sim::Failure(std::move(listed.error()));
+    TRY(list_bugs());
 
     examples_.emplace(runs_, result_, options_.folder, options_.program, options_.workers);
     const std::string step = "shrinking and drawing examples";

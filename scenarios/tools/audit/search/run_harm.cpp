@@ -91,11 +91,9 @@ RunHarm harm_of(const Outcome& outcome, KafkaVersion release) {
         if (caveat.kind != checkers::CaveatKind::kKafkaBug) continue;
         const std::optional<bool> has_bug = release_has_bug(release, caveat);
         if (has_bug == false) return {};
-        const std::string doubt =
-            has_bug
-                ? ""
-                : fmt::format("; it is not known whether {}.{} has it, so its impact is counted",
-                              release.major, release.minor);
+        const std::string doubt = has_bug ? ""
+                                          : "; it is not known whether " + release.text() +
+                                                " has it, so its impact is counted";
         run.bugs.push_back({.caveat = id,
                             .summary = fmt::format("{} (affected releases: {}{})", caveat.summary,
                                                    caveat.versions, doubt),

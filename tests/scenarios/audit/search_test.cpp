@@ -13,8 +13,8 @@
 #include "scenarios/tools/audit/read/read_files.h"
 #include "scenarios/tools/audit/search/examples.h"
 #include "scenarios/tools/audit/search/fix_search.h"
-#include "scenarios/tools/audit/search/price.h"
 #include "scenarios/tools/audit/search/run_audit.h"
+#include "scenarios/tools/audit/search/run_harm.h"
 
 namespace assize::scenarios::audit {
 namespace {

@@ -5,6 +5,7 @@
 #include <string_view>
 #include <vector>
 
+#include "scenarios/format/file_error.h"
 #include "scenarios/tools/audit/deployment.h"
 
 namespace assize::scenarios::audit {
@@ -31,5 +32,10 @@ std::string value_in(const model::config::Settings& settings, model::config::Sco
                      std::string_view key);
 /// Returns 0 if the text is no number.
 std::int64_t whole_number_in(std::string_view text);
+
+/// Removes the keys that the simulation does not have, or that cannot change the answer, from all
+/// nodes, topics and clients, and makes the other values canonical. `ignored` is replaced by one
+/// note for each reason. Returns an error for each node, topic or client with an invalid value.
+std::vector<FileError> keep_simulated_keys(Deployment& deployment);
 
 }  // namespace assize::scenarios::audit

@@ -6,7 +6,6 @@
 
 #include "model/config/words.h"
 #include "scenarios/tools/audit/cluster/assumptions.h"
-#include "scenarios/tools/audit/cluster/simulated_keys.h"
 #include "scenarios/tools/audit/cluster/topic_traits.h"
 
 namespace assize::scenarios::audit {

@@ -12,7 +12,6 @@
 #include "scenarios/format/settings_codec.h"
 #include "scenarios/format/toml_text.h"
 #include "scenarios/tools/audit/cluster/assumptions.h"
-#include "scenarios/tools/audit/cluster/simulated_keys.h"
 #include "scenarios/tools/audit/cluster/topic_traits.h"
 #include "sim/stable_sort.h"
 

@@ -10,6 +10,7 @@
 #include <tuple>
 
 #include "model/metadata/topic_name.h"
+#include "reports/words/sentences.h"
 #include "scenarios/tools/audit/cluster/assumptions.h"
 #include "sim/stable_sort.h"
 
@@ -183,12 +184,8 @@ std::vector<AlikeTopics> group_topics(const std::vector<TopicTraits>& topics, st
 
 std::string describe_topics(const AlikeTopics& topics, bool has_racks) {
     const TopicTraits& first = *topics.front();
-    std::string text =
-        fmt::format("{} replica{}", first.replicas(), first.replicas() == 1 ? "" : "s");
-    if (has_racks) {
-        text +=
-            fmt::format(" in {} rack{}", first.spread.size(), first.spread.size() == 1 ? "" : "s");
-    }
+    std::string text = reports::count_of(first.replicas(), "replica");
+    if (has_racks) text += " in " + reports::count_of(std::ssize(first.spread), "rack");
     for (const auto& keys : kTopicKeysThatMatter) {
         std::set<std::string> values;
         for (const TopicTraits* topic : topics) values.insert(topic->config.at(keys.first));

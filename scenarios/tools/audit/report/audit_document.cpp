@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <set>
 
+#include "reports/words/sentences.h"
 #include "scenarios/tools/audit/report/audit_report.h"
 #include "scenarios/tools/audit/report/audit_words.h"
 
@@ -102,7 +103,10 @@ public:
     }
 
     void add_bugs() {
-        document_.heading(std::string(wording::bugs_title(result_)));
+        document_.heading(
+            std::ranges::count(result_.known_bugs, "", &KnownBug::caveat) == 0
+                ? "Known Kafka bugs that the simulation triggered"
+                : "Guarantees that were violated because of a bug in Kafka or in Assize");
         for (const KnownBug& bug : result_.known_bugs) {
             // An unexplained violation is always described, because the user should report it.
             if (bug.caveat.empty()) {
@@ -226,7 +230,7 @@ private:
         document_.anchor(id_of(place));
         document_.paragraph(
             fmt::format("This happened in {} of {} of {}.{}", cell.runs,
-                        wording::amount(place.row->runs, "run"), place.row->fault,
+                        reports::count_of(place.row->runs, "run"), place.row->fault,
                         cell.cause.empty() ? "" : " In this example, " + cell.cause + "."));
         // A picture in an <img> has ids of its own, and runs no script.
         if (const auto svg = files_.pictures.find(cell.timeline); svg != files_.pictures.end())

@@ -1,5 +1,6 @@
 #include <fmt/format.h>
 
+#include "reports/words/sentences.h"
 #include "scenarios/batch/results/junit.h"
 #include "scenarios/tools/audit/report/audit_report.h"
 #include "scenarios/tools/audit/report/audit_words.h"
@@ -13,7 +14,7 @@ std::string junit_body(const AuditResult& result, wording::Place place,
     const Cell& cell = place.cell();
     std::string text =
         fmt::format("{}, in {} of {}\n{}\n{}\n", harm_sentence(result, place), cell.runs,
-                    wording::amount(place.row->runs, "run"), cell.cause, advice.title);
+                    reports::count_of(place.row->runs, "run"), cell.cause, advice.title);
     if (cell.fix) {
         for (const wording::EditText& edit : wording::edit_texts(cell.fix->edits)) {
             text += fmt::format("{}\n{}\n", edit.instruction, edit.text);
@@ -59,7 +60,7 @@ std::string audit_junit(const AuditResult& result, const std::set<Harm>& fail_on
         if (!tolerated.empty()) outcomes.push_back({"system-out", "", "", tolerated});
     }
     if (!result.topics_left_out.empty()) {
-        const std::string topics = wording::amount(std::ssize(result.topics_left_out), "topic");
+        const std::string topics = reports::count_of(std::ssize(result.topics_left_out), "topic");
         suite.cases.emplace_back(JunitCase{"other-topics"})
             .outcomes.push_back({"skipped", "not simulated: " + topics});
     }

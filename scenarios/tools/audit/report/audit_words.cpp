@@ -10,12 +10,15 @@
 
 #include "model/config/words.h"
 #include "reports/trace/timeline.h"
+#include "reports/words/sentences.h"
 #include "scenarios/os/subprocess.h"
 #include "scenarios/tools/audit/read/read_files.h"
 #include "scenarios/tools/audit/report/audit_report.h"
 #include "sim/stable_sort.h"
 
 namespace assize::scenarios::audit::wording {
+
+using reports::count_of;
 
 namespace {
 
@@ -32,7 +35,7 @@ std::string of_topics(const AuditResult& result, const Cell& cell) {
         has_defaults |= group.has_new_topics;
     }
     if (own.size() == 1) parts.push_back("topic " + own.front());
-    if (own.size() > 1) parts.push_back(amount(std::ssize(own), "topic"));
+    if (own.size() > 1) parts.push_back(count_of(std::ssize(own), "topic"));
     // Without any listed topic, the default settings stand for all topics.
     const auto is_listed = [](const TopicGroup& each) {
         return !each.is_internal && !each.names.empty();
@@ -56,7 +59,7 @@ std::string topics_in_all(const AuditResult& result, Place place) {
         if (harms(*place.row)) own += std::ssize(group.names);
         if (std::ranges::any_of(result.rows, harms)) all += std::ssize(group.names);
     }
-    return all > own ? " (" + amount(all, "topic") + " in total)" : "";
+    return all > own ? " (" + count_of(all, "topic") + " in total)" : "";
 }
 
 /// Returns the harmed cells, the most urgent first.
@@ -126,28 +129,17 @@ std::string change_text(const Change& change) {
 std::string fix_title(const Fix& fix) {
     Texts parts;
     for (const Change& change : fix.changes) parts.push_back(change_text(change));
-    return "Use " + listed(parts, parts.size());
+    return "Use " + reports::listed(parts);
 }
 
 }  // namespace
 
-std::string amount(std::int64_t number, std::string_view thing) {
-    return fmt::format("{} {}{}", reports::grouped(number), thing, number == 1 ? "" : "s");
-}
-
 std::string_view format_name(Format format) {
-    switch (format) {
-        case Format::kServerProperties: return "server.properties";
-        case Format::kCompose: return "Docker Compose";
-        case Format::kStrimzi: return "Strimzi";
-        case Format::kHelmValues: return "Helm values";
-        case Format::kTopicDescriptions: return "topic descriptions";
-        case Format::kJavaClient: return "Java client";
-        case Format::kLibrdkafka: return "librdkafka";
-        case Format::kSpringBoot: return "Spring Boot";
-        case Format::kLiveCluster: break;
-    }
-    return "live cluster";
+    // The names are in the order of Format.
+    constexpr std::string_view kNames[] = {
+        "server.properties", "Docker Compose", "Strimzi",     "Helm values", "topic descriptions",
+        "Java client",       "librdkafka",     "Spring Boot", "live cluster"};
+    return kNames[static_cast<std::size_t>(format)];
 }
 
 std::string listed(Texts texts, std::size_t most) {
@@ -155,8 +147,7 @@ std::string listed(Texts texts, std::size_t most) {
         texts[most - 1] = fmt::format("{} more", texts.size() - most + 1);
         texts.resize(most);
     }
-    if (texts.size() < 2) return texts.empty() ? "" : texts.front();
-    return fmt::format("{} and {}", fmt::join(texts.begin(), texts.end() - 1, ", "), texts.back());
+    return reports::listed(texts);
 }
 
 std::string cluster_text(const Deployment& deployment) {
@@ -170,7 +161,7 @@ std::string cluster_text(const Deployment& deployment) {
     }
     Texts parts;
     const auto add = [&](std::int64_t number, std::string_view thing, std::string_view rest = "") {
-        if (number > 0) parts.push_back(amount(number, thing) += rest);
+        if (number > 0) parts.push_back(count_of(number, thing) += rest);
     };
     if (deployment.version) parts.push_back("Kafka " + deployment.version->text());
     const std::int64_t combined = brokers + controllers - std::ssize(deployment.nodes);
@@ -199,7 +190,7 @@ Answer answer_of(const AuditResult& result) {
         if (why_unchecked.empty()) why_unchecked = row.why_unchecked;
     }
     const std::vector<Place> places = harmed_places(result);
-    Answer answer{reports::Tone::kGood, "No fault had an impact in " + amount(runs, "run"), ""};
+    Answer answer{reports::Tone::kGood, "No fault had an impact in " + count_of(runs, "run"), ""};
     if (runs == 0) {
         answer = {reports::Tone::kUnsure, "No run ended with a verdict", ""};
         untried.clear();
@@ -209,7 +200,7 @@ Answer answer_of(const AuditResult& result) {
         answer.sentence = harm_sentence(result, places.front());
         details = other_harm(result, places);
         if (unchecked.empty() && std::ranges::count(places, Harm::kLost, &Place::harm) == 0) {
-            details.push_back("No acknowledged record was lost in " + amount(runs, "run") + ".");
+            details.push_back("No acknowledged record was lost in " + count_of(runs, "run") + ".");
         }
     }
     if (!result.is_completed) {
@@ -249,7 +240,7 @@ std::string cell_text(Place place) {
 std::string why_empty(const Row& row) {
     if (!row.not_applicable.empty()) return "not applicable: " + row.not_applicable;
     if (row.runs > 0) return "";
-    return row.undecided > 0 ? amount(row.undecided, "run") + " without a verdict" : "no run yet";
+    return row.undecided > 0 ? count_of(row.undecided, "run") + " without a verdict" : "no run yet";
 }
 
 std::string table_legend(const AuditResult& result) {
@@ -261,8 +252,9 @@ std::string table_legend(const AuditResult& result) {
         "time is the longest outage, which counts as an impact above {}.{}{}",
         reports::short_duration(kLongestFailover),
         has_unknown ? " ? means that records could not be checked." : "",
-        undecided > 0 ? " The table leaves out " + amount(undecided, "run") + " without a verdict."
-                      : "");
+        undecided > 0
+            ? " The table leaves out " + count_of(undecided, "run") + " without a verdict."
+            : "");
 }
 
 std::vector<Advice> advice_of(const AuditResult& result) {
@@ -334,7 +326,7 @@ std::string evidence_of(const Advice& advice) {
         runs += count;
         has_few |= count < kFewRuns;
     }
-    return fmt::format("It worked in {}{}.", amount(runs, "run"),
+    return fmt::format("It worked in {}{}.", count_of(runs, "run"),
                        has_few ? ", too few to rule out chance" : "");
 }
 
@@ -344,7 +336,7 @@ std::string all_fixes_sentence(const AuditResult& result, const std::vector<Advi
         return "The audit was stopped, by its budget or by a signal, before it had tried the fixes "
                "together.";
     return fmt::format("The fixes also worked together, in {}.",
-                       amount(result.all_fixes->runs, "run"));
+                       count_of(result.all_fixes->runs, "run"));
 }
 
 std::vector<Edit> all_edits(const AuditResult& result, const std::vector<Advice>& advice) {
@@ -367,7 +359,7 @@ std::string shared_edits_title(const std::vector<Advice>& advice) {
         if (each.shares_lines) marks.push_back(std::to_string(each.number));
     }
     if (marks.empty()) return "";
-    return "Edits for fixes " + listed(marks, marks.size()) + ", which change the same lines";
+    return "Edits for fixes " + reports::listed(marks) + ", which change the same lines";
 }
 
 std::vector<EditText> edit_texts(const std::vector<Edit>& edits) {
@@ -389,7 +381,7 @@ std::vector<EditText> edit_texts(const std::vector<Edit>& edits) {
         }
         const std::string where =
             (lines.size() > 1 || (replaces && edit->lines > 1) ? "lines " : "line ") +
-            listed(lines, lines.size());
+            reports::listed(lines);
         std::string instruction = replaces
                                       ? fmt::format("In {}, replace {} with:", edit->path, where)
                                       : fmt::format("In {}, add after {}:", edit->path, where);
@@ -398,16 +390,10 @@ std::vector<EditText> edit_texts(const std::vector<Edit>& edits) {
     return texts;
 }
 
-std::string_view bugs_title(const AuditResult& result) {
-    return std::ranges::count(result.known_bugs, "", &KnownBug::caveat) == 0
-               ? "Known Kafka bugs that the simulation triggered"
-               : "Guarantees that were violated because of a bug in Kafka or in Assize";
-}
-
 std::string bug_sentence(const KnownBug& bug) {
     return fmt::format("{} occurred in {} of {}.",
                        bug.caveat.empty() ? "An unexplained violation" : bug.caveat,
-                       amount(bug.runs, "run"), bug.fault);
+                       count_of(bug.runs, "run"), bug.fault);
 }
 
 std::string replay_command(const std::string& plan) {

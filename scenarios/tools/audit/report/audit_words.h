@@ -66,8 +66,6 @@ struct Answer {
     std::string detail;    // Sentences on the other rows.
 };
 
-/// Returns "1 run", "2 runs".
-std::string amount(std::int64_t number, std::string_view thing);
 std::string_view format_name(Format format);
 
 /// Returns "a, b and c", or "a, b and 7 more" for more than `most` texts.
@@ -101,7 +99,6 @@ std::vector<Edit> all_edits(const AuditResult& result, const std::vector<Advice>
 std::vector<Edit> shared_edits(const AuditResult& result, std::vector<Advice> advice);
 /// Returns the sentence above shared_edits(). Empty if there are none.
 std::string shared_edits_title(const std::vector<Advice>& advice);
-std::string_view bugs_title(const AuditResult& result);
 /// Returns "stale-min-isr occurred in 2 runs of crash.".
 std::string bug_sentence(const KnownBug& bug);
 /// Returns the shell command that replays a plan.

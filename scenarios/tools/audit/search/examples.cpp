@@ -31,6 +31,14 @@ std::size_t clearest_run(const std::vector<const RunHarm*>& runs, Harm harm) {
 
 }  // namespace
 
+sim::Result<void, std::string> write_plan(const std::string& path, const Plan& plan,
+                                          AuditResult& result) {
+    const auto written = write_whole_file(path, to_toml(plan));
+    if (written || !is_out_of_space(written.error())) return written;
+    result.file_error = written.error();
+    return {};
+}
+
 Examples::Examples(const RowRuns& runs, AuditResult& result, std::filesystem::path folder,
                    std::string program, int workers)
     : runs_(runs),
@@ -86,10 +94,7 @@ sim::Result<void, std::string> Examples::write_next(std::int64_t tries,
 
     const std::filesystem::path run = folder_ / run_name(plan.scenario, plan.seed);
     const std::string path = run.string() + ".toml";
-    if (auto written = write_whole_file(path, to_toml(plan)); !written) {
-        if (!is_out_of_space(written.error())) return written;
-        result_.file_error = written.error();
-    }
+    TRY(write_plan(path, plan, result_));
     std::map<Harm, Cell*> cells;
     for (const Harm harm : example.harms) {
         Cell& cell = result_.rows[example.job.row].cells[harm];

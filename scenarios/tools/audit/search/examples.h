@@ -17,6 +17,10 @@
 
 namespace assize::scenarios::audit {
 
+/// Writes a plan. If the disk is full, it only sets AuditResult::file_error.
+sim::Result<void, std::string> write_plan(const std::string& path, const Plan& plan,
+                                          AuditResult& result);
+
 /// The example of each harmed cell: a shrunk plan, and the folder that `assize run` writes for it.
 /// Cells share an example if they choose the same run. Shrinking keeps the user's cluster, topics
 /// and clients, and all violations with their causes; it removes faults, records and time.

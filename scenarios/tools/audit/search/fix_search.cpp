@@ -4,7 +4,6 @@
 #include <set>
 
 #include "scenarios/tools/audit/read/read_files.h"
-#include "scenarios/tools/audit/search/price.h"
 #include "sim/stable_sort.h"
 
 namespace assize::scenarios::audit {

@@ -7,8 +7,6 @@
 #include <set>
 #include <utility>
 
-#include "scenarios/format/plan_file.h"
-#include "scenarios/os/output_file.h"
 #include "scenarios/tools/audit/cluster/fault_rows.h"
 #include "scenarios/tools/audit/search/examples.h"
 #include "scenarios/tools/audit/search/fix_search.h"
@@ -150,11 +148,7 @@ sim::Result<void, std::string> Auditor::list_bugs() {
                 met.fault = fault;
                 met.runs = 1;
                 met.plan = (options_.folder / fmt::format("{}-{}.toml", fault, name)).string();
-                const Plan plan = runs_.plan({RowRuns::kUnchanged, row, run});
-                if (auto written = write_whole_file(met.plan, to_toml(plan)); !written) {
-                    if (!is_out_of_space(written.error())) return written;
-                    result_.file_error = written.error();
-                }
+                TRY(write_plan(met.plan, runs_.plan({RowRuns::kUnchanged, row, run}), result_));
                 bugs.push_back(std::move(met));
             }
         }

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <optional>
 #include <set>
+#include <span>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -61,5 +62,9 @@ struct RunHarm {
 /// a guarantee was left undecided, or some of its records could not be checked.
 /// Requires: `outcome` was judged with Judged::kAll.
 RunHarm harm_of(const Outcome& outcome, KafkaVersion release);
+
+/// Returns sentences on the figures that are worse after a change than before it: new impacts, the
+/// latency of sends, failed sends, and the longest outages.
+std::string price_of(std::span<const RunHarm* const> before, std::span<const RunHarm* const> after);
 
 }  // namespace assize::scenarios::audit

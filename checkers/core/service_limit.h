@@ -22,7 +22,8 @@ inline constexpr auto kMeasureNames =
     std::to_array<std::string_view>({"failed_sends", "write_outage", "read_outage",
                                      "send_latency_p99", "end_to_end_p99", "rebalances"});
 constexpr std::string_view to_string(Measure measure) {
-    return kMeasureNames.at(static_cast<std::size_t>(measure));
+    const auto index = static_cast<std::size_t>(measure);
+    return index < kMeasureNames.size() ? kMeasureNames[index] : "?";
 }
 
 /// The largest value of a figure that a scenario accepts.

@@ -2,16 +2,16 @@
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
+#include <nlohmann/json.hpp>
 
 #include <cmath>
 #include <cstdint>
-#include <initializer_list>
 #include <map>
-#include <nlohmann/json.hpp>
 #include <optional>
 #include <stdexcept>
 #include <string>
 #include <string_view>
+#include <type_traits>
 #include <utility>
 #include <vector>
 
@@ -51,13 +51,13 @@ public:
         if (!is_reading() || json_.contains(name)) required(name, value);
     }
 
-    /// Returns true if there is a value to write, or a member to read; a read then makes a value.
+    /// Like optional(), but a write leaves the member out unless `is_written` is true.
     template <class T>
-    bool has(const char* name, std::optional<T>& value) {
-        if (is_reading() && json_.contains(name)) value.emplace();
-        return value.has_value();
+    void optional(const char* name, T& value, bool is_written) {
+        if (is_reading() || is_written) optional(name, value);
     }
-    /// Like has(), but the member is null if there is no value.
+    /// Returns true if there is a value to write, or a member to read that is not null. A read
+    /// then makes a value.
     template <class T>
     bool has_value_or_null(const char* name, std::optional<T>& value) {
         if (!json_[name].is_null() && is_reading()) value.emplace();
@@ -66,21 +66,8 @@ public:
     /// Writes or reads a member that is missing if there is no value.
     template <class T>
     void if_any(const char* name, std::optional<T>& value) {
-        if (has(name, value)) required(name, *value);
-    }
-
-    /// Writes or reads an enumerator as its to_string(); a read accepts only those in `known`.
-    template <class T>
-    void word(const char* name, T& value, std::initializer_list<T> known) {
-        std::string text = is_reading() ? "" : std::string(to_string(value));
-        required(name, text);
-        if (!is_reading()) return;
-        std::vector<std::string_view> names;
-        for (const T each : known) {
-            value = each;
-            if (names.emplace_back(to_string(each)) == text) return;
-        }
-        member(name).reject(fmt::format("one of {}", fmt::join(names, ", ")));
+        if (is_reading() && json_.contains(name)) value.emplace();
+        if (value) required(name, *value);
     }
 
     /// Writes or reads a hash as 16 hex digits.
@@ -121,6 +108,19 @@ public:
         members(*this, value);
     }
 
+    /// An enumerator is its to_string(), which must return "?" for the value after the last one.
+    template <class T>
+    requires std::is_enum_v<T>
+    void transfer(T& value) {
+        std::string text(to_string(value));
+        transfer(text);
+        if (!is_reading()) return;
+        std::vector<std::string_view> names;
+        for (value = T(); to_string(value) != "?"; value = static_cast<T>(names.size())) {
+            if (names.emplace_back(to_string(value)) == text) return;
+        }
+        reject(fmt::format("one of {}", fmt::join(names, ", ")));
+    }
     template <class T>
     void transfer(std::vector<T>& values) {
         list(values, T{});

@@ -29,11 +29,6 @@ void promise_member(JsonMembers& json, checkers::Promise& promise) {
     promise = is_promised ? checkers::Promise::kPromised : checkers::Promise::kNone;
 }
 
-void status_member(JsonMembers& json, const char* name, checkers::Status& status) {
-    using enum checkers::Status;
-    json.word(name, status, {kHeld, kViolated, kVacuous, kUndecided});
-}
-
 // A witness is two lists beside each other: the ids of its events, and their roles.
 void witness_members(JsonMembers& json, std::vector<checkers::WitnessStep>& witness) {
     std::vector<sim::EventId> events;
@@ -100,7 +95,7 @@ static void members(JsonMembers& json, checkers::SubjectRange& subject) {
 static void members(JsonMembers& json, checkers::PropertyVerdict& property) {
     json.required("name", property.name);
     promise_member(json, property.promise);
-    status_member(json, "status", property.status);
+    json.required("status", property.status);
     json.optional("reason", property.reason);
     json.optional("summary", property.summary);
     json.required("expected", property.expected);
@@ -109,25 +104,21 @@ static void members(JsonMembers& json, checkers::PropertyVerdict& property) {
     json.required("subjects", property.subjects);
     json.optional("cases", property.cases);
     json.optional("exposure", property.exposure);
-    if (json.is_reading() || !property.anomalies.empty())
-        json.optional("anomalies", property.anomalies);
+    json.optional("anomalies", property.anomalies, !property.anomalies.empty());
 }
 
 static void members(JsonMembers& json, checkers::Expectation& expectation) {
     json.required("property", expectation.property);
-    status_member(json, "expected", expectation.expected);
+    json.required("expected", expectation.expected);
     json.required("met", expectation.met);
-    if (json.is_reading() || !expectation.caveat.empty())
-        json.optional("caveat", expectation.caveat);
+    json.optional("caveat", expectation.caveat, !expectation.caveat.empty());
 }
 
 static void members(JsonMembers& json, checkers::LimitVerdict& verdict) {
-    using enum checkers::Measure;
     // The names of ServiceLimit::Unit in the file, and their sizes.
     constexpr std::pair<std::string_view, double> kUnits[] = {
         {"count", 1}, {"percent", 1e4}, {"ms", 1e6}};
-    json.word("name", verdict.limit.measure,
-              {kFailedSends, kWriteOutage, kReadOutage, kSendLatency, kEndToEnd, kRebalances});
+    json.required("name", verdict.limit.measure);
     std::string name(kUnits[static_cast<std::size_t>(verdict.limit.unit)].first);
     json.required("unit", name);
     const auto* unit = std::ranges::find(kUnits, name, [](auto& each) { return each.first; });
@@ -147,8 +138,7 @@ static void members(JsonMembers& json, checkers::LimitVerdict& verdict) {
 }
 
 static void members(JsonMembers& json, checkers::GroupCause& cause) {
-    using enum checkers::GroupAnomaly;
-    json.word("anomaly", cause.anomaly, {kRepeated, kSkipped});
+    json.required("anomaly", cause.anomaly);
     json.required("records", cause.records);
     json.required("kind", cause.kind);
     json.required("cause", cause.cause);
@@ -165,11 +155,6 @@ static void members(JsonMembers& json, checkers::Backlog& backlog) {
     json.optional("is_overtaken", backlog.is_overtaken);
 }
 
-static void backlog_member(JsonMembers& json, checkers::Backlog& backlog) {
-    if (json.is_reading() || backlog.needs > sim::Duration::zero())
-        json.optional("backlog", backlog);
-}
-
 static void members(JsonMembers& json, checkers::GroupSummary& summary) {
     json.required("group", summary.group);
     json.required("processed_once", summary.processed_once);
@@ -178,7 +163,7 @@ static void members(JsonMembers& json, checkers::GroupSummary& summary) {
     json.required("never_seen", summary.never_seen);
     json.required("behind", summary.behind);
     json.optional("before_start", summary.before_start);
-    backlog_member(json, summary.backlog);
+    json.optional("backlog", summary.backlog, summary.backlog.needs > sim::Duration::zero());
     json.required("causes", summary.causes);
 }
 
@@ -189,7 +174,7 @@ static void members(JsonMembers& json, checkers::PipelineSummary& summary) {
     json.required("repeated", summary.repeated);
     json.required("lost", summary.lost);
     json.required("behind", summary.behind);
-    backlog_member(json, summary.backlog);
+    json.optional("backlog", summary.backlog, summary.backlog.needs > sim::Duration::zero());
     json.required("wrong_folds", summary.wrong_folds);
     json.required("committed", summary.committed);
     json.required("aborted", summary.aborted);
@@ -238,10 +223,7 @@ static void members(JsonMembers& json, checkers::Advice& advice) {
 }
 
 static void members(JsonMembers& json, checkers::ImpactTotal& total) {
-    using enum checkers::Impact;
-    json.word("harm", total.impact,
-              {kLost, kTorn, kSkipped, kRepeated, kWrong, kReordered, kStuck, kRefused, kUnstable,
-               kStale});
+    json.required("harm", total.impact);
     json.required("records", total.records);
     json.required("of", total.of);
     json.required("what", total.what);
@@ -300,15 +282,8 @@ static void members(JsonMembers& json, checkers::PartitionOutage& outage) {
     json.required("unclean_elections", outage.unclean_elections);
 }
 
-static void kind_member(JsonMembers& json, checkers::OutageKind& kind) {
-    using enum checkers::OutageKind;
-    json.word("kind", kind,
-              {kNoController, kNoLeader, kBelowMinIsr, kStalledIsr, kNoGroupCoordinator,
-               kDeadMember, kRebalance, kNoTransactionCoordinator, kOpenTransaction});
-}
-
 static void members(JsonMembers& json, checkers::Outage& outage) {
-    kind_member(json, outage.kind);
+    json.required("kind", outage.kind);
     json.required("subject", outage.subject);
     json.required("longest_ms", outage.longest);
     json.required("what", outage.what);
@@ -323,7 +298,7 @@ static void members(JsonMembers& json, checkers::ClientOutage& outage) {
     json.required("topic", outage.topic);
     json.required("partition", outage.partition);
     json.required("cause", outage.cause);
-    if (json.has("kind", outage.kind)) kind_member(json, *outage.kind);
+    json.if_any("kind", outage.kind);
 }
 
 static void members(JsonMembers& json, checkers::TopicImpact& topic) {
@@ -336,8 +311,7 @@ static void members(JsonMembers& json, checkers::TopicImpact& topic) {
 }
 
 static void members(JsonMembers& json, checkers::LatencySummary& latency) {
-    using enum checkers::FaultPeriod;
-    json.word("period", latency.period, {kBefore, kDuring, kAfter});
+    json.required("period", latency.period);
     json.required("sends", latency.sends);
     json.required("median_ms", latency.median);
     json.required("p99_ms", latency.p99);
@@ -463,12 +437,11 @@ static void members(JsonMembers& json, RealTarget& target) {
 }
 
 static void members(JsonMembers& json, RunSummary& run) {
-    using enum checkers::Result;
     schema_member(json);
     json.required("scenario", run.scenario);
     json.required("seed", run.seed);
     json.required("git", run.git);
-    json.word("result", run.verdict.result, {kHeld, kViolated, kUndecided});
+    json.required("result", run.verdict.result);
     json.optional("completed", run.completed);
     json.hash("trace_hash", run.trace_hash);
     json.optional("path", run.path);
@@ -477,8 +450,7 @@ static void members(JsonMembers& json, RunSummary& run) {
     json.if_any("target", run.target);
     json.optional("cluster", run.cluster);
     json.optional("faults", run.faults);
-    if (json.is_reading() || !run.faults_fired.empty())
-        json.optional("faults_fired", run.faults_fired);
+    json.optional("faults_fired", run.faults_fired, !run.faults_fired.empty());
     json.if_any("needed_faults", run.needed_faults);
     json.optional("variant", run.bug);
     bool is_checked = run.determinism == Determinism::kChecked;
@@ -490,7 +462,7 @@ static void members(JsonMembers& json, RunSummary& run) {
     json.optional("strict", run.verdict.is_strict);
     json.required("properties", run.verdict.properties);
     const bool is_partial = !run.verdict.not_checked.empty();
-    if (json.is_reading() || is_partial) json.optional("not_checked", run.verdict.not_checked);
+    json.optional("not_checked", run.verdict.not_checked, is_partial);
     json.optional("has_unscoped_caveat", run.verdict.has_unscoped_caveat);
     impact_members(json, run.verdict.run_impact, run.verdict.advice);
     json.optional("groups", run.verdict.groups);
@@ -506,7 +478,7 @@ static void members(JsonMembers& json, RunSummary& run) {
     json.optional("files", run.files);
     json.optional("notes", run.notes);
     json.required("reproduce", run.reproduce);
-    if (json.is_reading() || run.stopped_early) json.optional("stopped_early", run.stopped_early);
+    json.optional("stopped_early", run.stopped_early, run.stopped_early);
 }
 
 static void transfer_run(JsonMembers json, RunSummary& run, const Catalogue& catalogue) {

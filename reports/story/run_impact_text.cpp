@@ -7,7 +7,6 @@
 #include <set>
 #include <tuple>
 
-#include "reports/story/clients_text.h"
 #include "reports/story/summary_text.h"
 #include "reports/trace/timeline.h"
 #include "reports/words/sentences.h"

@@ -40,8 +40,11 @@ void add_old_timestamps(Story& story, const checkers::Verdict& verdict, const St
 }  // namespace
 
 Story make_story(const RunSummary& run, const EventLog& log) {
-    Story story{.headline = headline_of(run.verdict)};
-    const StoryEvents events(log, run.verdict, story.headline);
+    return make_story(run, StoryEvents(log, run.verdict));
+}
+
+Story make_story(const RunSummary& run, const StoryEvents& events) {
+    Story story{.headline = events.headline};
     story.origin_ns = events.origin_ns;
     story.partition = events.partition;
     story.reasons = reasons_for(run, story.headline);

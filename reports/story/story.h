@@ -44,6 +44,10 @@ struct Story {
 /// Requires: `run` outlives the story.
 Story make_story(const RunSummary& run, const EventLog& log);
 
+class StoryEvents;
+/// Explains a run whose events the caller has already indexed.
+Story make_story(const RunSummary& run, const StoryEvents& events);
+
 /// Returns a time of a story as "3.004 s".
 std::string story_time(std::int64_t at_ns);
 

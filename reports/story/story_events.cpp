@@ -6,9 +6,8 @@
 
 namespace assize::reports {
 
-StoryEvents::StoryEvents(const EventLog& events, const checkers::Verdict& verdict,
-                         const Headline& headline)
-    : log(events), describer(events) {
+StoryEvents::StoryEvents(const EventLog& events, const checkers::Verdict& verdict)
+    : log(events), describer(events), headline(headline_of(verdict)) {
     for (std::size_t i = 0; i < log.size(); ++i) {
         const std::size_t kind = log[i].kind.value();
         if (by_kind_.size() <= kind) by_kind_.resize(kind + 1);
@@ -23,22 +22,8 @@ StoryEvents::StoryEvents(const EventLog& events, const checkers::Verdict& verdic
             if (const auto event = log.find(step.event)) witness.emplace_back(*event, step.role);
         }
     }
-    const bool is_about_records =
-        headline.impact && headline.impact->impact != checkers::Impact::kStuck;
-    if (headline.is_about_service || (witness.empty() && !is_about_records))
-        outage = longest_outage(verdict.run_impact);
-    if (headline.is_about_service && !headline.limit && outage &&
-        outage->length() <= kOrdinaryFailover)
-        outage = outage_with_failed_send(verdict.run_impact);
-    const checkers::ClientOutage* longest = longest_outage(verdict.run_impact);
-    if (witness.empty() && !verdict.run_impact.refusals.empty() && longest &&
-        longest->length() > kOrdinaryFailover)
-        outage = longest;
-    // Records that were deleted unread have no witness. The wait of their reader explains them.
-    const auto& read = verdict.run_impact.longest_read_outage;
-    if (!outage && witness.empty() && !verdict.run_impact.deleted_unread.empty() && read)
-        outage = &*read;
-    partition = find_partition(headline);
+    outage = find_outage(verdict.run_impact);
+    partition = find_partition();
 }
 
 std::vector<std::size_t> StoryEvents::of(std::initializer_list<std::string_view> kinds) const {
@@ -79,6 +64,24 @@ void StoryEvents::find_faults() {
     }
 }
 
+const checkers::ClientOutage* StoryEvents::find_outage(
+    const checkers::RunImpact& run_impact) const {
+    const checkers::ClientOutage* longest = longest_outage(run_impact);
+    if (!longest) return nullptr;
+    const bool is_long = longest->length() > kOrdinaryFailover;
+    if (headline.is_about_service) {
+        if (is_long || headline.limit) return longest;
+        if (const auto* failed = outage_with_failed_send(run_impact)) return failed;
+    } else if (witness.empty()) {
+        const bool is_about_records =
+            headline.impact && headline.impact->impact != checkers::Impact::kStuck;
+        if (!is_about_records || (is_long && !run_impact.refusals.empty())) return longest;
+    }
+    // Records that were deleted unread have no witness. The wait of their reader explains them.
+    const auto& read = run_impact.longest_read_outage;
+    return witness.empty() && !run_impact.deleted_unread.empty() && read ? &*read : nullptr;
+}
+
 /// A short outage belongs to a story about failed sends only if the first of them failed in it.
 const checkers::ClientOutage* StoryEvents::outage_with_failed_send(
     const checkers::RunImpact& run_impact) const {
@@ -92,7 +95,7 @@ const checkers::ClientOutage* StoryEvents::outage_with_failed_send(
     return is_within ? &*write : nullptr;
 }
 
-std::string StoryEvents::find_partition(const Headline& headline) const {
+std::string StoryEvents::find_partition() const {
     if (outage) return outage->partition;
     if (headline.about) {
         for (const checkers::SubjectRange& subject : headline.about->subjects) {

@@ -15,7 +15,7 @@
 namespace assize::reports {
 
 /// The events of a run, indexed for its story. An event is identified by its place in the log.
-/// The log must outlive this object.
+/// The log and the verdict must outlive this object.
 class StoryEvents {
 public:
     /// One occurrence of a fault of the plan.
@@ -27,7 +27,7 @@ public:
         bool stops_targets;                // True for a crash, a shutdown, a power loss or a wipe.
     };
 
-    StoryEvents(const EventLog& events, const checkers::Verdict& verdict, const Headline& headline);
+    StoryEvents(const EventLog& events, const checkers::Verdict& verdict);
 
     /// Returns the events of these kinds, in order.
     std::vector<std::size_t> of(std::initializer_list<std::string_view> kinds) const;
@@ -49,6 +49,7 @@ public:
 
     const EventLog& log;
     const Describer describer;
+    const Headline headline;
     std::int64_t origin_ns = 0;  // The start of the faults phase.
     std::vector<Fault> faults;   // In the order of their starts.
     /// The events of the headline's witness that the log has, each with its role.
@@ -59,9 +60,10 @@ public:
 
 private:
     void find_faults();
+    const checkers::ClientOutage* find_outage(const checkers::RunImpact& run_impact) const;
     const checkers::ClientOutage* outage_with_failed_send(
         const checkers::RunImpact& run_impact) const;
-    std::string find_partition(const Headline& headline) const;
+    std::string find_partition() const;
 
     std::vector<std::vector<std::size_t>> by_kind_;  // By the Name of the kind.
 };

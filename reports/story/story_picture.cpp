@@ -98,7 +98,7 @@ private:
 class StoryPainter {
 public:
     StoryPainter(const RunSummary& run, const EventLog& log)
-        : run_(run), story_(make_story(run, log)), events_(log, run.verdict, story_.headline) {}
+        : run_(run), events_(log, run.verdict), story_(make_story(run, events_)) {}
 
     Picture paint() {
         picture_.title = clean(story_.headline.line());
@@ -333,8 +333,8 @@ private:
     }
 
     const RunSummary& run_;
-    const Story story_;
     const StoryEvents events_;
+    const Story story_;
     Picture picture_;
     std::int32_t y_ = 14;
 };

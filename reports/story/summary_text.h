@@ -21,4 +21,8 @@ SummaryText in_words(const checkers::PipelineSummary& summary);
 /// failed but took effect.
 std::vector<SummaryText> summaries_of(const checkers::Verdict& verdict);
 
+/// Returns the account of real clients: the outcomes of all transactions, the first warnings, and
+/// the groups with the most lag. Further warnings and groups are counted.
+std::vector<SummaryText> in_words(const checkers::ClientsSummary& clients);
+
 }  // namespace assize::reports

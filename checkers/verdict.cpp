@@ -128,13 +128,9 @@ private:
                 .expectation = expectation_of(verdict_, property)};
     }
 
-    bool is_expected(const PropertyVerdict& property) const {
-        return verdict_.is_accepted(property);
-    }
-
     bool is_broken(const PropertyVerdict& property, Caveats caveats) const {
         return property.status == Status::kViolated && property.promise == Promise::kPromised &&
-               !is_expected(property) && (caveats == Caveats::kAny || !property.caveat);
+               !verdict_.is_accepted(property) && (caveats == Caveats::kAny || !property.caveat);
     }
 
     /// Returns the broken promise that had the worst impact.
@@ -194,12 +190,12 @@ private:
             return by_impact(impacts.front());
         for (const ImpactTotal& each : impacts) {
             const PropertyVerdict* property = verdict_.find(each.property);
-            if (property && property->has_violation() && is_expected(*property)) {
+            if (property && property->has_violation() && verdict_.is_accepted(*property)) {
                 return by_impact(each);
             }
         }
         for (const PropertyVerdict& each : verdict_.properties) {
-            if (each.has_violation() && is_expected(each)) {
+            if (each.has_violation() && verdict_.is_accepted(each)) {
                 return about(Lead::Kind::kExpected, each);
             }
         }

@@ -25,45 +25,39 @@ using model::config::Scope;
 using model::config::Settings;
 
 /// The settings of a plan by scope. One value of each key is kept.
-class SettingsByScope {
-public:
-    void add(Scope scope, const Settings& settings) {
-        all_[scope].insert(settings.begin(), settings.end());
-    }
-    const std::map<Scope, Settings>& all() const { return all_; }
-
-private:
-    std::map<Scope, Settings> all_;
-};
+using SettingsByScope = std::map<Scope, Settings>;
 
 SettingsByScope settings_in(const Plan& plan) {
     SettingsByScope settings;
+    const auto add = [&](Scope scope, const Settings& more) {
+        settings[scope].insert(more.begin(), more.end());
+    };
     Settings of_cluster = plan.cluster.settings;
     if (!model::broker::secure_listener_names(of_cluster).empty()) {
         for (const char* key : model::broker::kListenerKeys) of_cluster.erase(key);
     }
-    settings.add(Scope::kBroker, of_cluster);
+    add(Scope::kBroker, of_cluster);
     for (const auto& node : plan.cluster.nodes) {
         Settings own = node.settings;
         for (const char* key : model::broker::kListenerKeys) {
             if (node.is_broker()) own.erase(key);
         }
-        settings.add(Scope::kBroker, own);
+        add(Scope::kBroker, own);
     }
-    for (const auto& topic : plan.topics) settings.add(Scope::kTopic, topic.config);
-    for (const auto& producer : plan.producers) settings.add(Scope::kProducer, producer.config);
-    for (const auto& consumer : plan.consumers) settings.add(Scope::kConsumer, consumer.config);
+    for (const auto& topic : plan.topics) add(Scope::kTopic, topic.config);
+    for (const auto& producer : plan.producers) add(Scope::kProducer, producer.config);
+    for (const auto& consumer : plan.consumers) add(Scope::kConsumer, consumer.config);
     for (const auto& pipeline : plan.pipelines) {
-        settings.add(Scope::kConsumer, pipeline.consumer_config);
-        settings.add(Scope::kProducer, pipeline.producer_config);
+        add(Scope::kConsumer, pipeline.consumer_config);
+        add(Scope::kProducer, pipeline.producer_config);
     }
     for (const FaultPlan& each : plan.faults) {
         if (const auto* create = std::get_if<fault::CreateTopic>(&each.action)) {
-            settings.add(Scope::kTopic, create->topic.config);
+            add(Scope::kTopic, create->topic.config);
         } else if (const auto* topic = std::get_if<fault::AlterTopic>(&each.action)) {
-            settings.add(Scope::kTopic, topic->config);
+            add(Scope::kTopic, topic->config);
         } else if (const auto* brokers = std::get_if<fault::AlterBrokers>(&each.action)) {
-            settings.add(Scope::kBroker, brokers->config);
+            add(Scope::kBroker, brokers->config);
         }
     }
     return settings;
@@ -163,10 +157,9 @@ NoteWeight weight_of_key(Scope scope, const Settings::value_type& setting, const
 std::vector<std::string> config_notes(const Plan& plan) {
     const checkers::RunConfig setup = run_config(plan);
     std::map<NoteWeight, SettingsByScope> by_weight;
-    const SettingsByScope settings = settings_in(plan);
-    for (const auto& [scope, of_scope] : settings.all()) {
+    for (const auto& [scope, of_scope] : settings_in(plan)) {
         for (const auto& each : of_scope)
-            by_weight[weight_of_key(scope, each, plan)].add(scope, {each});
+            by_weight[weight_of_key(scope, each, plan)][scope].insert(each);
     }
     std::vector<std::string> notes;
     const auto add = [&](std::vector<std::string> more) {
@@ -175,7 +168,7 @@ std::vector<std::string> config_notes(const Plan& plan) {
         }
     };
     const auto add_keys = [&](NoteWeight weight) {
-        for (const auto& [scope, of_scope] : by_weight[weight].all()) {
+        for (const auto& [scope, of_scope] : by_weight[weight]) {
             add(notes_on(scope, of_scope, plan.cluster.release()));
         }
     };

@@ -256,30 +256,34 @@ std::optional<sim::Instant> due_at(state::SendRef ref, const WaitingClient& clie
     return evidence.times.of(transaction.ended);
 }
 
-/// Adds the times in which all that a producer had acknowledged in a partition was lost later.
-void add_waits_for_lost_records(ClientWaits& waits, std::uint32_t partition, sim::Instant began,
-                                const OutageEvidence& evidence) {
+/// Returns the times in which all that a producer had acknowledged in a partition was lost later,
+/// by partition.
+std::map<std::uint32_t, std::vector<TimeSpan>> times_of_lost_records(
+    const OutageEvidence& evidence) {
     const state::Ledger& ledger = evidence.run.ledger();
+    std::map<std::uint32_t, std::vector<TimeSpan>> found;
     for (std::uint32_t producer = 0; producer < ledger.sends().producers(); ++producer) {
-        std::optional<sim::Instant> first_lost;
+        std::map<std::uint32_t, sim::Instant> first_lost;
         std::uint32_t number = 0;
         for (const state::Send& send : ledger.sends().of(producer)) {
             const state::SendRef ref{producer, number++};
-            if (send.partition != partition || !send.ok()) continue;
+            if (!send.ok()) continue;
             if (!ledger.record_index().is_lost(ref)) {
-                first_lost.reset();
+                first_lost.erase(send.partition);
                 continue;
             }
-            const sim::Instant acknowledged = std::max(began, evidence.times.of(send.ended));
-            if (!first_lost) first_lost = acknowledged;
-            if (*first_lost < acknowledged) waits.add_wait({*first_lost, acknowledged});
+            const sim::Instant acknowledged = evidence.times.of(send.ended);
+            const auto first = first_lost.emplace(send.partition, acknowledged).first;
+            found[send.partition].push_back({first->second, acknowledged});
         }
     }
+    return found;
 }
 
 ClientWaits waits_of_reader(const WaitingClient& client, std::uint32_t partition,
                             const std::vector<const state::ReadSpan*>& read_spans,
-                            const OutageEvidence& evidence, Waits counted) {
+                            const std::vector<TimeSpan>& losses, const OutageEvidence& evidence,
+                            Waits counted) {
     const RunTimes& times = evidence.times;
     sim::Instant began = evidence.run.now();
     for (const std::string& name : client.processes) began = std::min(began, times.start_of(name));
@@ -312,7 +316,10 @@ ClientWaits waits_of_reader(const WaitingClient& client, std::uint32_t partition
     }
     const state::RecordIndex& index = evidence.run.ledger().record_index();
     if (partition >= index.partitions()) return found;
-    if (counted == Waits::kAll) add_waits_for_lost_records(found, partition, began, evidence);
+    for (const TimeSpan loss : losses) {
+        const sim::Instant from = std::max(began, loss.from);
+        if (from < loss.to) found.add_wait({from, loss.to});
+    }
     index.offsets(partition).for_each_in(
         position, INT64_MAX, [&](auto, const state::OffsetRow& row) {
             using enum state::OffsetFate;
@@ -411,13 +418,15 @@ std::optional<ClientOutage> longest_read_outage(const OutageEvidence& evidence,
         const bool is_input = span.is_of_group() || found->second->client.subject.empty();
         if (is_input) found->second->partitions[span.partition].push_back(&span);
     }
+    std::map<std::uint32_t, std::vector<TimeSpan>> losses;
+    if (counted == Waits::kAll) losses = times_of_lost_records(evidence);
     LongestStall stall(evidence, times, counted);
     for (const auto& [name, reader] : readers) {
         for (const auto& [partition, read_spans] : reader.partitions) {
             if (partition == state::kNoNumber) continue;
             const std::string& label = ledger.partition_name(partition);
-            ClientWaits waits =
-                waits_of_reader(reader.client, partition, read_spans, evidence, counted);
+            ClientWaits waits = waits_of_reader(reader.client, partition, read_spans,
+                                                losses[partition], evidence, counted);
             stall.offer(reader.client, topic_of(label), label, waits);
         }
     }

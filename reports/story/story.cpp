@@ -3,17 +3,206 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <algorithm>
 #include <cstdlib>
+#include <tuple>
 
-#include "reports/story/reasons.h"
+#include "reports/story/caveat_text.h"
 #include "reports/story/run_impact_text.h"
 #include "reports/story/steps.h"
 #include "reports/trace/timeline.h"
 #include "reports/words/sentences.h"
+#include "sim/stable_sort.h"
 
 namespace assize::reports {
 
 namespace {
+
+using checkers::PropertyVerdict;
+using Sentences = std::vector<std::string>;
+
+void add_sentence(Sentences& all, std::string_view clause) {
+    const std::string sentence = as_sentence(clause);
+    if (!sentence.empty() && std::ranges::count(all, sentence) == 0) all.push_back(sentence);
+}
+
+/// Returns a client that a quota throttled for at least as long as the longest outage, or null.
+const checkers::ThrottledClient* throttled_client(const checkers::Verdict& verdict,
+                                                  const Headline& headline) {
+    const auto& all = verdict.run_impact.throttled;
+    const checkers::ClientOutage* outage = longest_outage(verdict.run_impact);
+    if (!headline.is_about_service || all.empty() || !outage || outage->kind) return nullptr;
+    const auto most = std::ranges::max_element(all, {}, &checkers::ThrottledClient::total);
+    return most->total >= outage->length() ? &*most : nullptr;
+}
+
+void add_cause(Sentences& all, const Headline& headline) {
+    if (headline.limit) add_sentence(all, headline.limit->detail);
+    if (headline.impact && !headline.about) add_sentence(all, headline.impact->sentence);
+    const PropertyVerdict* about = headline.about;
+    if (!about || !about->has_violation() || headline.limit) return;
+    if (about->caveat) {
+        add_sentence(all, about->reason);
+        all.push_back(caveat_sentence(*about->caveat) + " " + as_sentence(about->caveat->summary));
+    } else if (about->promise == checkers::Promise::kPromised) {
+        add_sentence(all, "this violates the guarantee " + about->name);
+    } else if (!about->reason.empty()) {
+        add_sentence(all, "Kafka allows this: " + about->reason);
+    }
+}
+
+/// Adds the impacts that are worse than the headline or that no other sentence counts, the other
+/// known causes, and the limits that are exceeded.
+void add_other_effects(Sentences& all, const checkers::Verdict& verdict, const Headline& headline) {
+    using checkers::Impact;
+    for (const checkers::ImpactTotal& each : verdict.run_impact.impacts) {
+        const bool is_told =
+            &each == headline.impact || (headline.about && each.property == headline.about->name);
+        if (!is_told && each.impact <= Impact::kStuck)
+            add_sentence(all, "in addition, " + in_words(each));
+    }
+    std::vector<const checkers::CaveatInfo*> caveats = verdict.caveats();
+    sim::stable_sort(caveats, is_more_urgent);
+    for (const checkers::CaveatInfo* each : caveats) {
+        if (headline.about && each == headline.about->caveat) continue;
+        const auto about = std::ranges::find(verdict.properties, each, &PropertyVerdict::caveat);
+        const std::string what = about == verdict.properties.end()
+                                     ? "Further violations have another cause."
+                                     : as_sentence("in addition, " + about->summary);
+        all.push_back(what + " " + caveat_sentence(*each));
+    }
+    for (const checkers::LimitVerdict& each : verdict.limits) {
+        if (each.is_exceeded() && &each != headline.limit)
+            add_sentence(all, "a limit is exceeded: " + in_words(each));
+    }
+}
+
+void add_unknowns(Sentences& all, const checkers::Verdict& verdict, const Headline& headline) {
+    if (verdict.result != checkers::Result::kUndecided) return;
+    const auto add = [&](const std::string& why) {
+        if (why != headline.sentence) add_sentence(all, "the result is undecided: " + why);
+    };
+    const auto open = std::ranges::find_if(
+        verdict.properties, [&](const PropertyVerdict& each) { return is_open(verdict, each); });
+    if (!verdict.unknowns.empty() || open == verdict.properties.end()) add(why_undecided(verdict));
+    if (open != verdict.properties.end() && &*open != headline.about)
+        add(fmt::format("{} ({})", open->summary, open->name));
+}
+
+std::string why_failed(const checkers::Objection& objection) {
+    if (objection.limit) return "a limit of the scenario is exceeded";
+    if (objection.impact) return "--strict is set";
+    if (objection.expectation && objection.property) {
+        return fmt::format("the scenario expects {} to be {}", objection.property->name,
+                           to_string(objection.expectation->expected));
+    }
+    if (objection.expectation) return "an expectation of the scenario is not met";
+    const checkers::CaveatInfo* caveat = objection.property->caveat;
+    if (!caveat) return "a guarantee was violated";
+    if (objection.property->choice == checkers::CaveatChoice::kDenied)
+        return fmt::format("--deny names {}", caveat->id);
+    return fmt::format("a guarantee was violated. --allow {} accepts this cause", caveat->id);
+}
+
+std::string why_not_failed(const checkers::Verdict& verdict, const Headline& headline) {
+    const PropertyVerdict* about = headline.about;
+    const bool is_expected =
+        about && (expectation_of(verdict, *about) ||
+                  (about->caveat && std::ranges::count(verdict.expectations, about->caveat->id,
+                                                       &checkers::Expectation::caveat) > 0));
+    if (is_expected) return "the scenario expects this result";
+    if (about && about->choice == checkers::CaveatChoice::kAllowed)
+        return fmt::format("--allow names {}", about->caveat->id);
+    const std::string reason = "no guarantee was violated";
+    if (headline.is_about_service) return reason + ". [expect.limits] can make this a failure";
+    const bool is_strict_relevant =
+        headline.impact && headline.impact->impact <= checkers::Impact::kStuck;
+    return is_strict_relevant ? reason + ". --strict makes this a failure" : reason;
+}
+
+std::string change_in_words(const checkers::Advice& advice, const std::vector<std::string>& where) {
+    // The values of these keys are addresses, and the advice has only their number.
+    if (advice.key == "controller.quorum.voters" || advice.key == "zookeeper.connect") {
+        return fmt::format("Run the quorum on {} instead of {} (see {}).", advice.proposed,
+                           advice.present, advice.key);
+    }
+    if (advice.present == "not used")
+        return fmt::format("Use {} in {}.", advice.key, listed(where));
+    if (advice.proposed == advice.where && where.size() > 1)
+        return fmt::format("Give {} their own {}.", listed(where), advice.key);
+    const bool is_general = advice.where == "brokers" || advice.where == "cluster";
+    return fmt::format("Set {}={} on {}{} (it is {} now).", advice.key, advice.proposed,
+                       is_general ? "the " : "", listed(where),
+                       advice.present.empty() ? "not set" : advice.present);
+}
+
+/// The workaround for a bug comes first. Other workarounds are general, so they follow the advice
+/// that is specific to the run.
+void add_workaround(Sentences& all, const checkers::Verdict& verdict,
+                    const checkers::CaveatInfo& caveat) {
+    const auto is_repeated = [&](const checkers::Advice& each) {
+        return caveat.workaround.find(each.key + "=" + each.proposed) != std::string_view::npos;
+    };
+    if (caveat.workaround.empty() || std::ranges::any_of(verdict.advice, is_repeated)) return;
+    const bool is_bug = caveat.kind == checkers::CaveatKind::kKafkaBug;
+    all.insert(is_bug ? all.begin() : all.end(), as_sentence(caveat.workaround));
+}
+
+/// The advice for errors whose fix depends on the application, so that no value can be proposed.
+struct ErrorAdvice {
+    std::string_view cause;   // A part of ClientError::cause.
+    std::string_view key;     // The advice is left out if other advice names this key.
+    std::string_view advice;  // "{}" is the client.
+};
+
+constexpr ErrorAdvice kErrorAdvice[] = {
+    {"took longer than max.poll.interval.ms", "max.poll.",
+     "Lower max.poll.records or raise max.poll.interval.ms on {}, so that it finishes the records "
+     "of each poll() in time. Cost: more commits, or a longer wait for a member that hangs."},
+    {"allows no retry", "retries",
+     "Allow retries on {}, together with enable.idempotence=true. Cost: a send can take up to "
+     "delivery.timeout.ms."},
+    {" passed", "delivery.timeout.ms",
+     "Raise delivery.timeout.ms on {} above the length of the outage. Cost: the application "
+     "learns of a failure later."},
+    {"the application aborted the transaction", "flush()",
+     "Kafka reports such sends as failed by design. If {} must not see these errors, call flush() "
+     "before it aborts."},
+    {"had started with the same transactional.id", "transactional.id",
+     "If {} is meant to continue, give the newer producer its own transactional.id."},
+};
+
+void add_advice_without_values(Sentences& all, const checkers::Verdict& verdict,
+                               const Headline& headline) {
+    using checkers::Impact;
+    const bool is_repeated = headline.impact && headline.impact->impact == Impact::kRepeated;
+    if (!is_repeated && !headline.is_about_service) return;
+    for (const checkers::ClientError& error : verdict.run_impact.client_errors) {
+        for (const ErrorAdvice& row : kErrorAdvice) {
+            const auto has_key = [&](const std::string& each) {
+                return each.find(row.key) != each.npos;
+            };
+            const bool concerns_result =
+                error.call == "commit" || (headline.is_about_service && error.call == "send");
+            if (concerns_result && error.cause.find(row.cause) != std::string::npos &&
+                std::ranges::none_of(all, has_key))
+                all.push_back(fmt::format(fmt::runtime(row.advice), error.client));
+        }
+    }
+    if (const checkers::ThrottledClient* client = throttled_client(verdict, headline))
+        all.insert(all.begin(),
+                   fmt::format("Raise the quota {}, or reduce the traffic. Cost: other "
+                               "clients get a smaller share.",
+                               client->quota));
+    const bool is_allowed_repeat = is_repeated && headline.about && !headline.about->caveat &&
+                                   headline.about->promise != checkers::Promise::kPromised &&
+                                   headline.impact->what.starts_with("records that group ");
+    if (all.empty() && is_allowed_repeat) {
+        all.emplace_back(
+            "No setting prevents all such duplicates. Make the processing idempotent, or write its "
+            "results and the offsets in one transaction.");
+    }
+}
 
 /// Retention goes by the timestamps of records. Adds the reason and the advice if it deleted unread
 /// records whose timestamps were older than the cluster itself.
@@ -35,6 +224,74 @@ void add_old_timestamps(Story& story, const checkers::Verdict& verdict, const St
                             "message.timestamp.type=LogAppendTime on the topic.");
         return;
     }
+}
+
+/// Returns the sentences below a headline: whether Kafka allows the result, its known cause, and
+/// the other effects that a reader must not miss.
+std::vector<std::string> reasons_for(const RunSummary& run, const Headline& headline) {
+    Sentences all;
+    const checkers::ClientOutage* outage = longest_outage(run.verdict.run_impact);
+    if (headline.is_about_service && !headline.limit && outage &&
+        outage->length() > kOrdinaryFailover)
+        add_sentence(all, outage->cause);
+    if (const checkers::ThrottledClient* client = throttled_client(run.verdict, headline))
+        add_sentence(all, in_words(*client));
+    add_cause(all, headline);
+    add_other_effects(all, run.verdict, headline);
+    add_unknowns(all, run.verdict, headline);
+    if (!run.bug.empty()) add_sentence(all, "this run has the planted bug " + run.bug);
+    if (!run.verdict.not_checked.empty()) {
+        add_sentence(all, count_of(std::ssize(run.verdict.not_checked), "guarantee") +
+                              " about the inside of nodes could not be checked");
+    }
+    if (run.target) add_sentence(all, "this run used a " + run.target_name());
+    return all;
+}
+
+/// Returns the sentence that gives the exit code and its reason. It is empty for a green result
+/// with exit code 0, and if the run does not decide an exit code.
+std::string exit_code_sentence(const RunSummary& run, const Headline& headline) {
+    const auto objections = objections_to(run.verdict);
+    const int code = run.exit_code.value_or(0);
+    if (!run.exit_code || (code == 0 && headline.tone == Tone::kGood)) return "";
+    if (code > 2 || (code == 1 && objections.empty()))
+        return fmt::format("The exit code is {}, because of the error in the notes below.", code);
+    return fmt::format("The exit code is {}, because {}.", code,
+                       code == 0   ? why_not_failed(run.verdict, headline)
+                       : code == 1 ? why_failed(objections.front())
+                                   : "the result is undecided");
+}
+
+/// Returns one paragraph for each change that would have prevented the result, with its cost.
+/// Returns nothing for a run in which nothing went wrong.
+std::vector<std::string> advice_for(const checkers::Verdict& verdict, const Headline& headline) {
+    Sentences all;
+    if (headline.tone == Tone::kGood) return all;
+    const auto& refusals = verdict.run_impact.refusals;
+    if (!refusals.empty()) {
+        const std::string& fix =
+            std::ranges::max_element(refusals, {}, &checkers::AccessRefusal::times)->remedy;
+        add_sentence(all, fix);
+        // A full stop would become a part of the command.
+        if (fix.find("kafka-") != fix.npos) all.back().pop_back();
+    }
+    const auto change = [](const checkers::Advice& each) {
+        // A change that proposes the name of each client is the same for all of them.
+        return std::tuple(each.key, each.proposed == each.where ? "" : each.proposed, each.present,
+                          each.cost);
+    };
+    for (const checkers::Advice& advice : verdict.advice) {
+        std::vector<std::string> where;
+        for (const checkers::Advice& each : verdict.advice) {
+            if (change(each) == change(advice) && std::ranges::count(where, each.where) == 0)
+                where.push_back(each.where);
+        }
+        add_sentence(all, fmt::format("{} Cost: {}", change_in_words(advice, where), advice.cost));
+    }
+    if (refusals.empty() && headline.about && headline.about->caveat)
+        add_workaround(all, verdict, *headline.about->caveat);
+    add_advice_without_values(all, verdict, headline);
+    return all;
 }
 
 }  // namespace

@@ -1,24 +1,44 @@
 #pragma once
 
+#include <map>
 #include <optional>
+#include <string>
+#include <tuple>
+#include <vector>
 
 #include "checkers/core/event_of.h"
 #include "checkers/core/run_impact.h"
 #include "checkers/core/send_value.h"
 #include "checkers/explain/impact/client_errors.h"
 #include "checkers/explain/impact/fault_times.h"
-#include "checkers/explain/impact/flow.h"
 #include "checkers/explain/impact/latencies.h"
 #include "checkers/explain/impact/outages.h"
 #include "checkers/explain/impact/run_times.h"
-#include "checkers/explain/impact/throttling.h"
 #include "checkers/properties/group/delivery.h"
 #include "checkers/properties/run_state.h"
 #include "checkers/state/ledger.h"
 #include "checkers/verdict.h"
+#include "model/facts.h"
 #include "sim/trace.h"
 
 namespace assize::checkers {
+
+/// Adds up the times for which clients had to wait because of their quotas.
+class Throttling {
+public:
+    using Events = EventOf<model::QuotaCharged>;
+
+    void on_event(const Events& event);
+    /// Returns the clients, the one that waited longest first.
+    std::vector<ThrottledClient> summarize() const;
+
+private:
+    struct Client {
+        ThrottledClient sums;
+        sim::Instant until = sim::Instant::origin();
+    };
+    std::map<std::tuple<std::string, std::string, std::string>, Client> clients_;
+};
 
 /// Counts what the users of a run saw: records by the ledger, times by the facts.
 /// Memory and time are linear in the sends.

@@ -2,11 +2,9 @@
 
 #include <fmt/format.h>
 
-#include "checkers/core/field.h"
-
 #include <utility>
 
-#include "model/facts.h"
+#include "checkers/core/field.h"
 
 namespace assize::checkers {
 

@@ -6,7 +6,6 @@
 
 #include "checkers/core/send_value.h"
 #include "checkers/core/witness.h"
-#include "model/facts.h"
 
 namespace assize::checkers {
 

@@ -9,7 +9,6 @@
 
 #include "model/config/key_facts.h"
 #include "model/config/key_text.h"
-#include "model/config/values.h"
 #include "model/security/jaas.h"
 #include "scenarios/format/java_properties.h"
 #include "scenarios/os/input_file.h"

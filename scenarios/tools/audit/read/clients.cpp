@@ -12,7 +12,6 @@
 
 #include "model/config/key_text.h"
 #include "model/config/value.h"
-#include "model/config/words.h"
 #include "scenarios/format/librdkafka_keys.h"
 #include "scenarios/tools/audit/read/places.h"
 

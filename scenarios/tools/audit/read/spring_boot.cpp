@@ -12,7 +12,6 @@
 
 #include "model/config/iso_duration.h"
 #include "model/config/key_text.h"
-#include "model/config/value.h"
 #include "scenarios/tools/audit/read/clients.h"
 #include "scenarios/tools/audit/read/places.h"
 

@@ -1,7 +1,5 @@
 #include "scenarios/tools/audit/search/examples.h"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <map>
 #include <utility>

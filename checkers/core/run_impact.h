@@ -36,6 +36,7 @@ struct ImpactTotal {
     std::string what;           // What is counted, in the plural: "acknowledged records".
     std::string property = {};  // Whose verdict explains it; empty if none does.
     std::string sentence = {};  // The explanation if no property has one.
+    std::string group = {};     // The group or pipeline whose records are counted, or empty.
 };
 
 /// The sends that failed with one error.
@@ -65,6 +66,17 @@ struct KeySetting {
     bool operator==(const KeySetting&) const = default;
 };
 
+/// The causes of errors whose fix depends on the application, so that no value can be proposed.
+enum class ClientErrorKind : std::uint8_t {
+    kOther,
+    kLatePoll,         // The member had exceeded max.poll.interval.ms.
+    kNoRetries,        // The producer has retries=0.
+    kDeliveryTimeout,  // An outage of the partition lasted longer than delivery.timeout.ms.
+    kAborted,          // The application had aborted the transaction of the records.
+    kReplaced,         // A newer producer with the same transactional.id had started.
+};
+ENUM_NAMES(ClientErrorKind);
+
 /// An error that a client returned to its application: Kafka's clients throw it, or pass it to a
 /// callback. Errors after which a client retries by itself are not among them.
 struct ClientError {
@@ -78,6 +90,7 @@ struct ClientError {
     sim::EventId first{0};
     /// True if the configuration causes it in a cluster without faults, too.
     bool is_refusal = false;
+    ClientErrorKind kind = ClientErrorKind::kOther;
 };
 
 /// Records that were deleted before a consumer had read them.

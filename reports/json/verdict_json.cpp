@@ -229,6 +229,7 @@ static void members(JsonMembers& json, checkers::ImpactTotal& total) {
     json.required("what", total.what);
     json.required("property", total.property);
     json.required("sentence", total.sentence);
+    json.optional("group", total.group, !total.group.empty());
 }
 
 static void members(JsonMembers& json, checkers::DeletedUnread& deleted) {
@@ -262,6 +263,7 @@ static void members(JsonMembers& json, checkers::ClientError& error) {
     json.required("times", error.times);
     json.required("first", error.first);
     json.required("refusal", error.is_refusal);
+    json.optional("kind", error.kind, error.kind != checkers::ClientErrorKind::kOther);
 }
 
 static void members(JsonMembers& json, checkers::FailedSends& failed) {

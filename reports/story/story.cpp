@@ -150,25 +150,25 @@ void add_workaround(Sentences& all, const checkers::Verdict& verdict,
 
 /// The advice for errors whose fix depends on the application, so that no value can be proposed.
 struct ErrorAdvice {
-    std::string_view cause;   // A part of ClientError::cause.
+    checkers::ClientErrorKind kind;
     std::string_view key;     // The advice is left out if other advice names this key.
     std::string_view advice;  // "{}" is the client.
 };
 
 constexpr ErrorAdvice kErrorAdvice[] = {
-    {"took longer than max.poll.interval.ms", "max.poll.",
+    {checkers::ClientErrorKind::kLatePoll, "max.poll.",
      "Lower max.poll.records or raise max.poll.interval.ms on {}, so that it finishes the records "
      "of each poll() in time. Cost: more commits, or a longer wait for a member that hangs."},
-    {"allows no retry", "retries",
+    {checkers::ClientErrorKind::kNoRetries, "retries",
      "Allow retries on {}, together with enable.idempotence=true. Cost: a send can take up to "
      "delivery.timeout.ms."},
-    {" passed", "delivery.timeout.ms",
+    {checkers::ClientErrorKind::kDeliveryTimeout, "delivery.timeout.ms",
      "Raise delivery.timeout.ms on {} above the length of the outage. Cost: the application "
      "learns of a failure later."},
-    {"the application aborted the transaction", "flush()",
+    {checkers::ClientErrorKind::kAborted, "flush()",
      "Kafka reports such sends as failed by design. If {} must not see these errors, call flush() "
      "before it aborts."},
-    {"had started with the same transactional.id", "transactional.id",
+    {checkers::ClientErrorKind::kReplaced, "transactional.id",
      "If {} is meant to continue, give the newer producer its own transactional.id."},
 };
 
@@ -184,8 +184,7 @@ void add_advice_without_values(Sentences& all, const checkers::Verdict& verdict,
             };
             const bool concerns_result =
                 error.call == "commit" || (headline.is_about_service && error.call == "send");
-            if (concerns_result && error.cause.find(row.cause) != std::string::npos &&
-                std::ranges::none_of(all, has_key))
+            if (concerns_result && error.kind == row.kind && std::ranges::none_of(all, has_key))
                 all.push_back(fmt::format(fmt::runtime(row.advice), error.client));
         }
     }
@@ -196,7 +195,8 @@ void add_advice_without_values(Sentences& all, const checkers::Verdict& verdict,
                                client->quota));
     const bool is_allowed_repeat = is_repeated && headline.about && !headline.about->caveat &&
                                    headline.about->promise != checkers::Promise::kPromised &&
-                                   headline.impact->what.starts_with("records that group ");
+                                   std::ranges::count(verdict.groups, headline.impact->group,
+                                                      &checkers::GroupSummary::group) > 0;
     if (all.empty() && is_allowed_repeat) {
         all.emplace_back(
             "No setting prevents all such duplicates. Make the processing idempotent, or write its "

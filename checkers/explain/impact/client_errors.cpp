@@ -104,6 +104,7 @@ struct ErrorRow {
     /// group, the topic or the brokers, with its value.
     std::string_view cause;
     bool (*applies)(const ErrorCase&) = nullptr;
+    ClientErrorKind error_kind = ClientErrorKind::kOther;
 };
 
 constexpr std::string_view kRetriable =
@@ -146,17 +147,17 @@ constexpr auto kErrorTable = std::to_array<ErrorRow>({
     {"send", "REQUEST_TIMED_OUT", ErrorRow::kFault,
      "fewer replicas were in sync than {topic min.insync.replicas}, and {producer "
      "delivery.timeout.ms} passed",
-     was<Circumstance::kBelowMinIsr>},
+     was<Circumstance::kBelowMinIsr>, ClientErrorKind::kDeliveryTimeout},
     {"send", "REQUEST_TIMED_OUT", ErrorRow::kFault,
      "the partition had no leader when {producer delivery.timeout.ms} passed",
-     was<Circumstance::kNoLeader>},
+     was<Circumstance::kNoLeader>, ClientErrorKind::kDeliveryTimeout},
     {"send", "REQUEST_TIMED_OUT", ErrorRow::kFault,
      "the producer could not connect to the leader's advertised address within {producer "
      "delivery.timeout.ms}",
      was<Circumstance::kUnreachable>},
     {"send", "REQUEST_TIMED_OUT", ErrorRow::kFault,
      "the leader was waiting for an in-sync replica when {producer delivery.timeout.ms} passed",
-     was<Circumstance::kStalledIsr>},
+     was<Circumstance::kStalledIsr>, ClientErrorKind::kDeliveryTimeout},
     {"send", "REQUEST_TIMED_OUT", ErrorRow::kFault,
      "send() waited for {producer max.block.ms}, for metadata or for room in {producer "
      "buffer.memory}",
@@ -168,7 +169,8 @@ constexpr auto kErrorTable = std::to_array<ErrorRow>({
     {"send", "REQUEST_TIMED_OUT", ErrorRow::kFault,
      "no leader acknowledged the records within {producer delivery.timeout.ms}, with {producer "
      "retries}"},
-    {"send", kRetriable, ErrorRow::kFault, "{producer retries} allows no retry", never_retries},
+    {"send", kRetriable, ErrorRow::kFault, "{producer retries} allows no retry", never_retries,
+     ClientErrorKind::kNoRetries},
     {"send", kRetriable, ErrorRow::kFault,
      "{producer retries} or {producer delivery.timeout.ms} allowed no retry"},
     {"", "OUT_OF_ORDER_SEQUENCE_NUMBER UNKNOWN_PRODUCER_ID", ErrorRow::kFault,
@@ -178,12 +180,12 @@ constexpr auto kErrorTable = std::to_array<ErrorRow>({
     // --- Transactions.
     {"send", "TRANSACTION_ABORTABLE", ErrorRow::kFault,
      "the application aborted the transaction before these records were sent",
-     was<Circumstance::kAborted>},
+     was<Circumstance::kAborted>, ClientErrorKind::kAborted},
     {"", "INVALID_TRANSACTION_TIMEOUT", ErrorRow::kRefusal,
      "{producer transaction.timeout.ms} is above {brokers transaction.max.timeout.ms}"},
     {"", "PRODUCER_FENCED INVALID_PRODUCER_EPOCH", ErrorRow::kFault,
      "a newer producer had started with the same {producer transactional.id}",
-     was<Circumstance::kReplaced>},
+     was<Circumstance::kReplaced>, ClientErrorKind::kReplaced},
     {"", "PRODUCER_FENCED INVALID_PRODUCER_EPOCH", ErrorRow::kFault,
      "a transaction took longer than {producer transaction.timeout.ms}, or a newer producer has "
      "{producer transactional.id}"},
@@ -220,7 +222,7 @@ constexpr auto kErrorTable = std::to_array<ErrorRow>({
     {"", kEvicted, ErrorRow::kFault,
      "the consumer had left its group after the processing of one poll() ({consumer "
      "max.poll.records}) took longer than {consumer max.poll.interval.ms}",
-     was<Circumstance::kPolledTooLate>},
+     was<Circumstance::kPolledTooLate>, ClientErrorKind::kLatePoll},
     {"", kEvicted, ErrorRow::kFault,
      "the group had continued without this member after a rebalance or {brokers "
      "group.consumer.session.timeout.ms}",
@@ -292,6 +294,7 @@ void add_cause(ClientError& error, Circumstance circumstance, const RunConfig& s
     });
     if (row == kErrorTable.end()) return;
     error.is_refusal = row->kind == ErrorRow::kRefusal;
+    error.kind = row->error_kind;
     std::string_view rest = row->cause;
     for (std::size_t open = 0; (open = rest.find('{')) != std::string_view::npos;) {
         const std::size_t space = rest.find(' ', open), close = rest.find('}', open);

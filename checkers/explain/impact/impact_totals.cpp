@@ -192,6 +192,7 @@ private:
                        const std::string& what, std::string_view name, Property property,
                        const std::vector<GroupCause>& causes) {
         ImpactTotal found{impact, records, of, what};
+        found.group = name;
         const PropertyVerdict* verdict = verdict_.find(property);
         const bool is_described = verdict && verdict->has_violation() && verdict->group == name;
         if (is_described) found.property = verdict->name;

@@ -84,6 +84,9 @@ TEST(VerdictJson, HoldsTheAccountOfTheRunAndTheAdvice) {
     run_impact.longest_read_outage = {span,  "group g", "t",
                                       "t-0", "why",     checkers::OutageKind::kDeadMember};
     run_impact.topics = {{"t", 1, 2, 3, 4, 5}};
+    run_impact.client_errors = {{"c-1", "commit", "UNKNOWN_MEMBER_ID"}, {"p-1", "send", "X"}};
+    run_impact.client_errors[0].kind = checkers::ClientErrorKind::kLatePoll;
+    run_impact.impacts[0].group = "g";
     run_impact.latency = {{checkers::FaultPeriod::kDuring, 40, 2100_us, 9_s, 10_s}};
     run.verdict.advice = {{"durability.acked-survives", "producer-1", "acks", "1", "all", "time"}};
     const std::string text = to_verdict_json(run);
@@ -99,6 +102,9 @@ TEST(VerdictJson, HoldsTheAccountOfTheRunAndTheAdvice) {
     EXPECT_FALSE(verdict["account"]["longest_write_outage"].contains("kind"));
     EXPECT_EQ(verdict["account"]["topics"][0]["processed_twice"], 3);
     EXPECT_EQ(verdict["account"]["harms"][0]["harm"], "lost");
+    EXPECT_EQ(verdict["account"]["harms"][0]["group"], "g");
+    EXPECT_EQ(verdict["account"]["client_errors"][0]["kind"], "late_poll");
+    EXPECT_FALSE(verdict["account"]["client_errors"][1].contains("kind"));
     EXPECT_EQ(verdict["account"]["latency"][0]["worst_ms"], 10000);
     EXPECT_EQ(verdict["advice"][0]["proposed"], "all");
 }

@@ -11,10 +11,7 @@
 #include <vector>
 
 #include "checkers/explain/impact/client_outages.h"
-#include "checkers/explain/impact/deletions.h"
 #include "checkers/explain/impact/impact_totals.h"
-#include "checkers/explain/impact/refusals.h"
-#include "checkers/explain/impact/service_limits.h"
 #include "checkers/properties/delivery/missing_batches.h"
 #include "sim/stable_sort.h"
 
@@ -108,10 +105,6 @@ RunImpact ImpactCollector::add_up(const Verdict& verdict, const RunState& run) c
     return run_impact;
 }
 
-std::vector<LimitVerdict> ImpactCollector::check_limits(const RunState& run) const {
-    return check_service_limits({{run, times_, faults_, outages_}, latencies_, flow_});
-}
-
 /// Elections before the first fault come from brokers that the controller takes for dead.
 std::optional<ImpactTotal> ImpactCollector::instability(const RunConfig& setup) const {
     const std::int64_t elections = outages_.elections_without_fault();
@@ -122,11 +115,33 @@ std::optional<ImpactTotal> ImpactCollector::instability(const RunConfig& setup) 
         .records = elections,
         .of = outages_.elections(),
         .what = "elections without any fault",
-        .property = {},
         .sentence = fmt::format("the controller fenced running brokers, with "
                                 "broker.heartbeat.interval.ms={} and broker.session.timeout.ms={}",
                                 cluster.heartbeat_interval / sim::Duration::milliseconds(1),
                                 cluster.session_timeout / sim::Duration::milliseconds(1))};
+}
+
+void Throttling::on_event(const Events& event) {
+    const auto* charge = event.as<model::QuotaCharged>();
+    if (!charge || charge->throttle == sim::Duration::zero()) return;
+    const ThrottledClient first{.user = std::string(charge->user),
+                                .client_id = std::string(charge->client_id),
+                                .quota = fmt::format("{}={}", charge->key, charge->quota)};
+    auto& [sums, until] =
+        clients_.try_emplace({first.user, first.client_id, first.quota}, Client{first})
+            .first->second;
+    const sim::Instant end = std::max(until, event.at + charge->throttle);
+    sums.requests += 1;
+    sums.total += end - std::max(until, event.at);
+    sums.longest = std::max(sums.longest, charge->throttle);
+    until = end;
+}
+
+std::vector<ThrottledClient> Throttling::summarize() const {
+    std::vector<ThrottledClient> all;
+    for (const auto& [key, client] : clients_) all.push_back(client.sums);
+    sim::stable_sort(all, std::greater(), &ThrottledClient::total);
+    return all;
 }
 
 }  // namespace assize::checkers

@@ -10,12 +10,15 @@
 
 #include "model/config/words.h"
 #include "reports/trace/timeline.h"
+#include "reports/words/sentences.h"
 #include "scenarios/os/subprocess.h"
 #include "scenarios/tools/audit/read/read_files.h"
 #include "scenarios/tools/audit/report/audit_report.h"
 #include "sim/stable_sort.h"
 
 namespace assize::scenarios::audit::wording {
+
+using reports::count_of;
 
 namespace {
 
@@ -32,7 +35,7 @@ std::string of_topics(const AuditResult& result, const Cell& cell) {
         has_defaults |= group.has_new_topics;
     }
     if (own.size() == 1) parts.push_back("topic " + own.front());
-    if (own.size() > 1) parts.push_back(amount(std::ssize(own), "topic"));
+    if (own.size() > 1) parts.push_back(count_of(std::ssize(own), "topic"));
     // Without any listed topic, the default settings stand for all topics.
     const auto is_listed = [](const TopicGroup& each) {
         return !each.is_internal && !each.names.empty();
@@ -56,27 +59,25 @@ std::string topics_in_all(const AuditResult& result, Place place) {
         if (harms(*place.row)) own += std::ssize(group.names);
         if (std::ranges::any_of(result.rows, harms)) all += std::ssize(group.names);
     }
-    return all > own ? " (" + amount(all, "topic") + " in total)" : "";
+    return all > own ? " (" + count_of(all, "topic") + " in total)" : "";
 }
 
 /// Returns the harmed cells, the most urgent first.
 std::vector<Place> harmed_places(const AuditResult& result) {
     std::vector<Place> places;
-    for (std::size_t harm = 0; harm < kHarms; ++harm) {
+    for (const Harm harm : kAllHarms) {
         for (const Row& row : result.rows) {
             if (row.cells[harm].runs > 0) places.push_back({&row, harm});
         }
     }
-    sim::stable_sort(places, {}, [](Place place) {
-        return urgency_of(*place.row, static_cast<Harm>(place.harm));
-    });
+    sim::stable_sort(places, {}, [](Place place) { return urgency_of(*place.row, place.harm); });
     return places;
 }
 
 /// Returns the sentences on the harm that the answer does not name. A loss is never left out.
 Texts other_harm(const AuditResult& result, const std::vector<Place>& places) {
     const Place first = places.front();
-    std::map<std::size_t, Texts> faults;
+    std::map<Harm, Texts> faults;
     for (const Place place : std::span(places).subspan(1))
         faults[place.harm].push_back(place.row->fault);
     Texts sentences;
@@ -86,7 +87,7 @@ Texts other_harm(const AuditResult& result, const std::vector<Place>& places) {
     }
     for (const auto& [harm, what] : {std::pair(Harm::kLost, "Acknowledged records are lost after "),
                                      {Harm::kNotRecovered, "The cluster does not recover from "}}) {
-        const Texts& names = faults[static_cast<std::size_t>(harm)];
+        const Texts& names = faults[harm];
         if (!names.empty()) sentences.push_back(what + listed(names, 4) + ".");
     }
     return sentences;
@@ -128,28 +129,17 @@ std::string change_text(const Change& change) {
 std::string fix_title(const Fix& fix) {
     Texts parts;
     for (const Change& change : fix.changes) parts.push_back(change_text(change));
-    return "Use " + listed(parts, parts.size());
+    return "Use " + reports::listed(parts);
 }
 
 }  // namespace
 
-std::string amount(std::int64_t number, std::string_view thing) {
-    return fmt::format("{} {}{}", reports::grouped(number), thing, number == 1 ? "" : "s");
-}
-
 std::string_view format_name(Format format) {
-    switch (format) {
-        case Format::kServerProperties: return "server.properties";
-        case Format::kCompose: return "Docker Compose";
-        case Format::kStrimzi: return "Strimzi";
-        case Format::kHelmValues: return "Helm values";
-        case Format::kTopicDescriptions: return "topic descriptions";
-        case Format::kJavaClient: return "Java client";
-        case Format::kLibrdkafka: return "librdkafka";
-        case Format::kSpringBoot: return "Spring Boot";
-        case Format::kLiveCluster: break;
-    }
-    return "live cluster";
+    // The names are in the order of Format.
+    constexpr std::string_view kNames[] = {
+        "server.properties", "Docker Compose", "Strimzi",     "Helm values", "topic descriptions",
+        "Java client",       "librdkafka",     "Spring Boot", "live cluster"};
+    return kNames[static_cast<std::size_t>(format)];
 }
 
 std::string listed(Texts texts, std::size_t most) {
@@ -157,27 +147,23 @@ std::string listed(Texts texts, std::size_t most) {
         texts[most - 1] = fmt::format("{} more", texts.size() - most + 1);
         texts.resize(most);
     }
-    if (texts.size() < 2) return texts.empty() ? "" : texts.front();
-    return fmt::format("{} and {}", fmt::join(texts.begin(), texts.end() - 1, ", "), texts.back());
+    return reports::listed(texts);
 }
 
 std::string cluster_text(const Deployment& deployment) {
-    using model::config::ProcessRoles;
     std::int64_t brokers = 0, controllers = 0, without_volume = 0;
     std::set<std::string> racks;
     for (const Node& node : deployment.nodes) {
-        brokers += node.roles != ProcessRoles::kController;
-        controllers += node.roles != ProcessRoles::kBroker;
+        brokers += node.is_broker();
+        controllers += node.is_controller();
         without_volume += !node.has_volume;
         if (node.rack) racks.insert(*node.rack);
     }
     Texts parts;
     const auto add = [&](std::int64_t number, std::string_view thing, std::string_view rest = "") {
-        if (number > 0) parts.push_back(amount(number, thing) += rest);
+        if (number > 0) parts.push_back(count_of(number, thing) += rest);
     };
-    if (const auto version = deployment.version) {
-        parts.push_back(fmt::format("Kafka {}.{}", version->major, version->minor));
-    }
+    if (deployment.version) parts.push_back("Kafka " + deployment.version->text());
     const std::int64_t combined = brokers + controllers - std::ssize(deployment.nodes);
     add(combined, "node", " as broker and controller");
     add(brokers - combined, "broker");
@@ -204,7 +190,7 @@ Answer answer_of(const AuditResult& result) {
         if (why_unchecked.empty()) why_unchecked = row.why_unchecked;
     }
     const std::vector<Place> places = harmed_places(result);
-    Answer answer{reports::Tone::kGood, "No fault had an impact in " + amount(runs, "run"), ""};
+    Answer answer{reports::Tone::kGood, "No fault had an impact in " + count_of(runs, "run"), ""};
     if (runs == 0) {
         answer = {reports::Tone::kUnsure, "No run ended with a verdict", ""};
         untried.clear();
@@ -213,9 +199,8 @@ Answer answer_of(const AuditResult& result) {
         answer.tone = are_outages ? reports::Tone::kUnsure : reports::Tone::kBad;
         answer.sentence = harm_sentence(result, places.front());
         details = other_harm(result, places);
-        const auto lost = static_cast<std::size_t>(Harm::kLost);
-        if (unchecked.empty() && std::ranges::count(places, lost, &Place::harm) == 0) {
-            details.push_back("No acknowledged record was lost in " + amount(runs, "run") + ".");
+        if (unchecked.empty() && std::ranges::count(places, Harm::kLost, &Place::harm) == 0) {
+            details.push_back("No acknowledged record was lost in " + count_of(runs, "run") + ".");
         }
     }
     if (!result.is_completed) {
@@ -255,7 +240,7 @@ std::string cell_text(Place place) {
 std::string why_empty(const Row& row) {
     if (!row.not_applicable.empty()) return "not applicable: " + row.not_applicable;
     if (row.runs > 0) return "";
-    return row.undecided > 0 ? amount(row.undecided, "run") + " without a verdict" : "no run yet";
+    return row.undecided > 0 ? count_of(row.undecided, "run") + " without a verdict" : "no run yet";
 }
 
 std::string table_legend(const AuditResult& result) {
@@ -267,8 +252,9 @@ std::string table_legend(const AuditResult& result) {
         "time is the longest outage, which counts as an impact above {}.{}{}",
         reports::short_duration(kLongestFailover),
         has_unknown ? " ? means that records could not be checked." : "",
-        undecided > 0 ? " The table leaves out " + amount(undecided, "run") + " without a verdict."
-                      : "");
+        undecided > 0
+            ? " The table leaves out " + count_of(undecided, "run") + " without a verdict."
+            : "");
 }
 
 std::vector<Advice> advice_of(const AuditResult& result) {
@@ -316,13 +302,13 @@ const Advice* advice_for(const std::vector<Advice>& advice, Place place) {
 }
 
 std::string impacts_text(const Advice& advice) {
-    std::map<std::size_t, Texts> faults;
+    std::map<Harm, Texts> faults;
     for (const Place place : advice.places) faults[place.harm].push_back(place.row->fault);
     Texts phrases;
     for (const auto& [harm, names] : faults) {
         phrases.push_back(fmt::format("{} ({})", kHarmNames[harm].noun, fmt::join(names, ", ")));
     }
-    return listed(phrases, kHarms);
+    return reports::listed(phrases);
 }
 
 std::string evidence_of(const Advice& advice) {
@@ -340,7 +326,7 @@ std::string evidence_of(const Advice& advice) {
         runs += count;
         has_few |= count < kFewRuns;
     }
-    return fmt::format("It worked in {}{}.", amount(runs, "run"),
+    return fmt::format("It worked in {}{}.", count_of(runs, "run"),
                        has_few ? ", too few to rule out chance" : "");
 }
 
@@ -350,7 +336,7 @@ std::string all_fixes_sentence(const AuditResult& result, const std::vector<Advi
         return "The audit was stopped, by its budget or by a signal, before it had tried the fixes "
                "together.";
     return fmt::format("The fixes also worked together, in {}.",
-                       amount(result.all_fixes->runs, "run"));
+                       count_of(result.all_fixes->runs, "run"));
 }
 
 std::vector<Edit> all_edits(const AuditResult& result, const std::vector<Advice>& advice) {
@@ -373,7 +359,7 @@ std::string shared_edits_title(const std::vector<Advice>& advice) {
         if (each.shares_lines) marks.push_back(std::to_string(each.number));
     }
     if (marks.empty()) return "";
-    return "Edits for fixes " + listed(marks, marks.size()) + ", which change the same lines";
+    return "Edits for fixes " + reports::listed(marks) + ", which change the same lines";
 }
 
 std::vector<EditText> edit_texts(const std::vector<Edit>& edits) {
@@ -395,7 +381,7 @@ std::vector<EditText> edit_texts(const std::vector<Edit>& edits) {
         }
         const std::string where =
             (lines.size() > 1 || (replaces && edit->lines > 1) ? "lines " : "line ") +
-            listed(lines, lines.size());
+            reports::listed(lines);
         std::string instruction = replaces
                                       ? fmt::format("In {}, replace {} with:", edit->path, where)
                                       : fmt::format("In {}, add after {}:", edit->path, where);
@@ -404,16 +390,10 @@ std::vector<EditText> edit_texts(const std::vector<Edit>& edits) {
     return texts;
 }
 
-std::string_view bugs_title(const AuditResult& result) {
-    return std::ranges::count(result.known_bugs, "", &KnownBug::caveat) == 0
-               ? "Known Kafka bugs that the simulation triggered"
-               : "Guarantees that were violated because of a bug in Kafka or in Assize";
-}
-
 std::string bug_sentence(const KnownBug& bug) {
     return fmt::format("{} occurred in {} of {}.",
                        bug.caveat.empty() ? "An unexplained violation" : bug.caveat,
-                       amount(bug.runs, "run"), bug.fault);
+                       count_of(bug.runs, "run"), bug.fault);
 }
 
 std::string replay_command(const std::string& plan) {
@@ -431,11 +411,11 @@ sim::Result<std::set<Harm>, std::string> parse_harms(std::string_view names) {
         from += name.size() + 1;
         std::string known;
         bool is_known = false;
-        for (std::size_t harm = 0; harm < kHarms; ++harm) {
+        for (const Harm harm : kAllHarms) {
             const std::string_view option = wording::kHarmNames[harm].option;
             known += fmt::format("{}, ", option);
             if (name != option && name != "any") continue;
-            harms.insert(static_cast<Harm>(harm));
+            harms.insert(harm);
             is_known = true;
         }
         if (!is_known) {
@@ -448,13 +428,12 @@ sim::Result<std::set<Harm>, std::string> parse_harms(std::string_view names) {
 
 bool may_have_harm(const Row& row, const std::set<Harm>& harms) {
     return std::ranges::any_of(harms, [&](Harm harm) {
-        return wording::Place{&row, static_cast<std::size_t>(harm)}.is_unknown();
+        return wording::Place{&row, harm}.is_unknown();
     });
 }
 
 bool has_harm(const Row& row, const std::set<Harm>& harms) {
-    return std::ranges::any_of(
-        harms, [&](Harm harm) { return row.cells[static_cast<std::size_t>(harm)].runs > 0; });
+    return std::ranges::any_of(harms, [&](Harm harm) { return row.cells[harm].runs > 0; });
 }
 
 }  // namespace assize::scenarios::audit

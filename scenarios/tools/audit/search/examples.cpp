@@ -1,7 +1,5 @@
 #include "scenarios/tools/audit/search/examples.h"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <map>
 #include <utility>
@@ -22,7 +20,7 @@ std::size_t clearest_run(const std::vector<const RunHarm*>& runs, Harm harm) {
     const auto distraction = [&](const RunHarm* run) {
         int weight = run->has(harm) ? 0 : 1;
         for (const auto& each : kHarmsToRecords) {
-            weight = 2 * weight + (each.first < harm && run->has(each.first) ? 1 : 0);
+            weight = 2 * weight + (each.harm < harm && run->has(each.harm) ? 1 : 0);
         }
         return weight;
     };
@@ -31,6 +29,14 @@ std::size_t clearest_run(const std::vector<const RunHarm*>& runs, Harm harm) {
 
 }  // namespace
 
+sim::Result<void, std::string> write_plan(const std::string& path, const Plan& plan,
+                                          AuditResult& result) {
+    const auto written = write_whole_file(path, to_toml(plan));
+    if (written || !is_out_of_space(written.error())) return written;
+    result.file_error = written.error();
+    return {};
+}
+
 Examples::Examples(const RowRuns& runs, AuditResult& result, std::filesystem::path folder,
                    std::string program, int workers)
     : runs_(runs),
@@ -38,10 +44,9 @@ Examples::Examples(const RowRuns& runs, AuditResult& result, std::filesystem::pa
       folder_(std::move(folder)),
       program_(std::move(program)),
       workers_(workers) {
-    for (std::size_t column = 0; column < kHarms; ++column) {
-        const auto harm = static_cast<Harm>(column);
+    for (const Harm harm : kAllHarms) {
         for (std::size_t row = 0; row < result.rows.size(); ++row) {
-            if (result.rows[row].cells[column].runs == 0) continue;
+            if (result.rows[row].cells[harm].runs == 0) continue;
             const RowRuns::Job job{RowRuns::kUnchanged, row,
                                    clearest_run(runs.unchanged(row), harm)};
             const auto same = std::ranges::find(chosen_, job, &Example::job);
@@ -87,15 +92,12 @@ sim::Result<void, std::string> Examples::write_next(std::int64_t tries,
 
     const std::filesystem::path run = folder_ / run_name(plan.scenario, plan.seed);
     const std::string path = run.string() + ".toml";
-    if (auto written = write_whole_file(path, to_toml(plan)); !written) {
-        if (!is_out_of_space(written.error())) return written;
-        result_.file_error = written.error();
-    }
+    TRY(write_plan(path, plan, result_));
     std::map<Harm, Cell*> cells;
     for (const Harm harm : example.harms) {
-        Cell& cell = result_.rows[example.job.row].cells[static_cast<std::size_t>(harm)];
+        Cell& cell = result_.rows[example.job.row].cells[harm];
         cell.plan = path;
-        cell.cause = shown.of(harm).cause;
+        cell.cause = shown.columns[harm].cause;
         cells[harm] = &cell;
     }
     if (program_.empty()) return {};
@@ -103,7 +105,7 @@ sim::Result<void, std::string> Examples::write_next(std::int64_t tries,
         for (const auto& [harm, cell] : cells) {
             cell->report = run / kReportFile;
             cell->timeline = run / kTimelineSvgFile;
-            queue_timeline(*cell, shown.of(harm), run);
+            queue_timeline(*cell, shown.columns[harm], run);
         }
     };
     waiting_.push_back({{"run", "--out", folder_, "--", path}, on_written});

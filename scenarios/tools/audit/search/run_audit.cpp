@@ -7,8 +7,6 @@
 #include <set>
 #include <utility>
 
-#include "scenarios/format/plan_file.h"
-#include "scenarios/os/output_file.h"
 #include "scenarios/tools/audit/cluster/fault_rows.h"
 #include "scenarios/tools/audit/search/examples.h"
 #include "scenarios/tools/audit/search/fix_search.h"
@@ -105,11 +103,11 @@ void Auditor::count_runs() {
             row.why_unchecked =
                 (*std::ranges::find_if(runs, &RunHarm::is_unchecked))->why_unchecked;
         }
-        for (std::size_t column = 0; column < kHarms; ++column) {
-            Cell& cell = row.cells[column] = {};
+        for (const Harm harm : kAllHarms) {
+            Cell& cell = row.cells[harm] = {};
             std::set<std::string> topics;
             for (const RunHarm* run : runs) {
-                const RunHarm::Column& found = run->columns[column];
+                const RunHarm::Column& found = run->columns[harm];
                 cell.longest = std::max(cell.longest, found.longest);
                 if (found.cause.empty()) continue;
                 ++cell.runs;
@@ -150,11 +148,7 @@ sim::Result<void, std::string> Auditor::list_bugs() {
                 met.fault = fault;
                 met.runs = 1;
                 met.plan = (options_.folder / fmt::format("{}-{}.toml", fault, name)).string();
-                const Plan plan = runs_.plan({RowRuns::kUnchanged, row, run});
-                if (auto written = write_whole_file(met.plan, to_toml(plan)); !written) {
-                    if (!is_out_of_space(written.error())) return written;
-                    result_.file_error = written.error();
-                }
+                TRY(write_plan(met.plan, runs_.plan({RowRuns::kUnchanged, row, run}), result_));
                 bugs.push_back(std::move(met));
             }
         }
@@ -175,7 +169,7 @@ sim::Result<AuditResult, std::string> Auditor::go() {
         runs = runs * static_cast<std::size_t>(percent) / 100;
         has_time = run_rows(runs, kMoreRunsUntil);
     }
-    if (auto listed = list_bugs(); !listed) return sim::Failure(std::move(listed.error()));
+    TRY(list_bugs());
 
     examples_.emplace(runs_, result_, options_.folder, options_.program, options_.workers);
     const std::string step = "shrinking and drawing examples";

@@ -1,22 +1,18 @@
 #include "scenarios/tools/audit/search/run_harm.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <cstdio>
 #include <string_view>
+#include <vector>
 
 #include "checkers/caveat_list.h"
 
 namespace assize::scenarios::audit {
 
 namespace {
-
-using checkers::Impact;
-
-/// The impact that each of kHarmsToRecords counts.
-constexpr std::array kCountedImpacts{Impact::kLost, Impact::kRepeated, Impact::kReordered,
-                                     Impact::kSkipped};
 
 /// Only a range excludes releases. Other texts name the release in which the bug was looked for,
 /// and give no answer about another.
@@ -37,23 +33,18 @@ std::string explanation_of(const checkers::ImpactTotal& total, const Outcome& ou
 }
 
 void add_record_harm(const Outcome& outcome, RunHarm& run) {
-    const auto column = [&](Harm harm) -> RunHarm::Column& {
-        return run.columns.at(static_cast<std::size_t>(harm));
-    };
     const auto& impacts = outcome.run_impact.impacts;
-    for (std::size_t i = 0; i < kCountedImpacts.size(); ++i) {
-        const auto total =
-            std::ranges::find(impacts, kCountedImpacts[i], &checkers::ImpactTotal::impact);
+    for (const auto& [harm, impact, verb] : kHarmsToRecords) {
+        const auto total = std::ranges::find(impacts, impact, &checkers::ImpactTotal::impact);
         if (total == impacts.end()) continue;
-        const auto& [harm, verb] = kHarmsToRecords[i];
-        column(harm).property = total->property;
-        column(harm).cause = fmt::format("{} of {} {} {} {}: {}", total->records, total->of,
-                                         total->what, total->records == 1 ? "was" : "were", verb,
-                                         explanation_of(*total, outcome));
+        run.columns[harm].property = total->property;
+        run.columns[harm].cause = fmt::format("{} of {} {} {} {}: {}", total->records, total->of,
+                                              total->what, total->records == 1 ? "was" : "were",
+                                              verb, explanation_of(*total, outcome));
     }
     for (const checkers::TopicImpact& topic : outcome.run_impact.topics) {
         const auto add = [&](Harm harm, std::int64_t records) {
-            if (records > 0) column(harm).topics.insert(topic.topic);
+            if (records > 0) run.columns[harm].topics.insert(topic.topic);
         };
         add(Harm::kLost, topic.lost);
         add(Harm::kDuplicated, topic.repeated_in_log + topic.processed_twice);
@@ -78,8 +69,7 @@ void add_recovery(const Outcome& outcome, RunHarm& run) {
     const std::string recovers(to_string(checkers::Property::kClusterRecovers));
     const auto failure = std::ranges::find(outcome.failures, recovers, &Failure::property);
     if (failure != outcome.failures.end()) {
-        run.columns.at(static_cast<std::size_t>(Harm::kNotRecovered)) = {.cause = failure->summary,
-                                                                         .property = recovers};
+        run.columns[Harm::kNotRecovered] = {.cause = failure->summary, .property = recovers};
         // The loss may have been established from the disks, without a read of the other records.
         if (run.has(Harm::kLost)) run.why_unchecked = failure->summary;
     }
@@ -90,6 +80,36 @@ void add_recovery(const Outcome& outcome, RunHarm& run) {
                 doubt.summary.empty() ? doubt.property + " is undecided" : doubt.summary;
         }
     }
+}
+
+using PricedRuns = std::span<const RunHarm* const>;
+
+/// Units: tenths of a millisecond. Returns none if no send was acknowledged before the fault.
+std::optional<std::int64_t> median_latency_of(PricedRuns runs) {
+    std::vector<sim::Duration> all;
+    for (const RunHarm* run : runs) {
+        if (run->latency) all.push_back(*run->latency);
+    }
+    if (all.empty()) return std::nullopt;
+    std::ranges::sort(all);
+    return all[all.size() / 2] / sim::Duration::microseconds(100);
+}
+
+std::int64_t failed_percent_of(PricedRuns runs) {
+    std::int64_t sent = 0;
+    std::int64_t failed = 0;
+    for (const RunHarm* run : runs) {
+        sent += run->sent;
+        failed += run->unacknowledged;
+    }
+    // Rounded up, so that 0% means none.
+    return failed == 0 ? 0 : (100 * failed + sent - 1) / sent;
+}
+
+std::int64_t longest_seconds_of(PricedRuns runs, Harm outage) {
+    sim::Duration longest = sim::Duration::zero();
+    for (const RunHarm* run : runs) longest = std::max(longest, run->columns[outage].longest);
+    return longest / sim::Duration::seconds(1);
 }
 
 }  // namespace
@@ -103,11 +123,9 @@ RunHarm harm_of(const Outcome& outcome, KafkaVersion release) {
         if (caveat.kind != checkers::CaveatKind::kKafkaBug) continue;
         const std::optional<bool> has_bug = release_has_bug(release, caveat);
         if (has_bug == false) return {};
-        const std::string doubt =
-            has_bug
-                ? ""
-                : fmt::format("; it is not known whether {}.{} has it, so its impact is counted",
-                              release.major, release.minor);
+        const std::string doubt = has_bug ? ""
+                                          : "; it is not known whether " + release.text() +
+                                                " has it, so its impact is counted";
         run.bugs.push_back({.caveat = id,
                             .summary = fmt::format("{} (affected releases: {}{})", caveat.summary,
                                                    caveat.versions, doubt),
@@ -130,10 +148,8 @@ RunHarm harm_of(const Outcome& outcome, KafkaVersion release) {
     const checkers::RunImpact& impact = outcome.run_impact;
     add_record_harm(outcome, run);
     add_recovery(outcome, run);
-    run.columns.at(static_cast<std::size_t>(Harm::kWriteOutage)) =
-        outage_column(impact.longest_write_outage, "write to");
-    run.columns.at(static_cast<std::size_t>(Harm::kReadOutage)) =
-        outage_column(impact.longest_read_outage, "read");
+    run.columns[Harm::kWriteOutage] = outage_column(impact.longest_write_outage, "write to");
+    run.columns[Harm::kReadOutage] = outage_column(impact.longest_read_outage, "read");
     for (const Failure& each : outcome.failures)
         run.violations.insert(each.property + " " + each.caveat);
     run.sent = impact.sent;
@@ -141,11 +157,42 @@ RunHarm harm_of(const Outcome& outcome, KafkaVersion release) {
     for (const checkers::LatencySummary& each : impact.latency) {
         if (each.period == checkers::FaultPeriod::kBefore) run.latency = each.median;
     }
-    const bool is_harmed = std::ranges::any_of(
-        run.columns, [](const RunHarm::Column& each) { return !each.cause.empty(); });
+    const bool is_harmed = std::ranges::any_of(kAllHarms, [&](Harm harm) { return run.has(harm); });
     run.has_verdict =
         is_harmed || (outcome.why.empty() && impact.acknowledged > 0 && !run.is_unchecked());
     return run;
+}
+
+std::string price_of(PricedRuns before, PricedRuns after) {
+    const auto new_runs_with = [&](Harm harm) {
+        const auto has_it = [&](const RunHarm* run) { return run->has(harm); };
+        return std::ranges::any_of(before, has_it) ? 0 : std::ranges::count_if(after, has_it);
+    };
+    std::vector<std::string> impacts, others;
+    for (const auto& [harm, impact, verb] : kHarmsToRecords) {
+        if (const auto runs = new_runs_with(harm); runs > 0)
+            impacts.push_back(fmt::format("Records are now {} in {} of the runs.", verb, runs));
+    }
+    if (const auto was = median_latency_of(before), is = median_latency_of(after);
+        was && is && *is > *was) {
+        others.push_back(fmt::format("The median send latency rises from {}.{} to {}.{} ms.",
+                                     *was / 10, *was % 10, *is / 10, *is % 10));
+    }
+    if (const auto was = failed_percent_of(before), is = failed_percent_of(after); is > was)
+        others.push_back(fmt::format("Failed sends rise from {}% to {}%.", was, is));
+    for (const Harm outage : {Harm::kWriteOutage, Harm::kReadOutage}) {
+        const std::int64_t was = longest_seconds_of(before, outage);
+        const std::int64_t is = longest_seconds_of(after, outage);
+        const bool is_new = new_runs_with(outage) > 0;
+        if (is <= was && !is_new) continue;
+        (is_new ? impacts : others)
+            .push_back(fmt::format("The longest {} outage grows from {} to {} s{}.",
+                                   outage == Harm::kReadOutage ? "read" : "write", was, is,
+                                   is_new ? ", which is a new impact" : ""));
+    }
+    impacts.insert(impacts.end(), others.begin(), others.end());
+    if (impacts.empty()) return "Latency, failed sends and outages were no worse in these runs.";
+    return fmt::format("{}", fmt::join(impacts, " "));
 }
 
 }  // namespace assize::scenarios::audit

@@ -131,15 +131,6 @@ std::optional<ClusterError> check_cluster(const ClusterConfig& config) {
     return check_features(config.features);
 }
 
-std::string_view roles_text(ProcessRoles roles) {
-    switch (roles) {
-        case ProcessRoles::kBroker: return "broker";
-        case ProcessRoles::kController: return "controller";
-        case ProcessRoles::kBrokerAndController: return "broker,controller";
-    }
-    return "?";
-}
-
 std::string voters_text(const ClusterConfig& config) {
     std::string text;
     for (const NodeConfig& node : config.nodes) {
@@ -222,7 +213,7 @@ config::Settings server_properties(const ClusterConfig& cluster, const NodeConfi
     } else {
         file["controller.listener.names"] = "CONTROLLER";
         file["controller.quorum.voters"] = voters_text(cluster);
-        file["process.roles"] = roles_text(node.roles);
+        file["process.roles"] = to_string(node.roles);
     }
     if (node.is_broker()) take_own_listeners(node, file);
     file["node.id"] = std::to_string(node.id.value());

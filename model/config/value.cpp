@@ -3,11 +3,11 @@
 #include <fmt/format.h>
 
 #include <array>
-#include <charconv>
 
 #include "model/config/decimal.h"
 #include "model/config/iso_duration.h"
 #include "model/config/words.h"
+#include "sim/numbers.h"
 
 namespace assize::model::config {
 
@@ -15,206 +15,15 @@ using namespace sim::literals;
 
 namespace {
 
-template <class E>
-std::string_view name_of(E value) {
-    for (const auto& [each, name] : names<E>()) {
-        if (each == value) return name;
-    }
-    return "unknown";
-}
-
-constexpr std::array kAcks = {
-    std::pair{Acks::kAll, std::string_view("all")},
-    std::pair{Acks::kAll, std::string_view("-1")},
-    std::pair{Acks::kNone, std::string_view("0")},
-    std::pair{Acks::kLeader, std::string_view("1")},
-};
-constexpr std::array kCompressionTypes = {
-    std::pair{CompressionType::kNone, std::string_view("none")},
-    std::pair{CompressionType::kNone, std::string_view("uncompressed")},
-    std::pair{CompressionType::kGzip, std::string_view("gzip")},
-    std::pair{CompressionType::kSnappy, std::string_view("snappy")},
-    std::pair{CompressionType::kLz4, std::string_view("lz4")},
-    std::pair{CompressionType::kZstd, std::string_view("zstd")},
-    std::pair{CompressionType::kProducer, std::string_view("producer")},
-};
-constexpr std::array kMessageTimestampTypes = {
-    std::pair{MessageTimestampType::kCreateTime, std::string_view("CreateTime")},
-    std::pair{MessageTimestampType::kLogAppendTime, std::string_view("LogAppendTime")},
-};
-constexpr std::array kCleanupPolicies = {
-    std::pair{CleanupPolicy::kDelete, std::string_view("delete")},
-    std::pair{CleanupPolicy::kCompact, std::string_view("compact")},
-    std::pair{CleanupPolicy::kCompactAndDelete, std::string_view("compact,delete")},
-    std::pair{CleanupPolicy::kNone, std::string_view("")},
-};
 constexpr std::array kAutoOffsetResets = {
     std::pair{AutoOffsetReset::kLatest, std::string_view("latest")},
     std::pair{AutoOffsetReset::kEarliest, std::string_view("earliest")},
     std::pair{AutoOffsetReset::kNone, std::string_view("none")},
 };
 constexpr std::string_view kByDuration = "by_duration:";
-constexpr std::array kSecurityProtocols = {
-    std::pair{SecurityProtocol::kPlaintext, std::string_view("PLAINTEXT")},
-    std::pair{SecurityProtocol::kSsl, std::string_view("SSL")},
-    std::pair{SecurityProtocol::kSaslPlaintext, std::string_view("SASL_PLAINTEXT")},
-    std::pair{SecurityProtocol::kSaslSsl, std::string_view("SASL_SSL")},
-};
-constexpr std::array kSslClientAuths = {
-    std::pair{SslClientAuth::kNone, std::string_view("none")},
-    std::pair{SslClientAuth::kRequested, std::string_view("requested")},
-    std::pair{SslClientAuth::kRequired, std::string_view("required")},
-};
-constexpr std::array kMetadataRecoveryStrategies = {
-    std::pair{MetadataRecoveryStrategy::kRebootstrap, std::string_view("rebootstrap")},
-    std::pair{MetadataRecoveryStrategy::kNone, std::string_view("none")},
-};
-constexpr std::array kIsolationLevels = {
-    std::pair{IsolationLevel::kReadUncommitted, std::string_view("read_uncommitted")},
-    std::pair{IsolationLevel::kReadCommitted, std::string_view("read_committed")},
-};
-constexpr std::array kGroupProtocols = {
-    std::pair{GroupProtocol::kClassic, std::string_view("classic")},
-    std::pair{GroupProtocol::kConsumer, std::string_view("consumer")},
-};
-constexpr std::array kOffsetsStorages = {
-    std::pair{OffsetsStorage::kKafka, std::string_view("kafka")},
-    std::pair{OffsetsStorage::kZooKeeper, std::string_view("zookeeper")},
-};
 constexpr std::string_view kClassesOfAssignors = "org.apache.kafka.clients.consumer.";
-constexpr std::array kAssignors = {
-    std::pair{Assignor::kRange, std::string_view("range")},
-    std::pair{Assignor::kRoundRobin, std::string_view("roundrobin")},
-    std::pair{Assignor::kSticky, std::string_view("sticky")},
-    std::pair{Assignor::kCooperativeSticky, std::string_view("cooperative-sticky")},
-    std::pair{Assignor::kRange,
-              std::string_view("org.apache.kafka.clients.consumer.RangeAssignor")},
-    std::pair{Assignor::kRoundRobin,
-              std::string_view("org.apache.kafka.clients.consumer.RoundRobinAssignor")},
-    std::pair{Assignor::kSticky,
-              std::string_view("org.apache.kafka.clients.consumer.StickyAssignor")},
-    std::pair{Assignor::kCooperativeSticky,
-              std::string_view("org.apache.kafka.clients.consumer.CooperativeStickyAssignor")},
-};
-constexpr std::array kProcessRoles = {
-    std::pair{ProcessRoles::kBroker, std::string_view("broker")},
-    std::pair{ProcessRoles::kController, std::string_view("controller")},
-    std::pair{ProcessRoles::kBrokerAndController, std::string_view("broker,controller")},
-    std::pair{ProcessRoles::kBrokerAndController, std::string_view("controller,broker")},
-};
-constexpr std::array kReplicaSelectors = {
-    std::pair{ReplicaSelector::kLeader, std::string_view("")},
-    std::pair{ReplicaSelector::kRackAware,
-              std::string_view("org.apache.kafka.common.replica.RackAwareReplicaSelector")},
-};
-constexpr std::array kGroupMigrationPolicies = {
-    std::pair{GroupMigrationPolicy::kDisabled, std::string_view("disabled")},
-    std::pair{GroupMigrationPolicy::kUpgrade, std::string_view("upgrade")},
-    std::pair{GroupMigrationPolicy::kDowngrade, std::string_view("downgrade")},
-    std::pair{GroupMigrationPolicy::kBidirectional, std::string_view("bidirectional")},
-};
 
 }  // namespace
-
-template <>
-std::span<const std::pair<Acks, std::string_view>> names() {
-    return kAcks;
-}
-template <>
-std::span<const std::pair<CompressionType, std::string_view>> names() {
-    return kCompressionTypes;
-}
-template <>
-std::span<const std::pair<MessageTimestampType, std::string_view>> names() {
-    return kMessageTimestampTypes;
-}
-template <>
-std::span<const std::pair<CleanupPolicy, std::string_view>> names() {
-    return kCleanupPolicies;
-}
-template <>
-std::span<const std::pair<SecurityProtocol, std::string_view>> names() {
-    return kSecurityProtocols;
-}
-template <>
-std::span<const std::pair<SslClientAuth, std::string_view>> names() {
-    return kSslClientAuths;
-}
-template <>
-std::span<const std::pair<MetadataRecoveryStrategy, std::string_view>> names() {
-    return kMetadataRecoveryStrategies;
-}
-template <>
-std::span<const std::pair<IsolationLevel, std::string_view>> names() {
-    return kIsolationLevels;
-}
-template <>
-std::span<const std::pair<GroupProtocol, std::string_view>> names() {
-    return kGroupProtocols;
-}
-template <>
-std::span<const std::pair<OffsetsStorage, std::string_view>> names() {
-    return kOffsetsStorages;
-}
-template <>
-std::span<const std::pair<Assignor, std::string_view>> names() {
-    return kAssignors;
-}
-template <>
-std::span<const std::pair<ProcessRoles, std::string_view>> names() {
-    return kProcessRoles;
-}
-template <>
-std::span<const std::pair<ReplicaSelector, std::string_view>> names() {
-    return kReplicaSelectors;
-}
-template <>
-std::span<const std::pair<GroupMigrationPolicy, std::string_view>> names() {
-    return kGroupMigrationPolicies;
-}
-
-std::string_view to_string(Acks value) {
-    return name_of(value);
-}
-std::string_view to_string(CompressionType value) {
-    return name_of(value);
-}
-std::string_view to_string(MessageTimestampType value) {
-    return name_of(value);
-}
-std::string_view to_string(CleanupPolicy value) {
-    return name_of(value);
-}
-std::string_view to_string(SecurityProtocol value) {
-    return name_of(value);
-}
-std::string_view to_string(SslClientAuth value) {
-    return name_of(value);
-}
-std::string_view to_string(MetadataRecoveryStrategy value) {
-    return name_of(value);
-}
-std::string_view to_string(IsolationLevel value) {
-    return name_of(value);
-}
-std::string_view to_string(GroupProtocol value) {
-    return name_of(value);
-}
-std::string_view to_string(OffsetsStorage value) {
-    return name_of(value);
-}
-std::string_view to_string(Assignor value) {
-    return name_of(value);
-}
-std::string_view to_string(ProcessRoles value) {
-    return name_of(value);
-}
-std::string_view to_string(ReplicaSelector value) {
-    return name_of(value);
-}
-std::string_view to_string(GroupMigrationPolicy value) {
-    return name_of(value);
-}
 
 std::optional<AutoOffsetReset> Value<AutoOffsetReset>::read(std::string_view text, const Format&) {
     for (const auto& [value, name] : kAutoOffsetResets) {
@@ -236,10 +45,7 @@ std::optional<std::string> Value<AutoOffsetReset>::write(const AutoOffsetReset& 
 
 std::optional<std::int64_t> read_number(std::string_view text) {
     if (text.starts_with('+') && !text.starts_with("+-")) text.remove_prefix(1);
-    std::int64_t number = 0;
-    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-    if (error != std::errc() || end != text.data() + text.size()) return std::nullopt;
-    return number;
+    return sim::parse_number<std::int64_t>(text);
 }
 
 sim::Duration unit_of(std::string_view key) {
@@ -311,7 +117,7 @@ std::optional<std::string> Value<std::vector<Assignor>>::write(const std::vector
                                                                const Format&) {
     std::string text;
     for (const Assignor assignor : value) {
-        for (const auto& [each, name] : kAssignors) {
+        for (const auto& [each, name] : spellings(assignor)) {
             if (each != assignor || !name.starts_with(kClassesOfAssignors)) continue;
             text += fmt::format("{}{}", text.empty() ? "" : ",", name);
         }

@@ -1,9 +1,8 @@
 #pragma once
 
+#include <concepts>
 #include <cstdint>
-#include <limits>
 #include <optional>
-#include <span>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -33,26 +32,17 @@ sim::Duration unit_of(std::string_view key);
 template <class T>
 struct Value;
 
-template <class Int>
-struct IntegerValue {
+template <std::signed_integral Int>
+struct Value<Int> {
     static std::optional<Int> read(std::string_view text, const Format&) {
         const auto number = read_number(text);
-        if (!number || *number < std::numeric_limits<Int>::min() ||
-            *number > std::numeric_limits<Int>::max()) {
-            return std::nullopt;
-        }
+        if (!number || !std::in_range<Int>(*number)) return std::nullopt;
         return static_cast<Int>(*number);
     }
     static std::optional<std::string> write(Int value, const Format&) {
         return std::to_string(value);
     }
 };
-template <>
-struct Value<std::int16_t> : IntegerValue<std::int16_t> {};
-template <>
-struct Value<std::int32_t> : IntegerValue<std::int32_t> {};
-template <>
-struct Value<std::int64_t> : IntegerValue<std::int64_t> {};
 
 template <>
 struct Value<BrokerId> {
@@ -113,14 +103,10 @@ struct Value<std::optional<T>> {
     }
 };
 
-/// Returns the names of an enum's values.
-template <class E>
-std::span<const std::pair<E, std::string_view>> names();
-
 template <class E>
 struct EnumValue {
     static std::optional<E> read(std::string_view text, const Format& format) {
-        for (const auto& [value, name] : names<E>()) {
+        for (const auto& [value, name] : spellings(E())) {
             if (name == text || (format.key.ignores_case() && lowered(name) == lowered(text))) {
                 return value;
             }
@@ -129,47 +115,25 @@ struct EnumValue {
     }
     /// Returns the first name of the value that the key allows.
     static std::optional<std::string> write(E value, const Format& format) {
-        for (const auto& [each, name] : names<E>()) {
+        for (const auto& [each, name] : spellings(E())) {
             if (each == value && canonical_text(format.key, name)) return std::string(name);
         }
         return std::string(to_string(value));
     }
 };
-template <>
-struct Value<Acks> : EnumValue<Acks> {};
-template <>
-struct Value<CompressionType> : EnumValue<CompressionType> {};
-template <>
-struct Value<MessageTimestampType> : EnumValue<MessageTimestampType> {};
-template <>
-struct Value<MetadataRecoveryStrategy> : EnumValue<MetadataRecoveryStrategy> {};
+template <SpelledEnum E>
+struct Value<E> : EnumValue<E> {};
 template <>
 struct Value<AutoOffsetReset> {
     static std::optional<AutoOffsetReset> read(std::string_view text, const Format&);
     static std::optional<std::string> write(const AutoOffsetReset& value, const Format&);
 };
-template <>
-struct Value<IsolationLevel> : EnumValue<IsolationLevel> {};
-template <>
-struct Value<GroupProtocol> : EnumValue<GroupProtocol> {};
-template <>
-struct Value<OffsetsStorage> : EnumValue<OffsetsStorage> {};
 /// Reads the names of Kafka's classes, and those of the assignors in the group protocol.
 template <>
 struct Value<std::vector<Assignor>> {
     static std::optional<std::vector<Assignor>> read(std::string_view text, const Format& format);
     static std::optional<std::string> write(const std::vector<Assignor>& value, const Format&);
 };
-template <>
-struct Value<SecurityProtocol> : EnumValue<SecurityProtocol> {};
-template <>
-struct Value<SslClientAuth> : EnumValue<SslClientAuth> {};
-template <>
-struct Value<ProcessRoles> : EnumValue<ProcessRoles> {};
-template <>
-struct Value<ReplicaSelector> : EnumValue<ReplicaSelector> {};
-template <>
-struct Value<GroupMigrationPolicy> : EnumValue<GroupMigrationPolicy> {};
 template <>
 struct Value<CleanupPolicy> : EnumValue<CleanupPolicy> {
     /// Accepts the policies in any order, and repeated ones.

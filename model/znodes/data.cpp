@@ -154,7 +154,7 @@ std::optional<BrokerInfo> decode_broker(const Data& data) {
     for (metadata::Endpoint& each : *endpoints) {
         const Json& protocols = member(json, "listener_security_protocol_map");
         const auto name = as_text(member(protocols, each.name));
-        for (const auto& [protocol, known] : config::names<config::SecurityProtocol>()) {
+        for (const auto& [protocol, known] : spellings(config::SecurityProtocol())) {
             if (name == known) each.security_protocol = static_cast<std::int16_t>(protocol);
         }
     }

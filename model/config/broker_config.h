@@ -19,6 +19,7 @@ using namespace sim::literals;
 
 /// The configuration of a node: Kafka's server.properties, with Kafka's defaults. Members have the
 /// names of the keys without units: `replica_lag_time_max` is `replica.lag.time.max.ms`.
+/// keys.py binds each member to its keys by this name.
 /// An optional without a value is Kafka's -1 or null. Duration::max() is Kafka's Long.MAX.
 struct BrokerConfig {
     static constexpr std::int64_t kUnlimited = std::numeric_limits<std::int64_t>::max();

@@ -110,9 +110,7 @@ Decision<std::vector<MetadataRecord>> alter_quotas(const MetadataImage& image,
     }
     for (const auto& [key, operation] : operations) {
         const auto old = current.find(key);
-        if (!operation->remove) {
-            TRY(check_quota(keys, key, operation->value));
-        }
+        if (!operation->remove) TRY(check_quota(keys, key, operation->value));
         const bool changes = operation->remove
                                  ? old != current.end()
                                  : old == current.end() || old->second != operation->value;

@@ -89,7 +89,7 @@ Verdict check_and_stamp(std::span<std::byte> records, const StampingRules& rules
         }
         const auto bytes = records.subspan(batches.summaries[i].at, batches.summaries[i].size);
         if (rules.origin == AppendOrigin::kRaftLeader) {
-            if (auto fits = check_raft_batch(batch, offset, rules); !fits) return fits;
+            TRY(check_raft_batch(batch, offset, rules));
         } else {
             stamp(bytes, rules, offset, batch.max_timestamp_ms());
         }

@@ -8,13 +8,11 @@ DiskResult<void> replace_file(sim::Fiber& fiber, sim::Disk& disk, const std::str
                               std::span<const std::byte> bytes, Durability durability) {
     const std::string unfinished = path + ".tmp";
     auto file = TRY(disk.open(fiber, unfinished, sim::OpenMode::kCreateIfMissing));
-    if (auto cut = file.truncate(fiber, 0); !cut) return cut;
-    if (auto written = file.append(fiber, bytes); !written) return written;
+    TRY(file.truncate(fiber, 0));
+    TRY(file.append(fiber, bytes));
     const bool synced = durability == Durability::kSynced;
-    if (synced) {
-        if (auto flushed = file.sync(fiber); !flushed) return flushed;
-    }
-    if (auto renamed = disk.rename(fiber, unfinished, path); !renamed) return renamed;
+    if (synced) TRY(file.sync(fiber));
+    TRY(disk.rename(fiber, unfinished, path));
     if (!synced) return {};
     return disk.sync_directory(fiber, sim::parent_path(path));
 }

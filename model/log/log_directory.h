@@ -52,6 +52,16 @@ public:
     bool online() const { return online_; }
     /// Takes the directory offline because of an error. Returns the error code for clients.
     wire::ErrorCode fail(sim::DiskError error, std::string_view what);
+    /// Returns the value of a disk operation. If the operation failed, calls fail() instead.
+    template <class T>
+    sim::Result<T, wire::ErrorCode> checked(sim::DiskResult<T> result, std::string_view what) {
+        if (!result) return sim::Failure(fail(result.error(), what));
+        if constexpr (std::is_void_v<T>) {
+            return {};
+        } else {
+            return std::move(*result);
+        }
+    }
     /// Sets the event that is notified when the directory fails. There is one listener, its owner.
     sim::Condition& failed() { return failed_; }
     void notify_failure_to(sim::Condition& condition) { on_failure_ = &condition; }

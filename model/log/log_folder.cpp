@@ -10,7 +10,7 @@
 namespace assize::model::log {
 
 DiskResult<void> LogFolder::move_to(sim::Fiber& fiber, const std::string& path) {
-    if (auto renamed = disk().rename(fiber, path_, path); !renamed) return renamed;
+    TRY(disk().rename(fiber, path_, path));
     path_ = path;
     return disk().sync_directory(fiber, directory_.path());
 }

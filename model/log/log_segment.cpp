@@ -93,7 +93,7 @@ bool LogSegment::should_roll_before(const Incoming& incoming, const LogConfig& c
 
 DiskResult<void> LogSegment::write(sim::Fiber& fiber, std::span<const std::byte> bytes,
                                    std::span<const BatchSummary> batches) {
-    if (auto written = files_.log.append(fiber, bytes); !written) return written;
+    TRY(files_.log.append(fiber, bytes));
     for (const BatchSummary& batch : batches) {
         remember(batch.base_offset, size_ + static_cast<std::int64_t>(batch.at));
         note_timestamp(batch);
@@ -113,8 +113,8 @@ DiskResult<void> LogSegment::index(sim::Fiber& fiber, const BatchSummary& batch,
     if (unindexed_bytes_ > index_interval_bytes) {
         unindexed_bytes_ = 0;
         const OffsetEntry entry{relative(batch.last_offset), static_cast<std::int32_t>(position)};
-        if (auto added = files_.offsets.append(fiber, entry); !added) return added;
-        if (auto added = note_largest_timestamp(fiber); !added) return added;
+        TRY(files_.offsets.append(fiber, entry));
+        TRY(note_largest_timestamp(fiber));
     }
     unindexed_bytes_ += static_cast<std::int64_t>(batch.size);
     return {};
@@ -136,29 +136,24 @@ DiskResult<void> LogSegment::open_txn_index(sim::Fiber& fiber) {
 }
 
 DiskResult<void> LogSegment::append(sim::Fiber& fiber, const TxnEntry& aborted) {
-    if (auto opened = open_txn_index(fiber); !opened) return opened;
+    TRY(open_txn_index(fiber));
     return files_.txns->append(fiber, aborted);
 }
 
 DiskResult<void> LogSegment::truncate(sim::Fiber& fiber, std::int64_t position, Offset offset) {
     recent_count_ = 0;
     size_ = position;
-    if (auto cut = files_.log.truncate(fiber, position); !cut) return cut;
+    TRY(files_.log.truncate(fiber, position));
     const auto keep = [&](const auto& entries, auto stays) {
         return static_cast<std::size_t>(
             std::partition_point(entries.begin(), entries.end(), stays) - entries.begin());
     };
     const auto below = [&](const auto& entry) { return entry.relative_offset < relative(offset); };
-    if (auto cut = files_.offsets.truncate(fiber, keep(files_.offsets.entries(), below)); !cut) {
-        return cut;
-    }
-    if (auto cut = files_.times.truncate(fiber, keep(files_.times.entries(), below)); !cut) {
-        return cut;
-    }
+    TRY(files_.offsets.truncate(fiber, keep(files_.offsets.entries(), below)));
+    TRY(files_.times.truncate(fiber, keep(files_.times.entries(), below)));
     if (files_.txns) {
         const auto txn_below = [&](const TxnEntry& entry) { return entry.last_offset < offset; };
-        auto cut = files_.txns->truncate(fiber, keep(files_.txns->entries(), txn_below));
-        if (!cut) return cut;
+        TRY(files_.txns->truncate(fiber, keep(files_.txns->entries(), txn_below)));
     }
     return prepare_to_append(fiber);
 }
@@ -168,9 +163,9 @@ DiskResult<void> LogSegment::seal(sim::Fiber& fiber) {
 }
 
 DiskResult<void> LogSegment::sync(sim::Fiber& fiber) {
-    if (auto synced = files_.log.sync(fiber); !synced) return synced;
-    if (auto synced = files_.offsets.sync(fiber); !synced) return synced;
-    if (auto synced = files_.times.sync(fiber); !synced) return synced;
+    TRY(files_.log.sync(fiber));
+    TRY(files_.offsets.sync(fiber));
+    TRY(files_.times.sync(fiber));
     if (files_.txns) return files_.txns->sync(fiber);
     return {};
 }
@@ -200,7 +195,7 @@ DiskResult<void> LogSegment::change_state(sim::Fiber& fiber, const std::string& 
 
 DiskResult<void> LogSegment::unlink(sim::Fiber& fiber) {
     for (const std::string_view suffix : kSuffixes) {
-        if (auto gone = unlink_if_there(fiber, disk_, file(suffix)); !gone) return gone;
+        TRY(unlink_if_there(fiber, disk_, file(suffix)));
     }
     return {};
 }
@@ -212,8 +207,8 @@ DiskResult<void> LogSegment::begin_rebuild(sim::Fiber& fiber) {
     unindexed_bytes_ = 0;
     largest_.reset();
     first_timestamp_ms_.reset();
-    if (auto cut = files_.offsets.truncate(fiber, 0); !cut) return cut;
-    if (auto cut = files_.times.truncate(fiber, 0); !cut) return cut;
+    TRY(files_.offsets.truncate(fiber, 0));
+    TRY(files_.times.truncate(fiber, 0));
     if (files_.txns) return files_.txns->truncate(fiber, 0);
     return {};
 }
@@ -228,9 +223,9 @@ DiskResult<void> LogSegment::end_rebuild(sim::Fiber& fiber, std::int64_t positio
     needs_rebuild_ = false;
     if (position < size_) {
         size_ = position;
-        if (auto cut = files_.log.truncate(fiber, position); !cut) return cut;
+        TRY(files_.log.truncate(fiber, position));
     }
-    if (auto sealed = seal(fiber); !sealed) return sealed;
+    TRY(seal(fiber));
     return sync(fiber);
 }
 

@@ -104,13 +104,12 @@ std::optional<Offset> PartitionLog::maybe_increment_high_watermark(Offset high_w
 void PartitionLog::set_high_watermark(Offset high_watermark, HighWatermarkReason reason) {
     if (high_watermark == high_watermark_) return;
     const auto [low, high] = std::minmax(high_watermark_, high_watermark);
-    directory_.incarnation().emit(
-        HighWatermarkMoved{.broker = directory_.broker().value(),
-                           .topic_id = topic_id_text_,
-                           .from = high_watermark_.value(),
-                           .to = high_watermark.value(),
-                           .reason = reason},
-        {.changed = sim::Changed::kYes, .subjects = {records(low, high)}});
+    emit_change(HighWatermarkMoved{.broker = directory_.broker().value(),
+                                   .topic_id = topic_id_text_,
+                                   .from = high_watermark_.value(),
+                                   .to = high_watermark.value(),
+                                   .reason = reason},
+                low, high);
     high_watermark_ = high_watermark;
     producers_.on_high_watermark(high_watermark);
     // During a truncation the producer state is still that of the longer log.
@@ -120,23 +119,21 @@ void PartitionLog::set_high_watermark(Offset high_watermark, HighWatermarkReason
 void PartitionLog::set_recovery_point(Offset offset) {
     if (offset == recovery_point_) return;
     const auto [low, high] = std::minmax(recovery_point_, offset);
-    directory_.incarnation().emit(
-        RecoveryPointMoved{.broker = directory_.broker().value(),
-                           .topic_id = topic_id_text_,
-                           .from = recovery_point_.value(),
-                           .to = offset.value()},
-        {.changed = sim::Changed::kYes, .subjects = {records(low, high)}});
+    emit_change(RecoveryPointMoved{.broker = directory_.broker().value(),
+                                   .topic_id = topic_id_text_,
+                                   .from = recovery_point_.value(),
+                                   .to = offset.value()},
+                low, high);
     recovery_point_ = offset;
 }
 
 void PartitionLog::set_log_start(Offset start, LogStartReason reason) {
-    directory_.incarnation().emit(
-        LogStartMoved{.broker = directory_.broker().value(),
-                      .topic_id = topic_id_text_,
-                      .from = log_start_offset_.value(),
-                      .to = start.value(),
-                      .reason = reason},
-        {.changed = sim::Changed::kYes, .subjects = {records(log_start_offset_, start)}});
+    emit_change(LogStartMoved{.broker = directory_.broker().value(),
+                              .topic_id = topic_id_text_,
+                              .from = log_start_offset_.value(),
+                              .to = start.value(),
+                              .reason = reason},
+                log_start_offset_, start);
     log_start_offset_ = start;
     if (log_start_listener_) log_start_listener_();
     emit_last_stable_offset();
@@ -150,9 +147,7 @@ PartitionLog::Result<bool> PartitionLog::maybe_increment_log_start_offset(sim::F
     if (start <= log_start_offset_) return false;
     set_log_start(start, reason);
     if (!epochs_.truncate_from_start(start)) return true;
-    if (auto written = write_epochs(fiber); !written) {
-        return sim::Failure(fail(written.error(), "write leader epochs"));
-    }
+    TRY(directory_.checked(write_epochs(fiber), "write leader epochs"));
     return true;
 }
 
@@ -161,9 +156,7 @@ PartitionLog::Result<bool> PartitionLog::maybe_increment_log_start_offset(sim::F
 PartitionLog::Result<void> PartitionLog::flush(sim::Fiber& fiber, Offset offset) {
     while (true) {
         if (const auto error = refusal()) return sim::Failure(*error);
-        if (auto synced = snapshots_.sync(fiber, offset); !synced) {
-            return sim::Failure(fail(synced.error(), "flush"));
-        }
+        TRY(directory_.checked(snapshots_.sync(fiber, offset), "flush"));
         const Offset target = std::min(offset, log_end_offset_);
         if (target <= recovery_point_) return {};
         const std::uint64_t cuts = cuts_;
@@ -173,14 +166,10 @@ PartitionLog::Result<void> PartitionLog::flush(sim::Fiber& fiber, Offset offset)
         const bool some_are_new = dirty.back()->base() >= recovery_point_;
         for (const auto& segment : dirty) {
             if (segment->base() >= target) break;
-            if (auto synced = segment->sync(fiber); !synced) {
-                return sim::Failure(fail(synced.error(), "flush"));
-            }
+            TRY(directory_.checked(segment->sync(fiber), "flush"));
         }
         if (some_are_new && config_.bug != PlantedBug::kSegmentDirectoryNotSynced) {
-            if (auto synced = folder_.sync(fiber); !synced) {
-                return sim::Failure(fail(synced.error(), "flush"));
-            }
+            TRY(directory_.checked(folder_.sync(fiber), "flush"));
         }
         // The broker may have a new log of the partition by now.
         if (const auto error = refusal()) return sim::Failure(*error);
@@ -194,10 +183,7 @@ PartitionLog::Result<void> PartitionLog::flush(sim::Fiber& fiber, Offset offset)
 
 PartitionLog::Result<void> PartitionLog::roll(sim::Fiber& fiber) {
     TRY(enter(fiber));
-    if (auto rolled = roll_to(fiber, log_end_offset_); !rolled) {
-        return sim::Failure(fail(rolled.error(), "roll"));
-    }
-    return {};
+    return directory_.checked(roll_to(fiber, log_end_offset_), "roll");
 }
 
 PartitionLog::Result<std::size_t> PartitionLog::remove_expired_producers(sim::Fiber& fiber) {
@@ -208,34 +194,29 @@ PartitionLog::Result<std::size_t> PartitionLog::remove_expired_producers(sim::Fi
     ProducersExpired fact{
         .broker = directory_.broker().value(), .topic_id = topic_id_text_, .producer_ids = {}};
     for (const ProducerId id : expired) fact.producer_ids.push_back(id.value());
-    directory_.incarnation().emit(
-        fact,
-        {.changed = sim::Changed::kYes, .subjects = {records(log_start_offset_, log_end_offset_)}});
+    emit_change(fact, log_start_offset_, log_end_offset_);
     return expired.size();
 }
 
 PartitionLog::Result<void> PartitionLog::close(sim::Fiber& fiber) {
     TRY(enter(fiber));
-    if (auto saved = save_everything(fiber); !saved) {
-        return sim::Failure(fail(saved.error(), "close"));
-    }
+    TRY(directory_.checked(save_everything(fiber), "close"));
     set_recovery_point(log_end_offset_);
-    directory_.incarnation().emit(
-        LogClosed{.broker = directory_.broker().value(),
-                  .topic_id = topic_id_text_,
-                  .log_end = log_end_offset_.value()},
-        {.changed = sim::Changed::kYes, .subjects = {records(log_start_offset_, log_end_offset_)}});
+    emit_change(LogClosed{.broker = directory_.broker().value(),
+                          .topic_id = topic_id_text_,
+                          .log_end = log_end_offset_.value()},
+                log_start_offset_, log_end_offset_);
     closed_ = true;
     return {};
 }
 
 DiskResult<void> PartitionLog::save_everything(sim::Fiber& fiber) {
-    if (auto taken = snapshots_.take(fiber, producers_, log_end_offset_); !taken) return taken;
-    if (auto synced = snapshots_.sync(fiber, log_end_offset_); !synced) return synced;
-    if (auto sealed = seal(fiber); !sealed) return sealed;
-    if (auto written = write_epochs(fiber); !written) return written;
+    TRY(snapshots_.take(fiber, producers_, log_end_offset_));
+    TRY(snapshots_.sync(fiber, log_end_offset_));
+    TRY(seal(fiber));
+    TRY(write_epochs(fiber));
     for (std::size_t i = index_of_segment(segments_, recovery_point_); i < segments_.size(); ++i) {
-        if (auto synced = segments_[i]->sync(fiber); !synced) return synced;
+        TRY(segments_[i]->sync(fiber));
     }
     return folder_.sync(fiber);
 }
@@ -243,15 +224,12 @@ DiskResult<void> PartitionLog::save_everything(sim::Fiber& fiber) {
 PartitionLog::Result<void> PartitionLog::rename_and_close(sim::Fiber& fiber,
                                                           const std::string& new_path) {
     TRY(enter(fiber));
-    directory_.incarnation().emit(
+    emit_change(
         LogSetAside{
             .broker = directory_.broker().value(), .topic_id = topic_id_text_, .to = new_path},
-        {.changed = sim::Changed::kYes, .subjects = {records(log_start_offset_, log_end_offset_)}});
+        log_start_offset_, log_end_offset_);
     closed_ = true;
-    if (auto moved = folder_.move_to(fiber, new_path); !moved) {
-        return sim::Failure(fail(moved.error(), "rename"));
-    }
-    return {};
+    return directory_.checked(folder_.move_to(fiber, new_path), "rename");
 }
 
 }  // namespace assize::model::log

@@ -294,6 +294,12 @@ private:
     wire::ErrorCode fail(sim::DiskError error, std::string_view what) {
         return directory_.fail(error, what);
     }
+    /// Emits an event that changes the records [begin, end).
+    template <class F>
+    void emit_change(const F& fact, Offset begin, Offset end) const {
+        directory_.incarnation().emit(
+            fact, {.changed = sim::Changed::kYes, .subjects = {records(begin, end)}});
+    }
     LogSegment& active() const { return *segments_.back(); }
     Offset end_of_segment(std::size_t index) const;
     sim::Subject records(Offset begin, Offset end) const;

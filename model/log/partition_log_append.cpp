@@ -46,7 +46,7 @@ sim::Result<AppendInfo, AppendError> PartitionLog::append_as_leader(
 
 sim::Result<void, AppendError> PartitionLog::check_and_stamp_scratch(const StampingRules& rules) {
     if (rules.origin == AppendOrigin::kClient) {
-        if (auto taken = take_client_batch(scratch_, config_, *incoming_); !taken) return taken;
+        TRY(take_client_batch(scratch_, config_, *incoming_));
         auto ready = check_and_stamp_client_batch(scratch_, rules, *incoming_);
         if (!ready) return ready;
     } else {
@@ -74,9 +74,7 @@ PartitionLog::Result<AppendInfo> PartitionLog::append_as_follower(
         const bool straddles =
             first.base_offset < log_end_offset_ && incoming_->last_offset() >= log_end_offset_;
         if (straddles && log_start_offset_ == log_end_offset_) {
-            if (auto restarted = restart_at(fiber, first.base_offset); !restarted) {
-                return sim::Failure(fail(restarted.error(), "restart"));
-            }
+            TRY(directory_.checked(restart_at(fiber, first.base_offset), "restart"));
         }
     }
     TRY(check_order(*incoming_, log_end_offset_));
@@ -93,10 +91,7 @@ PartitionLog::Result<AppendInfo> PartitionLog::append_as_follower(
 PartitionLog::Result<void> PartitionLog::assign_epoch(sim::Fiber& fiber, LeaderEpoch epoch,
                                                       Offset start) {
     TRY(enter(fiber));
-    if (auto noted = note_epoch(fiber, epoch, start); !noted) {
-        return sim::Failure(fail(noted.error(), "write leader epochs"));
-    }
-    return {};
+    return directory_.checked(note_epoch(fiber, epoch, start), "write leader epochs");
 }
 
 PartitionLog::Result<std::optional<VerificationGuard>> PartitionLog::start_verification(
@@ -167,36 +162,27 @@ PartitionLog::Result<AppendInfo> PartitionLog::append_batches(sim::Fiber& fiber,
     for (const wire::RecordBatchView& batch : batches.views) {
         const auto epoch = batch.leader_epoch();
         if (!epoch || (epochs_durable_ && epochs_.latest_epoch() == epoch)) continue;
-        if (auto noted = note_epoch(fiber, *epoch, batch.base_offset()); !noted) {
-            return sim::Failure(fail(noted.error(), "write leader epochs"));
-        }
+        TRY(directory_.checked(note_epoch(fiber, *epoch, batch.base_offset()),
+                               "write leader epochs"));
     }
     const LogSegment::Incoming incoming{.bytes = static_cast<std::int64_t>(bytes.size()),
                                         .last_offset = batches.last_offset(),
                                         .max_timestamp_ms = batches.max_timestamp_ms(),
                                         .now_ms = wall_ms(fiber)};
     if (active().should_roll_before(incoming, config_)) {
-        if (auto rolled = roll_to(fiber, base_for(batches)); !rolled) {
-            return sim::Failure(fail(rolled.error(), "roll"));
-        }
+        TRY(directory_.checked(roll_to(fiber, base_for(batches)), "roll"));
     }
 
     const std::int64_t position = active().size();
-    if (auto written = active().write(fiber, bytes, batches.summaries); !written) {
-        return sim::Failure(fail(written.error(), "append"));
-    }
+    TRY(directory_.checked(active().write(fiber, bytes, batches.summaries), "append"));
     for (std::size_t i = 0; i < batches.views.size(); ++i) {
         take_in(batches.views[i], batches.checksums[i], origin);
     }
     if (on_written) on_written(info.first_offset);
 
-    if (auto indexed = index_batches(fiber, position); !indexed) {
-        return sim::Failure(fail(indexed.error(), "append"));
-    }
+    TRY(directory_.checked(index_batches(fiber, position), "append"));
     const std::int64_t unflushed = (log_end_offset_ - recovery_point_).value();
-    if (unflushed >= config_.flush_messages) {
-        TRY(flush(fiber, log_end_offset_));
-    }
+    if (unflushed >= config_.flush_messages) TRY(flush(fiber, log_end_offset_));
     return info;
 }
 
@@ -224,10 +210,10 @@ DiskResult<void> PartitionLog::index_batches(sim::Fiber& fiber, std::int64_t pos
     }
     // Readers do not wait for the disk: each entry is either in aborted_ or in the index.
     while (!aborted_.empty()) {
-        if (auto opened = active().open_txn_index(fiber); !opened) return opened;
+        TRY(active().open_txn_index(fiber));
         const TxnEntry entry = aborted_.front();
         aborted_.erase(aborted_.begin());
-        if (auto indexed = active().append(fiber, entry); !indexed) return indexed;
+        TRY(active().append(fiber, entry));
     }
     return {};
 }
@@ -245,19 +231,16 @@ Offset PartitionLog::base_for(const IncomingBatches& batches) const {
 DiskResult<void> PartitionLog::roll_to(sim::Fiber& fiber, Offset base) {
     base = std::max(base, log_end_offset_);
     if (active().empty() && active().base() == base) return {};
-    if (auto sealed = seal(fiber); !sealed) return sealed;
+    TRY(seal(fiber));
     // A flush that is in progress may have missed the entries that sealing wrote.
     ++cuts_;
-    if (recovery_point_ >= base) {
-        if (auto synced = active().sync(fiber); !synced) return synced;
-    }
-    if (auto taken = snapshots_.take(fiber, producers_, base); !taken) return taken;
+    if (recovery_point_ >= base) TRY(active().sync(fiber));
+    TRY(snapshots_.take(fiber, producers_, base));
     auto segment = TRY(folder_.open_segment(fiber, base, config_));
-    directory_.incarnation().emit(
-        SegmentRolled{.broker = directory_.broker().value(),
-                      .topic_id = topic_id_text_,
-                      .base = base.value()},
-        {.changed = sim::Changed::kYes, .subjects = {records(base, next(base))}});
+    emit_change(SegmentRolled{.broker = directory_.broker().value(),
+                              .topic_id = topic_id_text_,
+                              .base = base.value()},
+                base, next(base));
     segments_.push_back(std::move(segment));
     directory_.flush_later(weak_from_this(), base);
     return {};
@@ -274,7 +257,7 @@ DiskResult<void> PartitionLog::seal(sim::Fiber& fiber) {
 DiskResult<void> PartitionLog::note_epoch(sim::Fiber& fiber, LeaderEpoch epoch, Offset start) {
     const bool changed = epochs_.assign(epoch, start);
     if (!changed && epochs_durable_) return {};
-    if (auto written = write_epochs(fiber); !written) return written;
+    TRY(write_epochs(fiber));
     if (!changed) return {};
     directory_.incarnation().emit(
         LeaderEpochAssigned{.broker = directory_.broker().value(),

@@ -32,10 +32,8 @@ PartitionLog::Result<bool> PartitionLog::replace_segments(sim::Fiber& fiber,
 
     // Once all its files have that state, a restart completes the replacement.
     LogSegment& cleaned = *replacement.cleaned;
-    if (auto renamed = cleaned.change_state(fiber, std::string(LogSegment::kSwapSuffix));
-        !renamed) {
-        return sim::Failure(fail(renamed.error(), "clean"));
-    }
+    TRY(directory_.checked(cleaned.change_state(fiber, std::string(LogSegment::kSwapSuffix)),
+                           "clean"));
     // The state in memory changes at once: from now on readers get the cleaned segment.
     emit_cleaned(replacement);
     ++cuts_;
@@ -45,26 +43,18 @@ PartitionLog::Result<bool> PartitionLog::replace_segments(sim::Fiber& fiber,
     *first = replacement.cleaned;
     segments_.erase(first + 1, first + static_cast<std::ptrdiff_t>(replaced.size()));
 
-    if (auto removed = remove_replaced(fiber, replaced); !removed) {
-        return sim::Failure(fail(removed.error(), "clean"));
-    }
-    if (auto renamed = cleaned.change_state(fiber, ""); !renamed) {
-        return sim::Failure(fail(renamed.error(), "clean"));
-    }
-    if (auto synced = folder_.sync(fiber); !synced) {
-        return sim::Failure(fail(synced.error(), "clean"));
-    }
+    TRY(directory_.checked(remove_replaced(fiber, replaced), "clean"));
+    TRY(directory_.checked(cleaned.change_state(fiber, ""), "clean"));
+    TRY(directory_.checked(folder_.sync(fiber), "clean"));
     return true;
 }
 
 /// Deletes the files of segments that were replaced, and the producer snapshots between them.
 DiskResult<void> PartitionLog::remove_replaced(sim::Fiber& fiber, const LogSegments& replaced) {
     for (const auto& segment : replaced) {
-        if (auto deleted = folder_.delete_segment(fiber, *segment, config_); !deleted) {
-            return deleted;
-        }
+        TRY(folder_.delete_segment(fiber, *segment, config_));
         if (segment == replaced.front()) continue;
-        if (auto removed = snapshots_.remove(fiber, segment->base()); !removed) return removed;
+        TRY(snapshots_.remove(fiber, segment->base()));
     }
     return {};
 }
@@ -76,16 +66,15 @@ void PartitionLog::emit_cleaned(const Replacement& replacement) {
     const auto next = std::ranges::upper_bound(segments_, replacement.replaced.back()->base(), {},
                                                &LogSegment::base);
     const Offset end = (*next)->base();
-    directory_.incarnation().emit(
-        LogCleaned{.broker = directory_.broker().value(),
-                   .topic_id = topic_id_text_,
-                   .base = base.value(),
-                   .end = end.value(),
-                   .records_before = replacement.records_before,
-                   .records_after = replacement.records_after,
-                   .bytes_before = bytes_before,
-                   .bytes_after = replacement.cleaned->size()},
-        {.changed = sim::Changed::kYes, .subjects = {records(base, end)}});
+    emit_change(LogCleaned{.broker = directory_.broker().value(),
+                           .topic_id = topic_id_text_,
+                           .base = base.value(),
+                           .end = end.value(),
+                           .records_before = replacement.records_before,
+                           .records_after = replacement.records_after,
+                           .bytes_before = bytes_before,
+                           .bytes_after = replacement.cleaned->size()},
+                base, end);
 }
 
 }  // namespace assize::model::log

@@ -40,16 +40,14 @@ void PartitionLog::emit_appended(const wire::RecordBatchView& batch, std::uint32
 void PartitionLog::emit_marker(const wire::RecordBatchView& batch) {
     const auto marker = wire::end_transaction_marker(batch);
     if (!marker) return;
-    directory_.incarnation().emit(
-        TxnMarkerAppended{.broker = directory_.broker().value(),
-                          .topic_id = topic_id_text_,
-                          .base = batch.base_offset().value(),
-                          .producer_id = marker->producer_id.value(),
-                          .producer_epoch = marker->producer_epoch.value(),
-                          .coordinator_epoch = marker->coordinator_epoch,
-                          .commit = marker->result == wire::TransactionResult::kCommit},
-        {.changed = sim::Changed::kYes,
-         .subjects = {records(batch.base_offset(), batch.next_offset())}});
+    emit_change(TxnMarkerAppended{.broker = directory_.broker().value(),
+                                  .topic_id = topic_id_text_,
+                                  .base = batch.base_offset().value(),
+                                  .producer_id = marker->producer_id.value(),
+                                  .producer_epoch = marker->producer_epoch.value(),
+                                  .coordinator_epoch = marker->coordinator_epoch,
+                                  .commit = marker->result == wire::TransactionResult::kCommit},
+                batch.base_offset(), batch.next_offset());
 }
 
 /// Emits the new state of the producer of a batch.
@@ -70,9 +68,7 @@ void PartitionLog::emit_producer(const wire::RecordBatchView& batch) {
                               .txn_first_offset = std::nullopt};
     if (!state.batches.empty()) fact.last_sequence = state.batches.back().last_sequence.value();
     if (state.txn_first_offset) fact.txn_first_offset = state.txn_first_offset->value();
-    directory_.incarnation().emit(
-        fact, {.changed = sim::Changed::kYes,
-               .subjects = {records(batch.base_offset(), batch.next_offset())}});
+    emit_change(fact, batch.base_offset(), batch.next_offset());
 }
 
 /// Emits the state of all producers after it was rebuilt.
@@ -94,9 +90,7 @@ void PartitionLog::emit_producers() {
         fact.coordinator_epochs.push_back(state.coordinator_epoch.value_or(-1));
         fact.txn_first_offsets.push_back(state.txn_first_offset.value_or(Offset(-1)).value());
     }
-    directory_.incarnation().emit(
-        fact,
-        {.changed = sim::Changed::kYes, .subjects = {records(log_start_offset_, log_end_offset_)}});
+    emit_change(fact, log_start_offset_, log_end_offset_);
 }
 
 /// Emits the last stable offset if it has changed and is below the high watermark, or if it is
@@ -106,12 +100,11 @@ void PartitionLog::emit_last_stable_offset() {
     const auto lagging = stable < high_watermark_ ? std::optional(stable) : std::nullopt;
     if (lagging == stated_stable_) return;
     stated_stable_ = lagging;
-    directory_.incarnation().emit(
-        LastStableOffsetChanged{.broker = directory_.broker().value(),
-                                .topic_id = topic_id_text_,
-                                .last_stable_offset = stable.value(),
-                                .high_watermark = high_watermark_.value()},
-        {.changed = sim::Changed::kYes, .subjects = {records(stable, next(high_watermark_))}});
+    emit_change(LastStableOffsetChanged{.broker = directory_.broker().value(),
+                                        .topic_id = topic_id_text_,
+                                        .last_stable_offset = stable.value(),
+                                        .high_watermark = high_watermark_.value()},
+                stable, next(high_watermark_));
 }
 
 // --- Indexes -------------------------------------------------------------------------------
@@ -142,8 +135,7 @@ void PartitionLog::emit_index_added(const LogSegment& segment, IndexSizes before
         fact.largest_timestamp_ms = entry.timestamp_ms;
         fact.timestamp_offset = base + entry.relative_offset;
     }
-    directory_.incarnation().emit(fact, {.changed = sim::Changed::kYes,
-                                         .subjects = {records(segment.base(), log_end_offset_)}});
+    emit_change(fact, segment.base(), log_end_offset_);
 }
 
 /// Emits all entries of the indexes of a segment.
@@ -164,8 +156,7 @@ void PartitionLog::emit_indexed(const LogSegment& segment) {
         fact.largest_timestamps_ms.push_back(entry.timestamp_ms);
         fact.timestamp_offsets.push_back(base + entry.relative_offset);
     }
-    directory_.incarnation().emit(fact, {.changed = sim::Changed::kYes,
-                                         .subjects = {records(segment.base(), log_end_offset_)}});
+    emit_change(fact, segment.base(), log_end_offset_);
 }
 
 void PartitionLog::emit_looked_up(std::int64_t timestamp_ms, std::optional<Offset> found,

@@ -9,8 +9,8 @@
 namespace assize::model::log {
 
 DiskResult<void> PartitionLog::load(sim::Fiber& fiber, const PartitionLogOptions& options) {
-    if (auto made = folder_.disk().create_directory(fiber, path()); !made) return made;
-    if (auto loaded = load_topic_id(fiber); !loaded) return loaded;
+    TRY(folder_.disk().create_directory(fiber, path()));
+    TRY(load_topic_id(fiber));
     auto loaded = TRY(LogLoader(folder_, snapshots_, options).load(fiber));
     adopt(loaded);
     last_flushed_ = fiber.now();
@@ -39,28 +39,26 @@ void PartitionLog::adopt(LoadedLog& loaded) {
 }
 
 void PartitionLog::emit_created() {
-    directory_.incarnation().emit(
-        LogCreated{.broker = directory_.broker().value(),
-                   .topic_id = topic_id_text_,
-                   .log_start = log_start_offset_.value(),
-                   .path = path()},
-        {.changed = sim::Changed::kYes, .subjects = {records(log_start_offset_, log_end_offset_)}});
+    emit_change(LogCreated{.broker = directory_.broker().value(),
+                           .topic_id = topic_id_text_,
+                           .log_start = log_start_offset_.value(),
+                           .path = path()},
+                log_start_offset_, log_end_offset_);
 }
 
 void PartitionLog::emit_loaded(const PartitionLogOptions& options, const LoadedLog& loaded) {
-    directory_.incarnation().emit(
-        LogLoaded{.broker = directory_.broker().value(),
-                  .topic_id = topic_id_text_,
-                  .path = path(),
-                  .log_start = log_start_offset_.value(),
-                  .log_end = log_end_offset_.value(),
-                  .high_watermark = high_watermark_.value(),
-                  .recovery_point = options.recovery_point.value(),
-                  .clean_shutdown = options.clean_shutdown,
-                  .segments_scanned = loaded.segments_scanned,
-                  .bytes_cut = loaded.bytes_cut,
-                  .segments_cut = loaded.segments_cut},
-        {.changed = sim::Changed::kYes, .subjects = {records(log_start_offset_, log_end_offset_)}});
+    emit_change(LogLoaded{.broker = directory_.broker().value(),
+                          .topic_id = topic_id_text_,
+                          .path = path(),
+                          .log_start = log_start_offset_.value(),
+                          .log_end = log_end_offset_.value(),
+                          .high_watermark = high_watermark_.value(),
+                          .recovery_point = options.recovery_point.value(),
+                          .clean_shutdown = options.clean_shutdown,
+                          .segments_scanned = loaded.segments_scanned,
+                          .bytes_cut = loaded.bytes_cut,
+                          .segments_cut = loaded.segments_cut},
+                log_start_offset_, log_end_offset_);
 }
 
 DiskResult<void> PartitionLog::load_topic_id(sim::Fiber& fiber) {

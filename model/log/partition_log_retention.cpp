@@ -44,27 +44,22 @@ PartitionLog::Result<std::size_t> PartitionLog::delete_old_segments(sim::Fiber& 
         const auto reason = reason_to_delete(first, end, now_ms);
         if (!reason) return deleted;
         if (last) {
-            if (auto rolled = roll_to(fiber, log_end_offset_); !rolled) {
-                return sim::Failure(fail(rolled.error(), "roll"));
-            }
+            TRY(directory_.checked(roll_to(fiber, log_end_offset_), "roll"));
             // A fetcher may have lowered the high watermark meanwhile. In Kafka it waits for the
             // lock.
             if (!reason_to_delete(first, end, now_ms)) return deleted;
         }
         const auto largest = first.largest_timestamp();
-        directory_.incarnation().emit(
-            SegmentDeleted{.broker = directory_.broker().value(),
-                           .topic_id = topic_id_text_,
-                           .base = first.base().value(),
-                           .end = end.value(),
-                           .bytes = first.size(),
-                           .largest_timestamp_ms = largest ? largest->timestamp_ms : -1,
-                           .now_ms = now_ms,
-                           .reason = *reason},
-            {.changed = sim::Changed::kYes, .subjects = {records(first.base(), end)}});
-        if (auto gone = delete_first_segment(fiber); !gone) {
-            return sim::Failure(fail(gone.error(), "delete"));
-        }
+        emit_change(SegmentDeleted{.broker = directory_.broker().value(),
+                                   .topic_id = topic_id_text_,
+                                   .base = first.base().value(),
+                                   .end = end.value(),
+                                   .bytes = first.size(),
+                                   .largest_timestamp_ms = largest ? largest->timestamp_ms : -1,
+                                   .now_ms = now_ms,
+                                   .reason = *reason},
+                    first.base(), end);
+        TRY(directory_.checked(delete_first_segment(fiber), "delete"));
         ++deleted;
     }
 }
@@ -79,9 +74,9 @@ DiskResult<void> PartitionLog::delete_first_segment(sim::Fiber& fiber) {
         set_log_start(start, LogStartReason::kRetention);
         epochs_changed = epochs_.truncate_from_start(start);
     }
-    if (auto deleted = folder_.delete_segment(fiber, *first, config_); !deleted) return deleted;
+    TRY(folder_.delete_segment(fiber, *first, config_));
     // Snapshots of producers below the log start are no longer needed.
-    if (auto removed = snapshots_.remove_below(fiber, start); !removed) return removed;
+    TRY(snapshots_.remove_below(fiber, start));
     if (!epochs_changed) return {};
     return write_epochs(fiber);
 }

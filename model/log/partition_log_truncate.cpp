@@ -29,26 +29,19 @@ PartitionLog::Result<RecordCount> PartitionLog::truncate_to(sim::Fiber& fiber, O
     TRY(enter(fiber));
     if (end >= log_end_offset_) {
         if (!epochs_.truncate_from_end(end)) return RecordCount(0);
-        if (auto written = write_epochs(fiber); !written) {
-            return sim::Failure(fail(written.error(), "write leader epochs"));
-        }
+        TRY(directory_.checked(write_epochs(fiber), "write leader epochs"));
         return RecordCount(0);
     }
     const RecordCount dropped = log_end_offset_ - end;
     const bool all = end < segments_.front()->base();
-    if (auto cut = all ? restart_at(fiber, end) : cut_at(fiber, end); !cut) {
-        return sim::Failure(fail(cut.error(), "truncate"));
-    }
+    TRY(directory_.checked(all ? restart_at(fiber, end) : cut_at(fiber, end), "truncate"));
     return dropped;
 }
 
 PartitionLog::Result<void> PartitionLog::truncate_fully_and_start_at(sim::Fiber& fiber,
                                                                      Offset start) {
     TRY(enter(fiber));
-    if (auto restarted = restart_at(fiber, start); !restarted) {
-        return sim::Failure(fail(restarted.error(), "truncate"));
-    }
-    return {};
+    return directory_.checked(restart_at(fiber, start), "truncate");
 }
 
 /// Truncates the log within a segment, or at the end of one. The state in memory changes at once.
@@ -64,33 +57,29 @@ DiskResult<void> PartitionLog::cut_at(sim::Fiber& fiber, Offset end) {
     log_start_offset_ = std::min(log_start_offset_, end);
     epochs_.truncate_from_end(end);
     epochs_durable_ = false;
-    directory_.incarnation().emit(
-        LogTruncated{.broker = directory_.broker().value(),
-                     .topic_id = topic_id_text_,
-                     .from = log_end_before.value(),
-                     .to = end.value(),
-                     .log_start = log_start_offset_.value(),
-                     .high_watermark = high_watermark_.value(),
-                     .recovery_point = recovery_point_.value()},
-        {.changed = sim::Changed::kYes, .subjects = {records(end, log_end_before)}});
+    emit_change(LogTruncated{.broker = directory_.broker().value(),
+                             .topic_id = topic_id_text_,
+                             .from = log_end_before.value(),
+                             .to = end.value(),
+                             .log_start = log_start_offset_.value(),
+                             .high_watermark = high_watermark_.value(),
+                             .recovery_point = recovery_point_.value()},
+                end, log_end_before);
 
     // The last segment goes first, so that a power loss in between leaves a log without a gap.
     const std::size_t segments_before = segments_.size();
     while (segments_.size() > 1 && active().base() >= end) {
-        if (auto deleted = folder_.delete_segment(fiber, active(), config_); !deleted)
-            return deleted;
+        TRY(folder_.delete_segment(fiber, active(), config_));
         segments_.pop_back();
     }
     // If a power loss brought one of them back behind the truncated segment, together with a
     // recovery point above it, recovery would not notice the missing records.
-    if (segments_.size() < segments_before) {
-        if (auto synced = folder_.sync(fiber); !synced) return synced;
-    }
+    if (segments_.size() < segments_before) TRY(folder_.sync(fiber));
     const auto position = TRY(active().find(fiber, end));
-    if (auto cut = active().truncate(fiber, position, end); !cut) return cut;
+    TRY(active().truncate(fiber, position, end));
     emit_indexed(active());
-    if (auto deleted = snapshots_.remove_from(fiber, next(end)); !deleted) return deleted;
-    if (auto rebuilt = rebuild_producers(fiber); !rebuilt) return rebuilt;
+    TRY(snapshots_.remove_from(fiber, next(end)));
+    TRY(rebuild_producers(fiber));
     emit_producers();
     emit_last_stable_offset();
     change.done();
@@ -99,10 +88,10 @@ DiskResult<void> PartitionLog::cut_at(sim::Fiber& fiber, Offset end) {
 
 DiskResult<void> PartitionLog::sync_cut(sim::Fiber& fiber) {
     const Offset end = log_end_offset_;
-    if (auto synced = active().sync(fiber); !synced) return synced;
-    if (auto synced = folder_.sync(fiber); !synced) return synced;
+    TRY(active().sync(fiber));
+    TRY(folder_.sync(fiber));
     // Not earlier: if a power loss brings the records back, it has to bring back their epochs, too.
-    if (auto written = write_epochs(fiber); !written) return written;
+    TRY(write_epochs(fiber));
     directory_.incarnation().emit(
         LogTruncationFlushed{
             .broker = directory_.broker().value(), .topic_id = topic_id_text_, .to = end.value()},
@@ -117,12 +106,11 @@ DiskResult<void> PartitionLog::restart_at(sim::Fiber& fiber, Offset start) {
     ++truncations_;
     const Offset log_end_before = log_end_offset_;
     const auto [low, high] = std::minmax(log_start_offset_, start);
-    directory_.incarnation().emit(LogRestarted{.broker = directory_.broker().value(),
-                                               .topic_id = topic_id_text_,
-                                               .from = log_end_before.value(),
-                                               .at = start.value()},
-                                  {.changed = sim::Changed::kYes,
-                                   .subjects = {records(low, std::max(high, log_end_before))}});
+    emit_change(LogRestarted{.broker = directory_.broker().value(),
+                             .topic_id = topic_id_text_,
+                             .from = log_end_before.value(),
+                             .at = start.value()},
+                low, std::max(high, log_end_before));
     log_start_offset_ = start;
     log_end_offset_ = start;
     set_high_watermark(start, HighWatermarkReason::kTruncation);
@@ -134,11 +122,10 @@ DiskResult<void> PartitionLog::restart_at(sim::Fiber& fiber, Offset start) {
     emit_last_stable_offset();
 
     while (!segments_.empty()) {
-        if (auto deleted = folder_.delete_segment(fiber, active(), config_); !deleted)
-            return deleted;
+        TRY(folder_.delete_segment(fiber, active(), config_));
         segments_.pop_back();
     }
-    if (auto deleted = snapshots_.remove_from(fiber, Offset(0)); !deleted) return deleted;
+    TRY(snapshots_.remove_from(fiber, Offset(0)));
     auto segment = TRY(folder_.open_segment(fiber, start, config_));
     segments_.push_back(std::move(segment));
     change.done();

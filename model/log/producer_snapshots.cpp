@@ -23,8 +23,7 @@ std::string ProducerSnapshots::path_of(Offset offset) const {
 DiskResult<void> ProducerSnapshots::take(sim::Fiber& fiber, const ProducerStates& states,
                                          Offset offset) {
     const std::vector<std::byte> bytes = states.snapshot();
-    auto written = replace_file(fiber, folder_.disk(), path_of(offset), bytes, Durability::kCached);
-    if (!written) return written;
+    TRY(replace_file(fiber, folder_.disk(), path_of(offset), bytes, Durability::kCached));
     offsets_.insert(offset);
     unsynced_.insert(offset);
     return {};
@@ -37,7 +36,7 @@ DiskResult<void> ProducerSnapshots::sync(sim::Fiber& fiber, Offset offset) {
         auto snapshot = folder_.disk().open(fiber, path_of(first), sim::OpenMode::kExisting);
         if (!snapshot && snapshot.error() == sim::DiskError::kNotFound) continue;
         if (!snapshot) return sim::Failure(snapshot.error());
-        if (auto synced = snapshot->sync(fiber); !synced) return synced;
+        TRY(snapshot->sync(fiber));
     }
     return {};
 }
@@ -52,7 +51,7 @@ DiskResult<void> ProducerSnapshots::remove(sim::Fiber& fiber, Offset offset) {
 DiskResult<void> ProducerSnapshots::remove_from(sim::Fiber& fiber, Offset offset) {
     while (!offsets_.empty() && *offsets_.rbegin() >= offset) {
         const Offset last = *offsets_.rbegin();
-        if (auto gone = unlink_if_there(fiber, folder_.disk(), path_of(last)); !gone) return gone;
+        TRY(unlink_if_there(fiber, folder_.disk(), path_of(last)));
         offsets_.erase(last);
     }
     return {};
@@ -60,7 +59,7 @@ DiskResult<void> ProducerSnapshots::remove_from(sim::Fiber& fiber, Offset offset
 
 DiskResult<void> ProducerSnapshots::remove_below(sim::Fiber& fiber, Offset offset) {
     while (!offsets_.empty() && *offsets_.begin() < offset) {
-        if (auto gone = remove(fiber, *offsets_.begin()); !gone) return gone;
+        TRY(remove(fiber, *offsets_.begin()));
     }
     return {};
 }
@@ -71,14 +70,14 @@ DiskResult<void> ProducerSnapshots::remove_stray(sim::Fiber& fiber, const LogSeg
     for (const Offset offset : std::set(offsets_)) {
         const bool is_last = offset == *offsets_.rbegin() && offset > segments.back()->base();
         if (is_last || segments[index_of_segment(segments, offset)]->base() == offset) continue;
-        if (auto gone = remove(fiber, offset); !gone) return gone;
+        TRY(remove(fiber, offset));
     }
     return {};
 }
 
 DiskResult<void> ProducerSnapshots::drop_above(sim::Fiber& fiber, Offset offset) {
     if (offsets_.empty() || *offsets_.rbegin() <= offset) return {};
-    if (auto deleted = remove_from(fiber, next(offset)); !deleted) return deleted;
+    TRY(remove_from(fiber, next(offset)));
     return folder_.sync(fiber);
 }
 

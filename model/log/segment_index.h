@@ -53,7 +53,7 @@ public:
         return file_.truncate(fiber, static_cast<std::int64_t>(written_ * Entry::kBytes));
     }
     DiskResult<void> sync(sim::Fiber& fiber) {
-        if (auto written = write(fiber); !written) return written;
+        TRY(write(fiber));
         return file_.sync(fiber);
     }
 
@@ -66,7 +66,7 @@ private:
             entries_[written_].encode(bytes);
             const std::size_t number = written_;
             const auto at = static_cast<std::int64_t>(number * Entry::kBytes);
-            if (auto done = file_.pwrite(fiber, at, bytes); !done) return done;
+            TRY(file_.pwrite(fiber, at, bytes));
             written_ = std::min(std::max(written_, number + 1), entries_.size());
         }
         return {};

@@ -53,8 +53,7 @@ Partition::Result<void> Partition::begin_to_lead(
     // Followers may have records of epochs that are unknown here. They can truncate them as soon as
     // they know the start of this epoch, even if it has no records yet.
     const Offset start = log_->log_end_offset();
-    const auto assigned = log_->assign_epoch(fiber, registration.leader_epoch, start);
-    if (!assigned) return assigned;
+    TRY(log_->assign_epoch(fiber, registration.leader_epoch, start));
     if (stopped_) return sim::Failure(*stopped_);
 
     const bool led_before = is_leader();

@@ -38,8 +38,7 @@ sim::Result<void, wire::ErrorCode> ListenerFeed::advance(sim::Fiber& fiber, Offs
     const auto snapshot = log_.snapshots().latest();
     const bool behind = next_ < log_.start() || next_ == Offset(0);
     if (snapshot && behind && snapshot->offset <= high_watermark) {
-        const auto loaded = load_snapshot(fiber, *snapshot, context);
-        if (!loaded) return loaded;
+        TRY(load_snapshot(fiber, *snapshot, context));
     }
     while (next_ < high_watermark) {
         const auto bytes = TRY(log_.read(fiber, next_, kReadBytes));

@@ -30,8 +30,7 @@ MetadataLog::Result<std::unique_ptr<MetadataLog>> MetadataLog::open(sim::Fiber& 
                                                                     log::LogDirectory& directory,
                                                                     const RaftOptions& options) {
     const std::string folder = directory.path() + "/" + to_string(metadata_partition());
-    const auto made = directory.disk().create_directory(fiber, folder);
-    if (!made) return sim::Failure(directory.fail(made.error(), "create " + folder));
+    TRY(directory.checked(directory.disk().create_directory(fiber, folder), "create " + folder));
     auto snapshots = TRY(SnapshotStore::open(fiber, directory, folder));
     const auto earliest = snapshots.earliest();
     auto log =

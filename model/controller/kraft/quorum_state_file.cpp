@@ -20,17 +20,16 @@ sim::Result<QuorumStateFile, wire::ErrorCode> QuorumStateFile::open(sim::Fiber& 
     const auto state = from_json(*text);
     if (!state) return sim::Failure(directory.fail(sim::DiskError::kIo, "parse " + file.path_));
     // The last process may have crashed between the rename and this sync.
-    const auto synced = directory.disk().sync_directory(fiber, folder);
-    if (!synced) return sim::Failure(directory.fail(synced.error(), "sync " + folder));
+    TRY(directory.checked(directory.disk().sync_directory(fiber, folder), "sync " + folder));
     file.stored_ = *state;
     return file;
 }
 
 sim::Result<void, wire::ErrorCode> QuorumStateFile::store(sim::Fiber& fiber,
                                                           const ElectionState& state) {
-    const auto written = log::replace_file(fiber, directory_->disk(), path_, to_json(state),
-                                           log::Durability::kSynced);
-    if (!written) return sim::Failure(directory_->fail(written.error(), "write " + path_));
+    TRY(directory_->checked(log::replace_file(fiber, directory_->disk(), path_, to_json(state),
+                                              log::Durability::kSynced),
+                            "write " + path_));
     stored_ = state;
     const auto& voted = state.voted;
     directory_->incarnation().emit(

@@ -60,8 +60,8 @@ SnapshotStore::Result<SnapshotStore> SnapshotStore::open(sim::Fiber& fiber,
     for (const std::string& name : *names) {
         const std::string path = store.folder_ + "/" + name;
         if (is_unfinished(name)) {
-            const auto gone = log::unlink_if_there(fiber, directory.disk(), path);
-            if (!gone) return sim::Failure(directory.fail(gone.error(), "unlink " + path));
+            TRY(directory.checked(log::unlink_if_there(fiber, directory.disk(), path),
+                                  "unlink " + path));
         } else if (const auto id = snapshot_of_file_name(name)) {
             const auto status = directory.disk().stat(path);
             if (status) store.sizes_.emplace(*id, status->size);
@@ -90,8 +90,9 @@ SnapshotStore::Result<void> SnapshotStore::store(sim::Fiber& fiber, const LogPos
                                                  std::span<const std::byte> file,
                                                  const Context& context,
                                                  log::Durability durability) {
-    const auto written = log::replace_file(fiber, directory_->disk(), path(id), file, durability);
-    if (!written) return fail(written.error(), "write " + path(id));
+    TRY(directory_->checked(
+        log::replace_file(fiber, directory_->disk(), path(id), file, durability),
+        "write " + path(id)));
     added(id, static_cast<std::int64_t>(file.size()), /*fetched=*/false, context);
     return {};
 }
@@ -100,8 +101,7 @@ SnapshotStore::Result<SnapshotDownload> SnapshotStore::begin_download(sim::Fiber
                                                                       const LogPosition& id) {
     const std::string part = path(id) + ".part";
     sim::Disk& disk = directory_->disk();
-    const auto gone = log::unlink_if_there(fiber, disk, part);
-    if (!gone) return sim::Failure(directory_->fail(gone.error(), "unlink " + part));
+    TRY(directory_->checked(log::unlink_if_there(fiber, disk, part), "unlink " + part));
     auto file = disk.open(fiber, part, sim::OpenMode::kCreateNew);
     if (!file) return sim::Failure(directory_->fail(file.error(), "create " + part));
     return SnapshotDownload(id, part, std::move(*file));
@@ -109,8 +109,7 @@ SnapshotStore::Result<SnapshotDownload> SnapshotStore::begin_download(sim::Fiber
 
 SnapshotStore::Result<void> SnapshotStore::append(sim::Fiber& fiber, SnapshotDownload& download,
                                                   std::span<const std::byte> bytes) {
-    const auto appended = download.file_.append(fiber, bytes);
-    if (!appended) return fail(appended.error(), "write " + download.path_);
+    TRY(directory_->checked(download.file_.append(fiber, bytes), "write " + download.path_));
     download.size_ += static_cast<std::int64_t>(bytes.size());
     return {};
 }
@@ -128,12 +127,9 @@ SnapshotStore::Result<void> SnapshotStore::finish(sim::Fiber& fiber, SnapshotDow
                                                   const Context& context) {
     const std::string whole = path(download.id_);
     sim::Disk& disk = directory_->disk();
-    const auto synced = download.file_.sync(fiber);
-    if (!synced) return fail(synced.error(), "sync " + download.path_);
-    const auto renamed = disk.rename(fiber, download.path_, whole);
-    if (!renamed) return fail(renamed.error(), "rename " + download.path_);
-    const auto durable = disk.sync_directory(fiber, folder_);
-    if (!durable) return fail(durable.error(), "sync " + folder_);
+    TRY(directory_->checked(download.file_.sync(fiber), "sync " + download.path_));
+    TRY(directory_->checked(disk.rename(fiber, download.path_, whole), "rename " + download.path_));
+    TRY(directory_->checked(disk.sync_directory(fiber, folder_), "sync " + folder_));
     added(download.id_, download.size_, /*fetched=*/true, context);
     return {};
 }
@@ -168,15 +164,10 @@ SnapshotStore::Result<void> SnapshotStore::remove_below(sim::Fiber& fiber, Offse
                                  .epoch = id.epoch.value()},
             {.changed = sim::Changed::kYes,
              .subjects = {epoch_subject(directory_->incarnation(), id.epoch)}});
-        const auto gone = log::unlink_if_there(fiber, directory_->disk(), path(id));
-        if (!gone) return fail(gone.error(), "unlink " + path(id));
+        TRY(directory_->checked(log::unlink_if_there(fiber, directory_->disk(), path(id)),
+                                "unlink " + path(id)));
     }
     return {};
-}
-
-SnapshotStore::Result<void> SnapshotStore::fail(sim::DiskError error,
-                                                const std::string& what) const {
-    return sim::Failure(directory_->fail(error, what));
 }
 
 std::string SnapshotStore::path(const LogPosition& id) const {

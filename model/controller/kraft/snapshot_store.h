@@ -89,7 +89,6 @@ public:
 private:
     SnapshotStore(log::LogDirectory& directory, std::string folder)
         : directory_(&directory), folder_(std::move(folder)) {}
-    Result<void> fail(sim::DiskError error, const std::string& what) const;
     std::string path(const LogPosition& id) const;
     void added(const LogPosition& id, std::int64_t size, bool fetched, const Context& context);
 

@@ -178,8 +178,7 @@ LogCleaning::Step LogCleaning::copy(sim::Fiber& fiber, BatchCleaner& cleaner, Lo
         if (!left) return sim::Failure(ErrorCode::kCorruptMessage);
         records_before_ += (*batch)->record_count();
         if (left->empty()) continue;
-        const auto written = write(fiber, wire::unchecked_batch(*left), to);
-        if (!written) return written;
+        TRY(write(fiber, wire::unchecked_batch(*left), to));
     }
     if (scanner.position() < from.size()) return sim::Failure(ErrorCode::kCorruptMessage);
     for (const TxnEntry& aborted : cleaner.transactions().take_kept()) {

@@ -106,7 +106,7 @@ LogManager::Result<void> LogManager::remove(sim::Fiber& fiber, const TopicPartit
     const auto log = get(partition);
     if (!turn || !log) return {};
     const std::string path = log->directory().path() + "/" + name_of_removed(partition, "delete");
-    if (auto renamed = log->rename_and_close(fiber, path); !renamed) return renamed;
+    TRY(log->rename_and_close(fiber, path));
     log->directory().unlink_later(path, fiber.now() + log->config().file_delete_delay);
     logs_.erase(partition);
     cleaner_.forget(fiber, *log);

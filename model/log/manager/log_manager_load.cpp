@@ -80,7 +80,7 @@ DiskResult<void> LogManager::open_directory(sim::Fiber& fiber, LogDirectory& dir
                                             DirectoryState& ledger,
                                             std::vector<CleanShutdown>& marks) {
     sim::Disk& disk = directory.disk();
-    if (auto made = disk.create_directory(fiber, directory.path()); !made) return made;
+    TRY(disk.create_directory(fiber, directory.path()));
     const auto text = TRY(text_or_nothing(fiber, directory, kMetaPropertiesFile));
     if (text.empty()) {
         auto ids = incarnation_.process()
@@ -140,8 +140,8 @@ DiskResult<void> LogManager::load_directory(sim::Fiber& fiber, LogDirectory& dir
     sim::Disk& disk = directory.disk();
     // If the process ends while it loads, the next one has to recover the logs again.
     const std::string mark = directory.path() + "/" + std::string(kCleanShutdownFile);
-    if (auto gone = unlink_if_there(fiber, disk, mark); !gone) return gone;
-    if (auto synced = disk.sync_directory(fiber, directory.path()); !synced) return synced;
+    TRY(unlink_if_there(fiber, disk, mark));
+    TRY(disk.sync_directory(fiber, directory.path()));
     const auto checkpoints = TRY(read_checkpoints(fiber, directory));
     const auto names = TRY(disk.list(fiber, directory.path()));
 
@@ -163,7 +163,7 @@ DiskResult<void> LogManager::load_directory(sim::Fiber& fiber, LogDirectory& dir
             .recovery_point = at_or_zero(checkpoints.recovery_points, *partition),
             .log_start_offset = at_or_zero(checkpoints.log_starts, *partition),
             .high_watermark = at_or_zero(checkpoints.high_watermarks, *partition)};
-        if (auto loaded = load_log(fiber, directory, options, start); !loaded) return loaded;
+        TRY(load_log(fiber, directory, options, start));
     }
     ledger.loaded = true;
     return {};

@@ -26,12 +26,10 @@ public:
         : folder_(folder), names_(names) {}
 
     DiskResult<void> settle(sim::Fiber& fiber) {
-        if (auto undone = undo_incomplete(fiber); !undone) return undone;
+        TRY(undo_incomplete(fiber));
         for (const std::string& name : swaps_) {
             if (!name.ends_with(".log.swap")) continue;
-            if (auto deleted = delete_replaced(fiber, *base_of_file(name)); !deleted) {
-                return deleted;
-            }
+            TRY(delete_replaced(fiber, *base_of_file(name)));
         }
         // The .log file is renamed first. While it is a .swap file, a restart deletes the segments
         // that it replaces, and would take its indexes for theirs.
@@ -39,8 +37,7 @@ public:
                               [](const std::string& name) { return name.ends_with(".log.swap"); });
         for (const std::string& name : swaps_) {
             const std::string kept = name.substr(0, name.size() - LogSegment::kSwapSuffix.size());
-            auto renamed = folder_.disk().rename(fiber, folder_.file(name), folder_.file(kept));
-            if (!renamed) return renamed;
+            TRY(folder_.disk().rename(fiber, folder_.file(name), folder_.file(kept)));
         }
         return folder_.sync(fiber);
     }
@@ -77,8 +74,7 @@ private:
             if (!is_of_segment(name)) continue;
             const Offset at = *base_of_file(name);
             if (at < base || at >= replaced_end) continue;
-            auto gone = folder_.disk().unlink(fiber, folder_.file(name));
-            if (!gone) return gone;
+            TRY(folder_.disk().unlink(fiber, folder_.file(name)));
         }
         return {};
     }

@@ -30,17 +30,13 @@ std::optional<Offset> base_in_index_name(std::string_view name) {
 DiskResult<LoadedLog> LogLoader::load(sim::Fiber& fiber) {
     TRY(load_files(fiber));
     log_.created = log_.segments.empty();
-    if (log_.created) {
-        TRY(create(fiber));
-    }
+    if (log_.created) TRY(create(fiber));
     // As in Kafka, deleted records come back after a crash, unless their segments are gone or the
     // log start was checkpointed.
     log_.log_start = std::max(options_.log_start_offset, log_.segments.front()->base());
     log_.high_watermark = options_.high_watermark;  // As a hint, for recovery.
     TRY(recover(fiber));
-    if (log_.log_end < log_.log_start) {
-        TRY(start_over(fiber));
-    }
+    if (log_.log_end < log_.log_start) TRY(start_over(fiber));
     const bool trusted = options_.clean_shutdown && log_.segments_scanned == 0;
     log_.recovery_point = trusted ? log_.log_end : std::min(options_.recovery_point, log_.log_end);
     log_.high_watermark = std::clamp(options_.high_watermark, log_.log_start, log_.log_end);
@@ -61,7 +57,7 @@ DiskResult<void> LogLoader::trim_epochs(sim::Fiber& fiber, bool trusted) {
     const bool cut_start = log_.epochs.truncate_from_start(log_.log_start);
     log_.epochs_durable = trusted && !cut_end && !cut_start;
     if (!cut_end && !cut_start) return {};
-    if (auto written = folder_.write_epochs(fiber, log_.epochs); !written) return written;
+    TRY(folder_.write_epochs(fiber, log_.epochs));
     log_.epochs_durable = true;
     return {};
 }
@@ -80,14 +76,12 @@ DiskResult<void> LogLoader::load_files(sim::Fiber& fiber) {
         const auto base = base_in_index_name(name);
         const bool orphan = base && !bases.contains(*base);
         if (!orphan && !is_leftover(name)) continue;
-        if (auto gone = folder_.disk().unlink(fiber, folder_.file(name)); !gone) return gone;
+        TRY(folder_.disk().unlink(fiber, folder_.file(name)));
         has_leftovers = true;
     }
     // A process that was killed within a truncation did not sync it: a power failure would bring
     // segments back that are gone by now.
-    if (has_leftovers) {
-        if (auto synced = folder_.sync(fiber); !synced) return synced;
-    }
+    if (has_leftovers) TRY(folder_.sync(fiber));
     for (const Offset base : bases) {
         auto segment = TRY(folder_.open_segment(fiber, base, options_.config));
         log_.segments.push_back(std::move(segment));
@@ -137,7 +131,7 @@ std::size_t LogLoader::first_to_recover() const {
 DiskResult<void> LogLoader::recover_from(sim::Fiber& fiber, std::size_t first) {
     log_.log_end = log_.segments[first]->base();
     log_.epochs.truncate_from_end(log_.log_end);
-    if (auto rebuilt = rebuild_producers(fiber); !rebuilt) return rebuilt;
+    TRY(rebuild_producers(fiber));
     for (std::size_t i = first; i < log_.segments.size(); ++i) {
         const Offset base = log_.segments[i]->base();
         // There is a gap before this segment. Compaction leaves gaps only below the recovery point;
@@ -198,8 +192,7 @@ DiskResult<void> LogLoader::learn_from(sim::Fiber& fiber, const wire::RecordBatc
                                .max_timestamp_ms = batch.max_timestamp_ms(),
                                .at = 0,
                                .size = batch.size_bytes()};
-    auto indexed = segment.rebuild(fiber, summary, position, options_.config.index_interval_bytes);
-    if (!indexed) return indexed;
+    TRY(segment.rebuild(fiber, summary, position, options_.config.index_interval_bytes));
     skip_to(batch.base_offset());
     if (const auto epoch = batch.leader_epoch(); epoch && epoch != log_.epochs.latest_epoch()) {
         log_.epochs.assign(*epoch, batch.base_offset());
@@ -215,9 +208,7 @@ DiskResult<void> LogLoader::cut_segments_from(sim::Fiber& fiber, std::size_t ind
     while (log_.segments.size() > index) {
         log_.bytes_cut += active().size();
         ++log_.segments_cut;
-        if (auto deleted = folder_.delete_segment(fiber, active(), options_.config); !deleted) {
-            return deleted;
-        }
+        TRY(folder_.delete_segment(fiber, active(), options_.config));
         log_.segments.pop_back();
     }
     return folder_.sync(fiber);
@@ -225,8 +216,8 @@ DiskResult<void> LogLoader::cut_segments_from(sim::Fiber& fiber, std::size_t ind
 
 /// Deletes all segments, since they end below the log start.
 DiskResult<void> LogLoader::start_over(sim::Fiber& fiber) {
-    if (auto cut = cut_segments_from(fiber, 0); !cut) return cut;
-    if (auto deleted = snapshots_.remove_from(fiber, Offset(0)); !deleted) return deleted;
+    TRY(cut_segments_from(fiber, 0));
+    TRY(snapshots_.remove_from(fiber, Offset(0)));
     log_.epochs.clear();
     log_.producers.clear();
     log_.log_end = log_.log_start;
@@ -238,11 +229,11 @@ DiskResult<void> LogLoader::start_over(sim::Fiber& fiber) {
 // --- Producers -----------------------------------------------------------------------------
 
 DiskResult<void> LogLoader::load_producers(sim::Fiber& fiber) {
-    if (auto dropped = snapshots_.drop_above(fiber, log_.log_end); !dropped) return dropped;
+    TRY(snapshots_.drop_above(fiber, log_.log_end));
     if (log_.segments_scanned == 0) {
-        if (auto rebuilt = rebuild_producers(fiber); !rebuilt) return rebuilt;
+        TRY(rebuild_producers(fiber));
     } else if (!are_producers_in_snapshot()) {
-        if (auto taken = snapshots_.take(fiber, log_.producers, log_.log_end); !taken) return taken;
+        TRY(snapshots_.take(fiber, log_.producers, log_.log_end));
     }
     // Kafka loads the snapshot of the log end, which has only the last batch of each producer. The
     // retry of an earlier one is out of order from now on.

@@ -65,10 +65,7 @@ metadata::Decision<void> alter_znode(sim::Fiber& fiber, BrokerServices& broker,
     if (has_znode(resource)) settings = admin.read_settings(resource);
     if (settings) settings = metadata::settings_after(*settings, change);
     if (!settings) return sim::Failure(settings.error());
-    if (is_topic) {
-        auto valid = check_topic_change(broker.image(), broker.config, resource.name, *settings);
-        if (!valid) return valid;
-    }
+    if (is_topic) TRY(check_topic_change(broker.image(), broker.config, resource.name, *settings));
     if (validate_only) return {};
     return admin.write_settings(resource, *settings);
 }

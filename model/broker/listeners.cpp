@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <charconv>
 #include <cstddef>
 #include <cstdint>
 #include <optional>
@@ -14,6 +13,7 @@
 #include "model/config/key_text.h"
 #include "model/config/words.h"
 #include "model/rpc/resolve.h"
+#include "sim/numbers.h"
 
 namespace assize::model::broker {
 
@@ -74,14 +74,13 @@ private:
         const std::size_t name_end = text.find("://");
         const std::size_t colon = text.rfind(':');
         if (name_end == 0 || name_end >= colon) return std::nullopt;
-        std::uint16_t port = 0;
-        const char* const end = text.data() + text.size();
-        const auto read = std::from_chars(text.data() + colon + 1, end, port);
-        if (read.ec != std::errc() || read.ptr != end || port == 0) return std::nullopt;
+        const auto port = sim::parse_number<std::uint16_t>(text.substr(colon + 1));
+        if (!port || *port == 0) return std::nullopt;
         std::string_view host = text.substr(name_end + 3, colon - name_end - 3);
         if (host.starts_with('[') && host.ends_with(']')) host = host.substr(1, host.size() - 2);
-        return metadata::Endpoint{
-            .name = in_capitals(text.substr(0, name_end)), .host = std::string(host), .port = port};
+        return metadata::Endpoint{.name = in_capitals(text.substr(0, name_end)),
+                                  .host = std::string(host),
+                                  .port = *port};
     }
 
     const config::Settings& file_;

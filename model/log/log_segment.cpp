@@ -3,10 +3,10 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <charconv>
 #include <limits>
 
 #include "model/log/wall_clock.h"
+#include "sim/numbers.h"
 
 namespace assize::model::log {
 namespace {
@@ -22,10 +22,9 @@ std::string offset_in_file_name(Offset offset) {
 std::optional<Offset> offset_of_file_name(std::string_view name, std::string_view suffix) {
     constexpr std::size_t kDigits = 20;
     if (name.size() != kDigits + suffix.size() || !name.ends_with(suffix)) return std::nullopt;
-    std::int64_t offset = 0;
-    const auto [end, error] = std::from_chars(name.data(), name.data() + kDigits, offset);
-    if (error != std::errc() || end != name.data() + kDigits || offset < 0) return std::nullopt;
-    return Offset(offset);
+    const auto offset = sim::parse_number<std::int64_t>(name.substr(0, kDigits));
+    if (!offset || *offset < 0) return std::nullopt;
+    return Offset(*offset);
 }
 
 DiskResult<std::shared_ptr<LogSegment>> LogSegment::open(sim::Fiber& fiber, sim::Disk& disk,

@@ -1,8 +1,9 @@
 #include "model/replication/replication_throttle.h"
 
 #include <algorithm>
-#include <charconv>
 #include <utility>
+
+#include "sim/numbers.h"
 
 namespace assize::model::replication {
 
@@ -10,14 +11,11 @@ namespace {
 
 /// Returns the partition of a replica such as "0:1", or nothing if it is on another broker.
 std::optional<std::int32_t> partition_on(BrokerId self, std::string_view replica) {
-    std::int32_t partition = 0;
-    std::int32_t broker = 0;
-    const char* end = replica.data() + replica.size();
-    const auto [colon, error] = std::from_chars(replica.data(), end, partition);
-    if (error != std::errc() || colon == end || *colon != ':') return std::nullopt;
-    const auto [rest, broker_error] = std::from_chars(colon + 1, end, broker);
-    if (broker_error != std::errc() || rest != end || BrokerId(broker) != self) return std::nullopt;
-    return partition;
+    const std::size_t colon = replica.find(':');
+    if (colon == replica.npos) return std::nullopt;
+    const auto broker = sim::parse_number<std::int32_t>(replica.substr(colon + 1));
+    if (broker != self.value()) return std::nullopt;
+    return sim::parse_number<std::int32_t>(replica.substr(0, colon));
 }
 
 }  // namespace

@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <charconv>
 #include <utility>
 #include <vector>
 
@@ -11,6 +10,7 @@
 #include "model/facts/kraft.h"
 #include "model/log/disk_files.h"
 #include "sim/invariant.h"
+#include "sim/numbers.h"
 
 namespace assize::model::kraft {
 
@@ -18,16 +18,6 @@ namespace {
 
 constexpr std::string_view kSuffix = ".checkpoint";
 constexpr std::string_view kUnfinishedSuffixes[] = {".checkpoint.part", ".checkpoint.tmp"};
-
-template <class Number>
-std::optional<Number> number_in(std::string_view digits) {
-    Number value{};
-    const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), value);
-    if (error != std::errc() || end != digits.data() + digits.size() || value < 0) {
-        return std::nullopt;
-    }
-    return value;
-}
 
 bool is_unfinished(std::string_view name) {
     return std::any_of(std::begin(kUnfinishedSuffixes), std::end(kUnfinishedSuffixes),
@@ -45,9 +35,10 @@ std::optional<LogPosition> snapshot_of_file_name(std::string_view name) {
     constexpr std::size_t kEpochDigits = 10;
     if (name.size() != kOffsetDigits + 1 + kEpochDigits + kSuffix.size()) return std::nullopt;
     if (!name.ends_with(kSuffix) || name[kOffsetDigits] != '-') return std::nullopt;
-    const auto offset = number_in<std::int64_t>(name.substr(0, kOffsetDigits));
-    const auto epoch = number_in<std::int32_t>(name.substr(kOffsetDigits + 1, kEpochDigits));
-    if (!offset || !epoch) return std::nullopt;
+    const auto offset = sim::parse_number<std::int64_t>(name.substr(0, kOffsetDigits));
+    const auto epoch =
+        sim::parse_number<std::int32_t>(name.substr(kOffsetDigits + 1, kEpochDigits));
+    if (!offset || !epoch || *offset < 0 || *epoch < 0) return std::nullopt;
     return LogPosition{.epoch = LeaderEpoch(*epoch), .offset = Offset(*offset)};
 }
 

@@ -1,13 +1,13 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <charconv>
 #include <utility>
 
 #include "model/facts/broker.h"
 #include "model/facts/log.h"
 #include "model/log/manager/log_manager.h"
 #include "sim/host.h"
+#include "sim/numbers.h"
 #include "sim/simulation.h"
 
 namespace assize::model::log {
@@ -20,11 +20,9 @@ namespace {
 std::optional<TopicPartition> partition_of(std::string_view name) {
     const std::size_t dash = name.rfind('-');
     if (dash == std::string_view::npos || dash == 0) return std::nullopt;
-    std::int32_t partition = 0;
-    const char* end = name.data() + name.size();
-    const auto [parsed, error] = std::from_chars(name.data() + dash + 1, end, partition);
-    if (error != std::errc() || parsed != end || partition < 0) return std::nullopt;
-    return TopicPartition{std::string(name.substr(0, dash)), partition};
+    const auto partition = sim::parse_number<std::int32_t>(name.substr(dash + 1));
+    if (!partition || *partition < 0) return std::nullopt;
+    return TopicPartition{std::string(name.substr(0, dash)), *partition};
 }
 
 Offset at_or_zero(const OffsetsByPartition& offsets, const TopicPartition& partition) {

@@ -3,7 +3,8 @@
 #include <fmt/format.h>
 
 #include <array>
-#include <charconv>
+
+#include "sim/numbers.h"
 
 namespace assize::model::log {
 namespace {
@@ -26,17 +27,8 @@ private:
 };
 
 template <class T>
-std::optional<T> number(std::string_view text) {
-    T value = 0;
-    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
-    if (error != std::errc() || end != text.data() + text.size()) return std::nullopt;
-    return value;
-}
-
-template <class T>
 std::optional<T> number(std::optional<std::string_view> text) {
-    if (!text) return std::nullopt;
-    return number<T>(*text);
+    return text ? sim::parse_number<T>(*text) : std::nullopt;
 }
 
 /// Removes the last word of a line, with the space before it, and returns it.

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <utility>
 #include <vector>
 
 #include "model/controller/kraft/raft_node.h"
@@ -36,11 +37,16 @@ public:
 
     sim::Result<kraft::AppendedAt, kraft::AppendError> append(LeaderEpoch epoch,
                                                               std::vector<wire::Bytes> records,
-                                                              kraft::Atomicity atomicity) override;
-    void resign(LeaderEpoch epoch) override;
+                                                              kraft::Atomicity atomicity) override {
+        return node_.append(epoch, std::move(records), atomicity);
+    }
+    void resign(LeaderEpoch epoch) override { node_.resign(epoch); }
     sim::Result<bool, wire::ErrorCode> create_snapshot(
         sim::Fiber& fiber, LogPosition last_contained, std::int64_t timestamp_ms,
-        const std::vector<wire::Bytes>& records) override;
+        const std::vector<wire::Bytes>& records) override {
+        return node_.create_snapshot(fiber, last_contained.offset, last_contained.epoch,
+                                     timestamp_ms, records);
+    }
 
 private:
     kraft::RaftNode& node_;

@@ -135,10 +135,8 @@ wire::UnregisterBrokerResponse QuorumController::handle(
 
 wire::ControllerRegistrationResponse QuorumController::handle(
     sim::Fiber& fiber, const wire::ControllerRegistrationRequest& request, sim::Deadline deadline) {
-    return answer(fiber, "register_controller", request, deadline, [&](const ClusterView& view) {
-        return Decision<ControllerResult<wire::ControllerRegistrationResponse>>(
-            register_controller(view, request));
-    });
+    return answer(fiber, "register_controller", request, deadline,
+                  [&](const ClusterView& view) { return register_controller(view, request); });
 }
 
 wire::AssignReplicasToDirsResponse QuorumController::handle(
@@ -192,19 +190,16 @@ wire::CreatePartitionsResponse QuorumController::handle(
 wire::AlterConfigsResponse QuorumController::handle(sim::Fiber& fiber,
                                                     const wire::AlterConfigsRequest& request,
                                                     sim::Deadline deadline) {
-    return answer(fiber, "alter_configs", request, deadline, [&](const ClusterView& view) {
-        return Decision<ControllerResult<wire::AlterConfigsResponse>>(alter_configs(view, request));
-    });
+    return answer(fiber, "alter_configs", request, deadline,
+                  [&](const ClusterView& view) { return alter_configs(view, request); });
 }
 
 wire::IncrementalAlterConfigsResponse QuorumController::handle(
     sim::Fiber& fiber, const wire::IncrementalAlterConfigsRequest& request,
     sim::Deadline deadline) {
-    return answer(fiber, "incremental_alter_configs", request, deadline,
-                  [&](const ClusterView& view) {
-                      return Decision<ControllerResult<wire::IncrementalAlterConfigsResponse>>(
-                          incremental_alter_configs(view, request));
-                  });
+    return answer(
+        fiber, "incremental_alter_configs", request, deadline,
+        [&](const ClusterView& view) { return incremental_alter_configs(view, request); });
 }
 
 wire::UpdateFeaturesResponse QuorumController::handle(sim::Fiber& fiber,
@@ -227,11 +222,9 @@ wire::ElectLeadersResponse QuorumController::handle(sim::Fiber& fiber,
 wire::AlterPartitionReassignmentsResponse QuorumController::handle(
     sim::Fiber& fiber, const wire::AlterPartitionReassignmentsRequest& request,
     sim::Deadline deadline) {
-    return answer(fiber, "alter_partition_reassignments", request, deadline,
-                  [&](const ClusterView& view) {
-                      return Decision<ControllerResult<wire::AlterPartitionReassignmentsResponse>>(
-                          alter_partition_reassignments(view, request));
-                  });
+    return answer(
+        fiber, "alter_partition_reassignments", request, deadline,
+        [&](const ClusterView& view) { return alter_partition_reassignments(view, request); });
 }
 
 wire::ListPartitionReassignmentsResponse QuorumController::handle(
@@ -245,20 +238,15 @@ wire::ListPartitionReassignmentsResponse QuorumController::handle(
 
 wire::AlterClientQuotasResponse QuorumController::handle(
     sim::Fiber& fiber, const wire::AlterClientQuotasRequest& request, sim::Deadline deadline) {
-    return answer(fiber, "alter_client_quotas", request, deadline, [&](const ClusterView& view) {
-        return Decision<ControllerResult<wire::AlterClientQuotasResponse>>(
-            alter_client_quotas(view, request));
-    });
+    return answer(fiber, "alter_client_quotas", request, deadline,
+                  [&](const ClusterView& view) { return alter_client_quotas(view, request); });
 }
 
 wire::AlterUserScramCredentialsResponse QuorumController::handle(
     sim::Fiber& fiber, const wire::AlterUserScramCredentialsRequest& request,
     sim::Deadline deadline) {
     return answer(fiber, "alter_user_scram_credentials", request, deadline,
-                  [&](const ClusterView& view) {
-                      return Decision<ControllerResult<wire::AlterUserScramCredentialsResponse>>(
-                          alter_scram_credentials(view, request));
-                  });
+                  [&](const ClusterView& view) { return alter_scram_credentials(view, request); });
 }
 
 wire::CreateAclsResponse QuorumController::handle(sim::Fiber& fiber,

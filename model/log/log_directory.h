@@ -5,6 +5,8 @@
 #include <memory>
 #include <string>
 #include <string_view>
+#include <type_traits>
+#include <utility>
 #include <vector>
 
 #include "model/types.h"
@@ -54,7 +56,8 @@ public:
     wire::ErrorCode fail(sim::DiskError error, std::string_view what);
     /// Returns the value of a disk operation. If the operation failed, calls fail() instead.
     template <class T>
-    sim::Result<T, wire::ErrorCode> checked(sim::DiskResult<T> result, std::string_view what) {
+    sim::Result<T, wire::ErrorCode> checked(sim::Result<T, sim::DiskError> result,
+                                            std::string_view what) {
         if (!result) return sim::Failure(fail(result.error(), what));
         if constexpr (std::is_void_v<T>) {
             return {};

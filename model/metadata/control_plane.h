@@ -11,6 +11,7 @@
 #include "model/security/principal.h"
 #include "model/types.h"
 #include "model/wire/bytes.h"
+#include "sim/enum_names.h"
 #include "sim/fiber.h"
 #include "sim/result.h"
 #include "sim/time.h"
@@ -30,7 +31,7 @@ enum class ControlPlaneError : std::uint8_t {
     kTimedOut,  // No controller responded in time. The request may have been executed.
     kStopped,   // The broker is shutting down.
 };
-std::string_view to_string(ControlPlaneError error);
+ENUM_NAMES(ControlPlaneError);
 
 template <class T>
 using ControlPlaneResult = sim::Result<T, ControlPlaneError>;

@@ -115,6 +115,7 @@ private:
     sim::MonotonicInstant poll_in(sim::Fiber& fiber, const Follower& follower);
     sim::MonotonicInstant poll_in(sim::Fiber& fiber, const Resigned& resigned);
     void lose_pre_election(sim::Fiber& fiber, KraftReason reason);
+    void emit_election_won(const VoteTally& tally, VoteKind kind);
     void resign(sim::Fiber& fiber, KraftReason reason);
     sim::MonotonicInstant send_votes(sim::Fiber& fiber, const VoteTally& tally, VoteKind kind);
     sim::MonotonicInstant send_begin_quorum_epochs(sim::Fiber& fiber, const Leader& leader);

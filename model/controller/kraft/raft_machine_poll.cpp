@@ -35,15 +35,7 @@ MonotonicInstant RaftMachine::poll_in(sim::Fiber& fiber, const Unattached& unatt
 
 MonotonicInstant RaftMachine::poll_in(sim::Fiber& fiber, const Prospective& prospective) {
     if (prospective.tally.won()) {
-        std::vector<std::int32_t> granted;
-        for (const BrokerId id : prospective.tally.granted()) granted.push_back(id.value());
-        incarnation().emit(KraftElectionWon{.node = node_.self.id.value(),
-                                            .epoch = state_.epoch().value(),
-                                            .pre_vote = true,
-                                            .granted = std::move(granted),
-                                            .log_end = log_->end().value()},
-                           {.changed = sim::Changed::kNo,
-                            .subjects = {epoch_subject(incarnation(), state_.epoch())}});
+        emit_election_won(prospective.tally, VoteKind::kPreVote);
         become(fiber, to_candidate(node_, state_, fresh_deadlines(fiber)),
                KraftReason::kPreVoteWon);
         return fiber.now();
@@ -54,6 +46,18 @@ MonotonicInstant RaftMachine::poll_in(sim::Fiber& fiber, const Prospective& pros
     }
     const MonotonicInstant votes = send_votes(fiber, prospective.tally, VoteKind::kPreVote);
     return is_stopping() ? votes : std::min(votes, prospective.election_deadline);
+}
+
+void RaftMachine::emit_election_won(const VoteTally& tally, VoteKind kind) {
+    std::vector<std::int32_t> granted;
+    for (const BrokerId id : tally.granted()) granted.push_back(id.value());
+    incarnation().emit(
+        KraftElectionWon{.node = node_.self.id.value(),
+                         .epoch = state_.epoch().value(),
+                         .pre_vote = kind == VoteKind::kPreVote,
+                         .granted = std::move(granted),
+                         .log_end = log_->end().value()},
+        {.changed = sim::Changed::kNo, .subjects = {epoch_subject(incarnation(), state_.epoch())}});
 }
 
 void RaftMachine::lose_pre_election(sim::Fiber& fiber, KraftReason reason) {
@@ -69,15 +73,7 @@ void RaftMachine::lose_pre_election(sim::Fiber& fiber, KraftReason reason) {
 
 MonotonicInstant RaftMachine::poll_in(sim::Fiber& fiber, const Candidate& candidate) {
     if (candidate.tally.won()) {
-        std::vector<std::int32_t> granted;
-        for (const BrokerId id : candidate.tally.granted()) granted.push_back(id.value());
-        incarnation().emit(KraftElectionWon{.node = node_.self.id.value(),
-                                            .epoch = state_.epoch().value(),
-                                            .pre_vote = false,
-                                            .granted = std::move(granted),
-                                            .log_end = log_->end().value()},
-                           {.changed = sim::Changed::kNo,
-                            .subjects = {epoch_subject(incarnation(), state_.epoch())}});
+        emit_election_won(candidate.tally, VoteKind::kStandard);
         become_leader(fiber);
         return fiber.now();
     }

@@ -2,27 +2,9 @@
 
 #include <utility>
 
-#include "model/controller/kraft/subjects.h"
-
 namespace assize::model::kraft {
 
 namespace {
-
-/// Returns the partition if there is exactly one topic with one partition.
-template <class Topics>
-auto only_partition_of(const Topics& topics) -> decltype(&topics.front().partitions.front()) {
-    if (topics.size() != 1 || topics.front().partitions.size() != 1) return nullptr;
-    return &topics.front().partitions.front();
-}
-
-/// For messages with the fields topic_name and partition_index.
-template <class Message>
-auto by_topic_name(const Message& message) {
-    const auto* partition = only_partition_of(message.topics);
-    const bool ours = partition && message.topics.front().topic_name == kMetadataTopic &&
-                      partition->partition_index == 0;
-    return ours ? partition : nullptr;
-}
 
 /// Returns a message about the metadata log, for messages with topic_name and partition_index.
 template <class Message>
@@ -42,33 +24,6 @@ Uuid directory(const ReplicaKey& key) {
 }
 
 }  // namespace
-
-const wire::VoteRequest::Topic::Partition* only_partition(const wire::VoteRequest& request) {
-    return by_topic_name(request);
-}
-const wire::BeginQuorumEpochRequest::Topic::Partition* only_partition(
-    const wire::BeginQuorumEpochRequest& request) {
-    return by_topic_name(request);
-}
-const wire::EndQuorumEpochRequest::Topic::Partition* only_partition(
-    const wire::EndQuorumEpochRequest& request) {
-    return by_topic_name(request);
-}
-const wire::VoteResponse::Topic::Partition* only_partition(const wire::VoteResponse& response) {
-    return by_topic_name(response);
-}
-const wire::BeginQuorumEpochResponse::Topic::Partition* only_partition(
-    const wire::BeginQuorumEpochResponse& response) {
-    return by_topic_name(response);
-}
-const wire::EndQuorumEpochResponse::Topic::Partition* only_partition(
-    const wire::EndQuorumEpochResponse& response) {
-    return by_topic_name(response);
-}
-const wire::DescribeQuorumRequest::Topic::Partition* only_partition(
-    const wire::DescribeQuorumRequest& request) {
-    return by_topic_name(request);
-}
 
 const wire::FetchRequest::Topic::Partition* only_partition(const wire::FetchRequest& request) {
     const auto* partition = only_partition_of(request.topics);

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "model/controller/kraft/listener.h"
+#include "model/controller/kraft/subjects.h"
 #include "model/controller/kraft/vote_rules.h"
 #include "model/controller/kraft/voter_set.h"
 #include "model/types.h"
@@ -24,26 +25,28 @@ namespace assize::model::kraft {
 // Requests and responses of the quorum, which all refer to the one partition of the metadata log.
 // None is encoded as -1, or as a zero directory id.
 
-/// Returns the partition if the message refers to the metadata log only; otherwise
-/// null.
-const wire::VoteRequest::Topic::Partition* only_partition(const wire::VoteRequest& request);
-const wire::BeginQuorumEpochRequest::Topic::Partition* only_partition(
-    const wire::BeginQuorumEpochRequest& request);
-const wire::EndQuorumEpochRequest::Topic::Partition* only_partition(
-    const wire::EndQuorumEpochRequest& request);
+/// Returns the partition if there is exactly one topic with one partition.
+template <class Topics>
+auto only_partition_of(const Topics& topics) -> decltype(&topics.front().partitions.front()) {
+    if (topics.size() != 1 || topics.front().partitions.size() != 1) return nullptr;
+    return &topics.front().partitions.front();
+}
+
+/// Returns the partition if the message refers to the metadata log only; otherwise null.
+/// The template is for the messages with the fields topic_name and partition_index.
+template <class Message>
+const typename Message::Topic::Partition* only_partition(const Message& message) {
+    const auto* partition = only_partition_of(message.topics);
+    const bool ours = partition && message.topics.front().topic_name == kMetadataTopic &&
+                      partition->partition_index == 0;
+    return ours ? partition : nullptr;
+}
 const wire::FetchRequest::Topic::Partition* only_partition(const wire::FetchRequest& request);
 const wire::FetchSnapshotRequest::Topic::Partition* only_partition(
     const wire::FetchSnapshotRequest& request);
-const wire::VoteResponse::Topic::Partition* only_partition(const wire::VoteResponse& response);
-const wire::BeginQuorumEpochResponse::Topic::Partition* only_partition(
-    const wire::BeginQuorumEpochResponse& response);
-const wire::EndQuorumEpochResponse::Topic::Partition* only_partition(
-    const wire::EndQuorumEpochResponse& response);
 const wire::FetchResponse::Response::Partition* only_partition(const wire::FetchResponse& response);
 const wire::FetchSnapshotResponse::Topic::Partition* only_partition(
     const wire::FetchSnapshotResponse& response);
-const wire::DescribeQuorumRequest::Topic::Partition* only_partition(
-    const wire::DescribeQuorumRequest& request);
 
 std::optional<BrokerId> id_or_none(std::int32_t id);
 ReplicaKey replica_key(std::int32_t id, const Uuid& directory_id);

@@ -133,7 +133,7 @@ sim::Result<bool, ErrorCode> RaftNode::create_snapshot(sim::Fiber& fiber, Offset
 // --- Requests.
 
 template <class Request>
-typename Request::Response RaftNode::submit_request(sim::Fiber& fiber, const Request& request) {
+typename Request::Response RaftNode::handle(sim::Fiber& fiber, const Request& request) {
     using Response = typename Request::Response;
     const auto not_available = top_level_error<Response>(ErrorCode::kBrokerNotAvailable);
     if (!running_) return not_available;
@@ -147,35 +147,21 @@ typename Request::Response RaftNode::submit_request(sim::Fiber& fiber, const Req
     return response ? **response : not_available;
 }
 
-wire::VoteResponse RaftNode::handle(sim::Fiber& fiber, const wire::VoteRequest& request) {
-    return submit_request(fiber, request);
-}
-
-wire::BeginQuorumEpochResponse RaftNode::handle(sim::Fiber& fiber,
-                                                const wire::BeginQuorumEpochRequest& request) {
-    return submit_request(fiber, request);
-}
-
-wire::EndQuorumEpochResponse RaftNode::handle(sim::Fiber& fiber,
-                                              const wire::EndQuorumEpochRequest& request) {
-    return submit_request(fiber, request);
-}
-
-wire::FetchSnapshotResponse RaftNode::handle(sim::Fiber& fiber,
-                                             const wire::FetchSnapshotRequest& request) {
-    return submit_request(fiber, request);
-}
-
-wire::DescribeQuorumResponse RaftNode::handle(sim::Fiber& fiber,
-                                              const wire::DescribeQuorumRequest& request) {
-    return submit_request(fiber, request);
-}
+template wire::VoteResponse RaftNode::handle(sim::Fiber&, const wire::VoteRequest&);
+template wire::BeginQuorumEpochResponse RaftNode::handle(sim::Fiber&,
+                                                         const wire::BeginQuorumEpochRequest&);
+template wire::EndQuorumEpochResponse RaftNode::handle(sim::Fiber&,
+                                                       const wire::EndQuorumEpochRequest&);
+template wire::FetchSnapshotResponse RaftNode::handle(sim::Fiber&,
+                                                      const wire::FetchSnapshotRequest&);
+template wire::DescribeQuorumResponse RaftNode::handle(sim::Fiber&,
+                                                       const wire::DescribeQuorumRequest&);
 
 wire::FetchResponse RaftNode::handle(sim::Fiber& fiber, const wire::FetchRequest& request) {
     const sim::Deadline deadline =
         fiber.after(sim::Duration::milliseconds(std::max(request.max_wait_ms, 0)));
     for (;;) {
-        wire::FetchResponse response = submit_request(fiber, request);
+        wire::FetchResponse response = handle<wire::FetchRequest>(fiber, request);
         if (!is_empty_fetch(request, response)) return response;
         const auto news = [&] { return !running_ || needs_early_heartbeat(request); };
         if (!machine_->progress().wait_until(fiber, deadline, news)) return response;

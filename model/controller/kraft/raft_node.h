@@ -101,24 +101,16 @@ public:
 
     // --- Requests of other nodes and of clients. A fetch waits for records as long as it asks to.
 
-    wire::VoteResponse handle(sim::Fiber& fiber, const wire::VoteRequest& request);
-    wire::BeginQuorumEpochResponse handle(sim::Fiber& fiber,
-                                          const wire::BeginQuorumEpochRequest& request);
-    wire::EndQuorumEpochResponse handle(sim::Fiber& fiber,
-                                        const wire::EndQuorumEpochRequest& request);
     wire::FetchResponse handle(sim::Fiber& fiber, const wire::FetchRequest& request);
-    wire::FetchSnapshotResponse handle(sim::Fiber& fiber,
-                                       const wire::FetchSnapshotRequest& request);
-    wire::DescribeQuorumResponse handle(sim::Fiber& fiber,
-                                        const wire::DescribeQuorumRequest& request);
+    /// Passes a Vote, BeginQuorumEpoch, EndQuorumEpoch, FetchSnapshot or DescribeQuorum request to
+    /// the fiber of run() and waits for the response. The response is BROKER_NOT_AVAILABLE if the
+    /// node does not run, or ends meanwhile.
+    template <class Request>
+    typename Request::Response handle(sim::Fiber& fiber, const Request& request);
 
 private:
     RaftNode(std::unique_ptr<RaftMachine> machine, RaftListener& listener);
 
-    /// Passes the request to the fiber of run() and waits for the response: BROKER_NOT_AVAILABLE if
-    /// the node does not run, or ends meanwhile.
-    template <class Request>
-    typename Request::Response submit_request(sim::Fiber& fiber, const Request& request);
     /// Returns true if a fetch without a result would have one now.
     bool needs_early_heartbeat(const wire::FetchRequest& request) const;
     void step(sim::Fiber& fiber);

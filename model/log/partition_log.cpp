@@ -142,7 +142,7 @@ void PartitionLog::set_log_start(Offset start, LogStartReason reason) {
 PartitionLog::Result<bool> PartitionLog::maybe_increment_log_start_offset(sim::Fiber& fiber,
                                                                           Offset start,
                                                                           LogStartReason reason) {
-    TRY(enter(fiber));
+    const auto turn = TRY(enter(fiber));
     if (start > high_watermark_) return sim::Failure(ErrorCode::kOffsetOutOfRange);
     if (start <= log_start_offset_) return false;
     set_log_start(start, reason);
@@ -182,12 +182,12 @@ PartitionLog::Result<void> PartitionLog::flush(sim::Fiber& fiber, Offset offset)
 }
 
 PartitionLog::Result<void> PartitionLog::roll(sim::Fiber& fiber) {
-    TRY(enter(fiber));
+    const auto turn = TRY(enter(fiber));
     return directory_.checked(roll_to(fiber, log_end_offset_), "roll");
 }
 
 PartitionLog::Result<std::size_t> PartitionLog::remove_expired_producers(sim::Fiber& fiber) {
-    TRY(enter(fiber));
+    const auto turn = TRY(enter(fiber));
     verifications_.remove_expired(wall_ms(fiber), config_.producer_id_expiration);
     const auto expired = producers_.remove_expired(wall_ms(fiber), config_.producer_id_expiration);
     if (expired.empty()) return 0;
@@ -199,7 +199,7 @@ PartitionLog::Result<std::size_t> PartitionLog::remove_expired_producers(sim::Fi
 }
 
 PartitionLog::Result<void> PartitionLog::close(sim::Fiber& fiber) {
-    TRY(enter(fiber));
+    const auto turn = TRY(enter(fiber));
     TRY(directory_.checked(save_everything(fiber), "close"));
     set_recovery_point(log_end_offset_);
     emit_change(LogClosed{.broker = directory_.broker().value(),
@@ -223,7 +223,7 @@ DiskResult<void> PartitionLog::save_everything(sim::Fiber& fiber) {
 
 PartitionLog::Result<void> PartitionLog::rename_and_close(sim::Fiber& fiber,
                                                           const std::string& new_path) {
-    TRY(enter(fiber));
+    const auto turn = TRY(enter(fiber));
     emit_change(
         LogSetAside{
             .broker = directory_.broker().value(), .topic_id = topic_id_text_, .to = new_path},

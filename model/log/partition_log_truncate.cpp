@@ -26,7 +26,7 @@ private:
 };
 
 PartitionLog::Result<RecordCount> PartitionLog::truncate_to(sim::Fiber& fiber, Offset end) {
-    TRY(enter(fiber));
+    const auto turn = TRY(enter(fiber));
     if (end >= log_end_offset_) {
         if (!epochs_.truncate_from_end(end)) return RecordCount(0);
         TRY(directory_.checked(write_epochs(fiber), "write leader epochs"));
@@ -40,7 +40,7 @@ PartitionLog::Result<RecordCount> PartitionLog::truncate_to(sim::Fiber& fiber, O
 
 PartitionLog::Result<void> PartitionLog::truncate_fully_and_start_at(sim::Fiber& fiber,
                                                                      Offset start) {
-    TRY(enter(fiber));
+    const auto turn = TRY(enter(fiber));
     return directory_.checked(restart_at(fiber, start), "truncate");
 }
 

@@ -95,8 +95,7 @@ wire::ApiVersionsResponse api_versions_response_to(const wire::ApiVersionsReques
                                                    std::int16_t version, const NodeIdentity& self,
                                                    const rpc::ApiVersionTable& offered,
                                                    const metadata::MetadataImage& image) {
-    wire::ApiVersionsResponse response;
-    response.error_code = check(request, version, self);
+    wire::ApiVersionsResponse response{.error_code = check(request, version, self)};
     if (response.error_code != wire::ErrorCode::kNone) return response;
     if (self.release == config::Release::k3_9) {
         for (const config::OfferedApi& api : config::apis_of_3_9()) {

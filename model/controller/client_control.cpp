@@ -177,9 +177,8 @@ Decision<MetadataRecord> alter_credential(const MetadataImage& image, const Dele
     if (!image.scram_users->contains({deletion.name, deletion.mechanism})) {
         return refuse(ErrorCode::kResourceNotFound, "The user has no such credential.");
     }
-    wire::RemoveUserScramCredentialRecord record;
-    record.name = deletion.name;
-    record.mechanism = deletion.mechanism;
+    wire::RemoveUserScramCredentialRecord record{.name = deletion.name,
+                                                 .mechanism = deletion.mechanism};
     return MetadataRecord(std::move(record));
 }
 

@@ -15,10 +15,7 @@ constexpr std::int8_t kFlagSet = 1;
 constexpr std::int8_t kFlagCleared = -1;
 
 wire::BrokerRegistrationChangeRecord change_of(const BrokerRegistration& broker) {
-    wire::BrokerRegistrationChangeRecord record;
-    record.broker_id = broker.id.value();
-    record.broker_epoch = broker.epoch.value();
-    return record;
+    return {.broker_id = broker.id.value(), .broker_epoch = broker.epoch.value()};
 }
 
 template <class Record, class Request>
@@ -83,9 +80,8 @@ Decision<void> check_features(const MetadataImage& image,
 }
 
 wire::RegisterBrokerRecord record_of(const wire::BrokerRegistrationRequest& request) {
-    wire::RegisterBrokerRecord record;
-    record.broker_id = request.broker_id;
-    record.incarnation_id = request.incarnation_id;
+    wire::RegisterBrokerRecord record{.broker_id = request.broker_id,
+                                      .incarnation_id = request.incarnation_id};
     copy_endpoints_and_features(record, request);
     record.rack = request.rack;
     record.log_dirs = request.log_dirs;
@@ -150,10 +146,8 @@ Decision<ControllerResult<wire::UnregisterBrokerResponse>> unregister_broker(
     result.reason = "broker_unregistered";
     result.response.error_message.reset();
     add_updates_for_leaving(view, broker->id, result.records);
-    wire::UnregisterBrokerRecord record;
-    record.broker_id = broker->id.value();
-    record.broker_epoch = broker->epoch.value();
-    result.records.push_back(record);
+    result.records.push_back(wire::UnregisterBrokerRecord{.broker_id = broker->id.value(),
+                                                          .broker_epoch = broker->epoch.value()});
     return result;
 }
 
@@ -245,9 +239,8 @@ Decision<ControllerResult<wire::BrokerHeartbeatResponse>> process_heartbeat(
 
 ControllerResult<wire::ControllerRegistrationResponse> register_controller(
     const ClusterView& view, const wire::ControllerRegistrationRequest& request) {
-    wire::RegisterControllerRecord record;
-    record.controller_id = request.controller_id;
-    record.incarnation_id = request.incarnation_id;
+    wire::RegisterControllerRecord record{.controller_id = request.controller_id,
+                                          .incarnation_id = request.incarnation_id};
     copy_endpoints_and_features(record, request);
     ControllerResult<wire::ControllerRegistrationResponse> result;
     result.response.error_message.reset();
@@ -264,9 +257,8 @@ namespace {
 /// Returns the record that moves the broker's replica to another directory.
 wire::PartitionChangeRecord moved(const PartitionRef& partition, BrokerId broker,
                                   const Uuid& directory) {
-    wire::PartitionChangeRecord record;
-    record.topic_id = partition.topic.id;
-    record.partition_id = partition.index;
+    wire::PartitionChangeRecord record{.partition_id = partition.index,
+                                       .topic_id = partition.topic.id};
     const PartitionRegistration& known = partition.registration;
     record.directories = known.directories;
     for (std::size_t i = 0; i < known.replicas.size(); ++i) {

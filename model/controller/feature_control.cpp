@@ -108,10 +108,8 @@ Decision<ControllerResult<wire::UpdateFeaturesResponse>> update_features(
             update.max_version_level > 0) {
             add_min_insync_replicas(view, result.records);
         }
-        wire::FeatureLevelRecord record;
-        record.name = update.feature;
-        record.feature_level = update.max_version_level;
-        result.records.emplace_back(record);
+        result.records.emplace_back(wire::FeatureLevelRecord{
+            .name = update.feature, .feature_level = update.max_version_level});
     }
     return result;
 }

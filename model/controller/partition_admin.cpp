@@ -68,8 +68,7 @@ Decision<ControllerResult<wire::ElectLeadersResponse>> elect_leaders(
     for (const auto& [name, id] : view.image.topics.ids_by_name()) {
         const auto partitions =
             static_cast<std::int32_t>(view.image.topics.find(id)->partitions.size());
-        wire::ElectLeadersResponse::ReplicaElectionResult answer;
-        answer.topic = name;
+        wire::ElectLeadersResponse::ReplicaElectionResult answer{.topic = name};
         for (std::int32_t index = 0; index < partitions; ++index) {
             auto one = elect_one(view, name, index, type, result.records);
             if (one.error_code == ErrorCode::kElectionNotNeeded) continue;
@@ -191,8 +190,7 @@ void list_partition(const TopicImage& topic, std::int32_t index, ListedTopic& li
 
 wire::ListPartitionReassignmentsResponse list_partition_reassignments(
     const MetadataImage& image, const wire::ListPartitionReassignmentsRequest& request) {
-    wire::ListPartitionReassignmentsResponse response;
-    response.error_message.reset();
+    wire::ListPartitionReassignmentsResponse response{.error_message = std::nullopt};
     const auto add = [&](ListedTopic listed) {
         if (!listed.partitions.empty()) response.topics.push_back(std::move(listed));
     };

@@ -21,9 +21,8 @@ bool has_elr(const ClusterView& view) {
 }
 
 bool is_no_op(const wire::PartitionChangeRecord& record) {
-    wire::PartitionChangeRecord nothing;
-    nothing.topic_id = record.topic_id;
-    nothing.partition_id = record.partition_id;
+    wire::PartitionChangeRecord nothing{.partition_id = record.partition_id,
+                                        .topic_id = record.topic_id};
     return record == nothing;
 }
 

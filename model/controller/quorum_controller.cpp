@@ -167,10 +167,7 @@ std::vector<MetadataRecord> QuorumController::activation_records() const {
     if (loader_.image().feature_level(metadata::kMetadataVersion) > 0) return records;
 
     for (const auto& [name, level] : options_.features) {
-        wire::FeatureLevelRecord record;
-        record.name = name;
-        record.feature_level = level;
-        records.emplace_back(record);
+        records.emplace_back(wire::FeatureLevelRecord{.name = name, .feature_level = level});
     }
     if (options_.features.contains(metadata::kEligibleLeaderReplicasVersion)) {
         // The cluster needs one value, so that all controllers agree on the eligible replicas.

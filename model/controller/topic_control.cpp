@@ -228,9 +228,7 @@ Decision<ControllerResult<wire::DeleteTopicsResponse>> delete_topics(
         const bool is_refused = quota && !quota(std::ssize(topic.partitions));
         add_answer(result, topic.name, id, is_refused ? kQuotaExceeded : Refusal{ErrorCode::kNone});
         if (is_refused) continue;
-        wire::RemoveTopicRecord record;
-        record.topic_id = id;
-        result.records.push_back(record);
+        result.records.push_back(wire::RemoveTopicRecord{.topic_id = id});
     }
     return result;
 }

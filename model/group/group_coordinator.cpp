@@ -150,9 +150,7 @@ wire::HeartbeatResponse GroupCoordinator::heartbeat(sim::Fiber& fiber,
     if (response) return std::move(*response);
     // Members should not look for another coordinator while this one loads.
     const bool is_loading = response.error() == ErrorCode::kCoordinatorLoadInProgress;
-    wire::HeartbeatResponse refused;
-    refused.error_code = is_loading ? ErrorCode::kNone : response.error();
-    return refused;
+    return {.error_code = is_loading ? ErrorCode::kNone : response.error()};
 }
 
 wire::LeaveGroupResponse GroupCoordinator::leave(sim::Fiber& fiber,
@@ -160,9 +158,7 @@ wire::LeaveGroupResponse GroupCoordinator::leave(sim::Fiber& fiber,
     auto response = write(fiber, request.group_id,
                           [&](GroupShard& groups, Now now) { return groups.leave(request, now); });
     if (response) return std::move(*response);
-    wire::LeaveGroupResponse refused;
-    refused.error_code = response.error();
-    return refused;
+    return {.error_code = response.error()};
 }
 
 // --- Offsets.
@@ -188,9 +184,8 @@ wire::OffsetCommitResponse GroupCoordinator::commit(sim::Fiber& fiber,
 wire::OffsetFetchResponse::Group GroupCoordinator::fetch(
     sim::Fiber& fiber, const wire::OffsetFetchRequest::Group& request,
     RequireStable require_stable) {
-    wire::OffsetFetchResponse::Group refused;
-    refused.group_id = request.group_id;
-    refused.error_code = ErrorCode::kNotCoordinator;
+    wire::OffsetFetchResponse::Group refused{.group_id = request.group_id,
+                                             .error_code = ErrorCode::kNotCoordinator};
     const std::shared_ptr<Shard> shard = shard_of(request.group_id);
     if (!shard) return refused;
     const bool is_stable = require_stable == RequireStable::kYes;
@@ -217,18 +212,15 @@ wire::OffsetDeleteResponse GroupCoordinator::delete_offsets(
     auto response = write(fiber, request.group_id,
                           [&](GroupShard& groups, Now) { return groups.delete_offsets(request); });
     if (response) return std::move(*response);
-    wire::OffsetDeleteResponse refused;
-    refused.error_code = response.error();
-    return refused;
+    return {.error_code = response.error()};
 }
 
 // --- Groups.
 
 wire::DescribeGroupsResponse::Group GroupCoordinator::describe(const std::string& group) const {
     const std::shared_ptr<Shard> shard = shard_of(group);
-    wire::DescribeGroupsResponse::Group refused;
-    refused.group_id = group;
-    refused.error_code = ErrorCode::kNotCoordinator;
+    wire::DescribeGroupsResponse::Group refused{.error_code = ErrorCode::kNotCoordinator,
+                                                .group_id = group};
     if (!shard) return refused;
     auto described =
         shard->read([&](const GroupShard& groups, Offset) { return groups.describe(group); });

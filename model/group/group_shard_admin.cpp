@@ -15,8 +15,7 @@ namespace assize::model::group {
 using wire::ErrorCode;
 
 wire::DescribeGroupsResponse::Group GroupShard::describe(const std::string& id) const {
-    wire::DescribeGroupsResponse::Group described;
-    described.group_id = id;
+    wire::DescribeGroupsResponse::Group described{.group_id = id};
     const ClassicGroup* group = classic_.find(id);
     if (!group) {
         described.error_code = ErrorCode::kGroupIdNotFound;

@@ -149,8 +149,7 @@ wire::OffsetFetchResponse::Group GroupShard::fetch(const wire::OffsetFetchReques
                                                    Offset committed,
                                                    RequireStable require_stable) const {
     using Topic = wire::OffsetFetchResponse::Group::Topic;
-    wire::OffsetFetchResponse::Group response;
-    response.group_id = request.group_id;
+    wire::OffsetFetchResponse::Group response{.group_id = request.group_id};
     if (modern_.find(request.group_id)) response.error_code = modern_.check_fetch(request);
     if (response.error_code != ErrorCode::kNone) return response;
     const CommittedOffsets::Offsets& offsets = offsets_.of(request.group_id);

@@ -75,8 +75,7 @@ wire::IncrementalAlterConfigsResponse refused(const wire::IncrementalAlterConfig
 
 wire::ElectLeadersResponse refused(const wire::ElectLeadersRequest& request,
                                    const Refusal& refusal) {
-    wire::ElectLeadersResponse response;
-    response.error_code = refusal.code;
+    wire::ElectLeadersResponse response{.error_code = refusal.code};
     if (!request.topic_partitions) return response;
     for (const auto& topic : *request.topic_partitions) {
         auto& answers = response.replica_election_results.emplace_back();
@@ -92,9 +91,8 @@ wire::ElectLeadersResponse refused(const wire::ElectLeadersRequest& request,
 
 wire::AlterPartitionReassignmentsResponse refused(
     const wire::AlterPartitionReassignmentsRequest& request, const Refusal& refusal) {
-    wire::AlterPartitionReassignmentsResponse response;
-    response.error_code = refusal.code;
-    response.error_message = refusal.message;
+    wire::AlterPartitionReassignmentsResponse response{.error_code = refusal.code,
+                                                       .error_message = refusal.message};
     for (const auto& topic : request.topics) {
         auto& answers = response.responses.emplace_back();
         answers.name = topic.name;
@@ -109,9 +107,8 @@ wire::AlterPartitionReassignmentsResponse refused(
 
 wire::ListPartitionReassignmentsResponse refused(
     const wire::ListPartitionReassignmentsRequest& request, const Refusal& refusal) {
-    wire::ListPartitionReassignmentsResponse response;
-    response.error_code = refusal.code;
-    response.error_message = refusal.message;
+    wire::ListPartitionReassignmentsResponse response{.error_code = refusal.code,
+                                                      .error_message = refusal.message};
     if (!request.topics) return response;
     for (const auto& topic : *request.topics) {
         auto& listed = response.topics.emplace_back();

@@ -224,9 +224,7 @@ struct RecordReplay {
             }
         }
         for (const auto& [id, index] : touched.partitions) {
-            wire::PartitionChangeRecord change;
-            change.topic_id = id;
-            change.partition_id = index;
+            wire::PartitionChangeRecord change{.partition_id = index, .topic_id = id};
             change.eligible_leader_replicas.emplace();
             change.last_known_elr.emplace();
             if (const auto changed = (*this)(change); !changed) return changed;

@@ -34,18 +34,15 @@ wire::RegisterBrokerRecord to_record(const BrokerRegistration& broker) {
 
 wire::ConfigRecord to_record(const ConfigResource& resource, std::string key,
                              std::optional<std::string> value) {
-    wire::ConfigRecord record;
-    record.resource_type = static_cast<std::int8_t>(resource.type);
-    record.resource_name = resource.name;
-    record.name = std::move(key);
-    record.value = std::move(value);
-    return record;
+    return {.resource_type = static_cast<std::int8_t>(resource.type),
+            .resource_name = resource.name,
+            .name = std::move(key),
+            .value = std::move(value)};
 }
 
 wire::RegisterControllerRecord to_record(const ControllerRegistration& controller) {
-    wire::RegisterControllerRecord record;
-    record.controller_id = controller.id.value();
-    record.incarnation_id = controller.incarnation_id;
+    wire::RegisterControllerRecord record{.controller_id = controller.id.value(),
+                                          .incarnation_id = controller.incarnation_id};
     set_endpoints_and_features(record, controller);
     return record;
 }
@@ -85,10 +82,7 @@ namespace {
 
 void add_topics(const MetadataImage& image, std::vector<MetadataRecord>& records) {
     for (const auto& [name, id] : image.topics.ids_by_name()) {
-        wire::TopicRecord record;
-        record.name = name;
-        record.topic_id = id;
-        records.push_back(record);
+        records.push_back(wire::TopicRecord{.name = name, .topic_id = id});
         const TopicImage& topic = *image.topics.find(id);
         for (std::int32_t index = 0; index < std::ssize(topic.partitions); ++index) {
             records.push_back(to_record(id, index, *topic.partition(index)));
@@ -130,10 +124,7 @@ wire::AccessControlEntryRecord to_record(const security::StandardAcl& acl) {
 std::vector<MetadataRecord> to_records(const MetadataImage& image) {
     std::vector<MetadataRecord> records;
     for (const auto& [name, level] : *image.features) {
-        wire::FeatureLevelRecord record;
-        record.name = name;
-        record.feature_level = level;
-        records.push_back(record);
+        records.push_back(wire::FeatureLevelRecord{.name = name, .feature_level = level});
     }
     for (const auto& [id, controller] : *image.controllers)
         records.push_back(to_record(controller));
@@ -143,10 +134,8 @@ std::vector<MetadataRecord> to_records(const MetadataImage& image) {
     add_clients(image, records);
     for (const auto& acl : image.acls->entries()) records.push_back(to_record(*acl));
     if (image.next_producer_id > 0) {
-        wire::ProducerIdsRecord record;
-        record.broker_id = -1;
-        record.next_producer_id = image.next_producer_id;
-        records.push_back(record);
+        records.push_back(
+            wire::ProducerIdsRecord{.broker_id = -1, .next_producer_id = image.next_producer_id});
     }
     return records;
 }

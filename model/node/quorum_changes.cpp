@@ -11,10 +11,7 @@ namespace {
 
 template <class Response>
 Response refuse_change(wire::ErrorCode error, std::string_view message) {
-    Response response;
-    response.error_code = error;
-    response.error_message.emplace(message);
-    return response;
+    return {.error_code = error, .error_message = std::string(message)};
 }
 
 /// Rejects either request after the common checks of the cluster id and the voter.

@@ -37,9 +37,8 @@ void AlterPartitionManager::run(sim::Fiber& fiber) {
 
 wire::AlterPartitionRequest AlterPartitionManager::request_for(const Proposals& proposals) const {
     using Topic = wire::AlterPartitionRequest::Topic;
-    wire::AlterPartitionRequest request;
-    request.broker_id = broker_.value();
-    request.broker_epoch = broker_epoch_.value();
+    wire::AlterPartitionRequest request{.broker_id = broker_.value(),
+                                        .broker_epoch = broker_epoch_.value()};
     for (const auto& [key, proposal] : proposals) {
         auto& topic = wire::topic_in(request.topics, key.first, &Topic::topic_id);
         auto& partition = topic.partitions.emplace_back();

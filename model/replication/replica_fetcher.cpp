@@ -248,8 +248,7 @@ void ReplicaFetcher::handle_out_of_range(sim::Fiber& fiber, const Asked& asked) 
 
 std::optional<Offset> ReplicaFetcher::ask_offset(sim::Fiber& fiber, const Asked& asked,
                                                  std::int64_t timestamp_ms) {
-    wire::ListOffsetsRequest request;
-    request.replica_id = options_.broker.value();
+    wire::ListOffsetsRequest request{.replica_id = options_.broker.value()};
     auto& topic = request.topics.emplace_back();
     topic.name = asked.partition->partition().topic;
     topic.partitions.push_back({.partition_index = asked.partition->partition().partition,

@@ -9,9 +9,8 @@ void ProducerIds::refill(sim::Fiber& fiber, sim::Deadline deadline) {
     const auto turn = turn_.lock(fiber, deadline);
     const auto epoch = broker_epoch_();
     if (!turn || !epoch || next_ != end_) return;
-    wire::AllocateProducerIdsRequest request;
-    request.broker_id = broker_.value();
-    request.broker_epoch = epoch->value();
+    wire::AllocateProducerIdsRequest request{.broker_id = broker_.value(),
+                                             .broker_epoch = epoch->value()};
     const auto block = controllers_.allocate_producer_ids(fiber, request, deadline);
     if (!block || block->error_code != wire::ErrorCode::kNone) return;
     next_ = block->producer_id_start;

@@ -27,11 +27,9 @@ constexpr sim::Duration kTombstoneTimeout = sim::Duration::seconds(30);
 constexpr std::int16_t kFirstEndWithEpoch = 5;
 
 wire::InitProducerIdResponse init_response(const TransactionShard::ProducerAnswer& answer) {
-    wire::InitProducerIdResponse response;
-    response.error_code = answer.error;
-    response.producer_id = answer.producer ? answer.producer->id.value() : -1;
-    response.producer_epoch = answer.producer ? answer.producer->epoch.value() : std::int16_t{-1};
-    return response;
+    return {.error_code = answer.error,
+            .producer_id = answer.producer ? answer.producer->id.value() : -1,
+            .producer_epoch = answer.producer ? answer.producer->epoch.value() : std::int16_t{-1}};
 }
 
 }  // namespace
@@ -226,10 +224,7 @@ wire::DescribeTransactionsResponse::TransactionState TransactionCoordinator::des
         return transactions.describe(transactional_id);
     });
     if (described) return std::move(*described);
-    wire::DescribeTransactionsResponse::TransactionState refused;
-    refused.transactional_id = transactional_id;
-    refused.error_code = described.error();
-    return refused;
+    return {.error_code = described.error(), .transactional_id = transactional_id};
 }
 
 wire::ListTransactionsResponse TransactionCoordinator::list(

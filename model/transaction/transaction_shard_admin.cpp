@@ -14,8 +14,7 @@ using wire::ErrorCode;
 
 wire::DescribeTransactionsResponse::TransactionState TransactionShard::describe(
     const std::string& id) const {
-    wire::DescribeTransactionsResponse::TransactionState described;
-    described.transactional_id = id;
+    wire::DescribeTransactionsResponse::TransactionState described{.transactional_id = id};
     const Transaction* transaction = find(id);
     if (!transaction) {
         described.error_code = ErrorCode::kTransactionalIdNotFound;

@@ -169,9 +169,7 @@ void send_late(sim::Fiber& fiber, const FetchParams& params, const std::vector<F
 /// partitions.
 wire::FetchResponse refuse(const wire::FetchRequest& request, std::int16_t version,
                            ErrorCode error) {
-    wire::FetchResponse response;
-    response.error_code = error;
-    response.session_id = request.session_id;
+    wire::FetchResponse response{.error_code = error, .session_id = request.session_id};
     if (version >= 13) return response;
     for (const auto& topic : request.topics) {
         auto& answers = response.responses.emplace_back();

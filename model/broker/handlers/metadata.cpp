@@ -42,8 +42,7 @@ ErrorCode check(const RequestedTopics& topics, std::int16_t version) {
 }
 
 wire::MetadataResponse refuse(const RequestedTopics& topics, ErrorCode error) {
-    wire::MetadataResponse response;
-    response.error_code = error;
+    wire::MetadataResponse response{.error_code = error};
     for (const auto& asked : topics) {
         DescribedTopic& topic = response.topics.emplace_back();
         topic.error_code = error;
@@ -197,9 +196,8 @@ wire::MetadataResponse on_metadata(sim::Fiber& fiber, BrokerServices& broker,
     }
 
     const MetadataImage& image = broker.image();
-    wire::MetadataResponse response;
-    response.cluster_id = broker.cluster_id;
-    response.controller_id = controller_for_clients(broker);
+    wire::MetadataResponse response{.cluster_id = broker.cluster_id,
+                                    .controller_id = controller_for_clients(broker)};
     list_brokers(image, context.listener, FencedBrokers::kLeaveOut, response.brokers);
     const Rights rights = broker.rights(context);
     std::vector<DescribedTopic> refused;

@@ -59,9 +59,8 @@ wire::AssignReplicasToDirsRequest DirectoryAssignments::request(BrokerEpoch brok
     for (const auto& [replica, directory] : unreported_) {
         by_directory[directory][replica.topic_id].push_back(replica.partition);
     }
-    wire::AssignReplicasToDirsRequest request;
-    request.broker_id = broker_.value();
-    request.broker_epoch = broker_epoch.value();
+    wire::AssignReplicasToDirsRequest request{.broker_id = broker_.value(),
+                                              .broker_epoch = broker_epoch.value()};
     for (const auto& [directory, topics] : by_directory) {
         auto& assigned = request.directories.emplace_back();
         assigned.id = directory;

@@ -155,9 +155,8 @@ wire::BrokerRegistrationRequest Lifecycle::registration() const {
 }
 
 wire::BrokerHeartbeatRequest Lifecycle::heartbeat() const {
-    wire::BrokerHeartbeatRequest request;
-    request.broker_id = options_.broker.value();
-    request.broker_epoch = epoch_->value();
+    wire::BrokerHeartbeatRequest request{.broker_id = options_.broker.value(),
+                                         .broker_epoch = epoch_->value()};
     // Offset of the last applied record, as in Kafka.
     const std::optional<Offset> applied = applied_();
     request.current_metadata_offset = applied ? applied->value() : -1;

@@ -84,9 +84,7 @@ wire::AlterPartitionResponse on_alter_partition(sim::Fiber& fiber, BrokerService
         return controller.alter_partition(fiber, request, context.header.api_version);
     }
     // The queue of a broker that is not the controller may be waiting for ZooKeeper.
-    wire::AlterPartitionResponse response;
-    response.error_code = wire::ErrorCode::kNotController;
-    return response;
+    return {.error_code = wire::ErrorCode::kNotController};
 }
 
 wire::AllocateProducerIdsResponse on_allocate_producer_ids(

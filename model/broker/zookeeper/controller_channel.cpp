@@ -71,9 +71,8 @@ ZkControlPlane::allocate_producer_ids(sim::Fiber& fiber,
 bool ZkControlPlane::controlled_shutdown(sim::Fiber& fiber, BrokerEpoch epoch) {
     const Channel channel = connect("controlled-shutdown");
     if (!channel) return false;
-    wire::ControlledShutdownRequest request;
-    request.broker_id = config_.node_id.value();
-    request.broker_epoch = epoch.value();
+    wire::ControlledShutdownRequest request{.broker_id = config_.node_id.value(),
+                                            .broker_epoch = epoch.value()};
     const auto response =
         channel->call(fiber, request, wire::ControlledShutdownRequest::kVersionMax);
     return response && response->error_code == wire::ErrorCode::kNone &&

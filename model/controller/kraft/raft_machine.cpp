@@ -45,8 +45,7 @@ sim::Random random_of(const log::LogDirectory& directory) {
 
 /// Returns the record that begins an epoch, with the leader and the voters that elected it.
 wire::LeaderChangeMessage leader_change(const Membership& node, const VoteTally& tally) {
-    wire::LeaderChangeMessage message;
-    message.leader_id = node.self.id.value();
+    wire::LeaderChangeMessage message{.leader_id = node.self.id.value()};
     for (const ReplicaKey& voter : node.voters.voters()) {
         message.voters.push_back({.voter_id = voter.id.value(),
                                   .voter_directory_id = voter.directory_id.value_or(Uuid())});

@@ -103,9 +103,8 @@ wire::BeginQuorumEpochRequest begin_quorum_epoch_request(const Requester& reques
 
 wire::EndQuorumEpochRequest end_quorum_epoch_request(const Requester& requester, LeaderEpoch epoch,
                                                      const std::vector<ReplicaKey>& successors) {
-    wire::EndQuorumEpochRequest::Topic::Partition partition;
-    partition.leader_id = requester.self.id.value();
-    partition.leader_epoch = epoch.value();
+    wire::EndQuorumEpochRequest::Topic::Partition partition{.leader_id = requester.self.id.value(),
+                                                            .leader_epoch = epoch.value()};
     for (const ReplicaKey& successor : successors) {
         partition.preferred_successors.push_back(successor.id.value());
         partition.preferred_candidates.push_back(
@@ -125,9 +124,8 @@ wire::FetchRequest fetch_request(const Requester& requester, const FetchFrom& fr
     partition.replica_directory_id = directory(requester.self);
     partition.high_watermark = from.high_watermark ? from.high_watermark->value() : -1;
 
-    wire::FetchRequest request;
-    request.cluster_id = requester.cluster_id;
-    request.replica_id = requester.self.id.value();
+    wire::FetchRequest request{.cluster_id = requester.cluster_id,
+                               .replica_id = requester.self.id.value()};
     request.replica_state.replica_id = requester.self.id.value();
     request.max_wait_ms = static_cast<std::int32_t>(from.wait_max / sim::Duration::milliseconds(1));
     request.max_bytes = from.bytes_max;

@@ -83,9 +83,7 @@ void ClassicGroups::write_group(const ClassicGroup& group,
 
 // Stores the group for the next coordinator, although no generation has an assignment yet.
 void ClassicGroups::write_new_group(const ClassicGroup& group, WaiterId waiter) {
-    wire::GroupMetadataValue value;
-    value.protocol.reset();
-    value.leader.reset();
+    wire::GroupMetadataValue value{.protocol = std::nullopt, .leader = std::nullopt};
     effects_.records.push_back(coordinator::make_record(wire::GroupMetadataKey{.group = group.id()},
                                                         value, kGroupValueVersion));
     effects_.then = continuation::GroupCreated{group.id(), waiter};
@@ -169,27 +167,19 @@ void ClassicGroups::answer_all(ClassicGroup& group, ErrorCode error) {
 // --- Responses.
 
 wire::JoinGroupResponse joined_response(const ClassicGroup& group, const std::string& member) {
-    wire::JoinGroupResponse response;
-    response.generation_id = group.generation();
-    response.protocol_type = group.protocol_type();
-    response.protocol_name = group.protocol_name();
-    response.leader = group.leader().value_or("");
-    response.member_id = member;
-    return response;
+    return {.generation_id = group.generation(),
+            .protocol_type = group.protocol_type(),
+            .protocol_name = group.protocol_name(),
+            .leader = group.leader().value_or(""),
+            .member_id = member};
 }
 
 wire::JoinGroupResponse join_error(ErrorCode error, std::string member) {
-    wire::JoinGroupResponse response;
-    response.error_code = error;
-    response.protocol_name.reset();
-    response.member_id = std::move(member);
-    return response;
+    return {.error_code = error, .protocol_name = std::nullopt, .member_id = std::move(member)};
 }
 
 wire::SyncGroupResponse sync_error(ErrorCode error) {
-    wire::SyncGroupResponse response;
-    response.error_code = error;
-    return response;
+    return {.error_code = error};
 }
 
 }  // namespace assize::model::group

@@ -30,11 +30,9 @@ ErrorCode refusal_of_sync(const ClassicGroup* group, const wire::SyncGroupReques
 
 wire::SyncGroupResponse assignment_response(const ClassicGroup& group,
                                             const ClassicMember& member) {
-    wire::SyncGroupResponse response;
-    response.protocol_type = group.protocol_type();
-    response.protocol_name = group.protocol_name();
-    response.assignment = member.assignment;
-    return response;
+    return {.protocol_type = group.protocol_type(),
+            .protocol_name = group.protocol_name(),
+            .assignment = member.assignment};
 }
 
 }  // namespace

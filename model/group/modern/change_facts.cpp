@@ -11,16 +11,6 @@ namespace {
 
 constexpr std::string_view kDead = "Dead";
 
-/// Returns the partitions of a member, including those that it has yet to revoke.
-std::vector<TopicPartition> partitions_with(const ConsumerMember& member,
-                                            const metadata::TopicsImage& topics) {
-    TopicPartitions owned = without_epochs(member.assignment.assigned);
-    for (const auto& [topic, partitions] : without_epochs(member.assignment.pending_revocation)) {
-        owned[topic].insert(partitions.begin(), partitions.end());
-    }
-    return with_topic_names(owned, topics);
-}
-
 /// Members of the classic protocol stay when the group is converted to a classic one.
 bool is_removed(const ConsumerGroup* after, const std::string& id, const ConsumerMember& member) {
     return after ? !after->find(id) : !member.metadata.classic_member_metadata;
@@ -53,7 +43,8 @@ void emit_changes(const GroupChange& change, const metadata::TopicsImage& topics
         const std::int32_t epoch = state->assignment.epoch;
         if (!known) trace.member_added({id, member, epoch}, state->metadata.instance_id);
         if (known && known->assignment == state->assignment) continue;
-        trace.member_assigned({id, member, epoch}, partitions_with(*state, topics));
+        trace.member_assigned({id, member, epoch},
+                              with_topic_names(owned_by(state->assignment), topics));
     }
     const std::string_view from = change.before ? to_string(before.state()) : "";
     const std::string_view to = change.after ? to_string(after.state()) : kDead;

@@ -26,15 +26,6 @@ Assignment described(const TopicPartitions& partitions, const metadata::TopicsIm
     return assignment;
 }
 
-/// Returns the partitions of a member, including those that it has yet to revoke.
-TopicPartitions owned_by(const MemberAssignment& assignment) {
-    TopicPartitions owned = without_epochs(assignment.assigned);
-    for (auto& [topic, partitions] : without_epochs(assignment.pending_revocation)) {
-        owned[topic].insert(partitions.begin(), partitions.end());
-    }
-    return owned;
-}
-
 DescribedMember described(const std::string& id, const ConsumerMember& member,
                           const metadata::TopicsImage& topics) {
     const auto& metadata = member.metadata;

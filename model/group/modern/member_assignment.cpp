@@ -87,6 +87,14 @@ TopicPartitions without_epochs(const PartitionEpochs& partitions) {
     return result;
 }
 
+TopicPartitions owned_by(const MemberAssignment& assignment) {
+    TopicPartitions owned = without_epochs(assignment.assigned);
+    for (auto& [topic, partitions] : without_epochs(assignment.pending_revocation)) {
+        owned[topic].insert(partitions.begin(), partitions.end());
+    }
+    return owned;
+}
+
 bool contains(const PartitionEpochs& partitions, const Uuid& topic, std::int32_t partition) {
     return find_epoch(partitions, topic, partition) != nullptr;
 }

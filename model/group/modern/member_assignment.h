@@ -53,6 +53,8 @@ MemberAssignment to_member_assignment(const wire::ConsumerGroupCurrentMemberAssi
 wire::ConsumerGroupCurrentMemberAssignmentValue to_value(const MemberAssignment& assignment);
 
 TopicPartitions without_epochs(const PartitionEpochs& partitions);
+/// Returns the assigned partitions and the partitions that the member has yet to revoke.
+TopicPartitions owned_by(const MemberAssignment& assignment);
 bool contains(const PartitionEpochs& partitions, const Uuid& topic, std::int32_t partition);
 
 }  // namespace assize::model::group

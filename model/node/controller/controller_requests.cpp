@@ -205,9 +205,7 @@ struct EmbeddedRequest {
 };
 
 wire::EnvelopeResponse refused(ErrorCode error) {
-    wire::EnvelopeResponse response;
-    response.error_code = error;
-    return response;
+    return {.error_code = error};
 }
 
 template <class Request>
@@ -216,9 +214,8 @@ wire::EnvelopeResponse answer(const rpc::RequestContext& context,
     if (is_not_controller_error(response)) return refused(ErrorCode::kNotController);
     const std::vector<std::byte> frame =
         wire::encode_response(context.header.correlation_id, context.header.api_version, response);
-    wire::EnvelopeResponse envelope;
-    envelope.response_data = wire::Bytes::copy_of(std::span(frame).subspan(wire::kFramePrefixSize));
-    return envelope;
+    return {.response_data =
+                wire::Bytes::copy_of(std::span(frame).subspan(wire::kFramePrefixSize))};
 }
 
 template <class Request, auto handle>

@@ -51,9 +51,8 @@ bool matches(const metadata::QuotaEntity& entity,
 wire::DescribeClientQuotasResponse on_describe_client_quotas(
     sim::Fiber&, BrokerServices& broker, const rpc::RequestContext&,
     const wire::DescribeClientQuotasRequest& request) {
-    wire::DescribeClientQuotasResponse response;
-    response.error_message.reset();
-    response.error_code = check(request);
+    wire::DescribeClientQuotasResponse response{.error_code = check(request),
+                                                .error_message = std::nullopt};
     if (response.error_code != ErrorCode::kNone) {
         response.error_message = "The filter has an entity type or a match that is not valid.";
         response.entries.reset();

@@ -26,8 +26,7 @@ std::int64_t no_timestamp(wire::ErrorCode error) {
 wire::CreateDelegationTokenResponse on_create_delegation_token(
     sim::Fiber&, BrokerServices& broker, const rpc::RequestContext& context,
     const wire::CreateDelegationTokenRequest& request) {
-    wire::CreateDelegationTokenResponse response;
-    response.error_code = refusal_of_tokens(context);
+    wire::CreateDelegationTokenResponse response{.error_code = refusal_of_tokens(context)};
     const bool has_owner = !request.owner_principal_name.value_or("").empty();
     response.principal_type = has_owner ? request.owner_principal_type.value_or("") : kUserType;
     response.principal_name = has_owner ? *request.owner_principal_name : context.principal.name;
@@ -66,9 +65,7 @@ wire::ExpireDelegationTokenResponse on_expire_delegation_token(
 wire::DescribeDelegationTokenResponse on_describe_delegation_token(
     sim::Fiber&, BrokerServices&, const rpc::RequestContext& context,
     const wire::DescribeDelegationTokenRequest&) {
-    wire::DescribeDelegationTokenResponse response;
-    response.error_code = refusal_of_tokens(context);
-    return response;
+    return {.error_code = refusal_of_tokens(context)};
 }
 
 }  // namespace assize::model::broker

@@ -17,8 +17,7 @@ constexpr std::int8_t kControllers = 2;
 wire::DescribeClusterResponse on_describe_cluster(sim::Fiber&, BrokerServices& broker,
                                                   const rpc::RequestContext& context,
                                                   const wire::DescribeClusterRequest& request) {
-    wire::DescribeClusterResponse response;
-    response.endpoint_type = kBrokers;
+    wire::DescribeClusterResponse response{.endpoint_type = kBrokers};
     if (request.endpoint_type == kControllers) {
         response.error_code = wire::ErrorCode::kMismatchedEndpointType;
         response.error_message = "The request was sent to a broker, but asks for controllers.";

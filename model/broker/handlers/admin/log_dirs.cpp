@@ -32,8 +32,7 @@ std::optional<std::set<TopicPartition>> asked_partitions(
 }
 
 wire::DescribeLogDirsResponse::Result describe(const log::LogDirectory& directory) {
-    wire::DescribeLogDirsResponse::Result result;
-    result.log_dir = directory.path();
+    wire::DescribeLogDirsResponse::Result result{.log_dir = directory.path()};
     if (!directory.online()) {
         result.error_code = ErrorCode::kKafkaStorageError;
         return result;

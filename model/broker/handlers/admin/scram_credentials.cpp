@@ -27,8 +27,7 @@ wire::DescribeUserScramCredentialsResponse on_describe_user_scram_credentials(
     sim::Fiber&, BrokerServices& broker, const rpc::RequestContext&,
     const wire::DescribeUserScramCredentialsRequest& request) {
     const metadata::MetadataImage& image = broker.image();
-    wire::DescribeUserScramCredentialsResponse response;
-    response.error_message.reset();
+    wire::DescribeUserScramCredentialsResponse response{.error_message = std::nullopt};
     for (const auto& [name, count] : asked_users(image, request)) {
         auto& result = response.results.emplace_back();
         result.user = name;

@@ -76,19 +76,13 @@ wire::HeartbeatResponse on_heartbeat(sim::Fiber& fiber, BrokerServices& broker,
                                      const rpc::RequestContext&,
                                      const wire::HeartbeatRequest& request) {
     if (!request.group_id.empty()) return broker.groups.heartbeat(fiber, request);
-    wire::HeartbeatResponse refused;
-    refused.error_code = ErrorCode::kInvalidGroupId;
-    return refused;
+    return {.error_code = ErrorCode::kInvalidGroupId};
 }
 
 wire::LeaveGroupResponse on_leave_group(sim::Fiber& fiber, BrokerServices& broker,
                                         const rpc::RequestContext& context,
                                         const wire::LeaveGroupRequest& request) {
-    if (request.group_id.empty()) {
-        wire::LeaveGroupResponse refused;
-        refused.error_code = ErrorCode::kInvalidGroupId;
-        return refused;
-    }
+    if (request.group_id.empty()) return {.error_code = ErrorCode::kInvalidGroupId};
     if (context.header.api_version >= kLeaveWithSeveralMembers) {
         return broker.groups.leave(fiber, request);
     }

@@ -228,9 +228,7 @@ wire::AddOffsetsToTxnResponse on_add_offsets_to_txn(sim::Fiber& fiber, BrokerSer
          .producer = {ProducerId(request.producer_id), ProducerEpoch(request.producer_epoch)}},
         {{topic, coordinator::partition_for(request.group_id, partitions)}},
         TransactionVersion::k0);
-    wire::AddOffsetsToTxnResponse response;
-    response.error_code = error_for(context.header.api_version, kOthersWithFencedError, error);
-    return response;
+    return {.error_code = error_for(context.header.api_version, kOthersWithFencedError, error)};
 }
 
 wire::EndTxnResponse on_end_txn(sim::Fiber& fiber, BrokerServices& broker,

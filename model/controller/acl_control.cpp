@@ -1,4 +1,4 @@
-#include "model/controller/acl_control.h"
+#include "model/controller/decisions.h"
 
 #include <cstddef>
 #include <cstdint>

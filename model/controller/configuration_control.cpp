@@ -1,4 +1,4 @@
-#include "model/controller/configuration_control.h"
+#include "model/controller/decisions.h"
 
 #include <fmt/format.h>
 

@@ -1,4 +1,4 @@
-#include "model/controller/producer_id_control.h"
+#include "model/controller/decisions.h"
 
 #include <limits>
 

@@ -2,15 +2,9 @@
 
 #include <utility>
 
-#include "model/controller/acl_control.h"
-#include "model/controller/alter_partition.h"
-#include "model/controller/client_control.h"
 #include "model/controller/cluster_control.h"
-#include "model/controller/configuration_control.h"
-#include "model/controller/feature_control.h"
+#include "model/controller/decisions.h"
 #include "model/controller/leadership_updates.h"
-#include "model/controller/partition_admin.h"
-#include "model/controller/producer_id_control.h"
 #include "model/controller/quorum_controller.h"
 #include "model/controller/topic_control.h"
 #include "model/delay.h"

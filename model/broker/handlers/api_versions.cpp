@@ -1,4 +1,4 @@
-#include "model/broker/handlers/api_versions.h"
+#include "model/broker/handlers/handlers.h"
 
 #include "model/broker/api_versions_response.h"
 

@@ -1,10 +1,10 @@
-#include "model/broker/handlers/fetch.h"
+#include "model/broker/handlers/handlers.h"
 
 #include <algorithm>
 #include <string_view>
 
 #include "model/broker/handlers/fetch_response.h"
-#include "model/broker/handlers/leader_hint.h"
+#include "model/broker/handlers/partition_status.h"
 #include "model/facts/security.h"
 #include "model/wire/error_code.h"
 #include "model/wire/record_set_entry.h"

@@ -1,4 +1,4 @@
-#include "model/broker/handlers/list_offsets.h"
+#include "model/broker/handlers/handlers.h"
 
 #include <algorithm>
 #include <map>

@@ -1,4 +1,4 @@
-#include "model/broker/handlers/metadata.h"
+#include "model/broker/handlers/handlers.h"
 
 #include <algorithm>
 #include <set>

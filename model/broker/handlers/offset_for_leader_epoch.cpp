@@ -1,4 +1,4 @@
-#include "model/broker/handlers/offset_for_leader_epoch.h"
+#include "model/broker/handlers/handlers.h"
 
 namespace assize::model::broker {
 

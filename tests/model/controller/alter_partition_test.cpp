@@ -1,4 +1,4 @@
-#include "model/controller/alter_partition.h"
+#include "model/controller/decisions.h"
 
 #include <gtest/gtest.h>
 

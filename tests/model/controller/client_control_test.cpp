@@ -1,4 +1,4 @@
-#include "model/controller/client_control.h"
+#include "model/controller/decisions.h"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "model/controller/partition_admin.h"
+#include "model/controller/decisions.h"
 
 #include <gtest/gtest.h>
 

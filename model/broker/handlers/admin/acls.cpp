@@ -1,4 +1,4 @@
-#include "model/broker/handlers/admin/acls.h"
+#include "model/broker/handlers/admin/handlers.h"
 
 #include <algorithm>
 

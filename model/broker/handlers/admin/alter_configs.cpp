@@ -1,4 +1,3 @@
-#include "model/broker/handlers/admin/alter_configs.h"
 
 #include <fmt/format.h>
 
@@ -12,7 +11,7 @@
 #include <utility>
 #include <vector>
 
-#include "model/broker/handlers/admin/config_resources.h"
+#include "model/broker/handlers/admin/handlers.h"
 #include "model/broker/handlers/forwarding.h"
 #include "model/config/dynamic_settings.h"
 #include "model/metadata/image.h"

@@ -1,4 +1,4 @@
-#include "model/broker/handlers/admin/client_quotas.h"
+#include "model/broker/handlers/admin/handlers.h"
 
 #include <algorithm>
 #include <cstdint>

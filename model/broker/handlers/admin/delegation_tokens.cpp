@@ -1,4 +1,4 @@
-#include "model/broker/handlers/admin/delegation_tokens.h"
+#include "model/broker/handlers/admin/handlers.h"
 
 #include <string_view>
 

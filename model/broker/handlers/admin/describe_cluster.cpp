@@ -1,4 +1,4 @@
-#include "model/broker/handlers/admin/describe_cluster.h"
+#include "model/broker/handlers/admin/handlers.h"
 
 #include <cstdint>
 

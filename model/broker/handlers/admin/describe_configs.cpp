@@ -1,15 +1,19 @@
-#include "model/broker/handlers/admin/describe_configs.h"
+#include <fmt/format.h>
 
 #include <algorithm>
+#include <cstdint>
+#include <functional>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
 
-#include "model/broker/handlers/admin/config_resources.h"
+#include "model/broker/handlers/admin/handlers.h"
 #include "model/broker/request_needs.h"
 #include "model/config/described_keys.h"
+#include "model/config/value.h"
 #include "model/metadata/image.h"
 #include "model/metadata/topic_name.h"
 #include "model/wire/error_code.h"
@@ -166,6 +170,31 @@ private:
     Result& result_;
 };
 
+constexpr ConfigResourceType kAllTypes[] = {
+    ConfigResourceType::kTopic, ConfigResourceType::kBroker, ConfigResourceType::kBrokerLogger,
+    ConfigResourceType::kClientMetrics, ConfigResourceType::kGroup};
+
+std::set<std::string> names_of(const metadata::MetadataImage& image, ConfigResourceType type) {
+    std::set<std::string> names;
+    switch (type) {
+        case ConfigResourceType::kTopic:
+            for (const auto& [id, topic] : image.topics.by_id()) names.insert(topic->name);
+            return names;
+        case ConfigResourceType::kBroker:
+        case ConfigResourceType::kBrokerLogger:
+            for (const auto& [id, registration] : *image.brokers) {
+                names.insert(std::to_string(id.value()));
+            }
+            return names;
+        case ConfigResourceType::kClientMetrics:
+        case ConfigResourceType::kGroup: break;
+    }
+    for (const auto& [resource, settings] : *image.configs) {
+        if (resource.type == type) names.insert(resource.name);
+    }
+    return names;
+}
+
 }  // namespace
 
 Result describe_resource(const BrokerServices& broker, const metadata::MetadataImage& image,
@@ -197,6 +226,40 @@ wire::DescribeConfigsResponse on_describe_configs(sim::Fiber&, BrokerServices& b
                                     .error_message = std::string(to_string(denial)),
                                     .resource_type = asked.resource_type,
                                     .resource_name = asked.resource_name});
+    }
+    return response;
+}
+
+std::optional<std::string> check_is_self(const BrokerServices& broker, std::string_view name) {
+    const auto id = config::read_number(name);
+    if (!id || !std::in_range<std::int32_t>(*id)) {
+        return fmt::format("Node id must be an integer, but it is: {}", name);
+    }
+    if (*id == broker.broker.value()) return std::nullopt;
+    return fmt::format("Unexpected broker id, expected {}, but received {}", broker.broker.value(),
+                       name);
+}
+
+wire::ListConfigResourcesResponse on_list_config_resources(
+    sim::Fiber&, BrokerServices& broker, const rpc::RequestContext& context,
+    const wire::ListConfigResourcesRequest& request) {
+    wire::ListConfigResourcesResponse response;
+    std::set<ConfigResourceType, std::greater<>> types;  // Groups come first, as in Kafka.
+    if (context.header.api_version == 0) types = {ConfigResourceType::kClientMetrics};
+    for (const std::int8_t number : request.resource_types) {
+        if (std::ranges::find(kAllTypes, ConfigResourceType(number)) == std::end(kAllTypes)) {
+            response.error_code = wire::ErrorCode::kUnsupportedVersion;
+            return response;
+        }
+        types.insert(ConfigResourceType(number));
+    }
+    if (types.empty()) types.insert(std::begin(kAllTypes), std::end(kAllTypes));
+    for (const ConfigResourceType type : types) {
+        for (const std::string& name : names_of(broker.image(), type)) {
+            auto& resource = response.config_resources.emplace_back();
+            resource.resource_name = name;
+            resource.resource_type = static_cast<std::int8_t>(type);
+        }
     }
     return response;
 }

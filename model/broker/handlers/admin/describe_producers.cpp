@@ -1,4 +1,4 @@
-#include "model/broker/handlers/admin/describe_producers.h"
+#include "model/broker/handlers/admin/handlers.h"
 
 #include <cstdint>
 #include <string>

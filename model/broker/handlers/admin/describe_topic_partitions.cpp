@@ -1,4 +1,4 @@
-#include "model/broker/handlers/admin/describe_topic_partitions.h"
+#include "model/broker/handlers/admin/handlers.h"
 
 #include <algorithm>
 #include <cstdint>

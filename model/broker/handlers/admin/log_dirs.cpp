@@ -1,4 +1,4 @@
-#include "model/broker/handlers/admin/log_dirs.h"
+#include "model/broker/handlers/admin/handlers.h"
 
 #include <algorithm>
 #include <map>

@@ -1,4 +1,4 @@
-#include "model/broker/handlers/admin/scram_credentials.h"
+#include "model/broker/handlers/admin/handlers.h"
 
 #include <map>
 #include <string>

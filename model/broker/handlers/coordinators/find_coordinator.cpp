@@ -1,4 +1,4 @@
-#include "model/broker/handlers/coordinators/find_coordinator.h"
+#include "model/broker/handlers/coordinators/handlers.h"
 
 #include <cstdint>
 #include <string>

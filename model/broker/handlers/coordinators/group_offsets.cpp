@@ -1,4 +1,4 @@
-#include "model/broker/handlers/coordinators/group_offsets.h"
+#include "model/broker/handlers/coordinators/handlers.h"
 
 #include <algorithm>
 #include <cstdint>

@@ -1,4 +1,4 @@
-#include "model/broker/handlers/coordinators/transactions.h"
+#include "model/broker/handlers/coordinators/handlers.h"
 
 #include <algorithm>
 #include <cstdint>

@@ -1,4 +1,4 @@
-#include "model/broker/handlers/coordinators/write_txn_markers.h"
+#include "model/broker/handlers/coordinators/handlers.h"
 
 #include <cstdint>
 #include <string>

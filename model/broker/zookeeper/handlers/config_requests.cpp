@@ -1,7 +1,6 @@
 #include <utility>
 
-#include "model/broker/handlers/admin/alter_configs.h"
-#include "model/broker/handlers/admin/describe_configs.h"
+#include "model/broker/handlers/admin/handlers.h"
 #include "model/broker/zookeeper/handlers/admin_requests.h"
 #include "model/broker/zookeeper/handlers/admin_zk_client.h"
 #include "model/metadata/admin_rules.h"

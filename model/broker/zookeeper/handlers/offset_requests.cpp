@@ -2,8 +2,8 @@
 #include <string>
 #include <vector>
 
-#include "model/broker/handlers/coordinators/group_offsets.h"
-#include "model/broker/handlers/list_offsets.h"
+#include "model/broker/handlers/coordinators/handlers.h"
+#include "model/broker/handlers/handlers.h"
 #include "model/broker/zookeeper/handlers/admin_requests.h"
 #include "model/broker/zookeeper/services.h"
 #include "model/znodes/data.h"

@@ -10,7 +10,6 @@
 
 #include "model/broker/cpu.h"
 #include "model/config/parse.h"
-#include "model/metadata/client_quotas.h"
 #include "model/metadata/features.h"
 #include "model/metadata/image.h"
 #include "model/node/node.h"

@@ -72,4 +72,7 @@ const KeyFacts* find_listener_key(std::string_view name);
 /// first.
 std::string_view broker_synonyms(std::string_view name);
 
+/// Returns the key most similar to `misspelt`, or none if no key is similar.
+std::optional<std::string_view> nearest_key(Scope scope, std::string_view misspelt);
+
 }  // namespace assize::model::config

@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "model/config/key.h"
+#include "model/config/key_facts.h"
 #include "model/config/key_text.h"
-#include "model/config/nearest.h"
 #include "model/config/words.h"
 
 namespace assize::model::config {

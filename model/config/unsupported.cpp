@@ -5,7 +5,7 @@
 
 #include <utility>
 
-#include "model/config/nearest.h"
+#include "model/config/key_facts.h"
 #include "model/config/release.h"
 #include "model/config/words.h"
 

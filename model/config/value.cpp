@@ -4,8 +4,8 @@
 
 #include <array>
 
-#include "model/config/decimal.h"
 #include "model/config/iso_duration.h"
+#include "model/config/key_text.h"
 #include "model/config/words.h"
 #include "sim/numbers.h"
 

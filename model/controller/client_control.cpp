@@ -11,7 +11,7 @@
 #include <string_view>
 #include <utility>
 
-#include "model/metadata/client_quotas.h"
+#include "model/metadata/image.h"
 
 #include "model/metadata/delta.h"
 

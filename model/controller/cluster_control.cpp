@@ -89,6 +89,14 @@ wire::RegisterBrokerRecord record_of(const wire::BrokerRegistrationRequest& requ
 }
 
 }  // namespace
+Decision<const BrokerRegistration*> check_broker_epoch(const MetadataImage& image,
+                                                       std::int32_t broker, std::int64_t epoch) {
+    const BrokerRegistration* registration = image.broker(BrokerId(broker));
+    if (!registration || registration->epoch.value() != epoch) {
+        return refuse(ErrorCode::kStaleBrokerEpoch, "not the epoch of the broker's registration");
+    }
+    return registration;
+}
 
 Decision<ControllerResult<wire::BrokerRegistrationResponse>> register_broker(
     const ClusterView& view, const BrokerHeartbeats& heartbeats, sim::MonotonicInstant now,

@@ -1,9 +1,21 @@
 #include "model/metadata/image.h"
 
+#include <fmt/format.h>
+
 #include "sim/invariant.h"
 #include "sim/running_hash.h"
 
 namespace assize::model::metadata {
+
+std::string to_string(const QuotaEntity& entity) {
+    std::string text;
+    for (auto part = entity.rbegin(); part != entity.rend(); ++part) {
+        const auto& [type, name] = *part;
+        if (!text.empty()) text += " and ";
+        text += name ? fmt::format("{} {}", type, *name) : "default " + type;
+    }
+    return text;
+}
 
 const PartitionRegistration* TopicImage::partition(std::int32_t id_of_partition) const {
     if (id_of_partition < 0) return nullptr;

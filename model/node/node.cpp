@@ -1,7 +1,6 @@
 #include "model/node/node.h"
 
 #include <algorithm>
-#include <memory>
 #include <string_view>
 #include <utility>
 #include <vector>
@@ -14,7 +13,6 @@
 #include "model/node/controller/controller_node.h"
 #include "model/node/kraft_control_plane.h"
 #include "model/node/metadata_feed.h"
-#include "model/node/quorum_listeners.h"
 #include "model/node/raft_transport.h"
 #include "sim/process.h"
 #include "sim/sync/task_group.h"
@@ -22,6 +20,29 @@
 namespace assize::model::broker {
 
 namespace {
+
+/// Forwards all calls to several listeners, in the order in which they were added.
+/// Requires: the listeners outlive this object.
+class QuorumListeners final : public kraft::RaftListener {
+public:
+    void add(kraft::RaftListener& listener) { listeners_.push_back(&listener); }
+
+    void on_commit(const std::vector<kraft::CommittedBatch>& batches) override {
+        for (kraft::RaftListener* listener : listeners_) listener->on_commit(batches);
+    }
+    void on_load_snapshot(const kraft::SnapshotContents& snapshot) override {
+        for (kraft::RaftListener* listener : listeners_) listener->on_load_snapshot(snapshot);
+    }
+    void on_leader_change(const kraft::LeaderAndEpoch& leader) override {
+        for (kraft::RaftListener* listener : listeners_) listener->on_leader_change(leader);
+    }
+    void on_end() override {
+        for (kraft::RaftListener* listener : listeners_) listener->on_end();
+    }
+
+private:
+    std::vector<kraft::RaftListener*> listeners_;
+};
 
 // Time that a leader of the quorum waits for its successor before it shuts down.
 constexpr sim::Duration kQuorumPatience = sim::Duration::seconds(5);

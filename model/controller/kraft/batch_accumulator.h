@@ -4,9 +4,9 @@
 #include <cstdint>
 #include <deque>
 #include <optional>
+#include <string_view>
 #include <vector>
 
-#include "model/controller/kraft/append.h"
 #include "model/types.h"
 #include "model/wire/bytes.h"
 #include "model/wire/control_batch.h"
@@ -15,6 +15,24 @@
 #include "sim/time.h"
 
 namespace assize::model::kraft {
+
+/// Whether records can be split into several batches, of which only some may be committed.
+enum class Atomicity : std::uint8_t { kAnyBatches, kOneBatch };
+
+/// Offsets of records if they are committed.
+struct AppendedAt {
+    Offset first;
+    Offset last;
+
+    bool operator==(const AppendedAt&) const = default;
+};
+
+/// Reason why no record was appended.
+enum class AppendError : std::uint8_t {
+    kNotLeader,      // Not leader in that epoch, or about to resign.
+    kTooLarge,       // A record or an atomic batch exceeds RaftOptions::batch_bytes_max.
+    kTooMuchQueued,  // The disk or the quorum is too slow: retry later.
+};
 
 /// Batches that a leader has to append in one epoch. Offsets are assigned when records are
 /// added. A batch lingers until the linger time is over, it is full, or a control record is

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <optional>
 #include <set>
@@ -8,9 +9,8 @@
 #include <variant>
 #include <vector>
 
-#include "model/controller/kraft/election_state.h"
 #include "model/controller/kraft/leader_progress.h"
-#include "model/controller/kraft/vote_tally.h"
+#include "model/controller/kraft/quorum_state_file.h"
 #include "model/controller/kraft/voter_set.h"
 #include "model/facts/kraft.h"
 #include "model/types.h"
@@ -104,5 +104,19 @@ Transition to_candidate(const Membership& node, const EpochState& from, const De
 Transition to_leader(const Membership& node, const EpochState& from,
                      const LeaderProgress& progress);
 Transition to_resigned(const Membership& node, const EpochState& from, const Deadlines& deadlines);
+
+enum class VoteKind : std::uint8_t { kStandard, kPreVote };
+
+/// Returns true if a node grants its vote to a candidate of its own epoch, or its pre-vote to one
+/// of its own or a greater epoch.
+/// Source: canGrantVote of Kafka's states; docs/kafka/rules.md#quorum-votes.
+bool can_grant_vote(const Membership& node, const EpochState& state, VoteKind kind,
+                    const ReplicaKey& candidate, const LogPosition& candidate_log,
+                    const LogPosition& own_log);
+
+/// Returns how long a follower waits before it becomes a candidate, after its leader has resigned
+/// and listed these preferred successors.
+sim::Duration wait_as_successor(const std::vector<ReplicaKey>& successors, const ReplicaKey& self,
+                                sim::Duration backoff_max);
 
 }  // namespace assize::model::kraft

@@ -3,7 +3,7 @@
 #include <cstdint>
 #include <utility>
 
-#include "model/controller/kraft/snapshot_codec.h"
+#include "model/controller/kraft/snapshot_store.h"
 #include "model/controller/kraft/subjects.h"
 #include "model/wire/record_batch.h"
 

@@ -4,7 +4,7 @@
 #include <utility>
 #include <vector>
 
-#include "model/controller/kraft/snapshot_codec.h"
+#include "model/controller/kraft/snapshot_store.h"
 #include "model/controller/kraft/subjects.h"
 #include "model/facts/log.h"
 #include "model/log/wall_clock.h"

@@ -1,14 +1,33 @@
 #pragma once
 
+#include <cstddef>
+#include <optional>
+#include <span>
 #include <string>
 
-#include "model/controller/kraft/election_state.h"
+#include "model/controller/kraft/voter_set.h"
 #include "model/log/log_directory.h"
+#include "model/types.h"
 #include "model/wire/error_code.h"
 #include "sim/fiber.h"
 #include "sim/result.h"
 
 namespace assize::model::kraft {
+
+/// Durable state of a quorum node: its epoch, and its vote and the leader in that epoch.
+/// The text form is Kafka's `quorum-state` file, version 1.
+struct ElectionState {
+    LeaderEpoch epoch{0};
+    std::optional<BrokerId> leader = std::nullopt;
+    std::optional<ReplicaKey> voted = std::nullopt;
+
+    bool operator==(const ElectionState&) const = default;
+};
+
+/// {"leaderId":1,"leaderEpoch":3,"votedId":-1,"votedDirectoryId":"AAAA...","data_version":1}
+std::string to_json(const ElectionState& state);
+/// Returns none if the text is invalid.
+std::optional<ElectionState> from_json(const std::string& text);
 
 /// The `quorum-state` file in the directory of the metadata log.
 class QuorumStateFile {

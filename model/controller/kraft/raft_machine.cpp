@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "model/controller/kraft/snapshot_codec.h"
+#include "model/controller/kraft/snapshot_store.h"
 #include "model/controller/kraft/subjects.h"
 #include "model/log/wall_clock.h"
 #include "model/wire/control_batch.h"

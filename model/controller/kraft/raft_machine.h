@@ -6,7 +6,6 @@
 #include <string_view>
 #include <vector>
 
-#include "model/controller/kraft/append.h"
 #include "model/controller/kraft/batch_accumulator.h"
 #include "model/controller/kraft/epoch_state.h"
 #include "model/controller/kraft/listener.h"

@@ -2,7 +2,7 @@
 #include <utility>
 
 #include "model/controller/kraft/raft_machine.h"
-#include "model/controller/kraft/snapshot_codec.h"
+#include "model/controller/kraft/snapshot_store.h"
 #include "model/controller/kraft/subjects.h"
 #include "model/wire/record_batch.h"
 #include "sim/trace.h"

@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
+#include "model/controller/kraft/epoch_state.h"
 #include "model/controller/kraft/listener.h"
 #include "model/controller/kraft/subjects.h"
-#include "model/controller/kraft/vote_rules.h"
 #include "model/controller/kraft/voter_set.h"
 #include "model/types.h"
 #include "model/wire/bytes.h"

@@ -8,7 +8,7 @@
 #include <optional>
 #include <vector>
 
-#include "model/controller/kraft/append.h"
+#include "model/controller/kraft/batch_accumulator.h"
 #include "model/controller/kraft/listener.h"
 #include "model/controller/kraft/options.h"
 #include "model/controller/kraft/transport.h"

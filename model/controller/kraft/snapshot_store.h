@@ -7,10 +7,13 @@
 #include <span>
 #include <string>
 #include <string_view>
+#include <vector>
 
+#include "model/controller/kraft/listener.h"
 #include "model/log/disk_files.h"
 #include "model/log/log_directory.h"
 #include "model/types.h"
+#include "model/wire/batch_error.h"
 #include "model/wire/bytes.h"
 #include "model/wire/error_code.h"
 #include "sim/disk/file.h"
@@ -96,5 +99,14 @@ private:
     std::string folder_;
     std::map<LogPosition, std::int64_t> sizes_;  // Ordered: a later epoch has greater offsets.
 };
+
+/// Encodes a snapshot file: a header record, the records in batches, a footer record (KIP-630).
+/// Offsets in the file begin at 0; the epoch is that of the snapshot.
+std::vector<std::byte> encode_snapshot(const SnapshotContents& contents, std::int64_t now_ms,
+                                       std::int32_t batch_bytes_max);
+
+/// Fails: an invalid batch or checksum, a missing header or a missing footer.
+sim::Result<SnapshotContents, wire::BatchError> decode_snapshot(const LogPosition& id,
+                                                                std::span<const std::byte> file);
 
 }  // namespace assize::model::kraft

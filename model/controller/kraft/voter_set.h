@@ -1,7 +1,9 @@
 #pragma once
 
 #include <cstddef>
+#include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -45,6 +47,27 @@ public:
 
 private:
     std::vector<ReplicaKey> voters_;
+};
+
+/// Votes and rejections in one election.
+class VoteTally {
+public:
+    /// The candidate votes for itself.
+    VoteTally(const VoterSet& voters, BrokerId self);
+
+    /// Records the first answer of a voter. Returns false for later ones, and for non-voters.
+    bool record(BrokerId voter, bool granted);
+
+    bool won() const { return granted_.size() >= voters_.majority(); }
+    /// Returns true if the remaining voters cannot form a majority.
+    bool lost() const { return voters_.size() - rejected_.size() < voters_.majority(); }
+    std::vector<BrokerId> granted() const { return {granted_.begin(), granted_.end()}; }
+    std::vector<BrokerId> unanswered() const;
+
+private:
+    VoterSet voters_;
+    std::set<BrokerId> granted_;
+    std::set<BrokerId> rejected_;
 };
 
 }  // namespace assize::model::kraft

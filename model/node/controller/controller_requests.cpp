@@ -7,6 +7,7 @@
 #include <optional>
 #include <span>
 #include <string>
+#include <string_view>
 #include <type_traits>
 #include <utility>
 #include <vector>
@@ -18,8 +19,9 @@
 #include "model/metadata/acls.h"
 #include "model/metadata/refused_responses.h"
 #include "model/node/controller/entry_rights.h"
-#include "model/node/quorum_changes.h"
+#include "model/types.h"
 #include "model/wire/error_code.h"
+#include "model/wire/messages/add_raft_voter.h"
 #include "model/wire/messages/begin_quorum_epoch.h"
 #include "model/wire/messages/default_principal_data.h"
 #include "model/wire/messages/describe_quorum.h"
@@ -27,6 +29,8 @@
 #include "model/wire/messages/envelope.h"
 #include "model/wire/messages/fetch.h"
 #include "model/wire/messages/fetch_snapshot.h"
+#include "model/wire/messages/remove_raft_voter.h"
+#include "model/wire/messages/unregister_controller.h"
 #include "model/wire/messages/vote.h"
 #include "sim/host.h"
 #include "sim/simulation.h"
@@ -36,6 +40,64 @@ namespace assize::model::broker {
 namespace {
 
 using wire::ErrorCode;
+
+// Requests that change the members of the controller quorum. The feature kraft.version is at level
+// 0: the voters are those of `controller.quorum.voters`, and cannot be changed (KIP-853).
+
+template <class Response>
+Response refuse_change(wire::ErrorCode error, std::string_view message) {
+    return {.error_code = error, .error_message = std::string(message)};
+}
+
+/// Rejects either request after the common checks of the cluster id and the voter.
+template <class Response, class Request>
+Response refuse_voter(std::string_view cluster_id, const Request& request) {
+    if (request.cluster_id && *request.cluster_id != cluster_id) {
+        return refuse_change<Response>(wire::ErrorCode::kInconsistentClusterId,
+                                       "The cluster has another id.");
+    }
+    if (request.voter_id < 0 || request.voter_directory_id.is_zero()) {
+        return refuse_change<Response>(wire::ErrorCode::kInvalidRequest,
+                                       "The request names no voter with a directory.");
+    }
+    return refuse_change<Response>(wire::ErrorCode::kUnsupportedVersion,
+                                   "Voters can only change from kraft.version 1 on.");
+}
+
+/// Codes: kInconsistentClusterId, kInvalidRequest for a voter without an id, a directory or an
+/// address for controllers, else kUnsupportedVersion.
+wire::AddRaftVoterResponse on_add_raft_voter(sim::Fiber&, ControllerServices& node,
+                                             const rpc::RequestContext&,
+                                             const wire::AddRaftVoterRequest& request) {
+    auto response = refuse_voter<wire::AddRaftVoterResponse>(node.setup.cluster_id, request);
+    const bool has_address = std::ranges::any_of(
+        request.listeners, [](const auto& each) { return each.name == kControllerListener; });
+    if (response.error_code == wire::ErrorCode::kUnsupportedVersion && !has_address) {
+        return refuse_change<wire::AddRaftVoterResponse>(
+            wire::ErrorCode::kInvalidRequest, "The request has no address for controllers.");
+    }
+    return response;
+}
+
+/// Codes: like on_add_raft_voter().
+wire::RemoveRaftVoterResponse on_remove_raft_voter(sim::Fiber&, ControllerServices& node,
+                                                   const rpc::RequestContext&,
+                                                   const wire::RemoveRaftVoterRequest& request) {
+    return refuse_voter<wire::RemoveRaftVoterResponse>(node.setup.cluster_id, request);
+}
+
+/// Codes: kControllerIdNotRegistered; kInvalidRequest, since all controllers are voters.
+wire::UnregisterControllerResponse on_unregister_controller(
+    sim::Fiber&, ControllerServices& node, const rpc::RequestContext&,
+    const wire::UnregisterControllerRequest& request) {
+    using Refused = wire::UnregisterControllerResponse;
+    if (!node.setup.voters.contains(BrokerId(request.controller_id))) {
+        return refuse_change<Refused>(wire::ErrorCode::kControllerIdNotRegistered,
+                                      "No controller is registered with that id.");
+    }
+    return refuse_change<Refused>(wire::ErrorCode::kInvalidRequest,
+                                  "The controller is a voter of the quorum.");
+}
 
 // Timeout for committing a decision, if the request has none.
 constexpr sim::Duration kWriteTimeout = sim::Duration::seconds(30);
@@ -138,24 +200,6 @@ wire::DescribeQuorumResponse on_describe_quorum(sim::Fiber& fiber, ControllerSer
              .port = address.port.value()});
     }
     return response;
-}
-
-wire::AddRaftVoterResponse on_add_raft_voter(sim::Fiber&, ControllerServices& node,
-                                             const rpc::RequestContext&,
-                                             const wire::AddRaftVoterRequest& request) {
-    return add_voter(node.setup.cluster_id, request);
-}
-
-wire::RemoveRaftVoterResponse on_remove_raft_voter(sim::Fiber&, ControllerServices& node,
-                                                   const rpc::RequestContext&,
-                                                   const wire::RemoveRaftVoterRequest& request) {
-    return remove_voter(node.setup.cluster_id, request);
-}
-
-wire::UnregisterControllerResponse on_unregister_controller(
-    sim::Fiber&, ControllerServices& node, const rpc::RequestContext&,
-    const wire::UnregisterControllerRequest& request) {
-    return unregister_controller(node.setup.voters, request);
 }
 
 wire::DescribeAclsResponse on_list_acls(sim::Fiber&, ControllerServices& node,

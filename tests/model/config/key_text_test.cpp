@@ -2,8 +2,6 @@
 
 #include <gtest/gtest.h>
 
-#include "model/config/decimal.h"
-
 namespace assize::model::config {
 namespace {
 

@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-#include "model/metadata/client_quotas.h"
+#include "model/metadata/image.h"
 #include "model/wire/error_code.h"
 
 namespace assize::model::broker {

@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "model/config/key_facts.h"
 #include "model/config/key_text.h"
-#include "model/config/nearest.h"
 #include "model/config/value.h"
 #include "model/config/words.h"
 #include "sim/spelling.h"

@@ -1,4 +1,4 @@
-#include "model/controller/kraft/election_state.h"
+#include "model/controller/kraft/quorum_state_file.h"
 
 #include <gtest/gtest.h>
 

@@ -7,7 +7,7 @@
 #include <memory>
 #include <string>
 
-#include "model/controller/kraft/snapshot_codec.h"
+#include "model/controller/kraft/snapshot_store.h"
 #include "model/wire/record_batch.h"
 #include "sim/host.h"
 #include "sim/simulation.h"

@@ -1,4 +1,3 @@
-#include "model/controller/kraft/snapshot_codec.h"
 
 #include <gtest/gtest.h>
 

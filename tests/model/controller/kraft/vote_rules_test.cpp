@@ -1,4 +1,4 @@
-#include "model/controller/kraft/vote_rules.h"
+#include "model/controller/kraft/epoch_state.h"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "model/controller/zookeeper/leader_choice.h"
+#include "model/controller/zookeeper/state_machines.h"
 
 #include <gtest/gtest.h>
 

@@ -7,7 +7,6 @@
 #include <variant>
 #include <vector>
 
-#include "model/coordinator/now.h"
 #include "model/coordinator/record.h"
 #include "model/log/log_types.h"
 #include "model/types.h"
@@ -15,6 +14,12 @@
 #include "sim/time.h"
 
 namespace assize::model::coordinator {
+
+/// The time of an operation on both clocks of the broker.
+struct Now {
+    sim::MonotonicInstant monotonic;  // For timeouts.
+    std::int64_t wall_ms;             // For timestamps in records: milliseconds since 1970.
+};
 
 /// The result of writing the records of an operation.
 struct WriteResult {
@@ -49,5 +54,24 @@ struct Outcome {
     /// Timeout for committing the records. None: that of the shard.
     std::optional<sim::Duration> timeout = std::nullopt;
 };
+
+/// Returns the error that clients get when the records of their request cannot be written: one that
+/// makes them repeat the request, or look for the coordinator.
+/// Source: Kafka, CoordinatorOperationExceptionHelper, TransactionStateManager.
+constexpr wire::ErrorCode error_of_append(wire::ErrorCode error) {
+    using wire::ErrorCode;
+    switch (error) {
+        case ErrorCode::kUnknownTopicOrPartition:
+        case ErrorCode::kNotEnoughReplicas:
+        case ErrorCode::kNotEnoughReplicasAfterAppend:
+        case ErrorCode::kRequestTimedOut: return ErrorCode::kCoordinatorNotAvailable;
+        case ErrorCode::kNotLeaderOrFollower:
+        case ErrorCode::kKafkaStorageError: return ErrorCode::kNotCoordinator;
+        case ErrorCode::kMessageTooLarge:
+        case ErrorCode::kRecordListTooLarge:
+        case ErrorCode::kInvalidFetchSize: return ErrorCode::kUnknownServerError;
+        default: return error;
+    }
+}
 
 }  // namespace assize::model::coordinator

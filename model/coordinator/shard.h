@@ -8,7 +8,6 @@
 #include <utility>
 #include <vector>
 
-#include "model/coordinator/now.h"
 #include "model/coordinator/outcome.h"
 #include "model/coordinator/shard_log.h"
 #include "model/delay.h"

@@ -1,13 +1,14 @@
-// Commits, fetches and deletes offsets for GroupShard.
-
+#include <algorithm>
 #include <cstdint>
+#include <iterator>
 #include <optional>
 #include <set>
 #include <utility>
 
 #include "model/coordinator/java_text.h"
 #include "model/group/group_shard.h"
-#include "model/group/group_shard_removals.h"
+#include "model/planted_bug.h"
+#include "model/wire/messages/group_metadata_key.h"
 #include "model/wire/topic_entry.h"
 
 namespace assize::model::group {
@@ -60,7 +61,18 @@ coordinator::Record record_of(const wire::OffsetCommitRequest& request,
         expires ? kValueVersionWithExpiry : wire::OffsetCommitValue::kVersionMax);
 }
 
+// Up to this version of TxnOffsetCommit, clients know no other error for a late commit.
+constexpr std::int16_t kLastWithIllegalGeneration = 5;
+
+ErrorCode error_of_txn_offset_commit(ErrorCode error, std::int16_t version) {
+    const bool is_new =
+        error == ErrorCode::kStaleMemberEpoch || error == ErrorCode::kGroupIdNotFound;
+    return is_new && version <= kLastWithIllegalGeneration ? ErrorCode::kIllegalGeneration : error;
+}
+
 }  // namespace
+
+// --- Commits, fetches and deletes offsets for GroupShard.
 
 // --- OffsetCommit.
 
@@ -235,6 +247,135 @@ GroupShard::Outcome<> GroupShard::delete_topics(const std::set<std::string>& top
             outcome.records);
     }
     return with_removal_facts(std::move(outcome), OffsetRemoval::kTopicDeleted);
+}
+
+// --- Offsets in transactions for GroupShard.
+
+/// Unlike for a plain commit, the state of the group does not matter, and a request with neither a
+/// member nor a generation is accepted: old clients send none.
+ErrorCode GroupShard::refusal_in_transaction(const wire::OffsetCommitRequest& request) const {
+    const ConsumerGroup* modern = modern_.find(request.group_id);
+    const ClassicGroup* classic = classic_.find(request.group_id);
+    const std::int32_t generation = request.generation_id_or_member_epoch;
+    if (!modern && !classic && generation >= 0) return ErrorCode::kGroupIdNotFound;
+    if (generation < 0 && request.member_id.empty() && !request.group_instance_id) {
+        return ErrorCode::kNone;
+    }
+    if (takes_from_old_generation(request)) return ErrorCode::kNone;
+    if (modern) return modern_.check_commit(request, wire::OffsetCommitRequest::kVersionMax);
+    const bool is_empty = !classic || classic->state() == ClassicState::kEmpty;
+    if (is_empty && generation < 0) return ErrorCode::kNone;
+    const ErrorCode error = classic->check_member(request.member_id, request.group_instance_id);
+    if (error != ErrorCode::kNone) return error;
+    return generation == classic->generation() ? ErrorCode::kNone : ErrorCode::kIllegalGeneration;
+}
+
+GroupShard::Outcome<wire::OffsetCommitResponse> GroupShard::commit_in_transaction(
+    const wire::OffsetCommitRequest& request, const coordinator::WriteTransaction& transaction,
+    std::int16_t version, coordinator::Now now) {
+    const ErrorCode refusal = error_of_txn_offset_commit(refusal_in_transaction(request), version);
+    auto outcome = records_of_commit(request, refusal, now);
+    for (coordinator::Record& record : outcome.records) {
+        record.producer_id = transaction.producer_id;
+    }
+    outcome.transaction = transaction;
+    outcome.on_appended = [this, transaction, member = request.member_id,
+                           generation = request.generation_id_or_member_epoch](
+                              const auto& records, Offset at, coordinator::Now) {
+        for (const coordinator::Record& record : records) {
+            const auto key = *coordinator::decode_key<wire::OffsetCommitKey>(record.key);
+            const auto value = *coordinator::decode_value<wire::OffsetCommitValue>(*record.value);
+            trace_->offset_pending({key.group, {key.topic, key.partition}, at}, value.offset,
+                                   {key.group, member, generation},
+                                   {transaction.producer_id, transaction.producer_epoch});
+            at = next(at);
+        }
+    };
+    return outcome;
+}
+
+void GroupShard::replay_offset(const wire::OffsetCommitKey& key, const coordinator::Record& record,
+                               Offset at, Offset committed) {
+    auto value = record.value ? coordinator::decode_value<wire::OffsetCommitValue>(*record.value)
+                              : std::nullopt;
+    const bool is_pending =
+        record.producer_id && config_.bug != PlantedBug::kOffsetsOutsideTransaction;
+    if (value && is_pending) {
+        return pending_.add(*record.producer_id, key, CommittedOffset{std::move(*value), at});
+    }
+    if (!value) pending_.remove(key);
+    offsets_.replay(key, std::move(value), at, committed);
+}
+
+void GroupShard::end_transaction(const wire::EndTransactionMarker& marker, Offset at,
+                                 Offset committed) {
+    const bool commits = marker.result == wire::TransactionResult::kCommit;
+    for (auto& [group, offsets] : pending_.take(marker.producer_id)) {
+        for (auto& [partition, offset] : offsets) {
+            if (commits) offsets_.commit(group, partition, std::move(offset), at, committed);
+        }
+        trace_->pending_offsets_decided(group, marker, at);
+    }
+}
+
+// --- Expiry of committed offsets for GroupShard.
+
+bool GroupShard::is_expired(const ClassicGroup& group, const TopicPartition& partition,
+                            const wire::OffsetCommitValue& value, std::int64_t now_ms) const {
+    const bool is_empty = group.state() == ClassicState::kEmpty;
+    if (!is_empty && group.state() != ClassicState::kStable) return false;
+    if (!is_empty && !group.subscribed_topics()) return false;
+    if (group.is_subscribed_to(partition.topic)) return false;
+    // The offsets of a group that had members expire together, counted from when the last one left.
+    const bool had_members = is_empty && group.protocol_type();
+    return is_expired(value,
+                      had_members ? group.state_since_ms().value_or(value.commit_timestamp)
+                                  : value.commit_timestamp,
+                      now_ms);
+}
+
+bool GroupShard::is_expired(const wire::OffsetCommitValue& value, std::int64_t since_ms,
+                            std::int64_t now_ms) const {
+    if (value.expire_timestamp != -1) return now_ms >= value.expire_timestamp;
+    return now_ms - since_ms >= config_.offsets_retention / sim::Duration::milliseconds(1);
+}
+
+template <class IsExpired>
+bool GroupShard::expire_offsets(const std::string& group, IsExpired is_over,
+                                std::vector<coordinator::Record>& records) const {
+    bool keeps_any = false;
+    delete_offsets_of(
+        group,
+        [&](const TopicPartition& partition, const wire::OffsetCommitValue& value) {
+            const bool goes = !pending_.has(group, partition) && is_over(partition, value);
+            keeps_any = keeps_any || !goes;
+            return goes;
+        },
+        records);
+    return keeps_any;
+}
+
+GroupShard::Outcome<> GroupShard::clean_up(coordinator::Now now) const {
+    Outcome<> outcome;
+    for (const auto& [id, each] : classic_.groups()) {
+        const ClassicGroup& group = each;
+        const auto is_over = [&](const auto& partition, const auto& value) {
+            return is_expired(group, partition, value, now.wall_ms);
+        };
+        const bool keeps_any = expire_offsets(id, is_over, outcome.records);
+        if (keeps_any || group.state() != ClassicState::kEmpty) continue;
+        outcome.records.push_back(coordinator::tombstone(wire::GroupMetadataKey{id}));
+    }
+    for (const auto& [id, group] : modern_.groups()) {
+        const auto is_over = [&, read = group->subscribed_topics()](const auto& partition,
+                                                                    const auto& value) {
+            return !read.contains(partition.topic) &&
+                   is_expired(value, value.commit_timestamp, now.wall_ms);
+        };
+        if (expire_offsets(id, is_over, outcome.records) || !group->members().empty()) continue;
+        std::ranges::move(modern_.erase(id), std::back_inserter(outcome.records));
+    }
+    return with_removal_facts(std::move(outcome), OffsetRemoval::kExpired);
 }
 
 }  // namespace assize::model::group

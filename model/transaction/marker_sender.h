@@ -14,7 +14,7 @@
 #include "model/metadata/control_plane.h"
 #include "model/metadata/image.h"
 #include "model/rpc/client.h"
-#include "model/transaction/transaction_markers.h"
+#include "model/transaction/transaction_metadata.h"
 #include "model/transaction/transaction_shard.h"
 #include "model/types.h"
 #include "model/wire/messages/write_txn_markers.h"

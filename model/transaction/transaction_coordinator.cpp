@@ -6,8 +6,8 @@
 
 #include <utility>
 
-#include "model/coordinator/append_error.h"
 #include "model/coordinator/java_text.h"
+#include "model/coordinator/outcome.h"
 #include "model/metadata/features.h"
 #include "model/metadata/topic_name.h"
 #include "model/replication/partition.h"

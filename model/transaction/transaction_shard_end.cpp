@@ -2,7 +2,6 @@
 
 #include "model/facts/transaction.h"
 #include "model/transaction/transaction_shard.h"
-#include "model/transaction/transaction_shard_write.h"
 
 namespace assize::model::transaction {
 

@@ -6,7 +6,6 @@
 
 #include "model/facts/transaction.h"
 #include "model/transaction/transaction_shard.h"
-#include "model/transaction/transaction_shard_write.h"
 #include "model/wire/messages/transaction_log_key.h"
 
 namespace assize::model::transaction {

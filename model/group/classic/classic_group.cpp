@@ -1,7 +1,6 @@
 #include "model/group/classic/classic_group.h"
 
 #include <algorithm>
-#include <utility>
 
 #include "model/wire/messages/consumer_protocol_subscription.h"
 #include "sim/invariant.h"
@@ -25,6 +24,17 @@ std::optional<std::vector<std::string>> topics_of(const wire::Bytes& subscriptio
 }
 
 }  // namespace
+wire::Bytes ClassicMember::metadata(std::string_view protocol) const {
+    const auto found = std::ranges::find(protocols, protocol, &Protocol::name);
+    return found == protocols.end() ? wire::Bytes() : found->metadata;
+}
+
+const std::string& ClassicMember::vote(const std::set<std::string>& candidates) const {
+    const auto found = std::ranges::find_if(
+        protocols, [&](const Protocol& each) { return candidates.contains(each.name); });
+    INVARIANT(found != protocols.end(), "a candidate is supported by all members");
+    return found->name;
+}
 
 std::string_view to_string(ClassicState state) {
     switch (state) {

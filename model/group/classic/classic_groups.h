@@ -11,8 +11,7 @@
 #include <vector>
 
 #include "model/config/broker_config.h"
-#include "model/coordinator/append_error.h"
-#include "model/coordinator/now.h"
+#include "model/coordinator/outcome.h"
 #include "model/coordinator/timers.h"
 #include "model/group/classic/classic_group.h"
 #include "model/group/effects.h"

@@ -1,10 +1,11 @@
 #include "model/group/modern/consumer_groups.h"
 
 #include <algorithm>
-#include <optional>
+#include <utility>
 
 #include "model/config/value.h"
 #include "model/group/modern/group_changes.h"
+#include "model/group/modern/topic_pattern.h"
 #include "model/types.h"
 
 namespace assize::model::group {
@@ -15,6 +16,47 @@ using wire::ErrorCode;
 namespace {
 
 constexpr sim::Duration kRetryBackoff = sim::Duration::milliseconds(500);  // Of timers.
+
+using DescribedGroup = wire::ConsumerGroupDescribeResponse::Group;
+using DescribedMember = DescribedGroup::Member;
+
+constexpr std::int8_t kClassicMember = 0;
+constexpr std::int8_t kConsumerMember = 1;
+
+/// Returns the partitions without those of deleted topics.
+template <class Assignment>
+Assignment described(const TopicPartitions& partitions, const metadata::TopicsImage& topics) {
+    Assignment assignment;
+    for (const auto& [id, numbers] : partitions) {
+        const auto* topic = topics.find(id);
+        if (!topic) continue;
+        assignment.topic_partitions.push_back({.topic_id = id,
+                                               .topic_name = topic->name,
+                                               .partitions = {numbers.begin(), numbers.end()}});
+    }
+    return assignment;
+}
+
+DescribedMember described(const std::string& id, const ConsumerMember& member,
+                          const metadata::TopicsImage& topics) {
+    const auto& metadata = member.metadata;
+    return {
+        .member_id = id,
+        .instance_id = metadata.instance_id,
+        .rack_id = metadata.rack_id,
+        .member_epoch = member.assignment.epoch,
+        .client_id = metadata.client_id,
+        .client_host = metadata.client_host,
+        .subscribed_topic_names = metadata.subscribed_topic_names,
+        .subscribed_topic_regex = metadata.subscribed_topic_regex,
+        .assignment = described<DescribedMember::Assignment>(owned_by(member.assignment), topics),
+        .target_assignment = described<DescribedMember::TargetAssignment>(member.target, topics),
+        .member_type = metadata.classic_member_metadata ? kClassicMember : kConsumerMember};
+}
+
+// Minimum time between two resolutions of a group's expressions.
+// Source: REGEX_BATCH_REFRESH_MIN_INTERVAL_MS.
+constexpr std::int64_t kLeastRefreshInterval_ms = 10'000;
 
 }  // namespace
 
@@ -211,6 +253,67 @@ void ConsumerGroups::on_loaded(coordinator::Now now) {
         for (const auto& [member, state] : group->members()) {
             time_revocation(id, member, *state, now);
         }
+    }
+}
+
+DescribedGroup ConsumerGroups::describe(const std::string& id) const {
+    const ConsumerGroup* group = find(id);
+    if (!group) {
+        const auto error =
+            id.empty() ? wire::ErrorCode::kInvalidGroupId : wire::ErrorCode::kGroupIdNotFound;
+        return {.error_code = error, .group_id = id};
+    }
+    DescribedGroup result{.group_id = id,
+                          .group_state = std::string(to_string(group->state())),
+                          .group_epoch = group->epoch(),
+                          .assignment_epoch = group->target_epoch(),
+                          .assignor_name = std::string(group->assignor().name)};
+    for (const auto& [member, state] : group->members()) {
+        result.members.push_back(described(member, *state, topics_));
+    }
+    return result;
+}
+
+void ConsumerGroups::maybe_resolve_expressions(const ConsumerGroup& group,
+                                               const std::string& member,
+                                               const RequestOrigin& origin, coordinator::Now now) {
+    if (group.find(member)->metadata.subscribed_topic_regex.value_or("").empty()) return;
+    const TimerKey key{TimerKind::kExpressions, group.id()};
+    if (timers_.is_scheduled(key)) return;
+    const auto& resolved = group.resolved_expressions();
+    if (!resolved.empty()) {
+        const auto& last = resolved.begin()->second;  // All are resolved together.
+        const std::int64_t age_ms = now.wall_ms - last.timestamp;
+        if (age_ms <= kLeastRefreshInterval_ms) return;
+        const bool has_all = resolved.size() == group.expression_subscribers().size();
+        const bool is_old = sim::Duration::milliseconds(age_ms) > settings_.regex_refresh_interval;
+        if (has_all && !is_old && last.version >= newest_topic_offset_) return;
+    }
+    timers_.schedule(key, now.monotonic);
+    if (!origin.may_describe) return;
+    DescribableTopics& topics = describable_[group.id()] = {{}, metadata_offset_};
+    for (const auto& [name, id] : topics_.ids_by_name()) {
+        if (origin.may_describe(name)) topics.names.push_back(name);
+    }
+}
+
+void ConsumerGroups::resolve_expressions(GroupDraft& draft, coordinator::Now now) const {
+    const auto subscribers = draft.group().expression_subscribers();
+    const auto before = draft.group().subscribed_topics();
+    const auto found = describable_.find(draft.id());
+    const DescribableTopics* only = found == describable_.end() ? nullptr : &found->second;
+    for (const auto& [expression, count] : subscribers) {
+        draft.write(wire::ConsumerGroupRegularExpressionKey{.group_id = draft.id(),
+                                                            .regular_expression = expression},
+                    wire::ConsumerGroupRegularExpressionValue{
+                        .topics = only ? names_matching(expression, only->names)
+                                       : topics_matching(expression, topics_),
+                        .version = only ? only->metadata_offset : metadata_offset_,
+                        .timestamp = now.wall_ms});
+    }
+    if (draft.group().subscribed_topics() != before ||
+        hash_of_topics(draft.group(), topics_) != draft.group().metadata_hash()) {
+        bump_epoch(draft, topics_);
     }
 }
 

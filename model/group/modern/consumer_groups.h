@@ -11,13 +11,12 @@
 #include <vector>
 
 #include "model/config/values.h"
-#include "model/coordinator/now.h"
 #include "model/coordinator/outcome.h"
 #include "model/coordinator/record.h"
 #include "model/coordinator/timers.h"
 #include "model/facts/group.h"
 #include "model/group/modern/consumer_group.h"
-#include "model/group/modern/group_draft.h"
+#include "model/group/modern/group_changes.h"
 #include "model/group/modern/subscription.h"
 #include "model/metadata/image.h"
 #include "model/metadata/shared.h"

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "model/group/modern/group_draft.h"
+#include "model/group/modern/group_changes.h"
 #include "model/metadata/image.h"
 #include "model/types.h"
 #include "model/wire/messages/group_metadata_value.h"

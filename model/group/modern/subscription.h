@@ -2,7 +2,7 @@
 
 #include <string>
 
-#include "model/group/modern/group_draft.h"
+#include "model/group/modern/group_changes.h"
 #include "model/group/request_origin.h"
 #include "model/wire/error_code.h"
 #include "model/wire/messages/consumer_group_heartbeat.h"

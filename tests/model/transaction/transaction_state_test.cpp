@@ -1,4 +1,3 @@
-#include "model/transaction/transaction_state.h"
 
 #include <gtest/gtest.h>
 

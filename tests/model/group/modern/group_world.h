@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-#include "model/coordinator/now.h"
+#include "model/coordinator/outcome.h"
 #include "model/coordinator/record.h"
 #include "model/group/modern/consumer_groups.h"
 #include "model/metadata/image.h"

@@ -7,8 +7,8 @@
 
 #include "model/coordinator/java_text.h"
 #include "model/metadata/topic_name.h"
+#include "model/replication/add_partitions_to_txn_manager.h"
 #include "model/replication/partition.h"
-#include "model/replication/transactional_write.h"
 
 namespace assize::model::group {
 

@@ -9,6 +9,7 @@
 #include "sim/numbers.h"
 
 namespace assize::model::log {
+
 namespace {
 
 constexpr std::size_t kLookupChunk = 4096;
@@ -333,6 +334,14 @@ std::optional<std::int64_t> LogSegment::exact_position(Offset offset) const {
     const Recent* recent = recent_batch(offset);
     if (!recent || recent->base_offset != offset) return std::nullopt;
     return recent->position;
+}
+
+std::size_t index_of_segment(const LogSegments& segments, Offset offset) {
+    const auto above = std::upper_bound(
+        segments.begin(), segments.end(), offset,
+        [](Offset wanted, const auto& segment) { return wanted < segment->base(); });
+    if (above == segments.begin()) return 0;
+    return static_cast<std::size_t>(above - segments.begin()) - 1;
 }
 
 }  // namespace assize::model::log

@@ -200,4 +200,10 @@ private:
     std::uint64_t recent_count_ = 0;
 };
 
+/// The segments of a log, by base; the last is the active one.
+using LogSegments = std::vector<std::shared_ptr<LogSegment>>;
+
+/// The last segment that begins at or below `offset`; the first one when there is none.
+std::size_t index_of_segment(const LogSegments& segments, Offset offset);
+
 }  // namespace assize::model::log

@@ -4,7 +4,6 @@
 
 #include "model/facts/log.h"
 #include "model/log/append_rules.h"
-#include "model/log/client_batch.h"
 #include "model/log/log_segment.h"
 #include "model/log/partition_log.h"
 #include "model/log/producer_rules.h"

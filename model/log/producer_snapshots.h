@@ -8,7 +8,7 @@
 
 #include "model/log/disk_files.h"
 #include "model/log/log_folder.h"
-#include "model/log/log_segments.h"
+#include "model/log/log_segment.h"
 #include "model/log/producer_states.h"
 #include "model/log/segment_index.h"
 #include "model/types.h"

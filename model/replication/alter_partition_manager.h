@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "model/metadata/control_plane.h"
-#include "model/replication/isr_proposals.h"
+#include "model/replication/isr_state.h"
 #include "model/types.h"
 #include "sim/fiber.h"
 #include "sim/sync/condition.h"

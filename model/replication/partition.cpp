@@ -5,7 +5,6 @@
 
 #include "model/facts/replication.h"
 #include "model/log/partition_log.h"
-#include "model/replication/partition_facts.h"
 #include "sim/invariant.h"
 #include "sim/simulation.h"
 

@@ -14,7 +14,7 @@
 #include "model/metadata/registration.h"
 #include "model/replication/fetch_types.h"
 #include "model/replication/follower_truncation.h"
-#include "model/replication/isr_proposals.h"
+#include "model/replication/isr_state.h"
 #include "model/replication/leader_state.h"
 #include "model/replication/partition_watch.h"
 #include "model/types.h"
@@ -296,5 +296,16 @@ private:
     sim::Condition log_start_moved_;     // On any replica, as known by the leader.
     IdleWatchList idle_;
 };
+
+/// Emits a fact about the records [begin, end) of the partition and its leader epoch. Only needed
+/// by the source files of Partition, and therefore in a separate header.
+template <class F>
+void Partition::emit(const F& fact, sim::Changed changed, Offset begin, Offset end) const {
+    const std::int64_t epoch = leader_epoch_ ? leader_epoch_->value() : 0;
+    context_.incarnation.emit(
+        fact, {.changed = changed,
+               .subjects = {sim::Subject{"records", name_, begin.value(), end.value()},
+                            sim::Subject{"leader_epoch", name_, epoch, epoch + 1}}});
+}
 
 }  // namespace assize::model::replication

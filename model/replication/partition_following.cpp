@@ -4,7 +4,6 @@
 #include "model/log/manager/log_manager.h"
 #include "model/log/partition_log.h"
 #include "model/replication/partition.h"
-#include "model/replication/partition_facts.h"
 #include "model/wire/batch_range.h"
 
 namespace assize::model::replication {

@@ -3,7 +3,6 @@
 #include "model/facts/replication.h"
 #include "model/log/partition_log.h"
 #include "model/replication/partition.h"
-#include "model/replication/partition_facts.h"
 
 namespace assize::model::replication {
 

@@ -9,7 +9,7 @@
 #include <utility>
 
 #include "model/config/broker_config.h"
-#include "model/replication/follower_session.h"
+#include "model/replication/fetch_session.h"
 #include "model/replication/partition.h"
 #include "model/replication/replication_throttle.h"
 #include "model/rpc/client.h"

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "sim/numbers.h"
+#include "sim/wide_integer.h"
 
 namespace assize::model::replication {
 
@@ -19,6 +20,13 @@ std::optional<std::int32_t> partition_on(BrokerId self, std::string_view replica
 }
 
 }  // namespace
+bool ReplicationQuota::is_exceeded(sim::MonotonicInstant now) {
+    if (!limit_) return false;
+    const rpc::SampledRate::Measure measured = rate_.measure(now);
+    const sim::Duration time = std::max(measured.time, rate_.windows().size);
+    constexpr sim::Wide kSecond = 1'000'000'000;
+    return sim::Wide{measured.bytes} * kSecond > sim::Wide{*limit_} * time.nanoseconds();
+}
 
 void ReplicationThrottle::set_replicas(const std::string& topic,
                                        const std::vector<std::string>& replicas, BrokerId self) {

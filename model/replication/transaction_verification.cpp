@@ -5,7 +5,7 @@
 
 #include "model/delay.h"
 #include "model/facts/transaction.h"
-#include "model/log/pending_verifications.h"
+#include "model/log/producer_rules.h"
 #include "model/replication/topic_log_config.h"
 #include "sim/simulation.h"
 

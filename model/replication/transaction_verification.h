@@ -8,7 +8,6 @@
 #include "model/log/log_types.h"
 #include "model/replication/add_partitions_to_txn_manager.h"
 #include "model/replication/replica_manager.h"
-#include "model/replication/transactional_write.h"
 #include "model/types.h"
 #include "model/wire/error_code.h"
 #include "sim/fiber.h"

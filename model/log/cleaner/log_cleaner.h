@@ -2,23 +2,46 @@
 
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <set>
+#include <string>
 #include <vector>
 
 #include "model/log/cleaner/cleanable.h"
-#include "model/log/cleaner/cleaner_checkpoints.h"
 #include "model/log/log_directory.h"
 #include "model/log/partition_log.h"
+#include "model/log/recovery/checkpoint_files.h"
 #include "model/planted_bug.h"
 #include "model/types.h"
 #include "sim/fiber.h"
 #include "sim/sync/condition.h"
+#include "sim/sync/mutex.h"
 #include "sim/sync/task_group.h"
 #include "sim/time.h"
 
 namespace assize::model::log {
+
+/// The offset up to which each compacted log is clean, in memory and in the file
+/// `cleaner-offset-checkpoint` of each log directory. Below it, each key has at most one record,
+/// which a later one may still replace. A directory whose file cannot be written goes offline.
+/// Source: LogCleanerManager.
+class CleanerCheckpoints {
+public:
+    /// Reads the file of a directory. The file may be missing.
+    void load(sim::Fiber& fiber, LogDirectory& directory);
+
+    std::optional<Offset> find(const PartitionLog& log) const;
+    void set(sim::Fiber& fiber, const PartitionLog& log, Offset clean_end);
+    void erase(sim::Fiber& fiber, const PartitionLog& log);
+
+private:
+    void write(sim::Fiber& fiber, LogDirectory& directory);
+
+    std::map<std::string, OffsetsByPartition> by_directory_;  // By its path.
+    sim::Mutex writing_;
+};
 
 struct LogCleanerOptions {
     bool enabled = true;

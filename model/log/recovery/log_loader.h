@@ -6,9 +6,9 @@
 
 #include "model/log/disk_files.h"
 #include "model/log/leader_epoch_cache.h"
+#include "model/log/log_config.h"
 #include "model/log/log_folder.h"
-#include "model/log/log_segments.h"
-#include "model/log/partition_log_options.h"
+#include "model/log/log_segment.h"
 #include "model/log/producer_snapshots.h"
 #include "model/log/producer_states.h"
 #include "model/types.h"

@@ -1,4 +1,4 @@
-#include "model/log/client_batch.h"
+#include "model/log/append_rules.h"
 
 #include <gtest/gtest.h>
 

@@ -7,8 +7,6 @@
 #include <map>
 #include <utility>
 
-#include "model/replication/follower_session.h"
-
 namespace assize::model::replication {
 namespace {
 

@@ -1,4 +1,4 @@
-#include "model/replication/remote_replica.h"
+#include "model/replication/leader_state.h"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "model/replication/replication_quota.h"
+#include "model/replication/replication_throttle.h"
 
 #include <gtest/gtest.h>
 

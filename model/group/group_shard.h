@@ -91,7 +91,7 @@ public:
                                            RequireStable require_stable = RequireStable::kNo) const;
     /// Returns the offsets without the facts that fetch() emits.
     const CommittedOffsets& committed_offsets() const { return offsets_; }
-    /// Commits offsets that stay pending until the transaction ends: group_shard_transactions.cpp.
+    /// Commits offsets that stay pending until the transaction ends.
     /// `version`: of the TxnOffsetCommit request.
     Outcome<wire::OffsetCommitResponse> commit_in_transaction(
         const wire::OffsetCommitRequest& request, const coordinator::WriteTransaction& transaction,
@@ -100,7 +100,7 @@ public:
     /// Deletes the offsets of deleted topics.
     Outcome<> delete_topics(const std::set<std::string>& topics) const;
 
-    // --- Groups: group_shard_admin.cpp.
+    // --- Groups: group_shard.cpp.
 
     /// Describes a classic group; describe_modern() describes one of the new protocol.
     wire::DescribeGroupsResponse::Group describe(const std::string& group) const;
@@ -156,7 +156,7 @@ private:
     template <class Response>
     Outcome<Response> with_removal_facts(Outcome<Response> outcome, OffsetRemoval reason) const;
 
-    // group_shard_expiry.cpp
+    // Expiry of committed offsets.
     bool is_expired(const ClassicGroup& group, const TopicPartition& partition,
                     const wire::OffsetCommitValue& value, std::int64_t now_ms) const;
     bool is_expired(const wire::OffsetCommitValue& value, std::int64_t since_ms,

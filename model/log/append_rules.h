@@ -32,8 +32,8 @@ struct IncomingBatches {
 /// The treatment of a partial batch at the end.
 enum class PartialTail : std::uint8_t { kRefuse, kDrop };
 
-// The checks of the batches of an append, without any state. client_batch.h has those of clients'
-// batches. Source: Kafka, UnifiedLog.analyzeAndValidateRecords, LogValidator.
+// The checks of the batches of an append, without any state.
+// Source: Kafka, UnifiedLog.analyzeAndValidateRecords, LogValidator.
 
 /// Splits the bytes into batches, and checks the structure and checksum of each.
 /// Fails: kCorruptMessage; kInvalidRecord when it is of an older format.

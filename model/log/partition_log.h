@@ -211,7 +211,7 @@ private:
 
     PartitionLog(LogDirectory& directory, std::string path, const PartitionLogOptions& options);
 
-    // Loading: partition_log_load.cpp.
+    // Loading: partition_log.cpp.
     DiskResult<void> load(sim::Fiber& fiber, const PartitionLogOptions& options);
     DiskResult<void> load_topic_id(sim::Fiber& fiber);
     void adopt(LoadedLog& loaded);

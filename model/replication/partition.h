@@ -297,8 +297,7 @@ private:
     IdleWatchList idle_;
 };
 
-/// Emits a fact about the records [begin, end) of the partition and its leader epoch. Only needed
-/// by the source files of Partition, and therefore in a separate header.
+/// Emits a fact about the records [begin, end) of the partition and its leader epoch.
 template <class F>
 void Partition::emit(const F& fact, sim::Changed changed, Offset begin, Offset end) const {
     const std::int64_t epoch = leader_epoch_ ? leader_epoch_->value() : 0;

@@ -96,7 +96,7 @@ public:
     Outcome<> on_markers_written(const std::string& transactional_id, ProducerIdentity producer,
                                  const std::set<TopicPartition>& partitions, coordinator::Now now);
 
-    // --- Views: transaction_shard_admin.cpp.
+    // --- Views.
 
     /// Codes: kTransactionalIdNotFound.
     wire::DescribeTransactionsResponse::TransactionState describe(

@@ -143,7 +143,7 @@ private:
     void propagate_assignment(ClassicGroup& group, wire::ErrorCode error, coordinator::Now now);
     void expire_sync(ClassicGroup& group, coordinator::Now now);
 
-    // membership.cpp
+    // Heartbeats, leaving members and expired sessions.
     void renew_session(const ClassicGroup& group, const ClassicMember& member,
                        coordinator::Now now);
     void expire_session(ClassicGroup& group, const std::string& member, coordinator::Now now);

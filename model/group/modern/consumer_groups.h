@@ -179,7 +179,7 @@ private:
     HeartbeatResponse respond(const MemberAssignment& assignment, const HeartbeatRequest& request,
                               const PartitionEpochs& assigned_before) const;
 
-    // expressions.cpp: regular expressions are resolved after the response to the request.
+    // Regular expressions are resolved after the response to the request.
     void maybe_resolve_expressions(const ConsumerGroup& group, const std::string& member,
                                    const RequestOrigin& origin, coordinator::Now now);
     void resolve_expressions(GroupDraft& draft, coordinator::Now now) const;

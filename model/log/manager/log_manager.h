@@ -154,7 +154,7 @@ private:
     DiskResult<void> load_log(sim::Fiber& fiber, LogDirectory& directory,
                               const PartitionLogOptions& options, const LogManagerStart& start);
 
-    // log_manager_checkpoints.cpp
+    // Periodic tasks, checkpoints and shutdown.
     void every(sim::TaskGroup& tasks, sim::Duration interval,
                std::function<void(sim::Fiber&)> action);
     void flush_by_time(sim::Fiber& fiber);

@@ -16,7 +16,6 @@
 #include "model/coordinator/timers.h"
 #include "model/transaction/transaction_metadata.h"
 #include "model/transaction/transaction_trace.h"
-#include "model/transaction/transitions.h"
 #include "model/types.h"
 #include "model/wire/error_code.h"
 #include "model/wire/messages/describe_transactions.h"

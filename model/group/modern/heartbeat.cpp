@@ -4,7 +4,7 @@
 #include "model/group/modern/consumer_groups.h"
 #include "model/group/modern/conversion.h"
 #include "model/group/modern/group_changes.h"
-#include "model/group/modern/reconciliation.h"
+#include "model/group/modern/member_assignment.h"
 
 namespace assize::model::group {
 namespace {

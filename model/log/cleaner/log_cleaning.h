@@ -8,7 +8,6 @@
 
 #include "model/log/cleaner/batch_cleaner.h"
 #include "model/log/cleaner/cleanable.h"
-#include "model/log/cleaner/offset_map.h"
 #include "model/log/log_segment.h"
 #include "model/log/partition_log.h"
 #include "model/planted_bug.h"

@@ -5,7 +5,6 @@
 
 #include "model/rpc/api_versions.h"
 #include "model/rpc/server.h"
-#include "model/wire/frame.h"
 #include "model/wire/message.h"
 #include "model/wire/reader.h"
 #include "sim/fiber.h"

@@ -1,9 +1,6 @@
 #pragma once
 
-#include <optional>
-#include <string>
 #include <string_view>
-#include <utility>
 #include <vector>
 
 #include "model/config/broker_config.h"
@@ -11,9 +8,7 @@
 #include "model/metadata/image.h"
 #include "model/metadata/record.h"
 #include "model/metadata/refusal.h"
-#include "model/types.h"
 #include "model/wire/error_code.h"
-#include "sim/result.h"
 
 namespace assize::model::controller {
 

@@ -2,7 +2,6 @@
 
 #include <cstdint>
 #include <optional>
-#include <vector>
 
 #include "model/controller/cluster_view.h"
 #include "model/metadata/registration.h"

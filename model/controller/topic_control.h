@@ -2,7 +2,6 @@
 
 #include <cstdint>
 #include <functional>
-#include <string_view>
 
 #include "model/controller/cluster_view.h"
 #include "model/wire/messages/create_partitions.h"

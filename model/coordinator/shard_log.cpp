@@ -8,7 +8,6 @@
 #include "model/metadata/topic_name.h"
 #include "model/wire/record_batch_builder.h"
 #include "model/wire/record_batch_view.h"
-#include "model/wire/record_reader.h"
 
 namespace assize::model::coordinator {
 

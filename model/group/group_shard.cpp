@@ -6,7 +6,6 @@
 #include <string_view>
 
 #include "model/group/modern/change_facts.h"
-#include "model/metadata/shared.h"
 #include "model/wire/messages/group_metadata_key.h"
 #include "model/wire/messages/group_metadata_value.h"
 

@@ -1,5 +1,3 @@
-#include <algorithm>
-#include <utility>
 
 #include "model/facts/log.h"
 #include "model/log/append_rules.h"

@@ -6,7 +6,6 @@
 #include "model/controller/kraft/raft_node.h"
 #include "model/wire/error_code.h"
 #include "model/wire/frame.h"
-#include "model/wire/message.h"
 #include "model/wire/messages/allocate_producer_ids.h"
 #include "model/wire/messages/alter_partition.h"
 #include "model/wire/messages/assign_replicas_to_dirs.h"

@@ -1,6 +1,5 @@
 #include "model/node/metadata_feed.h"
 
-#include <string>
 #include <utility>
 
 #include "model/controller/kraft/raft_node.h"

@@ -1,9 +1,7 @@
 #pragma once
 
 #include <functional>
-#include <memory>
 #include <optional>
-#include <string>
 
 #include "model/broker/node_setup.h"
 #include "model/controller/kraft/listener.h"

@@ -2,7 +2,6 @@
 
 #include <map>
 #include <memory>
-#include <string>
 
 #include "model/broker/node_setup.h"
 #include "model/controller/kraft/transport.h"

@@ -2,7 +2,6 @@
 
 #include <cstdint>
 #include <optional>
-#include <string_view>
 
 #include "model/log/leader_epoch_cache.h"
 #include "model/types.h"

@@ -5,9 +5,7 @@
 #include <optional>
 #include <span>
 #include <string>
-#include <string_view>
 #include <variant>
-#include <vector>
 
 #include "model/config/broker_config.h"
 #include "model/log/log_types.h"

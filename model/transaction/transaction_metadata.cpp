@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <array>
-#include <utility>
 
 #include "model/wire/messages/transaction_log_key.h"
 #include "model/wire/messages/transaction_log_value.h"

@@ -1,6 +1,5 @@
 #pragma once
 
-#include <cstdint>
 #include <functional>
 #include <optional>
 #include <string>
@@ -10,7 +9,6 @@
 #include "model/facts/broker.h"
 #include "model/metadata/registration.h"
 #include "model/types.h"
-#include "model/wire/error_code.h"
 #include "model/wire/messages/broker_heartbeat.h"
 #include "model/wire/messages/broker_registration.h"
 #include "sim/fiber.h"

@@ -1,7 +1,6 @@
 #pragma once
 
 #include <cstdint>
-#include <optional>
 
 #include "model/broker/membership.h"
 #include "model/broker/zookeeper/config_reader.h"

@@ -1,7 +1,6 @@
 #pragma once
 
 #include <optional>
-#include <string>
 
 #include "model/broker/broker.h"
 #include "model/broker/membership.h"

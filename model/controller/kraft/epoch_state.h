@@ -1,10 +1,7 @@
 #pragma once
 
-#include <cstddef>
 #include <cstdint>
-#include <optional>
 #include <set>
-#include <string>
 #include <string_view>
 #include <variant>
 #include <vector>

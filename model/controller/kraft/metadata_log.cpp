@@ -2,13 +2,11 @@
 
 #include <algorithm>
 #include <utility>
-#include <vector>
 
 #include "model/controller/kraft/snapshot_store.h"
 #include "model/controller/kraft/subjects.h"
 #include "model/facts/log.h"
 #include "model/log/wall_clock.h"
-#include "sim/invariant.h"
 
 namespace assize::model::kraft {
 

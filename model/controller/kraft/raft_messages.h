@@ -10,7 +10,6 @@
 #include "model/controller/kraft/subjects.h"
 #include "model/controller/kraft/voter_set.h"
 #include "model/types.h"
-#include "model/wire/bytes.h"
 #include "model/wire/error_code.h"
 #include "model/wire/messages/begin_quorum_epoch.h"
 #include "model/wire/messages/describe_quorum.h"

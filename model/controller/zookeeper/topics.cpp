@@ -1,6 +1,5 @@
 #include <algorithm>
 #include <iterator>
-#include <utility>
 
 #include "model/controller/zookeeper/events.h"
 #include "model/controller/zookeeper/state_machines.h"

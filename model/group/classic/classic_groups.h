@@ -8,7 +8,6 @@
 #include <string>
 #include <string_view>
 #include <utility>
-#include <vector>
 
 #include "model/config/broker_config.h"
 #include "model/coordinator/outcome.h"

@@ -6,7 +6,6 @@
 #include <utility>
 
 #include "model/group/classic/classic_groups.h"
-#include "sim/invariant.h"
 
 namespace assize::model::group {
 

@@ -1,7 +1,5 @@
 // Handles SyncGroup for ClassicGroups.
 
-#include <utility>
-
 #include "model/group/classic/classic_groups.h"
 
 namespace assize::model::group {

@@ -1,8 +1,6 @@
 #include "model/group/modern/change_facts.h"
 
 #include <string_view>
-#include <utility>
-#include <vector>
 
 #include "model/group/modern/conversion.h"
 

@@ -1,7 +1,6 @@
 #include "model/group/modern/consumer_group.h"
 
 #include <algorithm>
-#include <utility>
 
 namespace assize::model::group {
 

@@ -1,7 +1,6 @@
 #include "model/group/modern/consumer_groups.h"
 
 #include <algorithm>
-#include <utility>
 
 #include "model/config/value.h"
 #include "model/group/modern/group_changes.h"

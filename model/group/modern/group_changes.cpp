@@ -1,7 +1,6 @@
 #include "model/group/modern/group_changes.h"
 
 #include <bit>
-#include <utility>
 
 #include "sim/running_hash.h"
 

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <string_view>
-#include <utility>
 
 #include "model/group/modern/group_changes.h"
 #include "model/group/modern/topic_pattern.h"

@@ -1,7 +1,6 @@
 #include "model/log/cleaner/log_cleaner.h"
 
 #include <algorithm>
-#include <utility>
 
 #include "model/facts/log.h"
 #include "model/log/cleaner/log_cleaning.h"

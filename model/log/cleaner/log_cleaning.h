@@ -2,7 +2,6 @@
 
 #include <cstdint>
 #include <functional>
-#include <memory>
 #include <optional>
 #include <vector>
 
@@ -12,7 +11,6 @@
 #include "model/log/partition_log.h"
 #include "model/planted_bug.h"
 #include "model/types.h"
-#include "model/wire/error_code.h"
 #include "sim/fiber.h"
 #include "sim/result.h"
 

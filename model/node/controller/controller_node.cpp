@@ -1,7 +1,5 @@
 #include "model/node/controller/controller_node.h"
 
-#include <utility>
-
 #include "model/broker/request_dispatch.h"
 #include "model/node/controller/controller_requests.h"
 #include "model/rpc/resolve.h"

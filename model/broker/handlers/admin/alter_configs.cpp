@@ -16,7 +16,6 @@
 #include "model/config/dynamic_settings.h"
 #include "model/metadata/image.h"
 #include "model/wire/error_code.h"
-#include "model/wire/message.h"
 
 namespace assize::model::broker {
 

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <cstdint>
 #include <set>
-#include <string>
 #include <string_view>
 
 #include "model/metadata/image.h"

@@ -1,7 +1,6 @@
 #include "model/broker/handlers/coordinators/handlers.h"
 
 #include <cstdint>
-#include <string>
 #include <vector>
 
 #include "model/metadata/topic_name.h"

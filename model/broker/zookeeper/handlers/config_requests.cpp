@@ -1,4 +1,3 @@
-#include <utility>
 
 #include "model/broker/handlers/admin/handlers.h"
 #include "model/broker/zookeeper/handlers/admin_requests.h"

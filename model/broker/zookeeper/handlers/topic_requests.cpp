@@ -2,7 +2,6 @@
 #include <map>
 #include <set>
 #include <string>
-#include <utility>
 
 #include "model/broker/zookeeper/handlers/admin_requests.h"
 #include "model/broker/zookeeper/handlers/admin_zk_client.h"

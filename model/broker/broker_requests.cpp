@@ -50,8 +50,8 @@ typename Request::Response denied_response(const Request& request, wire::ErrorCo
     return response;
 }
 
-inline wire::AlterReplicaLogDirsResponse denied_response(
-    const wire::AlterReplicaLogDirsRequest& request, wire::ErrorCode error) {
+wire::AlterReplicaLogDirsResponse denied_response(const wire::AlterReplicaLogDirsRequest& request,
+                                                  wire::ErrorCode error) {
     wire::AlterReplicaLogDirsResponse response;
     for (const auto& directory : request.dirs) {
         for (const auto& topic : directory.topics) {
@@ -64,15 +64,15 @@ inline wire::AlterReplicaLogDirsResponse denied_response(
     return response;
 }
 
-inline wire::DescribeClientQuotasResponse denied_response(
-    const wire::DescribeClientQuotasRequest& request, wire::ErrorCode error) {
+wire::DescribeClientQuotasResponse denied_response(const wire::DescribeClientQuotasRequest& request,
+                                                   wire::ErrorCode error) {
     auto response = denied_response<>(request, error);
     response.entries.reset();
     return response;
 }
 
 /// Has a result without a name for each user of the request.
-inline wire::DescribeUserScramCredentialsResponse denied_response(
+wire::DescribeUserScramCredentialsResponse denied_response(
     const wire::DescribeUserScramCredentialsRequest& request, wire::ErrorCode error) {
     auto response = denied_response<>(request, error);
     response.results.resize(request.users ? request.users->size() : 0,

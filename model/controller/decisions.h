@@ -17,8 +17,8 @@
 
 namespace assize::model::controller {
 
-// Source: AclControlManager. Both fail with kSecurityDisabled if there is no authorizer, and with
-// kPolicyViolation if they need more than 10,000 records.
+// ACLs. Source: AclControlManager. Both functions fail with kSecurityDisabled if there is no
+// authorizer, and with kPolicyViolation if they need more than 10,000 records.
 
 /// Adds the valid ACLs that do not exist yet, with one result for each.
 /// Codes: kInvalidRequest. Fails: kUnknownServerError, see metadata::check_new_acl().

@@ -81,9 +81,8 @@ wire::ListConfigResourcesResponse on_list_config_resources(
 /// Returns an error message, or none if `name` is this broker's id.
 std::optional<std::string> check_is_self(const BrokerServices& broker, std::string_view name);
 
-// Both check everything that depends on this broker's own configuration, and forward the rest to
-// the controller.
-// Source: ConfigAdminManager.preprocess.
+// Both handlers below check everything that depends on this broker's own configuration, and forward
+// the rest to the controller. Source: ConfigAdminManager.preprocess.
 
 /// Changes single keys of topics, brokers, groups and subscriptions to client metrics.
 wire::IncrementalAlterConfigsResponse on_incremental_alter_configs(

@@ -1,4 +1,4 @@
-#include "model/controller/client_control.h"
+#include "model/controller/decisions.h"
 
 #include <fmt/format.h>
 
@@ -11,7 +11,7 @@
 #include <string_view>
 #include <utility>
 
-#include "model/metadata/client_quotas.h"
+#include "model/metadata/image.h"
 
 #include "model/metadata/delta.h"
 
@@ -110,9 +110,7 @@ Decision<std::vector<MetadataRecord>> alter_quotas(const MetadataImage& image,
     }
     for (const auto& [key, operation] : operations) {
         const auto old = current.find(key);
-        if (!operation->remove) {
-            TRY(check_quota(keys, key, operation->value));
-        }
+        if (!operation->remove) TRY(check_quota(keys, key, operation->value));
         const bool changes = operation->remove
                                  ? old != current.end()
                                  : old == current.end() || old->second != operation->value;
@@ -179,9 +177,8 @@ Decision<MetadataRecord> alter_credential(const MetadataImage& image, const Dele
     if (!image.scram_users->contains({deletion.name, deletion.mechanism})) {
         return refuse(ErrorCode::kResourceNotFound, "The user has no such credential.");
     }
-    wire::RemoveUserScramCredentialRecord record;
-    record.name = deletion.name;
-    record.mechanism = deletion.mechanism;
+    wire::RemoveUserScramCredentialRecord record{.name = deletion.name,
+                                                 .mechanism = deletion.mechanism};
     return MetadataRecord(std::move(record));
 }
 

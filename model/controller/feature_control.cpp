@@ -1,11 +1,10 @@
-#include "model/controller/feature_control.h"
+#include "model/controller/decisions.h"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <array>
 #include <string>
-#include <utility>
 
 #include "model/metadata/delta.h"
 
@@ -108,10 +107,8 @@ Decision<ControllerResult<wire::UpdateFeaturesResponse>> update_features(
             update.max_version_level > 0) {
             add_min_insync_replicas(view, result.records);
         }
-        wire::FeatureLevelRecord record;
-        record.name = update.feature;
-        record.feature_level = update.max_version_level;
-        result.records.emplace_back(record);
+        result.records.emplace_back(wire::FeatureLevelRecord{
+            .name = update.feature, .feature_level = update.max_version_level});
     }
     return result;
 }

@@ -3,12 +3,13 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <charconv>
 #include <limits>
 
 #include "model/log/wall_clock.h"
+#include "sim/numbers.h"
 
 namespace assize::model::log {
+
 namespace {
 
 constexpr std::size_t kLookupChunk = 4096;
@@ -22,10 +23,9 @@ std::string offset_in_file_name(Offset offset) {
 std::optional<Offset> offset_of_file_name(std::string_view name, std::string_view suffix) {
     constexpr std::size_t kDigits = 20;
     if (name.size() != kDigits + suffix.size() || !name.ends_with(suffix)) return std::nullopt;
-    std::int64_t offset = 0;
-    const auto [end, error] = std::from_chars(name.data(), name.data() + kDigits, offset);
-    if (error != std::errc() || end != name.data() + kDigits || offset < 0) return std::nullopt;
-    return Offset(offset);
+    const auto offset = sim::parse_number<std::int64_t>(name.substr(0, kDigits));
+    if (!offset || *offset < 0) return std::nullopt;
+    return Offset(*offset);
 }
 
 DiskResult<std::shared_ptr<LogSegment>> LogSegment::open(sim::Fiber& fiber, sim::Disk& disk,
@@ -93,7 +93,7 @@ bool LogSegment::should_roll_before(const Incoming& incoming, const LogConfig& c
 
 DiskResult<void> LogSegment::write(sim::Fiber& fiber, std::span<const std::byte> bytes,
                                    std::span<const BatchSummary> batches) {
-    if (auto written = files_.log.append(fiber, bytes); !written) return written;
+    TRY(files_.log.append(fiber, bytes));
     for (const BatchSummary& batch : batches) {
         remember(batch.base_offset, size_ + static_cast<std::int64_t>(batch.at));
         note_timestamp(batch);
@@ -113,8 +113,8 @@ DiskResult<void> LogSegment::index(sim::Fiber& fiber, const BatchSummary& batch,
     if (unindexed_bytes_ > index_interval_bytes) {
         unindexed_bytes_ = 0;
         const OffsetEntry entry{relative(batch.last_offset), static_cast<std::int32_t>(position)};
-        if (auto added = files_.offsets.append(fiber, entry); !added) return added;
-        if (auto added = note_largest_timestamp(fiber); !added) return added;
+        TRY(files_.offsets.append(fiber, entry));
+        TRY(note_largest_timestamp(fiber));
     }
     unindexed_bytes_ += static_cast<std::int64_t>(batch.size);
     return {};
@@ -136,29 +136,24 @@ DiskResult<void> LogSegment::open_txn_index(sim::Fiber& fiber) {
 }
 
 DiskResult<void> LogSegment::append(sim::Fiber& fiber, const TxnEntry& aborted) {
-    if (auto opened = open_txn_index(fiber); !opened) return opened;
+    TRY(open_txn_index(fiber));
     return files_.txns->append(fiber, aborted);
 }
 
 DiskResult<void> LogSegment::truncate(sim::Fiber& fiber, std::int64_t position, Offset offset) {
     recent_count_ = 0;
     size_ = position;
-    if (auto cut = files_.log.truncate(fiber, position); !cut) return cut;
+    TRY(files_.log.truncate(fiber, position));
     const auto keep = [&](const auto& entries, auto stays) {
         return static_cast<std::size_t>(
             std::partition_point(entries.begin(), entries.end(), stays) - entries.begin());
     };
     const auto below = [&](const auto& entry) { return entry.relative_offset < relative(offset); };
-    if (auto cut = files_.offsets.truncate(fiber, keep(files_.offsets.entries(), below)); !cut) {
-        return cut;
-    }
-    if (auto cut = files_.times.truncate(fiber, keep(files_.times.entries(), below)); !cut) {
-        return cut;
-    }
+    TRY(files_.offsets.truncate(fiber, keep(files_.offsets.entries(), below)));
+    TRY(files_.times.truncate(fiber, keep(files_.times.entries(), below)));
     if (files_.txns) {
         const auto txn_below = [&](const TxnEntry& entry) { return entry.last_offset < offset; };
-        auto cut = files_.txns->truncate(fiber, keep(files_.txns->entries(), txn_below));
-        if (!cut) return cut;
+        TRY(files_.txns->truncate(fiber, keep(files_.txns->entries(), txn_below)));
     }
     return prepare_to_append(fiber);
 }
@@ -168,9 +163,9 @@ DiskResult<void> LogSegment::seal(sim::Fiber& fiber) {
 }
 
 DiskResult<void> LogSegment::sync(sim::Fiber& fiber) {
-    if (auto synced = files_.log.sync(fiber); !synced) return synced;
-    if (auto synced = files_.offsets.sync(fiber); !synced) return synced;
-    if (auto synced = files_.times.sync(fiber); !synced) return synced;
+    TRY(files_.log.sync(fiber));
+    TRY(files_.offsets.sync(fiber));
+    TRY(files_.times.sync(fiber));
     if (files_.txns) return files_.txns->sync(fiber);
     return {};
 }
@@ -200,7 +195,7 @@ DiskResult<void> LogSegment::change_state(sim::Fiber& fiber, const std::string& 
 
 DiskResult<void> LogSegment::unlink(sim::Fiber& fiber) {
     for (const std::string_view suffix : kSuffixes) {
-        if (auto gone = unlink_if_there(fiber, disk_, file(suffix)); !gone) return gone;
+        TRY(unlink_if_there(fiber, disk_, file(suffix)));
     }
     return {};
 }
@@ -212,8 +207,8 @@ DiskResult<void> LogSegment::begin_rebuild(sim::Fiber& fiber) {
     unindexed_bytes_ = 0;
     largest_.reset();
     first_timestamp_ms_.reset();
-    if (auto cut = files_.offsets.truncate(fiber, 0); !cut) return cut;
-    if (auto cut = files_.times.truncate(fiber, 0); !cut) return cut;
+    TRY(files_.offsets.truncate(fiber, 0));
+    TRY(files_.times.truncate(fiber, 0));
     if (files_.txns) return files_.txns->truncate(fiber, 0);
     return {};
 }
@@ -228,9 +223,9 @@ DiskResult<void> LogSegment::end_rebuild(sim::Fiber& fiber, std::int64_t positio
     needs_rebuild_ = false;
     if (position < size_) {
         size_ = position;
-        if (auto cut = files_.log.truncate(fiber, position); !cut) return cut;
+        TRY(files_.log.truncate(fiber, position));
     }
-    if (auto sealed = seal(fiber); !sealed) return sealed;
+    TRY(seal(fiber));
     return sync(fiber);
 }
 
@@ -339,6 +334,14 @@ std::optional<std::int64_t> LogSegment::exact_position(Offset offset) const {
     const Recent* recent = recent_batch(offset);
     if (!recent || recent->base_offset != offset) return std::nullopt;
     return recent->position;
+}
+
+std::size_t index_of_segment(const LogSegments& segments, Offset offset) {
+    const auto above = std::upper_bound(
+        segments.begin(), segments.end(), offset,
+        [](Offset wanted, const auto& segment) { return wanted < segment->base(); });
+    if (above == segments.begin()) return 0;
+    return static_cast<std::size_t>(above - segments.begin()) - 1;
 }
 
 }  // namespace assize::model::log

@@ -15,10 +15,9 @@
 #include "model/log/log_config.h"
 #include "model/log/log_directory.h"
 #include "model/log/log_folder.h"
-#include "model/log/log_segments.h"
+#include "model/log/log_segment.h"
 #include "model/log/log_types.h"
-#include "model/log/partition_log_options.h"
-#include "model/log/pending_verifications.h"
+#include "model/log/producer_rules.h"
 #include "model/log/producer_snapshots.h"
 #include "model/log/producer_states.h"
 #include "model/log/segment_index.h"
@@ -212,7 +211,7 @@ private:
 
     PartitionLog(LogDirectory& directory, std::string path, const PartitionLogOptions& options);
 
-    // Loading: partition_log_load.cpp.
+    // Loading: partition_log.cpp.
     DiskResult<void> load(sim::Fiber& fiber, const PartitionLogOptions& options);
     DiskResult<void> load_topic_id(sim::Fiber& fiber);
     void adopt(LoadedLog& loaded);
@@ -293,6 +292,12 @@ private:
     std::optional<wire::ErrorCode> refusal() const;
     wire::ErrorCode fail(sim::DiskError error, std::string_view what) {
         return directory_.fail(error, what);
+    }
+    /// Emits an event that changes the records [begin, end).
+    template <class F>
+    void emit_change(const F& fact, Offset begin, Offset end) const {
+        directory_.incarnation().emit(
+            fact, {.changed = sim::Changed::kYes, .subjects = {records(begin, end)}});
     }
     LogSegment& active() const { return *segments_.back(); }
     Offset end_of_segment(std::size_t index) const;

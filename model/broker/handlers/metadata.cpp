@@ -1,9 +1,8 @@
-#include "model/broker/handlers/metadata.h"
+#include "model/broker/handlers/handlers.h"
 
 #include <algorithm>
 #include <set>
 #include <string>
-#include <utility>
 #include <vector>
 
 #include "model/broker/handlers/broker_list.h"
@@ -42,8 +41,7 @@ ErrorCode check(const RequestedTopics& topics, std::int16_t version) {
 }
 
 wire::MetadataResponse refuse(const RequestedTopics& topics, ErrorCode error) {
-    wire::MetadataResponse response;
-    response.error_code = error;
+    wire::MetadataResponse response{.error_code = error};
     for (const auto& asked : topics) {
         DescribedTopic& topic = response.topics.emplace_back();
         topic.error_code = error;
@@ -197,9 +195,8 @@ wire::MetadataResponse on_metadata(sim::Fiber& fiber, BrokerServices& broker,
     }
 
     const MetadataImage& image = broker.image();
-    wire::MetadataResponse response;
-    response.cluster_id = broker.cluster_id;
-    response.controller_id = controller_for_clients(broker);
+    wire::MetadataResponse response{.cluster_id = broker.cluster_id,
+                                    .controller_id = controller_for_clients(broker)};
     list_brokers(image, context.listener, FencedBrokers::kLeaveOut, response.brokers);
     const Rights rights = broker.rights(context);
     std::vector<DescribedTopic> refused;

@@ -3,7 +3,7 @@
 #include <cstdint>
 #include <utility>
 
-#include "model/controller/kraft/snapshot_codec.h"
+#include "model/controller/kraft/snapshot_store.h"
 #include "model/controller/kraft/subjects.h"
 #include "model/wire/record_batch.h"
 
@@ -38,8 +38,7 @@ sim::Result<void, wire::ErrorCode> ListenerFeed::advance(sim::Fiber& fiber, Offs
     const auto snapshot = log_.snapshots().latest();
     const bool behind = next_ < log_.start() || next_ == Offset(0);
     if (snapshot && behind && snapshot->offset <= high_watermark) {
-        const auto loaded = load_snapshot(fiber, *snapshot, context);
-        if (!loaded) return loaded;
+        TRY(load_snapshot(fiber, *snapshot, context));
     }
     while (next_ < high_watermark) {
         const auto bytes = TRY(log_.read(fiber, next_, kReadBytes));

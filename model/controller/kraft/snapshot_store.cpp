@@ -3,14 +3,17 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <charconv>
 #include <utility>
-#include <vector>
+#include <variant>
 
 #include "model/controller/kraft/subjects.h"
 #include "model/facts/kraft.h"
-#include "model/log/disk_files.h"
+#include "model/wire/control_batch.h"
+#include "model/wire/messages/snapshot_footer_record.h"
+#include "model/wire/messages/snapshot_header_record.h"
+#include "model/wire/record_batch.h"
 #include "sim/invariant.h"
+#include "sim/numbers.h"
 
 namespace assize::model::kraft {
 
@@ -19,19 +22,33 @@ namespace {
 constexpr std::string_view kSuffix = ".checkpoint";
 constexpr std::string_view kUnfinishedSuffixes[] = {".checkpoint.part", ".checkpoint.tmp"};
 
-template <class Number>
-std::optional<Number> number_in(std::string_view digits) {
-    Number value{};
-    const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), value);
-    if (error != std::errc() || end != digits.data() + digits.size() || value < 0) {
-        return std::nullopt;
-    }
-    return value;
-}
-
 bool is_unfinished(std::string_view name) {
     return std::any_of(std::begin(kUnfinishedSuffixes), std::end(kUnfinishedSuffixes),
                        [&](std::string_view suffix) { return name.ends_with(suffix); });
+}
+
+using wire::BatchError;
+using wire::RecordBatchBuilder;
+using wire::RecordBatchView;
+
+void add(std::vector<std::byte>& file, std::span<const std::byte> batch) {
+    file.insert(file.end(), batch.begin(), batch.end());
+}
+
+/// Returns the message of a batch with one control record, if it has that type.
+template <class Message>
+std::optional<Message> message_in(const RecordBatchView& batch) {
+    const auto records = wire::control_records(batch);
+    if (!records || records->size() != 1) return std::nullopt;
+    const auto message = wire::control_message(records->front());
+    if (!message || !std::holds_alternative<Message>(*message)) return std::nullopt;
+    return std::get<Message>(*message);
+}
+
+std::vector<RecordBatchView> all_batches(std::span<const std::byte> file) {
+    std::vector<RecordBatchView> batches;
+    for (const RecordBatchView batch : wire::BatchRange(file)) batches.push_back(batch);
+    return batches;
 }
 
 }  // namespace
@@ -45,9 +62,10 @@ std::optional<LogPosition> snapshot_of_file_name(std::string_view name) {
     constexpr std::size_t kEpochDigits = 10;
     if (name.size() != kOffsetDigits + 1 + kEpochDigits + kSuffix.size()) return std::nullopt;
     if (!name.ends_with(kSuffix) || name[kOffsetDigits] != '-') return std::nullopt;
-    const auto offset = number_in<std::int64_t>(name.substr(0, kOffsetDigits));
-    const auto epoch = number_in<std::int32_t>(name.substr(kOffsetDigits + 1, kEpochDigits));
-    if (!offset || !epoch) return std::nullopt;
+    const auto offset = sim::parse_number<std::int64_t>(name.substr(0, kOffsetDigits));
+    const auto epoch =
+        sim::parse_number<std::int32_t>(name.substr(kOffsetDigits + 1, kEpochDigits));
+    if (!offset || !epoch || *offset < 0 || *epoch < 0) return std::nullopt;
     return LogPosition{.epoch = LeaderEpoch(*epoch), .offset = Offset(*offset)};
 }
 
@@ -60,8 +78,8 @@ SnapshotStore::Result<SnapshotStore> SnapshotStore::open(sim::Fiber& fiber,
     for (const std::string& name : *names) {
         const std::string path = store.folder_ + "/" + name;
         if (is_unfinished(name)) {
-            const auto gone = log::unlink_if_there(fiber, directory.disk(), path);
-            if (!gone) return sim::Failure(directory.fail(gone.error(), "unlink " + path));
+            TRY(directory.checked(log::unlink_if_there(fiber, directory.disk(), path),
+                                  "unlink " + path));
         } else if (const auto id = snapshot_of_file_name(name)) {
             const auto status = directory.disk().stat(path);
             if (status) store.sizes_.emplace(*id, status->size);
@@ -90,8 +108,9 @@ SnapshotStore::Result<void> SnapshotStore::store(sim::Fiber& fiber, const LogPos
                                                  std::span<const std::byte> file,
                                                  const Context& context,
                                                  log::Durability durability) {
-    const auto written = log::replace_file(fiber, directory_->disk(), path(id), file, durability);
-    if (!written) return fail(written.error(), "write " + path(id));
+    TRY(directory_->checked(
+        log::replace_file(fiber, directory_->disk(), path(id), file, durability),
+        "write " + path(id)));
     added(id, static_cast<std::int64_t>(file.size()), /*fetched=*/false, context);
     return {};
 }
@@ -100,8 +119,7 @@ SnapshotStore::Result<SnapshotDownload> SnapshotStore::begin_download(sim::Fiber
                                                                       const LogPosition& id) {
     const std::string part = path(id) + ".part";
     sim::Disk& disk = directory_->disk();
-    const auto gone = log::unlink_if_there(fiber, disk, part);
-    if (!gone) return sim::Failure(directory_->fail(gone.error(), "unlink " + part));
+    TRY(directory_->checked(log::unlink_if_there(fiber, disk, part), "unlink " + part));
     auto file = disk.open(fiber, part, sim::OpenMode::kCreateNew);
     if (!file) return sim::Failure(directory_->fail(file.error(), "create " + part));
     return SnapshotDownload(id, part, std::move(*file));
@@ -109,8 +127,7 @@ SnapshotStore::Result<SnapshotDownload> SnapshotStore::begin_download(sim::Fiber
 
 SnapshotStore::Result<void> SnapshotStore::append(sim::Fiber& fiber, SnapshotDownload& download,
                                                   std::span<const std::byte> bytes) {
-    const auto appended = download.file_.append(fiber, bytes);
-    if (!appended) return fail(appended.error(), "write " + download.path_);
+    TRY(directory_->checked(download.file_.append(fiber, bytes), "write " + download.path_));
     download.size_ += static_cast<std::int64_t>(bytes.size());
     return {};
 }
@@ -128,12 +145,9 @@ SnapshotStore::Result<void> SnapshotStore::finish(sim::Fiber& fiber, SnapshotDow
                                                   const Context& context) {
     const std::string whole = path(download.id_);
     sim::Disk& disk = directory_->disk();
-    const auto synced = download.file_.sync(fiber);
-    if (!synced) return fail(synced.error(), "sync " + download.path_);
-    const auto renamed = disk.rename(fiber, download.path_, whole);
-    if (!renamed) return fail(renamed.error(), "rename " + download.path_);
-    const auto durable = disk.sync_directory(fiber, folder_);
-    if (!durable) return fail(durable.error(), "sync " + folder_);
+    TRY(directory_->checked(download.file_.sync(fiber), "sync " + download.path_));
+    TRY(directory_->checked(disk.rename(fiber, download.path_, whole), "rename " + download.path_));
+    TRY(directory_->checked(disk.sync_directory(fiber, folder_), "sync " + folder_));
     added(download.id_, download.size_, /*fetched=*/true, context);
     return {};
 }
@@ -168,15 +182,10 @@ SnapshotStore::Result<void> SnapshotStore::remove_below(sim::Fiber& fiber, Offse
                                  .epoch = id.epoch.value()},
             {.changed = sim::Changed::kYes,
              .subjects = {epoch_subject(directory_->incarnation(), id.epoch)}});
-        const auto gone = log::unlink_if_there(fiber, directory_->disk(), path(id));
-        if (!gone) return fail(gone.error(), "unlink " + path(id));
+        TRY(directory_->checked(log::unlink_if_there(fiber, directory_->disk(), path(id)),
+                                "unlink " + path(id)));
     }
     return {};
-}
-
-SnapshotStore::Result<void> SnapshotStore::fail(sim::DiskError error,
-                                                const std::string& what) const {
-    return sim::Failure(directory_->fail(error, what));
 }
 
 std::string SnapshotStore::path(const LogPosition& id) const {
@@ -201,6 +210,66 @@ void SnapshotStore::added(const LogPosition& id, std::int64_t size, bool fetched
         {.changed = sim::Changed::kYes,
          .subjects = {records_subject(directory_->incarnation(), Offset(0), id.offset),
                       epoch_subject(directory_->incarnation(), id.epoch)}});
+}
+
+std::vector<std::byte> encode_snapshot(const SnapshotContents& contents, std::int64_t now_ms,
+                                       std::int32_t batch_bytes_max) {
+    const LeaderEpoch epoch = contents.id.epoch;
+    std::vector<std::byte> file;
+    const wire::SnapshotHeaderRecord header{.last_contained_log_timestamp =
+                                                contents.last_contained_log_timestamp_ms};
+    add(file, wire::control_batch({.leader_epoch = epoch, .timestamp_ms = now_ms}, header));
+
+    Offset next_offset(1);
+    std::optional<RecordBatchBuilder> builder;
+    const auto finish = [&] {
+        if (!builder) return;
+        next_offset = builder->next_offset();
+        add(file, builder->build());
+        builder.reset();
+    };
+    for (const wire::Bytes& record : contents.records) {
+        const auto bound = RecordBatchBuilder::record_size_bound(std::nullopt, record.span());
+        const auto most = static_cast<std::size_t>(batch_bytes_max);
+        if (builder && builder->estimated_size() + bound > most) finish();
+        if (!builder)
+            builder.emplace(wire::BatchOptions{.base_offset = next_offset, .leader_epoch = epoch});
+        builder->append(now_ms, std::nullopt, record.span());
+    }
+    finish();
+
+    add(file, wire::control_batch(
+                  {.base_offset = next_offset, .leader_epoch = epoch, .timestamp_ms = now_ms},
+                  wire::SnapshotFooterRecord{}));
+    return file;
+}
+
+sim::Result<SnapshotContents, BatchError> decode_snapshot(const LogPosition& id,
+                                                          std::span<const std::byte> file) {
+    const std::vector<RecordBatchView> batches = all_batches(file);
+    if (wire::BatchRange(file).whole_bytes() != file.size()) {
+        return sim::Failure(BatchError::kPartial);
+    }
+    if (batches.size() < 2) return sim::Failure(BatchError::kBadControl);
+    for (const RecordBatchView& batch : batches) {
+        if (!wire::check_crc(batch)) return sim::Failure(BatchError::kBadCrc);
+    }
+    const auto header = message_in<wire::SnapshotHeaderRecord>(batches.front());
+    const auto footer = message_in<wire::SnapshotFooterRecord>(batches.back());
+    if (!header || !footer) return sim::Failure(BatchError::kBadControl);
+
+    SnapshotContents contents{
+        .id = id,
+        .last_contained_log_timestamp_ms = header->last_contained_log_timestamp,
+        .records = {}};
+    for (std::size_t n = 1; n + 1 < batches.size(); ++n) {
+        if (batches[n].is_control()) continue;
+        auto records = TRY(batches[n].records());
+        for (wire::Record& record : records) {
+            contents.records.push_back(std::move(record.value).value_or(wire::Bytes()));
+        }
+    }
+    return contents;
 }
 
 }  // namespace assize::model::kraft

@@ -8,11 +8,9 @@
 #include <string>
 #include <string_view>
 #include <utility>
-#include <vector>
 
 #include "model/config/broker_config.h"
-#include "model/coordinator/append_error.h"
-#include "model/coordinator/now.h"
+#include "model/coordinator/outcome.h"
 #include "model/coordinator/timers.h"
 #include "model/group/classic/classic_group.h"
 #include "model/group/effects.h"
@@ -144,7 +142,7 @@ private:
     void propagate_assignment(ClassicGroup& group, wire::ErrorCode error, coordinator::Now now);
     void expire_sync(ClassicGroup& group, coordinator::Now now);
 
-    // membership.cpp
+    // Heartbeats, leaving members and expired sessions.
     void renew_session(const ClassicGroup& group, const ClassicMember& member,
                        coordinator::Now now);
     void expire_session(ClassicGroup& group, const std::string& member, coordinator::Now now);

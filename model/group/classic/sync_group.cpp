@@ -1,7 +1,5 @@
 // Handles SyncGroup for ClassicGroups.
 
-#include <utility>
-
 #include "model/group/classic/classic_groups.h"
 
 namespace assize::model::group {
@@ -30,11 +28,9 @@ ErrorCode refusal_of_sync(const ClassicGroup* group, const wire::SyncGroupReques
 
 wire::SyncGroupResponse assignment_response(const ClassicGroup& group,
                                             const ClassicMember& member) {
-    wire::SyncGroupResponse response;
-    response.protocol_type = group.protocol_type();
-    response.protocol_name = group.protocol_name();
-    response.assignment = member.assignment;
-    return response;
+    return {.protocol_type = group.protocol_type(),
+            .protocol_name = group.protocol_name(),
+            .assignment = member.assignment};
 }
 
 }  // namespace

@@ -11,13 +11,12 @@
 #include <vector>
 
 #include "model/config/values.h"
-#include "model/coordinator/now.h"
 #include "model/coordinator/outcome.h"
 #include "model/coordinator/record.h"
 #include "model/coordinator/timers.h"
 #include "model/facts/group.h"
 #include "model/group/modern/consumer_group.h"
-#include "model/group/modern/group_draft.h"
+#include "model/group/modern/group_changes.h"
 #include "model/group/modern/subscription.h"
 #include "model/metadata/image.h"
 #include "model/metadata/shared.h"
@@ -180,7 +179,7 @@ private:
     HeartbeatResponse respond(const MemberAssignment& assignment, const HeartbeatRequest& request,
                               const PartitionEpochs& assigned_before) const;
 
-    // expressions.cpp: regular expressions are resolved after the response to the request.
+    // Regular expressions are resolved after the response to the request.
     void maybe_resolve_expressions(const ConsumerGroup& group, const std::string& member,
                                    const RequestOrigin& origin, coordinator::Now now);
     void resolve_expressions(GroupDraft& draft, coordinator::Now now) const;

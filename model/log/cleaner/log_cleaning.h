@@ -2,18 +2,15 @@
 
 #include <cstdint>
 #include <functional>
-#include <memory>
 #include <optional>
 #include <vector>
 
 #include "model/log/cleaner/batch_cleaner.h"
 #include "model/log/cleaner/cleanable.h"
-#include "model/log/cleaner/offset_map.h"
-#include "model/log/log_segments.h"
+#include "model/log/log_segment.h"
 #include "model/log/partition_log.h"
 #include "model/planted_bug.h"
 #include "model/types.h"
-#include "model/wire/error_code.h"
 #include "sim/fiber.h"
 #include "sim/result.h"
 

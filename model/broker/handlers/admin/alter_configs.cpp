@@ -1,4 +1,3 @@
-#include "model/broker/handlers/admin/alter_configs.h"
 
 #include <fmt/format.h>
 
@@ -12,12 +11,11 @@
 #include <utility>
 #include <vector>
 
-#include "model/broker/handlers/admin/config_resources.h"
+#include "model/broker/handlers/admin/handlers.h"
 #include "model/broker/handlers/forwarding.h"
 #include "model/config/dynamic_settings.h"
 #include "model/metadata/image.h"
 #include "model/wire/error_code.h"
-#include "model/wire/message.h"
 
 namespace assize::model::broker {
 

@@ -1,9 +1,7 @@
-#include "model/broker/handlers/coordinators/group_offsets.h"
+#include "model/broker/handlers/coordinators/handlers.h"
 
 #include <algorithm>
 #include <cstdint>
-#include <optional>
-#include <string>
 #include <utility>
 #include <vector>
 

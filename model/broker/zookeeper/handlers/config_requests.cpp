@@ -1,7 +1,5 @@
-#include <utility>
 
-#include "model/broker/handlers/admin/alter_configs.h"
-#include "model/broker/handlers/admin/describe_configs.h"
+#include "model/broker/handlers/admin/handlers.h"
 #include "model/broker/zookeeper/handlers/admin_requests.h"
 #include "model/broker/zookeeper/handlers/admin_zk_client.h"
 #include "model/metadata/admin_rules.h"
@@ -65,10 +63,7 @@ metadata::Decision<void> alter_znode(sim::Fiber& fiber, BrokerServices& broker,
     if (has_znode(resource)) settings = admin.read_settings(resource);
     if (settings) settings = metadata::settings_after(*settings, change);
     if (!settings) return sim::Failure(settings.error());
-    if (is_topic) {
-        auto valid = check_topic_change(broker.image(), broker.config, resource.name, *settings);
-        if (!valid) return valid;
-    }
+    if (is_topic) TRY(check_topic_change(broker.image(), broker.config, resource.name, *settings));
     if (validate_only) return {};
     return admin.write_settings(resource, *settings);
 }

@@ -71,7 +71,7 @@ CheckerSet::CheckerSet(RunConfig setup, sim::Trace& trace, CheckerSetOptions opt
                      on_violation(property_of_invariant(violation.invariant),
                                   violation_of(violation, white_box_));
                  }),
-      ledger_(trace),
+      ledger_(trace, white_box_.history()),
       attribution_(caveat_catalogue(), run_, groups_, offsets_survive_) {
     white_box_.set_unclean_rule(
         [this](std::string_view partition) { return run_.may_elect_uncleanly(partition); });
@@ -94,6 +94,7 @@ CheckerSet::CheckerSet(RunConfig setup, sim::Trace& trace, CheckerSetOptions opt
     });
     if (!setup_.sees_nodes) {
         trace_.unsubscribe(white_box_);
+        white_box_.history().add_to(router_);
         router_.add<&WhiteBox::on_view>(white_box_);
         ledger_.decide_from_clients([this](std::string_view reader) {
             const ConsumerSetup* consumer = setup_.consumer(reader);
@@ -102,7 +103,7 @@ CheckerSet::CheckerSet(RunConfig setup, sim::Trace& trace, CheckerSetOptions opt
     }
     ledger_.set_epoch_lookup(
         [this](std::string_view partition, std::int32_t epoch, std::int64_t offset) {
-            return white_box_.shadows().log_of_leader(partition, epoch).epoch_at(offset);
+            return run_.partition_history().log_of_leader(partition, epoch).epoch_at(offset);
         });
     // The white box sees each event first: it subscribed before.
     trace_.subscribe(*this);
@@ -128,10 +129,10 @@ void CheckerSet::add_checkers() {
     causes_.add_to(router_);
     router_.add(ledger_);
     router_.add(impact_collector_);
-    add(std::make_unique<AckedSurvives>(trace_, ledger_));
+    add(std::make_unique<AckedSurvives>(trace_, ledger_, run_.partition_history()));
     add(std::make_unique<ProducerSequence>(trace_, white_box_));
     add(std::make_unique<ClusterRecovers>(run_));
-    add(std::make_unique<SendsEnd>(trace_, setup_, clock_));
+    add(std::make_unique<SendsEnd>(trace_, setup_, clock_, run_.processes()));
     add(std::make_unique<TransactionsClose>(white_box_.transactions(), ledger_, clock_));
     add(std::make_unique<ConsumersCatchUp>(trace_, ledger_, groups_));
     add(std::make_unique<GroupStabilises>(trace_, setup_, clock_, white_box_.losses()));

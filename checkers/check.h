@@ -95,7 +95,7 @@ private:
     state::Ledger ledger_;
     RunState run_{setup_, trace_, clock_, white_box_, ledger_};
     Contract contract_{setup_, run_.healing()};
-    Causes causes_{trace_, run_.processes(), white_box_.shadows(), ledger_};
+    Causes causes_{trace_, run_.processes(), run_.partition_history(), ledger_};
     GroupDelivery groups_{ledger_};
     OffsetsSurvive offsets_survive_{trace_, ledger_, white_box_};
     OffsetsOfOperator offsets_of_operator_;

@@ -17,12 +17,12 @@ bool is_inside_node(const sim::Event& event, const RunState& run) {
                           event.as<model::ControllerResigned>();
     return !is_shown && event.emitter &&
            run.setup().is_node(run.trace().name(event.emitter->process)) &&
-           !Router::is_of_world(event.kind);
+           !WorldEvents::lists(event.kind);
 }
 
 void WithoutNodes::discard_unfounded(Findings& findings) const {
     if (needs_nodes(findings.property)) findings = {.property = findings.property};
-    const auto& deleted = run_.ledger().deleted_topics();
+    const auto& deleted = run_.partition_history().deleted_topics();
     if (deleted.empty() || category_of(findings.property) == PropertyCategory::kLiveness) return;
     std::vector<Violation> founded;
     findings.for_each_violation([&](const Violation& each) {
@@ -76,7 +76,8 @@ std::vector<Expectation> WithoutNodes::decidable(const std::vector<Expectation>&
             of_caveats.push_back(*expected);
         }
     }
-    if (!of_caveats.empty() && !run_.ledger().deleted_topics().empty()) expects_unseen_ = true;
+    if (!of_caveats.empty() && !run_.partition_history().deleted_topics().empty())
+        expects_unseen_ = true;
     if (std::ranges::count(kept, Status::kViolated, &Expectation::expected) > 0)
         expects_unseen_ = false;
     for (const Expectation& each : of_caveats) {
@@ -92,7 +93,7 @@ std::vector<Expectation> WithoutNodes::decidable(const std::vector<Expectation>&
 
 void WithoutNodes::complete(Verdict& verdict) {
     bool is_open = expects_unseen_;
-    for (const auto& [topic, event] : run_.ledger().deleted_topics()) {
+    for (const auto& [topic, event] : run_.partition_history().deleted_topics()) {
         if (!run_.losses().in_force(topic + "-0")) continue;
         is_open = true;
         open_.push_back({fmt::format(

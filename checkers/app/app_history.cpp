@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "checkers/core/field.h"
 #include "checkers/core/send_value.h"
 #include "checkers/core/witness.h"
 
@@ -34,7 +33,7 @@ void AppHistory::on_event(const Events& event) {
     } else if (const auto* state = event.as<model::TransactionStateChanged>()) {
         if (state->reason == model::kTransactionTimeoutReason)
             timeouts_.emplace(state->producer_id, event.id);
-    } else if (event.name().starts_with("process_") || event.as<model::AppSignalled>()) {
+    } else {
         on_process(event);
     }
 }
@@ -48,11 +47,12 @@ void AppHistory::on_identified(const model::RecordIdentified& fact) {
 }
 
 void AppHistory::on_process(const Events& event) {
-    const char* what = event.as<model::AppSignalled>()         ? " was shut down"
-                       : event.name() == "process_paused"      ? " was paused"
-                       : event.name() != "process_died"        ? nullptr
-                       : text_in(event, "death") == "returned" ? " exited"
-                                                               : " crashed";
+    const auto* died = event.as<sim::ProcessDied>();
+    const char* what = event.as<model::AppSignalled>()        ? " was shut down"
+                       : event.as<sim::ProcessPaused>()       ? " was paused"
+                       : !died                                ? nullptr
+                       : died->death == sim::Death::kReturned ? " exited"
+                                                              : " crashed";
     if (!what || !event.emitter || completed_) return;
     const std::string name(trace_.name(event.emitter->process));
     if (name.starts_with("app-")) stops_.push_back({{event.at, event.id}, name + what});

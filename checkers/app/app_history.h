@@ -13,6 +13,7 @@
 #include "checkers/core/event_of.h"
 #include "checkers/state/clients/names.h"
 #include "model/facts.h"
+#include "sim/facts.h"
 #include "sim/trace.h"
 
 namespace assize::checkers::app {
@@ -21,9 +22,10 @@ namespace assize::checkers::app {
 /// Memory: 4 bytes for each identified record, 24 for each line, and each distinct identity.
 class AppHistory {
 public:
-    using Events = EventOf<model::RecordIdentified, model::AppAccepted, model::AppProcessed,
-                           model::AppLineDamaged, model::AppSignalled, model::AppEnded,
-                           model::FaultBegan, model::TransactionStateChanged, WorldFacts>;
+    using Events =
+        EventOf<model::RecordIdentified, model::AppAccepted, model::AppProcessed,
+                model::AppLineDamaged, model::AppSignalled, model::AppEnded, model::FaultBegan,
+                model::TransactionStateChanged, sim::ProcessPaused, sim::ProcessDied>;
     struct Accepted {
         std::uint32_t identity;
         Moment line;

@@ -3,17 +3,12 @@
 #include <concepts>
 #include <cstdint>
 #include <optional>
-#include <string_view>
 #include <tuple>
 #include <type_traits>
 
 #include "sim/trace.h"
 
 namespace assize::checkers {
-
-/// Stands in an EventOf for the facts of the world: of processes, hosts, disks and the network.
-/// Checkers do not know their types, and read them by name.
-struct WorldFacts {};
 
 /// An event for a checker that handles only `Facts`. The Router reads from the parameter of
 /// `on_event` which facts a checker gets, so one that asks for any other fact does not compile.
@@ -24,6 +19,9 @@ class EventOf {
 public:
     template <class Fact>
     static constexpr bool kLists = (std::same_as<Fact, Facts> || ...);
+    static bool lists(const sim::FactKind& kind) {
+        return ((&kind == &sim::kFactKind<Facts>) || ...);
+    }
 
     EventOf(const sim::Event& event)
         : id(event.id),
@@ -43,11 +41,6 @@ public:
     const F* as() const {
         static_assert(kLists<F>, "list the fact in the EventOf that on_event takes");
         return event_.as<F>();
-    }
-    /// Returns the name of the kind of fact.
-    std::string_view name() const {
-        static_assert(kLists<WorldFacts>, "list WorldFacts, or ask for a fact by its type");
-        return event_.kind.name;
     }
 
     const sim::Event& any() const { return event_; }

@@ -2,18 +2,8 @@
 
 #include <algorithm>
 #include <iterator>
-#include <type_traits>
-
-#include "model/facts.h"
 
 namespace assize::checkers {
-
-bool Router::is_of_world(const sim::FactKind& kind) {
-    const auto is_one_of = [&]<class... Facts>(std::type_identity<std::tuple<Facts...>>) {
-        return (is<Facts>(kind) || ...);
-    };
-    return !is_one_of(std::type_identity<model::AllFacts>());
-}
 
 const std::vector<Router::Route>& Router::find_routes(const sim::FactKind& kind) {
     RoutesOfKind& found = by_kind_[kind.name_hash % by_kind_.size()].emplace_front();

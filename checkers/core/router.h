@@ -42,8 +42,6 @@ public:
     }
     /// Returns true if any checker gets facts of this kind.
     bool has_routes(const sim::FactKind& kind) { return !routes_for(kind).empty(); }
-    /// Returns true if WorldFacts stands for this kind.
-    static bool is_of_world(const sim::FactKind& kind);
 
 private:
     using Wants = bool (*)(const sim::FactKind&);
@@ -64,15 +62,7 @@ private:
     }
     template <class Object, class... Facts>
     static Wants wants(void (Object::*)(const EventOf<Facts...>&)) {
-        return [](const sim::FactKind& kind) { return (is<Facts>(kind) || ...); };
-    }
-    template <class Fact>
-    static bool is(const sim::FactKind& kind) {
-        if constexpr (std::same_as<Fact, WorldFacts>) {
-            return is_of_world(kind);
-        } else {
-            return &kind == &sim::kFactKind<Fact>;
-        }
+        return &EventOf<Facts...>::lists;
     }
 
     const std::vector<Route>& routes_for(const sim::FactKind& kind) {

@@ -8,16 +8,15 @@ namespace assize::checkers {
 WhiteBox::WhiteBox(sim::Trace& trace, Violations::Callback on_violation)
     : trace_(trace),
       violations_(std::move(on_violation)),
-      shadows_(trace),
       differences_(shadows_),
-      damage_(trace, shadows_, node_tracker_, indexes_, differences_),
-      losses_(shadows_, shutdowns_, damage_, differences_),
+      damage_(trace, shadows_, processes_, indexes_, differences_),
+      losses_(shadows_, processes_, damage_, differences_),
       quorum_(violations_),
-      producers_(shadows_, node_tracker_, violations_),
-      indexes_(shadows_, node_tracker_, violations_),
+      producers_(shadows_, processes_, violations_),
+      indexes_(shadows_, processes_, violations_),
       retention_(shadows_, indexes_, violations_),
       logs_(shadows_, damage_, violations_),
-      replication_(shadows_, node_tracker_, damage_, losses_, violations_),
+      replication_(shadows_, processes_, damage_, losses_, violations_),
       partitions_(replication_, violations_),
       controllers_(shadows_, quorum_, partitions_, violations_),
       groups_(violations_),
@@ -25,8 +24,8 @@ WhiteBox::WhiteBox(sim::Trace& trace, Violations::Callback on_violation)
       transactions_(trace, shadows_, violations_),
       open_transactions_(shadows_, damage_, transactions_, retention_, differences_, violations_),
       sessions_(violations_),
-      directories_(shadows_, node_tracker_, damage_, violations_),
-      timeouts_(trace, shadows_, node_tracker_, controllers_, violations_) {
+      directories_(shadows_, processes_, damage_, violations_),
+      timeouts_(trace, shadows_, processes_, controllers_, violations_) {
     differences_.set_loss_rule([this](const PartitionShadow& partition) {
         return std::ranges::any_of(losses_.losses(), [&](const Loss& loss) {
             return loss.is_legal() && loss.is_in(partition.label);
@@ -41,7 +40,7 @@ WhiteBox::~WhiteBox() {
 }
 
 void WhiteBox::use_zookeeper(const RunConfig& setup, KafkaZnodes::Restate restate) {
-    zookeeper_.emplace(setup, trace_, shadows_, partitions_, violations_,
+    zookeeper_.emplace(setup, trace_, processes_, shadows_, partitions_, violations_,
                        [this, restate = std::move(restate)](const sim::Event& event) {
                            // No coordinator knows of the offsets in znodes.
                            if (KafkaZnodes::is_decision(event)) router_.on_event(event);
@@ -60,9 +59,7 @@ void WhiteBox::set_config(const RunConfig& setup) {
 }
 
 void WhiteBox::add_checkers() {
-    router_.add<&WhiteBox::track_nodes>(*this);
-    router_.add(node_tracker_);
-    router_.add(shutdowns_);
+    history_.add_to(router_);
     router_.add(differences_);
     router_.add(damage_);
     if (zookeeper_) {
@@ -116,37 +113,16 @@ void WhiteBox::note_losses_of_ensemble(const EventOfAll<model::ZabFacts>& event)
     if (metadata_lost() && metadata_lost()->seen_at == event.id) losses_.on_metadata_lost(event.id);
 }
 
-void WhiteBox::note_losses_of_quorum(const EventOf<WorldFacts>& event) {
-    if (node_tracker_.is_disaster(event)) {
-        for (const std::int32_t node : node_tracker_.wiped_by(event)) quorum_.wiped(node);
-    }
+void WhiteBox::note_losses_of_quorum(const DiskDamageEvents& event) {
+    for (const model::BrokerId node : processes_.wiped_by(event.id)) quorum_.wiped(node.value());
     for (const LogDamage::Hit& hit : damage_.hits()) {
         const bool is_metadata = hit.partition->label == kMetadataLabel;
-        const bool is_wiped = node_tracker_.node(hit.broker).wiped_at == event.id.value();
+        const bool is_wiped = processes_.node(hit.broker).wiped_at == event.id;
         if (!is_metadata || is_wiped) continue;
         // A single voter also counts records that it has not synced yet.
         const auto voters = std::ranges::count_if(
             hit.partition->replicas, [&](const auto& log) { return quorum_.is_voter(log.first); });
         if (hit.was_durable || voters == 1) quorum_.lost_synced(hit.broker);
-    }
-}
-
-/// Finds the node of a process in facts about logs, roles and starts.
-void WhiteBox::track_nodes(const NodeFacts& event) {
-    if (const auto* appended = event.as<model::BatchAppended>()) {
-        node_tracker_.note(appended->broker, event);
-    } else if (const auto* created = event.as<model::LogCreated>()) {
-        node_tracker_.note(created->broker, event);
-    } else if (const auto* loaded = event.as<model::LogLoaded>()) {
-        node_tracker_.note(loaded->broker, event);
-    } else if (const auto* leader = event.as<model::BecameLeader>()) {
-        node_tracker_.note(leader->broker.value(), event);
-    } else if (const auto* follower = event.as<model::BecameFollower>()) {
-        node_tracker_.note(follower->broker.value(), event);
-    } else if (const auto* started = event.as<model::KraftStarted>()) {
-        node_tracker_.note(started->node, event);
-    } else if (const auto* failed = event.as<model::LogDirectoryFailed>()) {
-        node_tracker_.note(failed->broker, event);
     }
 }
 

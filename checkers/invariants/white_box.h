@@ -21,14 +21,12 @@
 #include "checkers/invariants/replication/loss_oracle.h"
 #include "checkers/invariants/replication/min_isr_checker.h"
 #include "checkers/invariants/replication/replication_checker.h"
-#include "checkers/invariants/replication/unclean_shutdowns.h"
 #include "checkers/invariants/timeouts/timeout_checker.h"
 #include "checkers/invariants/transaction/open_transaction_checker.h"
 #include "checkers/invariants/transaction/transaction_checker.h"
 #include "checkers/invariants/violation.h"
 #include "checkers/invariants/zookeeper/zookeeper_checker.h"
-#include "checkers/state/cluster/node_tracker.h"
-#include "checkers/state/cluster/replica_logs.h"
+#include "checkers/state/cluster/cluster_history.h"
 #include "model/facts.h"
 
 namespace assize::checkers {
@@ -37,7 +35,7 @@ namespace assize::checkers {
 /// (K) or ZooKeeper (Z, B), consumer groups (G), producers (P) and transactions (T). Must get all
 /// facts from the first one on.
 ///
-/// Memory: 24 bytes for each batch that a leader wrote. For each replica, the epochs of its
+/// Memory: 56 bytes for each batch that a leader wrote. For each replica, the epochs of its
 /// offsets, 32 bytes for the position of each batch, and 24 bytes for each batch of an idempotent
 /// producer. A fact takes O(log n) time.
 class WhiteBox final : public sim::TraceSubscriber {
@@ -84,8 +82,9 @@ public:
     }
     /// Returns the committed and the lost records, as of the last event.
     const LossOracle& losses() const { return losses_; }
-    /// Returns the logs of all replicas, as of the last event.
-    const Shadows& shadows() const { return shadows_; }
+    /// Returns the history of the cluster, which this object updates before it checks an event.
+    const ClusterHistory& history() const { return history_; }
+    ClusterHistory& history() { return history_; }
     const KraftChecker& quorum() const { return quorum_; }
     /// Returns null with KRaft.
     const ZooKeeperChecker* zookeeper() const { return zookeeper_ ? &*zookeeper_ : nullptr; }
@@ -103,21 +102,16 @@ public:
     const RetentionChecker& retention() const { return retention_; }
 
 private:
-    using NodeFacts =
-        EventOf<model::BatchAppended, model::LogCreated, model::LogLoaded, model::BecameLeader,
-                model::BecameFollower, model::KraftStarted, model::LogDirectoryFailed>;
-
     void add_checkers();
-    void track_nodes(const NodeFacts& event);
-    void note_losses_of_quorum(const EventOf<WorldFacts>& event);
+    void note_losses_of_quorum(const DiskDamageEvents& event);
     void check_quorum(const KraftChecker::Events& event);
     void note_losses_of_ensemble(const EventOfAll<model::ZabFacts>& event);
 
     sim::Trace& trace_;
     Violations violations_;
-    NodeTracker node_tracker_;
-    UncleanShutdowns shutdowns_;
-    Shadows shadows_;
+    ClusterHistory history_{trace_};
+    const ProcessHistory& processes_ = history_.processes;
+    PartitionHistory& shadows_ = history_.partitions;
     UndetectedDivergences differences_;
     LogDamage damage_;
     LossOracle losses_;

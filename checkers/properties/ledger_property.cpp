@@ -92,8 +92,9 @@ sim::EventId removal_of(const Ledger& ledger, const state::RecordLocation& locat
     const state::Logs::Partition& log = ledger.logs().partitions()[location.partition];
     // A record can return with a later leader, until it is committed.
     sim::EventId elected = state::kNoEvent;
-    for (const state::Logs::Election& each : log.elections) {
-        if (each.leader_epoch <= batch.leader_epoch || each.log_end > location.offset) continue;
+    for (const Leadership& each : log.leaderships()) {
+        if (each.epoch.value() <= batch.leader_epoch || each.log_end.value() > location.offset)
+            continue;
         elected = each.event;
         if (elected > batch.committed) break;
     }
@@ -142,7 +143,7 @@ void count_risks(Findings& findings, const Ledger& ledger) {
     std::int64_t elections = 0;
     for (const auto& partition : ledger.logs().partitions()) {
         // The first leader replaced no other.
-        const auto count = static_cast<std::int64_t>(partition.elections.size());
+        const auto count = static_cast<std::int64_t>(partition.leaderships().size());
         elections += count > 0 ? count - 1 : 0;
     }
     findings.exposure["sends"] = sends;

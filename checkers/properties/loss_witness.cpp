@@ -9,11 +9,9 @@ namespace assize::checkers {
 
 namespace {
 
-using EventsOfPartition = PartitionEvents::OfPartition;
-
 /// Returns the last change before the election that shrank the ISR. An election that removes the
 /// old leader from the ISR is a separate step.
-std::optional<WitnessStep> shrunken_isr(const EventsOfPartition& of_partition, sim::EventId until) {
+std::optional<WitnessStep> shrunken_isr(const PartitionEvents& of_partition, sim::EventId until) {
     const PartitionEvents::IsrChange* last = nullptr;
     for (const auto& change : of_partition.isr_changes) {
         if (change.event >= until) break;
@@ -25,29 +23,28 @@ std::optional<WitnessStep> shrunken_isr(const EventsOfPartition& of_partition, s
 }
 
 /// Returns the election that may have lost the record: the first later leader without it.
-const PartitionEvents::Lead* fatal_lead(const EventsOfPartition& of_partition,
-                                        const LostRecord& lost, const RunState& run) {
-    const std::int32_t epoch = lost.append ? lost.append->leader_epoch : -1;
+const Leadership* fatal_lead(const PartitionEvents& of_partition, const LostRecord& lost,
+                             const RunState& run) {
     const auto& losses = run.losses().losses();
-    for (const auto& lead : of_partition.leads) {
-        if (lead.event > lost.missed_at || lead.leader_epoch <= epoch) continue;
+    for (const auto& lead : of_partition.leaderships) {
+        if (lead.event > lost.missed_at || (lost.append && lead.epoch <= lost.append->leader_epoch))
+            continue;
         if (!lost.append && lead.event < lost.acked_at) continue;
-        const bool lacks =
-            lead.log_end <= lost.offset || std::ranges::any_of(losses, [&](const Loss& loss) {
-                return loss.elected_at == lead.event && lost.offset >= loss.begin;
-            });
+        const bool lacks = lead.log_end.value() <= lost.offset ||
+                           std::ranges::any_of(losses, [&](const Loss& loss) {
+                               return loss.elected_at == lead.event && lost.offset >= loss.begin;
+                           });
         if (lacks) return &lead;
     }
     return nullptr;
 }
 
 /// Returns the first truncation of the record after its append. Prefers the leader that wrote it.
-const PartitionEvents::Drop* drop_of(const EventsOfPartition& of_partition,
-                                     const LostRecord& lost) {
+const PartitionEvents::Drop* drop_of(const PartitionEvents& of_partition, const LostRecord& lost) {
     const sim::EventId since = lost.append ? lost.append->event : lost.acked_at;
     const PartitionEvents::Drop* first = nullptr;
     for (const auto& drop : of_partition.drops) {
-        const bool takes = drop.to <= lost.offset && lost.offset < drop.from;
+        const bool takes = drop.to.value() <= lost.offset && lost.offset < drop.from.value();
         if (!takes || drop.event < since || drop.event > lost.missed_at) continue;
         if (lost.append && drop.broker == lost.append->broker) return &drop;
         if (!first) first = &drop;
@@ -56,48 +53,52 @@ const PartitionEvents::Drop* drop_of(const EventsOfPartition& of_partition,
 }
 
 std::string words_of(const PartitionEvents::Drop& drop, const RunState& run) {
-    const std::string who = run.setup().node_name(drop.broker);
+    const std::string who = run.setup().node_name(drop.broker.value());
+    const std::int64_t from = drop.from.value(), to = drop.to.value();
     switch (drop.how) {
         case PartitionEvents::HowDropped::kTruncated:
-            return fmt::format("{} truncates {} -> {}: drops it", who, drop.from, drop.to);
+            return fmt::format("{} truncates {} -> {}: drops it", who, from, to);
         case PartitionEvents::HowDropped::kNotRecovered:
-            return fmt::format("{} finds its log end at {}, not {}", who, drop.to, drop.from);
+            return fmt::format("{} finds its log end at {}, not {}", who, to, from);
         case PartitionEvents::HowDropped::kRestarted:
             return fmt::format("{} begins its log anew: drops it", who);
     }
     return who;
 }
 
-std::string words_of(const PartitionEvents::Lead& lead, const RunState& run) {
-    for (const Loss& loss : run.losses().losses()) {
-        if (loss.elected_at != lead.event) continue;
-        if (loss.cause != Loss::Cause::kUncleanElection) continue;
-        return fmt::format("{} leads in epoch {} without it: UNCLEAN",
-                           run.setup().node_name(lead.broker), lead.leader_epoch);
-    }
-    return fmt::format("{} leads in epoch {} without it", run.setup().node_name(lead.broker),
-                       lead.leader_epoch);
+std::string words_of(const Leadership& lead, const RunState& run) {
+    const bool is_unclean = std::ranges::any_of(run.losses().losses(), [&](const Loss& loss) {
+        return loss.elected_at == lead.event && loss.cause == Loss::Cause::kUncleanElection;
+    });
+    return fmt::format("{} leads in epoch {} without it{}",
+                       run.setup().node_name(lead.leader.value()), lead.epoch.value(),
+                       is_unclean ? ": UNCLEAN" : "");
+}
+
+std::string words_of(sim::Death death) {
+    if (death == sim::Death::kCrash) return "crashed";
+    std::string how(to_string(death));
+    std::ranges::replace(how, '_', ' ');
+    return "stopped: " + how;
 }
 
 /// Without the facts of logs: the end of the broker that answered, and the next other leader.
-std::vector<WitnessStep> witness_from_outside(const LostRecord& lost, const PartitionEvents& events,
-                                              const RunState& run) {
-    const EventsOfPartition& of_partition = events.find(lost.partition);
+std::vector<WitnessStep> witness_from_outside(const LostRecord& lost, const RunState& run) {
+    const PartitionEvents& of_partition = run.partition_history().events_of(lost.partition);
     const auto& elections = of_partition.elections;
     auto next =
-        std::ranges::upper_bound(elections, lost.acked_at, {}, &PartitionEvents::Lead::event);
+        std::ranges::upper_bound(elections, lost.acked_at, {}, &PartitionEvents::Election::event);
     // A leader that was replaced may still answer.
-    const bool was_replaced =
-        next != elections.begin() && lost.acked_by >= 0 && std::prev(next)->broker != lost.acked_by;
+    const bool was_replaced = next != elections.begin() && lost.acked_by >= 0 &&
+                              std::prev(next)->leader.value() != lost.acked_by;
     if (was_replaced) --next;
     const sim::EventId until = next == elections.end() ? lost.missed_at : next->event;
     std::vector<WitnessStep> steps{{lost.acked_at, std::string(kThePromise)}};
     if (const auto isr = shrunken_isr(of_partition, until)) steps.push_back(*isr);
-    const std::string leader = run.setup().node_name(lost.acked_by);
-    const auto death = std::ranges::find_if(events.deaths(), [&](const auto& each) {
-        return each.process == leader && lost.acked_at < each.event && each.event < until;
-    });
-    if (death != events.deaths().end())
+    const auto& deaths = run.processes().find(run.setup().node_name(lost.acked_by)).deaths;
+    const auto death =
+        std::ranges::upper_bound(deaths, lost.acked_at, {}, &ProcessHistory::Death::event);
+    if (death != deaths.end() && death->event < until)
         steps.push_back({death->event, "the leader that acknowledged it"});
     if (until < lost.missed_at) steps.push_back({until, "another leader"});
     steps.push_back({lost.missed_at, "violated here"});
@@ -113,32 +114,31 @@ std::string in_ms(sim::Instant at) {
 }
 
 std::vector<WitnessStep> witness_of_loss(const LostRecord& lost,
-                                         const PartitionEvents& partition_events,
+
                                          const RunState& run) {
-    if (!run.setup().sees_nodes) return witness_from_outside(lost, partition_events, run);
-    const EventsOfPartition& of_partition = partition_events.find(lost.partition);
+    if (!run.setup().sees_nodes) return witness_from_outside(lost, run);
+    const PartitionEvents& of_partition = run.partition_history().events_of(lost.partition);
     std::vector<WitnessStep> steps;
     const auto* lead = fatal_lead(of_partition, lost, run);
     const auto* drop = drop_of(of_partition, lost);
     const sim::EventId until = lead ? lead->event : drop ? drop->event : lost.missed_at;
     if (const auto isr = shrunken_isr(of_partition, until)) steps.push_back(*isr);
     if (lost.append) {
-        steps.push_back({lost.append->event,
-                         fmt::format("{} writes it at {}",
-                                     run.setup().node_name(lost.append->broker), lost.offset)});
+        steps.push_back(
+            {lost.append->event,
+             fmt::format("{} writes it at {}", run.setup().node_name(lost.append->broker.value()),
+                         lost.offset)});
     }
     steps.push_back({lost.acked_at, std::string(kThePromise)});
     if (lost.append) {
         // Finds the end of the leader that had the record, before the next election.
-        const std::string leader = run.setup().node_name(lost.append->broker);
-        for (auto at = partition_events.deaths().rbegin(); at != partition_events.deaths().rend();
-             ++at) {
-            const auto& death = *at;
-            if (death.process != leader || death.event > until) continue;
-            if (death.event < lost.append->event) break;
-            const std::string end = death.how == "crash" ? "crashed" : "stopped: " + death.how;
-            steps.push_back({death.event, fmt::format("{} {}", leader, end)});
-            break;
+        const std::string leader = run.setup().node_name(lost.append->broker.value());
+        const auto& deaths = run.processes().find(leader).deaths;
+        const auto next =
+            std::ranges::upper_bound(deaths, until, {}, &ProcessHistory::Death::event);
+        if (next != deaths.begin() && std::prev(next)->event >= lost.append->event) {
+            steps.push_back(
+                {std::prev(next)->event, leader + " " + words_of(std::prev(next)->how)});
         }
     }
     if (lead) steps.push_back({lead->event, words_of(*lead, run)});

@@ -6,7 +6,6 @@
 #include <string_view>
 #include <vector>
 
-#include "checkers/properties/partition_events.h"
 #include "checkers/properties/run_state.h"
 #include "checkers/verdict.h"
 #include "sim/trace.h"
@@ -27,7 +26,7 @@ struct LostRecord {
 /// acknowledgement, the crash of the leader, the election of a leader without the record, its
 /// truncation, and the read that misses it.
 std::vector<WitnessStep> witness_of_loss(const LostRecord& lost,
-                                         const PartitionEvents& partition_events,
+
                                          const RunState& run);
 
 /// Formats a point in virtual time: "2192.880 ms".

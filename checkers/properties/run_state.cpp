@@ -67,8 +67,6 @@ bool is_on_anywhere(const RunConfig& setup, std::string_view topic, bool TopicSe
 }  // namespace
 
 void RunState::on_event(const Events& event) {
-    processes_.on_event(event);
-    down_reasons_.on_event(event);
     refused_producers_.on_event(event);
     paces_.on_event(event);
     offsets_topic_.on_event(event);
@@ -130,14 +128,14 @@ std::vector<std::string> RunState::voters() const {
 bool RunState::has_quorum() const {
     const std::vector<std::string> all = voters();
     const auto running = std::ranges::count_if(
-        all, [&](const std::string& name) { return processes_.is_running(name); });
+        all, [&](const std::string& name) { return processes().is_running(name); });
     return all.empty() || running * 2 > std::ssize(all);
 }
 
 bool RunState::has_running_member(std::string_view group) const {
     return std::ranges::any_of(setup_.consumers, [&](const ConsumerSetup& each) {
         return each.membership && each.membership->group == group &&
-               processes_.is_running(each.name);
+               processes().is_running(each.name);
     });
 }
 

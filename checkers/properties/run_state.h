@@ -20,8 +20,6 @@
 #include "checkers/properties/security/security_log.h"
 #include "checkers/state/clients/paces.h"
 #include "checkers/state/clients/refused_producers.h"
-#include "checkers/state/cluster/down_reasons.h"
-#include "checkers/state/cluster/processes.h"
 #include "checkers/state/ledger.h"
 #include "model/facts.h"
 #include "sim/trace.h"
@@ -46,8 +44,7 @@ struct Healing {
 /// The configuration of a run and its state so far, for all checkers. It decides nothing.
 class RunState {
 public:
-    using Events = EventOfAll<Processes::Events, DownReasons::Events, OffsetsTopic::Events,
-                              RefusedProducers::Events, Paces::Events,
+    using Events = EventOfAll<OffsetsTopic::Events, RefusedProducers::Events, Paces::Events,
                               EventOf<model::PhaseBegan, model::HealingEnded,
                                       model::ConsumersAwaited, model::ConfigChanged>>;
 
@@ -70,8 +67,8 @@ public:
     const WhiteBox& white_box() const { return white_box_; }
     const LossOracle& losses() const { return white_box_.losses(); }
     const state::Ledger& ledger() const { return ledger_; }
-    const Processes& processes() const { return processes_; }
-    const DownReasons& down_reasons() const { return down_reasons_; }
+    const ProcessHistory& processes() const { return white_box_.history().processes; }
+    const PartitionHistory& partition_history() const { return white_box_.history().partitions; }
     const RefusedProducers& refused_producers() const { return refused_producers_; }
     const Paces& paces() const { return paces_; }
     const SecurityLog& security() const { return security_; }
@@ -93,7 +90,7 @@ public:
     }
 
     bool is_running(std::int32_t node) const {
-        return processes_.is_running(setup_.node_name(node));
+        return processes().is_running(setup_.node_name(node));
     }
     /// Returns the processes that vote on the metadata: controllers, or the servers of ZooKeeper.
     std::vector<std::string> voters() const;
@@ -128,8 +125,6 @@ private:
     const RunClock& clock_;
     const WhiteBox& white_box_;
     const state::Ledger& ledger_;
-    Processes processes_{trace_};
-    DownReasons down_reasons_{trace_};
     RefusedProducers refused_producers_{trace_};
     Paces paces_{trace_};
     SecurityLog security_;

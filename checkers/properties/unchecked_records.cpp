@@ -14,7 +14,7 @@ namespace {
 
 // "broker-1 (disk full)"
 std::string with_reason(const std::string& broker, const RunState& run) {
-    const std::string reason = run.down_reasons().of(broker);
+    const std::string reason = run.processes().find(broker).why_down();
     return reason.empty() ? broker : fmt::format("{} ({})", broker, reason);
 }
 
@@ -23,7 +23,7 @@ std::string all_down(std::string_view partition, const std::vector<std::string>&
     if (brokers.size() == 1) {
         const TopicSetup* topic = run.setup().topic(topic_of(partition));
         const bool is_only_replica = topic && topic->replication_factor == 1;
-        const std::string reason = run.down_reasons().of(brokers.front());
+        const std::string reason = run.processes().find(brokers.front()).why_down();
         return fmt::format("{}, the only {}replica, is down{}", brokers.front(),
                            is_only_replica ? "" : "in-sync ",
                            reason.empty() ? "" : fmt::format(" ({})", reason));

@@ -84,7 +84,7 @@ void WitnessBuilder::lost(SendRef send, const RecordLocation& location) {
     const state::WrittenBatch& batch = ledger_.logs().written()[location.written];
     const auto& log = ledger_.logs().partitions()[location.partition];
     if (const auto* election = log.election_without(location.offset, batch.leader_epoch)) {
-        step(election->event, fmt::format("broker {} leads, without it", election->leader));
+        step(election->event, fmt::format("broker {} leads, without it", election->leader.value()));
     }
     step(batch.cut, fmt::format("a replica drops {}", name(send)));
 }

@@ -62,8 +62,8 @@ sim::EventId Stretch::decided() const {
     return is_first && read_span->assigned != kNoEvent ? read_span->assigned : began;
 }
 
-const Stretch* PartitionHistory::stretch_with(std::size_t read_span, std::int64_t offset,
-                                              sim::EventId before) const {
+const Stretch* GroupPartition::stretch_with(std::size_t read_span, std::int64_t offset,
+                                            sim::EventId before) const {
     const Stretch* found = nullptr;
     for (const std::uint32_t number : stretches_of[read_span]) {
         const Stretch& each = stretches[number];
@@ -74,11 +74,11 @@ const Stretch* PartitionHistory::stretch_with(std::size_t read_span, std::int64_
     return found;
 }
 
-std::vector<PartitionHistory> histories_of(const state::Ledger& ledger) {
-    std::map<std::pair<std::uint32_t, std::uint32_t>, PartitionHistory> all;
+std::vector<GroupPartition> histories_of(const state::Ledger& ledger) {
+    std::map<std::pair<std::uint32_t, std::uint32_t>, GroupPartition> all;
     for (const ReadSpan& read_span : ledger.read_spans().all()) {
         if (!read_span.is_of_group()) continue;
-        PartitionHistory& history = all[{read_span.group, read_span.partition}];
+        GroupPartition& history = all[{read_span.group, read_span.partition}];
         history.group = read_span.group;
         history.partition = read_span.partition;
         add_stretches(read_span, static_cast<std::uint32_t>(history.read_spans.size()),
@@ -86,7 +86,7 @@ std::vector<PartitionHistory> histories_of(const state::Ledger& ledger) {
         history.read_spans.push_back(&read_span);
         history.processed.push_back(&read_span.processed);
     }
-    std::vector<PartitionHistory> sorted;
+    std::vector<GroupPartition> sorted;
     for (auto& [key, history] : all) {
         history.commits = &ledger.commits().find(history.group, history.partition);
         sim::stable_sort(history.stretches, {}, &Stretch::began);

@@ -14,7 +14,7 @@ namespace assize::checkers {
 /// A part of a read span in which the consumer went on from record to record.
 struct Stretch {
     const state::ReadSpan* read_span;
-    std::uint32_t read_span_index;                // In PartitionHistory::read_spans.
+    std::uint32_t read_span_index;                // In GroupPartition::read_spans.
     const state::ReadSpan::Turn* turn = nullptr;  // Set its position. Null: that is not known.
     bool replaces_turn = false;    // Another position was set just before, and was out of range.
     sim::EventId began;            // When it got its position.
@@ -31,7 +31,7 @@ struct Stretch {
 
 /// The course of one consumer group in one partition: who read which records, in order of time.
 /// Invariant: `stretches` are in the order in which they began.
-struct PartitionHistory {
+struct GroupPartition {
     std::uint32_t group;
     std::uint32_t partition;
     const state::Commits::OfPartition* commits;
@@ -58,6 +58,6 @@ struct PartitionHistory {
 };
 
 /// Returns the histories of all groups, by group and partition.
-std::vector<PartitionHistory> histories_of(const state::Ledger& ledger);
+std::vector<GroupPartition> histories_of(const state::Ledger& ledger);
 
 }  // namespace assize::checkers

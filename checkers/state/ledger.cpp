@@ -31,15 +31,10 @@ void Ledger::on_event(const Events& event) {
     // The end of a transaction is also one of its commits.
     hand_over(FactsOfTransactions(event), transactions_);
     if (hand_over(FactsOfCommits(event), commits_)) return;
-    if (const auto* deleted = event.as<model::TopicDeleted>()) {
-        logs_.on(*deleted, event);
-        deleted_topics_.insert_or_assign(deleted->topic, event.id);
-    } else if (const auto* awaited = event.as<model::ConsumersAwaited>()) {
+    if (const auto* awaited = event.as<model::ConsumersAwaited>()) {
         have_readers_caught_up_ = awaited->caught_up;
-    } else if (event.name() == "process_died") {
-        read_spans_.on_process_died(event);
-    } else {
-        logs_.on_world(event);
+    } else if (const auto* died = event.as<sim::ProcessDied>()) {
+        read_spans_.on(*died, event);
     }
 }
 
@@ -49,10 +44,11 @@ const RecordIndex& Ledger::record_index() const {
     std::optional<CommittedRead> read;
     if (!sees_nodes()) {
         read.emplace(sends_, transactions_, read_spans_, partitions(), have_readers_caught_up_);
+        const auto& topics = history_.partitions.deleted_topics();
         for (std::uint32_t partition = 0; partition < partitions(); ++partition) {
             logs_.assume(partition, log_start_seen(partition), read->stable_end(partition));
-            const auto deleted = deleted_topics_.find(topic_of(partitions_[partition]));
-            if (deleted != deleted_topics_.end()) logs_.assume_deleted(partition, deleted->second);
+            const auto deleted = topics.find(topic_of(partitions_[partition]));
+            if (deleted != topics.end()) logs_.assume_deleted(partition, deleted->second);
         }
     }
     record_index_ = std::make_unique<RecordIndex>(compaction(), sends_, logs_, read_spans_,

@@ -4,7 +4,6 @@
 #include <cstddef>
 #include <cstdint>
 #include <functional>
-#include <map>
 #include <memory>
 #include <string>
 #include <string_view>
@@ -44,7 +43,8 @@ public:
         EventOf<model::BatchAppended, model::HighWatermarkMoved, model::LogStartMoved,
                 model::LogTruncated, model::BecameLeader, model::LogCreated, model::LogLoaded,
                 model::LogTruncationFlushed, model::LogRestarted, model::LogCleaned,
-                model::TxnMarkerAppended, model::ProducersExpired, model::SegmentDeleted>;
+                model::TxnMarkerAppended, model::ProducersExpired, model::SegmentDeleted,
+                model::TopicDeleted, sim::HostWiped>;
     using FactsOfSends = EventOf<model::SendInvoked, model::SendEnded, model::ProducerBatchSent,
                                  model::ProducerBatchAcknowledged, model::ProducerBatchRetried,
                                  model::ProducerBatchFailed, model::ProducerBatchSplit>;
@@ -60,12 +60,11 @@ public:
                 model::CommittedOffsetRemoved, model::TransactionOffsetSent,
                 model::TransactionEnded, model::OffsetPending, model::PendingOffsetsDecided,
                 model::CoordinatorLoaded, model::PartitionChanged>;
-    using Events =
-        EventOfAll<FactsOfLogs, FactsOfSends, FactsOfReadSpans, FactsOfTransactions, FactsOfCommits,
-                   EventOf<WorldFacts, model::TopicDeleted, model::ConsumersAwaited>>;
+    using Events = EventOfAll<FactsOfLogs, FactsOfSends, FactsOfReadSpans, FactsOfTransactions,
+                              FactsOfCommits, EventOf<sim::ProcessDied, model::ConsumersAwaited>>;
 
-    /// Requires: the trace outlives this.
-    explicit Ledger(const sim::Trace& trace) : trace_(trace) {}
+    /// The arguments must outlive this object. The history must get each event first.
+    Ledger(const sim::Trace& trace, ClusterHistory& history) : trace_(trace), history_(history) {}
     Ledger(const Ledger&) = delete;
     Ledger& operator=(const Ledger&) = delete;
 
@@ -86,9 +85,6 @@ public:
     bool sees_nodes() const { return !resets_to_earliest_; }
     /// Returns the highest log start that a reader was told. Requires: not sees_nodes().
     std::int64_t log_start_seen(std::uint32_t partition) const;
-
-    /// Returns the last deletion of each topic that had one.
-    const auto& deleted_topics() const { return deleted_topics_; }
 
     /// Calls Commits::set_epoch_lookup().
     void set_epoch_lookup(Commits::EpochLookup lookup) {
@@ -139,19 +135,19 @@ private:
     RecordIndex::Compaction compaction() const;
 
     const sim::Trace& trace_;
+    ClusterHistory& history_;
     Names partitions_;
     Names words_;
     Names groups_;
     Names readers_;
     Transactions transactions_{trace_, words_};
     Sends sends_{trace_, partitions_, words_, transactions_};
-    mutable Logs logs_{trace_, partitions_, words_, sends_};
+    mutable Logs logs_{history_, partitions_, sends_};
     ReadSpans read_spans_{trace_, partitions_, words_, sends_, groups_, readers_};
     Commits commits_{trace_, partitions_, words_, groups_, readers_, transactions_};
     CompactionRule may_compact_;
     TombstoneRule has_expired_;
     EarliestRule resets_to_earliest_;
-    std::map<std::string, sim::EventId, std::less<>> deleted_topics_;
     bool have_readers_caught_up_ = false;
     bool is_provisional_ = false;
     mutable std::unique_ptr<RecordIndex> record_index_;

@@ -3,6 +3,7 @@ assize_test(
   LABEL checkers
   SOURCES
   invariants/kraft/controller_checker_test.cpp
+  state/cluster/cluster_history_test.cpp
   state/cluster/coordinator_records_test.cpp
   invariants/replication/directory_checker_test.cpp
   state/cluster/epoch_runs_test.cpp

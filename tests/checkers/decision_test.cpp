@@ -68,7 +68,7 @@ private:
     sim::Trace trace_;
     RunClock clock_;
     WhiteBox box_{trace_};
-    state::Ledger ledger_{trace_};
+    state::Ledger ledger_{trace_, box_.history()};
     RunState run_{setup_, trace_, clock_, box_, ledger_};
     Contract contract_{setup_, run_.healing()};
     GroupDelivery groups_{ledger_};

@@ -10,7 +10,7 @@ void observe_acks_zero_reconnects(Observation& seen) {
         const state::SentBatch* first = sends.batch_of(each.earlier);
         const state::SentBatch* second = sends.batch_of(each.later);
         if (sends.at(each.earlier).acks != 0 || !first || !second) continue;
-        const Processes::Process& process =
+        const ProcessHistory::Process& process =
             seen.processes().find(sends.producer_name(each.earlier.producer));
         if (first->broker == second->broker &&
             !process.has_connected_between(first->first_sent, second->last_sent))

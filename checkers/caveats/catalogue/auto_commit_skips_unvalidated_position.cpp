@@ -22,9 +22,8 @@ std::optional<sim::EventId> validation_at_end(const Observation& seen,
     const auto epoch =
         epoch_of(ledger, location_of(ledger, last.send, read_span.partition, last.offset).written);
     if (!epoch) return std::nullopt;
-    for (const state::Logs::Election& each :
-         ledger.logs().partitions()[read_span.partition].elections) {
-        if (each.leader_epoch > *epoch && read_span.assigned < each.event &&
+    for (const Leadership& each : ledger.logs().partitions()[read_span.partition].leaderships()) {
+        if (each.epoch.value() > *epoch && read_span.assigned < each.event &&
             each.event < read_span.over)
             return each.event;
     }

@@ -20,7 +20,7 @@ void add_partial_restores(Observation& seen) {
         const std::string worker = producer_of(seen.ledger(), wrong.result);
         if (commits_leader_epoch(seen, worker)) continue;
         const std::string& results = part->pipeline->output;
-        const std::int64_t host = seen.processes().find(worker).host;
+        const auto host = seen.processes().find(worker).host;
         const Scope scope{.partition = part->partition, .client = worker};
         if (seen.trackers().stale_partition_counts.has_reached(host, results, wrong.restored)) {
             seen.add({Anomaly::kWrongResult}, scope,

@@ -44,7 +44,7 @@ bool can_have_stopped(const std::string& file, const NodeFailures::Node& node) {
 
 void observe_corrupt_file(Observation& seen) {
     for (const auto& [name, node] : seen.trackers().node_failures.nodes()) {
-        const Processes::Process& process = seen.processes().find(name);
+        const ProcessHistory::Process& process = seen.processes().find(name);
         if (process.alive) continue;
         for (const std::string& file : process.corrupt_files) {
             if (!can_have_stopped(file, node)) continue;

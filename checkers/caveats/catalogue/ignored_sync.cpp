@@ -28,7 +28,7 @@ void observe_ignored_sync(Observation& seen) {
     }
     // Source: Kafka, FileQuorumStateStore.readStateFromFile.
     for (const auto& [name, node] : seen.trackers().node_failures.nodes()) {
-        const Processes::Process& process = seen.processes().find(name);
+        const ProcessHistory::Process& process = seen.processes().find(name);
         if ((!node.failed_directory && !node.has_metadata_failed) || process.alive ||
             !process.has_lost_synced_data)
             continue;

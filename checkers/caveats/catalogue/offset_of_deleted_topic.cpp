@@ -67,10 +67,10 @@ std::optional<Cause> position_in_deleted(const state::Ledger& ledger, std::uint3
 void add_wait_for_old_epoch(Observation& seen, const state::ReadSpan& span, std::int64_t position) {
     const state::Ledger& ledger = seen.ledger();
     const std::string& name = ledger.partition_name(span.partition);
-    const std::int32_t epoch = ledger.logs().partitions()[span.partition].leader_epoch;
+    const auto& latest = ledger.logs().partitions()[span.partition].history->latest;
     const auto has_later_epoch = [&](const state::WrittenBatch& batch) {
         return batch.partition < span.partition && batch.base <= position &&
-               position <= batch.end() && batch.leader_epoch > epoch &&
+               position <= batch.end() && (!latest || batch.leader_epoch > latest->epoch.value()) &&
                ledger.partition_name(batch.partition) == name;
     };
     const auto cause = position_in_deleted(ledger, span.group, span.partition, position);

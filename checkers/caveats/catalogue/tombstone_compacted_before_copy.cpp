@@ -17,11 +17,11 @@ void add_missed_tombstone(Observation& seen, state::SendRef send,
     const sim::Duration retention =
         seen.run().delete_retention(seen.ledger().partition_name(location.partition));
     for (const state::Logs::LateCopy& copy : log.late_copies) {
-        const auto leads_later = [&](const state::Logs::Election& each) {
-            return each.leader == copy.broker && each.event > copy.event;
+        const auto leads_later = [&](const Leadership& each) {
+            return each.leader.value() == copy.broker && each.event > copy.event;
         };
         if (location.offset < copy.begin || location.offset >= copy.end ||
-            copy.at - sent < retention || std::ranges::none_of(log.elections, leads_later))
+            copy.at - sent < retention || std::ranges::none_of(log.leaderships(), leads_later))
             continue;
         return add_missing_tombstone(
             seen, send, location,

@@ -15,7 +15,7 @@ void observe_too_few_replicas(Observation& seen) {
         if (!state) continue;
         const auto running = std::ranges::count_if(state->replicas, [&](std::int32_t broker) {
             const bool has_failed =
-                seen.run().down_reasons().runs_after_failure(seen.setup().node_name(broker));
+                seen.processes().find(seen.setup().node_name(broker)).runs_after_failure();
             return seen.run().is_running(broker) && (!has_failed || state->isr.contains(broker));
         });
         if (running >= state->min_isr) continue;

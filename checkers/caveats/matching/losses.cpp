@@ -27,7 +27,7 @@ std::string struck_in_words(const Loss& loss, const Observation& seen) {
     std::set<std::string> racks;
     for (const NodeSetup& node : seen.setup().nodes) {
         if (std::ranges::count(loss.struck, node.id) == 0) continue;
-        const Processes::Process& process = seen.processes().find(node.name);
+        const ProcessHistory::Process& process = seen.processes().find(node.name);
         const bool was_wiped = process.wiped_at && *process.wiped_at < loss.elected_at;
         const bool lost_power = process.lost_power_at && *process.lost_power_at < loss.elected_at;
         by_fault[was_wiped    ? (lost_power ? "lost power or a disk" : "lost a disk")

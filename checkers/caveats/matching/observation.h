@@ -85,7 +85,7 @@ public:
     const RunConfig& setup() const { return run().setup(); }
     const state::Ledger& ledger() const { return run().ledger(); }
     const LossOracle& losses() const { return run().losses(); }
-    const Processes& processes() const { return run().processes(); }
+    const ProcessHistory& processes() const { return run().processes(); }
     const Trackers& trackers() const { return sources_.trackers; }
     /// Returns the cause of a state that has outlasted the faults.
     Cause after_healing(std::string text) const {

@@ -34,7 +34,7 @@ std::vector<Reset> resets_before(const Incident& incident, const state::Ledger& 
 
 std::optional<sim::EventId> stale_answer_before(const Observation& seen, const Reset& reset) {
     const state::ReadSpan& read_span = *reset.read_span;
-    const std::int64_t host =
+    const auto host =
         seen.processes().find(seen.ledger().read_spans().reader_name(read_span.reader)).host;
     const std::string topic(topic_of(seen.ledger().partition_name(read_span.partition)));
     return seen.trackers().stale_end_offsets.find(host, topic, read_span.assigned, reset.event);

@@ -95,7 +95,7 @@ std::vector<std::string> brokers_awaited_by(const Observation& seen,
                                             const ConsumerSetup& consumer) {
     std::vector<std::string> down;
     const auto final_check = seen.run().healing().final_check_began;
-    const std::int64_t host = seen.processes().find(consumer.name).host;
+    const auto host = seen.processes().find(consumer.name).host;
     const bool is_worker = seen.setup().producer(consumer.name) != nullptr;
     if (!final_check ||
         seen.trackers().metadata_answers.has_answered_since(host, is_worker, *final_check)) {

@@ -20,7 +20,7 @@ void BlockedRegistrations::on_event(const Events& event) {
         if (failed->error == "NODEEXISTS" && owner != 0 && broker.sessions.contains(owner) &&
             !confirmed_sessions_.contains(owner))
             broker.blocked_at = event.id;
-    } else if (event.name() == "process_died") {
+    } else if (event.as<sim::ProcessDied>()) {
         brokers_.erase(event.emitter->process);
     }
 }

@@ -8,6 +8,7 @@
 
 #include "checkers/core/event_of.h"
 #include "model/facts.h"
+#include "sim/facts.h"
 
 namespace assize::checkers {
 
@@ -15,7 +16,7 @@ namespace assize::checkers {
 /// process had created, in a session in which it got no answer.
 class BlockedRegistrations {
 public:
-    using Events = EventOf<WorldFacts, model::ZkClientStateChanged, model::ZnodeChanged,
+    using Events = EventOf<sim::ProcessDied, model::ZkClientStateChanged, model::ZnodeChanged,
                            model::BrokerZnodeCreated, model::BrokerRegistrationFailed>;
 
     /// The state of a process since its last start.

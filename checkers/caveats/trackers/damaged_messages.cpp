@@ -24,7 +24,7 @@ std::string other_end(std::string_view connection, std::string_view host) {
 
 void DamagedMessages::on_event(const Events& event) {
     if (!event.about.message) return;
-    if (event.name() == "frame_corrupted") {
+    if (event.as<sim::FrameCorrupted>()) {
         std::string& connection = under_way_[*event.about.message];
         for (const sim::Subject& subject : event.about.subjects) {
             if (subject.kind == "connection") connection = trace_.name(subject.name);

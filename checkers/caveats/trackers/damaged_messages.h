@@ -7,6 +7,7 @@
 
 #include "checkers/core/event_of.h"
 #include "model/facts.h"
+#include "sim/network/facts.h"
 #include "sim/trace.h"
 
 namespace assize::checkers {
@@ -16,7 +17,7 @@ namespace assize::checkers {
 /// epoch or high watermark is believed.
 class DamagedMessages {
 public:
-    using Events = EventOf<WorldFacts, model::MessageReceived>;
+    using Events = EventOf<sim::FrameCorrupted, model::MessageReceived>;
 
     /// Requires: the trace outlives this.
     explicit DamagedMessages(const sim::Trace& trace) : trace_(trace) {}

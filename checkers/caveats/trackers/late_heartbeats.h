@@ -3,10 +3,11 @@
 #include <algorithm>
 #include <cstdint>
 #include <map>
+#include <optional>
 
 #include "checkers/core/event_of.h"
-#include "checkers/core/field.h"
 #include "model/facts.h"
+#include "sim/facts.h"
 
 namespace assize::checkers {
 
@@ -15,23 +16,23 @@ namespace assize::checkers {
 /// Source: Kafka, GroupMetadataManager.consumerGroupHeartbeat, which sends an assignment only once.
 class LateHeartbeats {
 public:
-    using Events = EventOf<WorldFacts, model::MessageReceived>;
+    using Events = EventOf<sim::ProcessStarted, model::MessageReceived>;
 
     void on_event(const Events& event) {
         if (const auto* received = event.as<model::MessageReceived>()) {
             if (received->side != model::MessageSide::kRequest || !event.emitter) return;
             if (received->api != "ConsumerGroupHeartbeat") return;
-            Host& host = hosts_[received->peer.value()];
+            Host& host = hosts_[received->peer];
             std::int64_t& highest = host.highest_ids[event.emitter->process];
             if (received->correlation_id < highest) host.last_late = event.id;
             highest = std::max<std::int64_t>(highest, received->correlation_id);
-        } else if (event.name() == "process_started") {
-            hosts_.erase(number_in(event, "host").value_or(-1));
+        } else if (const auto* started = event.as<sim::ProcessStarted>()) {
+            hosts_.erase(started->host);
         }
     }
 
     /// Returns the last such heartbeat since the process on the host started, or 0.
-    sim::EventId last_of(std::int64_t host) const {
+    sim::EventId last_of(std::optional<sim::HostId> host) const {
         const auto found = hosts_.find(host);
         return found == hosts_.end() ? sim::EventId(0) : found->second.last_late;
     }
@@ -42,7 +43,7 @@ private:
         sim::EventId last_late{0};
     };
 
-    std::map<std::int64_t, Host> hosts_;
+    std::map<sim::HostId, Host, std::less<>> hosts_;
 };
 
 }  // namespace assize::checkers

@@ -1,7 +1,7 @@
 #pragma once
 
-#include <cstdint>
 #include <map>
+#include <optional>
 
 #include "checkers/core/event_of.h"
 #include "model/facts.h"
@@ -17,15 +17,16 @@ public:
         const auto* sent = event.as<model::MessageSent>();
         if (!sent || sent->side != model::MessageSide::kResponse) return;
         if (sent->api == "Metadata") {
-            last_[sent->peer.value()].metadata = event.id;
+            last_[sent->peer].metadata = event.id;
         } else if (sent->api == "JoinGroup" || sent->api.ends_with("Heartbeat")) {
-            last_[sent->peer.value()].of_member = event.id;
+            last_[sent->peer].of_member = event.id;
         }
     }
 
     /// Returns true if the consumer on a host got an answer. If a producer runs there, too, the
     /// metadata may have been for that one.
-    bool has_answered_since(std::int64_t host, bool has_producer, sim::EventId since) const {
+    bool has_answered_since(std::optional<sim::HostId> host, bool has_producer,
+                            sim::EventId since) const {
         const auto last = last_.find(host);
         return last != last_.end() &&
                (has_producer ? last->second.of_member : last->second.metadata) > since;
@@ -36,7 +37,7 @@ private:
         sim::EventId metadata{0};
         sim::EventId of_member{0};
     };
-    std::map<std::int64_t, Last> last_;
+    std::map<sim::HostId, Last, std::less<>> last_;
 };
 
 }  // namespace assize::checkers

@@ -33,7 +33,7 @@ void NodeFailures::on_event(const Events& event) {
         const auto partition = partition_of(event);
         if (!partition || stopped->reason != "OFFSET_OUT_OF_RANGE") return;
         refusals_[std::string(trace_.name(*partition))] = stopped->leader_epoch.value();
-    } else if (event.name() == "process_started") {
+    } else if (event.as<sim::ProcessStarted>()) {
         node() = {.had_log_twice = node().has_log_twice,
                   .last_failed_directory =
                       node().has_failed_again ? node().failed_directory : std::nullopt,

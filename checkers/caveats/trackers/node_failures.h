@@ -8,13 +8,14 @@
 
 #include "checkers/core/event_of.h"
 #include "model/facts.h"
+#include "sim/facts.h"
 
 namespace assize::checkers {
 
 /// Tracks the failures of nodes and followers that Kafka does not repair by itself.
 class NodeFailures {
 public:
-    using Events = EventOf<WorldFacts, model::LogDirectoryFailed, model::KraftFailed,
+    using Events = EventOf<sim::ProcessStarted, model::LogDirectoryFailed, model::KraftFailed,
                            model::NodeFailed, model::BrokerFencingLearned, model::BrokerRegistered,
                            model::BrokerRegistrationAccepted, model::FetcherStopped,
                            model::ControlRequestHandled>;

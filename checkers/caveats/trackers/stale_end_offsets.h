@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "checkers/core/event_of.h"
+#include "checkers/state/cluster/partition_history.h"
 #include "model/facts.h"
 #include "sim/trace.h"
 
@@ -22,28 +23,29 @@ public:
     using Events = EventOf<model::BecameLeader, model::BecameFollower, model::ReplicaStopped,
                            model::MessageSent>;
 
-    /// Requires: `trace` outlives this object.
-    explicit StaleEndOffsets(const sim::Trace& trace) : trace_(trace) {}
+    /// The arguments must outlive this object. The history must get each event first.
+    StaleEndOffsets(const sim::Trace& trace, const PartitionHistory& history)
+        : trace_(trace), history_(history) {}
 
     void on_event(const Events& event);
 
     /// Returns the last such answer about a topic that reached the host between two events.
-    std::optional<sim::EventId> find(std::int64_t host, const std::string& topic, sim::EventId from,
-                                     sim::EventId to) const;
+    std::optional<sim::EventId> find(std::optional<sim::HostId> host, const std::string& topic,
+                                     sim::EventId from, sim::EventId to) const;
 
 private:
     using Incarnation = std::pair<std::uint32_t, std::uint32_t>;  // Process and incarnation.
-    struct Leadership {
-        std::string topic_id;
-        std::int32_t epoch;
+    struct Led {
+        const PartitionShadow* partition;
+        model::LeaderEpoch epoch;
     };
 
     const sim::Trace& trace_;
-    std::map<Incarnation, std::map<sim::NameId, Leadership>> led_;  // By partition.
-    /// By partition and topic id: a topic that is created again begins with epoch 0.
-    std::map<std::pair<sim::NameId, std::string>, std::int32_t> latest_epochs_;
-    std::map<std::pair<std::int64_t, std::string>, std::vector<sim::EventId>>
-        reached_;  // By host and topic.
+    const PartitionHistory& history_;
+    std::map<Incarnation, std::map<sim::NameId, Led>> led_;  // By partition.
+    /// By host and topic.
+    std::map<std::pair<std::optional<sim::HostId>, std::string>, std::vector<sim::EventId>>
+        reached_;
 };
 
 }  // namespace assize::checkers

@@ -11,7 +11,7 @@ void StalePartitionCounts::on_event(const Events& event) {
         if (sent->side != model::MessageSide::kResponse || sent->api != "Metadata") return;
         for (const auto& [id, topic] : topics_) {
             if (!lacks_partitions(topic, applied_[event.emitter->process])) continue;
-            reached_.try_emplace({sent->peer.value(), topic.name}, event.id);
+            reached_.try_emplace({sent->peer, topic.name}, event.id);
         }
     } else if (const auto* applied = event.as<model::MetadataApplied>()) {
         applied_[event.emitter->process] = applied->end;

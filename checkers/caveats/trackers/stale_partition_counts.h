@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -23,7 +24,8 @@ public:
     void on_event(const Events& event);
 
     /// Returns true if such a broker answered the host before an event.
-    bool has_reached(std::int64_t host, const std::string& topic, sim::EventId before) const {
+    bool has_reached(std::optional<sim::HostId> host, const std::string& topic,
+                     sim::EventId before) const {
         const auto first = reached_.find({host, topic});
         return first != reached_.end() && first->second < before;
     }
@@ -40,7 +42,7 @@ private:
     std::map<std::string, Topic> topics_;             // By id.
     std::map<sim::ProcessId, std::int64_t> applied_;  // The end of the metadata that a node has.
     std::int64_t committed_ = 0;                      // The highest of these ends.
-    std::map<std::pair<std::int64_t, std::string>, sim::EventId> reached_;
+    std::map<std::pair<std::optional<sim::HostId>, std::string>, sim::EventId> reached_;
 };
 
 }  // namespace assize::checkers

@@ -34,7 +34,7 @@ struct Trackers {
     NodeFailures node_failures{run.trace()};
     ClientFailures client_failures{run};
     MetadataAnswers metadata_answers = {};
-    StaleEndOffsets stale_end_offsets{run.trace()};
+    StaleEndOffsets stale_end_offsets{run.trace(), run.partition_history()};
     StalePartitionCounts stale_partition_counts = {};
     UnreadMarkers unread_markers{run.trace(), run.losses()};
     TransactionRequests transaction_requests = {};

@@ -28,7 +28,7 @@ void Withdrawals::on_event(const Events& event) {
         for (auto& [name, consumer] : group.consumers) {
             if (consumer.generation < changed->generation) consumer.has_missed_downgrade = true;
         }
-    } else if (event.name() == "process_died") {
+    } else if (event.as<sim::ProcessDied>()) {
         release(process(), "", event.id);
     }
 }

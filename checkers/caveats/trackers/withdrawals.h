@@ -12,6 +12,7 @@
 #include "checkers/core/event_of.h"
 #include "checkers/properties/run_state.h"
 #include "model/facts.h"
+#include "sim/facts.h"
 
 namespace assize::checkers {
 
@@ -20,7 +21,7 @@ namespace assize::checkers {
 class Withdrawals {
 public:
     using Events =
-        EventOf<WorldFacts, model::PartitionAssigned, model::PartitionRevoked,
+        EventOf<sim::ProcessDied, model::PartitionAssigned, model::PartitionRevoked,
                 model::ConsumerRebalanceEnded, model::GroupStateChanged, model::MemberAssigned>;
 
     enum class Reason : std::uint8_t {

@@ -23,7 +23,7 @@ std::int64_t size_for(std::int64_t largest_value, std::int64_t limit) {
 bool is_by_power_loss(const Situation& run, const Loss& loss) {
     return loss.cause == Loss::Cause::kAllLost &&
            std::ranges::all_of(loss.struck, [&](std::int32_t broker) {
-               const Processes::Process& process =
+               const ProcessHistory::Process& process =
                    run.state.processes().find(run.setup.node_name(broker));
                return process.lost_power_at && !process.wiped_at && !process.has_false_syncs;
            });

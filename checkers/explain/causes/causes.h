@@ -18,7 +18,7 @@ namespace assize::checkers {
 class Causes {
 public:
     /// Requires: the arguments outlive this object.
-    Causes(const sim::Trace& trace, const Processes& processes, const Shadows& shadows,
+    Causes(const sim::Trace& trace, const ProcessHistory& processes, const Shadows& shadows,
            const state::Ledger& ledger)
         : replication_(trace, processes, shadows), metadata_(trace), transactions_(ledger) {}
 

@@ -14,8 +14,7 @@ void ReplicationCauses::on_event(const Events& event) {
     if (!event.emitter) return;
     if (const auto* sent = event.as<model::MessageSent>()) {
         if (sent->error != "OFFSET_OUT_OF_RANGE") return;
-        out_of_range_.insert_or_assign(sent->peer.value(),
-                                       OutOfRange{event.emitter->process, event.id});
+        out_of_range_.insert_or_assign(sent->peer, OutOfRange{event.emitter->process, event.id});
         return;
     }
     if (const auto* changed = event.as<model::PartitionChanged>()) return on(*changed, event.id);
@@ -173,7 +172,7 @@ void ReplicationCauses::on(const model::PartitionChanged& fact, sim::EventId eve
 
 void ReplicationCauses::on(const model::ConsumerPositionSet& fact, sim::ProcessId consumer) {
     if (fact.reason != model::PositionReason::kReset || !fact.position_before) return;
-    const auto answer = out_of_range_.find(processes_.find(trace_.name(consumer)).host);
+    const auto answer = out_of_range_.find(processes_.find(consumer).host);
     if (answer == out_of_range_.end()) return;
     Partition& partition = find(fact.partition);
     for (const auto& [broker, replica] : partition.replicas) {

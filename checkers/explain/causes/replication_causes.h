@@ -9,8 +9,8 @@
 
 #include "checkers/core/event_of.h"
 #include "checkers/explain/causes/cause.h"
-#include "checkers/state/cluster/processes.h"
-#include "checkers/state/cluster/replica_logs.h"
+#include "checkers/state/cluster/partition_history.h"
+#include "checkers/state/cluster/process_history.h"
 #include "checkers/verdict.h"
 #include "model/facts.h"
 #include "sim/trace.h"
@@ -35,7 +35,8 @@ public:
                 model::ConsumerPositionSet, model::TruncationDecided>;
 
     /// Requires: the arguments outlive this object.
-    ReplicationCauses(const sim::Trace& trace, const Processes& processes, const Shadows& shadows)
+    ReplicationCauses(const sim::Trace& trace, const ProcessHistory& processes,
+                      const Shadows& shadows)
         : trace_(trace), processes_(processes), shadows_(shadows) {}
 
     void on_event(const Events& event);
@@ -84,11 +85,12 @@ private:
     Partition& find(std::string_view name);
 
     const sim::Trace& trace_;
-    const Processes& processes_;
+    const ProcessHistory& processes_;
     const Shadows& shadows_;
     std::map<std::string, Partition, std::less<>> partitions_;
-    std::vector<Partition*> by_name_;                  // By NameId; null until it is used.
-    std::map<std::int64_t, OutOfRange> out_of_range_;  // The last one, by the host that got it.
+    std::vector<Partition*> by_name_;  // By NameId; null until it is used.
+    std::map<sim::HostId, OutOfRange, std::less<>>
+        out_of_range_;  // The last one, by the host that got it.
 };
 
 }  // namespace assize::checkers

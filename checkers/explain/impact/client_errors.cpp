@@ -90,7 +90,7 @@ void ClientErrors::on_event(const Events& event) {
         polled_too_late_.erase(client);
         failed_commits_.erase(client);
     } else if (const auto* invented = event.as<model::AnswerInvented>()) {
-        invented_.try_emplace({invented->peer.value(), std::string(invented->error)}, event.id);
+        invented_.try_emplace({invented->peer, std::string(invented->error)}, event.id);
     }
 }
 

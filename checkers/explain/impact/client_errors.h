@@ -57,7 +57,7 @@ private:
     /// The times at which a leader had too few replicas for a producer, by producer and topic.
     std::map<std::pair<std::string, std::string>, std::vector<sim::Instant>> rejections_;
     /// The first time that a fault invented an error, by the host of the client and the error.
-    std::map<std::pair<std::int64_t, std::string>, sim::EventId> invented_;
+    std::map<std::pair<std::optional<sim::HostId>, std::string>, sim::EventId> invented_;
 };
 
 /// Returns "consumer-2 was told GROUP_MAX_SIZE_REACHED: its group is full: group.max.size=1".

@@ -69,7 +69,7 @@ void Outages::on_event(const Events& event) {
     } else if (event.as<model::ControllerActivated>() || event.as<model::ControllerResigned>() ||
                event.as<model::ZabStateChanged>()) {
         on_controller(event);
-    } else if (event.name().starts_with("process_")) {
+    } else if (ProcessEvents::lists(event.any().kind)) {
         on_process(event);
         on_controller(event);
     } else {
@@ -91,8 +91,9 @@ const Outages::Partition* Outages::find(std::string_view name) const {
 }
 
 void Outages::on_view(const model::PartitionChanged& fact, const sim::Event& event) {
-    const auto leader = running_.find(fact.leader ? run_.setup().node_name(*fact.leader) : "");
-    if (leader != running_.end()) {
+    const ProcessHistory::Process& leader =
+        run_.processes().find(fact.leader ? run_.setup().node_name(*fact.leader) : "");
+    if (leader.alive) {
         on({.broker = model::BrokerId(*fact.leader),
             .topic_id = fact.topic_id,
             .leader_epoch = model::LeaderEpoch(fact.leader_epoch),
@@ -101,13 +102,13 @@ void Outages::on_view(const model::PartitionChanged& fact, const sim::Event& eve
             .replicas = {},
             .isr = {},
             .min_isr = 0},
-           event, leader->second);
+           event, *leader.id);
     }
     Partition* partition = find(event, fact.topic_id);
     if (!partition) return;
     partition->leaders.clear();
-    if (leader != running_.end()) {
-        partition->leaders.insert(leader->second);
+    if (leader.alive) {
+        partition->leaders.insert(*leader.id);
         partition->states.push_back(
             {event.at, *fact.leader, fact.replicas, fact.isr, fact.min_isr});
     }
@@ -191,7 +192,7 @@ void Outages::on_end_of_lead(const Events& event) {
 void Outages::on_controller(const Events& event) {
     const sim::ProcessId process = event.emitter->process;
     const auto* zab = event.as<model::ZabStateChanged>();
-    const bool has_died = event.name() == "process_died";
+    const bool has_died = event.as<sim::ProcessDied>() != nullptr;
     if (has_died || zab) ensemble_leaders_.erase(process);
     if (has_died || event.as<model::ControllerResigned>()) controllers_.erase(process);
     if (zab && zab->state == model::ZabState::kLeading &&
@@ -226,20 +227,10 @@ void Outages::on_group(const Events& event) {
 
 void Outages::on_process(const Events& event) {
     const sim::ProcessId process = event.emitter->process;
-    const std::string_view name = event.name();
-    const bool has_died = name == "process_died";
-    if (name == "process_started") running_.emplace(run_.trace().name(process), process);
-    if (has_died) running_.erase(std::string(run_.trace().name(process)));
-    if (name == "process_paused") {
-        paused_.insert(process);
-    } else if (has_died || name == "process_resumed") {
-        paused_.erase(process);
-    } else {
-        return;
-    }
+    if (event.as<sim::ProcessStarted>()) return;
     for (auto& [name_id, partition] : partitions_) {
         if (!partition.leaders.contains(process)) continue;
-        if (has_died) partition.leaders.erase(process);
+        if (event.as<sim::ProcessDied>()) partition.leaders.erase(process);
         update(partition);
     }
 }
@@ -264,8 +255,8 @@ void Outages::update(Partition& partition) {
 }
 
 bool Outages::runs_any(const std::set<sim::ProcessId>& processes) const {
-    return std::ranges::any_of(processes,
-                               [&](sim::ProcessId process) { return !paused_.contains(process); });
+    return std::ranges::any_of(
+        processes, [&](sim::ProcessId process) { return !run_.processes().find(process).paused; });
 }
 
 std::vector<PartitionOutage> Outages::summarize() const {

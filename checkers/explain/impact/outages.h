@@ -32,7 +32,8 @@ inline constexpr sim::Duration kHandover = sim::Duration::milliseconds(100);
 class Outages {
 public:
     using Events =
-        EventOf<WorldFacts, model::BecameLeader, model::IsrCommitted, model::MinIsrChanged,
+        EventOf<sim::ProcessStarted, sim::ProcessDied, sim::ProcessPaused, sim::ProcessResumed,
+                model::BecameLeader, model::IsrCommitted, model::MinIsrChanged,
                 model::BecameFollower, model::ReplicaStopped, model::PartitionChanged,
                 model::BrokerFencingChanged, model::TopicDeleted, model::BatchAppended,
                 model::HighWatermarkMoved, model::ControllerActivated, model::ControllerResigned,
@@ -133,8 +134,6 @@ private:
     const RunState& run_;
     const FaultTimes& faults_;
     std::map<sim::NameId, Partition> partitions_;
-    std::map<std::string, sim::ProcessId, std::less<>> running_;  // By name.
-    std::set<sim::ProcessId> paused_;
     std::set<sim::ProcessId> controllers_;
     std::set<sim::ProcessId> ensemble_leaders_;
     std::map<sim::Instant, std::string> activations_;  // Of controllers.

@@ -15,19 +15,16 @@ void RunTimes::on_event(const Events& event) {
     if (event.as<model::ClientRefused>() || event.as<model::LoginFailed>() ||
         event.as<model::RequestTimedOut>() || event.as<model::BrokerRegistrationFailed>())
         return on_failure(event);
-    if (!event.name().starts_with("process_")) return;
+    if (!ProcessEvents::lists(event.any().kind)) return;
     const std::string name(run_.trace().name(event.emitter->process));
-    Process& process = processes_.try_emplace(name, Process{event.at}).first->second;
-    std::vector<Absence>& absences = process.absences;
-    if (event.name() == "process_died") process.deaths.push_back(event.at);
+    std::vector<Absence>& absences = processes_[name].absences;
     if (!absences.empty()) absences.back().span.to = std::min(absences.back().span.to, event.at);
-    const std::string why = run_.down_reasons().of(name);
-    const Processes::Process& state = run_.processes().find(name);
-    if (why.empty() && !state.paused) return;
-    absences.push_back(
-        {{event.at, sim::Instant::never()},
-         state.paused ? name + " was paused" : fmt::format("{} was down ({})", name, why),
-         !state.paused && state.ended_in_order});
+    const ProcessHistory::Process& state = run_.processes().find(name);
+    if (!state.is_dead() && !state.paused) return;
+    absences.push_back({{event.at, sim::Instant::never()},
+                        state.paused ? name + " was paused"
+                                     : fmt::format("{} was down ({})", name, state.why_down()),
+                        !state.paused && state.deaths.back().how == sim::Death::kReturned});
 }
 
 void RunTimes::on_failure(const Events& event) {
@@ -43,7 +40,7 @@ void RunTimes::on_failure(const Events& event) {
     } else if (run_.setup().is_node(name)) {
         return;
     } else if (const auto* timeout = event.as<model::RequestTimedOut>()) {
-        process.timeouts.emplace_back(event.at, timeout->peer.value());
+        process.timeouts.emplace_back(event.at, timeout->peer);
     } else if (!process.rejections.empty() &&
                event.at - process.rejections.back().span.to <= kBetweenRejectionsMost) {
         process.rejections.back().span.to = event.at + kBackoffAfterRejection;
@@ -73,15 +70,14 @@ sim::Instant RunTimes::of(sim::EventId event) const {
 }
 
 sim::Instant RunTimes::start_of(std::string_view process) const {
-    const auto found = processes_.find(process);
-    return found == processes_.end() ? run_.now() : found->second.started;
+    const auto& starts = run_.processes().find(process).starts;
+    return starts.empty() ? run_.now() : starts.front();
 }
 
 sim::Instant RunTimes::death_of(std::string_view process, sim::Instant from) const {
-    const auto found = processes_.find(process);
-    if (found == processes_.end()) return run_.now();
-    const auto next = std::ranges::lower_bound(found->second.deaths, from);
-    return next == found->second.deaths.end() ? run_.now() : *next;
+    const auto& deaths = run_.processes().find(process).deaths;
+    const auto next = std::ranges::lower_bound(deaths, from, {}, &ProcessHistory::Death::at);
+    return next == deaths.end() ? run_.now() : next->at;
 }
 
 const RunTimes::Absence* RunTimes::absence_of(std::string_view process, TimeSpan span) const {
@@ -116,7 +112,7 @@ std::optional<sim::Instant> RunTimes::last_timeout(std::string_view client, cons
     const auto found = processes_.find(client);
     if (found == processes_.end()) return std::nullopt;
     std::optional<sim::Instant> last;
-    const std::int64_t host = run_.processes().find(node).host;
+    const auto host = run_.processes().find(node).host;
     for (const auto& [at, peer] : found->second.timeouts) {
         if (peer == host && span.from < at && at <= span.to) last = at;
     }

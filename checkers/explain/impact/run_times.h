@@ -22,12 +22,13 @@ namespace assize::checkers {
 /// has Events.
 class RunTimes {
 public:
-    using Events =
-        EventOf<WorldFacts, model::SendInvoked, model::SendEnded, model::BatchAppended,
-                model::RecordDelivered, model::RecordProcessed, model::RecordTransformed,
-                model::PartitionAssigned, model::PartitionRevoked, model::TransactionEndBegan,
-                model::TransactionEnded, model::ClientRefused, model::LoginFailed,
-                model::RequestTimedOut, model::BrokerRegistrationFailed>;
+    using Events = EventOfAll<
+        WorldEvents,
+        EventOf<model::SendInvoked, model::SendEnded, model::BatchAppended, model::RecordDelivered,
+                model::RecordProcessed, model::RecordTransformed, model::PartitionAssigned,
+                model::PartitionRevoked, model::TransactionEndBegan, model::TransactionEnded,
+                model::ClientRefused, model::LoginFailed, model::RequestTimedOut,
+                model::BrokerRegistrationFailed>>;
 
     struct Absence {
         TimeSpan span;     // Up to never() if it lasts.
@@ -63,11 +64,9 @@ public:
 
 private:
     struct Process {
-        sim::Instant started;
         std::vector<Absence> absences = {};
-        std::vector<sim::Instant> deaths = {};
         std::vector<Absence> rejections = {};
-        std::vector<std::pair<sim::Instant, std::int64_t>> timeouts = {};  // With the peer's host.
+        std::vector<std::pair<sim::Instant, sim::HostId>> timeouts = {};  // With the peer's host.
         std::vector<sim::Instant> duplicate_registrations = {};
     };
 

@@ -10,7 +10,7 @@
 #include "checkers/core/offsets_topic.h"
 #include "checkers/invariants/violation.h"
 #include "checkers/state/cluster/coordinator_records.h"
-#include "checkers/state/cluster/replica_logs.h"
+#include "checkers/state/cluster/partition_history.h"
 #include "model/facts.h"
 #include "sim/trace.h"
 

@@ -13,7 +13,7 @@
 #include "checkers/invariants/kraft/kraft_checker.h"
 #include "checkers/invariants/replication/committed_partitions.h"
 #include "checkers/invariants/violation.h"
-#include "checkers/state/cluster/replica_logs.h"
+#include "checkers/state/cluster/partition_history.h"
 #include "model/facts.h"
 
 namespace assize::checkers {

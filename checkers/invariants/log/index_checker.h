@@ -11,8 +11,8 @@
 #include "checkers/core/event_of.h"
 #include "checkers/invariants/violation.h"
 #include "checkers/state/cluster/log_files.h"
-#include "checkers/state/cluster/node_tracker.h"
-#include "checkers/state/cluster/replica_logs.h"
+#include "checkers/state/cluster/partition_history.h"
+#include "checkers/state/cluster/process_history.h"
 #include "model/facts.h"
 
 namespace assize::checkers {
@@ -31,8 +31,8 @@ public:
                 model::LogTruncationFlushed, model::LogRestarted, model::SegmentRolled,
                 model::SegmentDeleted, model::LogCleaned, model::LogSetAside>;
 
-    IndexChecker(Shadows& shadows, const NodeTracker& node_tracker, Violations& violations)
-        : shadows_(shadows), node_tracker_(node_tracker), violations_(violations) {}
+    IndexChecker(Shadows& shadows, const ProcessHistory& processes, Violations& violations)
+        : shadows_(shadows), processes_(processes), violations_(violations) {}
 
     /// Requires: called before the replica's shadow is updated for this event.
     void on_event(const Events& event);
@@ -77,7 +77,7 @@ private:
     void violate(const ReplicaRef& replica_ref, std::string_view what, const WrongMark& wrong);
 
     Shadows& shadows_;
-    const NodeTracker& node_tracker_;
+    const ProcessHistory& processes_;
     Violations& violations_;
     std::map<ReplicaKey, Log> logs_;
 };

@@ -10,7 +10,7 @@
 #include "checkers/core/event_of.h"
 #include "checkers/invariants/log/log_damage.h"
 #include "checkers/invariants/violation.h"
-#include "checkers/state/cluster/replica_logs.h"
+#include "checkers/state/cluster/partition_history.h"
 #include "model/facts.h"
 
 namespace assize::checkers {

@@ -5,8 +5,6 @@
 #include <type_traits>
 #include <utility>
 
-#include "checkers/core/field.h"
-
 namespace assize::checkers {
 
 namespace {
@@ -59,25 +57,26 @@ void LogDamage::begin(sim::EventId event) {
 }
 
 void LogDamage::on_event(const Events& event) {
-    if (node_tracker_.is_disaster(event)) return on_disaster(event);
-    const std::string_view name = event.name();
-    if (name == "disk_fault_struck") return on_fault(event);
-    if (name == "bytes_corrupted") {
-        return on_damage(event, path_of(event), number_in(event, "offset").value_or(0));
-    }
-    if (name == "write_misdirected") {
-        on_damage(event, path_of(event), number_in(event, "offset").value_or(0));
-        const std::string landed_in = text_in(event, "landed_in").value_or("");
-        if (landed_in.empty()) return;
-        return on_damage(event, landed_in, number_in(event, "landed_at").value_or(0));
-    }
-    if (name == "file_lost_power") return on_lost_pages(event);
-    if (has_lied_ && name == "file_synced") return on_sync(event, path_of(event));
-    if (has_lied_ && name == "directory_synced") return on_sync(event, {});
-    if (const auto* failed = event.as<model::LogDirectoryFailed>()) {
+    if (event.as<sim::HostLostPower>() || event.as<sim::HostWiped>()) {
+        on_disaster(event);
+    } else if (const auto* fault = event.as<sim::DiskFaultStruck>()) {
+        on_fault(*fault);
+    } else if (const auto* corrupted = event.as<sim::BytesCorrupted>()) {
+        on_damage(corrupted->host, path_of(event), corrupted->offset);
+    } else if (const auto* write = event.as<sim::WriteMisdirected>()) {
+        on_damage(write->host, path_of(event), write->offset);
+        if (!write->landed_in.empty()) on_damage(write->host, write->landed_in, write->landed_at);
+    } else if (const auto* lost = event.as<sim::FileLostPower>()) {
+        on_lost_pages(*lost, path_of(event));
+    } else if (const auto* file = event.as<sim::FileSynced>()) {
+        if (has_lied_) on_sync(file->host, path_of(event));
+    } else if (const auto* directory = event.as<sim::DirectorySynced>()) {
+        if (has_lied_) on_sync(directory->host, {});
+    } else if (const auto* failed = event.as<model::LogDirectoryFailed>()) {
         had_failed_directory_.insert(failed->broker);
+    } else {
+        on_log(event);
     }
-    on_log(event);
 }
 
 /// Resets the faults of a log that was read: its state is known now. Damage below its end remains.
@@ -105,7 +104,7 @@ void LogDamage::on_log(const sim::Event& event) {
             if constexpr (std::is_same_v<F, model::LogCreated>) {
                 Log& log = logs_[{partition.number, fact.broker}];
                 if (is_in_failed_directory(log, fact.broker, fact.path)) log.lost_from = 0;
-                const std::pair replica_ref(node_tracker_.host_of(fact.broker).value_or(-1),
+                const std::pair replica_ref(processes_.node(fact.broker).host,
                                             std::string(fact.path));
                 if (without_topic_id_.erase(replica_ref) > 0) log.lost_pages_from = 0;
                 read(fact, partition, 0);
@@ -157,13 +156,13 @@ void LogDamage::on_disaster(const sim::Event& event) {
     shadows_.for_each([&](const PartitionShadow& partition) {
         for (const auto& [broker, shadow] : partition.replicas) {
             if (!shadow.exists) continue;
-            const NodeTracker::Node& node = node_tracker_.node(broker);
+            const ProcessHistory::Node& node = processes_.node(broker);
             const ReplicaRef replica_ref{partition, broker, shadow,
                                          logs_[{partition.number, broker}]};
-            if (node.wiped_at == event.id.value()) {
+            if (node.wiped_at == event.id) {
                 replica_ref.log = {.directory = replica_ref.log.directory, .lost_from = 0};
                 hit(replica_ref, 0, true);
-            } else if (node.lost_power_at == event.id.value()) {
+            } else if (node.lost_power_at == event.id) {
                 lose_power(replica_ref);
             }
         }
@@ -201,15 +200,14 @@ void LogDamage::hit(const ReplicaRef& replica_ref, std::int64_t from, bool was_d
 
 /// Handles syncs without effect. Other faults of operations lose no records, and bit rot and
 /// misdirected writes have their own events.
-void LogDamage::on_fault(const sim::Event& event) {
-    const std::string effect = text_in(event, "effect").value_or("");
-    const bool lies = effect == "lies";
-    if (!lies && effect != "loses_pages") return;
-    const std::string path = text_in(event, "path").value_or("");
+void LogDamage::on_fault(const sim::DiskFaultStruck& fault) {
+    const bool lies = fault.effect == "lies";
+    if (!lies && fault.effect != "loses_pages") return;
+    const std::string& path = fault.path;
     if (is_expendable(path)) return;
-    const std::int64_t host = number_in(event, "host").value_or(-1);
-    if (path.ends_with("partition.metadata.tmp")) without_topic_id_.emplace(host, parent_of(path));
-    for_logs_with(host, path, [&](const ReplicaRef& replica_ref) {
+    if (path.ends_with("partition.metadata.tmp"))
+        without_topic_id_.emplace(fault.host, parent_of(path));
+    for_logs_with(fault.host, path, [&](const ReplicaRef& replica_ref) {
         const auto segment = segment_of(path);
         const ReplicaShadow& shadow = replica_ref.shadow;
         const bool is_own_directory = path == replica_ref.log.directory && !shadow.segments.empty();
@@ -230,9 +228,9 @@ void LogDamage::on_fault(const sim::Event& event) {
     });
 }
 
-void LogDamage::on_damage(const sim::Event& event, std::string_view path, std::int64_t position) {
+void LogDamage::on_damage(sim::HostId host, std::string_view path, std::int64_t position) {
     if (is_expendable(path)) return;
-    for_logs_with(number_in(event, "host").value_or(-1), path, [&](const ReplicaRef& replica_ref) {
+    for_logs_with(host, path, [&](const ReplicaRef& replica_ref) {
         const auto segment = segment_of(path);
         const ReplicaKey key(replica_ref.partition.number, replica_ref.broker);
         const auto offset = segment ? indexes_.offset_at(key, *segment, position) : std::nullopt;
@@ -244,12 +242,10 @@ void LogDamage::on_damage(const sim::Event& event, std::string_view path, std::i
 }
 
 /// Recovery scans no segment below the recovery point, so it leaves the torn batches there.
-void LogDamage::on_lost_pages(const sim::Event& event) {
-    const auto number = [&](std::string_view field) { return number_in(event, field).value_or(0); };
-    const std::string_view path = path_of(event);
+void LogDamage::on_lost_pages(const sim::FileLostPower& fact, std::string_view path) {
     const auto segment = is_expendable(path) ? std::nullopt : segment_of(path);
-    if (!segment || number("size") == 0 || number("pages_torn") + number("pages_lost") == 0) return;
-    for_logs_with(number("host"), path, [&](const ReplicaRef& replica_ref) {
+    if (!segment || fact.size == 0 || fact.pages_torn + fact.pages_lost == 0) return;
+    for_logs_with(fact.host, path, [&](const ReplicaRef& replica_ref) {
         // The segments are unknown after a restart.
         const std::vector<std::int64_t>& bases = replica_ref.shadow.segments;
         const std::int64_t end = *segment + 1;
@@ -264,8 +260,8 @@ void LogDamage::on_lost_pages(const sim::Event& event) {
 
 /// Handles an effective sync, which also writes the data of earlier ineffective ones. The sync of a
 /// directory has no path and covers all directories.
-void LogDamage::on_sync(const sim::Event& event, std::string_view path) {
-    for_logs_with(number_in(event, "host").value_or(-1), path, [&](const ReplicaRef& replica_ref) {
+void LogDamage::on_sync(sim::HostId host, std::string_view path) {
+    for_logs_with(host, path, [&](const ReplicaRef& replica_ref) {
         std::erase_if(replica_ref.log.unsynced, [&](const auto& entry) {
             const std::string& own = replica_ref.log.directory;
             const bool is_directory = entry.first == own || entry.first == parent_of(own);
@@ -287,10 +283,10 @@ std::string_view LogDamage::path_of(const sim::Event& event) const {
 }
 
 template <class Visit>
-void LogDamage::for_logs_with(std::int64_t host, std::string_view path, Visit visit) {
+void LogDamage::for_logs_with(sim::HostId host, std::string_view path, Visit visit) {
     shadows_.for_each([&](const PartitionShadow& partition) {
         for (const auto& [broker, shadow] : partition.replicas) {
-            if (!shadow.exists || node_tracker_.host_of(broker) != host) continue;
+            if (!shadow.exists || processes_.node(broker).host != host) continue;
             Log& log = logs_[{partition.number, broker}];
             // A checkpoint, or the parent directory of all logs, affects each of them.
             const std::string_view all = parent_of(log.directory);
@@ -333,7 +329,7 @@ std::string_view LogDamage::directory_of(const PartitionShadow& partition,
 
 std::int64_t LogDamage::kept_end(const PartitionShadow& partition, std::int32_t broker) const {
     const ReplicaShadow* log = partition.find(broker);
-    return log && log->loaded_at.value() >= node_tracker_.node(broker).wiped_at ? log->end : 0;
+    return log && log->loaded_at >= processes_.node(broker).wiped_at ? log->end : 0;
 }
 
 std::uint64_t LogDamage::struck_at(const PartitionShadow& partition, std::int32_t broker) const {

@@ -12,8 +12,8 @@
 #include "checkers/core/event_of.h"
 #include "checkers/invariants/log/index_checker.h"
 #include "checkers/invariants/log/undetected_divergence.h"
-#include "checkers/state/cluster/node_tracker.h"
-#include "checkers/state/cluster/replica_logs.h"
+#include "checkers/state/cluster/partition_history.h"
+#include "checkers/state/cluster/process_history.h"
 #include "model/facts.h"
 #include "sim/trace.h"
 
@@ -31,16 +31,18 @@ namespace assize::checkers {
 /// Crashes of a process, and slow, stuck or failing operations, remove no records.
 class LogDamage {
 public:
-    using Events =
-        EventOf<WorldFacts, model::LogCreated, model::LogLoaded, model::LogTruncated,
-                model::LogRestarted, model::LogTruncationFlushed, model::LogDirectoryFailed>;
+    using Events = EventOfAll<
+        DiskDamageEvents,
+        EventOf<sim::DiskFaultStruck, sim::FileLostPower, sim::FileSynced, sim::DirectorySynced,
+                model::LogCreated, model::LogLoaded, model::LogTruncated, model::LogRestarted,
+                model::LogTruncationFlushed, model::LogDirectoryFailed>>;
 
     /// Requires: the arguments outlive this object.
-    LogDamage(const sim::Trace& trace, Shadows& shadows, const NodeTracker& node_tracker,
+    LogDamage(const sim::Trace& trace, Shadows& shadows, const ProcessHistory& processes,
               const IndexChecker& indexes, UndetectedDivergences& differences)
         : trace_(trace),
           shadows_(shadows),
-          node_tracker_(node_tracker),
+          processes_(processes),
           indexes_(indexes),
           differences_(differences) {}
 
@@ -99,30 +101,30 @@ private:
     void forget_what_was_read();
     void on_disaster(const sim::Event& event);
     void lose_power(const ReplicaRef& replica_ref);
-    void on_fault(const sim::Event& event);
-    void on_damage(const sim::Event& event, std::string_view path, std::int64_t position);
-    void on_lost_pages(const sim::Event& event);
-    void on_sync(const sim::Event& event, std::string_view path);
+    void on_fault(const sim::DiskFaultStruck& fault);
+    void on_damage(sim::HostId host, std::string_view path, std::int64_t position);
+    void on_lost_pages(const sim::FileLostPower& fact, std::string_view path);
+    void on_sync(sim::HostId host, std::string_view path);
     void on_log(const sim::Event& event);
     bool is_in_failed_directory(const Log& log, std::int32_t broker, std::string_view path) const;
     void note_undetected_divergence(const model::LogLoaded& fact, const PartitionShadow& partition);
     void hit(const ReplicaRef& replica_ref, std::int64_t from, bool was_durable);
     /// Calls `visit(place)` for the logs of a host that have the file or directory.
     template <class Visit>
-    void for_logs_with(std::int64_t host, std::string_view path, Visit visit);
+    void for_logs_with(sim::HostId host, std::string_view path, Visit visit);
     std::string_view path_of(const sim::Event& event) const;
     const Log* find(const PartitionShadow& partition, std::int32_t broker) const;
 
     const sim::Trace& trace_;
     Shadows& shadows_;
-    const NodeTracker& node_tracker_;
+    const ProcessHistory& processes_;
     const IndexChecker& indexes_;
     UndetectedDivergences& differences_;
     std::map<ReplicaKey, Log> logs_;
     std::vector<Hit> hits_;
     /// The hosts and directories of logs that are being created, and whose topic id is not synced.
     /// A log without it is set aside.
-    std::set<std::pair<std::int64_t, std::string>> without_topic_id_;
+    std::set<std::pair<std::optional<sim::HostId>, std::string>> without_topic_id_;
     std::set<std::int32_t> had_failed_directory_;  // Brokers.
     std::uint64_t now_ = 0;                        // Event.
     bool has_lied_ = false;                        // True if a log has unsynced files.

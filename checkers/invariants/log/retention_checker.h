@@ -12,7 +12,7 @@
 #include "checkers/core/event_of.h"
 #include "checkers/invariants/log/index_checker.h"
 #include "checkers/invariants/violation.h"
-#include "checkers/state/cluster/replica_logs.h"
+#include "checkers/state/cluster/partition_history.h"
 #include "model/facts.h"
 #include "sim/trace.h"
 

@@ -4,7 +4,6 @@
 #include <charconv>
 #include <utility>
 
-#include "checkers/core/field.h"
 #include "checkers/core/witness.h"
 #include "sim/stable_sort.h"
 
@@ -38,31 +37,30 @@ void RetentionSettings::on_event(const Events& event) {
             read->zxid, event.at);
         return;
     }
-    const std::string_view name = event.name();
-    if (name == "process_started") return note_host(event);
-    const bool jumped = name == "wall_clock_jumped";
-    if (!jumped && name != "wall_drift_changed") return;
-    Clock& clock = clocks_[number_in(event, "host").value_or(-1)];
+    if (const auto* started = event.as<sim::ProcessStarted>())
+        return note_host(started->host, event);
+    const auto* jumped = event.as<sim::WallClockJumped>();
+    const auto* drifts = event.as<sim::WallDriftChanged>();
+    if (!jumped && !drifts) return;
+    Clock& clock = clocks_[jumped ? jumped->host : drifts->host];
     clock.ahead = clock.ahead_at(event.at);
     clock.since = event.at;
     clock.was_wrong = true;
     if (jumped) {
-        clock.ahead =
-            clock.ahead + sim::Duration::nanoseconds(number_in(event, "by_ns").value_or(0));
+        clock.ahead = clock.ahead + jumped->by;
     } else {
-        clock.drift_ppb = number_in(event, "parts_per_billion").value_or(0);
+        clock.drift_ppb = drifts->parts_per_billion;
     }
 }
 
 // --- Clocks --------------------------------------------------------------------------------
 
-void RetentionSettings::note_host(const sim::Event& event) {
+void RetentionSettings::note_host(sim::HostId host, const sim::Event& event) {
     if (!event.emitter) return;
     const std::string_view process = trace_.name(event.emitter->process);
     const auto node = std::ranges::find(setup_.nodes, process, &NodeSetup::name);
     if (node == setup_.nodes.end()) return;
-    const std::int64_t host = number_in(event, "host").value_or(-1);
-    host_of_[node->id] = host;
+    host_of_.insert_or_assign(node->id, host);
     const bool is_wrong = node->clock_ahead != sim::Duration::zero() || node->clock_drift_ppb != 0;
     clocks_.try_emplace(host, Clock{.ahead = node->clock_ahead,
                                     .drift_ppb = node->clock_drift_ppb,

@@ -12,6 +12,7 @@
 #include "checkers/core/run_config.h"
 #include "checkers/invariants/log/retention_checker.h"
 #include "model/facts.h"
+#include "sim/facts.h"
 #include "sim/trace.h"
 
 namespace assize::checkers {
@@ -20,8 +21,8 @@ namespace assize::checkers {
 /// configuration of the run and from what was changed since then.
 class RetentionSettings {
 public:
-    using Events = EventOf<WorldFacts, model::ConfigChanged, model::MetadataApplied,
-                           model::ConfigZnodeApplied>;
+    using Events = EventOf<sim::ProcessStarted, sim::WallClockJumped, sim::WallDriftChanged,
+                           model::ConfigChanged, model::MetadataApplied, model::ConfigZnodeApplied>;
 
     /// Requires: both outlive this.
     RetentionSettings(const RunConfig& setup, const sim::Trace& trace)
@@ -68,7 +69,7 @@ private:
     void on(const model::ConfigChanged& fact);
     void on(const model::MetadataApplied& fact, sim::Instant at);
     bool has_settled(const Change& change, std::int32_t broker, sim::Instant at) const;
-    void note_host(const sim::Event& event);
+    void note_host(sim::HostId host, const sim::Event& event);
     void apply(const Change& change, std::string_view topic, Limits& limits) const;
     std::int64_t clock_ahead_ms(std::int32_t broker, sim::Instant at) const;
 
@@ -78,8 +79,8 @@ private:
     std::map<std::int32_t, Applied> applied_;
     /// With ZooKeeper, by broker and Change::topic: the times at which it first applied each zxid.
     std::map<std::pair<std::int32_t, std::string>, std::map<std::int64_t, sim::Instant>> znodes_;
-    std::map<std::int32_t, std::int64_t> host_of_;  // By broker.
-    std::map<std::int64_t, Clock> clocks_;          // By host.
+    std::map<std::int32_t, sim::HostId> host_of_;  // By broker.
+    std::map<sim::HostId, Clock> clocks_;          // By host.
 };
 
 }  // namespace assize::checkers

@@ -8,7 +8,7 @@
 #include <utility>
 
 #include "checkers/core/event_of.h"
-#include "checkers/state/cluster/replica_logs.h"
+#include "checkers/state/cluster/partition_history.h"
 #include "model/facts.h"
 
 namespace assize::checkers {

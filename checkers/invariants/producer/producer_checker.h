@@ -12,8 +12,8 @@
 #include "checkers/core/event_of.h"
 #include "checkers/invariants/producer/producer_fold.h"
 #include "checkers/invariants/violation.h"
-#include "checkers/state/cluster/node_tracker.h"
-#include "checkers/state/cluster/replica_logs.h"
+#include "checkers/state/cluster/partition_history.h"
+#include "checkers/state/cluster/process_history.h"
 #include "model/facts.h"
 
 namespace assize::checkers {
@@ -37,8 +37,8 @@ public:
                 model::LogRestarted, model::LogStartMoved, model::LogCleaned, model::LogClosed,
                 model::LogSetAside>;
 
-    ProducerChecker(Shadows& shadows, const NodeTracker& node_tracker, Violations& violations)
-        : shadows_(shadows), node_tracker_(node_tracker), violations_(violations) {}
+    ProducerChecker(Shadows& shadows, const ProcessHistory& processes, Violations& violations)
+        : shadows_(shadows), processes_(processes), violations_(violations) {}
 
     /// Requires: called before the shadows are updated for this event.
     void on_event(const Events& event);
@@ -94,7 +94,7 @@ private:
                  const std::optional<ProducerMemory>& observed, sim::EventId witness);
 
     Shadows& shadows_;
-    const NodeTracker& node_tracker_;
+    const ProcessHistory& processes_;
     Violations& violations_;
     std::map<ReplicaKey, Log> logs_;  // Only logs with idempotent producers.
     std::set<ReplicaKey> open_;       // Logs that were rebuilt since their last batch.

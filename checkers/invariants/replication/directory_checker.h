@@ -8,8 +8,8 @@
 #include "checkers/core/event_of.h"
 #include "checkers/invariants/log/log_damage.h"
 #include "checkers/invariants/violation.h"
-#include "checkers/state/cluster/node_tracker.h"
-#include "checkers/state/cluster/replica_logs.h"
+#include "checkers/state/cluster/partition_history.h"
+#include "checkers/state/cluster/process_history.h"
 #include "model/facts.h"
 #include "sim/trace.h"
 
@@ -24,12 +24,9 @@ public:
                 model::FollowerStateUpdated, model::FollowerReadServed, model::IsrChangeProposed>;
 
     /// Requires: the arguments outlive this object.
-    DirectoryChecker(Shadows& shadows, const NodeTracker& node_tracker, const LogDamage& damage,
+    DirectoryChecker(Shadows& shadows, const ProcessHistory& processes, const LogDamage& damage,
                      Violations& violations)
-        : shadows_(shadows),
-          node_tracker_(node_tracker),
-          damage_(damage),
-          violations_(violations) {}
+        : shadows_(shadows), processes_(processes), damage_(damage), violations_(violations) {}
 
     void on_event(const Events& event);
 
@@ -44,7 +41,7 @@ private:
                      std::int32_t broker);
 
     Shadows& shadows_;
-    const NodeTracker& node_tracker_;
+    const ProcessHistory& processes_;
     const LogDamage& damage_;
     Violations& violations_;
     std::map<std::int32_t, std::vector<Failure>> failures_;  // By broker.

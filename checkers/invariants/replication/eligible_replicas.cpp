@@ -21,11 +21,12 @@ void EligibleReplicas::on_change(const Change& change) {
     });
 }
 
-EligibleReplicas::Brokers EligibleReplicas::find(const UncleanShutdowns& shutdowns,
+EligibleReplicas::Brokers EligibleReplicas::find(const ProcessHistory& processes,
                                                  sim::EventId valid_since) const {
     Brokers eligible;
     for (const auto& [broker, member] : left_) {
-        const bool is_unclean = shutdowns.registered_at(broker) > member.joined_at;
+        const bool is_unclean = processes.unclean_registration_of(model::BrokerId(broker)) >
+                                sim::EventId(member.joined_at);
         if (!is_unclean && member.left_at > valid_since.value()) eligible.insert(broker);
     }
     return eligible;

@@ -4,7 +4,7 @@
 #include <map>
 #include <set>
 
-#include "checkers/invariants/replication/unclean_shutdowns.h"
+#include "checkers/state/cluster/process_history.h"
 #include "sim/trace.h"
 
 namespace assize::checkers {
@@ -32,7 +32,7 @@ public:
 
     /// Returns the eligible replicas outside of the ISR. `valid_since`: the event of the last
     /// change of min.insync.replicas, which makes earlier members ineligible.
-    Brokers find(const UncleanShutdowns& shutdowns, sim::EventId valid_since) const;
+    Brokers find(const ProcessHistory& processes, sim::EventId valid_since) const;
 
 private:
     struct Member {

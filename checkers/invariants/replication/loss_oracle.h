@@ -15,8 +15,8 @@
 #include "checkers/invariants/replication/eligible_replicas.h"
 #include "checkers/invariants/replication/loss.h"
 #include "checkers/invariants/replication/stale_min_isr.h"
-#include "checkers/invariants/replication/unclean_shutdowns.h"
-#include "checkers/state/cluster/replica_logs.h"
+#include "checkers/state/cluster/partition_history.h"
+#include "checkers/state/cluster/process_history.h"
 #include "model/facts.h"
 #include "sim/trace.h"
 
@@ -43,16 +43,17 @@ namespace assize::checkers {
 class LossOracle {
 public:
     using Events =
-        EventOf<WorldFacts, model::ConfigChanged, model::LogStartMoved, model::TopicDeleted,
-                model::BecameLeader, model::MinIsrChanged, model::MetadataApplied,
-                model::FeatureLevelChanged, model::ControllerActivated>;
+        EventOfAll<DiskDamageEvents,
+                   EventOf<model::ConfigChanged, model::LogStartMoved, model::TopicDeleted,
+                           model::BecameLeader, model::MinIsrChanged, model::MetadataApplied,
+                           model::FeatureLevelChanged, model::ControllerActivated>>;
 
     using Brokers = std::set<std::int32_t>;
 
     /// Requires: all outlive this.
-    LossOracle(Shadows& shadows, const UncleanShutdowns& shutdowns, const LogDamage& damage,
+    LossOracle(Shadows& shadows, const ProcessHistory& processes, const LogDamage& damage,
                const UndetectedDivergences& differences)
-        : shadows_(shadows), shutdowns_(shutdowns), damage_(damage), differences_(differences) {}
+        : shadows_(shadows), processes_(processes), damage_(damage), differences_(differences) {}
 
     /// The state of a partition in the committed metadata.
     struct PartitionState {
@@ -224,7 +225,7 @@ private:
                                            const std::optional<Taints>& all_lost);
 
     Shadows& shadows_;
-    const UncleanShutdowns& shutdowns_;
+    const ProcessHistory& processes_;
     const LogDamage& damage_;
     const UndetectedDivergences& differences_;
     UncleanRule may_elect_uncleanly_;

@@ -20,12 +20,12 @@ LossOracle::Brokers LossOracle::eligible_in(const Ghost& ghost) {
 
 LossOracle::Brokers LossOracle::all_eligible_in(const Ghost& ghost) const {
     Brokers all = eligible_in(ghost);
-    if (has_elr_) all.merge(ghost.elr.find(shutdowns_, min_isr_changed_at_));
+    if (has_elr_) all.merge(ghost.elr.find(processes_, min_isr_changed_at_));
     return all;
 }
 
 LossOracle::Brokers LossOracle::required_elr(const PartitionShadow& partition) {
-    return has_elr_ ? ghost_of(partition).elr.find(shutdowns_, min_isr_changed_at_) : Brokers();
+    return has_elr_ ? ghost_of(partition).elr.find(processes_, min_isr_changed_at_) : Brokers();
 }
 
 LossOracle::Brokers LossOracle::eligible(const PartitionShadow& partition) {

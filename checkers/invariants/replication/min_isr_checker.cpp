@@ -5,8 +5,6 @@
 #include <algorithm>
 #include <cstdlib>
 
-#include "checkers/core/field.h"
-
 namespace assize::checkers {
 
 void MinIsrChecker::on_event(const Events& event) {

@@ -44,7 +44,8 @@ ReplicationChecker::Ghost& ReplicationChecker::ghost_of(const PartitionShadow& p
 
 ReplicationChecker::Replica& ReplicationChecker::replica_of(const ReplicaRef& replica_ref) {
     Replica& replica = replica_ref.ghost.replicas[replica_ref.broker];
-    if (replica.since < node_tracker_.node(replica_ref.broker).died_at) replica = Replica();
+    if (sim::EventId(replica.since) < processes_.node(replica_ref.broker).died_at)
+        replica = Replica();
     return replica;
 }
 
@@ -405,10 +406,10 @@ bool ReplicationChecker::is_sent_after(const FollowerStateUpdated& fact,
 
 void ReplicationChecker::on(const FollowerStateUpdated& fact, ReplicaRef replica_ref) {
     const std::int32_t follower = fact.follower.value();
-    const std::uint64_t died_at = node_tracker_.node(follower).died_at;
+    const auto died_at = processes_.node(follower).died_at;
     replica_of(replica_ref).fetches[follower] = {
         .event = violations_.event(),
-        .is_of_earlier_life = died_at > 0 && !is_sent_after(fact, died_at)};
+        .is_of_earlier_life = died_at && !is_sent_after(fact, died_at->value())};
     const ReplicaShadow* shadow = replica_ref.partition.find(follower);
     const ReplicaRef there{replica_ref.partition, replica_ref.ghost, follower};
     const Replica& replica = replica_of(there);
@@ -507,7 +508,7 @@ void ReplicationChecker::on(const FollowerReadServed& fact, ReplicaRef replica_r
 void ReplicationChecker::check_maximal(const ReplicaRef& replica_ref, const Replica& leader) {
     const LossOracle::PartitionState* in_force = losses_.in_force(replica_ref.partition);
     if (!in_force || leader.role != Role::kLeader) return;
-    if (leader.since < node_tracker_.node(replica_ref.broker).died_at) return;
+    if (sim::EventId(leader.since) < processes_.node(replica_ref.broker).died_at) return;
     if (leader.epoch != in_force->leader_epoch) return;
     if (!std::ranges::includes(leader.maximal, in_force->isr)) {
         violate(Invariant::kR4, replica_ref,

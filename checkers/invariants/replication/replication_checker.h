@@ -10,8 +10,8 @@
 #include "checkers/core/event_of.h"
 #include "checkers/invariants/replication/loss_oracle.h"
 #include "checkers/invariants/violation.h"
-#include "checkers/state/cluster/node_tracker.h"
-#include "checkers/state/cluster/replica_logs.h"
+#include "checkers/state/cluster/partition_history.h"
+#include "checkers/state/cluster/process_history.h"
 #include "model/facts.h"
 
 namespace assize::checkers {
@@ -30,10 +30,10 @@ public:
                 model::ProduceFailed, model::LogTruncated, model::LogRestarted,
                 model::MinIsrChanged, model::FollowerReadServed, model::BrokerRegistered>;
 
-    ReplicationChecker(Shadows& shadows, const NodeTracker& node_tracker, const LogDamage& damage,
+    ReplicationChecker(Shadows& shadows, const ProcessHistory& processes, const LogDamage& damage,
                        LossOracle& losses, Violations& violations)
         : shadows_(shadows),
-          node_tracker_(node_tracker),
+          processes_(processes),
           damage_(damage),
           losses_(losses),
           violations_(violations) {}
@@ -133,7 +133,7 @@ private:
                  std::vector<WitnessStep> causes = {});
 
     Shadows& shadows_;
-    const NodeTracker& node_tracker_;
+    const ProcessHistory& processes_;
     const LogDamage& damage_;
     LossOracle& losses_;
     Violations& violations_;

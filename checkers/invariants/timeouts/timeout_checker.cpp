@@ -6,8 +6,6 @@
 #include <array>
 #include <utility>
 
-#include "checkers/core/field.h"
-
 // The time that nodes have, and the requests that renew sessions.
 
 namespace assize::checkers {
@@ -37,27 +35,24 @@ TimeoutChecker::Duties* TimeoutChecker::duties_of(const sim::Event& event) {
     return process.timeouts ? &process.duties : nullptr;
 }
 
-void TimeoutChecker::on_world(const EventOf<WorldFacts>& event) {
-    const std::string_view name = event.name();
-    const auto number = [&](std::string_view field) { return number_in(event, field).value_or(0); };
-    if (name == "process_started" && event.emitter && setup_) {
+void TimeoutChecker::on_world(const HostFacts& event) {
+    if (const auto* started = event.as<sim::ProcessStarted>(); started && event.emitter && setup_) {
         const auto node =
             std::ranges::find(setup_->nodes, trace_.name(event.emitter->process), &NodeSetup::name);
         const bool is_checked = node != setup_->nodes.end() && node->timeouts;
         process_of(event) = {.timeouts = is_checked ? &*node->timeouts : nullptr,
-                             .host = number("host")};
-    } else if (name == "process_resumed" && event.emitter) {
+                             .host = started->host};
+    } else if (event.as<sim::ProcessResumed>() && event.emitter) {
         process_of(event).resumed_at = event.at;
-    } else if (name == "disk_fault_struck") {
+    } else if (const auto* fault = event.as<sim::DiskFaultStruck>()) {
         // The trace does not say when a slow operation ends, nor which others wait for it.
-        const std::int64_t host = number("host");
-        for (Process& each : processes_) each.duties.has_disk_fault |= each.host == host;
-    } else if (name == "wall_clock_jumped") {
-        clocks_[number("host")].set_back +=
-            sim::Duration::nanoseconds(std::max<std::int64_t>(0, -number("by_ns")));
-    } else if (name == "wall_drift_changed") {
-        std::int64_t& slowest = clocks_[number("host")].drift_ppb;
-        slowest = std::min(slowest, number("parts_per_billion"));
+        for (Process& each : processes_) each.duties.has_disk_fault |= each.host == fault->host;
+    } else if (const auto* jumped = event.as<sim::WallClockJumped>()) {
+        clocks_[jumped->host].set_back +=
+            std::max(sim::Duration::zero(), sim::Duration::zero() - jumped->by);
+    } else if (const auto* drifts = event.as<sim::WallDriftChanged>()) {
+        std::int64_t& slowest = clocks_[drifts->host].drift_ppb;
+        slowest = std::min(slowest, drifts->parts_per_billion);
     }
 }
 
@@ -95,15 +90,14 @@ void TimeoutChecker::on_message(const EventOf<model::MessageReceived>& event) {
     }
     const auto& message = *event.as<model::MessageReceived>();
     if (message.side != model::MessageSide::kRequest) return;
-    on_request(message.api, message.peer.value(), node.duties, {event.at, event.id});
+    on_request(message.api, message.peer, node.duties, {event.at, event.id});
 }
 
 /// Facts of messages name no sender but its host, so a request renews all sessions of that host.
-void TimeoutChecker::on_request(std::string_view api, std::int64_t peer, Duties& duties,
-                                Start now) {
+void TimeoutChecker::on_request(std::string_view api, sim::HostId peer, Duties& duties, Start now) {
     if (api == "BrokerHeartbeat") {
         for (auto& [broker, last] : duties.unfenced) {
-            if (node_tracker_.host_of(broker) == peer) last = now;
+            if (history_.node(broker).host == peer) last = now;
         }
     }
     if (duties.groups.empty() || std::ranges::count(kRequestsOfMembers, api) == 0) return;

@@ -13,8 +13,8 @@
 #include "checkers/core/run_config.h"
 #include "checkers/invariants/kraft/controller_checker.h"
 #include "checkers/invariants/violation.h"
-#include "checkers/state/cluster/node_tracker.h"
-#include "checkers/state/cluster/replica_logs.h"
+#include "checkers/state/cluster/partition_history.h"
+#include "checkers/state/cluster/process_history.h"
 #include "model/facts.h"
 #include "sim/trace.h"
 
@@ -28,6 +28,8 @@ namespace assize::checkers {
 /// Source: docs/kafka/invariants.md#timeouts.
 class TimeoutChecker {
 public:
+    using HostFacts = EventOf<sim::ProcessStarted, sim::ProcessResumed, sim::DiskFaultStruck,
+                              sim::WallClockJumped, sim::WallDriftChanged>;
     using ClusterFacts =
         EventOf<model::BatchAppended, model::FollowerStateUpdated, model::BecameLeader,
                 model::BecameFollower, model::ReplicaStopped, model::IsrChangeProposed,
@@ -45,18 +47,18 @@ public:
     static constexpr sim::Duration kTolerance = sim::Duration::milliseconds(250);
 
     /// Requires: the arguments outlive this object.
-    TimeoutChecker(const sim::Trace& trace, Shadows& shadows, const NodeTracker& node_tracker,
+    TimeoutChecker(const sim::Trace& trace, Shadows& shadows, const ProcessHistory& history,
                    const ControllerChecker& controllers, Violations& violations)
         : trace_(trace),
           shadows_(shadows),
-          node_tracker_(node_tracker),
+          history_(history),
           controllers_(controllers),
           violations_(violations) {}
 
     /// Sets the timeouts; without them nothing is checked. Requires: `setup` outlives this object.
     void set_config(const RunConfig& setup) { setup_ = &setup; }
 
-    void on_world(const EventOf<WorldFacts>& event);
+    void on_world(const HostFacts& event);
     void on_message(const EventOf<model::MessageReceived>& event);
     void on_delay(const EventOf<model::WorkDelayed, model::WorkResumed>& event);
     void on_cluster(const ClusterFacts& event);
@@ -116,7 +118,7 @@ private:
     };
     struct Process {
         const NodeTimeouts* timeouts = nullptr;  // Null for a client.
-        std::int64_t host = -1;
+        std::optional<sim::HostId> host = std::nullopt;
         sim::Instant resumed_at = sim::Instant::origin();
         sim::Instant next_check = sim::Instant::origin();
         Duties duties = {};
@@ -127,7 +129,7 @@ private:
         std::int64_t drift_ppb = 0;
     };
     struct Member {
-        std::int64_t host;
+        std::optional<sim::HostId> host;
         sim::Duration session_timeout;
     };
     /// A timeout, and the conditions under which the node notices its expiry.
@@ -150,7 +152,7 @@ private:
     void on_controller(const ClusterFacts& event, Duties& duties);
     void on_group(const CoordinatorFacts& event, Duties& duties);
     void on_transaction(const CoordinatorFacts& event, Duties& duties);
-    void on_request(std::string_view api, std::int64_t peer, Duties& duties, Start now);
+    void on_request(std::string_view api, sim::HostId peer, Duties& duties, Start now);
     void check_followers(Process& node);
     void check_brokers(Process& node);
     void check_members(Process& node);
@@ -158,13 +160,13 @@ private:
 
     const sim::Trace& trace_;
     Shadows& shadows_;
-    const NodeTracker& node_tracker_;
+    const ProcessHistory& history_;
     const ControllerChecker& controllers_;
     Violations& violations_;
     const RunConfig* setup_ = nullptr;
     sim::Instant now_ = sim::Instant::origin();           // Of the last message.
     std::vector<Process> processes_;                      // By id.
-    std::map<std::int64_t, Clock> clocks_;                // By host.
+    std::map<sim::HostId, Clock, std::less<>> clocks_;    // By host.
     std::map<std::string, Member, std::less<>> members_;  // By the id that a consumer has learnt.
     bool has_session_of_group_ = false;  // A group has overridden consumer.session.timeout.ms.
     std::int32_t controller_epoch_ = -1;

@@ -12,7 +12,7 @@
 #include "checkers/invariants/log/undetected_divergence.h"
 #include "checkers/invariants/transaction/transaction_checker.h"
 #include "checkers/invariants/violation.h"
-#include "checkers/state/cluster/replica_logs.h"
+#include "checkers/state/cluster/partition_history.h"
 #include "model/facts.h"
 #include "sim/trace.h"
 

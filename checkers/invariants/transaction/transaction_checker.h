@@ -14,7 +14,7 @@
 #include "checkers/invariants/transaction/forgotten_records.h"
 #include "checkers/invariants/violation.h"
 #include "checkers/state/cluster/coordinator_records.h"
-#include "checkers/state/cluster/replica_logs.h"
+#include "checkers/state/cluster/partition_history.h"
 #include "model/facts.h"
 #include "sim/trace.h"
 

@@ -66,10 +66,10 @@ void ControlChecker::on_process(const Events& event, Broker& broker) {
         broker.is_running = changed->to == BrokerState::kRunning;
     } else if (broker.id < 0) {
         return;  // The end of a client, such as the final reader, gives the brokers no more time.
-    } else if (event.name() == "process_died") {
+    } else if (event.as<sim::ProcessDied>()) {
         broker = {};
-    } else if (event.name() == "process_paused" || event.name() == "process_resumed") {
-        broker.is_paused = event.name() == "process_paused";
+    } else if (event.as<sim::ProcessPaused>() || event.as<sim::ProcessResumed>()) {
+        broker.is_paused = event.as<sim::ProcessPaused>() != nullptr;
     } else {
         return;
     }

@@ -11,6 +11,7 @@
 #include "checkers/invariants/violation.h"
 #include "checkers/invariants/zookeeper/kafka_znodes.h"
 #include "model/facts.h"
+#include "sim/facts.h"
 
 namespace assize::checkers {
 
@@ -19,12 +20,13 @@ namespace assize::checkers {
 class ControlChecker {
 public:
     using Events =
-        EventOf<WorldFacts, model::ControllerActivated, model::ControllerResigned,
-                model::BrokerZnodeCreated, model::BrokerStateChanged, model::ZnodeWriteSent,
-                model::LeaderAndIsrSent, model::ControlRequestHandled, model::LeaderAndIsrHandled,
-                model::StopReplicaHandled, model::PartitionMetadataCached,
-                model::UncleanElectionRequested, model::BecameLeader, model::BecameFollower,
-                model::ReplicaStopped, model::IsrChangeProposed>;
+        EventOf<sim::ProcessDied, sim::ProcessPaused, sim::ProcessResumed,
+                model::ControllerActivated, model::ControllerResigned, model::BrokerZnodeCreated,
+                model::BrokerStateChanged, model::ZnodeWriteSent, model::LeaderAndIsrSent,
+                model::ControlRequestHandled, model::LeaderAndIsrHandled, model::StopReplicaHandled,
+                model::PartitionMetadataCached, model::UncleanElectionRequested,
+                model::BecameLeader, model::BecameFollower, model::ReplicaStopped,
+                model::IsrChangeProposed>;
 
     /// Requires: all outlive this.
     ControlChecker(const sim::Trace& trace, KafkaZnodes& znodes, Violations& violations)

@@ -39,7 +39,7 @@ void ExpiryChecker::on_event(const Events& event) {
         if (sent->op == "closeSession") end(sent->session);
     } else if (const auto* changed = event.as<ZabStateChanged>()) {
         if (changed->phase != ZabPhase::kBroadcast) contacts_.erase(changed->server);
-    } else if (event.name() == "process_resumed" && event.emitter) {
+    } else if (event.as<sim::ProcessResumed>() && event.emitter) {
         resumed_at_.insert_or_assign(event.emitter->process, event.at);
     }
 }

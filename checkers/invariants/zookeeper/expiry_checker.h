@@ -8,6 +8,7 @@
 #include "checkers/core/run_config.h"
 #include "checkers/invariants/violation.h"
 #include "model/facts.h"
+#include "sim/facts.h"
 
 namespace assize::checkers {
 
@@ -16,9 +17,9 @@ namespace assize::checkers {
 /// which shows that it runs.
 class ExpiryChecker {
 public:
-    using Events =
-        EventOf<WorldFacts, model::ZabStateChanged, model::ZkSessionOpened, model::ZkSessionClosed,
-                model::ZkSessionTouched, model::ZkSessionExpired, model::ZnodeWriteSent>;
+    using Events = EventOf<sim::ProcessResumed, model::ZabStateChanged, model::ZkSessionOpened,
+                           model::ZkSessionClosed, model::ZkSessionTouched, model::ZkSessionExpired,
+                           model::ZnodeWriteSent>;
 
     /// Requires: both outlive this.
     ExpiryChecker(const RunConfig& setup, Violations& violations)

@@ -14,7 +14,7 @@
 #include "checkers/invariants/replication/committed_partitions.h"
 #include "checkers/invariants/violation.h"
 #include "checkers/invariants/zookeeper/linearizability.h"
-#include "checkers/state/cluster/replica_logs.h"
+#include "checkers/state/cluster/partition_history.h"
 #include "model/facts.h"
 
 namespace assize::checkers {

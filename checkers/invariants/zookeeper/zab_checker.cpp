@@ -32,12 +32,9 @@ void ZabChecker::on_event(const Events& event) {
         };
         return (one(event.as<Facts>()) || ...);
     };
-    if (const auto* started = event.as<ZabStarted>()) disks_.note(started->server, event);
-    const bool is_of_zab =
-        handle.operator()<ZabLogged, ZabLogSynced, ZabAcknowledged, ZabApplied, ZabProposed,
-                          ZabCommitted, ZabStateChanged, ZabEpochStored, ZabTruncated,
-                          ZabSnapshotInstalled, ZabSyncBegan, ZabStarted>();
-    if (!is_of_zab) disks_.on_event(event);
+    handle.operator()<ZabLogged, ZabLogSynced, ZabAcknowledged, ZabApplied, ZabProposed,
+                      ZabCommitted, ZabStateChanged, ZabEpochStored, ZabTruncated,
+                      ZabSnapshotInstalled, ZabSyncBegan, ZabStarted>();
 }
 
 void ZabChecker::violate(Invariant invariant, std::int32_t id, std::string expected,
@@ -80,8 +77,8 @@ void ZabChecker::on(const ZabStarted& fact, Server& server) {
     const bool has_all = (may_be_replaced || includes(fact.last_zxid, server.durable)) &&
                          fact.accepted_epoch >= server.accepted_epoch &&
                          fact.current_epoch >= server.current_epoch;
-    const NodeTracker::Node& disk = disks_.node(fact.server);
-    if (!has_all && (disk.wiped_at > server.started_at || disk.disk_erred_at > 0)) {
+    const ProcessHistory::Node& disk = processes_.zookeeper(fact.server);
+    if (!has_all && (disk.wiped_at > sim::EventId(server.started_at) || disk.disk_erred_at)) {
         server.is_forgetful = true;
     } else if (!has_all) {
         violate(Invariant::kB7, fact.server,

@@ -9,7 +9,7 @@
 #include "checkers/core/event_of.h"
 #include "checkers/invariants/replication/loss.h"
 #include "checkers/invariants/violation.h"
-#include "checkers/state/cluster/node_tracker.h"
+#include "checkers/state/cluster/process_history.h"
 #include "model/facts.h"
 
 namespace assize::checkers {
@@ -24,9 +24,10 @@ namespace assize::checkers {
 /// systems"; ZooKeeper's Zab.tla.
 class ZabChecker {
 public:
-    using Events = EventOfAll<model::ZabFacts, EventOf<WorldFacts>>;
+    using Events = EventOfAll<model::ZabFacts>;
 
-    explicit ZabChecker(Violations& violations) : violations_(violations) {}
+    ZabChecker(const ProcessHistory& processes, Violations& violations)
+        : processes_(processes), violations_(violations) {}
 
     void on_event(const Events& event);
 
@@ -87,8 +88,8 @@ private:
     void violate(Invariant invariant, std::int32_t id, std::string expected, std::string observed,
                  std::vector<sim::EventId> witnesses = {});
 
+    const ProcessHistory& processes_;
     Violations& violations_;
-    NodeTracker disks_;
     std::map<std::int32_t, Server> servers_;
     std::int32_t size_ = 0;
     std::map<std::int32_t, Epoch> epochs_;  // The established ones.

@@ -22,11 +22,12 @@ namespace assize::checkers {
 class ZooKeeperChecker {
 public:
     /// Requires: all outlive this.
-    ZooKeeperChecker(const RunConfig& setup, const sim::Trace& trace, Shadows& shadows,
+    ZooKeeperChecker(const RunConfig& setup, const sim::Trace& trace,
+                     const ProcessHistory& processes, Shadows& shadows,
                      CommittedPartitions& partitions, Violations& violations,
                      KafkaZnodes::Restate restate)
         : violations_(violations),
-          zab_(violations),
+          zab_(processes, violations),
           clients_(violations),
           expiries_(setup, violations),
           znodes_(setup, shadows, partitions, violations, std::move(restate)),

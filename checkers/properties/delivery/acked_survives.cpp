@@ -17,7 +17,8 @@ namespace {
 
 /// `broker` has answered the producer, or is -1.
 PartitionEvents::Append unknown_append(std::int32_t broker) {
-    return {0, 0, broker, -1, state::kNoEvent};
+    return {model::Offset(0), model::Offset(0), model::BrokerId(broker), model::LeaderEpoch(-1),
+            state::kNoEvent};
 }
 
 std::string acks_in_words(std::int32_t acks) {
@@ -34,8 +35,6 @@ bool has_no_leader(std::string_view partition, const RunState& run) {
 // --- Acknowledgements ------------------------------------------------------------------------
 
 void AckedSurvives::on_event(const Events& event) {
-    if (!event.as<model::SendEnded>() && !event.as<model::RecordDelivered>())
-        partition_events_.on_event(event);
     if (const auto* ended = event.as<model::SendEnded>()) {
         if (event.emitter) on(*ended, event);
     } else if (const auto* deleted = event.as<model::TopicDeleted>()) {
@@ -79,7 +78,7 @@ void AckedSurvives::on(const model::SendEnded& fact, const sim::Event& event) {
     const auto& answers = partitions_[partition].answers;
     const auto answer = answers.find(producer);
     const Answer told = answer == answers.end() ? Answer{0, 0, -1} : answer->second;
-    const PartitionEvents::OfPartition& of_partition = partition_events_.find(fact.partition);
+    const PartitionEvents& of_partition = history_.events_of(fact.partition);
     const Value first = value_of(fact.value);
     const state::Sends& sends = ledger_.sends();
     const std::uint32_t sender = first.number == state::kNoNumber
@@ -88,8 +87,9 @@ void AckedSurvives::on(const model::SendEnded& fact, const sim::Event& event) {
     for (std::uint32_t i = 0; i < event.count; ++i) {
         const std::int64_t offset = *fact.offset + i;
         const bool is_told = told.begin <= offset && offset < told.end;
-        const auto* append =
-            of_partition.append_of(offset, is_told ? std::optional(told.broker) : std::nullopt);
+        const auto* append = of_partition.append_of(
+            model::Offset(offset),
+            is_told ? std::optional(model::BrokerId(told.broker)) : std::nullopt);
         // The topic was deleted before the producer got the response.
         if (!append && of_partition.was_deleted) continue;
         const state::SendRef ref{sender, first.number + i};
@@ -246,7 +246,7 @@ std::optional<AckedSurvives::Lost> AckedSurvives::lost_earlier(const Acked& acke
                                                                const RunState& run) const {
     if (!run.setup().has_real_clients || !acked.ref.known()) return std::nullopt;
     const state::Logs& logs = ledger_.logs();
-    const state::Logs::Election* election = nullptr;
+    const Leadership* election = nullptr;
     for (const state::RecordLocation& location : ledger_.record_index().locations_of(acked.ref)) {
         if (location.written == state::kNoNumber) return std::nullopt;
         const state::Logs::Partition& log = logs.partitions()[location.partition];
@@ -280,7 +280,7 @@ Findings AckedSurvives::finish(const RunState& run) {
             const Partition& partition = partitions_[number_of(name)];
             const bool is_unchecked = !partition.final_read &&
                                       each.scope.offsets.begin >= partition.deleted_below &&
-                                      !partition_events_.find(name).was_deleted;
+                                      !history_.events_of(name).was_deleted;
             if (!is_unchecked) continue;
             found.lost += each.cases;
             found.unknown -= each.cases;
@@ -308,7 +308,7 @@ Violation AckedSurvives::violation_of(const Lost& lost, const RunState& run) con
         location_of(ledger_, acked.ref, ledger_.find_partition(partition), acked.offset);
     Scope scope = scope_of(ledger_, acked.ref, location);
     scope.partition = partition;
-    scope.leader_epochs = Range::of(acked.append.leader_epoch);
+    scope.leader_epochs = Range::of(acked.append.leader_epoch.value());
     scope.client = trace_.name(acked.producer);
     const sim::EventId removed = lost.read ? removal_of(ledger_, location) : lost.election;
     return {
@@ -383,8 +383,8 @@ void AckedSurvives::explain(const Lost& lost, const RunState& run, PropertyVerdi
                                        .append = append,
                                        .acked_at = acked.event,
                                        .missed_at = lost.read->event,
-                                       .acked_by = acked.append.broker},
-                                      partition_events_, run);
+                                       .acked_by = acked.append.broker.value()},
+                                      run);
 }
 
 void AckedSurvives::explain(const MissingBatch& missing, const RunState& run,
@@ -400,8 +400,8 @@ void AckedSurvives::explain(const MissingBatch& missing, const RunState& run,
     const FinalRead to_come{0, 0, sim::EventId(run.last_event().value() + 1), ""};
     explain(Lost{acked, &to_come, std::nullopt}, run, verdict);
     verdict.witness.pop_back();
-    const std::string leader =
-        run.setup().node_name(ledger_.logs().partitions()[missing.location.partition].leader);
+    const std::string leader = run.setup().node_name(
+        ledger_.logs().partitions()[missing.location.partition].leader().value());
     verdict.observed =
         fmt::format("it is not in the log of the {}leader, {}",
                     has_no_leader(names_[acked.partition], run) ? "last " : "", leader);

@@ -12,7 +12,6 @@
 #include "checkers/core/event_of.h"
 #include "checkers/core/send_value.h"
 #include "checkers/properties/delivery/missing_batches.h"
-#include "checkers/properties/partition_events.h"
 #include "checkers/properties/property.h"
 #include "checkers/state/ledger.h"
 #include "model/facts.h"
@@ -28,15 +27,14 @@ namespace assize::checkers {
 /// (missing_batches.h).
 class AckedSurvives final : public PropertyChecker {
 public:
-    using Events =
-        EventOfAll<PartitionEvents::Events,
-                   EventOf<model::SendEnded, model::TopicDeleted, model::ProducerBatchSent,
+    using Events = EventOf<model::SendEnded, model::TopicDeleted, model::ProducerBatchSent,
                            model::ProducerBatchAcknowledged, model::ProducerBatchFailed,
-                           model::RecordDelivered, model::FinalReadEnded>>;
+                           model::RecordDelivered, model::FinalReadEnded>;
 
     /// Requires: the arguments outlive this object; the ledger has seen each event before.
-    AckedSurvives(const sim::Trace& trace, const state::Ledger& ledger)
-        : trace_(trace), ledger_(ledger), partition_events_(trace) {}
+    AckedSurvives(const sim::Trace& trace, const state::Ledger& ledger,
+                  const PartitionHistory& history)
+        : trace_(trace), ledger_(ledger), history_(history) {}
 
     void on_event(const Events& event);
     static bool takes_run(const sim::Event& run) { return is_run_of_sends(run); }
@@ -137,7 +135,7 @@ private:
 
     const sim::Trace& trace_;
     const state::Ledger& ledger_;
-    PartitionEvents partition_events_;
+    const PartitionHistory& history_;
     state::Names texts_;
     state::Names names_;  // Of `partitions_`.
     std::vector<Partition> partitions_;

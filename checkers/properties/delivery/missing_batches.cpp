@@ -15,7 +15,7 @@ public:
 
     std::vector<MissingBatch> search() {
         for (const state::Logs::Partition& log : logs_.partitions()) {
-            if (!log.replicas.contains(log.leader)) continue;
+            if (!log.log_of_leader()) continue;
             // A log has a prefix of each epoch.
             for (const auto& [epoch, batches] : log.by_epoch) {
                 auto first = batches.end();
@@ -32,9 +32,8 @@ public:
                                           const state::WrittenBatch& batch) const {
         const std::string& name = run_.ledger().partition_name(batch.partition);
         const LossOracle::PartitionState* state = run_.losses().in_force(name);
-        if (log.deletion_of(batch.base) || !log.replicas.contains(log.leader)) return std::nullopt;
-        const bool any_may_lead = !state || !state->leader ||
-                                  !log.replicas.at(log.leader).has_led ||
+        if (log.deletion_of(batch.base) || !log.log_of_leader()) return std::nullopt;
+        const bool any_may_lead = !state || !state->leader || !log.log_of_leader()->has_led ||
                                   run_.may_elect_uncleanly(name);
         for (const auto& [broker, replica] : log.replicas) {
             if (holds(replica, batch) && (any_may_lead || state->eligible().contains(broker)))
@@ -55,7 +54,7 @@ private:
     }
 
     bool is_missing(const state::Logs::Partition& log, const state::WrittenBatch& batch) const {
-        if (holds(log.replicas.at(log.leader), batch)) return false;
+        if (holds(*log.log_of_leader(), batch)) return false;
         const auto* election = log.election_without(batch.base, batch.leader_epoch);
         if (const auto* deletion = log.deletion_of(batch.base))
             return election && election->event < deletion->event;

@@ -22,7 +22,7 @@ using state::OffsetRow;
 
 namespace {
 
-const state::ReadSpan* owner_in(const PartitionHistory& history) {
+const state::ReadSpan* owner_in(const GroupPartition& history) {
     const state::ReadSpan* owner = nullptr;
     for (const state::ReadSpan* read_span : history.read_spans) {
         if (read_span->over == kNoEvent) owner = read_span;
@@ -63,7 +63,7 @@ bool reads_committed(const RunConfig& setup, const std::string& group) {
 }
 
 /// Whether a pipeline has seen all records that the partition ever had.
-bool has_seen_all(const GroupDelivery::Part& part, const PartitionHistory& history,
+bool has_seen_all(const GroupDelivery::Part& part, const GroupPartition& history,
                   const RunState& run) {
     const std::int64_t first = history.stretches.empty() ? 0 : history.stretches.front().begin;
     if (first > 0 && first <= run.deleted_below(part.partition)) return false;
@@ -80,15 +80,15 @@ bool has_seen_all(const GroupDelivery::Part& part, const PartitionHistory& histo
 }
 
 /// Sets `due_since` for the partitions that a running group took up at their end.
-void note_late_partitions(std::vector<PartitionHistory>& histories, const RunState& run) {
+void note_late_partitions(std::vector<GroupPartition>& histories, const RunState& run) {
     std::map<std::uint32_t, const Stretch*> starts;  // By group.
-    for (const PartitionHistory& history : histories) {
+    for (const GroupPartition& history : histories) {
         if (history.stretches.empty()) continue;
         const Stretch*& start = starts[history.group];
         if (!start || history.stretches.front().began < start->began)
             start = &history.stretches.front();
     }
-    for (PartitionHistory& history : histories) {
+    for (GroupPartition& history : histories) {
         if (history.stretches.empty()) continue;
         const Stretch& first = history.stretches.front();
         const Stretch& start = *starts[history.group];
@@ -184,13 +184,13 @@ const std::vector<GroupDelivery::Part>& GroupDelivery::parts(const RunState& run
 }
 
 void GroupDelivery::analyse(const RunState& run) const {
-    std::vector<PartitionHistory> histories = histories_of(ledger_);
+    std::vector<GroupPartition> histories = histories_of(ledger_);
     note_late_partitions(histories, run);
-    for (PartitionHistory& history : histories) parts_.push_back(analyse(history, run));
+    for (GroupPartition& history : histories) parts_.push_back(analyse(history, run));
     add_unread(run);
 }
 
-GroupDelivery::Part GroupDelivery::analyse(PartitionHistory& history, const RunState& run) const {
+GroupDelivery::Part GroupDelivery::analyse(GroupPartition& history, const RunState& run) const {
     Part part{.group = ledger_.group_name(history.group),
               .partition = ledger_.partition_name(history.partition)};
     part.pipeline = run.setup().pipeline(part.group);

@@ -68,7 +68,7 @@ public:
 
 private:
     void analyse(const RunState& run) const;
-    Part analyse(PartitionHistory& history, const RunState& run) const;
+    Part analyse(GroupPartition& history, const RunState& run) const;
     void add_unread(const RunState& run) const;
 
     const state::Ledger& ledger_;

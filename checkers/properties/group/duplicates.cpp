@@ -31,7 +31,7 @@ void keep_higher(const CommitRequest*& highest, const CommitRequest& request) {
     if (!highest || request.offset >= highest->offset) highest = &request;
 }
 
-CommitsBetween commits_between(const PartitionHistory& history, const Stretch& former,
+CommitsBetween commits_between(const GroupPartition& history, const Stretch& former,
                                const Stretch& later) {
     const sim::EventId decided = later.decided();
     CommitsBetween found{.written = history.commits->in_force_at(decided)};
@@ -54,7 +54,7 @@ CommitsBetween commits_between(const PartitionHistory& history, const Stretch& f
 
 class RepeatSearch {
 public:
-    explicit RepeatSearch(const PartitionHistory& history) : history_(history) {}
+    explicit RepeatSearch(const GroupPartition& history) : history_(history) {}
 
     Repeats search() {
         // Merges the read spans by time: the event of the next record of each, and its index.
@@ -191,7 +191,7 @@ private:
 
     using Key = std::tuple<std::ptrdiff_t, std::ptrdiff_t, int>;
 
-    const PartitionHistory& history_;
+    const GroupPartition& history_;
     Repeats found_;
     std::map<Key, Incident> incidents_;  // By the two stretches, and the kind of the cause.
     const Stretch* former_ = nullptr;    // The stretches that `between_` is about.
@@ -201,7 +201,7 @@ private:
 
 }  // namespace
 
-Repeats find_repeats(const PartitionHistory& history) {
+Repeats find_repeats(const GroupPartition& history) {
     return RepeatSearch(history).search();
 }
 

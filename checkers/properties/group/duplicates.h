@@ -30,6 +30,6 @@ struct Repeats {
 /// Finds the repeats, and of each the cause: why a consumer began at or below a record that had
 /// been processed already.
 /// Requires: the history outlives the result.
-Repeats find_repeats(const PartitionHistory& history);
+Repeats find_repeats(const GroupPartition& history);
 
 }  // namespace assize::checkers

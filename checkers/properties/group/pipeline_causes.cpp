@@ -20,7 +20,7 @@ namespace {
 
 /// Returns the send with the last result of an input that was made at that event, or at any if it
 /// is kNoEvent. Unknown if there is none.
-SendRef last_result(const PartitionHistory& history, const Ledger& ledger, std::int64_t offset,
+SendRef last_result(const GroupPartition& history, const Ledger& ledger, std::int64_t offset,
                     sim::EventId made_at) {
     SendRef found;
     sim::EventId latest = state::kNoEvent;
@@ -42,7 +42,7 @@ SendRef last_result(const PartitionHistory& history, const Ledger& ledger, std::
 }
 
 /// Returns the outcome of the offset that a transaction had for the partition.
-TransactionFate fate_of_offset(const PartitionHistory& history, std::uint32_t transaction) {
+TransactionFate fate_of_offset(const GroupPartition& history, std::uint32_t transaction) {
     TransactionFate fate = TransactionFate::kNone;
     for (const CommitRequest& request : history.commits->requests) {
         if (transaction != kNoNumber && request.transaction == transaction) fate = request.fate;
@@ -50,7 +50,7 @@ TransactionFate fate_of_offset(const PartitionHistory& history, std::uint32_t tr
     return fate;
 }
 
-void explain_repeat(Incident& incident, const PartitionHistory& history, const Ledger& ledger) {
+void explain_repeat(Incident& incident, const GroupPartition& history, const Ledger& ledger) {
     const SendRef result = last_result(history, ledger, incident.first, incident.processed);
     if (!result.known()) return;
     incident.result = result;
@@ -62,7 +62,7 @@ void explain_repeat(Incident& incident, const PartitionHistory& history, const L
     }
 }
 
-void explain_skip(Incident& incident, const PartitionHistory& history, const Ledger& ledger) {
+void explain_skip(Incident& incident, const GroupPartition& history, const Ledger& ledger) {
     const SendRef result = last_result(history, ledger, incident.first, state::kNoEvent);
     if (!result.known()) return;
     incident.result = result;
@@ -80,7 +80,7 @@ void explain_skip(Incident& incident, const PartitionHistory& history, const Led
 
 }  // namespace
 
-void explain_by_transaction(Incident& incident, const PartitionHistory& history,
+void explain_by_transaction(Incident& incident, const GroupPartition& history,
                             const Ledger& ledger) {
     if (incident.anomaly == GroupAnomaly::kRepeated) {
         explain_repeat(incident, history, ledger);

@@ -38,7 +38,7 @@ struct CommittedResult {
 };
 
 /// Returns the committed results, by the offset of their input.
-std::vector<CommittedResult> committed_results(const PartitionHistory& history,
+std::vector<CommittedResult> committed_results(const GroupPartition& history,
                                                const Ledger& ledger) {
     std::vector<CommittedResult> results;
     for (const ReadSpan* read_span : history.read_spans) {
@@ -51,7 +51,7 @@ std::vector<CommittedResult> committed_results(const PartitionHistory& history,
     return results;
 }
 
-bool is_input(const PartitionHistory& history, const Ledger& ledger, std::int64_t offset,
+bool is_input(const GroupPartition& history, const Ledger& ledger, std::int64_t offset,
               const OffsetRow& row) {
     const bool is_there = row.fate == OffsetFate::kRead || row.fate == OffsetFate::kUnread ||
                           row.fate == OffsetFate::kDeleted;
@@ -75,7 +75,7 @@ std::int64_t committed_copies(const Ledger& ledger, SendRef result) {
     return copies;
 }
 
-void take_results(PartitionHistory& history, const Ledger& ledger) {
+void take_results(GroupPartition& history, const Ledger& ledger) {
     history.inputs.resize(history.read_spans.size());
     for (std::size_t i = 0; i < history.read_spans.size(); ++i) {
         const ReadSpan& read_span = *history.read_spans[i];
@@ -95,7 +95,7 @@ void take_results(PartitionHistory& history, const Ledger& ledger) {
     }
 }
 
-WrongFolds find_wrong_folds(const PartitionHistory& history, const Ledger& ledger) {
+WrongFolds find_wrong_folds(const GroupPartition& history, const Ledger& ledger) {
     const std::vector<CommittedResult> results = committed_results(history, ledger);
     std::map<std::uint32_t, state::Fold> folds;  // By key.
     WrongFolds wrong;

@@ -15,7 +15,7 @@ std::int64_t committed_copies(const state::Ledger& ledger, state::SendRef result
 
 /// Sets which inputs the application of a pipeline processed: those that have a committed result,
 /// once for each copy of it.
-void take_results(PartitionHistory& history, const state::Ledger& ledger);
+void take_results(GroupPartition& history, const state::Ledger& ledger);
 
 /// The committed results of a partition whose fold is not that of all inputs of their key, in the
 /// order of the log.
@@ -35,6 +35,6 @@ struct WrongFolds {
 
 /// Requires: the pipeline began with the first record of the partition, and has seen all that was
 /// deleted since.
-WrongFolds find_wrong_folds(const PartitionHistory& history, const state::Ledger& ledger);
+WrongFolds find_wrong_folds(const GroupPartition& history, const state::Ledger& ledger);
 
 }  // namespace assize::checkers

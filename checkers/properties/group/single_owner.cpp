@@ -35,17 +35,16 @@ void SingleOwner::on_event(const Events& event) {
                          stored->coordinator_epoch);
     } else if (const auto* created = event.as<model::TopicCreated>()) {
         on(*created);
-    } else if (event.name() == "process_died") {
+    } else if (event.as<sim::ProcessDied>()) {
         on_process_died(event);
     }
 }
 
-void SingleOwner::on_view(const EventOf<WorldFacts, model::MessageSent>& event) {
+void SingleOwner::on_view(const EventOf<sim::ProcessStarted, model::MessageSent>& event) {
     if (const auto* sent = event.as<model::MessageSent>()) {
         if (sent->error == "FENCED_INSTANCE_ID") was_instance_fenced_ = true;
         if (sent->api == "ConsumerGroupHeartbeat") of_consumer_protocol_.insert(process_of(event));
-    } else if (event.name() == "process_started") {
-        started_.insert_or_assign(process_of(event), event.at);
+    } else if (event.as<sim::ProcessStarted>()) {
         of_consumer_protocol_.erase(process_of(event));
     }
 }
@@ -58,10 +57,10 @@ bool SingleOwner::are_within_timeouts(const std::string& one, const std::string&
         return false;
     const auto is_within = [&](const std::string& name) {
         const ConsumerSetup* consumer = setup_.consumer(name);
-        const auto started = started_.find(name);
-        if (!consumer || !consumer->membership || started == started_.end()) return false;
+        const auto& starts = box_.history().processes.find(name).starts;
+        if (!consumer || !consumer->membership || starts.empty()) return false;
         const MembershipSetup& member = *consumer->membership;
-        return at - started->second < std::min(member.session_timeout, member.max_poll_interval);
+        return at - starts.back() < std::min(member.session_timeout, member.max_poll_interval);
     };
     return is_within(one) && is_within(other);
 }

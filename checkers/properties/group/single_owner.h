@@ -28,7 +28,7 @@ namespace assize::checkers {
 /// their timeouts can have expired.
 class SingleOwner final : public PropertyChecker {
 public:
-    using Events = EventOf<WorldFacts, model::PartitionAssigned, model::PartitionRevoked,
+    using Events = EventOf<sim::ProcessDied, model::PartitionAssigned, model::PartitionRevoked,
                            model::ConsumerRebalanceEnded, model::GroupMemberRemoved,
                            model::GroupMemberAdded, model::GroupStateChanged,
                            model::CoordinatorLoaded, model::MemberAssigned, model::TopicCreated>;
@@ -39,7 +39,7 @@ public:
 
     void on_event(const Events& event);
     /// Takes the facts that stand in for those of coordinators. Only for runs without nodes.
-    void on_view(const EventOf<WorldFacts, model::MessageSent>& event);
+    void on_view(const EventOf<sim::ProcessStarted, model::MessageSent>& event);
     Findings finish(const RunState& run) override;
     Answers answers() const override { return Answers::kAtOnce; }
 
@@ -94,8 +94,7 @@ private:
     std::int64_t assigned_ = 0;
     std::int64_t zombies_ = 0;
     // From on_view():
-    std::map<std::string, sim::Instant> started_;  // By process.
-    std::set<std::string> of_consumer_protocol_;   // Processes.
+    std::set<std::string> of_consumer_protocol_;  // Processes.
     bool was_instance_fenced_ = false;
 };
 

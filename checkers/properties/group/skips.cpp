@@ -27,7 +27,7 @@ struct FirstDelivery {
 
 class SkippedRecords {
 public:
-    SkippedRecords(const state::Ledger& ledger, const PartitionHistory& history,
+    SkippedRecords(const state::Ledger& ledger, const GroupPartition& history,
                    const ProcessedOffsets& processed)
         : ledger_(ledger), history_(history), processed_(processed) {}
 
@@ -271,7 +271,7 @@ private:
     using Key = std::tuple<std::size_t, int>;
 
     const state::Ledger& ledger_;
-    const PartitionHistory& history_;
+    const GroupPartition& history_;
     const ProcessedOffsets& processed_;
     const ReadSpan* const final_read_ = ledger_.read_spans().final_of(history_.partition);
     Skips found_;
@@ -286,7 +286,7 @@ private:
 
 }  // namespace
 
-Skips find_skips(const state::Ledger& ledger, const PartitionHistory& history,
+Skips find_skips(const state::Ledger& ledger, const GroupPartition& history,
                  const ProcessedOffsets& processed) {
     return SkippedRecords(ledger, history, processed).search();
 }

@@ -22,7 +22,7 @@ struct Skips {
 
 /// Finds them, and of each skipped record the cause: why the next consumer began behind it.
 /// Requires: the history outlives the result.
-Skips find_skips(const state::Ledger& ledger, const PartitionHistory& history,
+Skips find_skips(const state::Ledger& ledger, const GroupPartition& history,
                  const ProcessedOffsets& processed);
 
 }  // namespace assize::checkers

@@ -133,9 +133,8 @@ Findings ConsumersCatchUp::finish(const RunState& run) {
 void ConsumersCatchUp::add_consumers(Findings& findings, const RunState& run) const {
     for (const auto& entry : positions_) {
         const Key& key = entry.first;
-        const Processes::Process& process = run.processes().find(key.first);
-        const bool is_dead = !process.alive && process.changed_at.value() > 0;
-        if (is_member(key.first, run) || is_dead || process.paused) continue;
+        const ProcessHistory::Process& process = run.processes().find(key.first);
+        if (is_member(key.first, run) || process.is_dead() || process.paused) continue;
         const auto read = final_reads_.find(key.second);
         const bool is_read = read != final_reads_.end() && read->second.ended_at;
         if (!is_read && entry.second.topic_deleted) continue;

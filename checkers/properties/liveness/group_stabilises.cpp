@@ -54,7 +54,7 @@ void GroupStabilises::on_event(const Events& event) {
     } else if (event.as<model::ConsumersAwaited>()) {
         waited_until_ = event.id;
         look_at_groups(event);
-    } else if (event.name() == "process_died") {
+    } else if (event.as<sim::ProcessDied>()) {
         on_process_died(event);
     }
 }

@@ -39,7 +39,7 @@ sim::Duration SendsEnd::bound_of(const std::string& producer) const {
 }
 
 sim::Duration SendsEnd::paused(const std::string& producer) const {
-    const Processes::Process& process = processes_.find(producer);
+    const ProcessHistory::Process& process = processes_.find(producer);
     const sim::Duration under_way =
         process.paused ? clock_.now() - process.paused_since : sim::Duration::zero();
     return process.paused_for + under_way;
@@ -58,7 +58,6 @@ void SendsEnd::on_event(const Events& event) {
         return note_partition(*failed, event);
     const auto* invoked = event.as<model::SendInvoked>();
     const auto* ended = event.as<model::SendEnded>();
-    if (!invoked && !ended) return processes_.on_event(event);
     if (!event.emitter || (ended && open_.empty())) return;
     const std::string producer(trace_.name(event.emitter->process));
     if (invoked) {
@@ -136,7 +135,7 @@ Findings SendsEnd::finish(const RunState& run) {
         // The cluster also counts as recovered with too few replicas for acks=all.
         const auto is_writable = [&](const std::string& partition) {
             // A batch may wait for a partition of an earlier topic with that name.
-            if (run.white_box().shadows().with_label(partition).size() > 1) return false;
+            if (run.partition_history().with_label(partition).size() > 1) return false;
             // After a loss, the leader may refuse a renumbered batch until it expires.
             // Source: TransactionManager.canRetry.
             const auto is_of_it = [&](const Loss& loss) { return loss.is_in(partition); };
@@ -154,9 +153,7 @@ Findings SendsEnd::finish(const RunState& run) {
     for (const auto& [key, send] : open_) {
         const auto& [producer, number] = key;
         const sim::Duration so_far = took(producer, send);
-        const Processes::Process& process = processes_.find(producer);
-        const bool is_dead = !process.alive && process.changed_at.value() > 0;
-        if (is_dead) continue;
+        if (processes_.find(producer).is_dead()) continue;
         if (so_far > bound_of(producer)) {
             late_.push_back({send, producer, number, std::nullopt, so_far});
         } else {

@@ -25,16 +25,16 @@ namespace assize::checkers {
 /// its sends. Undecided if the run ended while a send was still within its time.
 class SendsEnd final : public PropertyChecker {
 public:
-    using Events =
-        EventOfAll<Processes::Events, EventOf<model::SendInvoked, model::SendEnded,
-                                              model::HealingEnded, model::ProducerBatchFailed>>;
+    using Events = EventOf<model::SendInvoked, model::SendEnded, model::HealingEnded,
+                           model::ProducerBatchFailed>;
 
     /// Twice the default of request.timeout.ms, and of socket.connection.setup.timeout.max.ms.
     static constexpr sim::Duration kTimeToResume = sim::Duration::seconds(60);
 
     /// Requires: all outlive this.
-    SendsEnd(const sim::Trace& trace, const RunConfig& setup, const RunClock& clock)
-        : trace_(trace), setup_(setup), clock_(clock) {}
+    SendsEnd(const sim::Trace& trace, const RunConfig& setup, const RunClock& clock,
+             const ProcessHistory& processes)
+        : trace_(trace), setup_(setup), clock_(clock), processes_(processes) {}
 
     void on_event(const Events& event);
     bool takes_run(const sim::Event& run) const { return is_of_real_producer(run); }
@@ -72,7 +72,7 @@ private:
     const sim::Trace& trace_;
     const RunConfig& setup_;
     const RunClock& clock_;
-    Processes processes_{trace_};
+    const ProcessHistory& processes_;
     std::map<Key, Send> open_;
     std::vector<Late> late_;
     std::int64_t ended_ = 0;

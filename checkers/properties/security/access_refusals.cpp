@@ -203,7 +203,7 @@ void AccessRefusals::add(AccessRefusal refusal, sim::HostId peer, const Events& 
         *text = printable(*text);
     }
     count_ += 1;
-    by_host_.insert_or_assign(peer.value(), refusal.reason);
+    by_host_.insert_or_assign(peer, refusal.reason);
     refusal.first = event.id;
     const auto known = std::ranges::find(all_, refusal.reason, &AccessRefusal::reason);
     if (known != all_.end()) {
@@ -214,7 +214,7 @@ void AccessRefusals::add(AccessRefusal refusal, sim::HostId peer, const Events& 
 }
 
 std::optional<std::string> AccessRefusals::why_refused(const std::string& process,
-                                                       const Processes& processes,
+                                                       const ProcessHistory& processes,
                                                        sim::Instant since) const {
     const auto error = by_process_.find(process);
     const auto why = by_host_.find(processes.find(process).host);

@@ -10,7 +10,7 @@
 #include "checkers/core/event_of.h"
 #include "checkers/core/run_impact.h"
 #include "checkers/properties/security/security_log.h"
-#include "checkers/state/cluster/processes.h"
+#include "checkers/state/cluster/process_history.h"
 #include "model/facts.h"
 
 namespace assize::checkers {
@@ -31,7 +31,8 @@ public:
     std::int64_t count() const { return count_; }
     /// Returns why a process is refused, "consumer-1 is refused: ...", if it got an error of
     /// authentication or authorization at or after `since`, and a node has refused its host.
-    std::optional<std::string> why_refused(const std::string& process, const Processes& processes,
+    std::optional<std::string> why_refused(const std::string& process,
+                                           const ProcessHistory& processes,
                                            sim::Instant since = sim::Instant::origin()) const;
 
 private:
@@ -42,8 +43,8 @@ private:
     const SecurityLog& log_;
     std::vector<AccessRefusal> all_;
     std::int64_t count_ = 0;
-    std::map<std::int64_t, std::string> by_host_;     // The last reason.
-    std::map<std::string, sim::Instant> by_process_;  // The time of the last error.
+    std::map<sim::HostId, std::string, std::less<>> by_host_;  // The last reason.
+    std::map<std::string, sim::Instant> by_process_;           // The time of the last error.
 };
 
 /// Returns "2026-01-01 00:00:05 UTC" for milliseconds since 1970.

@@ -27,8 +27,7 @@ bool Authorized::Request::has(const Right& right) const {
 }
 
 sim::HostId Authorized::host_of(const Events& event) const {
-    const std::int64_t host = run_.processes().find(run_.trace().name(event.emitter->process)).host;
-    return sim::HostId(static_cast<std::uint32_t>(host));
+    return run_.processes().find(event.emitter->process).host.value();
 }
 
 void Authorized::on_event(const Events& event) {

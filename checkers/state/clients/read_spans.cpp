@@ -2,7 +2,6 @@
 
 #include <string_view>
 
-#include "checkers/core/field.h"
 #include "checkers/state/clients/provenance.h"
 
 namespace assize::checkers::state {
@@ -127,11 +126,11 @@ ReadSpan& ReadSpans::processed_by(ReadSpan& current, std::int64_t offset) {
     }
 }
 
-void ReadSpans::on_process_died(const sim::Event& event) {
+void ReadSpans::on(const sim::ProcessDied& fact, const sim::Event& event) {
     if (!event.emitter) return;
     const std::uint32_t reader = readers_.find(trace_.name(event.emitter->process));
     if (reader == kNoNumber || reader >= current_.size()) return;
-    const bool in_order = text_in(event, "death") == "returned";
+    const bool in_order = fact.death == sim::Death::kReturned;
     for (std::uint32_t& number : current_[reader]) {
         if (number == kNoNumber) continue;
         ReadSpan& read_span = all_[number];

@@ -9,6 +9,7 @@
 #include "checkers/state/clients/names.h"
 #include "checkers/state/clients/sends.h"
 #include "model/facts.h"
+#include "sim/facts.h"
 #include "sim/trace.h"
 
 namespace assize::checkers::state {
@@ -35,7 +36,7 @@ public:
     void on(const model::PartitionRevoked& fact, const sim::Event& event);
     void on(const model::RecordProcessed& fact, const sim::Event& event);
     void on(const model::RecordTransformed& fact, const sim::Event& event);
-    void on_process_died(const sim::Event& event);
+    void on(const sim::ProcessDied& fact, const sim::Event& event);
 
     /// In the order in which they began.
     const std::vector<ReadSpan>& all() const { return all_; }

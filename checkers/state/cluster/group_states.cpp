@@ -21,7 +21,7 @@ void GroupStates::on_event(const Events& event) {
         on(*unloaded, event);
     } else if (const auto* leader = event.as<model::BecameLeader>()) {
         on(*leader, event);
-    } else if (event.name() == "process_died") {
+    } else if (event.as<sim::ProcessDied>()) {
         on_process_died(event);
     }
 }

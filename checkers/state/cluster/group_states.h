@@ -8,6 +8,7 @@
 #include "checkers/core/event_of.h"
 #include "checkers/core/offsets_topic.h"
 #include "model/facts.h"
+#include "sim/facts.h"
 #include "sim/trace.h"
 
 namespace assize::checkers {
@@ -20,7 +21,7 @@ namespace assize::checkers {
 class GroupStates {
 public:
     using Events =
-        EventOfAll<OffsetsTopic::Events, EventOf<WorldFacts, model::GroupStateChanged,
+        EventOfAll<OffsetsTopic::Events, EventOf<sim::ProcessDied, model::GroupStateChanged,
                                                  model::CoordinatorUnloaded, model::BecameLeader>>;
 
     struct State {

@@ -2,9 +2,7 @@
 
 #include <cstdint>
 #include <map>
-#include <memory>
 #include <optional>
-#include <span>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -12,6 +10,7 @@
 
 #include "checkers/state/cluster/epoch_runs.h"
 #include "checkers/state/cluster/removed_offsets.h"
+#include "model/facts.h"
 #include "sim/trace.h"
 
 namespace assize::checkers {
@@ -91,6 +90,14 @@ struct ReplicaShadow {
     std::optional<std::int32_t> last_epoch(const RemovedOffsets& removed) const;
 };
 
+/// The start of a broker's leadership of a partition.
+struct Leadership {
+    model::BrokerId leader;
+    model::LeaderEpoch epoch;
+    model::Offset log_end;  // The end of the new leader's log.
+    sim::EventId event;
+};
+
 /// One partition of one topic. A topic that is created again with the same name has new partitions.
 struct PartitionShadow {
     std::size_t number;    // Counted from 0.
@@ -103,6 +110,8 @@ struct PartitionShadow {
     std::int64_t cleaned_end = 0;
     RemovedOffsets removed = {};
     std::map<std::int32_t, std::int32_t> leaders = {};  // By epoch.
+    std::vector<Leadership> leaderships = {};           // Ordered by time.
+    std::optional<Leadership> latest = {};              // The last leadership in the highest epoch.
 
     /// Returns the records of [begin, end) that a replica had before it compacted its log, or null
     /// if no replica did.
@@ -126,60 +135,5 @@ struct ReplicaLocation {
     std::int32_t broker;
     ReplicaKey key;
 };
-
-/// All partitions, by the name in the subject of a fact and by topic id.
-class Shadows {
-public:
-    explicit Shadows(const sim::Trace& trace) : trace_(trace) {}
-
-    /// Returns the partition whose records or leader epoch a fact is about, or null if it has no
-    /// such subject.
-    PartitionShadow* find(const sim::Event& event, std::string_view topic_id);
-    /// Returns the same for a decision, whose subjects are metadata records and a leader epoch.
-    PartitionShadow* find_decided(const sim::Event& event, std::string_view topic_id);
-    /// Returns the partition "orders-0" of a topic. No fact need have named it yet.
-    PartitionShadow& find_by_label(const std::string& label, std::string_view topic_id);
-    /// Returns the partition "orders-0" of each topic that had this name, oldest first.
-    std::span<const std::unique_ptr<PartitionShadow>> with_label(std::string_view label) const;
-    /// Returns the records of "orders-0" that a broker has now; none if unknown.
-    const EpochRuns& log_of(std::string_view label, std::int32_t broker) const;
-    /// Returns the same for the leader of an epoch.
-    const EpochRuns& log_of_leader(std::string_view label, std::int32_t epoch) const;
-
-    template <class Visit>
-    void for_each(Visit visit) {
-        for (auto& incarnations : by_name_) {
-            for (auto& partition : incarnations) visit(*partition);
-        }
-    }
-
-private:
-    using Incarnations = std::vector<std::unique_ptr<PartitionShadow>>;
-
-    PartitionShadow* find(sim::NameId name, std::string_view topic_id);
-    PartitionShadow* find_in(Incarnations& incarnations, std::string_view label,
-                             std::string_view topic_id);
-    const PartitionShadow* latest(std::string_view label) const;
-
-    const sim::Trace& trace_;
-    EpochRuns unknown_;  // Always empty.
-    std::size_t count_ = 0;
-    std::vector<Incarnations> by_name_;  // By NameId.
-    std::map<std::string, sim::NameId, std::less<>> names_;
-    /// Those that no fact has named yet. To intern a name here would change the hash of the trace.
-    std::map<std::string, Incarnations, std::less<>> unnamed_;
-};
-
-/// Calls `on(fact, partition)` if the event has one of `Facts` and its partition is known. Returns
-/// true if the event has one of them.
-template <class... Facts, class Event, class On>
-bool with_partition(Shadows& shadows, const Event& event, On on) {
-    const auto try_one = [&](const auto* fact) {
-        if (!fact) return false;
-        if (PartitionShadow* partition = shadows.find(event, fact->topic_id)) on(*fact, *partition);
-        return true;
-    };
-    return (try_one(event.template as<Facts>()) || ...);
-}
 
 }  // namespace assize::checkers

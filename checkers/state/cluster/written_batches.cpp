@@ -25,28 +25,35 @@ bool Logs::Partition::has_expired(std::int64_t producer_id, sim::EventId from,
     });
 }
 
-const Logs::Election* Logs::Partition::election_without(std::int64_t offset,
-                                                        std::int32_t epoch) const {
-    const auto found = std::ranges::find_if(elections, [&](const Election& election) {
-        return election.leader_epoch > epoch && election.log_end <= offset;
-    });
-    return found == elections.end() ? nullptr : &*found;
+std::optional<std::int32_t> Logs::Partition::leader() const {
+    if (!history || !history->latest) return std::nullopt;
+    return history->latest->leader.value();
+}
+
+const Logs::Replica* Logs::Partition::log_of_leader() const {
+    const auto found = leader() ? replicas.find(*leader()) : replicas.end();
+    return found == replicas.end() ? nullptr : &found->second;
+}
+
+const Leadership* Logs::Partition::election_without(std::int64_t offset, std::int32_t epoch) const {
+    for (const Leadership& each : leaderships()) {
+        if (each.epoch.value() > epoch && each.log_end.value() <= offset) return &each;
+    }
+    return nullptr;
 }
 
 bool Logs::was_elected_without(const WrittenBatch& batch, const WrittenBatch& older) const {
+    const auto lacks_it = [&](const Leadership& each) {
+        return each.epoch.value() == batch.leader_epoch && each.log_end.value() <= older.base;
+    };
     return older.leader_epoch < batch.leader_epoch &&
-           std::ranges::any_of(partitions()[batch.partition].elections, [&](const Election& each) {
-               return each.leader_epoch == batch.leader_epoch && each.log_end <= older.base;
-           });
+           std::ranges::any_of(partitions()[batch.partition].leaderships(), lacks_it);
 }
 
-void Logs::on_world(const NodeTracker::Events& event) {
-    const bool is_wipe = event.name() == "host_wiped";
-    if (is_wipe || event.name() == "process_started") nodes_.on_event(event);
-    if (!is_wipe) return;
-    for (const std::int32_t broker : nodes_.wiped_by(event)) {
+void Logs::on(const sim::HostWiped&, const sim::Event& event) {
+    for (const model::BrokerId broker : history_.processes.wiped_by(event.id)) {
         for (Partition& partition : all_) {
-            const auto found = partition.replicas.find(broker);
+            const auto found = partition.replicas.find(broker.value());
             if (found == partition.replicas.end()) continue;
             found->second = {.log_start = found->second.log_start,
                              .created = found->second.created};
@@ -55,7 +62,6 @@ void Logs::on_world(const NodeTracker::Events& event) {
 }
 
 void Logs::on(const model::LogCreated& fact, const sim::Event& event) {
-    nodes_.note(fact.broker, event);
     Partition* partition = partition_of(event, fact.topic_id);
     if (!partition) return;
     Replica& replica = partition->replicas[fact.broker];
@@ -190,24 +196,15 @@ void Logs::on(const model::HighWatermarkMoved& fact, const sim::Event& event) {
 
 void Logs::on(const model::BecameLeader& fact, const sim::Event& event) {
     Partition* partition = partition_of(event, fact.topic_id);
-    if (!partition) return;
-    partition->elections.push_back({.leader = fact.broker.value(),
-                                    .leader_epoch = fact.leader_epoch.value(),
-                                    .log_end = fact.start_offset.value(),
-                                    .event = event.id});
     // After lost metadata the last leader may lead again in an earlier epoch.
-    const bool is_last = fact.broker.value() == partition->leader;
-    if (fact.leader_epoch.value() < partition->leader_epoch && !is_last) return;
-    partition->leader_epoch = std::max(partition->leader_epoch, fact.leader_epoch.value());
-    partition->leader = fact.broker.value();
-    partition->replicas[partition->leader].has_led = true;
+    if (partition && partition->leader() == fact.broker.value())
+        partition->replicas[fact.broker.value()].has_led = true;
 }
 
 void Logs::on(const model::TopicDeleted& fact, const sim::Event& event) {
-    const std::uint32_t id = words_.of(fact.topic_id);
-    deleted_topics_.emplace(id, event.id);
+    if (fact.topic_id.empty()) return;
     for (Partition& partition : all_) {
-        if (partition.topic_id == id) {
+        if (partition.history && partition.history->topic_id == fact.topic_id) {
             partition.deletions.push_back({kEverything, event.id, DeletedBy::kTopicDeletion});
         }
     }
@@ -215,9 +212,9 @@ void Logs::on(const model::TopicDeleted& fact, const sim::Event& event) {
 
 /// Returns the broker whose log counts at the end: the last leader. If it restarted and no replica
 /// has led since, records that it lost are not gone as long as a longer log has them.
-std::int32_t Logs::final_replica(const Partition& partition) const {
-    const auto leader = partition.replicas.find(partition.leader);
-    if (leader == partition.replicas.end() || leader->second.has_led) return partition.leader;
+std::optional<std::int32_t> Logs::final_replica(const Partition& partition) const {
+    const Replica* leader = partition.log_of_leader();
+    if (!leader || leader->has_led) return partition.leader();
     const auto position = [&](const auto& entry) {
         const auto& held = entry.second.held;
         if (held.empty()) return std::pair<std::int32_t, std::int64_t>(-1, 0);
@@ -228,10 +225,10 @@ std::int32_t Logs::final_replica(const Partition& partition) const {
 
 void Logs::close() {
     for (Partition& partition : all_) {
-        const std::int32_t last = final_replica(partition);
+        const auto last = final_replica(partition);
         // Without a word on who leads, what any replica holds counts.
         for (const auto& [broker, replica] : partition.replicas) {
-            if (!partition.elections.empty() && broker != last) continue;
+            if (last && broker != last) continue;
             for (const std::uint32_t batch : replica.held) written_[batch].survives = true;
             close_transactions(partition, replica);
         }
@@ -307,38 +304,26 @@ TransactionFate Logs::fate_of(const WrittenBatch& batch) const {
 }
 
 Logs::Partition* Logs::partition_of(const sim::Event& event, std::string_view topic_id) {
-    for (const sim::Subject& subject : event.about.subjects) {
-        if (subject.kind != "records" && subject.kind != "leader_epoch") continue;
-        const std::size_t name = subject.name.value();
-        if (number_of_name_.size() <= name) number_of_name_.resize(name + 1, kNoNumber);
-        std::uint32_t& number = number_of_name_[name];
-        if (number == kNoNumber) {
-            const std::string_view label = trace_.name(subject.name);
-            number = label.starts_with("__") ? kInternal : partitions_.of(label);
-        }
-        if (number == kInternal) continue;
-        if (topic_id.empty()) return &partition(number);
-        return &partition_of_topic(number, words_.of(topic_id));
-    }
-    return nullptr;
+    const PartitionShadow* found = history_.partitions.find(event, topic_id);
+    if (!found) return nullptr;
+    if (numbers_.size() <= found->number) numbers_.resize(found->number + 1, kNoNumber);
+    std::uint32_t& number = numbers_[found->number];
+    if (number == kNoNumber) number = found->label.starts_with("__") ? kInternal : add(*found);
+    return number == kInternal ? nullptr : &all_[number];
 }
 
-Logs::Partition& Logs::partition_of_topic(std::uint32_t& latest, std::uint32_t topic_id) {
-    for (std::uint32_t number = latest; number != kNoNumber; number = partition(number).before) {
-        Partition& known = partition(number);
-        if (known.topic_id == kNoNumber) known.topic_id = topic_id;
-        if (known.topic_id == topic_id) return known;
-    }
-    const std::uint32_t before = std::exchange(latest, partitions_.renew(latest));
-    Partition& made = partition(latest);
-    made.topic_id = topic_id;
+std::uint32_t Logs::add(const PartitionShadow& added) {
+    // Clients may have used the name of the first topic already.
+    const std::uint32_t before = partitions_.of(added.label);
+    const std::uint32_t number = partition(before).history ? partitions_.renew(before) : before;
+    Partition& made = partition(number);
+    made.history = &added;
+    if (number == before) return number;
     made.before = before;
     // A broker that has not applied the deletion yet may still create a log.
-    const auto deleted = deleted_topics_.find(topic_id);
-    if (deleted != deleted_topics_.end()) {
-        made.deletions.push_back({kEverything, deleted->second, DeletedBy::kTopicDeletion});
-    }
-    return made;
+    if (const auto deleted = history_.partitions.deletion_of(added.topic_id))
+        made.deletions.push_back({kEverything, *deleted, DeletedBy::kTopicDeletion});
+    return number;
 }
 
 Logs::Partition& Logs::partition(std::uint32_t number) {
@@ -397,9 +382,9 @@ void Logs::inherit_removed(const Partition& partition, Replica& replica, std::in
     const std::int64_t from = replica.held.empty() ? 0 : written_[replica.held.back()].end();
     below = std::min(below, std::max(partition.cleaned_end, partition.deleted_below()));
     if (from >= below) return;
-    const auto leader = partition.replicas.find(partition.leader);
-    if (leader == partition.replicas.end() || &leader->second == &replica) return;
-    const std::vector<std::uint32_t>& all = leader->second.held;
+    const Replica* leader = partition.log_of_leader();
+    if (!leader || leader == &replica) return;
+    const std::vector<std::uint32_t>& all = leader->held;
     const auto base_of = [&](std::uint32_t batch) { return written_[batch].base; };
     for (auto each = std::ranges::lower_bound(all, from, {}, base_of);
          each != all.end() && written_[*each].end() <= below; ++each) {
@@ -410,14 +395,14 @@ void Logs::inherit_removed(const Partition& partition, Replica& replica, std::in
 /// Gives a follower the history of its leader below the log start. It does not truncate diverging
 /// batches there, because the leader no longer knows their epochs; no client can read them.
 void Logs::replace_deleted(const Partition& partition, Replica& replica) const {
-    const auto leader = partition.replicas.find(partition.leader);
-    if (leader == partition.replicas.end()) return;
+    const Replica* leader = partition.log_of_leader();
+    if (!leader) return;
     const auto end_of = [&](std::uint32_t batch) { return written_[batch].end(); };
     std::vector<std::uint32_t>& own = replica.held;
     const auto own_end = std::ranges::upper_bound(own, replica.log_start, {}, end_of);
     if (own_end == own.begin()) return;
     const std::uint32_t last = *std::prev(own_end);
-    const std::vector<std::uint32_t>& all = leader->second.held;
+    const std::vector<std::uint32_t>& all = leader->held;
     const auto other = std::ranges::lower_bound(all, end_of(last), {}, end_of);
     if (other == all.end() || *other == last || end_of(*other) != end_of(last)) return;
     own.erase(own.begin(), own_end);

@@ -3,13 +3,15 @@
 #include <cstdint>
 #include <limits>
 #include <map>
+#include <optional>
+#include <span>
 #include <string_view>
 #include <vector>
 
 #include "checkers/state/clients/entries.h"
 #include "checkers/state/clients/names.h"
 #include "checkers/state/clients/sends.h"
-#include "checkers/state/cluster/node_tracker.h"
+#include "checkers/state/cluster/cluster_history.h"
 #include "model/facts.h"
 #include "sim/trace.h"
 
@@ -36,12 +38,6 @@ public:
         bool is_by_retention() const {
             return by == DeletedBy::kRetentionMs || by == DeletedBy::kRetentionBytes;
         }
-    };
-    struct Election {
-        std::int32_t leader;
-        std::int32_t leader_epoch;
-        std::int64_t log_end;  // Of the new leader.
-        sim::EventId event;
     };
     /// A replica forgot a producer that had been idle for producer.id.expiration.ms.
     struct Expiry {
@@ -80,12 +76,9 @@ public:
     struct Partition {
         std::map<std::int32_t, Replica> replicas = {};
         std::map<std::int32_t, std::vector<std::uint32_t>> by_epoch = {};  // By offset.
-        std::vector<Deletion> deletions = {};  // Each below more than the one before.
-        std::uint32_t topic_id = kNoNumber;
+        std::vector<Deletion> deletions = {};      // Each below more than the one before.
+        const PartitionShadow* history = nullptr;  // Null until a log has an event.
         std::uint32_t before = kNoNumber;  // The same partition of the topic deleted before.
-        std::int32_t leader = -1;          // The leader of the highest known epoch.
-        std::int32_t leader_epoch = -1;
-        std::vector<Election> elections = {};
         std::vector<Expiry> expired = {};
         std::vector<Load> loads = {};  // Restarts and truncations: both rebuild producer states.
         std::uint64_t truncations = 0;
@@ -98,8 +91,15 @@ public:
         /// The first offset of those that are open at the end, or the largest number.
         std::int64_t stable_end = std::numeric_limits<std::int64_t>::max();
 
+        std::span<const Leadership> leaderships() const {
+            return history ? history->leaderships : std::span<const Leadership>();
+        }
+        /// Returns the leader of the highest known epoch, if any.
+        std::optional<std::int32_t> leader() const;
+        /// Returns the log of that leader, or null.
+        const Replica* log_of_leader() const;
         /// The first leader after that epoch whose log ended at or before the offset. Null: none.
-        const Election* election_without(std::int64_t offset, std::int32_t epoch) const;
+        const Leadership* election_without(std::int64_t offset, std::int32_t epoch) const;
         /// Returns true if a replica forgot the producer between two events.
         bool has_expired(std::int64_t producer_id, sim::EventId from, sim::EventId to) const;
         /// Returns the deletion of an offset, null if it is not known to be deleted.
@@ -114,8 +114,8 @@ public:
     };
 
     /// Requires: all outlive this.
-    Logs(const sim::Trace& trace, Names& partitions, Names& words, Sends& sends)
-        : trace_(trace), partitions_(partitions), words_(words), sends_(sends) {}
+    Logs(ClusterHistory& history, Names& partitions, Sends& sends)
+        : history_(history), partitions_(partitions), sends_(sends) {}
 
     void on(const model::LogCreated& fact, const sim::Event& event);
     void on(const model::LogLoaded& fact, const sim::Event& event);
@@ -132,7 +132,7 @@ public:
     void on(const model::BecameLeader& fact, const sim::Event& event);
     void on(const model::TopicDeleted& fact, const sim::Event& event);
     /// Empties the logs on a disk that is wiped. Its broker may never start again to report that.
-    void on_world(const NodeTracker::Events& event);
+    void on(const sim::HostWiped& fact, const sim::Event& event);
 
     /// After the last event: marks what is in the log of each partition's last leader, and which
     /// marker ends the transaction of each batch.
@@ -161,9 +161,8 @@ private:
     static DeletedBy deleted_by(const Replica& replica, model::LogStartReason reason);
     Partition* partition_of(const sim::Event& event, std::string_view topic_id);
     Partition& partition(std::uint32_t number);
-    /// Returns the partition of that topic among those with the same name, and makes it the latest
-    /// if it is new.
-    Partition& partition_of_topic(std::uint32_t& latest, std::uint32_t topic_id);
+    /// Returns the number for the logs of a partition that has had no event yet.
+    std::uint32_t add(const PartitionShadow& added);
     std::uint32_t number_of(const Partition& partition) const {
         return static_cast<std::uint32_t>(&partition - all_.data());
     }
@@ -173,19 +172,17 @@ private:
     void replace_deleted(const Partition& partition, Replica& replica) const;
     void inherit_removed(const Partition& partition, Replica& replica, std::int64_t below) const;
     void cut(Replica& replica, std::int64_t to, sim::EventId event);
-    std::int32_t final_replica(const Partition& partition) const;
+    std::optional<std::int32_t> final_replica(const Partition& partition) const;
     void close_transactions(Partition& partition, const Replica& replica);
 
-    const sim::Trace& trace_;
+    ClusterHistory& history_;
     Names& partitions_;
-    Names& words_;
     Sends& sends_;
-    NodeTracker nodes_;
     static constexpr std::uint32_t kInternal = kNoNumber - 1;
 
-    std::vector<std::uint32_t> number_of_name_;  // By NameId: a partition, kInternal, or kNoNumber.
+    std::vector<std::uint32_t>
+        numbers_;  // By PartitionShadow::number: a partition, kInternal, or kNoNumber.
     std::vector<Partition> all_;
-    std::map<std::uint32_t, sim::EventId> deleted_topics_;  // The deletions, by topic id.
     std::vector<WrittenBatch> written_;
 };
 

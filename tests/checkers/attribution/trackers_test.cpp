@@ -21,13 +21,13 @@ sim::EventId answer_worker(ToldTrial& trial, std::string_view broker, std::strin
 
 TEST(StaleAnswers, only_the_end_offset_of_a_replaced_leader_may_be_stale) {
     ToldTrial trial;
-    StaleEndOffsets tracker(trial.trace());
+    StaleEndOffsets tracker(trial.trace(), trial.judge().run_state().partition_history());
     const Tap tap(trial, tracker);
     trial.begin();
     const auto is_stale = [&](std::string_view broker) {
         const sim::EventId sent = answer_worker(trial, broker, "ListOffsets");
         const auto find = [&](std::string_view client, sim::EventId to) {
-            return tracker.find(trial.host(client).value(), "orders", sim::EventId(0), to);
+            return tracker.find(trial.host(client), "orders", sim::EventId(0), to);
         };
         EXPECT_FALSE(find("producer-1", sent)) << "before the answer";
         EXPECT_FALSE(find("producer-2", kEndOfRun));
@@ -46,7 +46,7 @@ TEST(StaleAnswers, only_a_broker_that_lacks_added_partitions_makes_a_worker_miss
     trial.begin();
     const auto is_stale = [&](std::string_view broker) {
         answer_worker(trial, broker, "Metadata");
-        return tracker.has_reached(trial.host("producer-1").value(), "orders", kEndOfRun);
+        return tracker.has_reached(trial.host("producer-1"), "orders", kEndOfRun);
     };
     model::MetadataApplied first_record{};
     first_record.node = 1;

@@ -42,7 +42,7 @@ protected:
     Seen seen;
     Noting<EventOf<model::TopicDeleted>> deletions{"first", seen};
     Noting<sim::Event> everything{"second", seen};
-    Noting<EventOf<WorldFacts, model::TopicDeleted>> deletions_and_world{"third", seen};
+    Noting<EventOf<sim::HostBooted, model::TopicDeleted>> deletions_and_world{"third", seen};
 };
 
 TEST_F(RouterTest, GivesCheckersTheFactsThatTheyListInTheOrderInWhichTheyWereAdded) {
@@ -59,8 +59,8 @@ TEST_F(RouterTest, GivesCheckersTheFactsThatTheyListInTheOrderInWhichTheyWereAdd
 }
 
 TEST(EventOf, CanBeHandedOnlyToPartsWhoseFactsItLists) {
-    using Whole = EventOfAll<EventOf<WorldFacts, model::TopicDeleted>, model::RpcFacts>;
-    static_assert(Whole::kLists<WorldFacts> && Whole::kLists<model::MessageSent>);
+    using Whole = EventOfAll<EventOf<sim::HostBooted, model::TopicDeleted>, model::RpcFacts>;
+    static_assert(Whole::kLists<sim::HostBooted> && Whole::kLists<model::MessageSent>);
     static_assert(std::is_convertible_v<Whole, EventOf<model::TopicDeleted>>);
     static_assert(!std::is_convertible_v<Whole, EventOf<model::TopicCreated>>);
 }

@@ -11,13 +11,15 @@ namespace assize::checkers {
 using model::SendOutcome;
 
 struct Script::LedgerFeed final : sim::TraceSubscriber {
-    LedgerFeed(sim::Trace& of, state::Ledger& to) : trace(of), ledger(to) {
+    LedgerFeed(sim::Trace& of, ClusterHistory& history, state::Ledger& ledger) : trace(of) {
+        history.add_to(router);
+        router.add(ledger);
         trace.subscribe(*this);
     }
     ~LedgerFeed() override { trace.unsubscribe(*this); }
-    void on_event(const sim::Event& event) override { ledger.on_event(event); }
+    void on_event(const sim::Event& event) override { router.on_event(event); }
     sim::Trace& trace;
-    state::Ledger& ledger;
+    Router router;
 };
 
 RunConfig Script::with(ProducerSetup producer) {
@@ -42,8 +44,8 @@ RunConfig Script::idempotent() {
 
 Script::Script(RunConfig setup)
     : judge_(std::move(setup), trace_),
-      ledger_(trace_),
-      feed_(std::make_unique<LedgerFeed>(trace_, ledger_)) {}
+      ledger_(trace_, history_),
+      feed_(std::make_unique<LedgerFeed>(trace_, history_, ledger_)) {}
 
 Script& Script::partition(std::string name) {
     partition_ = std::move(name);

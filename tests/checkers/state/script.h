@@ -212,6 +212,7 @@ private:
     std::map<std::pair<std::string, std::int64_t>, std::optional<std::string>> keys_;
     std::map<std::string, std::int64_t> log_start_;
     CheckerSet judge_;
+    ClusterHistory history_{trace_};
     state::Ledger ledger_;
     struct LedgerFeed;
     std::unique_ptr<sim::TraceSubscriber> feed_;

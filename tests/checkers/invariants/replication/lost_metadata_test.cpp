@@ -17,13 +17,12 @@ TEST(LossOfMetadata, a_topic_that_is_created_again_lacks_the_records_of_the_lost
     for (const bool is_lost : {true, false}) {
         sim::Trace trace;
         Shadows shadows(trace);
-        NodeTracker lives;
+        const ProcessHistory lives(trace);
         Violations violations;
         const IndexChecker indexes(shadows, lives, violations);
         UndetectedDivergences differences(shadows);
         const LogDamage damage(trace, shadows, lives, indexes, differences);
-        const UncleanShutdowns shutdowns{};
-        LossOracle oracle(shadows, shutdowns, damage, differences);
+        LossOracle oracle(shadows, lives, damage, differences);
         PartitionShadow& before = shadows.find_by_label("orders-0", "a");
         PartitionShadow& after = shadows.find_by_label("orders-0", "b");
         oracle.on_in_force(before, {.leader_epoch = 3, .leader = 1, .isr = {1}});

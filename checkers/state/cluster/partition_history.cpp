@@ -1,0 +1,185 @@
+#include "checkers/state/cluster/partition_history.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "checkers/core/witness.h"
+
+namespace assize::checkers {
+
+const PartitionEvents::Append* PartitionEvents::append_of(
+    model::Offset offset, std::optional<model::BrokerId> broker) const {
+    for (auto it = appends.rbegin(); it != appends.rend(); ++it) {
+        const Append& append = *it;
+        if (broker && append.broker != *broker) continue;
+        if (append.begin <= offset && offset < append.end) return &append;
+        // Earlier appends of the same leader have lower offsets.
+        if (broker && append.end <= offset) return nullptr;
+    }
+    return nullptr;
+}
+
+// --- Topics with the same name -------------------------------------------------------------
+
+PartitionHistory::Named& PartitionHistory::named(const std::string& label) {
+    auto& [key, found] = *by_label_.try_emplace(label).first;
+    found.label = key;
+    return found;
+}
+
+PartitionHistory::Named& PartitionHistory::named(sim::NameId name) {
+    if (by_name_.size() <= name.value()) by_name_.resize(name.value() + 1);
+    Named*& found = by_name_[name.value()];
+    if (!found) found = &named(std::string(trace_.name(name)));
+    return *found;
+}
+
+PartitionShadow& PartitionHistory::find_in(Named& all, std::string_view topic_id) {
+    auto& partitions = all.partitions;
+    if (!partitions.empty() && (topic_id.empty() || partitions.back()->topic_id == topic_id)) {
+        return *partitions.back();
+    }
+    for (const auto& partition : partitions) {
+        if (partition->topic_id.empty()) partition->topic_id = topic_id;
+        if (partition->topic_id == topic_id) return *partition;
+    }
+    return *partitions.emplace_back(std::make_unique<PartitionShadow>(PartitionShadow{
+        .number = count_++, .topic_id = std::string(topic_id), .label = std::string(all.label)}));
+}
+
+PartitionShadow* PartitionHistory::find(const sim::Event& event, std::string_view topic_id) {
+    const auto name = partition_of(event);
+    return name ? &find_in(named(*name), topic_id) : nullptr;
+}
+
+PartitionShadow* PartitionHistory::find_decided(const sim::Event& event,
+                                                std::string_view topic_id) {
+    for (const sim::Subject& subject : event.about.subjects) {
+        if (subject.kind == "leader_epoch") return &find_in(named(subject.name), topic_id);
+    }
+    return nullptr;
+}
+
+/// Returns null for a deleted topic, whose brokers may not have applied the deletion yet.
+PartitionEvents* PartitionHistory::events_for(const sim::Event& event, std::string_view topic_id) {
+    const auto name = partition_of(event);
+    return name && !deletion_of(topic_id) ? &named(*name).events : nullptr;
+}
+
+// --- Events --------------------------------------------------------------------------------
+
+void PartitionHistory::on_event(const Events& event) {
+    using enum PartitionEvents::HowDropped;
+    // Without `from`, the records up to the known log end are dropped.
+    const auto drop = [&](const auto& fact, PartitionEvents::HowDropped how,
+                          std::optional<std::int64_t> from, std::int64_t to, std::int64_t end) {
+        PartitionEvents* events = events_for(event, fact.topic_id);
+        if (!events) return;
+        const std::int64_t before = std::exchange(events->log_ends[fact.broker], end);
+        if (to >= from.value_or(before)) return;
+        events->drops.push_back({how, model::BrokerId(fact.broker),
+                                 model::Offset(from.value_or(before)), model::Offset(to),
+                                 event.id});
+    };
+    if (const auto* appended = event.as<model::BatchAppended>()) {
+        on(*appended, event);
+    } else if (const auto* leader = event.as<model::BecameLeader>()) {
+        on(*leader, event);
+    } else if (const auto* cut = event.as<model::LogTruncated>()) {
+        drop(*cut, kTruncated, cut->from, cut->to, cut->to);
+    } else if (const auto* restarted = event.as<model::LogRestarted>()) {
+        drop(*restarted, kRestarted, restarted->from, 0, restarted->at);
+    } else if (const auto* loaded = event.as<model::LogLoaded>()) {
+        drop(*loaded, kNotRecovered, std::nullopt, loaded->log_end, loaded->log_end);
+    } else if (const auto* created = event.as<model::LogCreated>()) {
+        drop(*created, kNotRecovered, std::nullopt, created->log_start, created->log_start);
+    } else if (const auto* deleted = event.as<model::TopicDeleted>()) {
+        on(*deleted, event.id);
+    } else if (const auto* changed = event.as<model::PartitionChanged>()) {
+        on(*changed, event.id);
+    }
+}
+
+void PartitionHistory::on(const model::BatchAppended& fact, const sim::Event& event) {
+    PartitionEvents* events = events_for(event, fact.topic_id);
+    if (!events) return;
+    events->log_ends[fact.broker] = fact.end;
+    if (fact.origin != model::AppendedBy::kClient) return;
+    events->appends.push_back({.begin = model::Offset(fact.base),
+                               .end = model::Offset(fact.end),
+                               .broker = model::BrokerId(fact.broker),
+                               .leader_epoch = model::LeaderEpoch(fact.leader_epoch),
+                               .event = event.id});
+}
+
+void PartitionHistory::on(const model::BecameLeader& fact, const sim::Event& event) {
+    PartitionShadow* partition = find(event, fact.topic_id);
+    if (!partition) return;
+    const Leadership began{fact.broker, fact.leader_epoch, fact.start_offset, event.id};
+    partition->leaderships.push_back(began);
+    if (PartitionEvents* events = events_for(event, fact.topic_id))
+        events->leaderships.push_back(began);
+    if (!partition->latest || fact.leader_epoch >= partition->latest->epoch)
+        partition->latest = began;
+}
+
+void PartitionHistory::on(const model::PartitionChanged& fact, sim::EventId event) {
+    PartitionEvents& events = named(fact.topic + "-" + std::to_string(fact.partition)).events;
+    std::vector<std::int32_t> before;
+    if (!events.isr_changes.empty()) before = events.isr_changes.back().now;
+    if (before != fact.isr)
+        events.isr_changes.push_back({std::move(before), fact.isr, fact.leader_elected, event});
+    if (fact.leader_elected && fact.leader)
+        events.elections.push_back({model::BrokerId(*fact.leader), event});
+}
+
+void PartitionHistory::on(const model::TopicDeleted& fact, sim::EventId event) {
+    deletions_by_id_.emplace(fact.topic_id, event);
+    deletions_by_name_.insert_or_assign(fact.topic, event);
+    for (auto& [label, each] : by_label_) {
+        if (topic_of(label) == fact.topic) each.events = {.was_deleted = true};
+    }
+}
+
+// --- Queries -------------------------------------------------------------------------------
+
+std::span<const std::unique_ptr<PartitionShadow>> PartitionHistory::with_label(
+    std::string_view label) const {
+    const auto found = by_label_.find(label);
+    if (found == by_label_.end()) return {};
+    return found->second.partitions;
+}
+
+const PartitionShadow* PartitionHistory::known(std::string_view label,
+                                               std::string_view topic_id) const {
+    const auto all = with_label(label);
+    const auto found = std::find_if(all.rbegin(), all.rend(), [&](const auto& each) {
+        return topic_id.empty() || each->topic_id == topic_id;
+    });
+    return found == all.rend() ? nullptr : found->get();
+}
+
+const EpochRuns& PartitionHistory::log_of(std::string_view label, std::int32_t broker) const {
+    const PartitionShadow* partition = known(label, "");
+    const ReplicaShadow* replica = partition ? partition->find(broker) : nullptr;
+    return replica ? replica->runs : unknown_;
+}
+
+const EpochRuns& PartitionHistory::log_of_leader(std::string_view label, std::int32_t epoch) const {
+    const PartitionShadow* partition = known(label, "");
+    if (!partition || !partition->leaders.contains(epoch)) return unknown_;
+    return log_of(label, partition->leaders.at(epoch));
+}
+
+const PartitionEvents& PartitionHistory::events_of(std::string_view label) const {
+    static const PartitionEvents kNone;
+    const auto found = by_label_.find(label);
+    return found == by_label_.end() ? kNone : found->second.events;
+}
+
+std::optional<sim::EventId> PartitionHistory::deletion_of(std::string_view topic_id) const {
+    const auto found = deletions_by_id_.find(topic_id);
+    return found == deletions_by_id_.end() ? std::nullopt : std::optional(found->second);
+}
+
+}  // namespace assize::checkers

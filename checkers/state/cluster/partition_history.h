@@ -1,0 +1,164 @@
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "checkers/core/event_of.h"
+#include "checkers/state/cluster/replica_logs.h"
+#include "model/facts.h"
+#include "sim/trace.h"
+
+namespace assize::checkers {
+
+/// The events of a partition as its clients know it: by its name, since the last deletion of a
+/// topic with that name. A topic that replaces another one without a deletion, because metadata was
+/// lost, continues these lists: its empty logs have dropped the records of the lost topic.
+/// Each list is ordered by time.
+struct PartitionEvents {
+    /// A leader's append of a producer's batch at the offsets [begin, end).
+    struct Append {
+        model::Offset begin;
+        model::Offset end;
+        model::BrokerId broker;
+        model::LeaderEpoch leader_epoch;
+        sim::EventId event;
+    };
+    enum class HowDropped : std::uint8_t { kTruncated, kNotRecovered, kRestarted };
+    /// A truncation of a replica's log, which lost the records in [to, from).
+    struct Drop {
+        HowDropped how;
+        model::BrokerId broker;
+        model::Offset from;
+        model::Offset to;
+        sim::EventId event;
+    };
+    /// A change of the ISR by the controller.
+    struct IsrChange {
+        std::vector<std::int32_t> before;
+        std::vector<std::int32_t> now;
+        bool elects;  // It also changes the leader.
+        sim::EventId event;
+    };
+    /// The controller's decision for a new leader.
+    struct Election {
+        model::BrokerId leader;
+        sim::EventId event;
+    };
+
+    std::vector<Append> appends = {};
+    std::vector<Leadership> leaderships = {};
+    std::vector<Drop> drops = {};
+    std::vector<IsrChange> isr_changes = {};
+    std::vector<Election> elections = {};
+    std::map<std::int32_t, std::int64_t> log_ends = {};  // By broker.
+    bool was_deleted = false;  // The events belong to a later topic with the same name.
+
+    /// Returns the latest append that covers the offset, of one broker or of any.
+    const Append* append_of(model::Offset offset, std::optional<model::BrokerId> broker) const;
+};
+
+/// The history of all partitions of a run. It decides which partition an event is about: a topic
+/// that is created again has the same name, but another topic id and new partitions.
+///
+/// It records leaderships, appends, truncations and deletions itself. The invariants update the
+/// logs of the replicas in each PartitionShadow, because they compare the states before and after
+/// an event. Memory: 32 bytes for each batch of a producer, until its topic is deleted.
+class PartitionHistory {
+public:
+    using Events =
+        EventOf<model::BatchAppended, model::BecameLeader, model::LogTruncated, model::LogRestarted,
+                model::LogLoaded, model::LogCreated, model::TopicDeleted, model::PartitionChanged>;
+    using Deletions = std::map<std::string, sim::EventId, std::less<>>;
+
+    /// The trace must outlive this object.
+    explicit PartitionHistory(const sim::Trace& trace) : trace_(trace) {}
+    PartitionHistory(const PartitionHistory&) = delete;
+    PartitionHistory& operator=(const PartitionHistory&) = delete;
+
+    void on_event(const Events& event);
+
+    // These functions add a partition that is not known yet. An empty topic id stands for the
+    // latest topic with that name.
+
+    /// Returns the partition whose records or leader epoch an event is about, or null if it has no
+    /// such subject.
+    PartitionShadow* find(const sim::Event& event, std::string_view topic_id);
+    /// Returns the partition of a decision, whose subjects are metadata records and a leader epoch.
+    PartitionShadow* find_decided(const sim::Event& event, std::string_view topic_id);
+    /// Returns the partition "orders-0" of a topic. No event need have named it yet.
+    PartitionShadow& find_by_label(const std::string& label, std::string_view topic_id) {
+        return find_in(named(label), topic_id);
+    }
+
+    /// Returns the partition "orders-0" of a topic, or null if it is not known.
+    const PartitionShadow* known(std::string_view label, std::string_view topic_id) const;
+    /// Returns the partition "orders-0" of each topic that had this name, oldest first.
+    std::span<const std::unique_ptr<PartitionShadow>> with_label(std::string_view label) const;
+    /// Returns the records of "orders-0" that a broker has now; none if unknown.
+    const EpochRuns& log_of(std::string_view label, std::int32_t broker) const;
+    /// Returns the records that the leader of an epoch has now.
+    const EpochRuns& log_of_leader(std::string_view label, std::int32_t epoch) const;
+    const PartitionEvents& events_of(std::string_view label) const;
+
+    /// Returns the first deletion of the topic with that id, if any.
+    std::optional<sim::EventId> deletion_of(std::string_view topic_id) const;
+    /// Returns the last deletion for each topic name that had one.
+    const Deletions& deleted_topics() const { return deletions_by_name_; }
+
+    /// Visits the partitions that were the subject of an event.
+    template <class Visit>
+    void for_each(Visit visit) {
+        for (const Named* each : by_name_) {
+            if (!each) continue;
+            for (const auto& partition : each->partitions) visit(*partition);
+        }
+    }
+
+private:
+    /// The partitions that have had one name.
+    struct Named {
+        std::string_view label;                                    // The key in `by_label_`.
+        std::vector<std::unique_ptr<PartitionShadow>> partitions;  // Oldest first.
+        PartitionEvents events;
+    };
+
+    Named& named(const std::string& label);
+    Named& named(sim::NameId name);
+    PartitionShadow& find_in(Named& all, std::string_view topic_id);
+    PartitionEvents* events_for(const sim::Event& event, std::string_view topic_id);
+    void on(const model::BatchAppended& fact, const sim::Event& event);
+    void on(const model::BecameLeader& fact, const sim::Event& event);
+    void on(const model::PartitionChanged& fact, sim::EventId event);
+    void on(const model::TopicDeleted& fact, sim::EventId event);
+
+    const sim::Trace& trace_;
+    EpochRuns unknown_;  // Always empty.
+    std::size_t count_ = 0;
+    /// A label need not have a NameId. To intern it here would change the hash of the trace.
+    std::map<std::string, Named, std::less<>> by_label_;
+    std::vector<Named*> by_name_;  // By NameId; null until an event has that subject.
+    Deletions deletions_by_id_;
+    Deletions deletions_by_name_;
+};
+
+using Shadows = PartitionHistory;
+
+/// Calls `on(fact, partition)` if the event has one of `Facts` and its partition is known. Returns
+/// true if the event has one of them.
+template <class... Facts, class Event, class On>
+bool with_partition(PartitionHistory& history, const Event& event, On on) {
+    const auto try_one = [&](const auto* fact) {
+        if (!fact) return false;
+        if (PartitionShadow* partition = history.find(event, fact->topic_id)) on(*fact, *partition);
+        return true;
+    };
+    return (try_one(event.template as<Facts>()) || ...);
+}
+
+}  // namespace assize::checkers

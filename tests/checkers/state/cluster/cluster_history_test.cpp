@@ -1,0 +1,90 @@
+#include "checkers/state/cluster/cluster_history.h"
+
+#include <gtest/gtest.h>
+
+#include "tests/checkers/invariants/told.h"
+
+namespace assize::checkers {
+namespace {
+
+using model::AppendedBy;
+using model::BrokerId;
+using model::Offset;
+
+class ClusterHistoryTest : public testing::Test {
+protected:
+    void delete_orders() {
+        model::TopicDeleted deleted{};
+        deleted.topic = "orders";
+        deleted.topic_id = Told::kTopicId;
+        told.tell(4, deleted);
+    }
+
+    Told told;
+    const ProcessHistory& processes = told.box().history().processes;
+    const PartitionHistory& partitions = told.box().history().partitions;
+};
+
+TEST_F(ClusterHistoryTest, a_restart_keeps_the_deaths_of_a_process) {
+    told.create(1);
+    told.lose_power(1);
+    const ProcessHistory::Process& process = processes.find("b1");
+    EXPECT_EQ(process.why_down(), "no power");
+    told.start(1);
+    EXPECT_EQ(process.why_down(), "");
+    EXPECT_EQ(process.starts.size(), 2u);
+    ASSERT_EQ(process.deaths.size(), 1u);
+    EXPECT_TRUE(processes.node(1).died_at == process.deaths[0].event);
+    EXPECT_TRUE(processes.node(1).lost_power_at);
+    EXPECT_FALSE(processes.zookeeper(1).lost_power_at);
+}
+
+TEST_F(ClusterHistoryTest, a_process_that_never_ran_is_neither_running_nor_dead) {
+    EXPECT_FALSE(processes.is_running("b0"));
+    EXPECT_FALSE(processes.find("b0").is_dead());
+    EXPECT_FALSE(processes.find("b0").host);
+}
+
+TEST_F(ClusterHistoryTest, a_crash_ends_a_pause) {
+    told.tell(1, sim::ProcessPaused{});
+    EXPECT_FALSE(processes.is_running("b1"));
+    told.wait(sim::Duration::seconds(2));
+    told.crash(1);
+    told.start(1);
+    EXPECT_TRUE(processes.is_running("b1"));
+    EXPECT_TRUE(processes.find("b1").paused_for == sim::Duration::seconds(2));
+}
+
+TEST_F(ClusterHistoryTest, a_log_that_is_shorter_after_a_restart_has_dropped_records) {
+    told.create(1);
+    told.append(1, {0, 5, 0});
+    told.lose_power(1);
+    told.start(1);
+    told.load(1, {.log_end = 0});
+    const auto& drops = partitions.events_of("orders-0").drops;
+    ASSERT_EQ(drops.size(), 1u);
+    EXPECT_TRUE(drops[0].broker == BrokerId(1));
+    EXPECT_TRUE(drops[0].from == Offset(5) && drops[0].to == Offset(0));
+}
+
+TEST_F(ClusterHistoryTest, a_topic_that_is_created_again_has_new_partitions) {
+    told.create(1);
+    told.append(1, {0, 5, 0});
+    delete_orders();
+    told.append(2, {0, 1, 0}, AppendedBy::kClient, "orders-0", "second-id");
+    told.append(1, {5, 6, 0});  // Broker 1 has not applied the deletion yet.
+
+    ASSERT_EQ(partitions.with_label("orders-0").size(), 2u);
+    EXPECT_EQ(partitions.known("orders-0", "")->topic_id, "second-id");
+    EXPECT_EQ(partitions.known("orders-0", Told::kTopicId)->find(1)->end, 6);
+    EXPECT_TRUE(partitions.deletion_of(Told::kTopicId));
+    EXPECT_FALSE(partitions.deletion_of("second-id"));
+
+    const PartitionEvents& events = partitions.events_of("orders-0");
+    EXPECT_TRUE(events.was_deleted);
+    ASSERT_EQ(events.appends.size(), 1u);
+    EXPECT_TRUE(events.appends[0].broker == BrokerId(2));
+}
+
+}  // namespace
+}  // namespace assize::checkers

@@ -11,7 +11,6 @@
 #include "checkers/explain/impact/transaction_errors.h"
 #include "checkers/properties/delivery/acked_survives.h"
 #include "checkers/properties/delivery/at_most_once.h"
-#include "checkers/properties/group/commit_monotonic.h"
 #include "checkers/properties/group/single_owner.h"
 #include "checkers/properties/ledger_property.h"
 #include "checkers/properties/liveness/cluster_recovers.h"
@@ -30,6 +29,20 @@
 namespace assize::checkers {
 
 namespace {
+
+/// A property that needs no events of its own.
+class SearchedProperty final : public PropertyChecker {
+public:
+    using Search = std::function<Findings(const RunState&)>;
+
+    SearchedProperty(Search search, Answers when) : search_(std::move(search)), answers_(when) {}
+    Findings finish(const RunState& run) override { return search_(run); }
+    Answers answers() const override { return answers_; }
+
+private:
+    Search search_;
+    Answers answers_;
+};
 
 /// Adds the cause to each doubt about records that a consumer has not read, if it is still refused.
 void name_refusals(Findings& findings, const RunState& run) {
@@ -143,20 +156,35 @@ void CheckerSet::add_checkers() {
     }
     add(std::move(single_owner));
     router_.add(offsets_survive_);
-    add(std::make_unique<KeyOrder>(ledger_));
+    add(std::make_unique<KeyOrder>());
     add(std::make_unique<QuotaRespected>());
     add(std::make_unique<Authenticated>(run_));
     add(std::make_unique<Authorized>(run_));
     add(std::make_unique<AclsSurvive>(run_));
     router_.add(exposure_);
     router_.add(subjects_);
-    checkers_.push_back(std::make_unique<CommitMonotonic>(ledger_, white_box_));
+    const auto add_search = [this](SearchedProperty::Search search, Answers answers) {
+        checkers_.push_back(std::make_unique<SearchedProperty>(std::move(search), answers));
+    };
+    add_search(check_commit_monotonic, Answers::kAfterSearch);
     for (const Property property : white_box_properties()) {
         checkers_.push_back(
             std::make_unique<WhiteBoxProperty>(property, white_box_, exposure_, subjects_));
     }
-    for (auto& property : ledger_properties(ledger_, groups_))
-        checkers_.push_back(std::move(property));
+    const auto with_groups = [this](auto check) {
+        return [this, check](const RunState& run) { return check(run, groups_); };
+    };
+    add_search(with_groups(check_at_least_once), Answers::kOnlyAtTheEnd);
+    add_search(with_groups(check_at_most_once), Answers::kAfterSearch);
+    add_search(with_groups(check_exactly_once), Answers::kOnlyAtTheEnd);
+    add_search(with_groups(check_orderly_handover), Answers::kAfterSearch);
+    add_search(check_atomicity, Answers::kOnlyAtTheEnd);
+    add_search(check_read_committed, Answers::kAfterSearch);
+    add_search(check_no_phantom, Answers::kAfterSearch);
+    add_search(check_no_skip, Answers::kAfterSearch);
+    add_search(check_offset_stable, Answers::kAfterSearch);
+    add_search(check_partition_order, Answers::kAfterSearch);
+    add_search(check_producer_order, Answers::kAfterSearch);
     for (const auto& checker : checkers_) {
         checker->set_alarm(std::bind_front(&CheckerSet::on_violation, this));
     }

@@ -2,39 +2,10 @@
 
 #include <algorithm>
 
-#include "checkers/properties/delivery/at_least_once.h"
-#include "checkers/properties/delivery/at_most_once.h"
-#include "checkers/properties/delivery/exactly_once.h"
-#include "checkers/properties/delivery/no_phantom.h"
-#include "checkers/properties/group/orderly_handover.h"
-#include "checkers/properties/order/no_skip.h"
-#include "checkers/properties/order/offset_stable.h"
-#include "checkers/properties/order/partition_order.h"
-#include "checkers/properties/order/producer_order.h"
-#include "checkers/properties/transaction/atomicity.h"
-#include "checkers/properties/transaction/read_committed.h"
-
 namespace assize::checkers {
 
 using state::Ledger;
 using state::SendRef;
-
-std::vector<std::unique_ptr<PropertyChecker>> ledger_properties(const Ledger& ledger,
-                                                                const GroupDelivery& groups) {
-    std::vector<std::unique_ptr<PropertyChecker>> all;
-    all.push_back(std::make_unique<AtLeastOnce>(ledger, groups));
-    all.push_back(std::make_unique<AtMostOnce>(ledger, groups));
-    all.push_back(std::make_unique<ExactlyOnce>(ledger, groups));
-    all.push_back(std::make_unique<OrderlyHandover>(ledger, groups));
-    all.push_back(std::make_unique<Atomicity>(ledger));
-    all.push_back(std::make_unique<ReadCommitted>(ledger));
-    all.push_back(std::make_unique<NoPhantom>(ledger));
-    all.push_back(std::make_unique<NoSkip>(ledger));
-    all.push_back(std::make_unique<OffsetStable>(ledger));
-    all.push_back(std::make_unique<PartitionOrder>(ledger));
-    all.push_back(std::make_unique<ProducerOrder>(ledger));
-    return all;
-}
 
 bool saw_records(const Ledger& ledger) {
     return !ledger.logs().written().empty() || ledger.read_spans().delivered() > 0;

@@ -405,11 +405,11 @@ void add_missing_sends(Findings& findings, const RunState& run) {
         findings.doubts.push_back(doubt_about_late_consumer(missing, run.ledger()));
 }
 
-Findings AtLeastOnce::finish(const RunState& run) {
+Findings check_at_least_once(const RunState& run, const GroupDelivery& groups) {
     Findings findings{.property = Property::kAtLeastOnce};
     add_missing_sends(findings, run);
-    count_risks(findings, ledger_);
-    check_groups(findings, GroupAnomaly::kSkipped, groups_, run);
+    count_risks(findings, run.ledger());
+    check_groups(findings, GroupAnomaly::kSkipped, groups, run);
     return findings;
 }
 

@@ -208,14 +208,15 @@ Violation violation_of(const Duplicate& duplicate, const Ledger& ledger) {
     return violation;
 }
 
-Findings AtMostOnce::finish(const RunState& run) {
-    Findings findings{.property = Property::kAtMostOnce, .was_tested = saw_records(ledger_)};
-    for (const Duplicate& each : find_duplicates(ledger_)) {
-        findings.violations.push_back(violation_of(each, ledger_));
+Findings check_at_most_once(const RunState& run, const GroupDelivery& groups) {
+    const state::Ledger& ledger = run.ledger();
+    Findings findings{.property = Property::kAtMostOnce, .was_tested = saw_records(ledger)};
+    for (const Duplicate& each : find_duplicates(ledger)) {
+        findings.violations.push_back(violation_of(each, ledger));
     }
-    count_risks(findings, ledger_);
-    count_repeats(findings, ledger_);
-    check_groups(findings, GroupAnomaly::kRepeated, groups_, run);
+    count_risks(findings, ledger);
+    count_repeats(findings, ledger);
+    check_groups(findings, GroupAnomaly::kRepeated, groups, run);
     return findings;
 }
 

@@ -22,18 +22,4 @@ struct Duplicate {
 std::vector<Duplicate> find_duplicates(const state::Ledger& ledger);
 Violation violation_of(const Duplicate& duplicate, const state::Ledger& ledger);
 
-/// delivery.at-most-once: no send is in the log at two offsets, and no reader gets one twice.
-/// Truncated copies, such as those of a replaced leader, only count if one reader got both.
-/// A consumer group processes no record twice. Source: P6, C5 and C7.
-class AtMostOnce final : public LedgerProperty {
-public:
-    /// Requires: the arguments outlive this object.
-    AtMostOnce(const state::Ledger& ledger, const GroupDelivery& groups)
-        : LedgerProperty(ledger), groups_(groups) {}
-    Findings finish(const RunState& run) override;
-
-private:
-    const GroupDelivery& groups_;
-};
-
 }  // namespace assize::checkers

@@ -1,5 +1,3 @@
-#include "checkers/properties/delivery/exactly_once.h"
-
 #include <fmt/format.h>
 
 #include <array>
@@ -9,6 +7,7 @@
 #include "checkers/properties/delivery/at_least_once.h"
 #include "checkers/properties/delivery/at_most_once.h"
 #include "checkers/properties/group/delivery.h"
+#include "checkers/properties/ledger_property.h"
 
 namespace assize::checkers {
 namespace {
@@ -65,14 +64,15 @@ void add_balance(Findings& findings, const Ledger& ledger) {
 
 }  // namespace
 
-Findings ExactlyOnce::finish(const RunState& run) {
+Findings check_exactly_once(const RunState& run, const GroupDelivery& groups) {
+    const state::Ledger& ledger = run.ledger();
     Findings findings{.property = Property::kExactlyOnce};
     add_missing_sends(findings, run);  // First, since a loss is worse than a duplicate.
-    for (const Duplicate& each : find_duplicates(ledger_)) {
-        findings.violations.push_back(violation_of(each, ledger_));
+    for (const Duplicate& each : find_duplicates(ledger)) {
+        findings.violations.push_back(violation_of(each, ledger));
     }
-    check_pipelines(findings, groups_, run);
-    add_balance(findings, ledger_);
+    check_pipelines(findings, groups, run);
+    add_balance(findings, ledger);
     return findings;
 }
 

@@ -1,11 +1,10 @@
-#include "checkers/properties/delivery/no_phantom.h"
-
 #include <fmt/format.h>
 
 #include <optional>
 #include <string>
 #include <vector>
 
+#include "checkers/properties/ledger_property.h"
 #include "checkers/properties/witness_builder.h"
 
 namespace assize::checkers {
@@ -119,16 +118,17 @@ void tell(PropertyVerdict& verdict, const Ledger& ledger, const Phantom& found) 
 
 }  // namespace
 
-Findings NoPhantom::finish(const RunState& run) {
-    const auto& read_spans = ledger_.read_spans();
+Findings check_no_phantom(const RunState& run) {
+    const state::Ledger& ledger = run.ledger();
+    const auto& read_spans = ledger.read_spans();
     Findings findings{.property = Property::kNoPhantom, .was_tested = read_spans.delivered() > 0};
     findings.exposure["delivered"] = read_spans.delivered();
     const auto add = [&](const auto& found, const RecordLocation& location, sim::EventId at) {
         findings.violations.push_back({.anomaly = Anomaly::kUnexpectedRead,
-                                       .scope = scope_of(ledger_, found.send, location),
+                                       .scope = scope_of(ledger, found.send, location),
                                        .at = at,
-                                       .describe = [this, found](PropertyVerdict& verdict) {
-                                           tell(verdict, ledger_, found);
+                                       .describe = [&ledger, found](PropertyVerdict& verdict) {
+                                           tell(verdict, ledger, found);
                                        }});
     };
     for (const Phantom& each : read_spans.phantoms()) {
@@ -139,7 +139,7 @@ Findings NoPhantom::finish(const RunState& run) {
         findings.violations.back().cases +=
             read_spans.phantom_count() - std::ssize(findings.violations);
     }
-    for (const FalseFailure& each : find_false_failures(ledger_))
+    for (const FalseFailure& each : find_false_failures(ledger))
         add(each, each.location, run.last_event());
     return findings;
 }

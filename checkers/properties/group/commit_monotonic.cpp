@@ -155,16 +155,17 @@ Violation violation_of(const Regress& found, const Ledger& ledger) {
         .describe = [&ledger, found](PropertyVerdict& verdict) { tell(verdict, ledger, found); }};
 }
 
-Findings CommitMonotonic::finish(const RunState& run) {
-    RegressSearch search(ledger_, run);
+Findings check_commit_monotonic(const RunState& run) {
+    const state::Ledger& ledger = run.ledger();
+    RegressSearch search(ledger, run);
     Findings findings{.property = Property::kCommitMonotonic};
-    add_invariants(findings, box_);
+    add_invariants(findings, run.white_box());
     for (const Regress& each : search.search())
-        findings.violations.push_back(violation_of(each, ledger_));
+        findings.violations.push_back(violation_of(each, ledger));
     findings.was_tested = search.committed() > 0;
     findings.exposure = {{"offsets_committed", search.committed()},
                          {"set_back_by_right", search.set_back()}};
-    if (!ledger_.sees_nodes()) add_offsets_seen_by_members(findings, run);
+    if (!ledger.sees_nodes()) add_offsets_seen_by_members(findings, run);
     return findings;
 }
 

@@ -3,7 +3,6 @@
 #include <cstdint>
 #include <vector>
 
-#include "checkers/invariants/white_box.h"
 #include "checkers/properties/property.h"
 #include "checkers/state/ledger.h"
 
@@ -25,22 +24,5 @@ bool was_set_back(const state::Ledger& ledger, const state::CommitRequest* highe
 /// Returns those that no change of a position accounts for.
 std::vector<Regress> find_regressions(const RunState& run);
 Violation violation_of(const Regress& found, const state::Ledger& ledger);
-
-/// group.commit-monotonic: coordinators only accept commits of the current generation (G3), and a
-/// committed offset only decreases if the position of the consumer did (by a seek, a reset, or a
-/// truncated log), or if it was committed from outside of the group.
-class CommitMonotonic final : public PropertyChecker {
-public:
-    /// Requires: the arguments outlive this object, and handle each event.
-    CommitMonotonic(const state::Ledger& ledger, const WhiteBox& box)
-        : ledger_(ledger), box_(box) {}
-
-    Findings finish(const RunState& run) override;
-    Answers answers() const override { return Answers::kAfterSearch; }
-
-private:
-    const state::Ledger& ledger_;
-    const WhiteBox& box_;
-};
 
 }  // namespace assize::checkers

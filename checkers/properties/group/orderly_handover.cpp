@@ -1,21 +1,20 @@
-#include "checkers/properties/group/orderly_handover.h"
-
 #include <algorithm>
 
 #include "checkers/properties/group/delivery.h"
+#include "checkers/properties/ledger_property.h"
 
 namespace assize::checkers {
 
-Findings OrderlyHandover::finish(const RunState& run) {
+Findings check_orderly_handover(const RunState& run, const GroupDelivery& groups) {
     const auto is_handed_over = [](const state::ReadSpan& read_span) {
         return read_span.end == state::ReadSpanEnd::kRevoked && !read_span.processed.empty();
     };
     const std::int64_t handovers =
-        std::ranges::count_if(ledger_.read_spans().all(), is_handed_over);
+        std::ranges::count_if(run.ledger().read_spans().all(), is_handed_over);
     Findings findings{.property = Property::kOrderlyHandover,
                       .was_tested = handovers > 0,
                       .exposure = {{"handovers", handovers}}};
-    for (const GroupDelivery::Part& part : groups_.parts(run)) {
+    for (const GroupDelivery::Part& part : groups.parts(run)) {
         if (part.pipeline) continue;
         for (const Incident& each : part.repeats.incidents) {
             // This kind means that the member never asked to commit the records.

@@ -98,27 +98,28 @@ void KeyOrder::on_event(const Events& event) {
         changes_asked_ += 1;
 }
 
-Findings KeyOrder::finish(const RunState&) {
-    Findings findings{.property = Property::kOrderKey, .was_tested = has_keys(ledger_)};
-    count_risks(findings, ledger_);
+Findings KeyOrder::finish(const RunState& run) {
+    const Ledger& ledger = run.ledger();
+    Findings findings{.property = Property::kOrderKey, .was_tested = has_keys(ledger)};
+    count_risks(findings, ledger);
     if (!findings.was_tested) return findings;
-    for (const Reordering& each : find_reorderings(ledger_, OrderOf::kKey)) {
-        findings.violations.push_back(violation_of(each, ledger_));
+    for (const Reordering& each : find_reorderings(ledger, OrderOf::kKey)) {
+        findings.violations.push_back(violation_of(each, ledger));
     }
     const auto partitions_of_key = [&](const std::string& topic) {
-        if (!ledger_.sees_nodes()) return 1 + changes_asked_;
+        if (!ledger.sees_nodes()) return 1 + changes_asked_;
         const auto created = created_.find(topic);
         return created == created_.end() ? std::size_t{1} : created->second.size();
     };
-    for (const PartitionMismatch& each : find_strayings(ledger_, partitions_of_key)) {
-        const Send& send = ledger_.sends().at(each.other);
+    for (const PartitionMismatch& each : find_strayings(ledger, partitions_of_key)) {
+        const Send& send = ledger.sends().at(each.other);
         findings.violations.push_back(
             {.anomaly = Anomaly::kMisplacedWrite,
-             .scope = scope_of(ledger_, each.other,
-                               {.partition = send.partition, .offset = send.offset}),
+             .scope =
+                 scope_of(ledger, each.other, {.partition = send.partition, .offset = send.offset}),
              .at = std::max(send.invoked, send.ended),
-             .describe = [this, each](PropertyVerdict& verdict) { tell(verdict, ledger_, each); },
-             .producer = producer_of(ledger_, each.other)});
+             .describe = [&ledger, each](PropertyVerdict& verdict) { tell(verdict, ledger, each); },
+             .producer = producer_of(ledger, each.other)});
     }
     return findings;
 }

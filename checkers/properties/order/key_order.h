@@ -16,13 +16,13 @@ namespace assize::checkers {
 /// their sends. A key may move once for each change of the number of
 /// partitions.
 /// Source: C13 and P10.
-class KeyOrder final : public LedgerProperty {
+class KeyOrder final : public PropertyChecker {
 public:
     using Events = EventOf<model::PartitionChanged, model::FaultBegan>;
 
-    using LedgerProperty::LedgerProperty;
     void on_event(const Events& event);
     Findings finish(const RunState& run) override;
+    Answers answers() const override { return Answers::kAfterSearch; }
 
 private:
     /// The times at which partitions were created, by topic.

@@ -1,5 +1,3 @@
-#include "checkers/properties/order/no_skip.h"
-
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -10,6 +8,7 @@
 #include <string>
 #include <utility>
 
+#include "checkers/properties/ledger_property.h"
 #include "checkers/properties/witness_builder.h"
 #include "checkers/state/clients/segments.h"
 
@@ -173,8 +172,8 @@ Violation violation_of(const Skip& found, const RunState& run) {
 
 }  // namespace
 
-Findings NoSkip::finish(const RunState& run) {
-    const std::int64_t delivered = ledger_.read_spans().delivered();
+Findings check_no_skip(const RunState& run) {
+    const std::int64_t delivered = run.ledger().read_spans().delivered();
     Findings findings{.property = Property::kNoSkip,
                       .was_tested = delivered > 0,
                       .exposure = {{"delivered", delivered}}};

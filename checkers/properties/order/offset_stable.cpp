@@ -1,5 +1,3 @@
-#include "checkers/properties/order/offset_stable.h"
-
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -12,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "checkers/properties/ledger_property.h"
 #include "checkers/properties/witness_builder.h"
 
 namespace assize::checkers {
@@ -176,20 +175,21 @@ Violation violation_of(const Conflict& found, const Ledger& ledger) {
 
 }  // namespace
 
-Findings OffsetStable::finish(const RunState&) {
-    const std::int64_t delivered = ledger_.read_spans().delivered();
+Findings check_offset_stable(const RunState& run) {
+    const state::Ledger& ledger = run.ledger();
+    const std::int64_t delivered = ledger.read_spans().delivered();
     Findings findings{.property = Property::kOffsetStable,
                       .was_tested = delivered > 0,
                       .exposure = {{"delivered", delivered}, {"truncations", 0}}};
-    for (const auto& partition : ledger_.logs().partitions()) {
+    for (const auto& partition : ledger.logs().partitions()) {
         findings.exposure["truncations"] += static_cast<std::int64_t>(partition.truncations);
     }
-    findings.add_search([this](const ViolationSink& sink) {
-        const auto report = [&](const Conflict& each) { sink(violation_of(each, ledger_)); };
-        ConflictSearch(ledger_, report).search();
+    findings.add_search([&ledger](const ViolationSink& sink) {
+        const auto report = [&](const Conflict& each) { sink(violation_of(each, ledger)); };
+        ConflictSearch(ledger, report).search();
     });
     // The ledger keeps only the first disagreements.
-    const state::RecordIndex& index = ledger_.record_index();
+    const state::RecordIndex& index = ledger.record_index();
     if (!findings.violations.empty()) {
         findings.violations.front().cases +=
             index.disagreement_count() - std::ssize(index.disagreements());

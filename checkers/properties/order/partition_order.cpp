@@ -1,11 +1,10 @@
-#include "checkers/properties/order/partition_order.h"
-
 #include <fmt/format.h>
 
 #include <cstdint>
 #include <string>
 #include <utility>
 
+#include "checkers/properties/ledger_property.h"
 #include "checkers/properties/witness_builder.h"
 #include "checkers/state/clients/segments.h"
 
@@ -53,13 +52,14 @@ void tell(PropertyVerdict& verdict, const Ledger& ledger, const OffsetRegression
 
 }  // namespace
 
-Findings PartitionOrder::finish(const RunState&) {
-    const std::int64_t delivered = ledger_.read_spans().delivered();
+Findings check_partition_order(const RunState& run) {
+    const state::Ledger& ledger = run.ledger();
+    const std::int64_t delivered = ledger.read_spans().delivered();
     Findings findings{.property = Property::kOrderPartition,
                       .was_tested = delivered > 0,
                       .exposure = {{"delivered", delivered},
-                                   {"readings", std::ssize(ledger_.read_spans().all())}}};
-    for (const ReadSpan& read_span : ledger_.read_spans().all()) {
+                                   {"readings", std::ssize(ledger.read_spans().all())}}};
+    for (const ReadSpan& read_span : ledger.read_spans().all()) {
         for_each_delivery(read_span, [&](const Delivery& delivery, std::int64_t at_least,
                                          const std::optional<Delivery>& before) {
             if (delivery.offset >= at_least) return;
@@ -69,12 +69,12 @@ Findings PartitionOrder::finish(const RunState&) {
                                          .at_least = at_least};
             findings.violations.push_back(
                 {.anomaly = Anomaly::kNonmonotonicPoll,
-                 .scope = {.partition = ledger_.partition_name(read_span.partition),
+                 .scope = {.partition = ledger.partition_name(read_span.partition),
                            .offsets = Range::of(delivery.offset),
-                           .client = ledger_.read_spans().reader_name(read_span.reader)},
+                           .client = ledger.read_spans().reader_name(read_span.reader)},
                  .at = delivery.event,
-                 .describe = [this, found](PropertyVerdict& verdict) {
-                     tell(verdict, ledger_, found);
+                 .describe = [&ledger, found](PropertyVerdict& verdict) {
+                     tell(verdict, ledger, found);
                  }});
         });
     }

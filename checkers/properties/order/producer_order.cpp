@@ -171,12 +171,13 @@ Violation violation_of(const Reordering& found, const Ledger& ledger) {
         .producer = producer_of(ledger, found.earlier)};
 }
 
-Findings ProducerOrder::finish(const RunState&) {
-    Findings findings{.property = Property::kOrderProducer, .was_tested = saw_records(ledger_)};
-    for (const Reordering& each : find_reorderings(ledger_, OrderOf::kPartition)) {
-        findings.violations.push_back(violation_of(each, ledger_));
+Findings check_producer_order(const RunState& run) {
+    const state::Ledger& ledger = run.ledger();
+    Findings findings{.property = Property::kOrderProducer, .was_tested = saw_records(ledger)};
+    for (const Reordering& each : find_reorderings(ledger, OrderOf::kPartition)) {
+        findings.violations.push_back(violation_of(each, ledger));
     }
-    count_risks(findings, ledger_);
+    count_risks(findings, ledger);
     return findings;
 }
 

@@ -24,12 +24,4 @@ struct Reordering {
 std::vector<Reordering> find_reorderings(const state::Ledger& ledger, OrderOf order);
 Violation violation_of(const Reordering& found, const state::Ledger& ledger);
 
-/// order.producer: the records that one incarnation of a producer sends to a partition are there in
-/// the order of their sends. Source: P7 and C6.
-class ProducerOrder final : public LedgerProperty {
-public:
-    using LedgerProperty::LedgerProperty;
-    Findings finish(const RunState& run) override;
-};
-
 }  // namespace assize::checkers

@@ -1,5 +1,3 @@
-#include "checkers/properties/transaction/atomicity.h"
-
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -10,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "checkers/properties/ledger_property.h"
 #include "checkers/properties/witness_builder.h"
 #include "checkers/state/transaction_outcomes.h"
 
@@ -185,26 +184,27 @@ private:
 
 }  // namespace
 
-Findings Atomicity::finish(const RunState& run) {
+Findings check_atomicity(const RunState& run) {
+    const state::Ledger& ledger = run.ledger();
     const std::vector<TransactionTally> tallies =
-        tally_transactions(ledger_, [&](SendRef send) { return is_abandoned_send(send, run); });
+        tally_transactions(ledger, [&](SendRef send) { return is_abandoned_send(send, run); });
     Findings findings{.property = Property::kAtomicity, .was_tested = !tallies.empty()};
     findings.exposure = {{"transactions", std::ssize(tallies)}, {"committed", 0}, {"aborted", 0}};
     for (std::uint32_t number = 0; number < tallies.size(); ++number) {
         const TransactionTally& tally = tallies[number];
         findings.exposure["committed"] += tally.is_committed() ? 1 : 0;
         findings.exposure["aborted"] += tally.is_aborted() ? 1 : 0;
-        const auto breach = breach_of(ledger_.transactions().all()[number], tally);
+        const auto breach = breach_of(ledger.transactions().all()[number], tally);
         if (!breach) continue;
         const BrokenTransaction broken{number, tally, *breach};
         findings.violations.push_back(
             {.anomaly = Anomaly::kTornTransaction,
-             .scope = scope_of_broken(broken, ledger_),
+             .scope = scope_of_broken(broken, ledger),
              .at = std::max({settled_by(number, run), last_change_of(tally.first_committed, run),
                              last_change_of(tally.first_aborted, run),
                              last_change_of(tally.first_missing, run)}),
-             .describe = [this, broken](PropertyVerdict& verdict) {
-                 AtomicityWitness(verdict, ledger_, broken).tell();
+             .describe = [&ledger, broken](PropertyVerdict& verdict) {
+                 AtomicityWitness(verdict, ledger, broken).tell();
              }});
     }
     return findings;

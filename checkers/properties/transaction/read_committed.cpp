@@ -1,5 +1,3 @@
-#include "checkers/properties/transaction/read_committed.h"
-
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -9,6 +7,7 @@
 #include <vector>
 
 #include "checkers/core/witness.h"
+#include "checkers/properties/ledger_property.h"
 #include "checkers/properties/witness_builder.h"
 #include "sim/stable_sort.h"
 
@@ -257,15 +256,16 @@ Violation violation_of(const DirtyRead& found, const RunState& run) {
 
 }  // namespace
 
-Findings ReadCommitted::finish(const RunState& run) {
-    DirtyReadSearch search(ledger_, run);
+Findings check_read_committed(const RunState& run) {
+    const state::Ledger& ledger = run.ledger();
+    DirtyReadSearch search(ledger, run);
     Findings findings{.property = Property::kReadCommitted};
     for (const DirtyRead& each : search.search())
         findings.violations.push_back(violation_of(each, run));
     // The first case is the example in the output. An aborted read is worse than an early read.
     sim::stable_sort(findings.violations, {},
                      [](const Violation& each) { return each.anomaly != Anomaly::kAbortedRead; });
-    findings.was_tested = search.delivered() > 0 && !ledger_.transactions().all().empty();
+    findings.was_tested = search.delivered() > 0 && !ledger.transactions().all().empty();
     findings.exposure["delivered"] = search.delivered();
     if (!findings.violations.empty()) findings.exposure["aborted"] = search.aborted();
     return findings;

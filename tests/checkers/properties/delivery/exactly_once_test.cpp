@@ -1,5 +1,3 @@
-#include "checkers/properties/delivery/exactly_once.h"
-
 #include <gtest/gtest.h>
 
 #include "tests/checkers/state/script.h"

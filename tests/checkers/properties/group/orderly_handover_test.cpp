@@ -1,5 +1,3 @@
-#include "checkers/properties/group/orderly_handover.h"
-
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 

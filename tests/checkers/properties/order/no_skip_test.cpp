@@ -1,5 +1,3 @@
-#include "checkers/properties/order/no_skip.h"
-
 #include <gtest/gtest.h>
 
 #include "tests/checkers/state/script.h"

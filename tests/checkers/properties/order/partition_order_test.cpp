@@ -1,5 +1,3 @@
-#include "checkers/properties/order/partition_order.h"
-
 #include <gtest/gtest.h>
 
 #include "tests/checkers/state/script.h"

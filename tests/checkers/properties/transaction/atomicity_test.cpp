@@ -1,5 +1,3 @@
-#include "checkers/properties/transaction/atomicity.h"
-
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 

@@ -1,5 +1,3 @@
-#include "checkers/properties/transaction/read_committed.h"
-
 #include <gtest/gtest.h>
 
 #include "tests/checkers/properties/transaction/transaction_script.h"

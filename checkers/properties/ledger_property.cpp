@@ -57,10 +57,25 @@ state::RecordLocation location_of(const Ledger& ledger, SendRef send, std::uint3
     return found;
 }
 
+sim::EventId appearance_of(const Ledger& ledger, const state::RecordLocation& location) {
+    if (location.written == state::kNoNumber)
+        return std::max(location.delivered, location.final_read);
+    return ledger.logs().written()[location.written].written;
+}
+
+SendRef result_of(const Ledger& ledger, const state::ReadSpan& read_span,
+                  const state::Transformation& made) {
+    const state::Sends& sends = ledger.sends();
+    const std::uint32_t producer =
+        sends.find_producer(ledger.read_spans().reader_name(read_span.reader));
+    if (producer == state::kNoNumber || made.output >= sends.of(producer).size()) return {};
+    return {producer, made.output};
+}
+
 sim::EventId removal_of(const Ledger& ledger, const state::RecordLocation& location) {
     if (location.written == state::kNoNumber) return state::kNoEvent;
     const state::WrittenBatch& batch = ledger.logs().written()[location.written];
-    const state::Logs::Partition& log = ledger.logs().partitions()[location.partition];
+    const state::Logs::Partition& log = ledger.logs().at(location.partition);
     // A record can return with a later leader, until it is committed.
     sim::EventId elected = state::kNoEvent;
     for (const Leadership& each : log.leaderships()) {

@@ -103,6 +103,11 @@ std::string producer_of(const state::Ledger& ledger, state::SendRef send);
 /// Returns what is known of a send at an offset.
 state::RecordLocation location_of(const state::Ledger& ledger, state::SendRef send,
                                   std::uint32_t partition, std::int64_t offset);
+/// Returns the append of a record at a place, or its delivery if the append is unknown.
+sim::EventId appearance_of(const state::Ledger& ledger, const state::RecordLocation& location);
+/// Returns the send that has a result of a worker. It is unknown if there is no such send.
+state::SendRef result_of(const state::Ledger& ledger, const state::ReadSpan& read_span,
+                         const state::Transformation& made);
 /// Returns the event that removed a record from its place: the election of a leader without it, or
 /// a deletion. kNoEvent if that is unknown.
 sim::EventId removal_of(const state::Ledger& ledger, const state::RecordLocation& location);

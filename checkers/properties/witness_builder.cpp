@@ -82,7 +82,7 @@ void WitnessBuilder::delivered(SendRef send, const RecordLocation& at) {
 void WitnessBuilder::lost(SendRef send, const RecordLocation& location) {
     if (location.written == kNoNumber) return;
     const state::WrittenBatch& batch = ledger_.logs().written()[location.written];
-    const auto& log = ledger_.logs().partitions()[location.partition];
+    const auto& log = ledger_.logs().at(location.partition);
     if (const auto* election = log.election_without(location.offset, batch.leader_epoch)) {
         step(election->event, fmt::format("broker {} leads, without it", election->leader.value()));
     }

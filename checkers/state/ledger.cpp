@@ -93,8 +93,7 @@ bool Ledger::is_for_committed_readers(std::uint32_t partition, std::int64_t offs
                                       const OffsetRow& row) const {
     const TransactionFate fate = fate_of(row);
     if (fate == TransactionFate::kAborted || fate == TransactionFate::kOpen) return false;
-    const auto& logs = logs_.partitions();
-    return partition >= logs.size() || offset < logs[partition].stable_end;
+    return offset < logs_.at(partition).stable_end;
 }
 
 std::string Ledger::name_of(SendRef send) const {

@@ -196,37 +196,31 @@ void RecordIndex::enter_written(std::uint32_t number, std::int64_t offset, SendR
 }
 
 void RecordIndex::enter_told() {
-    for (std::uint32_t producer = 0; producer < sends_.producers(); ++producer) {
-        const auto& sends = sends_.of(producer);
-        for (std::uint32_t number = 0; number < sends.size(); ++number) {
-            const Send& send = sends[number];
-            if (!send.ok() || send.offset == kNoOffset || send.partition == kNoNumber) continue;
-            if (OffsetRow row = offsets_[send.partition].get(send.offset); !row.send.known()) {
-                row.send = {producer, number};
-                offsets_[send.partition].set(send.offset, row);
-            }
-            update_location({producer, number}, send.partition, send.offset,
-                            [](RecordLocation& at) { at.told = true; });
+    sends_.for_each([&](SendRef ref) {
+        const Send send = sends_.at(ref);
+        if (!send.ok() || send.offset == kNoOffset || send.partition == kNoNumber) return;
+        if (OffsetRow row = offsets_[send.partition].get(send.offset); !row.send.known()) {
+            row.send = ref;
+            offsets_[send.partition].set(send.offset, row);
         }
-    }
+        update_location(ref, send.partition, send.offset,
+                        [](RecordLocation& at) { at.told = true; });
+    });
 }
 
 void RecordIndex::enter_seen_fates(const CommittedRead& read) {
-    for (std::uint32_t producer = 0; producer < sends_.producers(); ++producer) {
-        for (SendRef send{producer, 0}; send.number < sends_.of(producer).size(); ++send.number) {
-            for_each_location(send, [&](const RecordLocation& each) {
-                const bool is_kept =
-                    each.final_read != kNoEvent && !compaction_.partitions[each.partition];
-                const TransactionFate fate =
-                    read.fate_of(send, each.partition, each.offset, is_kept);
-                update_location(send, each.partition, each.offset,
-                                [&](RecordLocation& at) { at.seen_fate = fate; });
-                offsets_[each.partition].update(each.offset, [&](OffsetRow& row) {
-                    if (row.send == send) row.seen_fate = fate;
-                });
+    sends_.for_each([&](SendRef send) {
+        for_each_location(send, [&](const RecordLocation& each) {
+            const bool is_kept =
+                each.final_read != kNoEvent && !compaction_.partitions[each.partition];
+            const TransactionFate fate = read.fate_of(send, each.partition, each.offset, is_kept);
+            update_location(send, each.partition, each.offset,
+                            [&](RecordLocation& at) { at.seen_fate = fate; });
+            offsets_[each.partition].update(each.offset, [&](OffsetRow& row) {
+                if (row.send == send) row.seen_fate = fate;
             });
-        }
-    }
+        });
+    });
 }
 
 /// Keeps the last committed record of each key: compaction may have deleted those before it, and
@@ -251,8 +245,7 @@ void RecordIndex::settle_compacted(std::uint32_t partition) {
             (row.written != kNoNumber && logs_.written()[row.written].committed != kNoEvent);
         if (is_committed && key_of(row) != kNoNumber) last[key_of(row)] = offset;
     });
-    const auto& logs = logs_.partitions();
-    const std::int64_t cleaned_end = partition < logs.size() ? logs[partition].cleaned_end : 0;
+    const std::int64_t cleaned_end = logs_.at(partition).cleaned_end;
     rows.for_each([&](std::int64_t offset, OffsetRow row) {
         if (is_behind(offset)) return;
         const auto later = last.find(key_of(row));
@@ -308,9 +301,7 @@ void RecordIndex::settle_aborted_before_loss(const LostMarkers& lost) {
 }
 
 void RecordIndex::settle_offsets(std::uint32_t partition) {
-    static const Logs::Partition kNothing;
-    const auto& logs = logs_.partitions();
-    const Logs::Partition& log = partition < logs.size() ? logs[partition] : kNothing;
+    const Logs::Partition& log = logs_.at(partition);
     const ReadSpan* last = final_[partition];
     const std::int64_t start = std::max(log.deleted_below(), last ? last->final_from : 0);
     std::int64_t next = last ? last->final_from : 0;

@@ -61,15 +61,11 @@ std::vector<TransactionTally> tally_transactions(const Ledger& ledger,
                                                  const std::function<bool(SendRef)>& is_left_out) {
     std::vector<TransactionTally> tallies(ledger.transactions().all().size());
     if (tallies.empty()) return tallies;
-    for (std::uint32_t producer = 0; producer < ledger.sends().producers(); ++producer) {
-        const auto& sends = ledger.sends().of(producer);
-        for (std::uint32_t number = 0; number < sends.size(); ++number) {
-            const std::uint32_t transaction = sends[number].transaction;
-            if (transaction == kNoNumber) continue;
-            if (is_left_out && is_left_out({producer, number})) continue;
-            count_send(tallies[transaction], ledger, {producer, number});
-        }
-    }
+    ledger.sends().for_each([&](SendRef send) {
+        const std::uint32_t transaction = ledger.sends().at(send).transaction;
+        if (transaction == kNoNumber || (is_left_out && is_left_out(send))) return;
+        count_send(tallies[transaction], ledger, send);
+    });
     count_offsets(tallies, ledger);
     return tallies;
 }

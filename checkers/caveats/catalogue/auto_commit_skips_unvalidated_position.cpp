@@ -22,7 +22,7 @@ std::optional<sim::EventId> validation_at_end(const Observation& seen,
     const auto epoch =
         epoch_of(ledger, location_of(ledger, last.send, read_span.partition, last.offset).written);
     if (!epoch) return std::nullopt;
-    for (const Leadership& each : ledger.logs().partitions()[read_span.partition].leaderships()) {
+    for (const Leadership& each : ledger.logs().at(read_span.partition).leaderships()) {
         if (each.epoch.value() > *epoch && read_span.assigned < each.event &&
             each.event < read_span.over)
             return each.event;

@@ -17,9 +17,7 @@ void add_early_deletions(Observation& seen) {
             if (each.is_due || each.early_because.empty()) continue;
             // The log start moves right before the segment is deleted.
             const std::uint32_t number = seen.ledger().find_partition(partition);
-            const auto& logs = seen.ledger().logs().partitions();
-            const auto* moved =
-                number < logs.size() ? logs[number].deletion_of(each.begin) : nullptr;
+            const auto* moved = seen.ledger().logs().at(number).deletion_of(each.begin);
             seen.add(Anomalies::all().without(kStuckClients),
                      {.partition = partition, .offsets = {0, each.end}},
                      {moved ? std::min(moved->event, each.event) : each.event,

@@ -141,8 +141,7 @@ void add_false_reset(Observation& seen, const InventedError& answer) {
 bool has_fetched_since(const state::Ledger& ledger, std::int32_t broker,
                        const InventedError& answer) {
     const std::uint32_t partition = ledger.find_partition(answer.partition);
-    if (partition >= ledger.logs().partitions().size()) return false;
-    const auto& replicas = ledger.logs().partitions()[partition].replicas;
+    const auto& replicas = ledger.logs().at(partition).replicas;
     const auto replica = replicas.find(broker);
     return replica != replicas.end() && !replica->second.held.empty() &&
            ledger.logs().written()[replica->second.held.back()].written > answer.received;

@@ -67,7 +67,7 @@ std::optional<Cause> position_in_deleted(const state::Ledger& ledger, std::uint3
 void add_wait_for_old_epoch(Observation& seen, const state::ReadSpan& span, std::int64_t position) {
     const state::Ledger& ledger = seen.ledger();
     const std::string& name = ledger.partition_name(span.partition);
-    const auto& latest = ledger.logs().partitions()[span.partition].history->latest;
+    const auto& latest = ledger.logs().at(span.partition).history->latest;
     const auto has_later_epoch = [&](const state::WrittenBatch& batch) {
         return batch.partition < span.partition && batch.base <= position &&
                position <= batch.end() && (!latest || batch.leader_epoch > latest->epoch.value()) &&
@@ -81,10 +81,8 @@ void add_wait_for_old_epoch(Observation& seen, const state::ReadSpan& span, std:
 
 void add_waits_for_old_epoch(Observation& seen) {
     using enum model::PositionReason;
-    const auto& logs = seen.ledger().logs().partitions();
     for (const state::ReadSpan& span : seen.ledger().read_spans().all()) {
-        if (span.partition >= logs.size() || logs[span.partition].before == state::kNoNumber)
-            continue;
+        if (seen.ledger().logs().at(span.partition).before == state::kNoNumber) continue;
         for (const state::ReadSpan::Turn& turn : span.turns) {
             if (turn.reason == kCommitted || turn.reason == kSeek)
                 add_wait_for_old_epoch(seen, span, turn.position);

@@ -14,7 +14,7 @@ void observe_offsets_removed(Observation& seen) {
             if (commit.removed == state::kNoEvent || each->began < commit.removed) continue;
             const bool is_cause = each->anomaly == GroupAnomaly::kRepeated
                                       ? commit.offset > each->first
-                                      : each->kind == CauseKind::kNoCommittedOffset &&
+                                      : each->kind == CauseKind::kNoOffset &&
                                             &commit == each->written &&
                                             resets_to_latest(seen, each->other);
             if (!is_cause) continue;

@@ -41,8 +41,7 @@ void observe_producer_id_expired(Observation& seen) {
     const state::Ledger& ledger = seen.ledger();
     const auto add_if_expired = [&](const auto& found, const state::WrittenBatch& batch,
                                     sim::EventId from, sim::EventId to) {
-        for (const state::Logs::Expiry& expiry :
-             ledger.logs().partitions()[batch.partition].expired) {
+        for (const state::Logs::Expiry& expiry : ledger.logs().at(batch.partition).expired) {
             if (expiry.producer_id != batch.producer_id || expiry.event < from || to < expiry.event)
                 continue;
             return seen.add(found,
@@ -59,7 +58,7 @@ void observe_producer_id_expired(Observation& seen) {
     for (const Reordering& each : seen.reorderings()) {
         if (each.later_at.written == state::kNoNumber) continue;
         const state::WrittenBatch& later = ledger.logs().written()[each.later_at.written];
-        if (ledger.logs().partitions()[later.partition].expired.empty()) continue;
+        if (ledger.logs().at(later.partition).expired.empty()) continue;
         sim::EventId until = later.written;
         if (each.earlier_at.written != state::kNoNumber) {
             // A batch of an old epoch needs no gap in the sequence numbers, only a late expiry.

@@ -11,8 +11,7 @@ namespace {
 void observe_producer_snapshot_keeps_one_batch(Observation& seen) {
     for (const RepeatedBatch& each : batches_in_new_epoch(seen)) {
         const auto refusals = refusals_of(seen.ledger(), each);
-        for (const state::Logs::Load& load :
-             seen.ledger().logs().partitions()[each.first.partition].loads) {
+        for (const state::Logs::Load& load : seen.ledger().logs().at(each.first.partition).loads) {
             const auto is_after_load = [&](const state::OutOfOrder& refusal) {
                 return refusal.broker == load.broker && refusal.event > load.event;
             };

@@ -11,7 +11,7 @@ void observe_producer_state_deleted(Observation& seen) {
                    "before an earlier one");
     for (const RepeatedBatch& each : repeated_batches(seen)) {
         const auto* deletion =
-            seen.ledger().logs().partitions()[each.first.partition].deletion_of(each.first.base);
+            seen.ledger().logs().at(each.first.partition).deletion_of(each.first.base);
         if (!deletion || deletion->by == state::Logs::DeletedBy::kTopicDeletion) continue;
         seen.add(each.duplicate,
                  {deletion->event,

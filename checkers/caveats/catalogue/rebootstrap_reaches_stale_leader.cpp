@@ -34,7 +34,7 @@ void observe_rebootstrap_reaches_stale_leader(Observation& seen) {
         for (const state::OutOfOrder& refusal : refusals_of(seen.ledger(), each)) {
             std::optional<std::int32_t> epoch;  // In which the broker believed to lead.
             for (const auto& election :
-                 seen.ledger().logs().partitions()[each.first.partition].leaderships()) {
+                 seen.ledger().logs().at(each.first.partition).leaderships()) {
                 if (election.event < refusal.event && election.leader.value() == refusal.broker)
                     epoch = election.epoch.value();
             }

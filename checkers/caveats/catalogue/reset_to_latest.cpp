@@ -69,7 +69,7 @@ void observe_reset_to_latest(Observation& seen) {
     for (const Incident* each : seen.incidents()) {
         if (!resets_to_latest(seen, each->other)) continue;
         if (each->kind == CauseKind::kOutOfRange) seen.add(*each, {each->began, out_of_range});
-        if (each->kind != CauseKind::kNoCommittedOffset) continue;
+        if (each->kind != CauseKind::kNoOffset) continue;
         if (each->written && !is_commit_lost(seen, each->group, *each->written)) continue;
         seen.add(*each, {each->began,
                          "the group had no committed offset, and auto.offset.reset=latest starts "

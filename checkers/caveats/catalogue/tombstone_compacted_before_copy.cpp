@@ -11,9 +11,7 @@ namespace {
 
 void add_missed_tombstone(Observation& seen, state::SendRef send,
                           const state::RecordLocation& location, sim::Instant sent) {
-    const auto& logs = seen.ledger().logs().partitions();
-    if (location.partition >= logs.size()) return;
-    const state::Logs::Partition& log = logs[location.partition];
+    const state::Logs::Partition& log = seen.ledger().logs().at(location.partition);
     const sim::Duration retention =
         seen.run().delete_retention(seen.ledger().partition_name(location.partition));
     for (const state::Logs::LateCopy& copy : log.late_copies) {

@@ -13,17 +13,14 @@ void add_unclean_election_in_view(Observation& seen, const std::string& partitio
     const Cause cause{state.decided_at, seen.setup().node_name(*state.leader) +
                                             " became leader of " + partition +
                                             " in an unclean election"};
-    for (std::uint32_t producer = 0; producer < ledger.sends().producers(); ++producer) {
-        for (state::SendRef send{producer, 0}; send.number < ledger.sends().of(producer).size();
-             ++send.number) {
-            if (ledger.sends().at(send).invoked > state.decided_at) continue;
-            for (const state::RecordLocation& each : ledger.record_index().locations_of(send)) {
-                if (each.survives || ledger.partition_name(each.partition) != partition) continue;
-                seen.add({Anomaly::kLostWrite, Anomaly::kInconsistentOffsets, Anomaly::kPollSkip},
-                         {.partition = partition, .offsets = Range::of(each.offset)}, cause);
-            }
+    ledger.sends().for_each([&](state::SendRef send) {
+        if (ledger.sends().at(send).invoked > state.decided_at) return;
+        for (const state::RecordLocation& each : ledger.record_index().locations_of(send)) {
+            if (each.survives || ledger.partition_name(each.partition) != partition) continue;
+            seen.add({Anomaly::kLostWrite, Anomaly::kInconsistentOffsets, Anomaly::kPollSkip},
+                     {.partition = partition, .offsets = Range::of(each.offset)}, cause);
         }
-    }
+    });
 }
 
 void observe_unclean_leader_election(Observation& seen) {

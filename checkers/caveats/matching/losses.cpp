@@ -202,13 +202,11 @@ private:
     void add_results() {
         if (!seen_.wants({Anomaly::kConsumerBehind})) return;
         for (const state::ReadSpan& each : ledger_.read_spans().all()) {
-            const std::string& worker = ledger_.read_spans().reader_name(each.reader);
-            const std::uint32_t producer = ledger_.sends().find_producer(worker);
             std::int64_t end = 0;
             for (const state::Transformation& made : each.transformed) {
-                if (producer == kNoNumber || made.output >= ledger_.sends().of(producer).size())
-                    continue;
-                const auto locations = ledger_.record_index().locations_of({producer, made.output});
+                const state::SendRef result = result_of(ledger_, each, made);
+                if (!result.known()) continue;
+                const auto locations = ledger_.record_index().locations_of(result);
                 if (std::ranges::any_of(locations, [&](const auto& at) { return takes(at); }))
                     end = std::max(end, made.offset + 1);
             }

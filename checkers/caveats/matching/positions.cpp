@@ -55,13 +55,12 @@ const state::CommittedOffset* setback_of(const Incident& incident, const state::
 
 const state::Logs::Deletion* deletion_before_reset(const Incident& incident, const RunState& run) {
     const state::Ledger& ledger = run.ledger();
-    const auto& logs = ledger.logs().partitions();
-    if (incident.position_by != model::PositionReason::kReset || incident.partition >= logs.size())
-        return nullptr;
-    const auto* deletion = logs[incident.partition].deletion_of(incident.last);
+    const state::Logs::Partition& log = ledger.logs().at(incident.partition);
+    if (incident.position_by != model::PositionReason::kReset) return nullptr;
+    const auto* deletion = log.deletion_of(incident.last);
     if (!deletion || deletion->event >= incident.began) return nullptr;
     // The run knows the due deletions only of topics that still exist. L7 has checked the others.
-    const auto* of_topic = logs[incident.partition].topic_deletion();
+    const auto* of_topic = log.topic_deletion();
     const bool is_due =
         (of_topic && of_topic != deletion) ||
         incident.last < run.deleted_below(ledger.partition_name(incident.partition));

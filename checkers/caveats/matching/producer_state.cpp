@@ -198,19 +198,15 @@ std::vector<FalseAcknowledgement> false_acknowledgements(const Observation& seen
                     Anomalies{Anomaly::kLostWrite, Anomaly::kInconsistentOffsets}))
         return all;
     const Ledger& ledger = seen.ledger();
-    for (std::uint32_t producer = 0; producer < ledger.sends().producers(); ++producer) {
-        const auto& sends = ledger.sends().of(producer);
-        for (SendRef ref{producer, 0}; ref.number < sends.size(); ++ref.number) {
-            const state::Send& send = sends[ref.number];
-            const state::SentBatch* batch = ledger.sends().batch_of(ref);
-            if (!send.ok() || !batch || batch->producer_id < 0) continue;
-            if (location_of(ledger, ref, send.partition, send.offset).written != kNoNumber)
-                continue;
-            const auto original = find_original(ledger, send);
-            all.push_back({ref, original.value_or(SendRef()),
-                           original && are_of_two_producers(ledger, *original, ref)});
-        }
-    }
+    ledger.sends().for_each([&](SendRef ref) {
+        const state::Send send = ledger.sends().at(ref);
+        const state::SentBatch* batch = ledger.sends().batch_of(ref);
+        if (!send.ok() || !batch || batch->producer_id < 0) return;
+        if (location_of(ledger, ref, send.partition, send.offset).written != kNoNumber) return;
+        const auto original = find_original(ledger, send);
+        all.push_back({ref, original.value_or(SendRef()),
+                       original && are_of_two_producers(ledger, *original, ref)});
+    });
     return all;
 }
 

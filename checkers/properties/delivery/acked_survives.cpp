@@ -400,8 +400,8 @@ void AckedSurvives::explain(const MissingBatch& missing, const RunState& run,
     const FinalRead to_come{0, 0, sim::EventId(run.last_event().value() + 1), ""};
     explain(Lost{acked, &to_come, std::nullopt}, run, verdict);
     verdict.witness.pop_back();
-    const std::string leader = run.setup().node_name(
-        ledger_.logs().partitions()[missing.location.partition].leader().value());
+    const std::string leader =
+        run.setup().node_name(ledger_.logs().at(missing.location.partition).leader().value());
     verdict.observed =
         fmt::format("it is not in the log of the {}leader, {}",
                     has_no_leader(names_[acked.partition], run) ? "last " : "", leader);

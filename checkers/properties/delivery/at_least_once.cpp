@@ -61,12 +61,9 @@ public:
         : ledger_(run.ledger()), run_(run), sink_(sink) {}
 
     MissingSends search() {
-        for (std::uint32_t producer = 0; producer < ledger_.sends().producers(); ++producer) {
-            const auto& sends = ledger_.sends().of(producer);
-            for (std::uint32_t number = 0; number < sends.size(); ++number) {
-                if (sends[number].ok()) look_for({producer, number});
-            }
-        }
+        ledger_.sends().for_each([&](SendRef send) {
+            if (ledger_.sends().at(send).ok()) look_for(send);
+        });
         for (const ReadSpan& read_span : ledger_.read_spans().all()) {
             if (read_span.over == kNoEvent && is_consumer(read_span)) look_at(read_span);
         }
@@ -225,12 +222,11 @@ private:
 
     void count_expired(const ReadSpan& read_span, std::int64_t begin, const ReadSpan::Turn& turn,
                        const state::OffsetMap<SendRef>& given) {
-        const auto& logs = ledger_.logs().partitions();
-        if (read_span.partition >= logs.size()) return;
+        const state::Logs::Partition& log = ledger_.logs().at(read_span.partition);
         const auto& rows = ledger_.record_index().offsets(read_span.partition);
         rows.for_each_in(begin, turn.position, [&](std::int64_t offset, const OffsetRow& row) {
             if (row.fate != OffsetFate::kDeleted || !row.send.known() || given.find(offset)) return;
-            const state::Logs::Deletion* deletion = logs[read_span.partition].deletion_of(offset);
+            const state::Logs::Deletion* deletion = log.deletion_of(offset);
             const bool is_expired = !row.compacted_elsewhere && deletion &&
                                     deletion->is_by_retention() && deletion->event < turn.event;
             found_.expired += is_expired ? 1 : 0;
@@ -241,9 +237,7 @@ private:
     /// still has it.
     bool was_deleted_before(sim::EventId event, std::uint32_t partition,
                             std::int64_t offset) const {
-        const auto& logs = ledger_.logs().partitions();
-        if (partition >= logs.size()) return false;
-        const state::Logs::Deletion* deletion = logs[partition].deletion_of(offset);
+        const state::Logs::Deletion* deletion = ledger_.logs().at(partition).deletion_of(offset);
         return deletion && deletion->event < event;
     }
 

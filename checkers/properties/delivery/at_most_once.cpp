@@ -31,11 +31,7 @@ public:
     explicit DuplicateSearch(const Ledger& ledger) : ledger_(ledger) {}
 
     std::vector<Duplicate> search() {
-        for (std::uint32_t producer = 0; producer < ledger_.sends().producers(); ++producer) {
-            const auto count = static_cast<std::uint32_t>(ledger_.sends().of(producer).size());
-            for (std::uint32_t number = 0; number < count; ++number)
-                look_at(SendRef{producer, number});
-        }
+        ledger_.sends().for_each([&](SendRef send) { look_at(send); });
         for (const ReadSpan& read_span : ledger_.read_spans().all()) look_at(read_span);
         return std::move(found_);
     }
@@ -108,15 +104,12 @@ void count_repeats(Findings& findings, const Ledger& ledger) {
             count += location.survives || location.deleted ? 1 : 0;
         });
     };
-    for (std::uint32_t producer = 0; producer < ledger.sends().producers(); ++producer) {
-        const auto& sends = ledger.sends().of(producer);
-        for (std::uint32_t number = 0; number < sends.size(); ++number) {
-            const SendRef first{producer, sends[number].repeats};
-            if (first.number >= sends.size()) continue;
-            if (!standing.contains(first)) count_if_standing(first, first);
-            count_if_standing({producer, number}, first);
-        }
-    }
+    ledger.sends().for_each([&](SendRef send) {
+        const SendRef first{send.producer, ledger.sends().at(send).repeats};
+        if (first.number >= ledger.sends().of(send.producer).size()) return;
+        if (!standing.contains(first)) count_if_standing(first, first);
+        count_if_standing(send, first);
+    });
     if (standing.empty()) return;
     findings.exposure["sent_again_by_application"] = std::ssize(standing);
     findings.exposure["written_twice_for_that"] =
@@ -186,10 +179,7 @@ std::vector<Duplicate> find_duplicates(const Ledger& ledger) {
 }
 
 Violation violation_of(const Duplicate& duplicate, const Ledger& ledger) {
-    const auto written = [&](const RecordLocation& location) {
-        if (location.written == kNoNumber) return std::max(location.delivered, location.final_read);
-        return ledger.logs().written()[location.written].written;
-    };
+    const auto written = [&](const RecordLocation& at) { return appearance_of(ledger, at); };
     const RecordLocation& later =
         written(duplicate.other) < written(duplicate.one) ? duplicate.one : duplicate.other;
     Violation violation{

@@ -22,14 +22,10 @@ using Counts = std::array<std::int64_t, kFates>;
 
 Counts count_sends(const Ledger& ledger) {
     Counts counts = {};
-    for (std::uint32_t producer = 0; producer < ledger.sends().producers(); ++producer) {
-        const auto& sends = ledger.sends().of(producer);
-        for (std::uint32_t number = 0; number < sends.size(); ++number) {
-            if (!sends[number].invoked_at_all()) continue;
-            const SendFate fate = ledger.record_index().row_of({producer, number}).fate;
-            counts[static_cast<std::size_t>(fate)] += 1;
-        }
-    }
+    ledger.sends().for_each([&](state::SendRef send) {
+        if (!ledger.sends().at(send).invoked_at_all()) return;
+        counts[static_cast<std::size_t>(ledger.record_index().row_of(send).fate)] += 1;
+    });
     return counts;
 }
 

@@ -121,7 +121,7 @@ bool may_survive_unread(state::SendRef send, const RunState& run) {
         }
         if (location.written == state::kNoNumber) return false;
         const state::WrittenBatch& batch = ledger.logs().written()[location.written];
-        const auto& log = ledger.logs().partitions()[batch.partition];
+        const auto& log = ledger.logs().at(batch.partition);
         return MissingBatchSearch(run).keeper_of(log, batch).has_value();
     };
     return std::ranges::any_of(ledger.record_index().locations_of(send), may_survive_at);

@@ -36,18 +36,14 @@ bool is_there(const Ledger& ledger, const RecordLocation& location) {
 
 std::vector<FalseFailure> find_false_failures(const Ledger& ledger) {
     std::vector<FalseFailure> found;
-    for (std::uint32_t producer = 0; producer < ledger.sends().producers(); ++producer) {
-        const auto& sends = ledger.sends().of(producer);
-        for (std::uint32_t number = 0; number < sends.size(); ++number) {
-            if (!sends[number].failed()) continue;
-            const SendRef send{producer, number};
-            std::optional<RecordLocation> where;
-            ledger.record_index().for_each_location(send, [&](const RecordLocation& location) {
-                if (is_there(ledger, location)) where = location;
-            });
-            if (where) found.push_back({send, *where});
-        }
-    }
+    ledger.sends().for_each([&](SendRef send) {
+        if (!ledger.sends().at(send).failed()) return;
+        std::optional<RecordLocation> where;
+        ledger.record_index().for_each_location(send, [&](const RecordLocation& location) {
+            if (is_there(ledger, location)) where = location;
+        });
+        if (where) found.push_back({send, *where});
+    });
     return found;
 }
 

@@ -68,9 +68,7 @@ bool has_seen_all(const GroupDelivery::Part& part, const GroupPartition& history
     const std::int64_t first = history.stretches.empty() ? 0 : history.stretches.front().begin;
     if (first > 0 && first <= run.deleted_below(part.partition)) return false;
     // The state of a worker goes on from an earlier topic of that name.
-    const auto& logs = run.ledger().logs().partitions();
-    if (history.partition < logs.size() && logs[history.partition].before != kNoNumber)
-        return false;
+    if (run.ledger().logs().at(history.partition).before != kNoNumber) return false;
     const auto begins_late = [&](const std::string& worker) {
         const ConsumerSetup* consumer = run.setup().consumer(worker);
         return consumer && !consumer->from_earliest;
@@ -210,8 +208,7 @@ GroupDelivery::Part GroupDelivery::analyse(GroupPartition& history, const RunSta
         if (member && member->from_earliest)
             part.skips.behind += std::exchange(part.skips.before_start, 0);
     }
-    const auto& logs = ledger_.logs().partitions();
-    if (history.partition < logs.size() && logs[history.partition].topic_deletion())
+    if (ledger_.logs().at(history.partition).topic_deletion())
         part.skips.never_seen += std::exchange(part.skips.behind, 0);
     if (part.skips.behind > 0) part.slow_interval = interval_if_busy(part.owner, run);
     part.repeats.offsets = {};  // It refers to the history.

@@ -23,8 +23,7 @@ sim::EventId commit_of_skipped(const Incident& incident, const state::Ledger& le
 
 /// Returns the deletion of the topic of a partition, or kNoEvent.
 sim::EventId deletion_of_topic(std::uint32_t partition, const state::Ledger& ledger) {
-    const auto& logs = ledger.logs().partitions();
-    const auto* deletion = partition < logs.size() ? logs[partition].topic_deletion() : nullptr;
+    const auto* deletion = ledger.logs().at(partition).topic_deletion();
     return deletion ? deletion->event : state::kNoEvent;
 }
 

@@ -148,7 +148,7 @@ std::string skip_in_words(const Incident& incident, const Words& words) {
                                words.committer, words.commit, words.records, next);
         case CauseKind::kCommittedFromOutside:
             return fmt::format("no member committed offset {}, and {}", incident.began_at, next);
-        case CauseKind::kNoCommittedOffset:
+        case CauseKind::kNoOffset:
             return fmt::format("{} found no committed offset, and started at offset {}",
                                words.other, incident.began_at);
         case CauseKind::kOutOfRange:

@@ -2,11 +2,11 @@
 
 #include <cstdint>
 #include <optional>
-#include <string_view>
 
 #include "checkers/state/clients/entries.h"
 #include "checkers/verdict.h"
 #include "model/facts.h"
+#include "sim/enum_names.h"
 
 namespace assize::checkers {
 
@@ -30,7 +30,7 @@ enum class CauseKind : std::uint8_t {
     kCommitBeforeProcessing,  // The offset was committed before the records were processed.
     kCommitAhead,             // An offset was committed above all that was delivered.
     kCommittedFromOutside,    // Somebody who is no member of the group committed the offset.
-    kNoCommittedOffset,       // There was no committed offset: auto.offset.reset=latest.
+    kNoOffset,                // There was no committed offset: auto.offset.reset=latest.
     kOutOfRange,              // The position was out of range: auto.offset.reset=latest.
     kPositionMoved,           // A seek, or a truncated log.
     kNotProcessed,            // They were delivered, and later ones were processed.
@@ -41,8 +41,7 @@ enum class CauseKind : std::uint8_t {
     kResultLost,       // The result is in no log.
     kResultTwice,      // The result is in the log twice.
 };
-/// "crash_before_commit": as the enumerator, in snake case.
-std::string_view to_string(CauseKind kind);
+ENUM_NAMES(CauseKind);
 
 /// Records of one partition that a group repeated or skipped for one cause.
 struct Incident {

@@ -3,6 +3,7 @@
 #include <optional>
 #include <string>
 
+#include "checkers/properties/ledger_property.h"
 #include "checkers/state/transaction_outcomes.h"
 
 namespace assize::checkers {
@@ -29,12 +30,9 @@ SendRef last_result(const GroupPartition& history, const Ledger& ledger, std::in
             const bool is_meant = made.offset == offset && made.event > latest &&
                                   (made_at == state::kNoEvent || made.event == made_at);
             if (!is_meant) continue;
-            const std::string& worker = ledger.read_spans().reader_name(read_span->reader);
-            const std::uint32_t producer = ledger.sends().find_producer(worker);
-            if (producer == kNoNumber || made.output >= ledger.sends().of(producer).size()) {
-                continue;
-            }
-            found = {producer, made.output};
+            const SendRef result = result_of(ledger, *read_span, made);
+            if (!result.known()) continue;
+            found = result;
             latest = made.event;
         }
     }

@@ -5,6 +5,7 @@
 #include <map>
 #include <vector>
 
+#include "checkers/properties/ledger_property.h"
 #include "checkers/state/clients/provenance.h"
 #include "checkers/state/transaction_outcomes.h"
 #include "sim/stable_sort.h"
@@ -21,15 +22,6 @@ using state::TransactionFate;
 using state::Transformation;
 
 namespace {
-
-/// Returns the send that has a result; unknown if there is no such send.
-SendRef result_of(const Ledger& ledger, const ReadSpan& read_span, const Transformation& made) {
-    const state::Sends& sends = ledger.sends();
-    const std::uint32_t producer =
-        sends.find_producer(ledger.read_spans().reader_name(read_span.reader));
-    if (producer == state::kNoNumber || made.output >= sends.of(producer).size()) return {};
-    return {producer, made.output};
-}
 
 struct CommittedResult {
     const Transformation* made;

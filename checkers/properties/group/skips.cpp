@@ -52,7 +52,7 @@ public:
             if (row.fate != OffsetFate::kRead && row.fate != OffsetFate::kDeleted) return;
             if (row.compacted_elsewhere && passed_after_cleaning(history_.stretches[*last], offset))
                 return;
-            const state::Logs::Deletion* deletion = deletion_of(offset);
+            const state::Logs::Deletion* deletion = log().deletion_of(offset);
             // Without a deletion it was compacted: a later record has its key.
             if (row.fate == OffsetFate::kDeleted && (!deletion || row.compacted_elsewhere)) return;
             if (deletion && !was_passed(offset, *last, *deletion)) {
@@ -105,17 +105,7 @@ private:
         return nullptr;
     }
 
-    const state::Logs::Deletion* deletion_of(std::int64_t offset) const {
-        const auto& logs = ledger_.logs().partitions();
-        if (history_.partition >= logs.size()) return nullptr;
-        return logs[history_.partition].deletion_of(offset);
-    }
-
-    const state::Logs::Deletion* topic_deletion() const {
-        const auto& logs = ledger_.logs().partitions();
-        return history_.partition < logs.size() ? logs[history_.partition].topic_deletion()
-                                                : nullptr;
-    }
+    const state::Logs::Partition& log() const { return ledger_.logs().at(history_.partition); }
 
     /// Returns true if a consumer read past an offset without getting its record, after a cleaner
     /// had run there. An earlier one may have got the record, and died before it processed it.
@@ -163,7 +153,7 @@ private:
 
     /// The group began behind the record. It skipped it if it was running when that was sent.
     void look_before_start(std::int64_t offset, const OffsetRow& row) {
-        const bool is_deleted = row.fate == OffsetFate::kDeleted && deletion_of(offset);
+        const bool is_deleted = row.fate == OffsetFate::kDeleted && log().deletion_of(offset);
         if (row.fate != OffsetFate::kRead && !is_deleted) return;
         const bool is_due = history_.due_since && !is_deleted &&
                             ledger_.sends().at(row.send).invoked > *history_.due_since;
@@ -172,7 +162,7 @@ private:
             return;
         }
         Incident found{.anomaly = GroupAnomaly::kSkipped,
-                       .kind = CauseKind::kNoCommittedOffset,
+                       .kind = CauseKind::kNoOffset,
                        .group = history_.group,
                        .partition = history_.partition,
                        .first = offset,
@@ -219,7 +209,7 @@ private:
             found.kind = CauseKind::kPositionMoved;
         } else if (reason == PositionReason::kReset) {
             const bool out_of_range = next.replaces_turn || next.turn->index > 0;
-            found.kind = out_of_range ? CauseKind::kOutOfRange : CauseKind::kNoCommittedOffset;
+            found.kind = out_of_range ? CauseKind::kOutOfRange : CauseKind::kNoOffset;
             found.written = history_.commits->in_force_at(next.decided());
         } else {
             found.request = request_before(next, found.first);
@@ -254,7 +244,7 @@ private:
     void note_last_commit() {
         for (const CommitRequest& request : history_.commits->requests) {
             // Later ones may be for the next topic of that name.
-            if (topic_deletion() && request.began > topic_deletion()->event) return;
+            if (log().topic_deletion() && request.began > log().topic_deletion()->event) return;
             if (request.ok()) last_commit_ = &request;
         }
     }

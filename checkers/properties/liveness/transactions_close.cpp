@@ -123,7 +123,7 @@ Findings TransactionsClose::seen_by_reader(const RunState& run) const {
             longest.timeout = std::max(longest.timeout, each.transaction_timeout);
     }
     for (std::uint32_t i = 0; i < ledger_.record_index().partitions(); ++i) {
-        const std::int64_t first = ledger_.logs().partitions()[i].stable_end;
+        const std::int64_t first = ledger_.logs().at(i).stable_end;
         sim::EventId waiting = state::kNoEvent;
         ledger_.record_index().offsets(i).for_each_in(
             first, INT64_MAX, [&](std::int64_t, const state::OffsetRow& row) {

@@ -109,7 +109,7 @@ private:
             return is_visible(row);
         }
         if (row.fate != OffsetFate::kDeleted || !is_visible(row)) return false;
-        const auto* deletion = ledger_.logs().partitions()[partition].deletion_of(offset);
+        const auto* deletion = ledger_.logs().at(partition).deletion_of(offset);
         return deletion && event < deletion->event;
     }
     bool is_visible(const OffsetRow& row) const {

@@ -47,12 +47,7 @@ public:
             add(found);
             compare_others(found);
         }
-        for (std::uint32_t producer = 0; producer < ledger_.sends().producers(); ++producer) {
-            const auto& sends = ledger_.sends().of(producer);
-            for (std::uint32_t number = 0; number < sends.size(); ++number) {
-                compare_told({producer, number}, sends[number]);
-            }
-        }
+        ledger_.sends().for_each([&](SendRef ref) { compare_told(ref, ledger_.sends().at(ref)); });
     }
 
 private:
@@ -89,7 +84,8 @@ private:
         if (!send.ok() || send.offset == state::kNoOffset || send.partition == kNoNumber) return;
         const auto row = ledger_.record_index().offsets(send.partition).find(send.offset);
         if (!row || row->read_span == kNoNumber || row->send == ref) return;
-        const sim::EventId seen = seen_at(row->send, send.partition, send.offset);
+        const RecordLocation at = location_of(ledger_, row->send, send.partition, send.offset);
+        const sim::EventId seen = at.delivered != kNoEvent ? at.delivered : at.final_read;
         if (seen == kNoEvent) return;
         report_({.partition = send.partition,
                  .offset = send.offset,
@@ -102,14 +98,6 @@ private:
                  .acks = send.acks});
     }
 
-    sim::EventId seen_at(SendRef send, std::uint32_t partition, std::int64_t offset) const {
-        sim::EventId seen = kNoEvent;
-        ledger_.record_index().for_each_location(send, [&](const RecordLocation& location) {
-            if (location.partition != partition || location.offset != offset) return;
-            seen = location.delivered != kNoEvent ? location.delivered : location.final_read;
-        });
-        return seen;
-    }
     std::string reader(std::uint32_t read_span) const {
         return ledger_.read_spans().reader_name(ledger_.read_spans().all()[read_span].reader);
     }
@@ -141,17 +129,11 @@ void tell(PropertyVerdict& verdict, const Ledger& ledger, const Conflict& found)
                     builder.place(found.partition, found.offset), found.other_by, other);
     verdict.expected = fmt::format("{} = {} for all readers, always", location, one);
     verdict.observed = fmt::format("{} = {} as {} has it", location, other, found.other_by);
-    const RecordLocation* const nowhere = nullptr;
     for (const auto& [send, said, by] :
          {std::tuple(found.one, found.one_said, found.one_by),
           std::tuple(found.other, found.other_said, found.other_by)}) {
         builder.invoked(send);
-        const RecordLocation* at = nowhere;
-        const auto locations = ledger.record_index().locations_of(send);
-        for (const RecordLocation& each : locations) {
-            if (each.partition == found.partition && each.offset == found.offset) at = &each;
-        }
-        if (at) builder.written(send, *at);
+        builder.written(send, location_of(ledger, send, found.partition, found.offset));
         builder.step(said, fmt::format("{} observes {} = {}", by, location, builder.name(send)));
         builder.about(send);
     }

@@ -157,16 +157,11 @@ std::vector<Reordering> find_reorderings(const Ledger& ledger, OrderOf order) {
 }
 
 Violation violation_of(const Reordering& found, const Ledger& ledger) {
-    sim::EventId at = kNoEvent;
-    for (const RecordLocation& location : {found.earlier_at, found.later_at}) {
-        at = std::max(at, location.written == kNoNumber
-                              ? std::max(location.delivered, location.final_read)
-                              : ledger.logs().written()[location.written].written);
-    }
     return {
         .anomaly = Anomaly::kReorderedWrite,
         .scope = scope_of(ledger, found.earlier, found.earlier_at),
-        .at = at,
+        .at = std::max(appearance_of(ledger, found.earlier_at),
+                       appearance_of(ledger, found.later_at)),
         .describe = [&ledger, found](PropertyVerdict& verdict) { tell(verdict, ledger, found); },
         .producer = producer_of(ledger, found.earlier)};
 }

@@ -50,6 +50,14 @@ public:
         return producers_[producer].sends;
     }
     Send at(SendRef send) const { return of(send.producer)[send.number]; }
+    /// Calls visit(send) for all sends of all producers, including the blank ones.
+    template <class Visit>
+    void for_each(Visit visit) const {
+        for (std::uint32_t producer = 0; producer < producers(); ++producer) {
+            for (SendRef send{producer, 0}; send.number < of(producer).size(); ++send.number)
+                visit(send);
+        }
+    }
     /// What was sent under that value by now. Unknown when nobody did.
     SendRef find(std::string_view value) const;
 

@@ -175,8 +175,7 @@ void Logs::on(const model::LogCleaned& fact, const sim::Event& event) {
 }
 
 bool Logs::was_cleaned(std::uint32_t partition, std::int64_t offset, sim::EventId before) const {
-    if (partition >= partitions().size()) return false;
-    const auto& cleanings = partitions()[partition].cleanings;
+    const auto& cleanings = at(partition).cleanings;
     const auto first = cleanings.upper_bound(offset);
     return first != cleanings.end() && first->second < before;
 }
@@ -324,6 +323,11 @@ std::uint32_t Logs::add(const PartitionShadow& added) {
     if (const auto deleted = history_.partitions.deletion_of(added.topic_id))
         made.deletions.push_back({kEverything, *deleted, DeletedBy::kTopicDeletion});
     return number;
+}
+
+const Logs::Partition& Logs::at(std::uint32_t number) const {
+    static const Partition kEmpty;
+    return number < all_.size() ? all_[number] : kEmpty;
 }
 
 Logs::Partition& Logs::partition(std::uint32_t number) {

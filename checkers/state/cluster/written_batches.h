@@ -152,6 +152,8 @@ public:
     TransactionFate fate_of(const WrittenBatch& batch) const;
     /// By the numbers of the partitions' names; there may be fewer than names.
     const std::vector<Partition>& partitions() const { return all_; }
+    /// Returns an empty partition for kNoNumber, and for one whose logs have had no event.
+    const Partition& at(std::uint32_t number) const;
 
     /// Returns true if a replica had compacted its log beyond an offset before an event.
     bool was_cleaned(std::uint32_t partition, std::int64_t offset, sim::EventId before) const;

@@ -18,8 +18,8 @@ namespace assize::checkers {
 class Causes {
 public:
     /// Requires: the arguments outlive this object.
-    Causes(const sim::Trace& trace, const ProcessHistory& processes, const Shadows& shadows,
-           const state::Ledger& ledger)
+    Causes(const sim::Trace& trace, const ProcessHistory& processes,
+           const PartitionHistory& shadows, const state::Ledger& ledger)
         : replication_(trace, processes, shadows), metadata_(trace), transactions_(ledger) {}
 
     /// Requires: the shadows get each event before the router does.

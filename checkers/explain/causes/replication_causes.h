@@ -36,7 +36,7 @@ public:
 
     /// Requires: the arguments outlive this object.
     ReplicationCauses(const sim::Trace& trace, const ProcessHistory& processes,
-                      const Shadows& shadows)
+                      const PartitionHistory& shadows)
         : trace_(trace), processes_(processes), shadows_(shadows) {}
 
     void on_event(const Events& event);
@@ -86,7 +86,7 @@ private:
 
     const sim::Trace& trace_;
     const ProcessHistory& processes_;
-    const Shadows& shadows_;
+    const PartitionHistory& shadows_;
     std::map<std::string, Partition, std::less<>> partitions_;
     std::vector<Partition*> by_name_;  // By NameId; null until it is used.
     std::map<sim::HostId, OutOfRange, std::less<>>

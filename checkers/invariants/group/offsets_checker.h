@@ -29,7 +29,7 @@ public:
                                       model::OffsetPending, model::PendingOffsetsDecided,
                                       model::CommittedOffsetFetched, model::CoordinatorLoaded>>;
 
-    OffsetsChecker(const Shadows& shadows, Violations& violations)
+    OffsetsChecker(const PartitionHistory& shadows, Violations& violations)
         : shadows_(shadows), violations_(violations) {}
 
     void on_event(const Events& event);
@@ -75,7 +75,7 @@ private:
     void check(const model::CommittedOffsetFetched& fact);
     void check(const model::CoordinatorLoaded& fact);
 
-    const Shadows& shadows_;
+    const PartitionHistory& shadows_;
     Violations& violations_;
     OffsetsTopic topic_;
     std::map<std::string, std::string, std::less<>> partition_of_;             // By group.

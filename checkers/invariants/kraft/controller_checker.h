@@ -31,8 +31,8 @@ public:
                 model::BrokerFencingChanged, model::BrokerUnregistered,
                 model::WriteOperationCompleted, model::BrokerShutdownGranted>;
 
-    ControllerChecker(Shadows& shadows, const KraftChecker& quorum, CommittedPartitions& partitions,
-                      Violations& violations)
+    ControllerChecker(PartitionHistory& shadows, const KraftChecker& quorum,
+                      CommittedPartitions& partitions, Violations& violations)
         : shadows_(shadows), quorum_(quorum), partitions_(partitions), violations_(violations) {}
 
     void on_event(const Events& event);
@@ -89,7 +89,7 @@ private:
     void violate(Invariant invariant, std::string about, std::string expected, std::string observed,
                  std::vector<sim::EventId> witnesses);
 
-    Shadows& shadows_;
+    PartitionHistory& shadows_;
     const KraftChecker& quorum_;
     CommittedPartitions& partitions_;
     Violations& violations_;

@@ -31,7 +31,7 @@ public:
                 model::LogTruncationFlushed, model::LogRestarted, model::SegmentRolled,
                 model::SegmentDeleted, model::LogCleaned, model::LogSetAside>;
 
-    IndexChecker(Shadows& shadows, const ProcessHistory& processes, Violations& violations)
+    IndexChecker(PartitionHistory& shadows, const ProcessHistory& processes, Violations& violations)
         : shadows_(shadows), processes_(processes), violations_(violations) {}
 
     /// Requires: called before the replica's shadow is updated for this event.
@@ -76,7 +76,7 @@ private:
     bool is_judged(const ReplicaRef& replica_ref) const;
     void violate(const ReplicaRef& replica_ref, std::string_view what, const WrongMark& wrong);
 
-    Shadows& shadows_;
+    PartitionHistory& shadows_;
     const ProcessHistory& processes_;
     Violations& violations_;
     std::map<ReplicaKey, Log> logs_;

@@ -28,7 +28,7 @@ public:
                 model::LogStartMoved, model::LogClosed, model::LogSetAside,
                 model::TruncationDecided>;
 
-    LogChecker(Shadows& shadows, const LogDamage& damage, Violations& violations)
+    LogChecker(PartitionHistory& shadows, const LogDamage& damage, Violations& violations)
         : shadows_(shadows), damage_(damage), violations_(violations) {}
 
     void on_event(const Events& event);
@@ -76,7 +76,7 @@ private:
     void violate(Invariant invariant, const ReplicaRef& replica_ref, std::string expected,
                  std::string observed, std::vector<sim::EventId> witnesses = {});
 
-    Shadows& shadows_;
+    PartitionHistory& shadows_;
     const LogDamage& damage_;
     Violations& violations_;
     CompactionRule may_compact_;

@@ -38,7 +38,7 @@ public:
                 model::LogTruncationFlushed, model::LogDirectoryFailed>>;
 
     /// Requires: the arguments outlive this object.
-    LogDamage(const sim::Trace& trace, Shadows& shadows, const ProcessHistory& processes,
+    LogDamage(const sim::Trace& trace, PartitionHistory& shadows, const ProcessHistory& processes,
               const IndexChecker& indexes, UndetectedDivergences& differences)
         : trace_(trace),
           shadows_(shadows),
@@ -116,7 +116,7 @@ private:
     const Log* find(const PartitionShadow& partition, std::int32_t broker) const;
 
     const sim::Trace& trace_;
-    Shadows& shadows_;
+    PartitionHistory& shadows_;
     const ProcessHistory& processes_;
     const IndexChecker& indexes_;
     UndetectedDivergences& differences_;

@@ -56,7 +56,7 @@ public:
     using Events = EventOf<model::TopicDeleted, model::SegmentDeleted, model::LogStartMoved>;
 
     /// Requires: the arguments outlive this object.
-    RetentionChecker(Shadows& shadows, const IndexChecker& indexes, Violations& violations)
+    RetentionChecker(PartitionHistory& shadows, const IndexChecker& indexes, Violations& violations)
         : shadows_(shadows), indexes_(indexes), violations_(violations) {}
 
     /// Requires: called before the shadows and the index checker are updated for this event.
@@ -87,7 +87,7 @@ private:
                     const RetentionTerms& terms);
     void violate(const ReplicaLocation& replica_ref, std::string expected, std::string observed);
 
-    Shadows& shadows_;
+    PartitionHistory& shadows_;
     const IndexChecker& indexes_;
     Violations& violations_;
     Rule rule_;

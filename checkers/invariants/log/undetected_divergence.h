@@ -42,7 +42,7 @@ public:
                            model::LogStartMoved, model::BecameLeader>;
 
     /// Requires: `shadows` outlives this object.
-    explicit UndetectedDivergences(Shadows& shadows) : shadows_(shadows) {}
+    explicit UndetectedDivergences(PartitionHistory& shadows) : shadows_(shadows) {}
 
     /// Returns true if committed records of the partition were lost where that is allowed.
     using LossRule = std::function<bool(const PartitionShadow& partition)>;
@@ -74,7 +74,7 @@ private:
     void add_first_conflict(ReplicaKey replica, const EpochRuns& own, const EpochRuns& of_leader,
                             UndetectedDivergence difference);
 
-    Shadows& shadows_;
+    PartitionHistory& shadows_;
     LossRule has_allowed_loss_;
     std::map<ReplicaKey, UndetectedDivergence> of_replicas_;
     std::map<std::string, UndetectedDivergence, std::less<>> first_;  // By partition.

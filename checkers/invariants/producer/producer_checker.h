@@ -37,7 +37,8 @@ public:
                 model::LogRestarted, model::LogStartMoved, model::LogCleaned, model::LogClosed,
                 model::LogSetAside>;
 
-    ProducerChecker(Shadows& shadows, const ProcessHistory& processes, Violations& violations)
+    ProducerChecker(PartitionHistory& shadows, const ProcessHistory& processes,
+                    Violations& violations)
         : shadows_(shadows), processes_(processes), violations_(violations) {}
 
     /// Requires: called before the shadows are updated for this event.
@@ -93,7 +94,7 @@ private:
                  const std::optional<ProducerMemory>& expected,
                  const std::optional<ProducerMemory>& observed, sim::EventId witness);
 
-    Shadows& shadows_;
+    PartitionHistory& shadows_;
     const ProcessHistory& processes_;
     Violations& violations_;
     std::map<ReplicaKey, Log> logs_;  // Only logs with idempotent producers.

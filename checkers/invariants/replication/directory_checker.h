@@ -24,8 +24,8 @@ public:
                 model::FollowerStateUpdated, model::FollowerReadServed, model::IsrChangeProposed>;
 
     /// Requires: the arguments outlive this object.
-    DirectoryChecker(Shadows& shadows, const ProcessHistory& processes, const LogDamage& damage,
-                     Violations& violations)
+    DirectoryChecker(PartitionHistory& shadows, const ProcessHistory& processes,
+                     const LogDamage& damage, Violations& violations)
         : shadows_(shadows), processes_(processes), damage_(damage), violations_(violations) {}
 
     void on_event(const Events& event);
@@ -40,7 +40,7 @@ private:
     void on_activity(const sim::Event& event, const PartitionShadow& partition,
                      std::int32_t broker);
 
-    Shadows& shadows_;
+    PartitionHistory& shadows_;
     const ProcessHistory& processes_;
     const LogDamage& damage_;
     Violations& violations_;

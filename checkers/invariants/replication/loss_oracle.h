@@ -51,7 +51,7 @@ public:
     using Brokers = std::set<std::int32_t>;
 
     /// Requires: all outlive this.
-    LossOracle(Shadows& shadows, const ProcessHistory& processes, const LogDamage& damage,
+    LossOracle(PartitionHistory& shadows, const ProcessHistory& processes, const LogDamage& damage,
                const UndetectedDivergences& differences)
         : shadows_(shadows), processes_(processes), damage_(damage), differences_(differences) {}
 
@@ -224,7 +224,7 @@ private:
     std::optional<Loss> add_loss_by_faults(Loss loss, std::int64_t log_end,
                                            const std::optional<Taints>& all_lost);
 
-    Shadows& shadows_;
+    PartitionHistory& shadows_;
     const ProcessHistory& processes_;
     const LogDamage& damage_;
     const UndetectedDivergences& differences_;

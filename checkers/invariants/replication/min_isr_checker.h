@@ -20,7 +20,7 @@ class MinIsrChecker {
 public:
     using Events = EventOf<model::ConfigChanged, model::TopicDeleted, model::BecameLeader>;
 
-    MinIsrChecker(Shadows& shadows, Violations& violations)
+    MinIsrChecker(PartitionHistory& shadows, Violations& violations)
         : shadows_(shadows), violations_(violations) {}
 
     /// Without it nothing is checked. Requires: `setup` outlives this object.
@@ -28,7 +28,7 @@ public:
     void on_event(const Events& event);
 
 private:
-    Shadows& shadows_;
+    PartitionHistory& shadows_;
     Violations& violations_;
     const RunConfig* setup_ = nullptr;
     std::map<std::string, std::int64_t> lowest_;  // Dynamic values by topic; "" for the brokers.

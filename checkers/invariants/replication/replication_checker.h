@@ -30,8 +30,8 @@ public:
                 model::ProduceFailed, model::LogTruncated, model::LogRestarted,
                 model::MinIsrChanged, model::FollowerReadServed, model::BrokerRegistered>;
 
-    ReplicationChecker(Shadows& shadows, const ProcessHistory& processes, const LogDamage& damage,
-                       LossOracle& losses, Violations& violations)
+    ReplicationChecker(PartitionHistory& shadows, const ProcessHistory& processes,
+                       const LogDamage& damage, LossOracle& losses, Violations& violations)
         : shadows_(shadows),
           processes_(processes),
           damage_(damage),
@@ -132,7 +132,7 @@ private:
                  std::string observed, std::vector<sim::EventId> witnesses = {},
                  std::vector<WitnessStep> causes = {});
 
-    Shadows& shadows_;
+    PartitionHistory& shadows_;
     const ProcessHistory& processes_;
     const LogDamage& damage_;
     LossOracle& losses_;

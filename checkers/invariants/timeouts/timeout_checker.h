@@ -47,8 +47,9 @@ public:
     static constexpr sim::Duration kTolerance = sim::Duration::milliseconds(250);
 
     /// Requires: the arguments outlive this object.
-    TimeoutChecker(const sim::Trace& trace, Shadows& shadows, const ProcessHistory& history,
-                   const ControllerChecker& controllers, Violations& violations)
+    TimeoutChecker(const sim::Trace& trace, PartitionHistory& shadows,
+                   const ProcessHistory& history, const ControllerChecker& controllers,
+                   Violations& violations)
         : trace_(trace),
           shadows_(shadows),
           history_(history),
@@ -159,7 +160,7 @@ private:
     void check_transactions(Process& node);
 
     const sim::Trace& trace_;
-    Shadows& shadows_;
+    PartitionHistory& shadows_;
     const ProcessHistory& history_;
     const ControllerChecker& controllers_;
     Violations& violations_;

@@ -30,7 +30,7 @@ public:
                 model::LogLoaded, model::LogCreated, model::LogRestarted>;
 
     /// Requires: the arguments outlive this object.
-    OpenTransactionChecker(Shadows& shadows, const LogDamage& damage,
+    OpenTransactionChecker(PartitionHistory& shadows, const LogDamage& damage,
                            const TransactionChecker& coordinators,
                            const RetentionChecker& retention, UndetectedDivergences& differences,
                            Violations& violations)
@@ -82,7 +82,7 @@ private:
     void cut(const ReplicaLocation& replica_ref, std::int64_t end);
     static InLog* find_open(Transactions& transactions, std::int64_t producer_id);
 
-    Shadows& shadows_;
+    PartitionHistory& shadows_;
     const LogDamage& damage_;
     const TransactionChecker& coordinators_;
     const RetentionChecker& retention_;

@@ -37,7 +37,8 @@ public:
                 model::TransactionCoordinatorLoaded, model::TransactionVerified,
                 model::ProduceFailed, model::TopicDeleted, model::TopicCreated>>;
 
-    TransactionChecker(const sim::Trace& trace, const Shadows& shadows, Violations& violations)
+    TransactionChecker(const sim::Trace& trace, const PartitionHistory& shadows,
+                       Violations& violations)
         : trace_(trace), shadows_(shadows), violations_(violations) {}
 
     void on_event(const Events& event);
@@ -139,7 +140,7 @@ private:
                  sim::EventId witness);
 
     const sim::Trace& trace_;
-    const Shadows& shadows_;
+    const PartitionHistory& shadows_;
     Violations& violations_;
     ForgottenRecords forgotten_;
     OffsetsTopic topic_{"__transaction_state"};

@@ -67,7 +67,7 @@ public:
     };
 
     /// Requires: all outlive this.
-    KafkaZnodes(const RunConfig& setup, Shadows& shadows, CommittedPartitions& partitions,
+    KafkaZnodes(const RunConfig& setup, PartitionHistory& shadows, CommittedPartitions& partitions,
                 Violations& violations, Restate restate)
         : setup_(setup),
           shadows_(shadows),
@@ -124,7 +124,7 @@ private:
     void restate(const Write& write, Fact fact);
 
     const RunConfig& setup_;
-    Shadows& shadows_;
+    PartitionHistory& shadows_;
     CommittedPartitions& partitions_;
     Violations& violations_;
     Restate restate_;

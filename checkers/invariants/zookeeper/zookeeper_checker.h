@@ -23,7 +23,7 @@ class ZooKeeperChecker {
 public:
     /// Requires: all outlive this.
     ZooKeeperChecker(const RunConfig& setup, const sim::Trace& trace,
-                     const ProcessHistory& processes, Shadows& shadows,
+                     const ProcessHistory& processes, PartitionHistory& shadows,
                      CommittedPartitions& partitions, Violations& violations,
                      KafkaZnodes::Restate restate)
         : violations_(violations),

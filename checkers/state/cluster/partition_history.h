@@ -147,8 +147,6 @@ private:
     Deletions deletions_by_name_;
 };
 
-using Shadows = PartitionHistory;
-
 /// Calls `on(fact, partition)` if the event has one of `Facts` and its partition is known. Returns
 /// true if the event has one of them.
 template <class... Facts, class Event, class On>

@@ -16,7 +16,7 @@ using namespace model;
 TEST(LossOfMetadata, a_topic_that_is_created_again_lacks_the_records_of_the_lost_one) {
     for (const bool is_lost : {true, false}) {
         sim::Trace trace;
-        Shadows shadows(trace);
+        PartitionHistory shadows(trace);
         const ProcessHistory lives(trace);
         Violations violations;
         const IndexChecker indexes(shadows, lives, violations);

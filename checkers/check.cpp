@@ -9,7 +9,6 @@
 #include "checkers/explain/impact/transaction_errors.h"
 #include "checkers/properties/delivery/acked_survives.h"
 #include "checkers/properties/delivery/at_most_once.h"
-#include "checkers/properties/group/commit_monotonic.h"
 #include "checkers/properties/group/single_owner.h"
 #include "checkers/properties/ledger_property.h"
 #include "checkers/properties/liveness/cluster_recovers.h"
@@ -28,6 +27,20 @@
 namespace assize::checkers {
 
 namespace {
+
+/// A property that needs no events of its own.
+class SearchedProperty final : public PropertyChecker {
+public:
+    using Search = std::function<Findings(const RunState&)>;
+
+    SearchedProperty(Search search, Answers when) : search_(std::move(search)), answers_(when) {}
+    Findings finish(const RunState& run) override { return search_(run); }
+    Answers answers() const override { return answers_; }
+
+private:
+    Search search_;
+    Answers answers_;
+};
 
 /// Adds the cause to each doubt about records that a consumer has not read, if it is still refused.
 void name_refusals(Findings& findings, const RunState& run) {
@@ -69,7 +82,7 @@ CheckerSet::CheckerSet(RunConfig setup, sim::Trace& trace, CheckerSetOptions opt
                      on_violation(row_of(violation.invariant).property,
                                   violation_of(violation, white_box_));
                  }),
-      ledger_(trace),
+      ledger_(trace, white_box_.history()),
       attribution_(caveat_catalogue(), run_, white_box_, groups_, offsets_survive_) {
     white_box_.set_unclean_rule(
         [this](std::string_view partition) { return run_.may_elect_uncleanly(partition); });
@@ -92,6 +105,7 @@ CheckerSet::CheckerSet(RunConfig setup, sim::Trace& trace, CheckerSetOptions opt
     });
     if (!setup_.sees_nodes) {
         trace_.unsubscribe(white_box_);
+        white_box_.history().add_to(router_);
         router_.add<&WhiteBox::on_view>(white_box_);
         ledger_.decide_from_clients([this](std::string_view reader) {
             const ConsumerSetup* consumer = setup_.consumer(reader);
@@ -100,7 +114,7 @@ CheckerSet::CheckerSet(RunConfig setup, sim::Trace& trace, CheckerSetOptions opt
     }
     ledger_.set_epoch_lookup(
         [this](std::string_view partition, std::int32_t epoch, std::int64_t offset) {
-            return white_box_.shadows().log_of_leader(partition, epoch).epoch_at(offset);
+            return run_.partition_history().log_of_leader(partition, epoch).epoch_at(offset);
         });
     // The white box sees each event first: it subscribed before.
     trace_.subscribe(*this);
@@ -126,10 +140,10 @@ void CheckerSet::add_checkers() {
     causes_.add_to(router_);
     router_.add(ledger_);
     router_.add(impact_collector_);
-    add(std::make_unique<AckedSurvives>(trace_, ledger_));
+    add(std::make_unique<AckedSurvives>(trace_, ledger_, run_.partition_history()));
     add(std::make_unique<ProducerSequence>(trace_, white_box_));
     add(std::make_unique<ClusterRecovers>(run_));
-    add(std::make_unique<SendsEnd>(trace_, setup_, clock_));
+    add(std::make_unique<SendsEnd>(trace_, setup_, clock_, run_.processes()));
     add(std::make_unique<TransactionsClose>(white_box_.transactions(), ledger_, clock_));
     add(std::make_unique<ConsumersCatchUp>(trace_, ledger_, groups_));
     add(std::make_unique<GroupStabilises>(trace_, setup_, clock_, white_box_.losses()));
@@ -140,20 +154,35 @@ void CheckerSet::add_checkers() {
     }
     add(std::move(single_owner));
     router_.add(offsets_survive_);
-    add(std::make_unique<KeyOrder>(ledger_));
+    add(std::make_unique<KeyOrder>());
     add(std::make_unique<QuotaRespected>());
     add(std::make_unique<Authenticated>(run_));
     add(std::make_unique<Authorized>(run_));
     add(std::make_unique<AclsSurvive>(run_));
     router_.add(exposure_);
     router_.add(subjects_);
-    checkers_.push_back(std::make_unique<CommitMonotonic>(ledger_, white_box_));
+    const auto add_search = [this](SearchedProperty::Search search, Answers answers) {
+        checkers_.push_back(std::make_unique<SearchedProperty>(std::move(search), answers));
+    };
+    add_search(check_commit_monotonic, Answers::kAfterSearch);
     for (const Property property : white_box_properties()) {
         checkers_.push_back(
             std::make_unique<WhiteBoxProperty>(property, white_box_, exposure_, subjects_));
     }
-    for (auto& property : ledger_properties(ledger_, groups_))
-        checkers_.push_back(std::move(property));
+    const auto with_groups = [this](auto check) {
+        return [this, check](const RunState& run) { return check(run, groups_); };
+    };
+    add_search(with_groups(check_at_least_once), Answers::kOnlyAtTheEnd);
+    add_search(with_groups(check_at_most_once), Answers::kAfterSearch);
+    add_search(with_groups(check_exactly_once), Answers::kOnlyAtTheEnd);
+    add_search(with_groups(check_orderly_handover), Answers::kAfterSearch);
+    add_search(check_atomicity, Answers::kOnlyAtTheEnd);
+    add_search(check_read_committed, Answers::kAfterSearch);
+    add_search(check_no_phantom, Answers::kAfterSearch);
+    add_search(check_no_skip, Answers::kAfterSearch);
+    add_search(check_offset_stable, Answers::kAfterSearch);
+    add_search(check_partition_order, Answers::kAfterSearch);
+    add_search(check_producer_order, Answers::kAfterSearch);
     for (const auto& checker : checkers_) {
         checker->set_alarm(std::bind_front(&CheckerSet::on_violation, this));
     }

@@ -2,39 +2,10 @@
 
 #include <algorithm>
 
-#include "checkers/properties/delivery/at_least_once.h"
-#include "checkers/properties/delivery/at_most_once.h"
-#include "checkers/properties/delivery/exactly_once.h"
-#include "checkers/properties/delivery/no_phantom.h"
-#include "checkers/properties/group/orderly_handover.h"
-#include "checkers/properties/order/no_skip.h"
-#include "checkers/properties/order/offset_stable.h"
-#include "checkers/properties/order/partition_order.h"
-#include "checkers/properties/order/producer_order.h"
-#include "checkers/properties/transaction/atomicity.h"
-#include "checkers/properties/transaction/read_committed.h"
-
 namespace assize::checkers {
 
 using state::Ledger;
 using state::SendRef;
-
-std::vector<std::unique_ptr<PropertyChecker>> ledger_properties(const Ledger& ledger,
-                                                                const GroupDelivery& groups) {
-    std::vector<std::unique_ptr<PropertyChecker>> all;
-    all.push_back(std::make_unique<AtLeastOnce>(ledger, groups));
-    all.push_back(std::make_unique<AtMostOnce>(ledger, groups));
-    all.push_back(std::make_unique<ExactlyOnce>(ledger, groups));
-    all.push_back(std::make_unique<OrderlyHandover>(ledger, groups));
-    all.push_back(std::make_unique<Atomicity>(ledger));
-    all.push_back(std::make_unique<ReadCommitted>(ledger));
-    all.push_back(std::make_unique<NoPhantom>(ledger));
-    all.push_back(std::make_unique<NoSkip>(ledger));
-    all.push_back(std::make_unique<OffsetStable>(ledger));
-    all.push_back(std::make_unique<PartitionOrder>(ledger));
-    all.push_back(std::make_unique<ProducerOrder>(ledger));
-    return all;
-}
 
 bool saw_records(const Ledger& ledger) {
     return !ledger.logs().written().empty() || ledger.read_spans().delivered() > 0;
@@ -86,14 +57,30 @@ state::RecordLocation location_of(const Ledger& ledger, SendRef send, std::uint3
     return found;
 }
 
+sim::EventId appearance_of(const Ledger& ledger, const state::RecordLocation& location) {
+    if (location.written == state::kNoNumber)
+        return std::max(location.delivered, location.final_read);
+    return ledger.logs().written()[location.written].written;
+}
+
+SendRef result_of(const Ledger& ledger, const state::ReadSpan& read_span,
+                  const state::Transformation& made) {
+    const state::Sends& sends = ledger.sends();
+    const std::uint32_t producer =
+        sends.find_producer(ledger.read_spans().reader_name(read_span.reader));
+    if (producer == state::kNoNumber || made.output >= sends.of(producer).size()) return {};
+    return {producer, made.output};
+}
+
 sim::EventId removal_of(const Ledger& ledger, const state::RecordLocation& location) {
     if (location.written == state::kNoNumber) return state::kNoEvent;
     const state::WrittenBatch& batch = ledger.logs().written()[location.written];
-    const state::Logs::Partition& log = ledger.logs().partitions()[location.partition];
+    const state::Logs::Partition& log = ledger.logs().at(location.partition);
     // A record can return with a later leader, until it is committed.
     sim::EventId elected = state::kNoEvent;
-    for (const state::Logs::Election& each : log.elections) {
-        if (each.leader_epoch <= batch.leader_epoch || each.log_end > location.offset) continue;
+    for (const Leadership& each : log.leaderships()) {
+        if (each.epoch.value() <= batch.leader_epoch || each.log_end.value() > location.offset)
+            continue;
         elected = each.event;
         if (elected > batch.committed) break;
     }
@@ -142,7 +129,7 @@ void count_risks(Findings& findings, const Ledger& ledger) {
     std::int64_t elections = 0;
     for (const auto& partition : ledger.logs().partitions()) {
         // The first leader replaced no other.
-        const auto count = static_cast<std::int64_t>(partition.elections.size());
+        const auto count = static_cast<std::int64_t>(partition.leaderships().size());
         elections += count > 0 ? count - 1 : 0;
     }
     findings.exposure["sends"] = sends;

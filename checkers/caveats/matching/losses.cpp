@@ -27,7 +27,7 @@ std::string struck_in_words(const Loss& loss, const Observation& seen) {
     std::set<std::string> racks;
     for (const NodeSetup& node : seen.setup().nodes) {
         if (std::ranges::count(loss.struck, node.id) == 0) continue;
-        const Processes::Process& process = seen.processes().find(node.name);
+        const ProcessHistory::Process& process = seen.processes().find(node.name);
         const bool was_wiped = process.wiped_at && *process.wiped_at < loss.elected_at;
         const bool lost_power = process.lost_power_at && *process.lost_power_at < loss.elected_at;
         by_fault[was_wiped    ? (lost_power ? "lost power or a disk" : "lost a disk")
@@ -202,13 +202,11 @@ private:
     void add_results() {
         if (!seen_.wants({Anomaly::kConsumerBehind})) return;
         for (const state::ReadSpan& each : ledger_.read_spans().all()) {
-            const std::string& worker = ledger_.read_spans().reader_name(each.reader);
-            const std::uint32_t producer = ledger_.sends().find_producer(worker);
             std::int64_t end = 0;
             for (const state::Transformation& made : each.transformed) {
-                if (producer == kNoNumber || made.output >= ledger_.sends().of(producer).size())
-                    continue;
-                const auto locations = ledger_.record_index().locations_of({producer, made.output});
+                const state::SendRef result = result_of(ledger_, each, made);
+                if (!result.known()) continue;
+                const auto locations = ledger_.record_index().locations_of(result);
                 if (std::ranges::any_of(locations, [&](const auto& at) { return takes(at); }))
                     end = std::max(end, made.offset + 1);
             }

@@ -34,7 +34,7 @@ std::vector<Reset> resets_before(const Incident& incident, const state::Ledger& 
 
 std::optional<sim::EventId> stale_answer_before(const Observation& seen, const Reset& reset) {
     const state::ReadSpan& read_span = *reset.read_span;
-    const std::int64_t host =
+    const auto host =
         seen.processes().find(seen.ledger().read_spans().reader_name(read_span.reader)).host;
     const std::string topic(topic_of(seen.ledger().partition_name(read_span.partition)));
     return seen.trackers().stale_end_offsets.find(host, topic, read_span.assigned, reset.event);
@@ -55,14 +55,13 @@ const state::CommittedOffset* setback_of(const Incident& incident, const state::
 
 const state::Logs::Deletion* deletion_before_reset(const Incident& incident, const RunState& run) {
     const state::Ledger& ledger = run.ledger();
-    const auto& logs = ledger.logs().partitions();
-    if (incident.position_by != model::PositionReason::kReset || incident.partition >= logs.size())
-        return nullptr;
-    const auto* deletion = logs[incident.partition].deletion_of(incident.last);
+    const state::Logs::Partition& log = ledger.logs().at(incident.partition);
+    if (incident.position_by != model::PositionReason::kReset) return nullptr;
+    const auto* deletion = log.deletion_of(incident.last);
     if (!deletion || deletion->event >= incident.began) return nullptr;
     // The run knows the due deletions only of topics that still exist. `retention_deletes_only_due`
     // has checked the others.
-    const auto* of_topic = logs[incident.partition].topic_deletion();
+    const auto* of_topic = log.topic_deletion();
     const bool is_due =
         (of_topic && of_topic != deletion) ||
         incident.last < run.deleted_below(ledger.partition_name(incident.partition));

@@ -22,7 +22,7 @@ public:
                            model::MetadataApplied>;
 
     /// Requires: the arguments outlive this object.
-    StaleMinIsr(Shadows& shadows, const LossOracle& losses) : shadows_(shadows), losses_(losses) {}
+    StaleMinIsr(PartitionHistory& shadows, const LossOracle& losses) : shadows_(shadows), losses_(losses) {}
 
     void on_event(const Events& event);
     /// Called after each change of the committed state of the partition.
@@ -40,7 +40,7 @@ private:
 
     void on_leader(const PartitionShadow& partition, Leader leader);
 
-    Shadows& shadows_;
+    PartitionHistory& shadows_;
     const LossOracle& losses_;
     std::int64_t changed_at_ = -1;  // The metadata offset of the last change of the minimum.
     /// By node: the begin of the metadata that it applied last. Its logs follow all before that.

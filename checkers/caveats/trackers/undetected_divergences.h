@@ -65,7 +65,7 @@ private:
                             UndetectedDivergence difference);
 
     const WhiteBox& box_;
-    Shadows& shadows_;
+    PartitionHistory& shadows_;
     /// The markers of each producer, by the number of the partition and the producer id.
     std::map<std::pair<std::size_t, std::int64_t>, Markers> markers_;
     bool has_cleaned_ = false;  // True after the first compaction of any log.

@@ -10,7 +10,7 @@
 #include "checkers/invariants/kraft/kraft_checker.h"
 #include "checkers/invariants/replication/committed_partitions.h"
 #include "checkers/invariants/violation.h"
-#include "checkers/state/cluster/replica_logs.h"
+#include "checkers/state/cluster/partition_history.h"
 #include "model/facts.h"
 
 namespace assize::checkers {
@@ -28,8 +28,8 @@ public:
                 model::BrokerFencingChanged, model::BrokerUnregistered,
                 model::WriteOperationCompleted, model::BrokerShutdownGranted>;
 
-    ControllerChecker(Shadows& shadows, const KraftChecker& quorum, CommittedPartitions& partitions,
-                      Violations& violations)
+    ControllerChecker(PartitionHistory& shadows, const KraftChecker& quorum,
+                      CommittedPartitions& partitions, Violations& violations)
         : shadows_(shadows), quorum_(quorum), partitions_(partitions), violations_(violations) {}
 
     void on_event(const Events& event);
@@ -83,7 +83,7 @@ private:
     void check_brokers(const model::PartitionChanged* before, const model::PartitionChanged& now,
                        sim::EventId at);
 
-    Shadows& shadows_;
+    PartitionHistory& shadows_;
     const KraftChecker& quorum_;
     CommittedPartitions& partitions_;
     Violations& violations_;

@@ -10,7 +10,7 @@
 #include "checkers/core/event_of.h"
 #include "checkers/invariants/log/log_damage.h"
 #include "checkers/invariants/violation.h"
-#include "checkers/state/cluster/replica_logs.h"
+#include "checkers/state/cluster/partition_history.h"
 #include "model/facts.h"
 
 namespace assize::checkers {
@@ -28,7 +28,7 @@ public:
                 model::LogStartMoved, model::LogClosed, model::LogSetAside,
                 model::TruncationDecided>;
 
-    LogChecker(Shadows& shadows, const LogDamage& damage, Violations& violations)
+    LogChecker(PartitionHistory& shadows, const LogDamage& damage, Violations& violations)
         : shadows_(shadows), damage_(damage), violations_(violations) {}
 
     void on_event(const Events& event);
@@ -76,7 +76,7 @@ private:
     void violate(Invariant invariant, const ReplicaRef& replica_ref, std::string expected,
                  std::string observed, std::vector<sim::EventId> witnesses = {});
 
-    Shadows& shadows_;
+    PartitionHistory& shadows_;
     const LogDamage& damage_;
     Violations& violations_;
     CompactionRule may_compact_;

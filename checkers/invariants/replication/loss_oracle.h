@@ -14,8 +14,8 @@
 #include "checkers/invariants/log/log_damage.h"
 #include "checkers/invariants/replication/eligible_replicas.h"
 #include "checkers/invariants/replication/loss.h"
-#include "checkers/invariants/replication/unclean_shutdowns.h"
-#include "checkers/state/cluster/replica_logs.h"
+#include "checkers/state/cluster/partition_history.h"
+#include "checkers/state/cluster/process_history.h"
 #include "model/facts.h"
 #include "sim/trace.h"
 
@@ -42,14 +42,16 @@ namespace assize::checkers {
 class LossOracle {
 public:
     using Events =
-        EventOf<WorldFacts, model::ConfigChanged, model::LogStartMoved, model::TopicDeleted,
-                model::BecameLeader, model::FeatureLevelChanged, model::ControllerActivated>;
+        EventOfAll<DiskDamageEvents,
+                   EventOf<model::ConfigChanged, model::LogStartMoved, model::TopicDeleted,
+                           model::BecameLeader,
+                           model::FeatureLevelChanged, model::ControllerActivated>>;
 
     using Brokers = std::set<std::int32_t>;
 
     /// Requires: all outlive this.
-    LossOracle(Shadows& shadows, const UncleanShutdowns& shutdowns, const LogDamage& damage)
-        : shadows_(shadows), shutdowns_(shutdowns), damage_(damage) {}
+    LossOracle(PartitionHistory& shadows, const ProcessHistory& processes, const LogDamage& damage)
+        : shadows_(shadows), processes_(processes), damage_(damage) {}
 
     /// The state of a partition in the committed metadata.
     struct PartitionState {
@@ -221,8 +223,8 @@ private:
     std::optional<Loss> add_loss_by_faults(Loss loss, std::int64_t log_end,
                                            const std::optional<Taints>& all_lost);
 
-    Shadows& shadows_;
-    const UncleanShutdowns& shutdowns_;
+    PartitionHistory& shadows_;
+    const ProcessHistory& processes_;
     const LogDamage& damage_;
     CauseTrackers* trackers_ = nullptr;
     UncleanRule may_elect_uncleanly_;

@@ -6,7 +6,6 @@
 #include <cstdlib>
 
 #include "checkers/core/witness.h"
-
 namespace assize::checkers {
 
 void MinIsrChecker::on_event(const Events& event) {

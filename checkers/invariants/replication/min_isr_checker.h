@@ -7,7 +7,7 @@
 #include "checkers/core/event_of.h"
 #include "checkers/core/run_config.h"
 #include "checkers/invariants/violation.h"
-#include "checkers/state/cluster/replica_logs.h"
+#include "checkers/state/cluster/partition_history.h"
 #include "model/facts.h"
 
 namespace assize::checkers {
@@ -20,7 +20,7 @@ class MinIsrChecker {
 public:
     using Events = EventOf<model::ConfigChanged, model::TopicDeleted, model::BecameLeader>;
 
-    MinIsrChecker(Shadows& shadows, Violations& violations)
+    MinIsrChecker(PartitionHistory& shadows, Violations& violations)
         : shadows_(shadows), violations_(violations) {}
 
     /// Without it nothing is checked. Requires: `setup` outlives this object.
@@ -28,7 +28,7 @@ public:
     void on_event(const Events& event);
 
 private:
-    Shadows& shadows_;
+    PartitionHistory& shadows_;
     Violations& violations_;
     const RunConfig* setup_ = nullptr;
     std::map<std::string, std::int64_t> lowest_;  // Dynamic values by topic; "" for the brokers.

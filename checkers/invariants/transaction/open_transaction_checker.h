@@ -10,7 +10,7 @@
 #include "checkers/invariants/log/log_damage.h"
 #include "checkers/invariants/transaction/transaction_checker.h"
 #include "checkers/invariants/violation.h"
-#include "checkers/state/cluster/replica_logs.h"
+#include "checkers/state/cluster/partition_history.h"
 #include "model/facts.h"
 #include "sim/trace.h"
 
@@ -27,7 +27,7 @@ public:
                 model::LogLoaded, model::LogCreated, model::LogRestarted>;
 
     /// Requires: the arguments outlive this object.
-    OpenTransactionChecker(Shadows& shadows, const LogDamage& damage,
+    OpenTransactionChecker(PartitionHistory& shadows, const LogDamage& damage,
                            const TransactionChecker& coordinators,
 
                            Violations& violations)
@@ -83,7 +83,7 @@ private:
     void cut(const ReplicaLocation& replica_ref, std::int64_t end);
     static InLog* find_open(Transactions& transactions, std::int64_t producer_id);
 
-    Shadows& shadows_;
+    PartitionHistory& shadows_;
     const LogDamage& damage_;
     const TransactionChecker& coordinators_;
     Violations& violations_;

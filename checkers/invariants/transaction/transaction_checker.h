@@ -13,7 +13,7 @@
 #include "checkers/core/offsets_topic.h"
 #include "checkers/invariants/violation.h"
 #include "checkers/state/cluster/coordinator_records.h"
-#include "checkers/state/cluster/replica_logs.h"
+#include "checkers/state/cluster/partition_history.h"
 #include "model/facts.h"
 #include "sim/trace.h"
 
@@ -36,7 +36,8 @@ public:
                            model::TransactionMarkersSent, model::TransactionCoordinatorLoaded,
                            model::ProduceFailed, model::TopicDeleted, model::TopicCreated>>;
 
-    TransactionChecker(const sim::Trace& trace, const Shadows& shadows, Violations& violations)
+    TransactionChecker(const sim::Trace& trace, const PartitionHistory& shadows,
+                       Violations& violations)
         : trace_(trace), shadows_(shadows), violations_(violations) {}
 
     /// Notes the states that a new coordinator has loaded. Must be called before on_event().
@@ -134,7 +135,7 @@ private:
                                 const sim::Event& completion) const;
 
     const sim::Trace& trace_;
-    const Shadows& shadows_;
+    const PartitionHistory& shadows_;
     Violations& violations_;
     OffsetsTopic topic_{"__transaction_state"};
     std::map<std::string, Known, std::less<>> known_;          // By transactional id.

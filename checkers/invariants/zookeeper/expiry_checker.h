@@ -7,6 +7,7 @@
 #include "checkers/core/run_config.h"
 #include "checkers/invariants/violation.h"
 #include "model/facts.h"
+#include "sim/facts.h"
 
 namespace assize::checkers {
 
@@ -15,9 +16,9 @@ namespace assize::checkers {
 /// which shows that it runs.
 class ExpiryChecker {
 public:
-    using Events =
-        EventOf<WorldFacts, model::ZabStateChanged, model::ZkSessionOpened, model::ZkSessionClosed,
-                model::ZkSessionTouched, model::ZkSessionExpired, model::ZnodeWriteSent>;
+    using Events = EventOf<sim::ProcessResumed, model::ZabStateChanged, model::ZkSessionOpened,
+                           model::ZkSessionClosed, model::ZkSessionTouched, model::ZkSessionExpired,
+                           model::ZnodeWriteSent>;
 
     /// Requires: both outlive this.
     ExpiryChecker(const RunConfig& setup, Violations& violations)

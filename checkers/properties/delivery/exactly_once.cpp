@@ -1,5 +1,3 @@
-#include "checkers/properties/delivery/exactly_once.h"
-
 #include <fmt/format.h>
 
 #include <array>
@@ -9,6 +7,7 @@
 #include "checkers/properties/delivery/at_least_once.h"
 #include "checkers/properties/delivery/at_most_once.h"
 #include "checkers/properties/group/delivery.h"
+#include "checkers/properties/ledger_property.h"
 
 namespace assize::checkers {
 namespace {
@@ -23,14 +22,10 @@ using Counts = std::array<std::int64_t, kFates>;
 
 Counts count_sends(const Ledger& ledger) {
     Counts counts = {};
-    for (std::uint32_t producer = 0; producer < ledger.sends().producers(); ++producer) {
-        const auto& sends = ledger.sends().of(producer);
-        for (std::uint32_t number = 0; number < sends.size(); ++number) {
-            if (!sends[number].invoked_at_all()) continue;
-            const SendFate fate = ledger.record_index().row_of({producer, number}).fate;
-            counts[static_cast<std::size_t>(fate)] += 1;
-        }
-    }
+    ledger.sends().for_each([&](state::SendRef send) {
+        if (!ledger.sends().at(send).invoked_at_all()) return;
+        counts[static_cast<std::size_t>(ledger.record_index().row_of(send).fate)] += 1;
+    });
     return counts;
 }
 
@@ -65,14 +60,15 @@ void add_balance(Findings& findings, const Ledger& ledger) {
 
 }  // namespace
 
-Findings ExactlyOnce::finish(const RunState& run) {
+Findings check_exactly_once(const RunState& run, const GroupDelivery& groups) {
+    const state::Ledger& ledger = run.ledger();
     Findings findings{.property = Property::kExactlyOnce};
     add_missing_sends(findings, run);  // First, since a loss is worse than a duplicate.
-    for (const Duplicate& each : find_duplicates(ledger_)) {
-        findings.violations.push_back(violation_of(each, ledger_));
+    for (const Duplicate& each : find_duplicates(ledger)) {
+        findings.violations.push_back(violation_of(each, ledger));
     }
-    check_pipelines(findings, groups_, run);
-    add_balance(findings, ledger_);
+    check_pipelines(findings, groups, run);
+    add_balance(findings, ledger);
     return findings;
 }
 

@@ -1,11 +1,10 @@
-#include "checkers/properties/delivery/no_phantom.h"
-
 #include <fmt/format.h>
 
 #include <optional>
 #include <string>
 #include <vector>
 
+#include "checkers/properties/ledger_property.h"
 #include "checkers/properties/witness_builder.h"
 
 namespace assize::checkers {
@@ -37,18 +36,14 @@ bool is_there(const Ledger& ledger, const RecordLocation& location) {
 
 std::vector<FalseFailure> find_false_failures(const Ledger& ledger) {
     std::vector<FalseFailure> found;
-    for (std::uint32_t producer = 0; producer < ledger.sends().producers(); ++producer) {
-        const auto& sends = ledger.sends().of(producer);
-        for (std::uint32_t number = 0; number < sends.size(); ++number) {
-            if (!sends[number].failed()) continue;
-            const SendRef send{producer, number};
-            std::optional<RecordLocation> where;
-            ledger.record_index().for_each_location(send, [&](const RecordLocation& location) {
-                if (is_there(ledger, location)) where = location;
-            });
-            if (where) found.push_back({send, *where});
-        }
-    }
+    ledger.sends().for_each([&](SendRef send) {
+        if (!ledger.sends().at(send).failed()) return;
+        std::optional<RecordLocation> where;
+        ledger.record_index().for_each_location(send, [&](const RecordLocation& location) {
+            if (is_there(ledger, location)) where = location;
+        });
+        if (where) found.push_back({send, *where});
+    });
     return found;
 }
 
@@ -119,16 +114,17 @@ void tell(PropertyVerdict& verdict, const Ledger& ledger, const Phantom& found) 
 
 }  // namespace
 
-Findings NoPhantom::finish(const RunState& run) {
-    const auto& read_spans = ledger_.read_spans();
+Findings check_no_phantom(const RunState& run) {
+    const state::Ledger& ledger = run.ledger();
+    const auto& read_spans = ledger.read_spans();
     Findings findings{.property = Property::kNoPhantom, .was_tested = read_spans.delivered() > 0};
     findings.exposure["delivered"] = read_spans.delivered();
     const auto add = [&](const auto& found, const RecordLocation& location, sim::EventId at) {
         findings.violations.push_back({.anomaly = Anomaly::kUnexpectedRead,
-                                       .scope = scope_of(ledger_, found.send, location),
+                                       .scope = scope_of(ledger, found.send, location),
                                        .at = at,
-                                       .describe = [this, found](PropertyVerdict& verdict) {
-                                           tell(verdict, ledger_, found);
+                                       .describe = [&ledger, found](PropertyVerdict& verdict) {
+                                           tell(verdict, ledger, found);
                                        }});
     };
     for (const Phantom& each : read_spans.phantoms()) {
@@ -139,7 +135,7 @@ Findings NoPhantom::finish(const RunState& run) {
         findings.violations.back().cases +=
             read_spans.phantom_count() - std::ssize(findings.violations);
     }
-    for (const FalseFailure& each : find_false_failures(ledger_))
+    for (const FalseFailure& each : find_false_failures(ledger))
         add(each, each.location, run.last_event());
     return findings;
 }

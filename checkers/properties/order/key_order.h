@@ -15,14 +15,14 @@ namespace assize::checkers {
 /// in one partition, unless the application chose the partitions, and are there in the order of
 /// their sends. A key may move once for each change of the number of
 /// partitions.
-/// Source: `keys_delivered_in_order` and `same_key_same_partition`.
-class KeyOrder final : public LedgerProperty {
+/// Source: C13 and P10.
+class KeyOrder final : public PropertyChecker {
 public:
     using Events = EventOf<model::PartitionChanged, model::FaultBegan>;
 
-    using LedgerProperty::LedgerProperty;
     void on_event(const Events& event);
     Findings finish(const RunState& run) override;
+    Answers answers() const override { return Answers::kAfterSearch; }
 
 private:
     /// The times at which partitions were created, by topic.

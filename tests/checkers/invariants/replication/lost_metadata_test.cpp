@@ -16,13 +16,12 @@ using namespace model;
 TEST(LossOfMetadata, a_topic_that_is_created_again_lacks_the_records_of_the_lost_one) {
     for (const bool is_lost : {true, false}) {
         sim::Trace trace;
-        Shadows shadows(trace);
-        NodeTracker lives;
+        PartitionHistory shadows(trace);
+        const ProcessHistory lives(trace);
         Violations violations;
         const IndexChecker indexes(shadows, lives, violations);
         const LogDamage damage(trace, shadows, lives, indexes);
-        const UncleanShutdowns shutdowns{};
-        LossOracle oracle(shadows, shutdowns, damage);
+        LossOracle oracle(shadows, lives, damage);
         PartitionShadow& before = shadows.find_by_label("orders-0", "a");
         PartitionShadow& after = shadows.find_by_label("orders-0", "b");
         oracle.on_in_force(before, {.leader_epoch = 3, .leader = 1, .isr = {1}});

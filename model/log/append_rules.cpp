@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "model/wire/record_batch_layout.h"
-#include "model/wire/record_set_entry.h"
+#include "model/wire/batch_range.h"
 
 namespace assize::model::log {
 

@@ -22,7 +22,7 @@ public:
         EventOf<model::BatchAppended, model::TxnMarkerAppended, model::LogCleaned>;
 
     /// Requires: `box` outlives this object.
-    explicit UndetectedDivergences(WhiteBox& box) : box_(box), shadows_(box.shadows()) {}
+    explicit UndetectedDivergences(WhiteBox& box) : box_(box), shadows_(box.history().partitions) {}
 
     /// Adds the differences of logs that are loaded, begin to lead, or delete records, and removes
     /// all that a replica has truncated. Requires: the shadows do not show the event yet.

@@ -11,7 +11,7 @@ namespace assize::checkers {
 struct WhiteBoxTrackers final : CauseTrackers {
     /// Requires: the box has seen no event yet, and sees none after this object is destroyed.
     explicit WhiteBoxTrackers(WhiteBox& box)
-        : stale_min_isr(box.shadows(), box.losses()),
+        : stale_min_isr(box.history().partitions, box.losses()),
           divergences(box),
           forgotten_records(box.transactions()) {
         box.set_trackers(*this);

@@ -13,7 +13,7 @@
 #include "model/log/disk_files.h"
 #include "model/log/log_directory.h"
 #include "model/types.h"
-#include "model/wire/batch_error.h"
+#include "model/wire/record_batch_view.h"
 #include "model/wire/bytes.h"
 #include "model/wire/error_code.h"
 #include "sim/disk/file.h"

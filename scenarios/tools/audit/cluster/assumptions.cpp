@@ -8,7 +8,7 @@
 #include <map>
 #include <set>
 
-#include "model/config/nearest.h"
+#include "model/config/key_facts.h"
 #include "model/config/parse.h"
 #include "model/config/release.h"
 #include "model/config/unsupported.h"

@@ -105,49 +105,6 @@ wire::ErrorCode first_error_in(std::span<const std::byte> frame, const wire::Req
         frame, asked);
 }
 
-/// The two directions of one connection. Each returns the error that ended it.
-struct RelayDirections {
-    RealSocket& node;
-    sim::Connection& connection;
-    Relayed kind;
-    std::function<void(std::span<const std::byte>)> on_first_frame;
-    RelayedMessages messages;
-
-    sim::NetworkError from_node(sim::Fiber& fiber) {
-        for (;;) {
-            auto frame = kind == Relayed::kBytes ? node.receive(fiber) : node.receive_frame(fiber);
-            if (!frame) {
-                if (frame.error() == sim::NetworkError::kEnd) connection.shutdown_send();
-                return frame.error();
-            }
-            std::optional<model::rpc::Message> message;
-            if (kind == Relayed::kKafkaClient) message = messages.on_request(*frame);
-            if (kind == Relayed::kKafkaServer)
-                message = messages.on_response(*frame, ErrorOfResponse::kRead);
-            const auto sent = connection.send(fiber, std::move(*frame));
-            if (!sent) return sent.error();
-            if (message) emit_sent(fiber.incarnation(), *message, *sent);
-        }
-    }
-
-    sim::NetworkError to_node(sim::Fiber& fiber) {
-        for (;;) {
-            const auto frame = connection.receive(fiber, std::numeric_limits<std::size_t>::max());
-            if (!frame) {
-                if (frame.error() == sim::NetworkError::kEnd) node.shutdown_send();
-                return frame.error();
-            }
-            if (on_first_frame) std::exchange(on_first_frame, nullptr)(*frame);
-            std::optional<model::rpc::Message> message;
-            if (kind == Relayed::kKafkaServer) message = messages.on_request(*frame);
-            if (kind == Relayed::kKafkaClient)
-                message = messages.on_response(*frame, ErrorOfResponse::kSkipped);
-            if (message) emit_received(fiber.incarnation(), *message, connection.last_received());
-            if (const auto sent = node.send(fiber, *frame); !sent) return sent.error();
-        }
-    }
-};
-
 }  // namespace
 
 /// Whether a response is decoded to find its first error. Those of APIs that only describe or list,
@@ -194,6 +151,53 @@ std::optional<model::rpc::Message> RelayedMessages::on_response(std::span<const 
         frame.size(),
         error == ErrorOfResponse::kRead ? first_error_in(frame, asked) : wire::ErrorCode::kNone};
 }
+
+namespace {
+
+/// The two directions of one connection. Each returns the error that ended it.
+struct RelayDirections {
+    RealSocket& node;
+    sim::Connection& connection;
+    Relayed kind;
+    std::function<void(std::span<const std::byte>)> on_first_frame;
+    RelayedMessages messages;
+
+    sim::NetworkError from_node(sim::Fiber& fiber) {
+        for (;;) {
+            auto frame = kind == Relayed::kBytes ? node.receive(fiber) : node.receive_frame(fiber);
+            if (!frame) {
+                if (frame.error() == sim::NetworkError::kEnd) connection.shutdown_send();
+                return frame.error();
+            }
+            std::optional<model::rpc::Message> message;
+            if (kind == Relayed::kKafkaClient) message = messages.on_request(*frame);
+            if (kind == Relayed::kKafkaServer)
+                message = messages.on_response(*frame, ErrorOfResponse::kRead);
+            const auto sent = connection.send(fiber, std::move(*frame));
+            if (!sent) return sent.error();
+            if (message) emit_sent(fiber.incarnation(), *message, *sent);
+        }
+    }
+
+    sim::NetworkError to_node(sim::Fiber& fiber) {
+        for (;;) {
+            const auto frame = connection.receive(fiber, std::numeric_limits<std::size_t>::max());
+            if (!frame) {
+                if (frame.error() == sim::NetworkError::kEnd) node.shutdown_send();
+                return frame.error();
+            }
+            if (on_first_frame) std::exchange(on_first_frame, nullptr)(*frame);
+            std::optional<model::rpc::Message> message;
+            if (kind == Relayed::kKafkaServer) message = messages.on_request(*frame);
+            if (kind == Relayed::kKafkaClient)
+                message = messages.on_response(*frame, ErrorOfResponse::kSkipped);
+            if (message) emit_received(fiber.incarnation(), *message, connection.last_received());
+            if (const auto sent = node.send(fiber, *frame); !sent) return sent.error();
+        }
+    }
+};
+
+}  // namespace
 
 void relay(sim::Fiber& fiber, RealSocket& node, sim::Connection& connection, Relayed kind,
            std::function<void(std::span<const std::byte>)> on_first_frame) {

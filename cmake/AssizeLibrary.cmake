@@ -52,6 +52,28 @@ function(assize_library name)
     FILE_SET HEADERS DESTINATION "${CMAKE_INSTALL_INCLUDEDIR}/assize")
 endfunction()
 
+# assize_events(TARGET TABLE)
+#
+# Generates the headers of a table of events (cmake/events.py), and adds them to the headers of the
+# library TARGET. This happens when CMake configures, so no target has to wait for them.
+function(assize_events target table)
+  set(inputs "${PROJECT_SOURCE_DIR}/cmake/events.py" "${CMAKE_CURRENT_SOURCE_DIR}/${table}")
+  set(generated "${PROJECT_BINARY_DIR}/generated")
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${inputs})
+  execute_process(
+    COMMAND "${Python3_EXECUTABLE}" -B ${inputs} "${generated}"
+    OUTPUT_VARIABLE headers
+    OUTPUT_STRIP_TRAILING_WHITESPACE COMMAND_ERROR_IS_FATAL ANY)
+  string(REPLACE "\n" ";" headers "${headers}")
+  target_include_directories(${target} PUBLIC "$<BUILD_INTERFACE:${generated}>")
+  set_property(GLOBAL APPEND PROPERTY ASSIZE_EVENT_HEADERS ${headers}) # For the tests.
+  foreach(header IN LISTS headers)
+    cmake_path(RELATIVE_PATH header BASE_DIRECTORY "${generated}" OUTPUT_VARIABLE path)
+    cmake_path(GET path PARENT_PATH folder)
+    install(FILES "${header}" DESTINATION "${CMAKE_INSTALL_INCLUDEDIR}/assize/${folder}")
+  endforeach()
+endfunction()
+
 # assize_unit(TARGET NAME <optimisation option> [NOT_FOR_RUN] [FOLDERS ...] [GENERATED <files>])
 #
 # In the preset `release`, compiles the sources of TARGET that are in FOLDERS or their subfolders as

@@ -14,6 +14,7 @@ assize_library(
   zstd::libzstd_shared
   ZLIB::ZLIB)
 
+assize_events(assize_model facts/events.tsv)
 include(wire/Messages.cmake)
 include(config/Keys.cmake)
 

@@ -27,6 +27,7 @@ assize_library(
   pugixml::pugixml
   simdjson::simdjson
   tomlplusplus::tomlplusplus)
+assize_events(assize_scenarios plan/events.tsv)
 
 # `./assize run` waits only for the folders that are named here (docs/adr/0020).
 assize_unit(assize_scenarios batch -Og NOT_FOR_RUN)

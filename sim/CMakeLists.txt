@@ -10,4 +10,5 @@ assize_library(
   zstd::libzstd_shared
   xxhash::xxhash
   nlohmann_json::nlohmann_json)
+assize_events(assize_sim events.tsv)
 target_include_directories(assize_sim SYSTEM PRIVATE "${utfcpp_INCLUDE_DIR}")

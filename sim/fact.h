@@ -145,6 +145,7 @@ void read(FieldReader& reader, std::string_view field, const std::vector<T>& val
 ///
 /// Fields are numbers, ids, times, bools, strings, enums with a `to_string`, and optionals and
 /// vectors of these. Names are a contract: tools and kept traces read them.
+/// The structs of the program are generated from tables: see cmake/events.py.
 template <class F>
 concept Fact = requires {
     { F::kName } -> std::convertible_to<std::string_view>;

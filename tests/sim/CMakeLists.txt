@@ -63,3 +63,4 @@ assize_test(
   network/tcp/stream_test.cpp
   DEPENDS
   assize::sim)
+assize_script_test(events_table SCRIPT events_table_test.py LABEL house)

@@ -15,6 +15,8 @@ set(alone "${PROJECT_SOURCE_DIR}/sim/$<JOIN:${alone},\n${PROJECT_SOURCE_DIR}/sim
 foreach(library sim model checkers reports scenarios)
   string(APPEND alone "$<JOIN:$<TARGET_PROPERTY:assize_${library},HEADER_SET>,\n>\n")
 endforeach()
+get_property(event_headers GLOBAL PROPERTY ASSIZE_EVENT_HEADERS)
+string(APPEND alone "$<JOIN:${event_headers},\n>\n")
 file(GENERATE OUTPUT alone.txt CONTENT "${alone}")
 assize_script_test(
   headers_compile_alone SCRIPT headers.py LABEL house ARGUMENTS

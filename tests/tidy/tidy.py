@@ -16,6 +16,9 @@ from citations import Pages
 from cpp_source import CppSource
 from hidden_names import Name, clashes, names, twins
 
+sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "cmake"))
+import events
+
 # Functions without state or knowledge of the simulation, for all libraries.
 STATELESS_HEADERS = ["sim/enum_names.h", "sim/numbers.h", "sim/result.h", "sim/spelling.h",
                      "sim/stable_sort.h", "sim/unicode.h"]
@@ -308,7 +311,7 @@ def code_files(folder: Path) -> Iterator[Path]:
 
 def check_citations(root: Path) -> Iterator[Finding]:
     pages = Pages(root)
-    for file in files_of(root, CPP | SCRIPTS | {".md", ".toml"}):
+    for file in files_of(root, CPP | SCRIPTS | {".md", ".toml", ".tsv"}):
         path = file.relative_to(root).as_posix()
         if path.startswith("tests/tidy/"):
             continue  # They contain invalid references.
@@ -322,6 +325,14 @@ def files_of(folder: Path, kinds: set[str]) -> Iterator[Path]:
             yield from files_of(entry, kinds)
         elif entry.suffix in kinds:
             yield entry
+
+
+def event_headers(root: Path) -> Iterator[tuple[str, CppSource]]:
+    """Returns the paths and the code of the headers that are generated from tables of events."""
+    for table in files_of(root, {".tsv"}):
+        if table.name == "events.tsv":
+            for path, header in events.Table(table).headers.items():
+                yield path, CppSource(str(header))
 
 
 def check_tree(root: Path) -> Iterator[Finding]:
@@ -339,6 +350,10 @@ def check_tree(root: Path) -> Iterator[Finding]:
                           check_functions):
                 yield from check(path, source)
             names_found += names(path, source)
+    for path, source in event_headers(root):
+        for check in (check_includes, check_rooms, check_layers, check_bans):
+            yield from check(path, source)
+        names_found += names(path, source)
     yield from check_hidden_names(names_found)
     yield from check_citations(root)
 

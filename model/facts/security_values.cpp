@@ -1,4 +1,4 @@
-#include "model/facts/security.h"
+#include "model/facts/security_values.h"
 
 #include <initializer_list>
 

@@ -28,16 +28,4 @@ enum class DropReason : std::uint8_t {
 };
 ENUM_NAMES(DropReason);
 
-struct ClientDropped {
-    static constexpr std::string_view kName = "client_dropped";
-    static constexpr std::string_view kMeaning = "the connection of a real client was ended";
-    std::uint32_t socket;
-    DropReason reason;
-    template <class Visitor>
-    static constexpr void fields(Visitor&& field) {
-        field("socket", &ClientDropped::socket, "number of the real connection, from 1");
-        field("reason", &ClientDropped::reason, "the rule or limit that it violated");
-    }
-};
-
 }  // namespace assize::scenarios::serve

@@ -4,9 +4,6 @@
 #include <cstddef>
 #include <cstdint>
 #include <string_view>
-#include <tuple>
-
-#include "sim/time.h"
 
 namespace assize::model {
 
@@ -81,33 +78,5 @@ constexpr const DelayPointInfo& info_of(DelayPoint point) {
 constexpr std::string_view to_string(DelayPoint point) {
     return info_of(point).name;
 }
-
-struct WorkDelayed {
-    static constexpr std::string_view kName = "work_delayed";
-    static constexpr std::string_view kMeaning = "a fault made work inside a node wait";
-    DelayPoint point;
-    std::string_view work;
-    sim::Duration by;
-    template <class Visitor>
-    static constexpr void fields(Visitor&& field) {
-        field("point", &WorkDelayed::point, "name of the point: assize list delays");
-        field("work", &WorkDelayed::work, "description of the work that waits");
-        field("by_ns", &WorkDelayed::by, "duration of the wait, unless the fault ends earlier");
-    }
-};
-
-struct WorkResumed {
-    static constexpr std::string_view kName = "work_resumed";
-    static constexpr std::string_view kMeaning = "delayed work inside a node continued";
-    DelayPoint point;
-    std::string_view work;
-    template <class Visitor>
-    static constexpr void fields(Visitor&& field) {
-        field("point", &WorkResumed::point, "name of the point");
-        field("work", &WorkResumed::work, "description of the work that waited");
-    }
-};
-
-using DelayFacts = std::tuple<WorkDelayed, WorkResumed>;
 
 }  // namespace assize::model

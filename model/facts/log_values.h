@@ -1,0 +1,43 @@
+#pragma once
+
+// The values of fields in the events about logs and their replication.
+
+#include <cstdint>
+#include <string_view>
+
+#include "sim/enum_names.h"
+
+namespace assize::model {
+
+/// Source from which a leader learned the committed ISR.
+enum class IsrSource : std::uint8_t { kAlterPartition, kMetadata };
+constexpr std::string_view to_string(IsrSource source) {
+    return source == IsrSource::kAlterPartition ? "alter_partition" : "metadata";
+}
+
+enum class AppendedBy : std::uint8_t { kClient, kCoordinator, kReplication, kRaftLeader };
+ENUM_NAMES(AppendedBy);
+
+/// Reason why retention deleted a segment.
+enum class RetentionReason : std::uint8_t { kTime, kSize, kLogStart };
+ENUM_NAMES(RetentionReason);
+
+/// Reason why the log start offset moved up.
+enum class LogStartReason : std::uint8_t {
+    kRetention,      // Segments were deleted.
+    kDeleteRecords,  // A client asked for it.
+    kLeader,         // A follower adopts the leader's log start.
+    kSnapshot,       // The metadata log has a snapshot up to that offset.
+};
+ENUM_NAMES(LogStartReason);
+
+/// Reason why a high watermark changed.
+enum class HighWatermarkReason : std::uint8_t {
+    kLeader,      // Computed by the leader from the log ends of the replicas.
+    kFollower,    // Received from the leader, limited to the log. Can decrease.
+    kTruncation,  // The log was truncated below it.
+    kLogStart,    // The log start moved above it.
+};
+ENUM_NAMES(HighWatermarkReason);
+
+}  // namespace assize::model

@@ -1,0 +1,38 @@
+#pragma once
+
+// The values of fields in the events about a trial and its applications.
+
+#include <cstdint>
+#include <string_view>
+
+#include "sim/enum_names.h"
+
+namespace assize::model {
+
+/// Result of a send for the application: written, not written, or unknown.
+enum class SendOutcome : std::uint8_t { kOk, kFail, kInfo };
+ENUM_NAMES(SendOutcome);
+
+/// Phases of a trial, in this order.
+enum class Phase : std::uint8_t { kWarmUp, kFaults, kHealing, kFinalCheck };
+ENUM_NAMES(Phase);
+
+/// The part of the system that a fault affects.
+enum class FaultArea : std::uint8_t { kDeath, kPause, kNetwork, kDisk, kClock, kOperator, kDelay };
+ENUM_NAMES(FaultArea);
+
+/// The duration of a fault: it is over at once, or lasts until it is ended.
+enum class Lasting : std::uint8_t { kAtOnce, kUntilEnd };
+ENUM_NAMES(Lasting);
+
+enum class AppEnd : std::uint8_t {
+    kExited,       // All copies have exited by themselves, with the code 0.
+    kCaughtUp,     // It has nothing more to do.
+    kIdle,         // It has fetched all input, but not committed it within the timeout.
+    kNoProgress,   // For the timeout, on a healthy cluster.
+    kFailed,       // A copy could not start, or failed and is not restarted.
+    kInterrupted,  // By the user, or by a limit.
+};
+ENUM_NAMES(AppEnd);
+
+}  // namespace assize::model

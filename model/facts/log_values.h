@@ -11,9 +11,7 @@ namespace assize::model {
 
 /// Source from which a leader learned the committed ISR.
 enum class IsrSource : std::uint8_t { kAlterPartition, kMetadata };
-constexpr std::string_view to_string(IsrSource source) {
-    return source == IsrSource::kAlterPartition ? "alter_partition" : "metadata";
-}
+ENUM_NAMES(IsrSource);
 
 enum class AppendedBy : std::uint8_t { kClient, kCoordinator, kReplication, kRaftLeader };
 ENUM_NAMES(AppendedBy);

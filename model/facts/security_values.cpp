@@ -30,15 +30,4 @@ std::string_view to_string(AclPattern pattern) {
     return name_in(pattern, AclPattern::kLiteral, {"literal", "prefixed"});
 }
 
-std::string_view to_string(LoginFailure reason) {
-    return name_in(reason, LoginFailure::kCertificateExpired,
-                   {"certificate_expired", "certificate_not_trusted", "wrong_host_name",
-                    "no_certificate", "wrong_protocol", "unsupported_mechanism", "wrong_password",
-                    "bad_token", "login_expired"});
-}
-
-std::string_view to_string(AccessQuestion question) {
-    return name_in(question, AccessQuestion::kRequired, {"required", "optional", "any_of_type"});
-}
-
 }  // namespace assize::model

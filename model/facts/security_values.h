@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <string_view>
 
+#include "sim/enum_names.h"
 #include "sim/fact.h"
 
 namespace assize::model {
@@ -56,7 +57,7 @@ enum class LoginFailure : std::uint8_t {
     kBadToken,       // Malformed, a wrong nonce, or a renewal with another user or mechanism.
     kLoginExpired,   // A request after connections.max.reauth.ms.
 };
-std::string_view to_string(LoginFailure reason);
+ENUM_NAMES(LoginFailure);
 
 /// Purpose of a question to the authorizer.
 enum class AccessQuestion : std::uint8_t {
@@ -64,6 +65,6 @@ enum class AccessQuestion : std::uint8_t {
     kOptional,   // A denial refuses nothing: a listing, authorized operations, a first of two ways.
     kAnyOfType,  // Asks for any resource of the type (authorizeByResourceType); has no name.
 };
-std::string_view to_string(AccessQuestion question);
+ENUM_NAMES(AccessQuestion);
 
 }  // namespace assize::model

@@ -161,6 +161,20 @@ struct FactKind {
     void (*read_fields)(const void* fact, FieldReader& reader);
 };
 
+/// Returns the name that a member of a fact has in the trace. For a member that is not in the
+/// trace, the call is not a constant expression.
+template <Fact F, class Member>
+constexpr std::string_view field_name(Member F::*wanted) {
+    std::optional<std::string_view> found;
+    F::fields([&]([[maybe_unused]] std::string_view name, [[maybe_unused]] auto member,
+                  std::string_view) {
+        if constexpr (std::is_same_v<decltype(member), Member F::*>) {
+            if (member == wanted) found = std::optional(name);
+        }
+    });
+    return found.value();
+}
+
 /// Adds the fields of a fact to a hash, in declaration order.
 template <Fact F>
 void add_fields(const F& fact, RunningHash& hash) {

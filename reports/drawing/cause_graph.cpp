@@ -8,12 +8,14 @@
 #include <map>
 #include <utility>
 
+#include "model/facts.h"
 #include "reports/drawing/dot.h"
 #include "reports/drawing/fault_effects.h"
 #include "reports/drawing/text.h"
 #include "reports/timeline/focus.h"
 #include "reports/timeline/make_timeline.h"
 #include "reports/timeline/messages.h"
+#include "sim/network/facts.h"
 
 namespace assize::reports {
 
@@ -24,14 +26,14 @@ using HappensBefore = std::vector<std::pair<std::size_t, std::size_t>>;
 
 bool is_fault_event(const Describer& describer, std::size_t index) {
     const EventWords* words = describer.words().find(index);
-    return words && words->kind != "request_timed_out" &&
+    return words && words->kind != model::RequestTimedOut::kName &&
            words->mark >= Timeline::MarkKind::kCrash && words->mark <= Timeline::MarkKind::kRepair;
 }
 
 // Returns true for the fate of a frame that the network states within the send, before its event.
 bool is_within_send(const EventLog& log, std::size_t index) {
     return log[index].message && index + 1 < log.size() &&
-           log[index + 1].message == log[index].message && log.kind_of(index + 1) == "message_sent";
+           log[index + 1].message == log[index].message && log.is<model::MessageSent>(index + 1);
 }
 
 // Returns the direct relations among the first `size` events.
@@ -57,21 +59,22 @@ HappensBefore happens_before(const EventLog& log, const Describer& describer, st
         }
         if (const auto message = log[i].message) {
             const auto [first, end] = of_message.equal_range(*message);
-            for (auto at = first; at != end && kind != "message_sent"; ++at) {
+            for (auto at = first; at != end && kind != model::MessageSent::kName; ++at) {
                 edges.emplace_back(at->second, i);
             }
             of_message.emplace(*message, i);
         }
         if (!is_fault_event(describer, i)) continue;
-        follow("rule", log.number(i, "rule"), kind == "rule_installed");
+        follow("rule", log.number(i, "rule"), kind == sim::RuleInstalled::kName);
         follow("fault" + who, log.number(i, "fault"), true);  // Of the plan, or of a host's disk.
-        follow("connection", log.number(i, "connection"), kind == "frame_dropped");
+        follow("connection", log.number(i, "connection"), kind == sim::FrameDropped::kName);
         // The trace does not link a fault to its effects: they follow at once, on its targets.
-        if (kind == "fault_began" || kind == "fault_ended") {
+        if (kind == model::FaultBegan::kName || kind == model::FaultEnded::kName) {
             fault = i;
         } else if (fault && log[*fault].at == log[i].at) {
-            const auto targets = fmt::format(" {} ", log.text(*fault, "targets").value_or(""));
-            if (kind == "rule_installed" ||
+            const auto targets =
+                fmt::format(" {} ", log.text(*fault, &model::FaultBegan::targets).value_or(""));
+            if (kind == sim::RuleInstalled::kName ||
                 (!who.empty() && targets.find(' ' + who + ' ') != targets.npos)) {
                 edges.emplace_back(*fault, i);
             }
@@ -91,8 +94,9 @@ struct CauseSources {
     const std::optional<std::vector<std::int64_t>>& needed_faults;
 
     bool is_needed_fault(std::size_t index) const {
-        return needed_faults && log.kind_of(index) == "fault_began" &&
-               std::ranges::count(*needed_faults, log.number(index, "fault").value_or(-1)) > 0;
+        return needed_faults && log.is<model::FaultBegan>(index) &&
+               std::ranges::count(*needed_faults,
+                                  log.number(index, &model::FaultBegan::fault).value_or(-1)) > 0;
     }
 };
 
@@ -123,7 +127,7 @@ std::vector<std::size_t> ranked_events(const CauseSources& sources,
     for (const auto& step : sources.witness) add(step.first, 0);
     for (std::size_t i = 0; i < sources.witness.rbegin()->first; ++i) {
         if (sources.is_needed_fault(i)) raise(i, 0);
-        if (log.kind_of(i) == "fault_began" && in_past[i]) raise(i, rank_of_fault(i));
+        if (log.is<model::FaultBegan>(i) && in_past[i]) raise(i, rank_of_fault(i));
     }
     // A fault can matter by preventing events, so it need not be in the past of the witness.
     for (const FaultEffect& effect : sources.effects) {

@@ -9,7 +9,11 @@
 #include <string>
 #include <utility>
 
+#include "model/facts.h"
 #include "reports/timeline/rows.h"
+#include "sim/disk/facts.h"
+#include "sim/facts.h"
+#include "sim/network/facts.h"
 
 namespace assize::reports {
 
@@ -22,11 +26,11 @@ constexpr sim::Duration kAfterEffects = sim::Duration::seconds(60);
 
 /// Pairs of a fault's area and a kind of event with which such a fault affects its target.
 constexpr std::pair<std::string_view, std::string_view> kDirectEffects[] = {
-    {"death", "process_died"},      {"death", "host_wiped"},
-    {"pause", "process_paused"},    {"disk", "disk_fault_struck"},
-    {"disk", "bytes_corrupted"},    {"delay", "work_delayed"},
-    {"clock", "wall_clock_jumped"}, {"clock", "wall_drift_changed"},
-    {"network", "answer_invented"}};
+    {"death", sim::ProcessDied::kName},       {"death", sim::HostWiped::kName},
+    {"pause", sim::ProcessPaused::kName},     {"disk", sim::DiskFaultStruck::kName},
+    {"disk", sim::BytesCorrupted::kName},     {"delay", model::WorkDelayed::kName},
+    {"clock", sim::WallClockJumped::kName},   {"clock", sim::WallDriftChanged::kName},
+    {"network", model::AnswerInvented::kName}};
 
 /// Finds the effects of one fault, in one pass over the events that follow it.
 class FaultEffectFinder {
@@ -35,7 +39,7 @@ public:
         : log_(log),
           describer_(describer),
           fault_(fault),
-          area_(log.text(fault, "area").value_or("")),
+          area_(log.text(fault, &model::FaultBegan::area).value_or("")),
           targets_(targets_of(log, fault)) {}
 
     std::vector<FaultEffect> find(const Messages& messages, WitnessRange witness) {
@@ -43,7 +47,7 @@ public:
         for (std::size_t i = fault_ + 1; i <= witness.last; ++i) {
             while (message != messages.all().end() && message->sent < i) ++message;
             if (is_active_) ended_at_ = log_[i].at;
-            if (log_.kind_of(i) == "fault_ended" && has_same_number(i)) is_active_ = false;
+            if (log_.is<model::FaultEnded>(i) && has_same_number(i)) is_active_ = false;
             if (!is_active_ && (timeout_ || log_[i].at - ended_at_ > kAfterEffects)) break;
             if (direct_ && (area_ == "operator" || area_ == "clock")) break;
             learn_rule(i);
@@ -65,7 +69,8 @@ private:
     using Link = std::pair<std::string, std::string>;
 
     bool has_same_number(std::size_t index) const {
-        return log_.number(index, "fault") == log_.number(fault_, "fault");
+        return log_.number(index, &model::FaultBegan::fault) ==
+               log_.number(fault_, &model::FaultBegan::fault);
     }
     bool is_target(std::string_view process) const {
         return std::ranges::find(targets_, process) != targets_.end();
@@ -75,10 +80,12 @@ private:
     // braces: "cut {0} <-> {1, 2}".
     void learn_rule(std::size_t index) {
         const std::string_view kind = log_.kind_of(index);
-        if (kind == "fault_began" || log_[index].at != log_[fault_].at) is_starting_ = false;
-        if (!is_starting_ || kind != "rule_installed") return;
-        rules_.insert(log_.number(index, "rule").value_or(-1));
-        const std::string_view text = log_.text(index, "description").value_or("");
+        if (kind == model::FaultBegan::kName || log_[index].at != log_[fault_].at)
+            is_starting_ = false;
+        if (!is_starting_ || kind != sim::RuleInstalled::kName) return;
+        rules_.insert(log_.number(index, &sim::RuleInstalled::rule).value_or(-1));
+        const std::string_view text =
+            log_.text(index, &sim::RuleInstalled::description).value_or("");
         std::map<std::string, std::size_t> sides;  // By process.
         for (std::size_t open = text.find('{'); open != text.npos;
              open = text.find('{', open + 1)) {
@@ -107,23 +114,24 @@ private:
         const bool is_direct = std::ranges::count(kDirectEffects, std::pair(area_, kind)) > 0 &&
                                rules_.empty() &&
                                (targets_.empty() || is_target(describer_.who(index)));
-        if (is_direct || (kind == "operator_answered" && has_same_number(index)))
+        if (is_direct || (kind == model::OperatorAnswered::kName && has_same_number(index)))
             direct_ = FaultEffect{fault_, index, "causes"};
     }
 
     // Returns what a rule of the fault did to a frame; empty for any other event.
     std::string_view verb_of_frame(std::size_t index, const Messages& messages) {
-        if (!log_[index].message || !rules_.contains(log_.number(index, "rule").value_or(-2)))
+        if (!log_[index].message ||
+            !rules_.contains(log_.number(index, &sim::FrameDropped::rule).value_or(-2)))
             return "";
         if (const Message* message = messages.find(*log_[index].message)) {
             disturbed_.emplace(message->from, message->to);
             disturbed_.emplace(message->to, message->from);
         }
         const std::string_view kind = log_.kind_of(index);
-        if (kind == "frame_released") return "";
-        return kind == "frame_dropped"     ? "drops"
-               : kind == "frame_corrupted" ? "corrupts"
-                                           : "delays";
+        if (kind == sim::FrameReleased::kName) return "";
+        return kind == sim::FrameDropped::kName     ? "drops"
+               : kind == sim::FrameCorrupted::kName ? "corrupts"
+                                                    : "delays";
     }
 
     // Returns what a network partition did to a message; empty if it did nothing.
@@ -140,8 +148,10 @@ private:
         const std::string_view kind = log_.kind_of(index);
         if (timeout_) return;
         const std::string observer(log_.process_of(index));
-        if (kind == "message_received" && !is_active_)
-            heard_.emplace(observer, describer_.host_name(log_.number(index, "peer").value_or(-1)));
+        if (kind == model::MessageReceived::kName && !is_active_)
+            heard_.emplace(observer,
+                           describer_.host_name(
+                               log_.number(index, &model::MessageReceived::peer).value_or(-1)));
         for (const std::string& awaited : awaited_by(index)) {
             const Link link{observer, awaited};
             // A process that is down is silent whatever its disk does.
@@ -149,11 +159,11 @@ private:
                                     (area_ == "death" || !messages.is_down(awaited, index));
             if (!is_stopped && !separated_.contains(link) && !disturbed_.contains(link)) continue;
             if (!is_active_ && !is_silent(link, index)) continue;
-            auto& timeout = kind == "request_timed_out" ? request_timeout_ : timeout_;
+            auto& timeout = kind == model::RequestTimedOut::kName ? request_timeout_ : timeout_;
             if (!timeout) timeout = FaultEffect{fault_, index, "causes"};
         }
         // The controller moves the partitions of a broker just before it fences the broker.
-        for (std::size_t i = index - 1; timeout_ && log_.kind_of(i) == "partition_changed"; --i)
+        for (std::size_t i = index - 1; timeout_ && log_.is<model::PartitionChanged>(i); --i)
             effects_.push_back({fault_, i, ""});
     }
 
@@ -166,36 +176,40 @@ private:
     // Returns the processes that a timeout waited for; none if the event is not a timeout.
     std::vector<std::string> awaited_by(std::size_t index) const {
         const std::string_view kind = log_.kind_of(index);
-        const auto number = [&](std::string_view field) {
-            return log_.number(index, field).value_or(-1);
-        };
+        const auto number = [&](FieldName field) { return log_.number(index, field).value_or(-1); };
         const auto has_reason = [&](std::string_view reason) {
             return log_.text(index, "reason") == reason;
         };
-        if (kind == "request_timed_out") return {describer_.host_name(number("peer"))};
-        if (kind == "zk_session_expired")
-            return {describer_.zookeeper().owner_of(number("session"))};
-        if (kind == "broker_fencing_changed" && has_reason("session_expired"))
-            return {describer_.node_name(number("broker"))};
+        if (kind == model::RequestTimedOut::kName)
+            return {describer_.host_name(number(&model::RequestTimedOut::peer))};
+        if (kind == model::ZkSessionExpired::kName)
+            return {describer_.zookeeper().owner_of(number(&model::ZkSessionExpired::session))};
+        if (kind == model::BrokerFencingChanged::kName && has_reason("session_expired"))
+            return {describer_.node_name(number(&model::BrokerFencingChanged::broker))};
         std::vector<std::string> awaited;
-        if (kind == "isr_change_proposed") {
+        if (kind == model::IsrChangeProposed::kName) {
             const std::span<const std::int64_t> none;
-            const auto proposed = log_.numbers(index, "proposed").value_or(none);
-            for (const std::int64_t id : log_.numbers(index, "isr").value_or(none)) {
+            const auto proposed =
+                log_.numbers(index, &model::IsrChangeProposed::proposed).value_or(none);
+            for (const std::int64_t id :
+                 log_.numbers(index, &model::IsrChangeProposed::isr).value_or(none)) {
                 if (std::ranges::count(proposed, id) == 0)
                     awaited.push_back(describer_.node_name(id));
             }
-        } else if (kind == "transaction_state_changed" && has_reason("it timed out")) {
+        } else if (kind == model::TransactionStateChanged::kName &&
+                   has_reason(model::kTransactionTimeoutReason)) {
             const ProducerIds& producers = describer_.producers();
             for (const auto& [host, process] : describer_.hosts()) {
-                if (producers.transactional_id_in(process) == log_.text(index, "transactional_id"))
+                if (producers.transactional_id_in(process) ==
+                    log_.text(index, &model::TransactionStateChanged::transactional_id))
                     awaited.push_back(process);
             }
-        } else if (kind == "group_member_removed" &&
+        } else if (kind == model::GroupMemberRemoved::kName &&
                    (has_reason("session_expired") || has_reason("rebalance_timeout"))) {
             for (std::size_t i = index; i-- > 0 && awaited.empty();) {
-                if (log_.kind_of(i) == "consumer_rebalance_ended" &&
-                    log_.text(i, "member") == log_.text(index, "member"))
+                if (log_.is<model::ConsumerRebalanceEnded>(i) &&
+                    log_.text(i, &model::ConsumerRebalanceEnded::member) ==
+                        log_.text(index, &model::GroupMemberRemoved::member))
                     awaited.emplace_back(log_.process_of(i));
             }
         }
@@ -227,7 +241,7 @@ std::vector<FaultEffect> find_fault_effects(const EventLog& log, const Describer
                                             const Messages& messages, WitnessRange witness) {
     std::vector<FaultEffect> effects;
     for (std::size_t i = 0; i < witness.last; ++i) {
-        if (log.kind_of(i) != "fault_began") continue;
+        if (!log.is<model::FaultBegan>(i)) continue;
         const auto found = FaultEffectFinder(log, describer, i).find(messages, witness);
         effects.insert(effects.end(), found.begin(), found.end());
     }

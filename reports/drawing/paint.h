@@ -29,7 +29,6 @@ public:
     Picture paint() &&;
 
 private:
-    // paint_lanes.cpp
     void guides();
     void lanes();
     void walls();
@@ -40,7 +39,6 @@ private:
     void bar_texts();
     void heads(std::int32_t top);
     void firsts();
-    // paint_rows.cpp
     void arrows();
     void arrow(const Arrangement::Wire& wire, const Route& route);
     void cross(Point middle);
@@ -53,7 +51,8 @@ private:
     void notes();
 
     std::int32_t band_half(std::size_t band) const;
-    std::int32_t band_bottom(const Timeline::Band& band) const;
+    /// Returns the y of a row, or the lower end of the lanes for a row after the last one.
+    std::int32_t end_of(std::size_t row) const;
     Tag tag_of(sim::EventId event, std::string classes, std::string tooltip);
 
     const Arrangement& arrangement_;

@@ -5,12 +5,8 @@
 #include <string_view>
 #include <vector>
 
-#include "reports/timeline/focus.h"
 #include "reports/timeline/lane_names.h"
-#include "reports/timeline/messages.h"
 #include "reports/timeline/periods.h"
-#include "reports/trace/group_history.h"
-#include "reports/trace/transaction_history.h"
 
 namespace assize::reports {
 
@@ -26,13 +22,6 @@ std::string_view kind_of_phase(GroupHistory::Phase phase) {
         case GroupHistory::Phase::kNoCoordinator: return "gone";
     }
     return "?";
-}
-
-// Returns the focus of the timelines of the run.
-Focus focus_of(const EventLog& log, const Describer& describer, const checkers::Verdict& verdict) {
-    const checkers::PropertyVerdict* property = shown_property(verdict);
-    return Focus(log, describer.producers(),
-                 property ? shown_subjects(log, *property) : std::vector<checkers::SubjectRange>{});
 }
 
 /// A list of places in the log, each as the difference to the one before.
@@ -68,17 +57,16 @@ struct TransactionColumns {
 
 }  // namespace
 
-ordered_json periods_data(const EventLog& log, const Describer& describer) {
+ordered_json periods_data(const TimelineSources& sources) {
     ordered_json all = ordered_json::array();
-    const GroupHistory groups(log);
-    for (const GroupHistory::Period& period : groups.periods()) {
+    for (const GroupHistory::Period& period : sources.groups.periods()) {
         all.push_back({{"lane", LaneNames::of_group(period.group)},
                        {"from", period.from},
                        {"to", period.to},
                        {"kind", kind_of_phase(period.phase)},
-                       {"text", period_in_words(log, period)}});
+                       {"text", period_in_words(sources.log, period)}});
     }
-    for (const GroupHistory::Holding& holding : groups.holdings()) {
+    for (const GroupHistory::Holding& holding : sources.groups.holdings()) {
         all.push_back({{"lane", holding.process},
                        {"from", holding.from},
                        {"to", holding.to},
@@ -86,7 +74,7 @@ ordered_json periods_data(const EventLog& log, const Describer& describer) {
                        {"text", partitions_in_words(holding.partitions)},
                        {"partitions", holding.partitions}});
     }
-    for (const ZooKeeperHistory::ControllerPeriod& period : describer.zookeeper().controllers()) {
+    for (const auto& period : sources.describer.zookeeper().controllers()) {
         all.push_back({{"lane", period.process},
                        {"from", period.from},
                        {"to", period.to},
@@ -96,12 +84,10 @@ ordered_json periods_data(const EventLog& log, const Describer& describer) {
     return all;
 }
 
-ordered_json transactions_data(const EventLog& log, const Describer& describer,
-                               const checkers::Verdict& verdict) {
-    const TransactionHistory transactions(log, describer.producers());
-    const Focus focus = focus_of(log, describer, verdict);
+ordered_json transactions_data(const TimelineSources& sources) {
+    const Focus& focus = sources.focus;
     std::map<std::string, TransactionColumns> lanes;
-    for (const TransactionHistory::Period& period : transactions.periods()) {
+    for (const TransactionHistory::Period& period : sources.transactions.periods()) {
         const bool has_lane = period.party != TransactionHistory::Party::kPartition ||
                               (focus.names_transactions() && !period.name.starts_with("__"));
         if (has_lane && focus.has_transaction(period.transactional_id)) {
@@ -119,16 +105,9 @@ ordered_json transactions_data(const EventLog& log, const Describer& describer,
     return all;
 }
 
-ordered_json lanes_data(const EventLog& log, const Describer& describer,
-                        const checkers::Verdict& verdict) {
-    const Messages messages(log, describer);
-    const GroupHistory groups(log);
-    const Focus focus = focus_of(log, describer, verdict);
-    const LaneNames names({.log = log,
-                           .describer = describer,
-                           .groups = groups,
-                           .messages = messages,
-                           .focus = focus});
+ordered_json lanes_data(const TimelineSources& sources) {
+    const EventLog& log = sources.log;
+    const LaneNames names(sources);
     std::map<std::string, Places> lanes;
     for (std::size_t i = 0; i < log.size(); ++i) {
         if (!log.process_of(i).starts_with("broker-")) continue;

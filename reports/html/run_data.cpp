@@ -5,11 +5,11 @@
 #include <vector>
 
 #include "reports/html/lane_data.h"
-#include "reports/html/slice.h"
 #include "reports/json/json_text.h"
 #include "reports/json/verdict_json.h"
 #include "reports/story/caveat_text.h"
 #include "reports/story/story.h"
+#include "reports/timeline/make_timeline.h"
 #include "reports/trace/replica_state.h"
 
 namespace assize::reports {
@@ -88,6 +88,33 @@ Json headline_json(const Story& story) {
             {"advice", story.advice}};
 }
 
+std::vector<sim::EventId> shown_in(const Timeline& page) {
+    std::vector<sim::EventId> shown;
+    for (const Timeline::Row& row : page.rows) {
+        shown.push_back(row.event);
+        shown.insert(shown.end(), row.more.begin(), row.more.end());
+    }
+    for (const Timeline::Mark& mark : page.marks) shown.push_back(mark.event);
+    for (const Timeline::Arrow& arrow : page.arrows) {
+        shown.push_back(arrow.sent);
+        if (arrow.arrived) shown.push_back(*arrow.arrived);
+    }
+    return shown;
+}
+
+/// Returns the places of the events that a timeline of the run shows, in order.
+std::vector<std::size_t> slice_of(const EventLog& log, const checkers::Verdict& verdict) {
+    std::vector<std::size_t> events;
+    for (const Timeline& page : make_timelines(log, verdict)) {
+        for (const sim::EventId id : shown_in(page)) {
+            if (const auto index = log.find(id)) events.push_back(*index);
+        }
+    }
+    std::ranges::sort(events);
+    events.erase(std::unique(events.begin(), events.end()), events.end());
+    return events;
+}
+
 }  // namespace
 
 Json properties_data(const checkers::Verdict& verdict) {
@@ -161,6 +188,7 @@ Json summary_data(const RunSummary& run, const EventLog& log, const Describer& d
 std::string run_data(const RunSummary& run, const EventLog& log, const Describer& describer,
                      std::string_view plan) {
     const nlohmann::ordered_json verdict = verdict_document(run);
+    const TimelineSources sources(log, describer, run.verdict);
     Json data = summary_data(run, log, describer);
     data.update(Json{
         {"slice", slice_of(log, run.verdict)},
@@ -171,9 +199,9 @@ std::string run_data(const RunSummary& run, const EventLog& log, const Describer
         {"errors", verdict.at("errors")},
         {"account", verdict.at("account")},
         {"advice", verdict.at("advice")},
-        {"periods", periods_data(log, describer)},
-        {"transactions", transactions_data(log, describer, run.verdict)},
-        {"lanes", lanes_data(log, describer, run.verdict)},
+        {"periods", periods_data(sources)},
+        {"transactions", transactions_data(sources)},
+        {"lanes", lanes_data(sources)},
         {"nodes", names_of(describer.nodes())},
         {"hosts", names_of(describer.hosts())},
         {"producers", names_of(describer.producers().names())},

@@ -5,16 +5,22 @@
 
 #include <algorithm>
 
+#include "sim/facts.h"
+
 namespace assize::reports {
 
 namespace {
 
 constexpr std::string_view kLiveKinds[] = {
-    "fault_began",          "fault_ended",          "operator_answered",   "process_started",
-    "process_died",         "process_paused",       "process_resumed",     "node_failed",
-    "log_directory_failed", "controller_activated", "controller_resigned", "broker_fencing_changed",
-    "topic_created",        "topic_deleted",        "config_changed",      "partition_changed",
-    "log_truncated",        "group_state_changed"};
+    model::FaultBegan::kName,         model::FaultEnded::kName,
+    model::OperatorAnswered::kName,   sim::ProcessStarted::kName,
+    sim::ProcessDied::kName,          sim::ProcessPaused::kName,
+    sim::ProcessResumed::kName,       model::NodeFailed::kName,
+    model::LogDirectoryFailed::kName, model::ControllerActivated::kName,
+    model::ControllerResigned::kName, model::BrokerFencingChanged::kName,
+    model::TopicCreated::kName,       model::TopicDeleted::kName,
+    model::ConfigChanged::kName,      model::PartitionChanged::kName,
+    model::LogTruncated::kName,       model::GroupStateChanged::kName};
 
 bool is_about_internal_topic(const sim::Event& event, const sim::Trace& trace) {
     if (const auto* changed = event.as<model::PartitionChanged>())
@@ -55,16 +61,17 @@ void LiveTimeline::on_event(const sim::Event& event) {
 void LiveTimeline::on_process(const sim::Event& event) {
     const std::string process(trace_.name(event.emitter->process));
     const std::string_view kind = event.kind.name;
-    const bool died = kind == "process_died";
-    if (died || kind == "process_resumed") close({"paused", process});
-    if (died || kind == "controller_resigned") close({"controller", process});
+    const bool died = kind == sim::ProcessDied::kName;
+    if (died || kind == sim::ProcessResumed::kName) close({"paused", process});
+    if (died || kind == model::ControllerResigned::kName) close({"controller", process});
     const bool was_down = open_.contains({"down", process});
     if (died && !was_down) count_led_by(process, 1);
-    if (kind == "process_started" && was_down) count_led_by(process, -1);
+    if (kind == sim::ProcessStarted::kName && was_down) count_led_by(process, -1);
     if (died) open({"down", process}, "down");
-    if (kind == "process_started") close({"down", process});
-    if (kind == "process_paused") open({"paused", process}, "paused");
-    if (kind == "controller_activated") open({"controller", process}, "active controller");
+    if (kind == sim::ProcessStarted::kName) close({"down", process});
+    if (kind == sim::ProcessPaused::kName) open({"paused", process}, "paused");
+    if (kind == model::ControllerActivated::kName)
+        open({"controller", process}, "active controller");
 }
 
 void LiveTimeline::on_partition(const model::PartitionChanged& fact) {
@@ -139,8 +146,8 @@ void LiveTimeline::forget_old_events() {
     EventLog kept;
     std::set<std::optional<std::int64_t>> hosts;
     for (std::size_t i = 0; i < log_.size(); ++i) {
-        const bool names_host =
-            log_.kind_of(i) == "process_started" && hosts.insert(log_.number(i, "host")).second;
+        const bool names_host = log_.is<sim::ProcessStarted>(i) &&
+                                hosts.insert(log_.number(i, &sim::ProcessStarted::host)).second;
         if (names_host || i + kEventsKept >= log_.size()) kept.add_copy(log_, i);
     }
     log_ = std::move(kept);

@@ -2,6 +2,7 @@
 
 #include <string_view>
 
+#include "model/facts.h"
 #include "reports/words/event_words.h"
 
 namespace assize::reports {

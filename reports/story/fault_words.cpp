@@ -6,8 +6,10 @@
 #include <iterator>
 #include <sstream>
 
+#include "model/facts.h"
 #include "reports/trace/timeline.h"
 #include "reports/words/sentences.h"
+#include "sim/facts.h"
 
 namespace assize::reports {
 
@@ -122,7 +124,7 @@ std::string time_between(const StoryEvents& events, std::size_t from, std::size_
 /// Returns the sentence about the restart of the processes that a fault has stopped.
 std::string restart_of(const StoryEvents& events, const StoryEvents::Fault& fault) {
     const bool is_one = fault.targets.size() == 1;
-    for (const std::size_t event : events.of({"process_started"})) {
+    for (const std::size_t event : events.of({sim::ProcessStarted::kName})) {
         if (event < fault.began || !std::ranges::count(fault.targets, events.log.process_of(event)))
             continue;
         return fmt::format(" {} {} later.", is_one ? "It restarts" : "They restart",
@@ -135,9 +137,10 @@ std::string restart_of(const StoryEvents& events, const StoryEvents::Fault& faul
 bool is_already_down(const StoryEvents& events, const StoryEvents::Fault& fault) {
     if (!fault.stops_targets || fault.targets.size() != 1) return false;
     bool is_down = false;
-    for (const std::size_t event : events.of({"process_started", "process_died"})) {
+    for (const std::size_t event :
+         events.of({sim::ProcessStarted::kName, sim::ProcessDied::kName})) {
         if (event < fault.began && events.log.process_of(event) == fault.targets.front())
-            is_down = events.log.kind_of(event) == "process_died";
+            is_down = events.log.is<sim::ProcessDied>(event);
     }
     return is_down;
 }
@@ -146,11 +149,12 @@ bool is_already_down(const StoryEvents& events, const StoryEvents::Fault& fault)
 void mark_leader(std::string& sentence, const StoryEvents& events,
                  const StoryEvents::Fault& fault) {
     std::string leader;
-    for (const std::size_t each : events.of_partition({"became_leader", "became_follower"})) {
+    for (const std::size_t each :
+         events.of_partition({model::BecameLeader::kName, model::BecameFollower::kName})) {
         if (each > fault.began) break;
         const std::string_view broker = events.log.process_of(each);
-        if (events.log.kind_of(each) == "became_leader") leader = broker;
-        if (events.log.kind_of(each) == "became_follower" && broker == leader) leader.clear();
+        if (events.log.is<model::BecameLeader>(each)) leader = broker;
+        if (events.log.is<model::BecameFollower>(each) && broker == leader) leader.clear();
     }
     for (std::size_t at = 0;
          !leader.empty() && (at = sentence.find(leader, at)) != sentence.npos;) {
@@ -170,7 +174,7 @@ const FaultWords& words_of_fault(const std::string& what) {
 }  // namespace
 
 std::string fault_sentence(const StoryEvents& events, const StoryEvents::Fault& fault) {
-    const std::string what = events.text(fault.began, "what");
+    const std::string what = events.text(fault.began, &model::FaultBegan::what);
     const FaultWords& words = words_of_fault(what);
     if ((words.label == "crash" || words.label == "shutdown") && is_already_down(events, fault)) {
         return fmt::format("Another {} keeps {} down.{}", words.label, fault.targets.front(),
@@ -191,7 +195,7 @@ std::string fault_sentence(const StoryEvents& events, const StoryEvents::Fault& 
 }
 
 std::string fault_label(const StoryEvents& events, const StoryEvents::Fault& fault) {
-    return std::string(words_of_fault(events.text(fault.began, "what")).label);
+    return std::string(words_of_fault(events.text(fault.began, &model::FaultBegan::what)).label);
 }
 
 }  // namespace assize::reports

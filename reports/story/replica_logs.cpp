@@ -2,6 +2,9 @@
 
 #include <algorithm>
 
+#include "model/facts.h"
+#include "sim/facts.h"
+
 namespace assize::reports {
 
 namespace {
@@ -14,23 +17,27 @@ void truncate_replica(ReplicaLog& replica, std::int64_t end) {
 
 void apply_to_replica(ReplicaLog& replica, const StoryEvents& events, std::size_t event) {
     const std::string_view kind = events.log.kind_of(event);
-    const auto number = [&](std::string_view field) { return events.number(event, field); };
-    if (kind == "batch_appended") {
-        if (replica.ranges.empty() || replica.ranges.back().epoch != number("leader_epoch"))
-            replica.ranges.push_back({number("base"), 0, number("leader_epoch")});
-        replica.ranges.back().end = number("end");
-    } else if (kind == "high_watermark_moved") {
-        replica.high_watermark = number("to");
-    } else if (kind == "log_truncated") {
-        truncate_replica(replica, number("to"));
-    } else if (kind == "log_start_moved") {
-        replica.start = number("to");
-    } else if (kind == "log_loaded") {
-        truncate_replica(replica, number("log_end"));
-        replica.start = number("log_start");
-        replica.high_watermark = number("high_watermark");
-    } else if (kind == "log_created" || kind == "log_restarted") {
-        const std::int64_t start = number(kind == "log_created" ? "log_start" : "at");
+    const auto number = [&](FieldName field) { return events.number(event, field); };
+    if (kind == model::BatchAppended::kName) {
+        if (replica.ranges.empty() ||
+            replica.ranges.back().epoch != number(&model::BatchAppended::leader_epoch))
+            replica.ranges.push_back({number(&model::BatchAppended::base), 0,
+                                      number(&model::BatchAppended::leader_epoch)});
+        replica.ranges.back().end = number(&model::BatchAppended::end);
+    } else if (kind == model::HighWatermarkMoved::kName) {
+        replica.high_watermark = number(&model::HighWatermarkMoved::to);
+    } else if (kind == model::LogTruncated::kName) {
+        truncate_replica(replica, number(&model::LogTruncated::to));
+    } else if (kind == model::LogStartMoved::kName) {
+        replica.start = number(&model::LogStartMoved::to);
+    } else if (kind == model::LogLoaded::kName) {
+        truncate_replica(replica, number(&model::LogLoaded::log_end));
+        replica.start = number(&model::LogLoaded::log_start);
+        replica.high_watermark = number(&model::LogLoaded::high_watermark);
+    } else if (kind == model::LogCreated::kName || kind == model::LogRestarted::kName) {
+        const std::int64_t start = kind == model::LogCreated::kName
+                                       ? number(&model::LogCreated::log_start)
+                                       : number(&model::LogRestarted::at);
         replica = {.start = start, .high_watermark = start, .is_leader = replica.is_leader};
     }
 }
@@ -40,20 +47,21 @@ void apply_to_replica(ReplicaLog& replica, const StoryEvents& events, std::size_
 std::map<std::string, ReplicaLog> replica_logs_after(const StoryEvents& events, std::size_t last) {
     std::map<std::string, ReplicaLog> replicas;
     if (events.log.outline()) return replicas;
-    for (const std::size_t event :
-         events.of({"batch_appended", "high_watermark_moved", "log_truncated", "log_start_moved",
-                    "log_loaded", "log_created", "log_restarted", "became_leader", "process_died",
-                    "process_started"})) {
+    for (const std::size_t event : events.of(
+             {model::BatchAppended::kName, model::HighWatermarkMoved::kName,
+              model::LogTruncated::kName, model::LogStartMoved::kName, model::LogLoaded::kName,
+              model::LogCreated::kName, model::LogRestarted::kName, model::BecameLeader::kName,
+              sim::ProcessDied::kName, sim::ProcessStarted::kName})) {
         if (event > last) break;
         const std::string process(events.log.process_of(event));
         const std::string_view kind = events.log.kind_of(event);
         if (kind.starts_with("process_")) {
             if (!replicas.contains(process)) continue;
-            if (events.text(event, "death") == "wipe") replicas[process] = {};
-            replicas[process].is_down = kind == "process_died";
+            if (events.text(event, &sim::ProcessDied::death) == "wipe") replicas[process] = {};
+            replicas[process].is_down = kind == sim::ProcessDied::kName;
         } else if (events.describer.partition_of(event) == events.partition) {
             apply_to_replica(replicas[process], events, event);
-            if (kind != "became_leader") continue;
+            if (kind != model::BecameLeader::kName) continue;
             for (auto& [name, replica] : replicas) replica.is_leader = name == process;
         }
     }

@@ -6,10 +6,12 @@
 #include <functional>
 #include <map>
 
+#include "model/facts.h"
 #include "reports/story/replica_logs.h"
 #include "reports/story/run_impact_text.h"
 #include "reports/trace/timeline.h"
 #include "reports/words/sentences.h"
+#include "sim/facts.h"
 
 namespace assize::reports {
 
@@ -26,10 +28,11 @@ public:
         const checkers::ImpactTotal* impact = story_.headline.impact;
         const auto is = [&](Impact kind) { return impact && impact->impact == kind; };
         const std::string name = story_.headline.about ? story_.headline.about->name : "";
-        const auto appends = witnessed({"batch_appended"});
+        const auto appends = witnessed({model::BatchAppended::kName});
         const auto of_group =
-            witnessed({"record_processed", "record_transformed", "consumer_position_set",
-                       "partition_assigned", "offset_committed", "committed_offset_fetched"});
+            witnessed({model::RecordProcessed::kName, model::RecordTransformed::kName,
+                       model::ConsumerPositionSet::kName, model::PartitionAssigned::kName,
+                       model::OffsetCommitted::kName, model::CommittedOffsetFetched::kName});
         StatePanel panel;
         if (events_.outage) {
             panel = waits();
@@ -150,11 +153,12 @@ private:
         for (const auto& [broker, replica] : final_logs) {
             if (replica.is_leader && verdict_.run_impact.lost > 0) final_log = &replica;
         }
-        std::vector<std::size_t> moments = witnessed({"became_leader"});
-        const auto changes = witnessed({"process_died", "became_leader", "log_truncated",
-                                        "log_loaded", "log_created", "log_start_moved"});
+        std::vector<std::size_t> moments = witnessed({model::BecameLeader::kName});
+        const auto changes = witnessed({sim::ProcessDied::kName, model::BecameLeader::kName,
+                                        model::LogTruncated::kName, model::LogLoaded::kName,
+                                        model::LogCreated::kName, model::LogStartMoved::kName});
         if (!changes.empty() && changes.front() > 0) moments.push_back(changes.front() - 1);
-        if (moments.empty()) moments = witnessed({"batch_appended"});
+        if (moments.empty()) moments = witnessed({model::BatchAppended::kName});
         moments.push_back(last_);
         return panel_of(
             fmt::format("The offsets of {} on each replica", events_.partition), moments,
@@ -167,26 +171,29 @@ private:
     }
 
     std::string sequence_of(std::size_t event) const {
-        const auto epoch = events_.log.number(event, "producer_epoch");
+        const auto epoch = events_.log.number(event, &model::ProducerBatchSent::producer_epoch);
         if (!epoch) return "no sequence number";
-        return fmt::format("epoch {}, seq. {}", *epoch, events_.number(event, "base_sequence"));
+        return fmt::format("epoch {}, seq. {}", *epoch,
+                           events_.number(event, &model::ProducerBatchSent::base_sequence));
     }
 
     /// Shows the requests that had the same content as the appends of the witness.
     StatePanel attempts(const std::vector<std::size_t>& appends) const {
-        const auto requests = witnessed({"producer_batch_sent"});
+        const auto requests = witnessed({model::ProducerBatchSent::kName});
         const auto is_same_batch = [&](std::size_t a, std::size_t b) {
             return events_.log[a].process == events_.log[b].process &&
-                   events_.number(a, "batch") == events_.number(b, "batch");
+                   events_.number(a, &model::ProducerBatchSent::batch) ==
+                       events_.number(b, &model::ProducerBatchSent::batch);
         };
         const auto cells_after = [&](std::size_t moment) {
             Cell sent;
-            for (const std::size_t each : events_.of_partition({"producer_batch_sent"})) {
+            for (const std::size_t each : events_.of_partition({model::ProducerBatchSent::kName})) {
                 const auto is_it = [&](std::size_t other) { return is_same_batch(each, other); };
                 if (each > moment || std::ranges::none_of(requests, is_it)) continue;
                 sent.chips.push_back(
-                    {fmt::format("batch {}, attempt {}", events_.number(each, "batch"),
-                                 events_.number(each, "attempt")),
+                    {fmt::format("batch {}, attempt {}",
+                                 events_.number(each, &model::ProducerBatchSent::batch),
+                                 events_.number(each, &model::ProducerBatchSent::attempt)),
                      sequence_of(each), Look::kNeutral});
             }
             Cell written;
@@ -206,31 +213,34 @@ private:
 
     /// Returns the records of one producer and the marker after them, in each partition.
     Cells transaction_cells(std::size_t first, std::size_t moment) const {
-        const std::int64_t producer = events_.number(first, "producer_id");
+        const std::int64_t producer = events_.number(first, &model::BatchAppended::producer_id);
         std::map<std::string, std::pair<std::int64_t, Cell>> logs;  // With the first offset.
         Cell coordinator;
         for (const std::size_t each :
-             events_.of({"batch_appended", "txn_marker_appended", "transaction_state_changed"})) {
+             events_.of({model::BatchAppended::kName, model::TxnMarkerAppended::kName,
+                         model::TransactionStateChanged::kName})) {
             if (events_.time(each) > events_.time(moment)) break;
-            if (events_.log.number(each, "producer_id") != producer) continue;
+            if (events_.log.number(each, &model::BatchAppended::producer_id) != producer) continue;
             const std::string_view kind = events_.log.kind_of(each);
-            if (kind == "transaction_state_changed") {
-                coordinator = {{{events_.text(each, "to"), "", Look::kNeutral}},
-                               fmt::format("on {}", events_.log.process_of(each))};
+            if (kind == model::TransactionStateChanged::kName) {
+                coordinator = {
+                    {{events_.text(each, &model::TransactionStateChanged::to), "", Look::kNeutral}},
+                    fmt::format("on {}", events_.log.process_of(each))};
                 continue;
             }
             const std::string partition = events_.describer.partition_of(each);
-            const std::int64_t base = events_.number(each, "base");
+            const std::int64_t base = events_.number(each, &model::BatchAppended::base);
             if (each < first || partition.starts_with("__")) continue;
-            const bool is_record = kind == "batch_appended";
-            if (is_record ? events_.text(each, "origin") != "client" : !logs.contains(partition))
+            const bool is_record = kind == model::BatchAppended::kName;
+            if (is_record ? events_.text(each, &model::BatchAppended::origin) != "client"
+                          : !logs.contains(partition))
                 continue;
             auto& [begin, cell] = logs.try_emplace(partition, base, Cell()).first->second;
             if (cell.chips.size() > 1) continue;  // The transaction has ended in this partition.
-            const bool commits = events_.describer.flag("commit", each);
+            const bool commits = events_.describer.flag(&model::TxnMarkerAppended::commit, each);
             if (is_record) {
-                cell.chips = {
-                    {range_text(begin, events_.number(each, "end")), "records", Look::kFollower}};
+                cell.chips = {{range_text(begin, events_.number(each, &model::BatchAppended::end)),
+                               "records", Look::kFollower}};
             } else {
                 cell.chips.push_back({range_text(base, base + 1),
                                       commits ? "commit marker" : "abort marker",
@@ -255,9 +265,11 @@ private:
         std::string committed = "none";
         std::string pending;
         for (const std::size_t each : events_.of(
-                 {"partition_assigned", "partition_revoked", "process_died", "record_processed",
-                  "record_transformed", "consumer_position_set", "offset_committed",
-                  "offset_pending", "pending_offsets_decided", "committed_offset_removed"})) {
+                 {model::PartitionAssigned::kName, model::PartitionRevoked::kName,
+                  sim::ProcessDied::kName, model::RecordProcessed::kName,
+                  model::RecordTransformed::kName, model::ConsumerPositionSet::kName,
+                  model::OffsetCommitted::kName, model::OffsetPending::kName,
+                  model::PendingOffsetsDecided::kName, model::CommittedOffsetRemoved::kName})) {
             if (each > moment) break;
             const std::string process(events_.log.process_of(each));
             const std::string_view kind = events_.log.kind_of(each);
@@ -266,18 +278,22 @@ private:
             };
             if (differs("group", group) || differs("partition", events_.partition)) continue;
             const std::int64_t offset = events_.number(each, "offset");
-            if (kind == "partition_assigned") positions[process] = "no position yet";
-            if (kind == "partition_revoked" || kind == "process_died") positions.erase(process);
+            if (kind == model::PartitionAssigned::kName) positions[process] = "no position yet";
+            if (kind == model::PartitionRevoked::kName || kind == sim::ProcessDied::kName)
+                positions.erase(process);
             if (kind.starts_with("record_"))
                 positions[process] = fmt::format("has processed {}", offset);
-            if (kind == "consumer_position_set" && positions.contains(process))
+            if (kind == model::ConsumerPositionSet::kName && positions.contains(process))
                 positions[process] =
-                    fmt::format("starts at {}", events_.number(each, "position_after"));
-            if (kind == "offset_committed") committed = std::to_string(offset);
-            if (kind == "committed_offset_removed") committed = "removed";
-            if (kind == "offset_pending") pending = std::to_string(offset);
-            if (kind != "pending_offsets_decided") continue;
-            if (events_.describer.flag("commit", each) && !pending.empty()) committed = pending;
+                    fmt::format("starts at {}",
+                                events_.number(each, &model::ConsumerPositionSet::position_after));
+            if (kind == model::OffsetCommitted::kName) committed = std::to_string(offset);
+            if (kind == model::CommittedOffsetRemoved::kName) committed = "removed";
+            if (kind == model::OffsetPending::kName) pending = std::to_string(offset);
+            if (kind != model::PendingOffsetsDecided::kName) continue;
+            if (events_.describer.flag(&model::PendingOffsetsDecided::commit, each) &&
+                !pending.empty())
+                committed = pending;
             pending.clear();
         }
         Cell owners{.note =
@@ -291,16 +307,18 @@ private:
 
     StatePanel group(std::vector<std::size_t> moments) const {
         std::string group = story_.headline.about->group;
-        for (const std::size_t each : events_.of_partition({"partition_assigned"})) {
+        for (const std::size_t each : events_.of_partition({model::PartitionAssigned::kName})) {
             const auto is_by_it = [&](std::size_t other) {
                 return events_.log[other].process == events_.log[each].process;
             };
-            if (std::ranges::any_of(moments, is_by_it)) group = events_.text(each, "group");
+            if (std::ranges::any_of(moments, is_by_it))
+                group = events_.text(each, &model::PartitionAssigned::group);
         }
         if (group.empty()) group = events_.text(moments.front(), "group");
         if (group.empty() || events_.log.outline()) return {};
         if (moments.size() < 3) {
-            for (const std::size_t each : witnessed({"record_delivered", "offset_commit_ended"}))
+            for (const std::size_t each :
+                 witnessed({model::RecordDelivered::kName, model::OffsetCommitEnded::kName}))
                 moments.push_back(each);
         }
         return panel_of(fmt::format("The offsets of group {} in {}", group, events_.partition),

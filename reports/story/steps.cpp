@@ -6,11 +6,13 @@
 #include <cstdlib>
 #include <map>
 
+#include "model/facts.h"
 #include "reports/story/fault_words.h"
 #include "reports/story/replica_logs.h"
 #include "reports/story/step_words.h"
 #include "reports/trace/timeline.h"
 #include "reports/words/sentences.h"
+#include "sim/facts.h"
 #include "sim/stable_sort.h"
 
 namespace assize::reports {
@@ -73,7 +75,7 @@ private:
     /// Returns the fault that stopped the process of a process_died event, or null.
     const Fault* fault_behind(std::size_t event) const {
         const Fault* found = nullptr;
-        if (events_.log.kind_of(event) != "process_died") return found;
+        if (!events_.log.is<sim::ProcessDied>(event)) return found;
         for (const Fault& each : events_.faults) {
             const bool is_active = each.began < event && event < each.ended.value_or(event + 1);
             if (each.stops_targets && is_active &&
@@ -86,7 +88,7 @@ private:
     void add_witness() {
         for (const auto& [event, role] : events_.witness) {
             const std::string_view kind = events_.log.kind_of(event);
-            if (kind == "fault_began") continue;  // add_faults() selects them.
+            if (kind == model::FaultBegan::kName) continue;  // add_faults() selects them.
             EventSentence sentence = event_sentence(events_, event, role);
             if (const Fault* fault = fault_behind(event)) {
                 const std::size_t stop = sentence.text.find(". ");
@@ -109,12 +111,14 @@ private:
     /// Returns true if an event during the outage is a step towards its end.
     bool is_part_of_outage(std::size_t event, bool is_read) const {
         const std::string_view kind = events_.log.kind_of(event);
-        if (kind == "broker_fencing_changed") return events_.describer.flag("fenced", event);
-        if (kind == "group_member_removed") return is_read;
-        if (kind == "controller_activated" || kind == "zk_session_expired") return true;
-        if (kind == "partition_assigned" && !is_read) return false;
+        if (kind == model::BrokerFencingChanged::kName)
+            return events_.describer.flag(&model::BrokerFencingChanged::fenced, event);
+        if (kind == model::GroupMemberRemoved::kName) return is_read;
+        if (kind == model::ControllerActivated::kName || kind == model::ZkSessionExpired::kName)
+            return true;
+        if (kind == model::PartitionAssigned::kName && !is_read) return false;
         // The leader and the ISR of the partition do not matter while a coordinator is the cause.
-        if (kind != "partition_assigned" &&
+        if (kind != model::PartitionAssigned::kName &&
             events_.outage->kind >= checkers::OutageKind::kNoGroupCoordinator)
             return false;
         return events_.describer.partition_of(event) == events_.partition;
@@ -123,9 +127,11 @@ private:
     /// Adds the marker that ended a wait. Its first append is the leader's.
     void add_last_marker(checkers::TimeSpan wait) {
         std::optional<std::size_t> last;
-        for (const std::size_t each : events_.of_partition({"txn_marker_appended"})) {
+        for (const std::size_t each : events_.of_partition({model::TxnMarkerAppended::kName})) {
             if (events_.log[each].at > wait.to) break;
-            if (!last || events_.number(each, "base") != events_.number(*last, "base")) last = each;
+            if (!last || events_.number(each, &model::TxnMarkerAppended::base) !=
+                             events_.number(*last, &model::TxnMarkerAppended::base))
+                last = each;
         }
         if (last && wait.to - events_.log[*last].at < sim::Duration::seconds(1))
             add(*last, event_sentence(events_, *last, ""));
@@ -146,9 +152,10 @@ private:
         const bool is_read = reads && outage == &*reads;
         std::map<std::string_view, int> of_kind;
         for (const std::size_t event :
-             events_.of({"broker_fencing_changed", "controller_activated", "zk_session_expired",
-                         "became_leader", "isr_committed", "group_member_removed",
-                         "partition_assigned"})) {
+             events_.of({model::BrokerFencingChanged::kName, model::ControllerActivated::kName,
+                         model::ZkSessionExpired::kName, model::BecameLeader::kName,
+                         model::IsrCommitted::kName, model::GroupMemberRemoved::kName,
+                         model::PartitionAssigned::kName})) {
             const sim::Instant at = events_.log[event].at;
             if (at < outage->span.from || at > outage->span.to) continue;
             if (is_part_of_outage(event, is_read) && ++of_kind[events_.log.kind_of(event)] <= 2)
@@ -192,8 +199,9 @@ private:
             if (const auto event = events_.log.find(refusals.front().first))
                 add(*event, {as_sentence(refusals.front().reason), StepRank::kMajor});
         }
-        const auto failures = events_.of({"node_failed", "kraft_failed", "controller_failed",
-                                          "metadata_refused", "log_directory_failed"});
+        const auto failures = events_.of(
+            {model::NodeFailed::kName, model::KraftFailed::kName, model::ControllerFailed::kName,
+             model::MetadataRefused::kName, model::LogDirectoryFailed::kName});
         if (!failures.empty()) add(failures.front(), event_sentence(events_, failures.front(), ""));
     }
 
@@ -208,7 +216,7 @@ private:
             if (events_.log.process_of(each) != error.client ||
                 std::abs(events_.time(event) - events_.time(each)) >= kMoment)
                 continue;
-            if (events_.log.kind_of(each) == "offset_commit_ended") return false;  // It is a step.
+            if (events_.log.is<model::OffsetCommitEnded>(each)) return false;  // It is a step.
             is_near = true;
         }
         return is_near && error.call == "commit" && !error.cause.empty();
@@ -231,7 +239,7 @@ private:
     /// Records that were deleted before a consumer read them have no witness.
     void add_deletion() {
         if (!events_.witness.empty() || run_.verdict.run_impact.deleted_unread.empty()) return;
-        const auto moves = events_.of_partition({"log_start_moved"});
+        const auto moves = events_.of_partition({model::LogStartMoved::kName});
         if (!moves.empty()) add(moves.front(), event_sentence(events_, moves.front(), ""));
     }
 
@@ -323,7 +331,8 @@ private:
             add(fault->began, {std::move(text), StepRank::kMajor});
             candidates_.back().step.faults = {fault->number};
             const bool is_on_process =
-                fault->stops_targets || events_.text(fault->began, "action") == "pause";
+                fault->stops_targets ||
+                events_.text(fault->began, &model::FaultBegan::action) == "pause";
             if (is_on_process && !fault->targets.empty())
                 candidates_.back().step.process = fault->targets.front();
         }

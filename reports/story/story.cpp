@@ -5,6 +5,7 @@
 
 #include <cstdlib>
 
+#include "model/facts.h"
 #include "reports/story/reasons.h"
 #include "reports/story/run_impact_text.h"
 #include "reports/story/steps.h"
@@ -20,10 +21,12 @@ namespace {
 void add_old_timestamps(Story& story, const checkers::Verdict& verdict, const StoryEvents& events) {
     const checkers::ImpactTotal* impact = story.headline.impact;
     if (!impact || impact->impact != checkers::Impact::kSkipped || story.headline.about) return;
-    for (const std::size_t each : events.of_partition({"segment_deleted"})) {
-        const auto age = sim::Duration::milliseconds(events.number(each, "now_ms") -
-                                                     events.number(each, "largest_timestamp_ms"));
-        if (events.text(each, "reason") != "time" || age.nanoseconds() <= events.time(each))
+    for (const std::size_t each : events.of_partition({model::SegmentDeleted::kName})) {
+        const auto age = sim::Duration::milliseconds(
+            events.number(each, &model::SegmentDeleted::now_ms) -
+            events.number(each, &model::SegmentDeleted::largest_timestamp_ms));
+        if (events.text(each, &model::SegmentDeleted::reason) != "time" ||
+            age.nanoseconds() <= events.time(each))
             continue;
         story.reasons.push_back(
             fmt::format("The records were written during this run, but by the clock of {} their "

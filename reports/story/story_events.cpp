@@ -4,6 +4,8 @@
 #include <iterator>
 #include <sstream>
 
+#include "model/facts.h"
+
 namespace assize::reports {
 
 StoryEvents::StoryEvents(const EventLog& events, const checkers::Verdict& verdict,
@@ -14,8 +16,8 @@ StoryEvents::StoryEvents(const EventLog& events, const checkers::Verdict& verdic
         if (by_kind_.size() <= kind) by_kind_.resize(kind + 1);
         by_kind_[kind].push_back(i);
     }
-    for (const std::size_t each : of({"phase_began"})) {
-        if (text(each, "phase") == "faults") origin_ns = time(each);
+    for (const std::size_t each : of({model::PhaseBegan::kName})) {
+        if (text(each, &model::PhaseBegan::phase) == "faults") origin_ns = time(each);
     }
     find_faults();
     if (headline.about) {
@@ -62,20 +64,20 @@ std::vector<std::size_t> StoryEvents::of_partition(
 }
 
 void StoryEvents::find_faults() {
-    for (const std::size_t event : of({"fault_began", "fault_ended"})) {
-        const std::int64_t fault = number(event, "fault");
-        if (log.kind_of(event) == "fault_ended") {
+    for (const std::size_t event : of({model::FaultBegan::kName, model::FaultEnded::kName})) {
+        const std::int64_t fault = number(event, &model::FaultBegan::fault);
+        if (log.is<model::FaultEnded>(event)) {
             const auto last = std::find_if(faults.rbegin(), faults.rend(),
                                            [&](const Fault& each) { return each.number == fault; });
             if (last != faults.rend() && !last->ended) last->ended = event;
             continue;
         }
-        std::istringstream names(text(event, "targets"));
+        std::istringstream names(text(event, &model::FaultBegan::targets));
         faults.push_back({.number = fault,
                           .began = event,
                           .ended = std::nullopt,
                           .targets = {std::istream_iterator<std::string>(names), {}},
-                          .stops_targets = text(event, "area") == "death"});
+                          .stops_targets = text(event, &model::FaultBegan::area) == "death"});
     }
 }
 
@@ -101,11 +103,12 @@ std::string StoryEvents::find_partition(const Headline& headline) const {
     }
     for (const auto& [event, role] : witness) {
         std::string name = describer.partition_of(event);
-        if (name.empty()) name = text(event, "partitions");
+        if (name.empty()) name = text(event, &model::TransactionMarkersSent::partitions);
         if (!name.empty()) return name.substr(0, name.find(' '));
     }
-    for (const std::size_t event : of({"send_ended"})) {
-        if (std::string name = text(event, "partition"); !name.empty()) return name;
+    for (const std::size_t event : of({model::SendEnded::kName})) {
+        if (std::string name = text(event, &model::SendEnded::partition); !name.empty())
+            return name;
     }
     return "";
 }

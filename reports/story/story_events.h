@@ -39,11 +39,11 @@ public:
         return log[event].at.since_origin().nanoseconds();
     }
     /// Returns a field of an event, or 0 if it has no such number.
-    std::int64_t number(std::size_t event, std::string_view field) const {
+    std::int64_t number(std::size_t event, FieldName field) const {
         return log.number(event, field).value_or(0);
     }
     /// Returns a field of an event, or an empty text.
-    std::string text(std::size_t event, std::string_view field) const {
+    std::string text(std::size_t event, FieldName field) const {
         return std::string(log.text(event, field).value_or(""));
     }
 

@@ -5,8 +5,10 @@
 #include <algorithm>
 #include <map>
 
+#include "model/facts.h"
 #include "reports/story/fault_words.h"
 #include "reports/trace/timeline.h"
+#include "sim/facts.h"
 #include "sim/stable_sort.h"
 
 namespace assize::reports {
@@ -31,11 +33,13 @@ public:
         : events_(events), lanes_(lanes) {}
 
     void run() {
-        for (const std::size_t event :
-             events_.of({"process_started", "process_died", "process_paused", "process_resumed",
-                         "controller_activated", "controller_resigned", "became_leader",
-                         "became_follower", "replica_stopped", "isr_committed", "partition_changed",
-                         "partition_assigned", "partition_revoked"})) {
+        for (const std::size_t event : events_.of(
+                 {sim::ProcessStarted::kName, sim::ProcessDied::kName, sim::ProcessPaused::kName,
+                  sim::ProcessResumed::kName, model::ControllerActivated::kName,
+                  model::ControllerResigned::kName, model::BecameLeader::kName,
+                  model::BecameFollower::kName, model::ReplicaStopped::kName,
+                  model::IsrCommitted::kName, model::PartitionChanged::kName,
+                  model::PartitionAssigned::kName, model::PartitionRevoked::kName})) {
             take(event);
             for (StoryLane& lane : lanes_) extend(lane, events_.time(event) - events_.origin_ns);
         }
@@ -53,29 +57,33 @@ private:
         const std::string_view kind = events_.log.kind_of(event);
         State& state = states_[std::string(events_.log.process_of(event))];
         // Clients stop by themselves at the end of a run.
-        const bool is_done = events_.text(event, "death") == "returned" &&
+        const bool is_done = events_.text(event, &sim::ProcessDied::death) == "returned" &&
                              order_of_lane(events_.log.process_of(event)) == 0;
         if (is_done) {
             state = {.role = "stopped"};
             return;
         }
-        if (kind == "process_started" || kind == "process_died") state = {kind == "process_died"};
-        if (kind == "process_paused" || kind == "process_resumed")
-            state.is_paused = kind == "process_paused";
+        if (kind == sim::ProcessStarted::kName || kind == sim::ProcessDied::kName)
+            state = {kind == sim::ProcessDied::kName};
+        if (kind == sim::ProcessPaused::kName || kind == sim::ProcessResumed::kName)
+            state.is_paused = kind == sim::ProcessPaused::kName;
         const bool is_controller = events_.log.process_of(event).starts_with("controller");
         if (kind.starts_with("controller_") && is_controller)
-            state.role = kind == "controller_activated" ? "active controller" : "";
+            state.role = kind == model::ControllerActivated::kName ? "active controller" : "";
         if (kind.starts_with("process_") || kind.starts_with("controller_") ||
             events_.describer.partition_of(event) != events_.partition)
             return;
         if (const auto isr = events_.log.numbers(event, "isr"))
             isr_.assign(isr->begin(), isr->end());
-        if (kind == "isr_committed" || kind == "partition_changed") return;
-        state.broker = kind == "became_follower" ? events_.number(event, "broker") : -1;
-        state.role = kind == "became_leader"
-                         ? fmt::format("leader, epoch {}", events_.number(event, "leader_epoch"))
-                     : kind == "partition_assigned" ? "owns " + events_.partition
-                                                    : "";
+        if (kind == model::IsrCommitted::kName || kind == model::PartitionChanged::kName) return;
+        state.broker = kind == model::BecameFollower::kName
+                           ? events_.number(event, &model::BecameFollower::broker)
+                           : -1;
+        state.role = kind == model::BecameLeader::kName
+                         ? fmt::format("leader, epoch {}",
+                                       events_.number(event, &model::BecameLeader::leader_epoch))
+                     : kind == model::PartitionAssigned::kName ? "owns " + events_.partition
+                                                               : "";
     }
 
     std::pair<std::string, Look> role_of(const State& state) const {
@@ -175,11 +183,12 @@ std::vector<StoryLane> lanes_of(const Story& story, const checkers::Verdict& ver
         faults.empty() && !lanes.empty() && std::ranges::all_of(lanes, [](const StoryLane& each) {
             return order_of_lane(each.name) == 0;
         });
-    for (const std::size_t each : events.of_partition({"became_leader", "became_follower"})) {
+    for (const std::size_t each :
+         events.of_partition({model::BecameLeader::kName, model::BecameFollower::kName})) {
         if (!is_only_about_clients) add_if_room(events.log.process_of(each));
     }
     if (shows_outage) add_if_room(outage->client);
-    for (const std::size_t each : events.of_partition({"partition_assigned"}))
+    for (const std::size_t each : events.of_partition({model::PartitionAssigned::kName}))
         add_if_room(events.log.process_of(each));
     sim::stable_sort(lanes, {}, [](const StoryLane& each) {
         return std::pair(order_of_lane(each.name), each.name);

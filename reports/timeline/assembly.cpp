@@ -6,49 +6,95 @@
 #include <algorithm>
 #include <tuple>
 
+#include "model/facts.h"
 #include "reports/timeline/bands.h"
 #include "reports/timeline/breaks.h"
 #include "reports/timeline/lane_states.h"
 #include "reports/timeline/lanes.h"
 #include "reports/timeline/periods.h"
-#include "reports/timeline/reassignment_remark.h"
 #include "reports/words/fill.h"
 #include "sim/stable_sort.h"
 
 namespace assize::reports {
 
-Assembly::Assembly(const Parts& parts, const Selection& selection)
-    : parts_(parts),
-      names_({.log = parts.log,
-              .describer = parts.describer,
-              .groups = parts.groups,
-              .messages = parts.messages,
-              .focus = parts.focus}),
+namespace {
+
+// The arrow of a slower message is not horizontal.
+constexpr sim::Duration kLevel = sim::Duration::milliseconds(10);
+
+// Returns the start of the last reassignment before the response of the controller.
+std::optional<std::size_t> begin_of_reassignment(const EventLog& log, std::size_t answered) {
+    for (std::size_t i = answered; i > 0; --i) {
+        if (log.is<model::PartitionChanged>(i - 1) &&
+            log.text(i - 1, &model::PartitionChanged::reason) == "alter_partition_reassignments") {
+            return i - 1;
+        }
+    }
+    return std::nullopt;
+}
+
+bool is_moving(const EventLog& log, std::size_t index) {
+    const auto adding = log.numbers(index, &model::PartitionChanged::adding);
+    const auto removing = log.numbers(index, &model::PartitionChanged::removing);
+    return (adding && !adding->empty()) || (removing && !removing->empty());
+}
+
+/// Returns how the reassignment ended that the controller accepted with an operator_answered:
+/// "complete at 4493.026 ms". The answer comes before the replicas are moved, and a reassignment to
+/// a broker that is down never completes. Empty if the event is about something else.
+std::string remark_on_reassignment(const EventLog& log, std::size_t answered) {
+    const bool is_accepted = log.is<model::OperatorAnswered>(answered) &&
+                             log.text(answered, &model::OperatorAnswered::action) == "reassign" &&
+                             log.text(answered, &model::OperatorAnswered::error) == "";
+    const auto begin = is_accepted ? begin_of_reassignment(log, answered) : std::nullopt;
+    if (!begin) return "";
+    for (std::size_t i = *begin; i < log.size(); ++i) {
+        if (!log.is<model::PartitionChanged>(i) || is_moving(log, i)) continue;
+        if (log.text(i, &model::PartitionChanged::topic) !=
+            log.text(*begin, &model::PartitionChanged::topic))
+            continue;
+        if (log.number(i, &model::PartitionChanged::partition) !=
+            log.number(*begin, &model::PartitionChanged::partition))
+            continue;
+        const bool is_canceled =
+            i != *begin && log.text(i, &model::PartitionChanged::reason) != "alter_partition";
+        return fmt::format("{} at {} ms", is_canceled ? "canceled" : "complete",
+                           milliseconds(log[i].at));
+    }
+    return "not complete when the run ended";
+}
+
+}  // namespace
+
+Assembly::Assembly(const TimelineSources& sources, const TimelineOptions& options,
+                   const Selection& selection)
+    : sources_(sources),
+      options_(options),
+      names_(sources),
       selection_(selection),
-      rows_(join_rows(parts.log, names_, selection)),
+      rows_(join_rows(sources.log, names_, selection)),
       shown_(selection.end - selection.begin) {
-    if (!parts.property && !parts.focus.has_records()) learn_sends();
+    if (!sources.property && !sources.focus.has_records()) learn_sends();
 }
 
 // Counts sends and acknowledgements up to each place in the log where a count changes.
 void Assembly::learn_sends() {
-    if (const RunOutline* outline = parts_.log.outline()) {
+    if (const RunOutline* outline = sources_.log.outline()) {
         for (const auto& [id, counts] : outline->sends) {
-            const auto index = parts_.log.find(sim::EventId(id));
+            const auto index = sources_.log.find(sim::EventId(id));
             if (index && counts.first > 0)
                 sends_.emplace(*index, Sends{counts.first, counts.second});
         }
         return;
     }
-    const auto invoked = parts_.log.name_of("send_invoked");
-    const auto ended = parts_.log.name_of("send_ended");
     Sends sends;
-    for (std::size_t i = 0; i < parts_.log.size(); ++i) {
-        if (parts_.log[i].kind == invoked) sends.invoked += 1;
-        if (parts_.log[i].kind == ended && parts_.log.text(i, "outcome") == "ok") {
+    for (std::size_t i = 0; i < sources_.log.size(); ++i) {
+        if (sources_.log.is<model::SendInvoked>(i)) sends.invoked += 1;
+        if (sources_.log.is<model::SendEnded>(i) &&
+            sources_.log.text(i, &model::SendEnded::outcome) == "ok") {
             sends.acknowledged += 1;
         }
-        if (parts_.log[i].kind == invoked || parts_.log[i].kind == ended) sends_.emplace(i, sends);
+        if (sources_.log.is<model::SendInvoked, model::SendEnded>(i)) sends_.emplace(i, sends);
     }
 }
 
@@ -61,32 +107,25 @@ std::string Assembly::sends_until(std::size_t index) const {
 }
 
 Timeline Assembly::assemble() {
-    timeline_.about = parts_.focus.name();
+    timeline_.about = sources_.focus.name();
     timeline_.omitted = selection_.omitted;
-    timeline_.command = parts_.options.command;
-    if (parts_.log.outline() && !timeline_.command.empty()) {
+    timeline_.command = options_.command;
+    if (sources_.log.outline() && !timeline_.command.empty()) {
         timeline_.command += " --from TIME --to TIME";
     }
     add_lanes();
     add_rows();
-    timeline_.states =
-        lane_states(parts_.log, parts_.describer, parts_.groups, timeline_.lanes, last_of_row_,
-                    parts_.focus.partitions().empty() ? "" : parts_.focus.partitions().front());
-    timeline_.bands = bands_of(parts_.log, parts_.describer, timeline_.lanes, last_of_row_);
-    timeline_.periods = periods_of({.log = parts_.log,
-                                    .groups = parts_.groups,
-                                    .transactions = parts_.transactions,
-                                    .zookeeper = parts_.describer.zookeeper(),
-                                    .focus = parts_.focus},
-                                   timeline_.lanes, last_of_row_);
+    timeline_.states = lane_states(sources_, timeline_.lanes, last_of_row_);
+    timeline_.bands = bands_of(sources_.log, sources_.describer, timeline_.lanes, last_of_row_);
+    timeline_.periods = periods_of(sources_, timeline_.lanes, last_of_row_);
     name_periods(timeline_);
     timeline_.breaks =
-        breaks_of(parts_.log, parts_.messages, selection_.begin, shown_, last_of_row_);
+        breaks_of(sources_.log, sources_.messages, selection_.begin, shown_, last_of_row_);
     return std::move(timeline_);
 }
 
 void Assembly::add_lanes() {
-    Lanes lanes = lanes_for(parts_.log, names_, rows_, parts_.options.lanes_most);
+    Lanes lanes = lanes_for(sources_.log, names_, rows_, options_.lanes_most);
     timeline_.lanes = std::move(lanes.lanes);
     for (std::size_t i = 0; i < timeline_.lanes.size(); ++i) {
         lanes_.emplace(timeline_.lanes[i].process, i);
@@ -124,16 +163,16 @@ void Assembly::add_rows() {
 }
 
 void Assembly::add_row(const RowParts& row) {
-    const EventLog& log = parts_.log;
+    const EventLog& log = sources_.log;
     const Shown& main = row.main();
     timeline_.rows.push_back({.at = log[main.index].at,
                               .event = log[main.index].id,
                               .step = main.step,
                               .note = note_of(row),
                               .more = {}});
-    const bool last_step = main.step && parts_.property &&
-                           *main.step == static_cast<int>(parts_.property->witness.size());
-    timeline_.rows.back().violation = last_step && parts_.property->has_violation();
+    const bool last_step = main.step && sources_.property &&
+                           *main.step == static_cast<int>(sources_.property->witness.size());
+    timeline_.rows.back().violation = last_step && sources_.property->has_violation();
     shown_[main.index - selection_.begin] = true;
     for (const sim::EventId id : row.folded) show(*log.find(id));
     for (const Shown* part : row.parts) {
@@ -147,13 +186,13 @@ void Assembly::show(std::size_t index) {
     if (index < selection_.begin || index >= selection_.end) return;
     if (shown_[index - selection_.begin]) return;
     shown_[index - selection_.begin] = true;
-    timeline_.rows.back().more.push_back(parts_.log[index].id);
+    timeline_.rows.back().more.push_back(sources_.log[index].id);
 }
 
 void Assembly::add_part(const RowParts& row, const Shown& shown) {
     if (shown.lost) {
         add_lost(shown);
-    } else if (is_fault_of_plan(parts_.log, shown.index)) {
+    } else if (is_fault_of_plan(sources_.log, shown.index)) {
         add_fault(row, shown);
     } else {
         add_mark(shown, names_.of(shown.index));
@@ -170,28 +209,29 @@ void Assembly::add_mark(const Shown& shown, std::string_view process) {
         if (mark->row != row) break;
         if (mark->lane == on) return;
     }
-    const EventWords* words = parts_.words.find(shown.index);
+    const EventWords* words = sources_.describer.words().find(shown.index);
     std::string text = words && !words->lane.empty()
-                           ? fill(words->lane, parts_.describer, shown.index)
-                           : plain_name(parts_.log.kind_of(shown.index));
+                           ? fill(words->lane, sources_.describer, shown.index)
+                           : plain_name(sources_.log.kind_of(shown.index));
     Timeline::MarkKind kind = words ? words->mark : Timeline::MarkKind::kOther;
     if (shown.step && timeline_.rows.back().violation) kind = Timeline::MarkKind::kViolation;
     timeline_.marks.push_back({.row = row,
                                .lane = on,
                                .kind = kind,
                                .text = text,
-                               .event = parts_.log[shown.index].id,
+                               .event = sources_.log[shown.index].id,
                                .step = shown.step});
 }
 
 /// Marks the lanes that a fault hits, unless they have marks for its effects. A fault of the
 /// network is a caption across all lanes.
 void Assembly::add_fault(const RowParts& row, const Shown& fault) {
-    const EventLog& log = parts_.log;
+    const EventLog& log = sources_.log;
     if (row.parts.size() > 1) return;
-    const std::string_view action = log.text(fault.index, "action").value_or("fault");
+    const std::string_view action =
+        log.text(fault.index, &model::FaultBegan::action).value_or("fault");
     const Timeline::MarkKind kind = mark_of_fault(log, fault.index);
-    const bool began = log.kind_of(fault.index) == "fault_began";
+    const bool began = log.is<model::FaultBegan>(fault.index);
     Timeline::Mark mark{
         .row = timeline_.rows.size() - 1,
         .lane = std::nullopt,
@@ -219,48 +259,130 @@ void Assembly::add_fault(const RowParts& row, const Shown& fault) {
 
 // Describes the end of a fault with the words of its beginning.
 std::string Assembly::words_of_fault(std::size_t index) const {
-    const EventLog& log = parts_.log;
-    if (log.kind_of(index) == "fault_began") return parts_.describer.line(index);
-    const auto number = log.number(index, "fault");
-    const auto began = log.name_of("fault_began");
-    for (std::size_t i = index; began && i > 0; --i) {
-        if (log[i - 1].kind != *began || log.number(i - 1, "fault") != number) continue;
-        return fmt::format("ended: {}", parts_.describer.line(i - 1));
-    }
-    return parts_.describer.line(index);
+    const Describer& describer = sources_.describer;
+    const auto began =
+        sources_.log.is<model::FaultBegan>(index) ? std::nullopt : describer.start_of_fault(index);
+    return began ? "ended: " + describer.line(*began) : describer.line(index);
 }
 
 std::string Assembly::note_of(const RowParts& row) const {
     const Shown& main = row.main();
     std::vector<std::string> said;
     if (!main.role.empty()) said.push_back(main.role);
-    const EventWords* words = parts_.words.find(main.index);
+    const EventWords* words = sources_.describer.words().find(main.index);
     if (words && !words->note.empty() && !main.lost && main.role.empty()) {
-        said.push_back(plain_name(fill(words->note, parts_.describer, main.index)));
+        said.push_back(plain_name(fill(words->note, sources_.describer, main.index)));
     }
     for (const Shown* part : row.parts) {
         // A caption across all lanes has the same words.
-        if (!is_fault_of_plan(parts_.log, part->index) || !main.role.empty()) continue;
-        const Timeline::MarkKind kind = mark_of_fault(parts_.log, part->index);
+        if (!is_fault_of_plan(sources_.log, part->index) || !main.role.empty()) continue;
+        const Timeline::MarkKind kind = mark_of_fault(sources_.log, part->index);
         if (kind == Timeline::MarkKind::kNetworkFault || kind == Timeline::MarkKind::kFault)
             continue;
-        if (parts_.log.kind_of(part->index) == "fault_began") {
-            said.push_back(parts_.describer.line(part->index));
+        if (sources_.log.is<model::FaultBegan>(part->index)) {
+            said.push_back(sources_.describer.line(part->index));
         }
     }
     for (const Shown* part : row.parts) {
         if (part->alike > 1) {
-            const auto until = milliseconds(parts_.log[part->last_alike].at);
+            const auto until = milliseconds(sources_.log[part->last_alike].at);
             const auto times = fmt::format("{} times, until {} ms", grouped(part->alike), until);
             if (std::ranges::count(said, times) == 0) said.push_back(times);
         }
-        said.push_back(parts_.starts.remark_on(part->index));
-        said.push_back(remark_on_reassignment(parts_.log, part->index));
+        said.push_back(sources_.starts.remark_on(part->index));
+        said.push_back(remark_on_reassignment(sources_.log, part->index));
     }
-    const std::string_view kind = parts_.log.kind_of(main.index);
-    if (kind == "phase_began" || kind == "fault_began") said.push_back(sends_until(main.index));
+    const std::string_view kind = sources_.log.kind_of(main.index);
+    if (kind == model::PhaseBegan::kName || kind == model::FaultBegan::kName)
+        said.push_back(sends_until(main.index));
     std::erase(said, "");
     return fmt::format("{}", fmt::join(said, "; "));
+}
+
+// --- Arrows.
+
+// An EndTxn request does not name its transaction: a late one can end the next transaction.
+std::string Assembly::label_of(const Message& message) const {
+    const bool ends = message.api == "EndTxn" && message.is_request;
+    const std::int64_t which =
+        ends ? sources_.transactions.transaction_of(message.from, message.sent) : 0;
+    return fmt::format("{}{}{}{}{}", message.api, message.is_request ? "" : "Response",
+                       which == 0 ? "" : fmt::format(" of transaction {}", which),
+                       message.error.empty() ? "" : " ", message.error);
+}
+
+void Assembly::add_arrow(const Shown& shown) {
+    const EventLog& log = sources_.log;
+    const Message& message = *shown.cause;
+    const auto from = lane(names_.sender_of(message, shown.index));
+    const auto to = lane(names_.of(shown.index));
+    if (!from || !to || from == to || !drawn_.insert(message.id).second) return;
+    const std::size_t row = timeline_.rows.size() - 1;
+    Timeline::Arrow arrow{.from_row = row,
+                          .from_lane = *from,
+                          .to_row = row,
+                          .to_lane = *to,
+                          .label = label_of(message),
+                          .fate = Timeline::Fate::kArrived,
+                          .sent_at = log[message.sent].at,
+                          .arrived_at = log[*message.received].at,
+                          .sent = log[message.sent].id,
+                          .arrived = log[*message.received].id,
+                          .message = log[message.sent].message};
+    const auto delay = sources_.messages.delay_of(message);
+    if (delay || sources_.messages.was_held(message)) {
+        arrow.fate = Timeline::Fate::kDelayed;
+    } else if (is_repeated(message)) {
+        arrow.fate = Timeline::Fate::kRepeated;
+    }
+    // The arrow of a slow message begins in the row where it was sent.
+    if (arrow.arrived_at - arrow.sent_at > kLevel && message.sent >= selection_.begin) {
+        arrow.from_row = std::min(row, row_of_sending(message.sent));
+    }
+    timeline_.arrows.push_back(std::move(arrow));
+    show(message.sent);
+    show(*message.received);
+}
+
+void Assembly::add_lost(const Shown& shown) {
+    const Message& message = *shown.lost;
+    const auto from = lane(names_.sender_of(message));
+    const auto to = lane(names_.receiver_of(message));
+    if (!from || !to) return;
+    const std::size_t row = timeline_.rows.size() - 1;
+    const sim::Instant at = sources_.log[message.sent].at;
+    timeline_.arrows.push_back({.from_row = row,
+                                .from_lane = *from,
+                                .to_row = row,
+                                .to_lane = *to,
+                                .label = label_of(message),
+                                .fate = Timeline::Fate::kLost,
+                                .sent_at = at,
+                                .arrived_at = at,
+                                .sent = sources_.log[message.sent].id,
+                                .arrived = std::nullopt,
+                                .message = message.id,
+                                .count = shown.alike});
+}
+
+// Returns true for a Produce request whose batch was sent before.
+bool Assembly::is_repeated(const Message& message) const {
+    if (message.api != "Produce" || !message.is_request) return false;
+    for (std::size_t back = 1; back <= std::min<std::size_t>(message.sent, 8); ++back) {
+        const std::size_t i = message.sent - back;
+        if (!sources_.log.is<model::ProducerBatchSent>(i)) continue;
+        if (sources_.log.process_of(i) != message.from) continue;
+        return sources_.log.number(i, &model::ProducerBatchSent::attempt).value_or(1) > 1;
+    }
+    return false;
+}
+
+// Returns the row in which a message is sent: the one before it if that is of the same moment.
+std::size_t Assembly::row_of_sending(std::size_t index) const {
+    const std::size_t row = row_of(last_of_row_, index);
+    const bool is_of_moment =
+        row > 0 && sources_.log[last_of_row_[row - 1]].at == sources_.log[index].at;
+    return is_of_moment ? row - 1 : row;
 }
 
 }  // namespace assize::reports

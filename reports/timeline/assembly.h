@@ -8,35 +8,21 @@
 #include <string_view>
 #include <vector>
 
-#include "reports/timeline/failed_starts.h"
 #include "reports/timeline/lane_names.h"
 #include "reports/timeline/rows.h"
 #include "reports/timeline/selection.h"
-#include "reports/trace/group_history.h"
+#include "reports/timeline/sources.h"
 #include "reports/trace/timeline.h"
-#include "reports/trace/transaction_history.h"
-#include "reports/words/describe.h"
 
 namespace assize::reports {
 
 /// Makes one Timeline of the selected events: names lanes, sets rows, marks and arrows, and counts
 /// the events that are left out between rows.
-/// Requires: all parts outlive the assembly.
+/// The arguments must outlive this object.
 class Assembly {
 public:
-    struct Parts {
-        const EventLog& log;
-        const Describer& describer;
-        const EventWordsTable& words;
-        const Messages& messages;
-        const GroupHistory& groups;
-        const TransactionHistory& transactions;
-        const Focus& focus;
-        const FailedStarts& starts;
-        const checkers::PropertyVerdict* property;  // Null if no property leads the verdict.
-        const TimelineOptions& options;
-    };
-    Assembly(const Parts& parts, const Selection& selection);
+    Assembly(const TimelineSources& sources, const TimelineOptions& options,
+             const Selection& selection);
 
     Timeline assemble();
 
@@ -63,9 +49,9 @@ private:
     void show(std::size_t index);
     std::optional<std::size_t> lane(std::string_view process) const;
     std::size_t row_of_sending(std::size_t index) const;
-    std::size_t row_of(std::size_t index) const;
 
-    const Parts parts_;
+    const TimelineSources& sources_;
+    const TimelineOptions& options_;
     const LaneNames names_;
     const Selection& selection_;
     std::vector<RowParts> rows_;

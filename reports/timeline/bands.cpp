@@ -6,7 +6,9 @@
 #include <map>
 #include <optional>
 
+#include "model/facts.h"
 #include "reports/timeline/rows.h"
+#include "sim/network/facts.h"
 #include "sim/stable_sort.h"
 
 namespace assize::reports {
@@ -20,7 +22,7 @@ struct FaultInterval {
 };
 
 std::vector<FaultInterval> lasting_faults(const EventLog& log, std::string_view begins,
-                                          std::string_view ends, std::string_view number) {
+                                          std::string_view ends, FieldName number) {
     const auto begin = log.name_of(begins);
     const auto end = log.name_of(ends);
     std::vector<FaultInterval> faults;
@@ -30,7 +32,7 @@ std::vector<FaultInterval> lasting_faults(const EventLog& log, std::string_view 
             log[i].kind == *begin || log[i].kind == end ? log.number(i, number).value_or(-1) : -1;
         if (which < 0) continue;
         if (log[i].kind == *begin) {
-            if (log.text(i, "lasting") == "at_once") continue;
+            if (log.text(i, &model::FaultBegan::lasting) == "at_once") continue;
             open[which] = faults.size();
             faults.push_back({.began = i});
         } else if (const auto found = open.find(which); found != open.end()) {
@@ -46,18 +48,17 @@ std::vector<FaultInterval> lasting_faults(const EventLog& log, std::string_view 
 std::vector<Timeline::Band> bands_of(const EventLog& log, const Describer& describer,
                                      const std::vector<Timeline::Lane>& lanes,
                                      const std::vector<std::size_t>& last_of_row) {
-    std::vector<FaultInterval> faults = lasting_faults(log, "fault_began", "fault_ended", "fault");
-    const bool by_plan = log.name_of("fault_began").has_value();
-    if (!by_plan) faults = lasting_faults(log, "rule_installed", "rule_removed", "rule");
-    const auto row_of = [&](std::size_t index) {
-        return static_cast<std::size_t>(std::ranges::lower_bound(last_of_row, index) -
-                                        last_of_row.begin());
-    };
+    std::vector<FaultInterval> faults = lasting_faults(
+        log, model::FaultBegan::kName, model::FaultEnded::kName, &model::FaultBegan::fault);
+    const bool by_plan = log.name_of(model::FaultBegan::kName).has_value();
+    if (!by_plan)
+        faults = lasting_faults(log, sim::RuleInstalled::kName, sim::RuleRemoved::kName,
+                                &sim::RuleInstalled::rule);
     std::vector<Timeline::Band> bands;
     for (const FaultInterval& fault : faults) {
         Timeline::Band band{
-            .from = row_of(fault.began),
-            .to = fault.ended ? row_of(*fault.ended) : last_of_row.size(),
+            .from = row_of(last_of_row, fault.began),
+            .to = fault.ended ? row_of(last_of_row, *fault.ended) : last_of_row.size(),
             .lanes = {},
             .kind = by_plan ? mark_of_fault(log, fault.began) : Timeline::MarkKind::kNetworkFault,
             .text = describer.line(fault.began),

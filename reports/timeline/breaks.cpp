@@ -1,10 +1,9 @@
 #include "reports/timeline/breaks.h"
 
 #include <algorithm>
-#include <map>
 #include <set>
-#include <string>
 
+#include "model/facts.h"
 #include "sim/stable_sort.h"
 
 namespace assize::reports {
@@ -14,15 +13,9 @@ namespace {
 // Returns the kind of an event; for a message its API, in both directions.
 std::string kind_of(const EventLog& log, std::size_t index) {
     const std::string_view kind = log.kind_of(index);
-    if (kind != "message_sent" && kind != "message_received") return plain_name(kind);
-    return std::string(log.text(index, "api").value_or("message"));
-}
-
-std::vector<Timeline::CountOfKind> sorted(const std::map<std::string, std::int64_t>& kinds) {
-    std::vector<Timeline::CountOfKind> counts;
-    for (const auto& [kind, count] : kinds) counts.push_back({kind, count});
-    sim::stable_sort(counts, std::ranges::greater(), &Timeline::CountOfKind::count);
-    return counts;
+    if (kind != model::MessageSent::kName && kind != model::MessageReceived::kName)
+        return plain_name(kind);
+    return std::string(log.text(index, &model::MessageSent::api).value_or("message"));
 }
 
 std::set<std::size_t> lost_messages(const Messages& messages) {
@@ -66,7 +59,7 @@ std::vector<Timeline::Break> breaks_of(const EventLog& log, const Messages& mess
             kinds[kind_of(log, index)] += 1;
         }
         if (gap.events == 0) continue;
-        gap.by_kind = sorted(kinds);
+        gap.by_kind = by_frequency(kinds);
         breaks.push_back(std::move(gap));
     }
     return breaks;
@@ -85,12 +78,19 @@ std::string plain_name(std::string_view name) {
     return text;
 }
 
+std::vector<Timeline::CountOfKind> by_frequency(const std::map<std::string, std::int64_t>& kinds) {
+    std::vector<Timeline::CountOfKind> counts;
+    for (const auto& [kind, count] : kinds) counts.push_back({kind, count});
+    sim::stable_sort(counts, std::ranges::greater(), &Timeline::CountOfKind::count);
+    return counts;
+}
+
 std::vector<Timeline::CountOfKind> sum_of(const std::vector<Timeline::Break>& breaks) {
     std::map<std::string, std::int64_t> kinds;
     for (const Timeline::Break& gap : breaks) {
         for (const Timeline::CountOfKind& each : gap.by_kind) kinds[each.kind] += each.count;
     }
-    return sorted(kinds);
+    return by_frequency(kinds);
 }
 
 }  // namespace assize::reports

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstddef>
+#include <map>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -22,6 +23,9 @@ bool has_bar(const Timeline::Break& gap);
 
 /// Returns "batch appended" for batch_appended. Kafka's names in capitals stay as they are.
 std::string plain_name(std::string_view name);
+
+/// Returns the counts of kinds, the most frequent kind first.
+std::vector<Timeline::CountOfKind> by_frequency(const std::map<std::string, std::int64_t>& kinds);
 
 /// Adds up the counts of several breaks. The most frequent kind comes first.
 std::vector<Timeline::CountOfKind> sum_of(const std::vector<Timeline::Break>& breaks);

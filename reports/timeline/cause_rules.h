@@ -28,8 +28,8 @@ struct CauseRule {
     std::string_view text;
     std::string_view api;
     bool is_request;
-    From from;
-    When when;
+    From from = From::kAnybody;
+    When when = When::kRecently;
 };
 
 /// Returns all rules, in the order in which they are tried.

@@ -4,9 +4,11 @@
 
 #include <algorithm>
 
+#include "model/facts.h"
 #include "reports/timeline/lane_names.h"
 #include "reports/timeline/rows.h"
 #include "reports/trace/timeline.h"
+#include "sim/facts.h"
 
 namespace assize::reports {
 
@@ -18,10 +20,10 @@ constexpr sim::Duration kShortAttempt = sim::Duration::seconds(1);
 }  // namespace
 
 FailedStarts::FailedStarts(const EventLog& log) : log_(log) {
-    const auto started = log.name_of("process_started");
-    const auto state = log.name_of("broker_state_changed");
-    const auto sent = log.name_of("message_sent");
-    const auto died = log.name_of("process_died");
+    const auto started = log.name_of(sim::ProcessStarted::kName);
+    const auto state = log.name_of(model::BrokerStateChanged::kName);
+    const auto sent = log.name_of(model::MessageSent::kName);
+    const auto died = log.name_of(sim::ProcessDied::kName);
     std::map<std::uint32_t, Incarnation> incarnations;  // By the Name of the process.
     for (std::size_t i = 0; i < log.size(); ++i) {
         const EventLog::Event& event = log[i];
@@ -30,10 +32,10 @@ FailedStarts::FailedStarts(const EventLog& log) : log_(log) {
         if (event.kind == started) incarnations[process] = {.started = i, .ended = i};
         const auto incarnation = incarnations.find(process);
         if (incarnation == incarnations.end()) continue;
-        if (event.kind == state && log.text(i, "to") == "running")
+        if (event.kind == state && log.text(i, &model::BrokerStateChanged::to) == "running")
             incarnation->second.was_running = true;
         // A real broker does not tell its state.
-        if (!state && event.kind == sent && log.text(i, "side") == "response")
+        if (!state && event.kind == sent && log.text(i, &model::MessageSent::side) == "response")
             incarnation->second.was_running = true;
         if (event.kind != died) continue;
         incarnation->second.ended = i;
@@ -45,7 +47,7 @@ FailedStarts::FailedStarts(const EventLog& log) : log_(log) {
 void FailedStarts::end_incarnation(std::uint32_t process, const Incarnation& incarnation) {
     std::vector<Series>& all = series_[process];
     const sim::Duration lasted = log_[incarnation.ended].at - log_[incarnation.started].at;
-    if (log_.text(incarnation.ended, "death") != "returned") {
+    if (log_.text(incarnation.ended, &sim::ProcessDied::death) != "returned") {
         const Kind kind = lasted > sim::Duration::zero() ? Kind::kLife : Kind::kNoAttempt;
         all.push_back({.kind = kind, .first = incarnation, .last = incarnation});
         return;
@@ -77,10 +79,11 @@ const FailedStarts::Series* FailedStarts::series_at(std::size_t index) const {
 
 // Returns true for the end of a crash whose node stays down, because healing leaves it out.
 bool FailedStarts::is_end_without_effect(std::size_t index) const {
-    if (log_.kind_of(index) != "fault_ended" || log_.text(index, "area") != "death") return false;
+    if (!log_.is<model::FaultEnded>(index) || log_.text(index, &model::FaultEnded::area) != "death")
+        return false;
     const std::vector<std::string_view> targets = targets_of(log_, index);
     for (std::size_t i = index + 1; i < log_.size() && log_[i].at == log_[index].at; ++i) {
-        if (log_.kind_of(i) != "process_started") continue;
+        if (!log_.is<sim::ProcessStarted>(i)) continue;
         if (std::ranges::find(targets, log_.process_of(i)) == targets.end()) continue;
         const Series* series = series_at(i);
         if (!series || series->kind != Kind::kNoAttempt) return false;

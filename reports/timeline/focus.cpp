@@ -6,6 +6,8 @@
 #include <map>
 #include <utility>
 
+#include "model/facts.h"
+
 namespace assize::reports {
 
 namespace {
@@ -109,7 +111,7 @@ void Focus::add_partition(const std::string& partition) {
 
 // Only send_ended has both the number of a send and the offset of its record.
 void Focus::add_counterparts() {
-    const auto ended = log_.name_of("send_ended");
+    const auto ended = log_.name_of(model::SendEnded::kName);
     const auto records = log_.name_of("records");
     if (!ended || subjects_.empty()) return;
     const std::vector<EventLog::Subject> named = subjects_;
@@ -129,11 +131,10 @@ void Focus::add_counterparts() {
 }
 
 void Focus::add_partition_that_changed_most() {
-    const auto changed = log_.name_of("partition_changed");
     const auto epoch = log_.name_of("leader_epoch");
     std::map<std::string, int> changes;
     for (std::size_t i = 0; i < log_.size(); ++i) {
-        if (log_[i].kind != changed) continue;
+        if (!log_.is<model::PartitionChanged>(i)) continue;
         for (const EventLog::Subject& subject : log_.subjects_of(i)) {
             if (subject.kind == epoch) ++changes[std::string(log_.text(subject.name))];
         }

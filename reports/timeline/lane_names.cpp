@@ -44,32 +44,32 @@ std::string LaneNames::head_of(std::string_view lane) {
 }
 
 std::string LaneNames::of(std::size_t index) const {
-    const std::string_view process = known_.log.process_of(index);
+    const std::string_view process = sources_.log.process_of(index);
     if (is_broker(process)) return of_broker(index, process);
     if (!process.empty()) return std::string(process);
-    const auto& hosts = known_.describer.hosts();
-    const auto host = hosts.find(known_.log.number(index, "host").value_or(-1));
+    const auto& hosts = sources_.describer.hosts();
+    const auto host = hosts.find(sources_.log.number(index, "host").value_or(-1));
     return host == hosts.end() ? "" : host->second;
 }
 
 std::string LaneNames::of_broker(std::size_t index, std::string_view broker) const {
-    const EventLog& log = known_.log;
+    const EventLog& log = sources_.log;
     if (const auto group = log.text(index, "group")) return of_group(*group);
     if (const auto api = log.text(index, "api")) {
         const std::int64_t peer = log.number(index, "peer").value_or(-1);
-        return end_of(*api, broker, known_.describer.host_name(peer));
+        return end_of(*api, broker, sources_.describer.host_name(peer));
     }
     if (const auto partition = partition_served(index); !partition.empty()) {
         return of_partition(partition);
     }
     const auto id = log.text(index, "transactional_id");
-    return id && known_.focus.has_transaction(*id) ? of_transaction(*id) : std::string(broker);
+    return id && sources_.focus.has_transaction(*id) ? of_transaction(*id) : std::string(broker);
 }
 
 // Empty if the event is on no lane of a partition.
 std::string_view LaneNames::partition_served(std::size_t index) const {
-    const EventLog& log = known_.log;
-    if (!known_.focus.names_transactions() || !known_.messages.is_by_leader(index)) return "";
+    const EventLog& log = sources_.log;
+    if (!sources_.focus.names_transactions() || !sources_.messages.is_by_leader(index)) return "";
     std::string_view partition = log.text(index, "partition").value_or("");
     for (const EventLog::Subject& subject : log.subjects_of(index)) {
         if (partition.empty() && log.text(subject.kind) == "records") {
@@ -82,13 +82,13 @@ std::string_view LaneNames::partition_served(std::size_t index) const {
 // --- Ends of messages.
 
 std::string LaneNames::sender_of(const Message& message, std::size_t index) const {
-    const bool from_lane = is_broker(message.from) && known_.focus.names_transactions();
+    const bool from_lane = is_broker(message.from) && sources_.focus.names_transactions();
     if (from_lane && message.api == "WriteTxnMarkers") {
-        const std::string_view id = known_.describer.producers().transactional_id_of(index);
-        if (known_.focus.has_transaction(id)) return of_transaction(id);
+        const std::string_view id = sources_.describer.producers().transactional_id_of(index);
+        if (sources_.focus.has_transaction(id)) return of_transaction(id);
     }
     if (from_lane && (message.api == "Produce" || message.api == "Fetch")) {
-        const std::string partition = known_.describer.partition_of(index);
+        const std::string partition = sources_.describer.partition_of(index);
         if (!partition.empty() && !partition.starts_with("__")) return of_partition(partition);
     }
     return sender_of(message);
@@ -106,12 +106,12 @@ std::string LaneNames::end_of(std::string_view api, std::string_view end,
                               std::string_view other) const {
     if (!is_broker(end)) return std::string(end);
     if (is_group_api(api)) {
-        const std::string_view group = known_.groups.group_of(other);
+        const std::string_view group = sources_.groups.group_of(other);
         if (!group.empty()) return of_group(group);
     }
     if (is_transaction_api(api)) {
-        const std::string_view id = known_.describer.producers().transactional_id_in(other);
-        if (known_.focus.has_transaction(id)) return of_transaction(id);
+        const std::string_view id = sources_.describer.producers().transactional_id_in(other);
+        if (sources_.focus.has_transaction(id)) return of_transaction(id);
     }
     return std::string(end);
 }

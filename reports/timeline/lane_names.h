@@ -5,12 +5,8 @@
 #include <string>
 #include <string_view>
 
-#include "reports/timeline/focus.h"
-#include "reports/timeline/messages.h"
-#include "reports/trace/event_log.h"
-#include "reports/trace/group_history.h"
+#include "reports/timeline/sources.h"
 #include "reports/trace/timeline.h"
-#include "reports/words/describe.h"
 
 namespace assize::reports {
 
@@ -19,17 +15,10 @@ namespace assize::reports {
 ///     "group billing"       the coordinator of a consumer group
 ///     "transaction ledger"  the coordinator of a transactional id
 ///     "partition orders-0"  the leader of a partition, in a timeline about transactions
-/// Requires: all of it outlives this.
+/// The sources must outlive this object.
 class LaneNames {
 public:
-    struct Known {
-        const EventLog& log;
-        const Describer& describer;
-        const GroupHistory& groups;
-        const Messages& messages;
-        const Focus& focus;
-    };
-    explicit LaneNames(const Known& known) : known_(known) {}
+    explicit LaneNames(const TimelineSources& sources) : sources_(sources) {}
 
     static std::string of_group(std::string_view group);
     static std::string of_transaction(std::string_view transactional_id);
@@ -39,7 +28,7 @@ public:
     static std::string head_of(std::string_view lane);
 
     const std::set<std::string_view>& zookeepers() const {
-        return known_.describer.zookeeper().servers();
+        return sources_.describer.zookeeper().servers();
     }
     /// Returns the lane of the event at that place; empty if it is on none.
     std::string of(std::size_t index) const;
@@ -53,7 +42,7 @@ private:
     std::string end_of(std::string_view api, std::string_view end, std::string_view other) const;
     std::string_view partition_served(std::size_t index) const;
 
-    const Known known_;
+    const TimelineSources& sources_;
 };
 
 }  // namespace assize::reports

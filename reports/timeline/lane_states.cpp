@@ -3,7 +3,9 @@
 #include <algorithm>
 #include <optional>
 
+#include "model/facts.h"
 #include "reports/timeline/lane_names.h"
+#include "sim/facts.h"
 #include "sim/stable_sort.h"
 
 namespace assize::reports {
@@ -37,9 +39,9 @@ struct LaneStatus {
 
 class Walk {
 public:
-    Walk(const EventLog& log, const Describer& describer, const GroupHistory& groups,
-         const std::vector<Timeline::Lane>& lanes, std::string_view partition)
-        : log_(log), describer_(describer), groups_(groups), lanes_(lanes), partition_(partition) {
+    Walk(const TimelineSources& sources, const std::vector<Timeline::Lane>& lanes)
+        : log_(sources.log), describer_(sources.describer), groups_(sources.groups), lanes_(lanes) {
+        if (!sources.focus.partitions().empty()) partition_ = sources.focus.partitions().front();
         statuses_.resize(lanes.size());
         // A log may begin after its processes started, but not after its groups began.
         for (std::size_t lane = 0; lane < lanes.size(); ++lane) {
@@ -54,24 +56,25 @@ public:
         const std::string_view kind = log_.kind_of(index);
         on_groups(index);
         on_served(index, kind);
-        if (kind == "partition_changed") return on_decision(index);
+        if (kind == model::PartitionChanged::kName) return on_decision(index);
         LaneStatus* status = of(log_.process_of(index));
         if (!status) return;
         if (kind.starts_with("process_")) on_process(*status, kind.substr(8));
-        if (kind == "process_died" &&
+        if (kind == sim::ProcessDied::kName &&
             describer_.zookeeper().servers().contains(log_.process_of(index))) {
             status->in_sync = false;
         }
-        if (kind == "zab_state_changed") on_zab(*status, index);
+        if (kind == model::ZabStateChanged::kName) on_zab(*status, index);
         // With ZooKeeper the controller is a broker, and a period shows it beside its other role.
-        if (kind == "controller_activated")
+        if (kind == model::ControllerActivated::kName)
             status->is_active = describer_.zookeeper().servers().empty();
-        if (kind == "controller_resigned") status->is_active = false;
-        if (kind == "became_leader" || kind == "became_follower" || kind == "replica_stopped") {
-            if (is_ours(index)) status->leads = kind == "became_leader";
+        if (kind == model::ControllerResigned::kName) status->is_active = false;
+        if (kind == model::BecameLeader::kName || kind == model::BecameFollower::kName ||
+            kind == model::ReplicaStopped::kName) {
+            if (is_ours(index)) status->leads = kind == model::BecameLeader::kName;
         }
-        if (kind == "partition_assigned" || kind == "partition_revoked") {
-            if (is_ours(index)) status->owns = kind == "partition_assigned";
+        if (kind == model::PartitionAssigned::kName || kind == model::PartitionRevoked::kName) {
+            if (is_ours(index)) status->owns = kind == model::PartitionAssigned::kName;
         }
     }
 
@@ -87,8 +90,9 @@ private:
 
     void on_zab(LaneStatus& status, std::size_t index) {
         status.is_replica = true;
-        status.in_sync = log_.text(index, "phase") == "broadcast";
-        status.leads = status.in_sync && log_.text(index, "state") == "leading";
+        status.in_sync = log_.text(index, &model::ZabStateChanged::phase) == "broadcast";
+        status.leads =
+            status.in_sync && log_.text(index, &model::ZabStateChanged::state) == "leading";
     }
 
     void on_groups(std::size_t index) {
@@ -105,15 +109,17 @@ private:
     // A transactional id loses its coordinator, and a partition its leader, when the broker dies.
     void on_served(std::size_t index, std::string_view kind) {
         const std::string_view process = log_.process_of(index);
-        if (kind == "process_died") {
+        if (kind == sim::ProcessDied::kName) {
             for (LaneStatus& each : statuses_) {
                 if (each.served_by == process) each.down = true;
             }
         }
         std::string lane;
-        if (kind == "became_leader") lane = LaneNames::of_partition(describer_.partition_of(index));
-        if (kind == "transaction_state_changed") {
-            lane = LaneNames::of_transaction(log_.text(index, "transactional_id").value_or(""));
+        if (kind == model::BecameLeader::kName)
+            lane = LaneNames::of_partition(describer_.partition_of(index));
+        if (kind == model::TransactionStateChanged::kName) {
+            lane = LaneNames::of_transaction(
+                log_.text(index, &model::TransactionStateChanged::transactional_id).value_or(""));
         }
         LaneStatus* status = of(lane);
         if (!status) return;
@@ -123,11 +129,13 @@ private:
 
     void on_decision(std::size_t index) {
         if (!is_ours(index)) return;
-        const auto replicas = log_.numbers(index, "replicas");
-        const auto isr = log_.numbers(index, "isr");
+        const auto replicas = log_.numbers(index, &model::PartitionChanged::replicas);
+        const auto isr = log_.numbers(index, &model::PartitionChanged::isr);
         if (!replicas || !isr) return;
-        const bool is_polled = log_.text(index, "reason") == "polled";  // No broker says it leads.
-        const std::string leader = describer_.node_name(log_.number(index, "leader").value_or(-1));
+        const bool is_polled = log_.text(index, &model::PartitionChanged::reason) ==
+                               "polled";  // No broker says it leads.
+        const std::string leader =
+            describer_.node_name(log_.number(index, &model::PartitionChanged::leader).value_or(-1));
         for (std::size_t lane = 0; lane < lanes_.size(); ++lane) {
             if (lanes_[lane].role == Timeline::Role::kZooKeeper) continue;
             statuses_[lane].is_replica = statuses_[lane].in_sync = false;
@@ -145,7 +153,7 @@ private:
         return !partition_.empty() && describer_.partition_of(index) == partition_;
     }
     bool is_started_in_log(std::string_view process) const {
-        const auto started = log_.name_of("process_started");
+        const auto started = log_.name_of(sim::ProcessStarted::kName);
         const auto name = log_.name_of(process);
         for (std::size_t i = 0; started && name && i < log_.size(); ++i) {
             if (log_[i].kind == *started && log_[i].process == name) return true;
@@ -162,7 +170,7 @@ private:
     const Describer& describer_;
     const GroupHistory& groups_;
     const std::vector<Timeline::Lane>& lanes_;
-    const std::string_view partition_;
+    std::string_view partition_;
     std::vector<LaneStatus> statuses_;
     std::size_t next_ = 0;  // Index in the periods of the groups.
 };
@@ -206,12 +214,11 @@ private:
 
 }  // namespace
 
-std::vector<Timeline::LaneState> lane_states(const EventLog& log, const Describer& describer,
-                                             const GroupHistory& groups,
+std::vector<Timeline::LaneState> lane_states(const TimelineSources& sources,
                                              const std::vector<Timeline::Lane>& lanes,
-                                             const std::vector<std::size_t>& last_of_row,
-                                             std::string_view partition) {
-    Walk walk(log, describer, groups, lanes, partition);
+                                             const std::vector<std::size_t>& last_of_row) {
+    const EventLog& log = sources.log;
+    Walk walk(sources, lanes);
     Intervals intervals(walk, lanes.size());
     std::size_t index = 0;
     for (std::size_t row = 0; row < last_of_row.size(); ++row) {

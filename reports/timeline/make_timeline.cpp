@@ -6,14 +6,10 @@
 #include <utility>
 
 #include "reports/timeline/assembly.h"
-#include "reports/timeline/failed_starts.h"
-#include "reports/timeline/focus.h"
-#include "reports/timeline/messages.h"
-#include "reports/timeline/pages.h"
+#include "reports/timeline/breaks.h"
+#include "reports/timeline/periods.h"
 #include "reports/timeline/selection.h"
-#include "reports/trace/group_history.h"
-#include "reports/trace/transaction_history.h"
-#include "reports/words/describe.h"
+#include "reports/timeline/sources.h"
 
 namespace assize::reports {
 
@@ -31,46 +27,126 @@ std::string title_of(const checkers::PropertyVerdict* property, const Focus& foc
                         : fmt::format("{}: {}", property->name, said);
 }
 
+/// Some rows of a timeline: [first, end).
+struct Cut {
+    std::size_t first;
+    std::size_t end;
+    bool is_last;
+
+    bool contains(std::size_t row) const { return first <= row && row < end; }
+    std::size_t within(std::size_t row) const { return std::clamp(row, first, end) - first; }
+};
+
+void take_marks(const Timeline& whole, const Cut& cut, Timeline& page) {
+    for (Timeline::Mark mark : whole.marks) {
+        if (!cut.contains(mark.row)) continue;
+        mark.row -= cut.first;
+        page.marks.push_back(std::move(mark));
+    }
+    for (Timeline::Arrow arrow : whole.arrows) {
+        if (!cut.contains(arrow.to_row)) continue;
+        arrow.from_row = cut.within(arrow.from_row);
+        arrow.to_row -= cut.first;
+        page.arrows.push_back(std::move(arrow));
+    }
+}
+
+void take_intervals(const Timeline& whole, const Cut& cut, Timeline& page) {
+    for (Timeline::LaneState state : whole.states) {
+        state.from = cut.within(state.from);
+        state.to = cut.within(state.to);
+        if (state.from < state.to) page.states.push_back(state);
+    }
+    for (Timeline::Band band : whole.bands) {
+        if (!cut.is_last && band.to >= cut.end) band.ended.reset();
+        band.from = cut.within(band.from);
+        band.to = cut.within(band.to);
+        if (band.from < band.to) page.bands.push_back(std::move(band));
+    }
+}
+
+void take_periods(const Timeline& whole, const Cut& cut, Timeline& page) {
+    if (cut.first > 0) {
+        for (Timeline::Lane& lane : page.lanes) lane.first.clear();
+    }
+    for (Timeline::Period period : whole.periods) {
+        const bool began_before = period.from < cut.first;
+        period.from = cut.within(period.from);
+        period.to = cut.within(period.to);
+        if (period.from >= period.to) continue;
+        if (began_before) page.lanes[period.lane].first = text_below_head(period);
+        page.periods.push_back(std::move(period));
+    }
+}
+
+// The first row of a page is the last of the page before, which has the break before it, too.
+void take_breaks(const Timeline& whole, const Cut& cut, Timeline& page) {
+    for (Timeline::Break gap : whole.breaks) {
+        const bool first_page = cut.first == 0;
+        if (gap.before < cut.first || (gap.before == cut.first && !first_page)) continue;
+        if (gap.before >= cut.end && !cut.is_last) continue;
+        gap.before -= cut.first;
+        page.breaks.push_back(std::move(gap));
+    }
+}
+
+void count(Timeline& page) {
+    page.shown_events = 0;
+    for (const Timeline::Row& row : page.rows) {
+        page.shown_events += 1 + static_cast<std::int64_t>(row.more.size());
+    }
+    page.window_events = page.shown_events;
+    for (const Timeline::Break& gap : page.breaks) page.window_events += gap.events;
+    page.left_out = sum_of(page.breaks);
+}
+
+/// Splits a timeline into pages of at most `rows_most` rows. Each page begins with the last row of
+/// the one before, and counts its own events. Requires: rows_most >= 2.
+std::vector<Timeline> split_into_pages(Timeline timeline, std::size_t rows_most) {
+    const std::size_t rows = timeline.rows.size();
+    std::vector<Cut> cuts;
+    for (std::size_t first = 0; cuts.empty() || first + 1 < rows; first += rows_most - 1) {
+        const std::size_t end = std::min(first + rows_most, rows);
+        cuts.push_back({.first = first, .end = end, .is_last = end == rows});
+    }
+    if (cuts.size() == 1) {
+        count(timeline);
+        return {std::move(timeline)};
+    }
+    std::vector<Timeline> pages;
+    for (const Cut& cut : cuts) {
+        Timeline page;
+        page.title = timeline.title;
+        page.about = timeline.about;
+        page.lanes = timeline.lanes;
+        page.omitted = timeline.omitted;
+        page.command = timeline.command;
+        page.page = static_cast<int>(pages.size()) + 1;
+        page.pages = static_cast<int>(cuts.size());
+        const auto row = [&](std::size_t i) {
+            return timeline.rows.begin() + static_cast<std::ptrdiff_t>(i);
+        };
+        page.rows.assign(row(cut.first), row(cut.end));
+        take_marks(timeline, cut, page);
+        take_intervals(timeline, cut, page);
+        take_periods(timeline, cut, page);
+        take_breaks(timeline, cut, page);
+        count(page);
+        pages.push_back(std::move(page));
+    }
+    return pages;
+}
+
 }  // namespace
 
 std::vector<Timeline> make_timelines(const EventLog& log, const checkers::Verdict& verdict,
                                      const TimelineOptions& options) {
-    const bool as_asked = !options.subjects.empty();
-    const checkers::PropertyVerdict* property = shown_property(verdict);
-    std::vector<checkers::SubjectRange> subjects = options.subjects;
-    if (!as_asked && property) subjects = shown_subjects(log, *property);
-
     const Describer describer(log);
-    const Messages messages(log, describer);
-    const GroupHistory groups(log);
-    const TransactionHistory transactions(log, describer.producers());
-    const FailedStarts starts(log);
-    const Focus focus(log, describer.producers(), subjects);
-    Selector selector({.log = log,
-                       .words = describer.words(),
-                       .messages = messages,
-                       .transactions = transactions,
-                       .describer = describer,
-                       .focus = focus,
-                       .starts = starts,
-                       .property = as_asked ? nullptr : property,
-                       .refusals = verdict.run_impact.refusals},
-                      options);
-    const Selection selection = selector.select();
-    Assembly assembly({.log = log,
-                       .describer = describer,
-                       .words = describer.words(),
-                       .messages = messages,
-                       .groups = groups,
-                       .transactions = transactions,
-                       .focus = focus,
-                       .starts = starts,
-                       .property = as_asked ? nullptr : property,
-                       .options = options},
-                      selection);
-    Timeline timeline = assembly.assemble();
+    const TimelineSources sources(log, describer, verdict, options.subjects);
+    const Selection selection = Selector(sources, options).select();
+    Timeline timeline = Assembly(sources, options, selection).assemble();
     timeline.title =
-        options.title.empty() ? title_of(as_asked ? nullptr : property, focus) : options.title;
+        options.title.empty() ? title_of(sources.property, sources.focus) : options.title;
     if (!options.target.empty()) timeline.title = options.target + ": " + timeline.title;
     return split_into_pages(std::move(timeline), std::max<std::size_t>(options.rows_most, 2));
 }

@@ -1,9 +1,11 @@
 #include "reports/timeline/messages.h"
 
 #include <algorithm>
-#include <array>
 
+#include "model/facts.h"
 #include "reports/timeline/cause_rules.h"
+#include "sim/facts.h"
+#include "sim/network/facts.h"
 
 namespace assize::reports {
 
@@ -17,33 +19,25 @@ constexpr std::size_t kLookedAtMost = 2000;
 
 Messages::Messages(const EventLog& log, const Describer& describer)
     : log_(log), describer_(describer) {
-    const auto sent = log.name_of("message_sent");
-    const auto received = log.name_of("message_received");
-    const std::array faults{log.name_of("frame_delayed"), log.name_of("frame_held"),
-                            log.name_of("frame_dropped"), log.name_of("frame_corrupted")};
-    const auto batch_sent = log.name_of("producer_batch_sent");
-    const auto started = log.name_of("process_started");
-    const auto died = log.name_of("process_died");
-    const std::array leaders{log.name_of("became_leader"), log.name_of("fetcher_started"),
-                             log.name_of("became_follower"), log.name_of("controller_activated"),
-                             log.name_of("partition_changed")};
     // In a long run a message may arrive among the events that are missing: it was not lost.
     std::set<std::uint64_t> known_ends;
     if (log.outline()) known_ends = log.outline()->lost_messages;
     for (std::size_t i = 0; log.outline() && i < log.size(); ++i) {
-        if (log[i].kind == received) known_ends.insert(log[i].message.value_or(0));
+        if (log.is<model::MessageReceived>(i)) known_ends.insert(log[i].message.value_or(0));
     }
     for (std::size_t i = 0; i < log.size(); ++i) {
-        const EventLog::Name kind = log[i].kind;
-        if (kind == sent && (!log.outline() || known_ends.contains(log[i].message.value_or(0)))) {
+        if (log.is<model::MessageSent>(i) &&
+            (!log.outline() || known_ends.contains(log[i].message.value_or(0))))
             learn_sent(i);
-        }
-        if (kind == received) learn_received(i);
-        if (kind == batch_sent) learn_batch(i);
-        if (kind == started || kind == died)
+        if (log.is<model::MessageReceived>(i)) learn_received(i);
+        if (log.is<model::ProducerBatchSent>(i)) learn_batch(i);
+        if (log.is<sim::ProcessStarted, sim::ProcessDied>(i))
             starts_and_deaths_[std::string(log.process_of(i))].push_back(i);
-        if (std::ranges::find(faults, kind) != faults.end()) learn_fault(i);
-        if (std::ranges::find(leaders, kind) != leaders.end()) learn_leader(i);
+        if (log.is<sim::FrameDelayed, sim::FrameHeld, sim::FrameDropped, sim::FrameCorrupted>(i))
+            learn_fault(i);
+        if (log.is<model::BecameLeader, model::FetcherStarted, model::BecameFollower,
+                   model::ControllerActivated, model::PartitionChanged>(i))
+            learn_leader(i);
     }
     for (const auto& [arrival, sending] : describer.zookeeper().sendings()) {
         learn_znode_message(sending, arrival);
@@ -55,7 +49,7 @@ Messages::Messages(const EventLog& log, const Describer& describer)
 void Messages::learn_sent(std::size_t index) {
     const EventLog::Event& event = log_[index];
     if (!event.message || !event.process) return;
-    const auto peer = log_.number(index, "peer");
+    const auto peer = log_.number(index, &model::MessageSent::peer);
     const auto host = describer_.hosts().find(peer.value_or(-1));
     by_id_[*event.message] = messages_.size();
     sent_[event.process->value()].push_back(messages_.size());
@@ -64,9 +58,9 @@ void Messages::learn_sent(std::size_t index) {
          .sent = index,
          .from = log_.process_of(index),
          .to = host != describer_.hosts().end() ? std::string_view(host->second) : "",
-         .api = log_.text(index, "api").value_or("message"),
-         .is_request = log_.text(index, "side") == "request",
-         .error = log_.text(index, "error").value_or("")});
+         .api = log_.text(index, &model::MessageSent::api).value_or("message"),
+         .is_request = log_.text(index, &model::MessageSent::side) == "request",
+         .error = log_.text(index, &model::MessageSent::error).value_or("")});
 }
 
 void Messages::learn_received(std::size_t index) {
@@ -83,18 +77,21 @@ void Messages::learn_fault(std::size_t index) {
     if (!id) return;
     struck_.insert(*id);
     const std::string_view kind = log_.kind_of(index);
-    if (kind == "frame_delayed") delays_[*id] += log_.number(index, "by_ns").value_or(0);
-    if (kind == "frame_held") held_.insert(*id);
+    if (kind == sim::FrameDelayed::kName)
+        delays_[*id] += log_.number(index, &sim::FrameDelayed::by).value_or(0);
+    if (kind == sim::FrameHeld::kName) held_.insert(*id);
 }
 
 void Messages::learn_batch(std::size_t index) {
-    if (const auto crc = log_.number(index, "crc")) batches_[*crc].push_back(index);
+    if (const auto crc = log_.number(index, &model::ProducerBatchSent::crc))
+        batches_[*crc].push_back(index);
 }
 
 // These facts name no frame.
 void Messages::learn_znode_message(std::size_t sent, std::size_t received) {
     const std::string_view api =
-        log_.text(sent, "op").value_or(log_.text(sent, "type").value_or(""));
+        log_.text(sent, &model::ZnodeWriteSent::op)
+            .value_or(log_.text(sent, &model::WatchFired::type).value_or(""));
     znode_messages_.emplace(received, Message{.id = ~std::uint64_t{received},
                                               .sent = sent,
                                               .received = received,
@@ -107,22 +104,22 @@ void Messages::learn_znode_message(std::size_t sent, std::size_t received) {
 // Clients read from the leader of the partition; followers from the leader that they were given.
 void Messages::learn_leader(std::size_t index) {
     const std::string_view process = log_.process_of(index);
-    if (log_.kind_of(index) == "controller_activated") {
+    if (log_.is<model::ControllerActivated>(index)) {
         // Only with KRaft do brokers fetch metadata from the controller.
         if (describer_.zookeeper().servers().empty()) controllers_.push_back({index, process});
         return;
     }
     const std::string partition = describer_.partition_of(index);
-    if (log_.kind_of(index) == "became_leader") {
+    if (log_.is<model::BecameLeader>(index)) {
         leaders_[{"", partition}].push_back({index, process});
         return;
     }
-    const auto leader = log_.number(index, "leader");
+    const auto leader = log_.number(index, &model::PartitionChanged::leader);
     const auto node = describer_.nodes().find(leader.value_or(-1));
     if (node == describer_.nodes().end()) return;
-    if (log_.kind_of(index) != "partition_changed") {
+    if (!log_.is<model::PartitionChanged>(index)) {
         leaders_[{std::string(process), partition}].push_back({index, node->second});
-    } else if (log_.text(index, "reason") == "polled") {
+    } else if (log_.text(index, &model::PartitionChanged::reason) == "polled") {
         leaders_[{"", partition}].push_back({index, node->second});
     }
 }
@@ -138,13 +135,12 @@ std::string_view last_before(const std::vector<std::pair<std::size_t, std::strin
     return after == known.begin() ? std::string_view() : std::prev(after)->second;
 }
 
-// Kinds of facts that a replica states about the records in its log.
-bool is_of_replica(std::string_view kind) {
-    constexpr std::string_view kKinds[] = {"batch_appended",       "duplicate_recognized",
-                                           "txn_marker_appended",  "transaction_verified",
-                                           "high_watermark_moved", "last_stable_offset_changed",
-                                           "produce_committed",    "produce_failed"};
-    return std::ranges::find(kKinds, kind) != std::end(kKinds);
+// Returns true for the events that a replica emits about the records in its log.
+bool is_of_replica(const EventLog& log, std::size_t index) {
+    return log.is<model::BatchAppended, model::DuplicateRecognized, model::TxnMarkerAppended,
+                  model::TransactionVerified, model::HighWatermarkMoved,
+                  model::LastStableOffsetChanged, model::ProduceCommitted, model::ProduceFailed>(
+        index);
 }
 
 }  // namespace
@@ -164,7 +160,7 @@ bool Messages::is_down(std::string_view process, std::size_t index) const {
     const auto incarnations = starts_and_deaths_.find(process);
     if (incarnations == starts_and_deaths_.end()) return false;
     const auto next = std::ranges::upper_bound(incarnations->second, index);
-    const auto is_death = [&](std::size_t i) { return log_.kind_of(i) == "process_died"; };
+    const auto is_death = [&](std::size_t i) { return log_.is<sim::ProcessDied>(i); };
     if (next != incarnations->second.end() && is_death(*next) &&
         log_[*next].at - log_[index].at < kRightAfter) {
         return true;
@@ -186,15 +182,16 @@ const Message* Messages::cause_of(std::size_t index) const {
     const std::string_view kind = log_.kind_of(index);
     if (const auto found = znode_messages_.find(index); found != znode_messages_.end())
         return &found->second;
-    if (kind == "message_received") {
+    if (kind == model::MessageReceived::kName) {
         const Message* message = find(log_[index].message.value_or(0));
         return message && message->received == index ? message : nullptr;
     }
-    if (kind == "batch_appended" && log_.text(index, "origin") == "client") {
+    if (kind == model::BatchAppended::kName &&
+        log_.text(index, &model::BatchAppended::origin) == "client") {
         return produce_request_of(index);
     }
     // The offset in a follower's fetch can move the leader's high watermark.
-    if (kind == "high_watermark_moved" || kind == "produce_committed") {
+    if (kind == model::HighWatermarkMoved::kName || kind == model::ProduceCommitted::kName) {
         if (const auto update = follower_update_before(index)) return cause_of(*update);
     }
     for (const CauseRule& rule : all_cause_rules()) {
@@ -225,7 +222,8 @@ std::optional<Messages::Sender> Messages::sender_by(const CauseRule& rule,
         case From::kLeader: sender.process = leader_for(index); break;
         case From::kController: sender.process = last_before(controllers_, index); break;
         case From::kFollower: {
-            const auto node = describer_.nodes().find(log_.number(index, "follower").value_or(-1));
+            const auto node = describer_.nodes().find(
+                log_.number(index, &model::FollowerStateUpdated::follower).value_or(-1));
             if (node != describer_.nodes().end()) sender.process = node->second;
             break;
         }
@@ -238,11 +236,11 @@ std::optional<Messages::Sender> Messages::sender_by(const CauseRule& rule,
 }
 
 bool Messages::is_by_leader(std::size_t index) const {
-    return is_of_replica(log_.kind_of(index)) && is_leader_now(index);
+    return is_of_replica(log_, index) && is_leader_now(index);
 }
 
 bool Messages::is_by_follower(std::size_t index) const {
-    return is_of_replica(log_.kind_of(index)) && !is_leader_now(index);
+    return is_of_replica(log_, index) && !is_leader_now(index);
 }
 
 // True if no leader is known.
@@ -258,16 +256,16 @@ std::optional<std::size_t> Messages::follower_update_before(std::size_t index) c
         const std::size_t i = index - back;
         if (log_[i].at != log_[index].at) return std::nullopt;
         if (log_[i].process != log_[index].process) continue;
-        if (log_.kind_of(i) == "follower_state_updated") return i;
+        if (log_.is<model::FollowerStateUpdated>(i)) return i;
     }
     return std::nullopt;
 }
 
 // The checksum of the batch leads to its producer, and the time of sending to the request.
 const Message* Messages::produce_request_of(std::size_t append) const {
-    const auto sent_crc = log_.number(append, "sent_crc");
-    const auto batches =
-        batches_.find(sent_crc ? *sent_crc : log_.number(append, "crc").value_or(-1));
+    const auto sent_crc = log_.number(append, &model::BatchAppended::sent_crc);
+    const auto batches = batches_.find(
+        sent_crc ? *sent_crc : log_.number(append, &model::BatchAppended::crc).value_or(-1));
     if (batches == batches_.end()) return nullptr;
     const std::string_view broker = log_.process_of(append);
     for (auto sent = batches->second.rbegin(); sent != batches->second.rend(); ++sent) {

@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <optional>
 #include <tuple>
 
 #include "reports/timeline/lane_names.h"
@@ -17,63 +16,6 @@ using Phase = GroupHistory::Phase;
 using PeriodKind = Timeline::PeriodKind;
 
 constexpr std::string_view kHas = "has ";
-
-/// Turns places in the log into periods of rows.
-class PeriodMaker {
-public:
-    PeriodMaker(const EventLog& log, const std::vector<Timeline::Lane>& lanes,
-                const std::vector<std::size_t>& last_of_row)
-        : log_(log), lanes_(lanes), last_of_row_(last_of_row) {}
-
-    void add(const GroupHistory::Period& period) {
-        const bool is_rebalance = period.phase == Phase::kRebalance;
-        if (!is_rebalance && period.phase != Phase::kStable) return;
-        add(LaneNames::of_group(period.group), period.from, period.to,
-            is_rebalance ? PeriodKind::kRebalance : PeriodKind::kGeneration,
-            period_in_words(log_, period));
-    }
-    void add(const GroupHistory::Holding& holding) {
-        add(holding.process, holding.from, holding.to, PeriodKind::kPartitions,
-            std::string(kHas) + partitions_in_words(holding.partitions));
-    }
-    void add(const TransactionHistory::Period& period) {
-        add(lane_of(period), period.from, period.to, kind_of(period.phase),
-            period_in_words(period));
-    }
-    void add(const ZooKeeperHistory::ControllerPeriod& period) {
-        add(period.process, period.from, period.to, PeriodKind::kController,
-            period_in_words(period));
-    }
-    std::vector<Timeline::Period> finish() {
-        sim::stable_sort(periods_, [](const auto& a, const auto& b) {
-            return std::pair(a.lane, a.from) < std::pair(b.lane, b.from);
-        });
-        return std::move(periods_);
-    }
-
-private:
-    void add(std::string_view process, std::size_t from, std::size_t to, PeriodKind kind,
-             std::string text) {
-        const auto lane = std::ranges::find(lanes_, process, &Timeline::Lane::process);
-        if (lane == lanes_.end()) return;
-        const Timeline::Period period{.lane = static_cast<std::size_t>(lane - lanes_.begin()),
-                                      .from = row_of(from),
-                                      .to = row_of(to),
-                                      .kind = kind,
-                                      .text = std::move(text),
-                                      .began = log_[from].id};
-        if (period.from < period.to) periods_.push_back(period);
-    }
-    std::size_t row_of(std::size_t index) const {
-        const auto row = std::ranges::lower_bound(last_of_row_, index);
-        return static_cast<std::size_t>(row - last_of_row_.begin());
-    }
-
-    const EventLog& log_;
-    const std::vector<Timeline::Lane>& lanes_;
-    const std::vector<std::size_t>& last_of_row_;
-    std::vector<Timeline::Period> periods_;
-};
 
 Timeline::MarkKind mark_of(PeriodKind kind) {
     switch (kind) {
@@ -95,23 +37,46 @@ bool says_less(const Timeline::Mark& mark, const Timeline::Period& period) {
 
 }  // namespace
 
-std::vector<Timeline::Period> periods_of(const Histories& histories,
+std::vector<Timeline::Period> periods_of(const TimelineSources& sources,
                                          const std::vector<Timeline::Lane>& lanes,
                                          const std::vector<std::size_t>& last_of_row) {
-    const auto& [log, groups, transactions, zookeeper, focus] = histories;
-    PeriodMaker maker(log, lanes, last_of_row);
-    for (const GroupHistory::Period& period : groups.periods()) {
-        if (focus.has_group(period.group)) maker.add(period);
+    const Focus& focus = sources.focus;
+    std::vector<Timeline::Period> periods;
+    const auto add = [&](std::string_view process, std::size_t from, std::size_t to,
+                         PeriodKind kind, std::string text) {
+        const auto lane = std::ranges::find(lanes, process, &Timeline::Lane::process);
+        if (lane == lanes.end()) return;
+        const Timeline::Period period{.lane = static_cast<std::size_t>(lane - lanes.begin()),
+                                      .from = row_of(last_of_row, from),
+                                      .to = row_of(last_of_row, to),
+                                      .kind = kind,
+                                      .text = std::move(text),
+                                      .began = sources.log[from].id};
+        if (period.from < period.to) periods.push_back(period);
+    };
+    for (const GroupHistory::Period& each : sources.groups.periods()) {
+        const bool is_rebalance = each.phase == Phase::kRebalance;
+        if (!focus.has_group(each.group) || (!is_rebalance && each.phase != Phase::kStable))
+            continue;
+        add(LaneNames::of_group(each.group), each.from, each.to,
+            is_rebalance ? PeriodKind::kRebalance : PeriodKind::kGeneration,
+            period_in_words(sources.log, each));
     }
-    for (const GroupHistory::Holding& holding : groups.holdings()) {
-        if (focus.has_group(groups.group_of(holding.process))) maker.add(holding);
+    for (const GroupHistory::Holding& each : sources.groups.holdings()) {
+        if (!focus.has_group(sources.groups.group_of(each.process))) continue;
+        add(each.process, each.from, each.to, PeriodKind::kPartitions,
+            std::string(kHas) + partitions_in_words(each.partitions));
     }
-    for (const TransactionHistory::Period& period : transactions.periods()) {
-        if (focus.has_transaction(period.transactional_id)) maker.add(period);
+    for (const TransactionHistory::Period& each : sources.transactions.periods()) {
+        if (!focus.has_transaction(each.transactional_id)) continue;
+        add(lane_of(each), each.from, each.to, kind_of(each.phase), period_in_words(each));
     }
-    for (const ZooKeeperHistory::ControllerPeriod& period : zookeeper.controllers())
-        maker.add(period);
-    return maker.finish();
+    for (const auto& each : sources.describer.zookeeper().controllers())
+        add(each.process, each.from, each.to, PeriodKind::kController, period_in_words(each));
+    sim::stable_sort(periods, [](const auto& a, const auto& b) {
+        return std::pair(a.lane, a.from) < std::pair(b.lane, b.from);
+    });
+    return periods;
 }
 
 std::string period_in_words(const EventLog& log, const GroupHistory::Period& period) {

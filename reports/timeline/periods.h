@@ -4,28 +4,15 @@
 #include <string>
 #include <vector>
 
-#include "reports/timeline/focus.h"
-#include "reports/trace/event_log.h"
-#include "reports/trace/group_history.h"
+#include "reports/timeline/sources.h"
 #include "reports/trace/timeline.h"
-#include "reports/trace/transaction_history.h"
-#include "reports/trace/zookeeper_history.h"
 
 namespace assize::reports {
-
-/// The parts of a log's history that have periods.
-struct Histories {
-    const EventLog& log;
-    const GroupHistory& groups;
-    const TransactionHistory& transactions;
-    const ZooKeeperHistory& zookeeper;
-    const Focus& focus;
-};
 
 /// Returns the periods of groups in focus, of their consumers, of transactions in focus, and of
 /// controllers with ZooKeeper that touch the rows. `last_of_row` says where in the log each row
 /// ends.
-std::vector<Timeline::Period> periods_of(const Histories& histories,
+std::vector<Timeline::Period> periods_of(const TimelineSources& sources,
                                          const std::vector<Timeline::Lane>& lanes,
                                          const std::vector<std::size_t>& last_of_row);
 

@@ -1,8 +1,9 @@
 #include "reports/timeline/rows.h"
 
 #include <algorithm>
-#include <array>
 
+#include "model/facts.h"
+#include "sim/facts.h"
 #include "sim/stable_sort.h"
 
 namespace assize::reports {
@@ -21,10 +22,6 @@ constexpr AreaMark kAreaMarks[] = {
     {"delay", Timeline::MarkKind::kPause},
 };
 
-bool contains(const std::vector<std::string_view>& names, std::string_view name) {
-    return std::ranges::find(names, name) != names.end();
-}
-
 // Decides which events share a row.
 class Joining {
 public:
@@ -40,7 +37,7 @@ public:
     // Returns true if `sending` sent the request that led to `arrival`.
     bool is_sending_of(const Shown& sending, const Shown& arrival) const {
         const Message* message = arrival.cause ? arrival.cause : arrival.lost;
-        return message && !sending.step && log_.kind_of(sending.index) == "producer_batch_sent" &&
+        return message && !sending.step && log_.is<model::ProducerBatchSent>(sending.index) &&
                message->api == "Produce" && sending.index < message->sent &&
                message->from == log_.process_of(sending.index) &&
                log_[message->sent].at == log_[sending.index].at;
@@ -51,23 +48,22 @@ private:
         if (is_fault_of_plan(log_, one.index)) return hits(one, other);
         if (is_fault_of_plan(log_, other.index)) return hits(other, one);
         // The new batches are sent at once: in one row with them the split would not be seen.
-        if (is_split(one) || is_split(other)) return false;
+        if (log_.is<model::ProducerBatchSplit>(one.index) ||
+            log_.is<model::ProducerBatchSplit>(other.index))
+            return false;
         const std::string lane = lanes_.of(one.index);
         return !lane.empty() && lane == lanes_.of(other.index);
     }
-    bool is_split(const Shown& shown) const {
-        return log_.kind_of(shown.index) == "producer_batch_split";
-    }
     bool hits(const Shown& fault, const Shown& other) const {
-        if (log_.kind_of(other.index) == "operator_answered") {
-            return log_.number(fault.index, "fault") == log_.number(other.index, "fault");
+        if (log_.is<model::OperatorAnswered>(other.index)) {
+            return log_.number(fault.index, &model::FaultBegan::fault) ==
+                   log_.number(other.index, &model::FaultBegan::fault);
         }
-        static constexpr std::array kKinds{
-            "process_died",    "process_started",    "process_paused",
-            "process_resumed", "host_lost_power",    "wall_clock_jumped",
-            "host_wiped",      "wall_drift_changed", "broker_state_changed"};
-        return std::ranges::find(kKinds, log_.kind_of(other.index)) != kKinds.end() &&
-               contains(targets_of(log_, fault.index), lanes_.of(other.index));
+        return log_.is<sim::ProcessDied, sim::ProcessStarted, sim::ProcessPaused,
+                       sim::ProcessResumed, sim::HostLostPower, sim::WallClockJumped,
+                       sim::HostWiped, sim::WallDriftChanged, model::BrokerStateChanged>(
+                   other.index) &&
+               std::ranges::count(targets_of(log_, fault.index), lanes_.of(other.index)) > 0;
     }
 
     const EventLog& log_;
@@ -109,20 +105,20 @@ std::vector<RowParts> join_rows(const EventLog& log, const LaneNames& lanes,
 }
 
 Timeline::MarkKind mark_of_fault(const EventLog& log, std::size_t index) {
-    if (log.text(index, "action") == "shut_down") return Timeline::MarkKind::kStop;
-    const std::string_view area = log.text(index, "area").value_or("");
+    if (log.text(index, &model::FaultBegan::action) == "shut_down")
+        return Timeline::MarkKind::kStop;
+    const std::string_view area = log.text(index, &model::FaultBegan::area).value_or("");
     const AreaMark* found = std::ranges::find(kAreaMarks, area, &AreaMark::area);
     return found == std::end(kAreaMarks) ? Timeline::MarkKind::kFault : found->mark;
 }
 
 bool is_fault_of_plan(const EventLog& log, std::size_t index) {
-    const std::string_view kind = log.kind_of(index);
-    return kind == "fault_began" || kind == "fault_ended";
+    return log.is<model::FaultBegan, model::FaultEnded>(index);
 }
 
 std::vector<std::string_view> targets_of(const EventLog& log, std::size_t index) {
     std::vector<std::string_view> targets;
-    std::string_view left = log.text(index, "targets").value_or("");
+    std::string_view left = log.text(index, &model::FaultBegan::targets).value_or("");
     while (!left.empty()) {
         const std::size_t end = std::min(left.find(' '), left.size());
         if (end > 0) targets.push_back(left.substr(0, end));

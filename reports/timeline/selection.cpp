@@ -1,9 +1,16 @@
 #include "reports/timeline/selection.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
+#include <set>
 #include <tuple>
 
+#include "model/facts.h"
+#include "reports/timeline/breaks.h"
 #include "reports/timeline/lane_names.h"
+#include "reports/words/fill.h"
+#include "sim/facts.h"
 #include "sim/stable_sort.h"
 
 namespace assize::reports {
@@ -19,24 +26,20 @@ using MessageFlow = std::tuple<std::string_view, std::string_view, std::string_v
 
 }  // namespace
 
-Selector::Selector(const Known& known, const TimelineOptions& options)
-    : known_(known),
+Selector::Selector(const TimelineSources& sources, const TimelineOptions& options)
+    : sources_(sources),
       options_(options),
-      steps_(steps_of(known)),
-      told_({.log = known.log,
-             .transactions = known.transactions,
-             .messages = known.messages,
-             .focus = known.focus},
-            places_of(steps_)),
-      plan_tells_of_faults_(known.log.name_of("fault_began").has_value()) {}
+      steps_(steps_of(sources)),
+      told_(sources, places_of(steps_)),
+      plan_tells_of_faults_(sources.log.name_of(model::FaultBegan::kName).has_value()) {}
 
-Selector::Steps Selector::steps_of(const Known& known) {
+Selector::Steps Selector::steps_of(const TimelineSources& sources) {
     Steps steps;
-    if (!known.property) return steps;
+    if (!sources.property) return steps;
     int number = 0;
-    for (const checkers::WitnessStep& step : known.property->witness) {
+    for (const checkers::WitnessStep& step : sources.property->witness) {
         ++number;
-        if (const auto index = known.log.find(step.event)) {
+        if (const auto index = sources.log.find(step.event)) {
             steps.emplace(*index, Step{number, step.role});
         }
     }
@@ -64,7 +67,7 @@ Selection Selector::select() {
 // --- The window.
 
 void Selector::find_window(Selection& selection) const {
-    const EventLog& log = known_.log;
+    const EventLog& log = sources_.log;
     std::size_t first = log.size();
     std::size_t last = 0;
     if (shows_witness()) {
@@ -77,7 +80,7 @@ void Selector::find_window(Selection& selection) const {
         if (shows_transactions()) first = told_.begin(first);
         if (begins_with_witness && shows_groups()) first = last_commit_before(first);
         for (std::size_t i = 0; i < log.size() && !begins_with_witness; ++i) {
-            if (!known_.focus.is_about_records(i)) continue;
+            if (!sources_.focus.is_about_records(i)) continue;
             first = std::min(first, i);
             if (steps_.empty()) last = i;
         }
@@ -104,19 +107,19 @@ void Selector::find_window(Selection& selection) const {
 // Returns the last commit, because it decides where the next owner of a partition begins. The
 // timeline of a group starts there, not when the record was written.
 std::size_t Selector::last_commit_before(std::size_t index) const {
-    const EventLog& log = known_.log;
-    const auto committed = log.name_of("offset_committed");
+    const EventLog& log = sources_.log;
+    const auto committed = log.name_of(model::OffsetCommitted::kName);
     for (std::size_t i = std::min(index, log.size()); committed && i > 0; --i) {
-        if (log[i - 1].kind == *committed && known_.focus.is_about_records(i - 1)) return i - 1;
+        if (log[i - 1].kind == *committed && sources_.focus.is_about_records(i - 1)) return i - 1;
     }
     return index;
 }
 
 std::size_t Selector::first_phase_of_faults() const {
-    const EventLog& log = known_.log;
-    const auto phase = log.name_of("phase_began");
+    const EventLog& log = sources_.log;
+    const auto phase = log.name_of(model::PhaseBegan::kName);
     for (std::size_t i = 0; phase && i < log.size(); ++i) {
-        if (log[i].kind == *phase && log.text(i, "phase") == "faults") return i;
+        if (log[i].kind == *phase && log.text(i, &model::PhaseBegan::phase) == "faults") return i;
     }
     return 0;
 }
@@ -125,21 +128,21 @@ std::size_t Selector::first_phase_of_faults() const {
 
 Weight Selector::weigh(std::size_t index) const {
     if (steps_.contains(index)) return Weight::kWitness;
-    const EventWords* words = known_.words.find(index);
-    if (!words || known_.starts.is_left_out(index)) return Weight::kNone;
-    if (known_.describer.zookeeper().is_repeated(index)) return Weight::kNone;
+    const EventWords* words = sources_.describer.words().find(index);
+    if (!words || sources_.starts.is_left_out(index)) return Weight::kNone;
+    if (sources_.describer.zookeeper().is_repeated(index)) return Weight::kNone;
     switch (words->scope) {
         case Scope::kNever: return Weight::kNone;
         case Scope::kAlways: return weight_always(index, words->weight);
         case Scope::kCluster:
-            return known_.focus.is_about_partition(index) ? Weight::kMust : words->weight;
+            return sources_.focus.is_about_partition(index) ? Weight::kMust : words->weight;
         case Scope::kPartition:
-            return known_.focus.is_about_partition(index) ? words->weight : Weight::kNone;
+            return sources_.focus.is_about_partition(index) ? words->weight : Weight::kNone;
         case Scope::kRecords: return weight_of_records(index, words->weight);
         case Scope::kGroup:
-            return known_.focus.is_about_group(index) ? words->weight : Weight::kNone;
+            return sources_.focus.is_about_group(index) ? words->weight : Weight::kNone;
         case Scope::kOwnership:
-            return known_.focus.is_about_ownership(index) ? words->weight : Weight::kNone;
+            return sources_.focus.is_about_ownership(index) ? words->weight : Weight::kNone;
         case Scope::kTransaction:
             return told_.contains(index) && is_about_transaction(index) ? words->weight
                                                                         : Weight::kNone;
@@ -150,25 +153,26 @@ Weight Selector::weigh(std::size_t index) const {
 
 bool Selector::is_about_transaction(std::size_t index) const {
     if (told_.is_opening(index)) return true;
-    return !known_.messages.is_by_follower(index) && known_.focus.is_about_transaction(index);
+    return !sources_.messages.is_by_follower(index) && sources_.focus.is_about_transaction(index);
 }
 
 Weight Selector::weight_of_records(std::size_t index, Weight weight) const {
     if (told_.is_opening(index)) return Weight::kHigh;
-    if (!known_.focus.is_about_records(index)) return Weight::kNone;
+    if (!sources_.focus.is_about_records(index)) return Weight::kNone;
     // Events of the logs do not explain why a group repeats a record, and replication does not
     // explain why a transaction is torn: they matter less here.
-    const bool is_aside = (shows_groups() && !known_.log.text(index, "group")) ||
-                          (shows_transactions() && known_.messages.is_by_follower(index));
+    const bool is_aside = (shows_groups() && !sources_.log.text(index, "group")) ||
+                          (shows_transactions() && sources_.messages.is_by_follower(index));
     return is_aside ? Weight::kLow : weight;
 }
 
 Weight Selector::weight_always(std::size_t index, Weight weight) const {
-    const std::string_view kind = known_.log.kind_of(index);
-    if (kind == "process_started" && !is_restart(index)) return Weight::kNone;
-    if (kind == "process_died" && is_end_of_client(index)) return Weight::kNone;
+    const std::string_view kind = sources_.log.kind_of(index);
+    if (kind == sim::ProcessStarted::kName && !is_restart(index)) return Weight::kNone;
+    if (kind == sim::ProcessDied::kName && is_end_of_client(index)) return Weight::kNone;
     // A refused client tries again and again: the first time of each reason stands for all.
-    if (std::ranges::count(known_.refusals, known_.log[index].id, &checkers::AccessRefusal::first))
+    if (std::ranges::count(sources_.refusals, sources_.log[index].id,
+                           &checkers::AccessRefusal::first))
         return Weight::kHigh;
     // Faults of the plan have facts of their own.
     if (plan_tells_of_faults_ && is_of_the_world(kind)) return Weight::kNone;
@@ -177,13 +181,13 @@ Weight Selector::weight_always(std::size_t index, Weight weight) const {
 
 // Clients end when their work is done. A broker or a controller does not.
 bool Selector::is_end_of_client(std::size_t index) const {
-    return known_.log.text(index, "death") == "returned" &&
-           LaneNames::role_of(known_.log.process_of(index)) == Timeline::Role::kClient;
+    return sources_.log.text(index, &sim::ProcessDied::death) == "returned" &&
+           LaneNames::role_of(sources_.log.process_of(index)) == Timeline::Role::kClient;
 }
 
 bool Selector::is_restart(std::size_t index) const {
-    if (known_.log[index].incarnation > 1) return true;
-    return index > 0 && known_.messages.is_down(known_.log.process_of(index), index - 1);
+    if (sources_.log[index].incarnation > 1) return true;
+    return index > 0 && sources_.messages.is_down(sources_.log.process_of(index), index - 1);
 }
 
 void Selector::choose(Selection& selection) const {
@@ -207,17 +211,17 @@ void Selector::choose(Selection& selection) const {
 void Selector::choose_struck_messages(Selection& selection) const {
     std::set<std::uint64_t> told;  // Messages shown with their effect.
     for (Shown& shown : selection.events) {
-        const Message* cause = known_.messages.cause_of(shown.index);
-        if (!cause || !known_.messages.was_struck(*cause)) continue;
+        const Message* cause = sources_.messages.cause_of(shown.index);
+        if (!cause || !sources_.messages.was_struck(*cause)) continue;
         shown.weight = std::max(shown.weight, Weight::kHigh);
         told.insert(cause->id);
     }
     // A node may repeat a lost request many times a second. Index in the selection.
     std::map<MessageFlow, std::size_t> losing;
-    for (const Message& message : known_.messages.all()) {
+    for (const Message& message : sources_.messages.all()) {
         const MessageFlow flow{message.from, message.to, message.api, message.is_request};
         if (message.received) losing.erase(flow);
-        if (!known_.messages.was_struck(message) || told.contains(message.id)) continue;
+        if (!sources_.messages.was_struck(message) || told.contains(message.id)) continue;
         const std::size_t index = message.received.value_or(message.sent);
         if (index < selection.begin || index >= selection.end || steps_.contains(index)) continue;
         if (!message.received) {
@@ -240,16 +244,16 @@ void Selector::choose_lost_messages(Selection& selection) const {
     std::set<std::string_view> participants;
     for (const Shown& shown : selection.events) {
         if (shown.weight >= Weight::kMiddle)
-            participants.insert(known_.log.process_of(shown.index));
+            participants.insert(sources_.log.process_of(shown.index));
     }
     participants.erase("");
     std::map<MessageFlow, std::size_t> losing;  // Index in `lost`.
     std::vector<Shown> lost;
-    for (const Message& message : known_.messages.all()) {
+    for (const Message& message : sources_.messages.all()) {
         if (message.sent < selection.begin || message.sent >= selection.end) continue;
         if (!participants.contains(message.from) || !participants.contains(message.to)) continue;
-        if (known_.messages.was_struck(message)) continue;
-        if (is_group_api(message.api) && !known_.focus.names_groups()) continue;
+        if (sources_.messages.was_struck(message)) continue;
+        if (is_group_api(message.api) && !sources_.focus.names_groups()) continue;
         const MessageFlow flow{message.from, message.to, message.api, message.is_request};
         if (message.received) {
             losing.erase(flow);
@@ -258,7 +262,7 @@ void Selector::choose_lost_messages(Selection& selection) const {
         } else {
             losing.emplace(flow, lost.size());
             // A message to a process that is down is always lost.
-            const bool to_the_dead = known_.messages.is_down(message.to, message.sent);
+            const bool to_the_dead = sources_.messages.is_down(message.to, message.sent);
             lost.push_back({.index = message.sent,
                             .weight = to_the_dead ? Weight::kLow : Weight::kMiddle,
                             .lost = &message});
@@ -271,9 +275,93 @@ void Selector::choose_lost_messages(Selection& selection) const {
 void Selector::add_causes(Selection& selection) const {
     for (Shown& shown : selection.events) {
         if (shown.cause) continue;
-        const Message* cause = known_.messages.cause_of(shown.index);
-        if (cause && cause->from != known_.log.process_of(shown.index)) shown.cause = cause;
+        const Message* cause = sources_.messages.cause_of(shown.index);
+        if (cause && cause->from != sources_.log.process_of(shown.index)) shown.cause = cause;
     }
+}
+
+// --- Making room.
+
+// Replaces three or more equal events in a row of one process with the first of them. No series
+// continues beyond a fault, a change of role or a step of the witness.
+void Selector::fold_repeats(Selection& selection) const {
+    std::vector<std::vector<Shown*>> all_series;
+    std::map<std::string_view, std::pair<std::string, std::size_t>> open;  // Text and series.
+    for (Shown& shown : selection.events) {
+        if (shown.weight >= Weight::kMust) open.clear();
+        const EventWords* words = sources_.describer.words().find(shown.index);
+        if (shown.weight >= Weight::kMust || shown.lost || !words) continue;
+        const std::string text = fmt::format("{}\n{}\n{}\n{}", words->kind,
+                                             fill(words->lane, sources_.describer, shown.index),
+                                             fill(words->note, sources_.describer, shown.index),
+                                             sources_.describer.who(shown.index)) +
+                                 sources_.describer.partition_of(shown.index);
+        auto& last = open[sources_.log.process_of(shown.index)];
+        if (last.first != text) {
+            last = {text, all_series.size()};
+            all_series.emplace_back();
+        }
+        all_series[last.second].push_back(&shown);
+    }
+    for (const std::vector<Shown*>& series : all_series) {
+        for (std::size_t i = 1; series.size() >= 3 && i < series.size(); ++i) {
+            series.front()->repeat_at(series[i]->index);
+            series[i]->alike = 0;
+        }
+    }
+    std::erase_if(selection.events, [](const Shown& shown) { return shown.alike == 0; });
+}
+
+void Selector::make_room(Selection& selection) const {
+    const std::size_t before = selection.events.size();
+    std::map<std::string, std::int64_t> kinds;
+    for (const Shown& shown : selection.events)
+        kinds[plain_name(sources_.log.kind_of(shown.index))] += 1;
+    const auto musts = static_cast<std::size_t>(std::ranges::count_if(
+        selection.events, [](const Shown& shown) { return shown.weight >= Weight::kMust; }));
+    // If several pages are needed anyway, they have room for important events.
+    const bool several_pages = musts > options_.rows_most;
+    for (const Weight weight : {Weight::kLow, Weight::kMiddle, Weight::kHigh}) {
+        if (selection.events.size() <= options_.rows_most) break;
+        if (weight == Weight::kHigh && several_pages) break;
+        const auto others = static_cast<std::size_t>(std::ranges::count_if(
+            selection.events, [&](const Shown& shown) { return shown.weight != weight; }));
+        keep_nearest(selection, weight,
+                     options_.rows_most > others ? options_.rows_most - others : 0);
+    }
+    if (selection.events.size() == before) return;
+    for (const Shown& shown : selection.events)
+        kinds[plain_name(sources_.log.kind_of(shown.index))] -= 1;
+    std::erase_if(kinds, [](const auto& each) { return each.second <= 0; });
+    const std::vector<Timeline::CountOfKind> counts = by_frequency(kinds);
+    selection.omitted.push_back(
+        fmt::format("for lack of space: {}",
+                    counted(static_cast<std::int64_t>(before - selection.events.size()), counts)));
+}
+
+// Keeps `room` events of that weight: those nearest to events of more weight.
+void Selector::keep_nearest(Selection& selection, Weight weight, std::size_t room) const {
+    std::vector<std::size_t> anchors;
+    for (const Shown& shown : selection.events) {
+        const bool is_anchor = steps_.empty() ? shown.weight > weight : shown.step.has_value();
+        if (is_anchor) anchors.push_back(shown.index);
+    }
+    const auto distance = [&](std::size_t index) {
+        const auto next = std::ranges::lower_bound(anchors, index);
+        std::size_t least = next == anchors.end() ? sources_.log.size() : *next - index;
+        if (next != anchors.begin()) least = std::min(least, index - *std::prev(next));
+        return least;
+    };
+    std::vector<std::pair<std::size_t, std::size_t>> candidates;  // By distance, then in order.
+    for (const Shown& shown : selection.events) {
+        if (shown.weight == weight) candidates.emplace_back(distance(shown.index), shown.index);
+    }
+    std::ranges::sort(candidates);
+    std::set<std::size_t> gone;
+    for (std::size_t i = room; i < candidates.size(); ++i) gone.insert(candidates[i].second);
+    std::erase_if(selection.events, [&](const Shown& shown) {
+        return shown.weight == weight && gone.contains(shown.index);
+    });
 }
 
 }  // namespace assize::reports

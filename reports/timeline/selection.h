@@ -7,15 +7,9 @@
 #include <string>
 #include <vector>
 
-#include "checkers/verdict.h"
-#include "reports/timeline/failed_starts.h"
-#include "reports/timeline/focus.h"
 #include "reports/timeline/make_timeline.h"
-#include "reports/timeline/messages.h"
 #include "reports/timeline/shown_transactions.h"
-#include "reports/trace/event_log.h"
-#include "reports/trace/transaction_history.h"
-#include "reports/words/event_words.h"
+#include "reports/timeline/sources.h"
 
 namespace assize::reports {
 
@@ -53,19 +47,8 @@ struct Selection {
 /// left out until the rest has room; those of Weight::kMust and kWitness never are.
 class Selector {
 public:
-    /// The parts that describe a log. Requires: they outlive the selector.
-    struct Known {
-        const EventLog& log;
-        const EventWordsTable& words;
-        const Messages& messages;
-        const TransactionHistory& transactions;
-        const Describer& describer;
-        const Focus& focus;
-        const FailedStarts& starts;
-        const checkers::PropertyVerdict* property;  // Null if no property leads the verdict.
-        const std::vector<checkers::AccessRefusal>& refusals;
-    };
-    Selector(const Known& known, const TimelineOptions& options);
+    /// The arguments must outlive this object.
+    Selector(const TimelineSources& sources, const TimelineOptions& options);
 
     Selection select();
 
@@ -76,10 +59,10 @@ private:
     };
     using Steps = std::map<std::size_t, Step>;  // By where in the log.
 
-    bool shows_witness() const { return !steps_.empty() || known_.focus.has_records(); }
-    bool shows_groups() const { return known_.focus.names_groups(); }
-    bool shows_transactions() const { return known_.focus.names_transactions(); }
-    static Steps steps_of(const Known& known);
+    bool shows_witness() const { return !steps_.empty() || sources_.focus.has_records(); }
+    bool shows_groups() const { return sources_.focus.names_groups(); }
+    bool shows_transactions() const { return sources_.focus.names_transactions(); }
+    static Steps steps_of(const TimelineSources& sources);
     static std::vector<std::size_t> places_of(const Steps& steps);
     void find_window(Selection& selection) const;
     std::size_t last_commit_before(std::size_t index) const;
@@ -98,7 +81,7 @@ private:
     void make_room(Selection& selection) const;
     void keep_nearest(Selection& selection, Weight weight, std::size_t room) const;
 
-    const Known known_;
+    const TimelineSources& sources_;
     const TimelineOptions& options_;
     const Steps steps_;
     const ShownTransactions told_;

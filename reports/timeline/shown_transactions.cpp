@@ -5,11 +5,14 @@
 #include <string>
 #include <string_view>
 
+#include "model/facts.h"
+
 namespace assize::reports {
 
-ShownTransactions::ShownTransactions(const Known& known, const std::vector<std::size_t>& steps)
-    : known_(known) {
-    if (!known.focus.names_transactions()) return;
+ShownTransactions::ShownTransactions(const TimelineSources& sources,
+                                     const std::vector<std::size_t>& steps)
+    : sources_(sources) {
+    if (!sources.focus.names_transactions()) return;
     learn_spans();
     choose_spans(steps);
     learn_openings();
@@ -18,9 +21,9 @@ ShownTransactions::ShownTransactions(const Known& known, const std::vector<std::
 void ShownTransactions::learn_spans() {
     using Period = TransactionHistory::Period;
     std::map<std::string_view, std::pair<std::size_t, const Period*>> last;  // By transactional id.
-    for (const Period& period : known_.transactions.periods()) {
+    for (const Period& period : sources_.transactions.periods()) {
         const bool is_ours = period.party == TransactionHistory::Party::kProducer &&
-                             known_.focus.has_transaction(period.transactional_id);
+                             sources_.focus.has_transaction(period.transactional_id);
         if (!is_ours) continue;
         const auto before = last.find(period.transactional_id);
         if (before != last.end()) {
@@ -31,7 +34,7 @@ void ShownTransactions::learn_spans() {
             spans_[which].end = period.from;
         }
         last[period.transactional_id] = {spans_.size(), &period};
-        spans_.push_back({.begin = period.from, .asked = period.to, .end = known_.log.size()});
+        spans_.push_back({.begin = period.from, .asked = period.to, .end = sources_.log.size()});
     }
 }
 
@@ -41,9 +44,9 @@ void ShownTransactions::choose_spans(const std::vector<std::size_t>& steps) {
     for (const std::size_t step : steps) {
         if (Span* span = span_at(step)) span->is_told = true;
     }
-    for (const Message& message : known_.messages.all()) {
+    for (const Message& message : sources_.messages.all()) {
         if (!is_transaction_api(message.api) || !message.received) continue;
-        if (!known_.messages.was_struck(message)) continue;
+        if (!sources_.messages.was_struck(message)) continue;
         Span* sent = span_at(message.sent);
         const Span* received = span_at(*message.received);
         if (!sent || !received || sent == received || !received->is_told) continue;
@@ -55,20 +58,22 @@ void ShownTransactions::choose_spans(const std::vector<std::size_t>& steps) {
 }
 
 void ShownTransactions::learn_openings() {
-    for (const TransactionHistory::Period& period : known_.transactions.periods()) {
+    for (const TransactionHistory::Period& period : sources_.transactions.periods()) {
         if (period.party == TransactionHistory::Party::kPartition &&
-            known_.focus.has_transaction(period.transactional_id) && contains(period.from)) {
+            sources_.focus.has_transaction(period.transactional_id) && contains(period.from)) {
             openings_.insert(period.from);
         }
     }
-    const EventLog& log = known_.log;
-    const auto moved = log.name_of("last_stable_offset_changed");
+    const EventLog& log = sources_.log;
+    const auto moved = log.name_of(model::LastStableOffsetChanged::kName);
     std::set<std::string> open;  // Partitions.
     for (std::size_t i = 0; moved && i < log.size(); ++i) {
-        if (openings_.contains(i)) open.insert(known_.messages.partition_of(i));
-        if (log[i].kind != *moved || !known_.messages.is_by_leader(i)) continue;
-        if (log.number(i, "last_stable_offset") == log.number(i, "high_watermark")) continue;
-        if (open.erase(known_.messages.partition_of(i)) > 0) openings_.insert(i);
+        if (openings_.contains(i)) open.insert(sources_.messages.partition_of(i));
+        if (log[i].kind != *moved || !sources_.messages.is_by_leader(i)) continue;
+        if (log.number(i, &model::LastStableOffsetChanged::last_stable_offset) ==
+            log.number(i, &model::LastStableOffsetChanged::high_watermark))
+            continue;
+        if (open.erase(sources_.messages.partition_of(i)) > 0) openings_.insert(i);
     }
 }
 

@@ -4,10 +4,7 @@
 #include <set>
 #include <vector>
 
-#include "reports/timeline/focus.h"
-#include "reports/timeline/messages.h"
-#include "reports/trace/event_log.h"
-#include "reports/trace/transaction_history.h"
+#include "reports/timeline/sources.h"
 
 namespace assize::reports {
 
@@ -16,14 +13,8 @@ namespace assize::reports {
 /// focus. Units: places in the log.
 class ShownTransactions {
 public:
-    struct Known {
-        const EventLog& log;
-        const TransactionHistory& transactions;
-        const Messages& messages;
-        const Focus& focus;
-    };
-    /// Requires: all parts of `known` outlive this; `steps` are in order.
-    ShownTransactions(const Known& known, const std::vector<std::size_t>& steps);
+    /// Requires: `sources` outlives this object; `steps` are in order.
+    ShownTransactions(const TimelineSources& sources, const std::vector<std::size_t>& steps);
 
     /// Returns true if an event about a transaction in focus belongs to one of these transactions.
     bool contains(std::size_t index) const;
@@ -47,7 +38,7 @@ private:
     void learn_openings();
     Span* span_at(std::size_t index);
 
-    const Known known_;
+    const TimelineSources& sources_;
     std::vector<Span> spans_;
     std::set<std::size_t> openings_;
 };

@@ -52,37 +52,36 @@ std::optional<EventLog::Name> EventLog::name_of(std::string_view text) const {
 
 // --- Fields.
 
-const EventLog::Value* EventLog::value(std::size_t index, std::string_view field) const {
+const EventLog::Value* EventLog::value(std::size_t index, FieldName field) const {
     for (const Field& each : fields_of(index)) {
-        if (text(each.name) == field) return &each.value;
+        if (text(each.name) == field.text) return &each.value;
     }
     return nullptr;
 }
 
-const EventLog::Value* EventLog::field(std::size_t index, std::string_view name,
-                                       Value::Type type) const {
+const EventLog::Value* EventLog::field(std::size_t index, FieldName name, Value::Type type) const {
     const Value* found = value(index, name);
     return found && found->type == type ? found : nullptr;
 }
 
-std::optional<std::int64_t> EventLog::number(std::size_t index, std::string_view name) const {
+std::optional<std::int64_t> EventLog::number(std::size_t index, FieldName name) const {
     const Value* value = field(index, name, Value::Type::kNumber);
     return value ? std::optional(value->number) : std::nullopt;
 }
 
-std::optional<bool> EventLog::flag(std::size_t index, std::string_view name) const {
+std::optional<bool> EventLog::flag(std::size_t index, FieldName name) const {
     const Value* value = field(index, name, Value::Type::kFlag);
     return value ? std::optional(value->number != 0) : std::nullopt;
 }
 
-std::optional<std::string_view> EventLog::text(std::size_t index, std::string_view name) const {
+std::optional<std::string_view> EventLog::text(std::size_t index, FieldName name) const {
     const Value* value = field(index, name, Value::Type::kText);
     if (!value) return std::nullopt;
     return text(Name(static_cast<std::uint32_t>(value->number)));
 }
 
 std::optional<std::span<const std::int64_t>> EventLog::numbers(std::size_t index,
-                                                               std::string_view name) const {
+                                                               FieldName name) const {
     const Value* value = field(index, name, Value::Type::kNumbers);
     return value ? std::optional(numbers_of(*value)) : std::nullopt;
 }

@@ -17,6 +17,17 @@
 
 namespace assize::reports {
 
+/// The name of a field in the trace. It is made from a member, `&model::BecameLeader::isr`, so that
+/// the compiler checks it. A text names a field that many kinds of events have, such as "group".
+struct FieldName {
+    template <class Fact, class Member>
+    consteval FieldName(Member Fact::*wanted) : text(sim::field_name(wanted)) {}
+    constexpr FieldName(std::string_view name) : text(name) {}
+    constexpr FieldName(const char* name) : text(name) {}
+
+    std::string_view text;
+};
+
 /// The facts of a run without their types: the input of all reports. It is the same whether it was
 /// recorded during the run or read from the trace file. Of a long run it has only some, and an
 /// outline of all (reports/outline/excerpt.h).
@@ -81,21 +92,25 @@ public:
 
     std::string_view text(Name name) const { return *texts_[name.value()]; }
     std::string_view kind_of(std::size_t index) const { return text(rows_[index].event.kind); }
+    /// Returns true if the event is of one of these kinds.
+    template <class... Facts>
+    bool is(std::size_t index) const {
+        return ((kind_of(index) == Facts::kName) || ...);
+    }
     /// Returns an empty text if no process stated the event.
     std::string_view process_of(std::size_t index) const;
     /// Returns none if no event has that text.
     std::optional<Name> name_of(std::string_view text) const;
 
     /// Returns a field by its name; null if the event has no such field.
-    const Value* value(std::size_t index, std::string_view field) const;
+    const Value* value(std::size_t index, FieldName field) const;
 
     // The same for one type; none if the event has no such field, or its value is of another type.
 
-    std::optional<std::int64_t> number(std::size_t index, std::string_view field) const;
-    std::optional<bool> flag(std::size_t index, std::string_view field) const;
-    std::optional<std::string_view> text(std::size_t index, std::string_view field) const;
-    std::optional<std::span<const std::int64_t>> numbers(std::size_t index,
-                                                         std::string_view field) const;
+    std::optional<std::int64_t> number(std::size_t index, FieldName field) const;
+    std::optional<bool> flag(std::size_t index, FieldName field) const;
+    std::optional<std::string_view> text(std::size_t index, FieldName field) const;
+    std::optional<std::span<const std::int64_t>> numbers(std::size_t index, FieldName field) const;
     std::span<const std::int64_t> numbers_of(const Value& value) const;
     /// Returns 42, true, text, [1 2 3], or "none".
     std::string to_text(const Value& value) const;
@@ -119,7 +134,7 @@ private:
         std::uint32_t first_subject;
         std::uint32_t first_cause;
     };
-    const Value* field(std::size_t index, std::string_view name, Value::Type type) const;
+    const Value* field(std::size_t index, FieldName name, Value::Type type) const;
     template <class T>
     std::span<const T> part(const std::vector<T>& all, std::uint32_t Row::*first,
                             std::size_t index) const;

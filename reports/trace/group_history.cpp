@@ -7,20 +7,10 @@
 #include <optional>
 #include <utility>
 
-#include "reports/trace/kind_table.h"
+#include "model/facts.h"
+#include "sim/facts.h"
 
 namespace assize::reports {
-
-enum class GroupHistory::Kind : std::uint8_t {
-    kState,
-    kLoaded,
-    kUnloaded,
-    kDied,
-    kAssigned,
-    kRevoked,
-    kOfMember,
-    kOfCoordinator,
-};
 
 namespace {
 
@@ -53,51 +43,35 @@ bool comes_before(std::string_view a, std::string_view b) {
 }  // namespace
 
 GroupHistory::GroupHistory(const EventLog& log) : log_(log) {
-    constexpr KindRow<Kind> kKinds[] = {
-        {"group_state_changed", Kind::kState},
-        {"coordinator_loaded", Kind::kLoaded},
-        {"coordinator_unloaded", Kind::kUnloaded},
-        {"process_died", Kind::kDied},
-        {"partition_assigned", Kind::kAssigned},
-        {"partition_revoked", Kind::kRevoked},
-        {"consumer_rebalance_began", Kind::kOfMember},
-        {"group_member_added", Kind::kOfCoordinator},
-        {"member_assigned", Kind::kOfCoordinator},
-        {"offset_committed", Kind::kOfCoordinator},
-        {"committed_offset_fetched", Kind::kOfCoordinator},
-    };
-    const KindTable<Kind> kinds(log, kKinds);
-    for (std::size_t i = 0; i < log.size(); ++i) {
-        if (const auto kind = kinds.of(i)) take(*kind, i);
-    }
+    for (std::size_t i = 0; i < log.size(); ++i) take(i);
     finish();
 }
 
-void GroupHistory::take(Kind kind, std::size_t index) {
-    switch (kind) {
-        case Kind::kState: return on_state(index);
-        case Kind::kLoaded: return on_coordinator(index, true);
-        case Kind::kUnloaded: return on_coordinator(index, false);
-        case Kind::kDied: return on_death(index);
-        case Kind::kAssigned: return on_partition(index, true);
-        case Kind::kRevoked: return on_partition(index, false);
-        case Kind::kOfMember:
-            members_[log_.process_of(index)] = log_.text(index, "group").value_or("");
-            return;
-        case Kind::kOfCoordinator:
-            // Without the facts of nodes, the operator states the offsets that it got.
-            if (log_.number(index, "coordinator_epoch").value_or(0) < 0) return;
-            return on_served(log_.text(index, "group").value_or(""), index);
+void GroupHistory::take(std::size_t index) {
+    if (log_.is<model::GroupStateChanged>(index)) return on_state(index);
+    if (log_.is<model::CoordinatorLoaded>(index)) return on_coordinator(index, true);
+    if (log_.is<model::CoordinatorUnloaded>(index)) return on_coordinator(index, false);
+    if (log_.is<sim::ProcessDied>(index)) return on_death(index);
+    if (log_.is<model::PartitionAssigned>(index)) return on_partition(index, true);
+    if (log_.is<model::PartitionRevoked>(index)) return on_partition(index, false);
+    if (log_.is<model::ConsumerRebalanceBegan>(index)) {
+        members_[log_.process_of(index)] =
+            log_.text(index, &model::ConsumerRebalanceBegan::group).value_or("");
+    } else if (log_.is<model::GroupMemberAdded, model::MemberAssigned, model::OffsetCommitted,
+                       model::CommittedOffsetFetched>(index)) {
+        // Without the facts of nodes, the operator states the offsets that it got.
+        if (log_.number(index, &model::OffsetCommitted::coordinator_epoch).value_or(0) < 0) return;
+        on_served(log_.text(index, &model::OffsetCommitted::group).value_or(""), index);
     }
 }
 
 // --- Groups.
 
 void GroupHistory::on_state(std::size_t index) {
-    const std::string_view group = log_.text(index, "group").value_or("");
+    const std::string_view group = log_.text(index, &model::GroupStateChanged::group).value_or("");
     coordinators_[group] = log_.process_of(index);
-    begin(group, index, phase_of(log_.text(index, "to").value_or("")),
-          log_.number(index, "generation").value_or(0));
+    begin(group, index, phase_of(log_.text(index, &model::GroupStateChanged::to).value_or("")),
+          log_.number(index, &model::GroupStateChanged::generation).value_or(0));
 }
 
 void GroupHistory::on_coordinator(std::size_t index, bool loaded) {
@@ -153,11 +127,12 @@ void GroupHistory::begin(std::string_view group, std::size_t index, Phase phase,
 
 void GroupHistory::on_partition(std::size_t index, bool assigned) {
     const std::string_view process = log_.process_of(index);
-    members_[process] = log_.text(index, "group").value_or("");
-    const std::string partition(log_.text(index, "partition").value_or(""));
+    members_[process] = log_.text(index, &model::PartitionAssigned::group).value_or("");
+    const std::string partition(
+        log_.text(index, &model::PartitionAssigned::partition).value_or(""));
     const auto open = open_holdings_.find(process);
     std::vector<std::string> partitions;
-    if (open != open_holdings_.end()) partitions = sockets_[open->second].partitions;
+    if (open != open_holdings_.end()) partitions = holdings_[open->second].partitions;
     std::erase(partitions, partition);
     if (assigned) {
         partitions.insert(std::ranges::upper_bound(partitions, partition, comes_before), partition);
@@ -169,7 +144,7 @@ void GroupHistory::on_partition(std::size_t index, bool assigned) {
 void GroupHistory::hold(std::string_view process, std::size_t index,
                         std::vector<std::string> partitions) {
     if (const auto open = open_holdings_.find(process); open != open_holdings_.end()) {
-        Holding& last = sockets_[open->second];
+        Holding& last = holdings_[open->second];
         if (log_[last.from].at == log_[index].at && !partitions.empty()) {
             last.partitions = std::move(partitions);
             return;
@@ -179,15 +154,15 @@ void GroupHistory::hold(std::string_view process, std::size_t index,
         open_holdings_.erase(open);
     }
     if (partitions.empty()) return;
-    open_holdings_[process] = sockets_.size();
-    sockets_.push_back(
+    open_holdings_[process] = holdings_.size();
+    holdings_.push_back(
         {.process = process, .from = index, .to = index, .partitions = std::move(partitions)});
 }
 
 void GroupHistory::finish() {
     for (const auto& [group, which] : open_periods_) periods_[which].to = log_.size();
-    for (const auto& [process, which] : open_holdings_) sockets_[which].to = log_.size();
-    std::erase_if(sockets_, [](const Holding& each) { return each.from == each.to; });
+    for (const auto& [process, which] : open_holdings_) holdings_[which].to = log_.size();
+    std::erase_if(holdings_, [](const Holding& each) { return each.from == each.to; });
 }
 
 std::string_view GroupHistory::group_of(std::string_view process) const {

@@ -43,13 +43,12 @@ public:
     explicit GroupHistory(const EventLog& log);
 
     const std::vector<Period>& periods() const { return periods_; }
-    const std::vector<Holding>& holdings() const { return sockets_; }
+    const std::vector<Holding>& holdings() const { return holdings_; }
     /// Returns the group that a process is a member of; empty if none.
     std::string_view group_of(std::string_view process) const;
 
 private:
-    enum class Kind : std::uint8_t;
-    void take(Kind kind, std::size_t index);
+    void take(std::size_t index);
     void on_state(std::size_t index);
     void on_coordinator(std::size_t index, bool loaded);
     void on_served(std::string_view group, std::size_t index);
@@ -61,9 +60,9 @@ private:
 
     const EventLog& log_;
     std::vector<Period> periods_;
-    std::vector<Holding> sockets_;
-    std::map<std::string_view, std::size_t> open_periods_;       // By group: which of `periods_`.
-    std::map<std::string_view, std::size_t> open_holdings_;      // By process: which of `sockets_`.
+    std::vector<Holding> holdings_;
+    std::map<std::string_view, std::size_t> open_periods_;   // By group: which of `periods_`.
+    std::map<std::string_view, std::size_t> open_holdings_;  // By process: which of `holdings_`.
     std::map<std::string_view, std::string_view> coordinators_;  // Processes, by group.
     std::map<std::string_view, std::string_view> members_;       // Groups, by process.
 };

@@ -2,21 +2,22 @@
 
 #include <fmt/format.h>
 
+#include "model/facts.h"
+
 namespace assize::reports {
 
 ProducerIds::ProducerIds(const EventLog& log) : log_(log) {
-    const auto obtained = log.name_of("producer_id_obtained");
-    const auto changed = log.name_of("transaction_state_changed");
     for (std::size_t i = 0; i < log.size(); ++i) {
-        if (log[i].kind == obtained || log[i].kind == changed) learn(i);
+        if (log.is<model::ProducerIdObtained, model::TransactionStateChanged>(i)) learn(i);
     }
 }
 
 void ProducerIds::learn(std::size_t index) {
-    const auto producer_id = log_.number(index, "producer_id");
-    const std::string_view id = log_.text(index, "transactional_id").value_or("");
+    const auto producer_id = log_.number(index, &model::ProducerIdObtained::producer_id);
+    const std::string_view id =
+        log_.text(index, &model::ProducerIdObtained::transactional_id).value_or("");
     if (!producer_id) return;
-    const bool is_producer = log_.kind_of(index) == "producer_id_obtained";
+    const bool is_producer = log_.is<model::ProducerIdObtained>(index);
     const std::string_view process = log_.process_of(index);
     if (!id.empty()) transactional_ids_[*producer_id] = id;
     if (!id.empty() && is_producer) processes_[process] = id;

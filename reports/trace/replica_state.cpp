@@ -5,6 +5,9 @@
 
 #include <algorithm>
 
+#include "model/facts.h"
+#include "sim/facts.h"
+
 namespace assize::reports {
 
 ReplicaHistory::ReplicaHistory(const EventLog& log, std::string_view process,
@@ -30,31 +33,32 @@ void ReplicaHistory::take(std::size_t index) {
     }
     if (!process_ || log_[index].process != process_) return;
     const std::string_view kind = log_.kind_of(index);
-    if (kind == "process_died") {
+    if (kind == sim::ProcessDied::kName) {
         // The log is on the disk; the state in memory is lost.
         state_ = {.log_end = state_.log_end};
         return;
     }
     if (!is_about_it(index)) return;
-    const auto number = [&](std::string_view field) { return log_.number(index, field); };
-    if (kind == "batch_appended") state_.log_end = number("end");
-    if (kind == "log_loaded") {
-        state_.log_end = number("log_end");
-        state_.high_watermark = number("high_watermark");
+    const auto number = [&](FieldName field) { return log_.number(index, field); };
+    if (kind == model::BatchAppended::kName) state_.log_end = number(&model::BatchAppended::end);
+    if (kind == model::LogLoaded::kName) {
+        state_.log_end = number(&model::LogLoaded::log_end);
+        state_.high_watermark = number(&model::LogLoaded::high_watermark);
     }
-    if (kind == "log_truncated") {
-        state_.log_end = number("to");
-        state_.high_watermark = number("high_watermark");
+    if (kind == model::LogTruncated::kName) {
+        state_.log_end = number(&model::LogTruncated::to);
+        state_.high_watermark = number(&model::LogTruncated::high_watermark);
     }
-    if (kind == "log_restarted") state_.log_end = number("at");
-    if (kind == "high_watermark_moved") state_.high_watermark = number("to");
-    if (kind == "became_leader" || kind == "became_follower") {
-        state_.leader_epoch = number("leader_epoch");
-        state_.role = kind == "became_leader" ? "leader" : "follower";
+    if (kind == model::LogRestarted::kName) state_.log_end = number(&model::LogRestarted::at);
+    if (kind == model::HighWatermarkMoved::kName)
+        state_.high_watermark = number(&model::HighWatermarkMoved::to);
+    if (kind == model::BecameLeader::kName || kind == model::BecameFollower::kName) {
+        state_.leader_epoch = number(&model::BecameLeader::leader_epoch);
+        state_.role = kind == model::BecameLeader::kName ? "leader" : "follower";
         state_.isr.clear();
     }
-    if (const auto isr = log_.numbers(index, "isr");
-        isr && (kind == "became_leader" || kind == "isr_committed")) {
+    if (const auto isr = log_.numbers(index, &model::BecameLeader::isr);
+        isr && (kind == model::BecameLeader::kName || kind == model::IsrCommitted::kName)) {
         state_.isr = fmt::format("{{{}}}", fmt::join(*isr, ","));
     }
 }

@@ -20,68 +20,13 @@ std::string_view to_string(Timeline::Role role) {
     return "?";
 }
 
-std::string_view to_string(Timeline::MarkKind kind) {
-    using Kind = Timeline::MarkKind;
-    switch (kind) {
-        case Kind::kAppend: return "append";
-        case Kind::kHighWatermark: return "high_watermark";
-        case Kind::kTruncate: return "truncate";
-        case Kind::kLog: return "log";
-        case Kind::kIsr: return "isr";
-        case Kind::kLeader: return "leader";
-        case Kind::kFollower: return "follower";
-        case Kind::kElection: return "election";
-        case Kind::kController: return "controller";
-        case Kind::kCrash: return "crash";
-        case Kind::kStop: return "stop";
-        case Kind::kRestart: return "restart";
-        case Kind::kPause: return "pause";
-        case Kind::kResume: return "resume";
-        case Kind::kDiskFault: return "disk_fault";
-        case Kind::kClockFault: return "clock_fault";
-        case Kind::kNetworkFault: return "network_fault";
-        case Kind::kFault: return "fault";
-        case Kind::kRepair: return "repair";
-        case Kind::kPhase: return "phase";
-        case Kind::kSend: return "send";
-        case Kind::kPromise: return "promise";
-        case Kind::kRefusal: return "refusal";
-        case Kind::kUnknown: return "unknown";
-        case Kind::kDelivery: return "delivery";
-        case Kind::kProcessing: return "processing";
-        case Kind::kCommit: return "commit";
-        case Kind::kGroup: return "group";
-        case Kind::kRebalance: return "rebalance";
-        case Kind::kAssignment: return "assignment";
-        case Kind::kTransaction: return "transaction";
-        case Kind::kMarker: return "marker";
-        case Kind::kMessage: return "message";
-        case Kind::kConnection: return "connection";
-        case Kind::kFile: return "file";
-        case Kind::kViolation: return "violation";
-        case Kind::kOther: return "other";
-    }
-    return "?";
-}
-
-std::string_view to_string(Timeline::LaneStateKind state) {
-    using Kind = Timeline::LaneStateKind;
-    switch (state) {
-        case Kind::kLeader: return "leader";
-        case Kind::kInSync: return "in_sync";
-        case Kind::kOutOfSync: return "out_of_sync";
-        case Kind::kUp: return "up";
-        case Kind::kActive: return "active";
-        case Kind::kOwner: return "owner";
-        case Kind::kRebalance: return "rebalance";
-        case Kind::kPaused: return "paused";
-        case Kind::kDown: return "down";
-    }
-    return "?";
-}
-
 bool is_of_transaction(Timeline::PeriodKind kind) {
     return kind >= Timeline::PeriodKind::kOpen;
+}
+
+Timeline::RowIndex row_of(const std::vector<std::size_t>& last_of_row, std::size_t index) {
+    const auto row = std::ranges::lower_bound(last_of_row, index);
+    return static_cast<std::size_t>(row - last_of_row.begin());
 }
 
 std::string milliseconds(sim::Instant at) {

@@ -219,11 +219,14 @@ struct Timeline {
 };
 
 std::string_view to_string(Timeline::Role role);
-std::string_view to_string(Timeline::MarkKind kind);
+ENUM_NAMES(Timeline::MarkKind);
 ENUM_NAMES(Timeline::Fate);
-std::string_view to_string(Timeline::LaneStateKind state);
+ENUM_NAMES(Timeline::LaneStateKind);
 ENUM_NAMES(Timeline::PeriodKind);
 bool is_of_transaction(Timeline::PeriodKind kind);
+
+/// Returns the row that shows a place in the log. `last_of_row` has the place where each row ends.
+Timeline::RowIndex row_of(const std::vector<std::size_t>& last_of_row, std::size_t index);
 
 /// Returns milliseconds of virtual time, as all drawers show times: "2192.880".
 std::string milliseconds(sim::Instant at);

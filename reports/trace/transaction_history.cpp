@@ -2,56 +2,42 @@
 
 #include <algorithm>
 
-#include "reports/trace/kind_table.h"
+#include "model/facts.h"
+#include "sim/facts.h"
 
 namespace assize::reports {
 
 TransactionHistory::TransactionHistory(const EventLog& log, const ProducerIds& producers)
     : log_(log), producers_(producers) {
-    constexpr KindRow<Kind> kKinds[] = {
-        {"transaction_began", Kind::kBegan},
-        {"transaction_end_began", Kind::kEndBegan},
-        {"transaction_ended", Kind::kEnded},
-        {"transaction_state_changed", Kind::kState},
-        {"batch_appended", Kind::kBatch},
-        {"txn_marker_appended", Kind::kMarker},
-        {"offset_pending", Kind::kOffsetPending},
-        {"pending_offsets_decided", Kind::kOffsetsDecided},
-        {"process_died", Kind::kDied},
-    };
-    const KindTable<Kind> kinds(log, kKinds);
-    for (std::size_t i = 0; i < log.size(); ++i) {
-        if (const auto kind = kinds.of(i)) take(*kind, i);
-    }
+    for (std::size_t i = 0; i < log.size(); ++i) take(i);
     for (const auto& [key, open] : open_) {
         periods_[open.ending.value_or(open.first)].to = log.size();
     }
 }
 
-void TransactionHistory::take(Kind kind, std::size_t index) {
-    switch (kind) {
-        case Kind::kBegan:
-        case Kind::kEndBegan:
-        case Kind::kEnded: return on_producer(kind, index);
-        case Kind::kState: return on_state(index);
-        case Kind::kBatch: return on_batch(index);
-        case Kind::kMarker: return on_marker(index);
-        case Kind::kOffsetPending: return on_offsets(index, false);
-        case Kind::kOffsetsDecided: return on_offsets(index, true);
-        case Kind::kDied: return on_death(log_.process_of(index), index);
-    }
+void TransactionHistory::take(std::size_t index) {
+    if (log_.is<model::TransactionBegan, model::TransactionEndBegan, model::TransactionEnded>(
+            index))
+        return on_producer(index);
+    if (log_.is<model::TransactionStateChanged>(index)) return on_state(index);
+    if (log_.is<model::BatchAppended>(index)) return on_batch(index);
+    if (log_.is<model::TxnMarkerAppended>(index)) return on_marker(index);
+    if (log_.is<model::OffsetPending>(index)) return on_offsets(index, false);
+    if (log_.is<model::PendingOffsetsDecided>(index)) return on_offsets(index, true);
+    if (log_.is<sim::ProcessDied>(index)) on_death(log_.process_of(index), index);
 }
 
-void TransactionHistory::on_producer(Kind kind, std::size_t index) {
+void TransactionHistory::on_producer(std::size_t index) {
     const Key key{Party::kProducer, log_.process_of(index),
-                  log_.text(index, "transactional_id").value_or("")};
-    const bool commit = log_.flag(index, "commit").value_or(false);
-    if (kind == Kind::kBegan) {
-        begin(key, index, log_.number(index, "transaction").value_or(0), 0);
-    } else if (kind == Kind::kEndBegan) {
+                  log_.text(index, &model::TransactionBegan::transactional_id).value_or("")};
+    const bool commit = log_.flag(index, &model::TransactionEnded::commit).value_or(false);
+    if (log_.is<model::TransactionBegan>(index)) {
+        begin(key, index, log_.number(index, &model::TransactionBegan::transaction).value_or(0), 0);
+    } else if (log_.is<model::TransactionEndBegan>(index)) {
         begin_to_end(key, index, commit);
     } else {
-        const std::string_view outcome = log_.text(index, "outcome").value_or("");
+        const std::string_view outcome =
+            log_.text(index, &model::TransactionEnded::outcome).value_or("");
         end(key, index,
             outcome == "unknown"          ? Outcome::kUnknown
             : outcome == "done" && commit ? Outcome::kCommitted
@@ -60,8 +46,9 @@ void TransactionHistory::on_producer(Kind kind, std::size_t index) {
 }
 
 void TransactionHistory::on_state(std::size_t index) {
-    const std::string_view id = log_.text(index, "transactional_id").value_or("");
-    const std::string_view to = log_.text(index, "to").value_or("");
+    const std::string_view id =
+        log_.text(index, &model::TransactionStateChanged::transactional_id).value_or("");
+    const std::string_view to = log_.text(index, &model::TransactionStateChanged::to).value_or("");
     const Key key{Party::kCoordinator, id, id};
     if (to == "Ongoing") {
         if (!find(key)) begin(key, index, 0, 0);
@@ -74,29 +61,31 @@ void TransactionHistory::on_state(std::size_t index) {
 
 // Followers repeat what the leader of the partition appended.
 void TransactionHistory::on_batch(std::size_t index) {
-    if (!log_.flag(index, "transactional").value_or(false)) return;
-    if (log_.flag(index, "control").value_or(false)) return;
-    if (log_.text(index, "origin") != "client") return;
+    if (!log_.flag(index, &model::BatchAppended::transactional).value_or(false)) return;
+    if (log_.flag(index, &model::BatchAppended::control).value_or(false)) return;
+    if (log_.text(index, &model::BatchAppended::origin) != "client") return;
     const Key key{Party::kPartition, partition_of(index), producers_.transactional_id_of(index)};
-    if (!find(key)) begin(key, index, 0, log_.number(index, "base").value_or(0));
+    if (!find(key))
+        begin(key, index, 0, log_.number(index, &model::BatchAppended::base).value_or(0));
 }
 
 // A follower may append a marker when the next transaction is open at the leader already.
 void TransactionHistory::on_marker(std::size_t index) {
     const Key key{Party::kPartition, partition_of(index), producers_.transactional_id_of(index)};
     const Open* open = find(key);
-    if (!open || log_.number(index, "base").value_or(0) < open->offset) return;
-    end(key, index,
-        log_.flag(index, "commit").value_or(false) ? Outcome::kCommitted : Outcome::kAborted);
+    if (!open || log_.number(index, &model::TxnMarkerAppended::base).value_or(0) < open->offset)
+        return;
+    const bool commit = log_.flag(index, &model::TxnMarkerAppended::commit).value_or(false);
+    end(key, index, commit ? Outcome::kCommitted : Outcome::kAborted);
 }
 
 void TransactionHistory::on_offsets(std::size_t index, bool decided) {
-    const Key key{Party::kGroup, log_.text(index, "group").value_or(""),
+    const Key key{Party::kGroup, log_.text(index, &model::OffsetPending::group).value_or(""),
                   producers_.transactional_id_of(index)};
     if (!decided && !find(key)) return begin(key, index, 0, 0);
     if (!decided) return;
-    end(key, index,
-        log_.flag(index, "commit").value_or(false) ? Outcome::kCommitted : Outcome::kAborted);
+    const bool commit = log_.flag(index, &model::PendingOffsetsDecided::commit).value_or(false);
+    end(key, index, commit ? Outcome::kCommitted : Outcome::kAborted);
 }
 
 void TransactionHistory::on_death(std::string_view process, std::size_t index) {

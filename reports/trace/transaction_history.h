@@ -47,18 +47,6 @@ public:
     std::int64_t transaction_of(std::string_view process, std::size_t index) const;
 
 private:
-    /// The kinds of facts that change a transaction.
-    enum class Kind : std::uint8_t {
-        kBegan,
-        kEndBegan,
-        kEnded,
-        kState,
-        kBatch,
-        kMarker,
-        kOffsetPending,
-        kOffsetsDecided,
-        kDied,
-    };
     enum class Outcome : std::uint8_t { kCommitted, kAborted, kUnknown };
     struct Key {
         Party party;
@@ -73,8 +61,8 @@ private:
         std::int64_t offset = 0;                 // Of its first record in a partition.
     };
 
-    void take(Kind kind, std::size_t index);
-    void on_producer(Kind kind, std::size_t index);
+    void take(std::size_t index);
+    void on_producer(std::size_t index);
     void on_state(std::size_t index);
     void on_batch(std::size_t index);
     void on_marker(std::size_t index);

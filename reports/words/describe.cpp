@@ -4,12 +4,14 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <charconv>
 #include <cstdlib>
 
+#include "model/facts.h"
 #include "reports/words/fill.h"
 #include "reports/words/quoting.h"
 #include "reports/words/sentences.h"
+#include "sim/facts.h"
+#include "sim/numbers.h"
 
 namespace assize::reports {
 
@@ -20,10 +22,7 @@ constexpr std::string_view kMetadataLog = "__cluster_metadata-0";
 // 2 of "broker-2".
 std::optional<std::int64_t> id_in(std::string_view process, std::string_view role) {
     if (!process.starts_with(role)) return std::nullopt;
-    std::int64_t id = 0;
-    const char* end = process.data() + process.size();
-    const auto [stop, error] = std::from_chars(process.data() + role.size(), end, id);
-    return error == std::errc() && stop == end ? std::optional(id) : std::nullopt;
+    return sim::parse_number<std::int64_t>(process.substr(role.size()));
 }
 
 bool same(const EventLog& log, const EventLog::Value& a, const EventLog::Value& b) {
@@ -64,11 +63,11 @@ Describer::Describer(const EventLog& log)
 }
 
 void Describer::learn_names() {
-    const auto started = log_.name_of("process_started");
     for (std::size_t i = 0; i < log_.size(); ++i) {
-        if (log_[i].kind != started) continue;
+        if (!log_.is<sim::ProcessStarted>(i)) continue;
         const std::string_view process = log_.process_of(i);
-        if (const auto host = log_.number(i, "host")) hosts_.emplace(*host, process);
+        if (const auto host = log_.number(i, &sim::ProcessStarted::host))
+            hosts_.emplace(*host, process);
         for (const std::string_view role : {"broker-", "controller-"}) {
             if (const auto id = id_in(process, role)) nodes_.emplace(*id, process);
         }
@@ -77,20 +76,15 @@ void Describer::learn_names() {
 
 // Finds the events that state the leader and the ISR of a partition.
 void Describer::learn_changes() {
-    std::vector<EventLog::Name> kinds;
-    for (const std::string_view kind : {"partition_changed", "isr_committed", "became_leader"}) {
-        if (const auto name = log_.name_of(kind)) kinds.push_back(*name);
-    }
     for (std::size_t i = 0; i < log_.size(); ++i) {
-        if (std::ranges::find(kinds, log_[i].kind) != kinds.end()) {
+        if (log_.is<model::PartitionChanged, model::IsrCommitted, model::BecameLeader>(i))
             changes_[view_of(i)].push_back(i);
-        }
     }
 }
 
 Describer::View Describer::view_of(std::size_t index) const {
     const EventLog::Event& event = log_[index];
-    const bool is_decision = log_.kind_of(index) == "partition_changed";
+    const bool is_decision = log_.is<model::PartitionChanged>(index);
     return {is_decision ? event.kind : event.process.value_or(event.kind), partition_of(index)};
 }
 
@@ -123,9 +117,9 @@ std::string Describer::by_fields(std::size_t index) const {
 std::string Describer::who(std::size_t index) const {
     const std::string process(log_.process_of(index));
     const std::string_view kind = log_.kind_of(index);
-    const auto peer = log_.number(index, "peer");
-    if (peer && kind == "message_sent") return process + " -> " + host_name(*peer);
-    if (peer && kind == "message_received") return host_name(*peer) + " -> " + process;
+    const auto peer = log_.number(index, &model::MessageSent::peer);
+    if (peer && kind == model::MessageSent::kName) return process + " -> " + host_name(*peer);
+    if (peer && kind == model::MessageReceived::kName) return host_name(*peer) + " -> " + process;
     if (!process.empty()) return process;
     const auto host = log_.number(index, "host");
     return host ? host_name(*host) : "";
@@ -158,7 +152,7 @@ std::string Describer::host_name(std::int64_t host) const {
 
 // --- Places.
 
-bool Describer::flag(std::string_view field, std::size_t index) const {
+bool Describer::flag(FieldName field, std::size_t index) const {
     return log_.flag(index, field).value_or(false);
 }
 
@@ -171,7 +165,10 @@ std::optional<std::string> Describer::place(std::string_view place, std::size_t 
         const std::string_view process = log_.process_of(index);
         return process.starts_with("reader-") ? "the final read" : std::string(process);
     }
-    if (place == "began") return fault_ended_by(index);
+    if (place == "began") {
+        const auto began = start_of_fault(index);
+        return began ? this->place("what", *began) : std::nullopt;
+    }
     if (place == "moved") return moved_to(index);
     if (const std::size_t dots = place.find(".."); dots != std::string_view::npos) {
         return range(place.substr(0, dots), place.substr(dots + 2), index);
@@ -237,12 +234,11 @@ std::optional<std::string> Describer::was(std::string_view field, std::string_vi
     return shown(*before, form);
 }
 
-std::optional<std::string> Describer::fault_ended_by(std::size_t index) const {
-    const auto began = log_.name_of("fault_began");
+std::optional<std::size_t> Describer::start_of_fault(std::size_t index) const {
+    const auto fault = log_.number(index, &model::FaultEnded::fault);
     for (std::size_t i = index; i-- > 0;) {
-        if (log_[i].kind == began && log_.number(i, "fault") == log_.number(index, "fault")) {
-            return place("what", i);
-        }
+        if (log_.is<model::FaultBegan>(i) && log_.number(i, &model::FaultBegan::fault) == fault)
+            return i;
     }
     return std::nullopt;
 }
@@ -250,14 +246,15 @@ std::optional<std::string> Describer::fault_ended_by(std::size_t index) const {
 // A reassignment is complete once the ISR has all replicas that it adds; until then the partition
 // has replicas to add or to remove.
 std::optional<std::string> Describer::moved_to(std::size_t index) const {
-    const bool is_by_isr = log_.text(index, "reason") == "alter_partition";
+    const bool is_by_isr = log_.text(index, &model::PartitionChanged::reason) == "alter_partition";
     const bool was_moving = was("adding", "", index) || was("removing", "", index);
-    const EventLog::Value* replicas = log_.value(index, "replicas");
-    const auto is_empty = [&](std::string_view field) {
+    const EventLog::Value* replicas = log_.value(index, &model::PartitionChanged::replicas);
+    const auto is_empty = [&](FieldName field) {
         const auto numbers = log_.numbers(index, field);
         return numbers && numbers->empty();
     };
-    if (!is_by_isr || !was_moving || !is_empty("adding") || !is_empty("removing")) {
+    if (!is_by_isr || !was_moving || !is_empty(&model::PartitionChanged::adding) ||
+        !is_empty(&model::PartitionChanged::removing)) {
         return std::nullopt;
     }
     return replicas ? shown(*replicas, "") : std::nullopt;

@@ -47,10 +47,13 @@ public:
     const std::map<std::int64_t, std::string>& nodes() const { return nodes_; }
     const std::map<std::int64_t, std::string>& hosts() const { return hosts_; }
 
+    /// Returns the last FaultBegan before an event that has the same fault number, if any.
+    std::optional<std::size_t> start_of_fault(std::size_t index) const;
+
     /// Returns the text for a place of EventWords; none if its field holds nothing.
     std::optional<std::string> place(std::string_view place, std::size_t index) const;
     /// Returns true if the flag of that name is set.
-    bool flag(std::string_view field, std::size_t index) const;
+    bool flag(FieldName field, std::size_t index) const;
 
 private:
     /// A process and a partition. Each process learns of changes of a partition by itself.
@@ -65,7 +68,6 @@ private:
     std::optional<std::string> was(std::string_view field, std::string_view form,
                                    std::size_t index) const;
     std::optional<std::string> moved_to(std::size_t index) const;
-    std::optional<std::string> fault_ended_by(std::size_t index) const;
     View view_of(std::size_t index) const;
 
     const EventLog& log_;

@@ -6,13 +6,13 @@ namespace assize::reports::words {
 
 /// Client quotas.
 inline constexpr EventWords kQuotaWords[] = {
-    {"quota_changed", "value=none", "removed {key} of {entity}", "no quota", Mark::kController,
+    {QuotaChanged::kName, "value=none", "removed {key} of {entity}", "no quota", Mark::kController,
      kMiddle, kCluster},
-    {"quota_changed", "", "set {key} of {entity} to {value}", "sets quota", Mark::kController,
+    {QuotaChanged::kName, "", "set {key} of {entity} to {value}", "sets quota", Mark::kController,
      kMiddle, kCluster, "{key}={value}"},
-    {"quota_charged", "throttle_ns=0", "counted {amount} for {key} of {user}[ ({client_id})]", "",
-     Mark::kMessage},
-    {"quota_charged", "",
+    {QuotaCharged::kName, "throttle_ns=0", "counted {amount} for {key} of {user}[ ({client_id})]",
+     "", Mark::kMessage},
+    {QuotaCharged::kName, "",
      "throttled a request of {user}[ ({client_id})] for {throttle_ns:time}[?refused , and rejected "
      "it]: "
      "{key} is {quota}",

@@ -1,0 +1,43 @@
+#pragma once
+
+#include <vector>
+
+#include "checkers/verdict.h"
+#include "reports/timeline/failed_starts.h"
+#include "reports/timeline/focus.h"
+#include "reports/timeline/messages.h"
+#include "reports/trace/group_history.h"
+#include "reports/trace/transaction_history.h"
+#include "reports/words/describe.h"
+
+namespace assize::reports {
+
+/// Everything that the parts of a timeline know about a run. The log, its describer and the
+/// verdict must outlive this object.
+struct TimelineSources {
+    /// Without `subjects`, the timeline is about the property that leads the verdict.
+    TimelineSources(const EventLog& events, const Describer& of_events,
+                    const checkers::Verdict& verdict,
+                    const std::vector<checkers::SubjectRange>& subjects = {})
+        : log(events),
+          describer(of_events),
+          refusals(verdict.run_impact.refusals),
+          property(subjects.empty() ? shown_property(verdict) : nullptr),
+          messages(log, describer),
+          groups(log),
+          transactions(log, describer.producers()),
+          starts(log),
+          focus(log, describer.producers(), property ? shown_subjects(log, *property) : subjects) {}
+
+    const EventLog& log;
+    const Describer& describer;
+    const std::vector<checkers::AccessRefusal>& refusals;
+    const checkers::PropertyVerdict* property;  // Null if the timeline is about no property.
+    const Messages messages;
+    const GroupHistory groups;
+    const TransactionHistory transactions;
+    const FailedStarts starts;
+    const Focus focus;
+};
+
+}  // namespace assize::reports

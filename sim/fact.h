@@ -145,6 +145,7 @@ void read(FieldReader& reader, std::string_view field, const std::vector<T>& val
 ///
 /// Fields are numbers, ids, times, bools, strings, enums with a `to_string`, and optionals and
 /// vectors of these. Names are a contract: tools and kept traces read them.
+/// The structs of the program are generated from tables: see cmake/events.py.
 template <class F>
 concept Fact = requires {
     { F::kName } -> std::convertible_to<std::string_view>;
@@ -159,6 +160,20 @@ struct FactKind {
     std::uint64_t name_hash;
     void (*read_fields)(const void* fact, FieldReader& reader);
 };
+
+/// Returns the name that a member of a fact has in the trace. For a member that is not in the
+/// trace, the call is not a constant expression.
+template <Fact F, class Member>
+constexpr std::string_view field_name(Member F::*wanted) {
+    std::optional<std::string_view> found;
+    F::fields([&]([[maybe_unused]] std::string_view name, [[maybe_unused]] auto member,
+                  std::string_view) {
+        if constexpr (std::is_same_v<decltype(member), Member F::*>) {
+            if (member == wanted) found = std::optional(name);
+        }
+    });
+    return found.value();
+}
 
 /// Adds the fields of a fact to a hash, in declaration order.
 template <Fact F>

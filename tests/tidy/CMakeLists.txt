@@ -13,6 +13,8 @@ set(alone "$<JOIN:$<FILTER:$<TARGET_PROPERTY:assize_sim,SOURCES>,INCLUDE,/sim/[a
 foreach(library sim model checkers reports scenarios)
   string(APPEND alone "$<JOIN:$<TARGET_PROPERTY:assize_${library},HEADER_SET>,\n>\n")
 endforeach()
+get_property(event_headers GLOBAL PROPERTY ASSIZE_EVENT_HEADERS)
+string(APPEND alone "$<JOIN:${event_headers},\n>\n")
 assize_files(tool_headers .h ../../scenarios/console ../../scenarios/tools)
 list(JOIN tool_headers "\n" tool_headers)
 string(APPEND alone "${tool_headers}\n")

@@ -10,7 +10,6 @@
 #include "reports/story/headline.h"
 #include "scenarios/batch/crash_failure.h"
 #include "scenarios/batch/observers/probes/probes.h"
-#include "scenarios/batch/observers/trace_features.h"
 #include "scenarios/batch/observers/witness_shape.h"
 
 namespace assize::scenarios {
@@ -144,7 +143,6 @@ Outcome attempt(const Plan& plan, const AttemptLimits& limits, RunOptions option
     Outcome outcome;
     const WitnessShapes* shapes = nullptr;
     const ProbeRecorder* probes = nullptr;
-    const FeatureRecorder* features = nullptr;
     options.over_limit = [&](std::uint64_t events) { return events > limits.max_events; };
     options.max_time = limits.max_time;
     options.caveats = limits.caveats;
@@ -152,7 +150,6 @@ Outcome attempt(const Plan& plan, const AttemptLimits& limits, RunOptions option
     if (limits.judged == Judged::kAll) options.caveats.allows_all = false;
     observe_with(shapes, options);
     observe_with(probes, options);
-    if (limits.has_features) observe_with(features, options);
     options.on_verdict = [&](const checkers::Verdict& verdict) {
         outcome.failures = failures_of(verdict, limits, [&](const checkers::PropertyVerdict& each) {
             return shapes->signature(each.name, each.witness);
@@ -163,7 +160,6 @@ Outcome attempt(const Plan& plan, const AttemptLimits& limits, RunOptions option
                 {.property = each.name, .signature = {}, .summary = each.summary});
         }
         outcome.probes = probes->reached();
-        if (features) outcome.features = features->features();
         for (const auto* each : verdict.caveats()) outcome.caveats.emplace_back(each->id);
         outcome.has_unscoped_caveat = verdict.has_unscoped_caveat;
     };

@@ -31,8 +31,7 @@ struct AttemptLimits {
     Judged judged = Judged::kPromises;
     /// Its ids take precedence over `judged`, and Judged::kAll over its `allows_all`.
     checkers::CaveatPolicy caveats = {.allows_all = true};
-    bool has_features = false;  // True if Outcome::features are recorded.
-    bool strict = false;        // See Verdict::is_strict.
+    bool strict = false;  // See Verdict::is_strict.
 };
 
 using SignatureOf = std::function<std::string(const checkers::PropertyVerdict&)>;

@@ -49,7 +49,6 @@ struct Outcome {
     bool has_unscoped_caveat = false;           // See Verdict.
     checkers::RunImpact run_impact = {};        // The same.
     std::vector<checkers::Advice> advice = {};  // The same.
-    std::vector<std::uint32_t> features = {};   // See AttemptLimits::has_features.
     /// The faults that hit nothing although they must (RunError), by their index in Plan::faults.
     std::vector<std::int64_t> idle_faults = {};
     /// The properties that are undecided, whether or not they are promised. They have no signature.

@@ -88,10 +88,6 @@ void merge(HuntResult& into, const HuntResult& part) {
             into.kinds.push_back(kind);
         }
     }
-    const auto features = [](const HuntResult& each) {
-        return each.growth.empty() ? 0 : each.growth.back().features;
-    };
-    if (features(part) > features(into)) into.growth = part.growth;
     if (part.sessions) {
         SessionCounts& sessions = into.sessions ? *into.sessions : into.sessions.emplace();
         add_counts(sessions.fired, part.sessions->fired);

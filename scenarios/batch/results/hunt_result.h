@@ -68,12 +68,6 @@ struct SingleFault {
     void add(const SingleFault& more);
 };
 
-/// The progress of a hunt after so many runs, counted in the order in which they ended.
-struct GrowthPoint {
-    std::int64_t runs = 0;
-    std::int64_t features = 0;  // Different ones so far: see trace_features.h.
-};
-
 /// The part of a result that only a hunt of an application has. Its runs are sessions.
 struct SessionCounts {
     std::map<std::string, std::int64_t> fired = {};  // Faults that hit something, by kind.
@@ -103,9 +97,7 @@ struct HuntResult {
     std::int64_t events = 0;
     sim::Duration virtual_time = sim::Duration::zero();
     std::int64_t wall_ns = 0;
-    std::int64_t last_new_run = 0;  // The run that first reached a probe or failed anew.
-    /// Ascending, at most some hundred points; the last one is the latest. Only for the swarm.
-    std::vector<GrowthPoint> growth = {};
+    std::int64_t last_new_run = 0;         // The run that first reached a probe or failed anew.
     std::vector<std::string> errors = {};  // Files that could not be written.
     bool interrupted = false;
     std::vector<HuntPart> parts = {};  // One, unless results were merged.
@@ -135,8 +127,7 @@ inline constexpr const char* kCrashProperty = "crash";
 inline constexpr const char* kDeterminismProperty = "determinism";
 
 /// Adds the result of another part of a hunt. Of a kind that both have, the plan with fewer faults
-/// stays. The growth is that of the part with more features: parts share features, so the counts
-/// cannot be added.
+/// stays.
 void merge(HuntResult& into, const HuntResult& part);
 
 }  // namespace assize::scenarios

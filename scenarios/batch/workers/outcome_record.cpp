@@ -7,15 +7,6 @@
 
 namespace assize::scenarios {
 
-/// Transfers the bytes of the features: a member for each of thousands would cost milliseconds.
-static void feature_members(reports::JsonMembers& json, std::vector<std::uint32_t>& features) {
-    std::string bytes(reinterpret_cast<const char*>(features.data()),
-                      features.size() * sizeof(std::uint32_t));
-    json.required("features", bytes);
-    features.resize(bytes.size() / sizeof(std::uint32_t));
-    bytes.copy(reinterpret_cast<char*>(features.data()), features.size() * sizeof(std::uint32_t));
-}
-
 static void members(reports::JsonMembers& json, Outcome& outcome) {
     auto ending = static_cast<std::int64_t>(outcome.ending);
     json.required("ending", ending);
@@ -36,7 +27,6 @@ static void members(reports::JsonMembers& json, Outcome& outcome) {
     json.required("faults", outcome.stats.faults);
     json.required("faults_idle", outcome.stats.faults_idle);
     json.required("idle_faults", outcome.idle_faults);
-    feature_members(json, outcome.features);
 }
 
 std::string to_record(Outcome outcome) {

@@ -55,7 +55,6 @@ void Findings::add_fresh(std::uint64_t seed, const Outcome& outcome) {
     for (const std::string& probe : outcome.probes) {
         if (++result_.probes[probe] == 1) result_.last_new_run = result_.runs;
     }
-    growth_.add(outcome.features, result_.growth);
     for (const std::string& id : outcome.caveats) {
         add_caveat_runs(result_, id, 1, seed);
         add_example(kCaveatExample + id, seed);

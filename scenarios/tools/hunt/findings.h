@@ -7,7 +7,6 @@
 
 #include "scenarios/batch/outcome.h"
 #include "scenarios/batch/results/hunt_result.h"
-#include "scenarios/tools/hunt/growth.h"
 #include "scenarios/tools/hunt/hunt.h"
 
 namespace assize::scenarios {
@@ -57,7 +56,6 @@ private:
 
     const HuntOptions& options_;
     HuntResult result_;
-    GrowthCounter growth_;
     std::map<std::string, FailedRun> shortest_;  // Of new kinds, by signature.
 };
 

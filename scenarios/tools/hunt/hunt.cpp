@@ -76,7 +76,6 @@ Workers::Options workers_for(const HuntOptions& options) {
                              .limits = options.of_run,
                              .wall_seconds = options.wall_seconds_of_run};
     if (options.ranks) workers.poll_ms = kRankPollMs;
-    workers.limits.has_features = options.source.has_growth;
     return workers;
 }
 

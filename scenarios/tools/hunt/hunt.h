@@ -23,7 +23,6 @@ struct PlanSource {
     std::function<std::string(std::uint64_t seed)> reproduce;  // The command that repeats the run.
     /// The scenario file of the seed; empty if there is none.
     std::function<std::string(std::uint64_t seed)> file;
-    bool has_growth = false;  // True if the features of its runs are counted.
 };
 
 /// The end of a hunt: whatever comes first. None: no limit.

@@ -73,11 +73,6 @@ static void members(JsonMembers& json, SingleFault& fault) {
     json.required("advice", fault.advice);
 }
 
-static void members(JsonMembers& json, GrowthPoint& point) {
-    json.required("runs", point.runs);
-    json.required("features", point.features);
-}
-
 static void members(JsonMembers& json, HuntPart& part) {
     json.required("command", part.command);
     json.required("shard", part.shard.index);
@@ -112,7 +107,6 @@ static void members(JsonMembers& json, HuntResult& result) {
     json.nanoseconds("virtual_ns", result.virtual_time);
     json.required("wall_ns", result.wall_ns);
     json.required("last_new_run", result.last_new_run);
-    json.optional("growth", result.growth);
     json.required("errors", result.errors);
     json.required("interrupted", result.interrupted);
     json.required("parts", result.parts);

@@ -89,8 +89,7 @@ PlanSource swarm_source(const PlanChoice& swarm) {
                     return *draw_chosen(choice);
                 },
             .reproduce = [swarm](std::uint64_t seed) { return command_for(swarm, seed); },
-            .file = [](std::uint64_t) { return std::string(); },
-            .has_growth = true};
+            .file = [](std::uint64_t) { return std::string(); }};
 }
 
 }  // namespace

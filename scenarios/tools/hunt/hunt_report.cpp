@@ -363,34 +363,11 @@ private:
             "The runs reached {} of {} rare states (probes). The last new state or failure came in "
             "run {}.",
             result_.probes.size(), all_probes().size(), grouped(result_.last_new_run)));
-        add_growth();
         document_.heading("Rare states that no run reached", Document::Level::kDetail);
         std::vector<Document::Row> rows;
         for (const Probe& each : missing_probes(result_))
             rows.push_back({std::string(each.name), std::string(each.meaning)});
         document_.table({}, std::move(rows));
-    }
-
-    /// The features that are new in the second half show whether a longer hunt would reach more.
-    void add_growth() {
-        const std::vector<GrowthPoint>& growth = result_.growth;
-        if (growth.empty()) return;
-        const GrowthPoint& last = growth.back();
-        std::string text = fmt::format(
-            "The {} reached {}", result_.parts.size() > 1 ? "shard with the most features" : "runs",
-            count_of(last.features, "feature"));
-        const auto half = std::find_if(growth.rbegin(), growth.rend(), [&](const auto& each) {
-            return each.runs <= last.runs / 2;
-        });
-        if (half != growth.rend() && half->runs > 0) {
-            text += fmt::format(", {} of them after run {}",
-                                grouped(last.features - half->features), grouped(half->runs));
-        }
-        document_.paragraph(text + ". While this number grows, a longer hunt tests more.");
-        std::vector<Document::Row> rows;
-        for (const GrowthPoint& each : growth)
-            rows.push_back({std::to_string(each.runs), std::to_string(each.features)});
-        document_.plot("Features reached", {"runs", "features"}, std::move(rows));
     }
 
     const HuntResult& result_;
@@ -429,10 +406,8 @@ std::string hunt_progress(const HuntResult& result) {
                            result.repeated, kinds);
     }
     const std::int64_t ms = std::max<std::int64_t>(result.wall_ns / 1'000'000, 1);
-    const std::string features =
-        result.growth.empty() ? "" : ", " + count_of(result.growth.back().features, "feature");
-    return fmt::format("{}, {} per second, {}{}", count_of(result.runs, "run"),
-                       result.runs * 1000 / ms, kinds, features);
+    return fmt::format("{}, {} per second, {}", count_of(result.runs, "run"),
+                       result.runs * 1000 / ms, kinds);
 }
 
 std::string github_annotations(const HuntResult& result) {

@@ -18,10 +18,6 @@ MARKUP = "</script><i>a & b"
 COMMAND = "assize run swarm --seed 0x7"
 
 
-def point(runs, features):
-    return {"runs": runs, "features": features}
-
-
 class HuntPage(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
@@ -58,30 +54,19 @@ class HuntPage(unittest.TestCase):
         return [each.get_attribute("textContent")
                 for each in self.browser.find_elements(By.CSS_SELECTOR, selector)]
 
-    def test_a_hunt_names_its_page_which_has_its_growth_and_the_probes_that_it_missed(self):
+    def test_a_hunt_names_its_page_which_has_the_probes_that_it_missed(self):
         self.open(self.report)
         self.assertIn(" in 1 run", self.browser.title)
-        self.assertGreater(self.result["growth"][-1]["features"], 0)
         self.browser.find_element(By.XPATH, "//summary[h2='Coverage']").click()
-        self.assertIn("Features reached", self.texts("h3"))
-        self.assertTrue(self.texts(".plot canvas"))
         listed = json.loads(self.assize("list", "probes", "--json"))["probes"]
         probes = {each["name"] for each in listed}
         self.assertEqual(set(self.texts("details:last-of-type td:first-child")),
                          probes - set(self.result["probes"]))
         self.assertIn(self.texts(".command code")[-1], self.report.splitlines()[-1])
 
-    def test_a_merge_has_the_growth_of_the_part_with_the_most_features(self):
-        most = [point(10, 500), point(20, 700), point(40, 750)]
-        report = self.merge({"runs": 50, "growth": [point(50, 600)]},
-                            {"runs": 40, "growth": most}, {"growth": []})
-        self.assertEqual(json.loads((self.folder / "out/merged/hunt.json").read_text())["growth"],
-                         most)
-        growth = "The shard with the most features reached 750 features, 50 of them after run 20."
-        self.assertIn(growth, report)
-        self.assertIn(growth, self.texts("main")[0])
+    def test_a_merge_reads_the_results_of_versions_that_counted_features(self):
+        self.merge({"runs": 50, "growth": [{"runs": 50, "features": 600}]}, {"runs": 40}, {})
         self.assertEqual(self.texts("h1"), ["PASSED: no failure was found in 91 runs"])
-        self.assertIn("Features reached", self.texts("h3"))
 
     def test_a_hunt_that_does_not_pass_without_a_failure_says_why(self):
         self.merge({"endings": {"held": 1, "over limit": 1}})

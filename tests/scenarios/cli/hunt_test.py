@@ -318,16 +318,15 @@ class Hunt(Hunts):
 
 
 class HuntOfSwarm(Hunts):
-    def test_a_hunt_reaches_the_same_features_with_any_number_of_processes(self):
+    def test_a_hunt_reaches_the_same_probes_with_any_number_of_processes(self):
         def swarm(*workers, ranks=()):
             subprocess.run([*ranks, PROGRAM, "hunt", "--seed", "1", "--set", "phases.faults=3s",
                             "--no-shrink", "--runs", "20", "--out", "swarm", *workers],
                            cwd=self.folder, capture_output=True)
             result = json.loads((self.folder / "swarm/hunt.json").read_text())
             shutil.rmtree(self.folder / "swarm")
-            self.assertGreater(result["growth"][-1]["features"], result["growth"][0]["features"])
-            self.assertEqual(result["growth"][-1]["runs"], 20)
-            return result["trace_hash"], result["growth"][-1]
+            self.assertEqual(result["runs"], 20)
+            return result["trace_hash"], result["probes"]
 
         alone = swarm("-j", "1")
         self.assertEqual(swarm("-j", "5"), alone)

@@ -7,7 +7,6 @@ assize_test(
   hunt_test.cpp
   regressions_test.cpp
   probes_test.cpp
-  trace_features_test.cpp
   results/corpus_test.cpp
   results/hunt_files_test.cpp
   shard_test.cpp

@@ -17,8 +17,7 @@ Outcome violated() {
                           .expected = "a",
                           .observed = "b"}},
             .probes = {"replication.two-leaders"},
-            .stats = {.events = 7, .virtual_time = sim::Duration::seconds(3), .wall_ns = 9},
-            .features = {0xff00, 7}};
+            .stats = {.events = 7, .virtual_time = sim::Duration::seconds(3), .wall_ns = 9}};
 }
 
 TEST(OutcomeRecord, GivesTheSameOutcomeAgain) {
@@ -28,7 +27,6 @@ TEST(OutcomeRecord, GivesTheSameOutcomeAgain) {
     EXPECT_EQ(read->trace_hash, violated().trace_hash);
     EXPECT_EQ(read->failures, violated().failures);
     EXPECT_EQ(read->probes, violated().probes);
-    EXPECT_EQ(read->features, violated().features);
     EXPECT_EQ(read->stats.events, 7U);
     EXPECT_EQ(read->stats.virtual_time, sim::Duration::seconds(3));
     EXPECT_EQ(read->stats.wall_ns, 9);

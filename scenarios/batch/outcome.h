@@ -53,6 +53,12 @@ struct Outcome {
     std::vector<std::int64_t> idle_faults = {};
     /// The properties that are undecided, whether or not they are promised. They have no signature.
     std::vector<Failure> doubts = {};
+
+    /// Returns true if the run reached its end and was checked.
+    bool has_verdict() const {
+        return ending != Ending::kCrashed && ending != Ending::kOverLimit &&
+               ending != Ending::kNoVerdict;
+    }
 };
 
 std::string_view to_string(Outcome::Ending ending);

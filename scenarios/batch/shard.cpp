@@ -2,24 +2,16 @@
 
 #include <fmt/format.h>
 
-#include <charconv>
 #include <cstdlib>
 
+#include "sim/numbers.h"
+
 namespace assize::scenarios {
-
 namespace {
-
-std::optional<std::uint64_t> shard_number(std::string_view text) {
-    std::uint64_t number = 0;
-    const char* end = text.data() + text.size();
-    const auto [rest, error] = std::from_chars(text.data(), end, number);
-    if (error != std::errc() || rest != end) return std::nullopt;
-    return number;
-}
 
 std::optional<std::uint64_t> variable(const char* name) {
     const char* value = std::getenv(name);
-    return value ? shard_number(value) : std::nullopt;
+    return value ? sim::parse_number<std::uint64_t>(value) : std::nullopt;
 }
 
 std::optional<Shard> shard_of(std::optional<std::uint64_t> index,
@@ -47,7 +39,8 @@ constexpr ShardVariables kShardVariables[]{
 std::optional<Shard> parse_shard(std::string_view text) {
     const std::size_t slash = text.find('/');
     if (slash == std::string_view::npos) return std::nullopt;
-    return shard_of(shard_number(text.substr(0, slash)), shard_number(text.substr(slash + 1)));
+    return shard_of(sim::parse_number<std::uint64_t>(text.substr(0, slash)),
+                    sim::parse_number<std::uint64_t>(text.substr(slash + 1)));
 }
 
 std::optional<Shard> shard_of_environment() {

@@ -2,12 +2,24 @@
 
 #include <utility>
 
-#include "scenarios/batch/shrink/parts.h"
+#include "scenarios/batch/shrink/removal.h"
 #include "scenarios/batch/shrink/simplify.h"
 
 namespace assize::scenarios {
 
 namespace {
+
+/// The simplifications that save time for later runs.
+constexpr Simplification kShortenings[]{{end_earlier}, {begin_earlier}, {send_less}};
+
+constexpr Simplification kClarifications[]{{.candidates = keep_one_partition, .runs_plan = true},
+                                           {simplify_clients},
+                                           {reset_cluster},
+                                           {.candidates = name_targets, .runs_plan = true},
+                                           {narrow_rules},
+                                           {round_fault_times},
+                                           {round_send_times},
+                                           {remove_faults_and_reseed}};
 
 bool keeps_fixed_parts(const Plan& plan, const Plan& candidate, Fixed fixed) {
     if (fixed == Fixed::kNothing) return true;
@@ -34,7 +46,7 @@ Candidates::Candidates(Plan plan, Options options) : plan_(std::move(plan)), opt
 
 std::vector<Plan> Candidates::next(std::size_t most) {
     const std::size_t steps =
-        shortening_simplifications().size() + all_parts().size() + clarifications().size();
+        std::size(kShortenings) + all_parts().size() + std::size(kClarifications);
     std::vector<Plan> plans;
     positions_.clear();
     while (plans.size() < most && step_ < steps) {
@@ -61,7 +73,7 @@ void Candidates::accept(Plan plan, std::size_t index) {
 }
 
 std::optional<Plan> Candidates::generate() {
-    const std::size_t first_parts = shortening_simplifications().size();
+    const std::size_t first_parts = std::size(kShortenings);
     const std::size_t end_of_parts = first_parts + all_parts().size();
     if (step_ >= first_parts && step_ < end_of_parts) {
         const Parts& parts = all_parts()[step_ - first_parts];
@@ -71,9 +83,8 @@ std::optional<Plan> Candidates::generate() {
         position_ += chunk_;
         return without(plan_, parts, position_ - chunk_, position_);
     }
-    const Simplification& simplification = step_ < first_parts
-                                               ? shortening_simplifications()[step_]
-                                               : clarifications()[step_ - end_of_parts];
+    const Simplification& simplification =
+        step_ < first_parts ? kShortenings[step_] : kClarifications[step_ - end_of_parts];
     if (simplification.runs_plan && !options_.may_run_plan) return std::nullopt;
     if (!simplified_) simplified_ = simplification.candidates(plan_);
     if (position_ >= simplified_->size()) return std::nullopt;

@@ -41,8 +41,7 @@ private:
 
     Plan plan_;
     Options options_;
-    std::size_t step_ =
-        0;  // Index in shortening_simplifications(), all_parts() and clarifications(), joined.
+    std::size_t step_ = 0;      // Index in kShortenings, all_parts() and kClarifications, joined.
     std::size_t chunk_ = 0;     // Number of parts to remove at once. 0: not set yet, or no parts.
     std::size_t position_ = 0;  // The first part to remove, or the index in `simplified_`.
     std::optional<std::vector<Plan>> simplified_;

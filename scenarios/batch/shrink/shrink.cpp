@@ -1,15 +1,279 @@
 #include "scenarios/batch/shrink/shrink.h"
 
+#include <algorithm>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <set>
 #include <span>
+#include <string>
 #include <utility>
+#include <variant>
+#include <vector>
 
+#include "scenarios/batch/attempt.h"
+#include "scenarios/batch/outcome.h"
 #include "scenarios/batch/results/hunt_result.h"
-#include "scenarios/batch/shrink/needed_faults.h"
-#include "scenarios/batch/shrink/trials.h"
+#include "scenarios/batch/shrink/removal.h"
+#include "scenarios/batch/workers/run_plans.h"
+#include "scenarios/format/plan_file.h"
+#include "scenarios/os/stopwatch.h"
+#include "scenarios/plan/plan.h"
+#include "sim/running_hash.h"
 
 namespace assize::scenarios {
-
 namespace {
+
+/// Runs variations of a plan, and reports which of them still fail in the same way.
+///
+/// Results depend only on the plans, not on the number of workers. Outcomes are cached, so equal
+/// plans run once. Plans that a plan file could not contain are not run: they do not fail.
+class VariationRunner {
+public:
+    /// `kind`: the signature of the failure, or a property: then it may break in any way.
+    /// Requires: `options` outlive this.
+    VariationRunner(std::string kind, const ShrinkOptions& options);
+
+    /// A run that failed in the same way.
+    struct Hit {
+        std::size_t index;
+        Failure failure;
+        std::uint64_t events;
+        std::vector<std::int64_t> idle_faults;  // As in Outcome.
+    };
+    /// Stops later runs that take far more events than that.
+    void expect_events(std::uint64_t events);
+    /// Sets the share of the wall time that may be used from now on, counted from the beginning.
+    void allow_percent_of_time(int percent) { percent_of_time_ = percent; }
+
+    /// Returns the first plan that fails in the same way, or none. Plans after it may not be run.
+    std::optional<Hit> first_failing(std::span<const Plan> plans);
+    /// Returns for each plan whether it fails in the same way.
+    std::vector<bool> which_fail(std::span<const Plan> plans);
+
+    /// Returns true if the time is used up or the user has interrupted. Then no plan is run, and
+    /// unknown ones do not fail.
+    bool is_over() const;
+    /// Returns the number of plans that first_failing() runs at once.
+    std::size_t batch_size() const;
+    /// Returns the number of different plans that were needed so far.
+    std::int64_t count() const { return count_; }
+
+private:
+    enum class Until : std::uint8_t { kFirstFailure, kEnd };
+    struct Result {
+        std::optional<Hit> hit = std::nullopt;  // None: it does not fail in this way.
+        bool is_counted = false;
+    };
+    using Key = std::uint64_t;  // A hash of the text of the plan.
+
+    std::vector<std::optional<Key>> run(std::span<const Plan> plans, Until until);
+    const Hit* hit_of(const std::optional<Key>& key);
+
+    const std::string kind_;
+    AttemptLimits limits_;
+    const ShrinkOptions& options_;
+    const Stopwatch stopwatch_;
+    int percent_of_time_ = 100;
+    std::map<Key, Result> results_;
+    std::int64_t count_ = 0;
+};
+
+constexpr std::int64_t kNanosecondsPerPercent = 10'000'000;  // Of a second.
+/// Plans whose texts are made at once. Texts of later ones are often not needed.
+constexpr std::size_t kPlansPerWorker = 4;
+
+std::optional<VariationRunner::Hit> find_failure(const Outcome& outcome, const std::string& kind,
+                                                 const ShrinkOptions& options) {
+    if (options.keeps) {
+        if (!options.keeps(outcome)) return std::nullopt;
+        return VariationRunner::Hit{0, {}, outcome.stats.events, outcome.idle_faults};
+    }
+    const auto found = std::ranges::find_if(outcome.failures, [&](const Failure& failure) {
+        return failure.signature == kind || failure.property == kind;
+    });
+    if (found == outcome.failures.end()) return std::nullopt;
+    return VariationRunner::Hit{0, *found, outcome.stats.events, outcome.idle_faults};
+}
+
+/// Returns none if a plan file could not contain the plan.
+std::optional<std::uint64_t> hash_of(const Plan& plan) {
+    const std::string text = to_toml(plan);
+    if (!read_plan(text, "")) return std::nullopt;
+    sim::RunningHash hash;
+    hash.add(std::string_view(text));
+    return hash.value();
+}
+
+VariationRunner::VariationRunner(std::string kind, const ShrinkOptions& options)
+    : kind_(std::move(kind)), limits_(options.limits), options_(options) {
+    limits_.judged = options.judged;
+}
+
+void VariationRunner::expect_events(std::uint64_t events) {
+    limits_.max_events = std::min(limits_.max_events, 3 * events + 100'000);
+}
+
+std::size_t VariationRunner::batch_size() const {
+    return kPlansPerWorker * static_cast<std::size_t>(options_.workers);
+}
+
+bool VariationRunner::is_over() const {
+    if (count_ >= options_.max_tries) return true;
+    if (options_.interrupted && options_.interrupted()) return true;
+    return stopwatch_.elapsed_ns() >
+           options_.wall_seconds * percent_of_time_ * kNanosecondsPerPercent;
+}
+
+/// Runs the plans whose results are unknown. Returns the keys of the results.
+std::vector<std::optional<VariationRunner::Key>> VariationRunner::run(std::span<const Plan> plans,
+                                                                      Until until) {
+    std::vector<std::optional<Key>> keys;
+    std::vector<const Plan*> unknown;
+    std::vector<Key> keys_of_unknown;
+    std::set<Key> seen;
+    for (const Plan& plan : plans) {
+        const std::optional<Key> key = hash_of(plan);
+        keys.push_back(key);
+        if (!key || !seen.insert(*key).second) continue;
+        if (const auto known = results_.find(*key); known == results_.end()) {
+            unknown.push_back(&plan);
+            keys_of_unknown.push_back(*key);
+        } else if (known->second.hit && until == Until::kFirstFailure) {
+            break;
+        }
+    }
+    const auto keep = [&](std::size_t index, const Outcome& outcome) {
+        const std::optional<Hit> hit = find_failure(outcome, kind_, options_);
+        results_[keys_of_unknown[index]].hit = hit;
+        return hit && until == Until::kFirstFailure ? index : unknown.size();
+    };
+    run_plans(unknown,
+              {.workers = options_.workers,
+               .limits = limits_,
+               .interrupted = [this] { return is_over(); }},
+              keep);
+    return keys;
+}
+
+/// Returns null if the plan does not fail in this way. Counts it.
+const VariationRunner::Hit* VariationRunner::hit_of(const std::optional<Key>& key) {
+    const auto found = key ? results_.find(*key) : results_.end();
+    if (found == results_.end()) return nullptr;
+    if (!std::exchange(found->second.is_counted, true)) ++count_;
+    return found->second.hit ? &*found->second.hit : nullptr;
+}
+
+std::optional<VariationRunner::Hit> VariationRunner::first_failing(std::span<const Plan> plans) {
+    const std::size_t at_once = batch_size();
+    for (std::size_t begin = 0; begin < plans.size() && !is_over(); begin += at_once) {
+        const auto some = plans.subspan(begin, std::min(at_once, plans.size() - begin));
+        const std::vector<std::optional<Key>> keys = run(some, Until::kFirstFailure);
+        for (std::size_t i = 0; i < keys.size() && count_ < options_.max_tries; ++i) {
+            const Hit* hit = hit_of(keys[i]);
+            if (hit) return Hit{begin + i, hit->failure, hit->events, hit->idle_faults};
+        }
+    }
+    return std::nullopt;
+}
+
+std::vector<bool> VariationRunner::which_fail(std::span<const Plan> plans) {
+    std::vector<bool> fail;
+    for (const std::optional<Key>& key : run(plans, Until::kEnd)) {
+        fail.push_back(hit_of(key) != nullptr);
+    }
+    return fail;
+}
+
+using sim::Duration;
+using namespace sim::literals;
+
+constexpr int kBisections = 5;
+
+/// The search for the first, or the last, start of a fault with which the plan fails.
+struct BoundSearch {
+    std::size_t fault;
+    Duration fails;      // The failure happens if the fault begins then.
+    Duration candidate;  // The next time to test.
+    Duration holds;      // The failure does not happen, or it is the end of the possible times.
+    bool is_done = false;
+};
+
+Plan with_start(const Plan& plan, std::size_t fault, Duration at) {
+    Plan moved = plan;
+    moved.faults[fault].begins = AtTime{at};
+    return moved;
+}
+
+/// Returns the middle of two times. Whole milliseconds, so that people can read it.
+Duration middle(Duration a, Duration b) {
+    return (a + b) / 2 / 1_ms * 1_ms;
+}
+
+void go_on(BoundSearch& search, bool has_failed) {
+    if (search.is_done) return;
+    if (has_failed) {
+        search.is_done = search.candidate == search.holds;  // The end of the possible times.
+        search.fails = search.candidate;
+    } else {
+        search.holds = search.candidate;
+    }
+    search.candidate = middle(search.fails, search.holds);
+    if (search.candidate == search.fails || search.candidate == search.holds) search.is_done = true;
+}
+
+/// Searches all bounds at once, so that workers can share the runs.
+void bisect(const Plan& plan, std::vector<BoundSearch>& searches, VariationRunner& runner) {
+    for (int i = 0; i <= kBisections && !runner.is_over(); ++i) {
+        std::vector<Plan> plans;
+        for (const BoundSearch& each : searches) {
+            plans.push_back(
+                with_start(plan, each.fault, each.is_done ? each.fails : each.candidate));
+        }
+        const std::vector<bool> fail = runner.which_fail(plans);
+        for (std::size_t k = 0; k < searches.size(); ++k) go_on(searches[k], fail[k]);
+    }
+}
+
+std::vector<std::size_t> indispensable_faults(const Plan& plan, VariationRunner& runner) {
+    const Parts& faults = all_parts().front();
+    std::vector<Plan> plans;
+    for (std::size_t i = 0; i < plan.faults.size(); ++i) {
+        plans.push_back(without(plan, faults, i, i + 1));
+    }
+    const std::vector<bool> fail = runner.which_fail(plans);
+    std::vector<std::size_t> needed;
+    for (std::size_t i = 0; i < fail.size(); ++i) {
+        if (!fail[i]) needed.push_back(i);
+    }
+    return needed;
+}
+
+/// Returns the faults that the failure needs, each with the range of its start, found by bisection.
+/// Requires: the plan fails.
+std::vector<NeededFault> needed_faults(const Plan& plan, VariationRunner& runner) {
+    std::vector<NeededFault> needed;
+    if (runner.is_over()) return needed;
+    std::vector<BoundSearch> searches;
+    for (const std::size_t i : indispensable_faults(plan, runner)) {
+        const auto* begins = std::get_if<AtTime>(&plan.faults[i].begins);
+        const Duration at = begins ? begins->at : Duration::zero();
+        needed.push_back({.fault = i, .earliest = at, .latest = at});
+        if (!begins) continue;
+        for (const Duration end : {Duration::zero(), plan.phases.faults - 1_ms}) {
+            searches.push_back({.fault = i, .fails = at, .candidate = end, .holds = end});
+        }
+    }
+    bisect(plan, searches, runner);
+    for (const BoundSearch& search : searches) {
+        for (NeededFault& each : needed) {
+            if (each.fault != search.fault) continue;
+            each.earliest = std::min(each.earliest, search.fails);
+            each.latest = std::max(each.latest, search.fails);
+        }
+    }
+    return needed;
+}
 
 /// The share of the time for making the plan smaller. The rest is for the ranges of its faults.
 constexpr int kPercentForShrinking = 85;
@@ -18,7 +282,7 @@ class Shrinker {
 public:
     Shrinker(const Plan& plan, const Failure& failure, const ShrinkOptions& options)
         : options_(options),
-          trials_(failure.signature, options),
+          runner_(failure.signature, options),
           shrunk_{.plan = plan, .failure = failure} {}
 
     Shrunk go();
@@ -26,31 +290,31 @@ public:
 private:
     bool fails_at_all();
     void try_all_candidates();
-    void take(const Trials::Hit& hit);
+    void take(const VariationRunner::Hit& hit);
 
     const ShrinkOptions& options_;
-    Trials trials_;
+    VariationRunner runner_;
     Shrunk shrunk_;
 };
 
 Shrunk Shrinker::go() {
     if (!fails_at_all()) return std::move(shrunk_);
-    trials_.allow_percent_of_time(kPercentForShrinking);
+    runner_.allow_percent_of_time(kPercentForShrinking);
     Plan before = shrunk_.plan;
     do {
         before = shrunk_.plan;
         try_all_candidates();
-    } while (shrunk_.plan != before && !trials_.is_over());
-    trials_.allow_percent_of_time(100);
-    shrunk_.needed = needed_faults(shrunk_.plan, trials_);
-    shrunk_.tries = trials_.count();
+    } while (shrunk_.plan != before && !runner_.is_over());
+    runner_.allow_percent_of_time(100);
+    shrunk_.needed = needed_faults(shrunk_.plan, runner_);
+    shrunk_.tries = runner_.count();
     return std::move(shrunk_);
 }
 
 bool Shrinker::fails_at_all() {
-    const auto hit = trials_.first_failing(std::span(&shrunk_.plan, 1));
+    const auto hit = runner_.first_failing(std::span(&shrunk_.plan, 1));
     if (!hit) return false;
-    trials_.expect_events(hit->events);
+    runner_.expect_events(hit->events);
     take(*hit);
     shrunk_.events_at_first = hit->events;
     return true;
@@ -59,7 +323,7 @@ bool Shrinker::fails_at_all() {
 /// Notes the run of the smallest plan. A fault that hits nothing may still be needed, for the order
 /// of events that it causes. It becomes optional, which changes no event, so that `assize run`
 /// accepts the plan.
-void Shrinker::take(const Trials::Hit& hit) {
+void Shrinker::take(const VariationRunner::Hit& hit) {
     shrunk_.failure = hit.failure;
     shrunk_.events = hit.events;
     for (const std::int64_t fault : hit.idle_faults) {
@@ -75,14 +339,14 @@ void Shrinker::try_all_candidates() {
     Candidates candidates(shrunk_.plan,
                           {.fixed = is_of_limit ? Fixed::kClusterAndClients : options_.fixed,
                            .may_run_plan = may_run_plan});
-    while (!trials_.is_over()) {
-        std::vector<Plan> plans = candidates.next(trials_.batch_size());
+    while (!runner_.is_over()) {
+        std::vector<Plan> plans = candidates.next(runner_.batch_size());
         if (plans.empty()) return;
-        const auto hit = trials_.first_failing(plans);
+        const auto hit = runner_.first_failing(plans);
         if (!hit) continue;
         shrunk_.plan = std::move(plans[hit->index]);
         take(*hit);
-        shrunk_.tries = trials_.count();
+        shrunk_.tries = runner_.count();
         if (options_.on_progress) options_.on_progress(shrunk_);
         candidates.accept(shrunk_.plan, hit->index);
     }
@@ -92,6 +356,12 @@ void Shrinker::try_all_candidates() {
 
 Shrunk shrink(const Plan& plan, const Failure& failure, const ShrinkOptions& options) {
     return Shrinker(plan, failure, options).go();
+}
+
+std::vector<NeededFault> faults_needed_to_violate(const Plan& plan, const std::string& property,
+                                                  const ShrinkOptions& options) {
+    VariationRunner runner(property, options);
+    return needed_faults(plan, runner);
 }
 
 }  // namespace assize::scenarios

@@ -52,4 +52,9 @@ struct ShrinkOptions {
 /// become optional. Requires: the plan fails in this way.
 Shrunk shrink(const Plan& plan, const Failure& failure, const ShrinkOptions& options);
 
+/// Returns the faults without which the plan does not violate the property, each with the range of
+/// its start. Requires: the plan violates the property.
+std::vector<NeededFault> faults_needed_to_violate(const Plan& plan, const std::string& property,
+                                                  const ShrinkOptions& options);
+
 }  // namespace assize::scenarios

@@ -1,7 +1,5 @@
 #pragma once
 
-#include <span>
-#include <string_view>
 #include <vector>
 
 #include "scenarios/plan/plan.h"
@@ -13,7 +11,6 @@ namespace assize::scenarios {
 /// Each returned plan is simpler than the given one, so that repeated steps end. The largest
 /// simplification comes first. Plans can be invalid, for example with a fault after the end.
 struct Simplification {
-    std::string_view name;
     std::vector<Plan> (*candidates)(const Plan& plan);
     /// True if the function itself runs the plan, to see what the cluster chose (choices.h).
     bool runs_plan = false;
@@ -51,10 +48,5 @@ std::vector<Plan> keep_one_partition(const Plan& plan);
 std::vector<Plan> reset_cluster(const Plan& plan);
 /// Makes records equal, without keys, and applications as simple as possible.
 std::vector<Plan> simplify_clients(const Plan& plan);
-
-/// Returns the simplifications that save time for later runs.
-std::span<const Simplification> shortening_simplifications();
-/// Returns all others.
-std::span<const Simplification> clarifications();
 
 }  // namespace assize::scenarios

@@ -81,10 +81,7 @@ constexpr void (*kPipelineChanges[])(PipelinePlan& pipeline) = {
 template <auto clients, class Changes>
 void add_changes(const Plan& plan, const Changes& changes, std::vector<Plan>& plans) {
     for (std::size_t i = 0; i < (plan.*clients).size(); ++i) {
-        for (const auto change : changes) {
-            plans.push_back(plan);
-            change((plans.back().*clients)[i]);
-        }
+        for (const auto change : changes) change((plans.emplace_back(plan).*clients)[i]);
     }
 }
 
@@ -92,10 +89,7 @@ void add_changes(const Plan& plan, const Changes& changes, std::vector<Plan>& pl
 
 std::vector<Plan> simplify_clients(const Plan& plan) {
     std::vector<Plan> plans;
-    for (const ClientChange change : kClientChanges) {
-        plans.push_back(plan);
-        change(plans.back());
-    }
+    for (const ClientChange change : kClientChanges) change(plans.emplace_back(plan));
     add_changes<&Plan::producers>(plan, kProducerChanges, plans);
     add_changes<&Plan::consumers>(plan, kConsumerChanges, plans);
     add_changes<&Plan::pipelines>(plan, kPipelineChanges, plans);

@@ -7,7 +7,7 @@
 #include <variant>
 
 #include "scenarios/batch/shrink/choices.h"
-#include "scenarios/batch/shrink/dangling.h"
+#include "scenarios/batch/shrink/removal.h"
 #include "scenarios/batch/shrink/simplify.h"
 #include "scenarios/plan/target_text.h"
 
@@ -202,14 +202,10 @@ std::vector<Plan> keep_one_partition(const Plan& plan) {
 
 std::vector<Plan> reset_cluster(const Plan& plan) {
     std::vector<Plan> plans;
-    for (const ClusterChange change : kClusterChanges) {
-        plans.push_back(plan);
-        change(plans.back());
-    }
+    for (const ClusterChange change : kClusterChanges) change(plans.emplace_back(plan));
     for (std::size_t i = 0; i < plan.topics.size(); ++i) {
         if (plan.topics[i].replication_factor <= 1 || !plan.topics[i].assignment.empty()) continue;
-        plans.push_back(plan);
-        plans.back().topics[i].replication_factor -= 1;
+        plans.emplace_back(plan).topics[i].replication_factor -= 1;
     }
     return plans;
 }

@@ -4,7 +4,7 @@
 #include <variant>
 
 #include "scenarios/batch/shrink/choices.h"
-#include "scenarios/batch/shrink/parts.h"
+#include "scenarios/batch/shrink/removal.h"
 #include "scenarios/batch/shrink/simplify.h"
 #include "scenarios/plan/target_text.h"
 
@@ -122,9 +122,7 @@ std::vector<Plan> narrow_rules(const Plan& plan) {
     std::vector<Plan> plans;
     for (std::size_t i = 0; i < plan.faults.size(); ++i) {
         const auto add = [&](std::optional<FaultAction> action) {
-            if (!action) return;
-            plans.push_back(plan);
-            plans.back().faults[i].action = std::move(*action);
+            if (action) plans.emplace_back(plan).faults[i].action = std::move(*action);
         };
         const FaultPlan& fault = plan.faults[i];
         for (std::uint64_t nth = 1; nth <= kNthMost; ++nth) add(only_nth(fault.action, nth));

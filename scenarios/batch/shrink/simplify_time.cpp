@@ -143,10 +143,9 @@ std::vector<Duration> begin_times(const Plan& plan) {
 
 std::vector<Plan> end_earlier(const Plan& plan) {
     const Duration now = plan.phases.faults;
-    std::vector<Duration> ends;
-    for (const int eighths : {1, 2, 4, 6, 7}) ends.push_back(rounded(now * eighths / 8, 100_ms));
     std::vector<Plan> plans;
-    for (const Duration end : ends) {
+    for (const int eighths : {1, 2, 4, 6, 7}) {
+        const Duration end = rounded(now * eighths / 8, 100_ms);
         if (end > Duration::zero() && end < now) plans.push_back(ended_at(plan, end));
     }
     return plans;
@@ -187,34 +186,20 @@ std::vector<Plan> round_fault_times(const Plan& plan) {
     std::vector<Plan> plans{in_order(plan)};
     for (std::size_t i = 0; i < plan.faults.size(); ++i) {
         const FaultPlan& fault = plan.faults[i];
-        const auto add = [&](auto change) {
-            plans.push_back(plan);
-            change(plans.back().faults[i]);
-        };
+        const auto add = [&]() -> FaultPlan& { return plans.emplace_back(plan).faults[i]; };
         if (fault.lasts) {
-            for (const Duration each : shorter(*fault.lasts)) {
-                add([each](FaultPlan& changed) { changed.lasts = each; });
-            }
-            for (const Duration each : rounder(*fault.lasts)) {
-                add([each](FaultPlan& changed) { changed.lasts = each; });
-            }
+            for (const Duration each : shorter(*fault.lasts)) add().lasts = each;
+            for (const Duration each : rounder(*fault.lasts)) add().lasts = each;
         }
         if (const auto* delay = std::get_if<fault::Delay>(&fault.action)) {
             for (const auto& durations : {shorter(delay->by), rounder(delay->by)}) {
-                for (const Duration each : durations) {
-                    add([each](FaultPlan& changed) {
-                        std::get<fault::Delay>(changed.action).by = each;
-                    });
-                }
+                for (const Duration each : durations)
+                    std::get<fault::Delay>(add().action).by = each;
             }
         }
         if (const auto* at = std::get_if<AtTime>(&fault.begins)) {
-            if (at->at != Duration::zero()) {
-                add([](FaultPlan& changed) { changed.begins = AtTime{Duration::zero()}; });
-            }
-            for (const Duration each : rounder(at->at)) {
-                add([each](FaultPlan& changed) { changed.begins = AtTime{each}; });
-            }
+            if (at->at != Duration::zero()) add().begins = AtTime{Duration::zero()};
+            for (const Duration each : rounder(at->at)) add().begins = AtTime{each};
         }
     }
     return plans;

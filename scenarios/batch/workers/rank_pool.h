@@ -6,8 +6,8 @@
 #include <map>
 #include <optional>
 
-#include "scenarios/batch/workers/job_pool.h"
 #include "scenarios/batch/workers/ranks.h"
+#include "scenarios/batch/workers/workers.h"
 #include "scenarios/os/stopwatch.h"
 
 namespace assize::scenarios {
@@ -54,5 +54,10 @@ private:
     std::int64_t open_jobs_ = 0;  // Given and not taken.
     Stopwatch since_alive_;
 };
+
+/// Runs the seeds that a RankPool sends, as jobs of a pool with so many workers. Returns true when
+/// rank 0 stops the hunt, and false if rank 0 is silent for a minute.
+/// Requires: `local` polls every kRankPollMs.
+bool serve_rank_zero(Ranks& ranks, JobPool& local, int workers);
 
 }  // namespace assize::scenarios

@@ -1,25 +1,228 @@
 #include "scenarios/batch/workers/worker_process.h"
 
+#include <execinfo.h>
 #include <fmt/format.h>
 #include <sys/mman.h>
+#include <sys/prctl.h>
+#include <sys/resource.h>
 #include <sys/socket.h>
+#include <sys/types.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <array>
 #include <cerrno>
 #include <csignal>
+#include <cstddef>
 #include <cstdio>
 #include <cstring>
+#include <exception>
+#include <optional>
+#include <string>
+#include <string_view>
 #include <system_error>
 #include <utility>
 
+#include "scenarios/batch/attempt.h"
 #include "scenarios/batch/workers/outcome_record.h"
-#include "scenarios/batch/workers/worker_main.h"
+#include "scenarios/run/branch.h"
 
 namespace assize::scenarios {
-
 namespace {
+
+void clear_log() {
+    if (lseek(STDERR_FILENO, 0, SEEK_CUR) == 0) return;
+    [[maybe_unused]] const int cleared = ftruncate(STDERR_FILENO, 0);
+    lseek(STDERR_FILENO, 0, SEEK_SET);
+}
+
+/// Returns false if the parent has closed the socket.
+bool read_all(int socket, void* into, std::size_t size) {
+    auto* at = static_cast<char*>(into);
+    while (size > 0) {
+        const ssize_t count = read(socket, at, size);
+        if (count < 0 && errno == EINTR) continue;
+        if (count <= 0) return false;
+        at += count;
+        size -= static_cast<std::size_t>(count);
+    }
+    return true;
+}
+
+void write_all(int socket, std::string_view text) {
+    while (!text.empty()) {
+        const ssize_t count = write(socket, text.data(), text.size());
+        if (count < 0 && errno == EINTR) continue;
+        if (count <= 0) _exit(0);  // The parent has gone.
+        text.remove_prefix(static_cast<std::size_t>(count));
+    }
+}
+
+/// Waits for a child. If it crashed or was killed, ends this process in the same way.
+void share_fate_of(pid_t child) {
+    int status = 0;
+    while (waitpid(child, &status, 0) < 0 && errno == EINTR) {
+    }
+    if (status == 0) return;
+    if (WIFSIGNALED(status)) {
+        std::signal(WTERMSIG(status), SIG_DFL);
+        raise(WTERMSIG(status));
+    }
+    _exit(WEXITSTATUS(status));
+}
+
+/// Reads job numbers from the socket and writes their outcomes to it. Ends this process when the
+/// socket is closed. Empties standard error, which is a file, before each job.
+class JobLoop {
+public:
+    JobLoop(int socket, const WorkerJobs& jobs) : socket_(socket), jobs_(jobs) {}
+
+    [[noreturn]] void go() {
+        for (;;) {
+            try {
+                run_next();
+            } catch (const std::exception& error) {
+                answer({.ending = Outcome::Ending::kCrashed,
+                        .failures = {crash_failure(error.what())}});
+            }
+        }
+    }
+
+private:
+    void run_next() {
+        if (!plan_) receive();
+        const Plan trunk = *plan_;
+        is_abandoned_ = false;
+        RunOptions options{.interrupted = [this] { return is_abandoned_; }};
+        if (jobs_.start == RunStart::kBranchPoint) {
+            options.branch = [&]() -> const Plan& { return fork_branches(trunk); };
+        }
+        const Outcome outcome = attempt(trunk, jobs_.limits, std::move(options));
+        if (!is_abandoned_) answer(outcome);
+    }
+
+    /// Returns in a child for each job that can continue the run. Returns in this process at the
+    /// first job that cannot: the run is abandoned, and that job starts from the beginning.
+    const Plan& fork_branches(const Plan& trunk) {
+        const pid_t parent = getpid();
+        do {
+            const pid_t child = fork();
+            if (child < 0) return *plan_;  // This process runs the job itself.
+            if (child == 0) {
+                prctl(PR_SET_PDEATHSIG, SIGKILL);
+                if (getppid() != parent) _exit(0);
+                is_branch_ = true;
+                return *plan_;
+            }
+            share_fate_of(child);
+            receive();
+        } while (can_branch(trunk, *plan_));
+        is_abandoned_ = true;
+        return trunk;
+    }
+
+    void receive() {
+        std::uint64_t job = 0;
+        if (!read_all(socket_, &job, sizeof job)) _exit(0);
+        clear_log();
+        plan_ = jobs_.make_plan(job);
+    }
+
+    void answer(const Outcome& outcome) {
+        const std::string record = to_record(outcome);
+        const std::uint64_t size = record.size();
+        write_all(socket_, {reinterpret_cast<const char*>(&size), sizeof size});
+        write_all(socket_, record);
+        if (is_branch_) _exit(0);
+        plan_.reset();
+    }
+
+    const int socket_;
+    const WorkerJobs& jobs_;
+    std::optional<Plan> plan_;  // Of the job that is not answered yet.
+    bool is_branch_ = false;
+    bool is_abandoned_ = false;
+};
+
+struct WorkerEnds {
+    int socket;    // Job numbers come in, outcomes go out.
+    int log;       // Receives standard output and standard error; emptied before each job.
+    pid_t parent;  // The process ends with it.
+};
+
+constexpr std::array kFatalSignals{SIGABRT, SIGSEGV, SIGBUS, SIGFPE, SIGILL};
+/// Printed text above this size is dropped.
+constexpr rlim_t kLogBytes = 1 << 20;
+/// An endless loop that allocates must end before the machine is out of memory.
+constexpr rlim_t kMemoryBytes = rlim_t{4} << 30;
+
+std::array<void*, 32> frames;
+alignas(16) std::array<std::byte, 256 * 1024> signal_stack;  // A fiber's stack can be full.
+
+void set_handler(int signal, void (*handler)(int)) {
+    struct sigaction action = {};
+    action.sa_handler = handler;
+    action.sa_flags = SA_ONSTACK;
+    sigaction(signal, &action, nullptr);
+}
+
+/// Prints the signal and a backtrace, then lets the signal end the process. An invariant has
+/// printed its own message before.
+extern "C" void on_fatal_signal(int signal) {
+    for (const int each : kFatalSignals) set_handler(each, SIG_DFL);
+    const std::string_view name = signal == SIGABRT ? "aborted" : strsignal(signal);
+    [[maybe_unused]] auto written = write(STDERR_FILENO, name.data(), name.size());
+    written = write(STDERR_FILENO, "\n", 1);
+    const int count = backtrace(frames.data(), static_cast<int>(frames.size()));
+    backtrace_symbols_fd(frames.data(), count, STDERR_FILENO);
+    raise(signal);
+}
+
+void report_fatal_signals() {
+    backtrace(frames.data(), 1);  // The first call loads a library, which a handler must not do.
+    const stack_t stack{
+        .ss_sp = signal_stack.data(), .ss_flags = 0, .ss_size = signal_stack.size()};
+    sigaltstack(&stack, nullptr);
+    for (const int signal : kFatalSignals) set_handler(signal, &on_fatal_signal);
+}
+
+void limit(__rlimit_resource resource, rlim_t most) {
+    const rlimit both{.rlim_cur = most, .rlim_max = most};
+    setrlimit(resource, &both);
+}
+
+void set_limits() {
+    limit(RLIMIT_CORE, 0);
+    limit(RLIMIT_FSIZE, kLogBytes);
+    set_handler(SIGXFSZ, SIG_IGN);
+#ifndef __SANITIZE_ADDRESS__  // It maps more than there is.
+    limit(RLIMIT_DATA, kMemoryBytes);
+#endif
+}
+
+/// Takes over the socket and the log. All other descriptors are closed: other workers must see the
+/// end of their sockets.
+void keep_only(const WorkerEnds& ends) {
+    constexpr unsigned kFirst = 3;
+    dup2(ends.log, STDOUT_FILENO);
+    dup2(ends.log, STDERR_FILENO);
+    const auto kept = static_cast<unsigned>(ends.socket);
+    if (kept > kFirst) close_range(kFirst, kept - 1, 0);
+    close_range(kept + 1, ~0U, 0);
+}
+
+/// Runs jobs until the parent closes the socket, then ends this process. Called in a forked child.
+[[noreturn]] void serve_jobs(const WorkerEnds& ends, const WorkerJobs& jobs) {
+    prctl(PR_SET_PDEATHSIG, SIGKILL);
+    if (getppid() != ends.parent) _exit(0);
+    set_handler(SIGINT, SIG_IGN);  // Ctrl-C reaches the whole group: the parent decides.
+    set_handler(SIGTERM, SIG_DFL);
+    keep_only(ends);
+    set_limits();
+    report_fatal_signals();
+    JobLoop(ends.socket, jobs).go();
+}
 
 /// A crash can print a lot: its beginning is kept.
 constexpr std::size_t kMessageBytes = 4096;

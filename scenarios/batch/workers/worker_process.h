@@ -3,14 +3,31 @@
 #include <sys/types.h>
 
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
 
+#include "scenarios/batch/attempt.h"
 #include "scenarios/batch/outcome.h"
-#include "scenarios/batch/workers/job_loop.h"
 #include "scenarios/os/owned_descriptor.h"
+#include "scenarios/plan/plan.h"
 
 namespace assize::scenarios {
+
+/// The start of the runs of a worker.
+enum class RunStart : std::uint8_t {
+    kBeginning,
+    /// A run stops at its branch point, and is forked for each job that can continue it: see
+    /// scenarios/run/branch.h. The outcomes are the same as from the beginning.
+    kBranchPoint,
+};
+
+/// The jobs of a worker.
+struct WorkerJobs {
+    std::function<Plan(std::uint64_t job)> make_plan;
+    AttemptLimits limits = {};
+    RunStart start = RunStart::kBeginning;
+};
 
 /// A forked process that runs jobs one after the other, and returns an Outcome for each. It dies
 /// with its parent, and ignores Ctrl-C.

@@ -7,13 +7,12 @@
 #include <utility>
 #include <vector>
 
-#include "scenarios/batch/crash_failure.h"
+#include "scenarios/batch/attempt.h"
 #include "scenarios/batch/workers/worker_process.h"
 #include "scenarios/os/stopwatch.h"
 #include "sim/invariant.h"
 
 namespace assize::scenarios {
-
 namespace {
 
 constexpr std::int64_t kSecondNs = 1'000'000'000;
@@ -21,49 +20,18 @@ constexpr std::int64_t kSecondNs = 1'000'000'000;
 /// that exhausts the memory of the machine.
 constexpr int kMaxKills = 5;
 
-Outcome crashed(const std::string& message) {
-    return {.ending = Outcome::Ending::kCrashed, .failures = {crash_failure(message)}};
-}
-
 }  // namespace
 
-class Workers::Impl {
-public:
-    Impl(const Options& options, MakePlan make_plan)
-        : options_(options),
-          jobs_{
-              .make_plan = std::move(make_plan), .limits = options.limits, .start = options.start},
-          seats_(static_cast<std::size_t>(std::max(options.count, 1))) {}
+Workers::Workers(const Options& options, MakePlan make_plan)
+    : options_(options),
+      jobs_{std::move(make_plan), options.limits, options.start},
+      seats_(static_cast<std::size_t>(std::max(options.count, 1))) {}
 
-    bool has_room() const {
-        return std::ranges::any_of(seats_, [](const WorkerSlot& seat) { return !seat.task; });
-    }
-    void give(std::uint64_t job);
-    std::optional<Done> take(const std::function<bool()>& interrupted);
+bool Workers::has_room() const {
+    return std::ranges::any_of(seats_, [](const WorkerSlot& seat) { return !seat.task; });
+}
 
-private:
-    struct Task {
-        std::uint64_t job;
-        Stopwatch begun = {};
-        int kills = 0;  // Processes that were killed from outside while they ran it.
-    };
-    struct WorkerSlot {
-        std::unique_ptr<WorkerProcess> process = nullptr;
-        std::optional<Task> task = std::nullopt;  // None: free.
-    };
-
-    void begin(WorkerSlot& seat);
-    void wait_for_news() const;
-    std::optional<Outcome> look_at(WorkerSlot& seat);
-    std::optional<Outcome> bury(WorkerSlot& seat);
-    std::optional<Outcome> stop_if_too_long(WorkerSlot& seat) const;
-
-    const Options options_;
-    const WorkerJobs jobs_;
-    std::vector<WorkerSlot> seats_;
-};
-
-void Workers::Impl::give(std::uint64_t job) {
+void Workers::give(std::uint64_t job) {
     const auto seat =
         std::ranges::find_if(seats_, [](const WorkerSlot& each) { return !each.task; });
     INVARIANT(seat != seats_.end(), "give() requires has_room()");
@@ -78,14 +46,14 @@ void Workers::Impl::give(std::uint64_t job) {
 }
 
 /// Sends the task to the process of this seat, or to a new one if that has ended.
-void Workers::Impl::begin(WorkerSlot& seat) {
+void Workers::begin(WorkerSlot& seat) {
     seat.task->begun = Stopwatch();
     if (seat.process && seat.process->give(seat.task->job)) return;
     seat.process = std::make_unique<WorkerProcess>(jobs_);
     seat.process->give(seat.task->job);
 }
 
-std::optional<Workers::Done> Workers::Impl::take(const std::function<bool()>& interrupted) {
+std::optional<Workers::Done> Workers::take(const std::function<bool()>& interrupted) {
     while (
         std::ranges::any_of(seats_, [](const WorkerSlot& seat) { return seat.task.has_value(); })) {
         if (interrupted && interrupted()) return std::nullopt;
@@ -102,7 +70,7 @@ std::optional<Workers::Done> Workers::Impl::take(const std::function<bool()>& in
     return std::nullopt;
 }
 
-void Workers::Impl::wait_for_news() const {
+void Workers::wait_for_news() const {
     std::vector<pollfd> sockets;
     for (const WorkerSlot& seat : seats_) {
         if (!seat.task) continue;
@@ -112,7 +80,7 @@ void Workers::Impl::wait_for_news() const {
 }
 
 /// Returns none if the task is still running.
-std::optional<Outcome> Workers::Impl::look_at(WorkerSlot& seat) {
+std::optional<Outcome> Workers::look_at(WorkerSlot& seat) {
     WorkerProcess::Answer answer = seat.process->read();
     switch (answer.kind) {
         case WorkerProcess::Answer::Kind::kNotYet: return std::nullopt;
@@ -123,10 +91,13 @@ std::optional<Outcome> Workers::Impl::look_at(WorkerSlot& seat) {
 }
 
 /// Returns none if the task was not the reason for the end of its process, and was begun again.
-std::optional<Outcome> Workers::Impl::bury(WorkerSlot& seat) {
+std::optional<Outcome> Workers::bury(WorkerSlot& seat) {
     const WorkerProcess::Death death = seat.process->death();
     seat.process.reset();
-    if (!death.from_outside) return crashed(death.message);
+    if (!death.from_outside) {
+        return Outcome{.ending = Outcome::Ending::kCrashed,
+                       .failures = {crash_failure(death.message)}};
+    }
     if (++seat.task->kills < kMaxKills) {
         begin(seat);
         return std::nullopt;
@@ -135,28 +106,11 @@ std::optional<Outcome> Workers::Impl::bury(WorkerSlot& seat) {
                    .why = fmt::format("its process was killed {} times", kMaxKills)};
 }
 
-std::optional<Outcome> Workers::Impl::stop_if_too_long(WorkerSlot& seat) const {
+std::optional<Outcome> Workers::stop_if_too_long(WorkerSlot& seat) const {
     if (seat.task->begun.elapsed_ns() < options_.wall_seconds * kSecondNs) return std::nullopt;
     seat.process.reset();
     return Outcome{.ending = Outcome::Ending::kOverLimit,
                    .why = fmt::format("it ran for {} s of real time", options_.wall_seconds)};
-}
-
-Workers::Workers(const Options& options, MakePlan make_plan)
-    : impl_(std::make_unique<Impl>(options, std::move(make_plan))) {}
-
-Workers::~Workers() = default;
-
-bool Workers::has_room() const {
-    return impl_->has_room();
-}
-
-void Workers::give(std::uint64_t job) {
-    impl_->give(job);
-}
-
-std::optional<Workers::Done> Workers::take(const std::function<bool()>& interrupted) {
-    return impl_->take(interrupted);
 }
 
 }  // namespace assize::scenarios

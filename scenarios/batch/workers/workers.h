@@ -4,18 +4,38 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <vector>
 
 #include "scenarios/batch/attempt.h"
-#include "scenarios/batch/workers/job_loop.h"
-#include "scenarios/batch/workers/job_pool.h"
+#include "scenarios/batch/outcome.h"
+#include "scenarios/batch/workers/worker_process.h"
+#include "scenarios/os/stopwatch.h"
 #include "scenarios/plan/plan.h"
-#include "sim/result.h"
 
 namespace assize::scenarios {
 
+/// Processes that run numbered jobs, several at once.
+class JobPool {
+public:
+    struct Done {
+        std::uint64_t job;
+        Outcome outcome;
+    };
+
+    virtual ~JobPool() = default;
+
+    /// Returns true if a worker is free for another job.
+    virtual bool has_room() const = 0;
+    /// Requires: has_room().
+    virtual void give(std::uint64_t job) = 0;
+    /// Waits for the next result, in the order in which runs end. None if there is no job, or
+    /// `interrupted` returned true.
+    virtual std::optional<Done> take(const std::function<bool()>& interrupted) = 0;
+};
+
 /// Runs plans in forked processes, several at once. A crash, an endless loop or a broken invariant
 /// of the code under test ends one worker: the job gets a kCrashed or kOverLimit outcome, and
-/// another worker continues with the next one.
+/// another worker continues with the next one. The destructor stops the runs that have not ended.
 class Workers final : public JobPool {
 public:
     struct Options {
@@ -30,10 +50,6 @@ public:
     using MakePlan = std::function<Plan(std::uint64_t job)>;
 
     Workers(const Options& options, MakePlan make_plan);
-    /// Stops the runs that have not ended.
-    ~Workers() override;
-    Workers(const Workers&) = delete;
-    Workers& operator=(const Workers&) = delete;
 
     bool has_room() const override;
     void give(std::uint64_t job) override;
@@ -41,8 +57,25 @@ public:
     std::optional<Done> take(const std::function<bool()>& interrupted = {}) override;
 
 private:
-    class Impl;
-    std::unique_ptr<Impl> impl_;
+    struct Task {
+        std::uint64_t job;
+        Stopwatch begun = {};
+        int kills = 0;  // Processes that were killed from outside while they ran it.
+    };
+    struct WorkerSlot {
+        std::unique_ptr<WorkerProcess> process = nullptr;
+        std::optional<Task> task = std::nullopt;  // None: free.
+    };
+
+    void begin(WorkerSlot& seat);
+    void wait_for_news() const;
+    std::optional<Outcome> look_at(WorkerSlot& seat);
+    std::optional<Outcome> bury(WorkerSlot& seat);
+    std::optional<Outcome> stop_if_too_long(WorkerSlot& seat) const;
+
+    const Options options_;
+    const WorkerJobs jobs_;
+    std::vector<WorkerSlot> seats_;
 };
 
 }  // namespace assize::scenarios

@@ -7,7 +7,6 @@
 #include <utility>
 
 #include "scenarios/batch/workers/rank_pool.h"
-#include "scenarios/batch/workers/rank_service.h"
 #include "scenarios/batch/workers/workers.h"
 #include "scenarios/os/stopwatch.h"
 #include "scenarios/tools/hunt/findings.h"

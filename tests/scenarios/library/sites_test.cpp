@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/batch/shrink/dangling.h"
+#include "scenarios/batch/shrink/removal.h"
 #include "scenarios/batch/shrink/simplify.h"
 #include "scenarios/generate/plan_of.h"
 #include "tests/scenarios/library/library_file.h"

@@ -3,8 +3,7 @@
 #include <algorithm>
 #include <map>
 
-#include "scenarios/batch/shrink/needed_faults.h"
-#include "scenarios/batch/shrink/trials.h"
+#include "scenarios/batch/shrink/shrink.h"
 #include "scenarios/batch/workers/run_plans.h"
 
 namespace assize::scenarios {
@@ -86,8 +85,7 @@ std::optional<Explanation> explain(const Plan& plan, const std::string& property
                                .interrupted = options.interrupted,
                                .wall_seconds = options.wall_seconds,
                                .judged = options.judged};
-    Trials trials(property, search);
-    explanation.needed = needed_faults(plan, trials);
+    explanation.needed = faults_needed_to_violate(plan, property, search);
     explanation.steps = likelihoods_around(plan, property, steps, options);
     return explanation;
 }

@@ -1,11 +1,10 @@
-#include "scenarios/batch/shrink/dangling.h"
 
 #include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>
 
 #include <algorithm>
 
-#include "scenarios/batch/shrink/parts.h"
+#include "scenarios/batch/shrink/removal.h"
 #include "scenarios/testing/any_plan.h"
 #include "tests/scenarios/format/arbitrary_plan.h"
 #include "tests/scenarios/run/plans.h"

@@ -6,7 +6,7 @@
 #include <string>
 
 #include "scenarios/batch/shrink/candidates.h"
-#include "scenarios/batch/shrink/parts.h"
+#include "scenarios/batch/shrink/removal.h"
 #include "scenarios/batch/workers/run_plans.h"
 #include "scenarios/plan/records/send_stream.h"
 #include "scenarios/testing/any_plan.h"

@@ -3,7 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "scenarios/batch/attempt.h"
-#include "scenarios/batch/shrink/parts.h"
+#include "scenarios/batch/shrink/removal.h"
 #include "scenarios/format/plan_file.h"
 #include "scenarios/generate/swarm/swarm.h"
 #include "tests/scenarios/run/plans.h"

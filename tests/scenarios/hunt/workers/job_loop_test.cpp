@@ -1,4 +1,4 @@
-#include "scenarios/batch/workers/job_loop.h"
+#include "scenarios/batch/workers/worker_process.h"
 
 #include <gtest/gtest.h>
 

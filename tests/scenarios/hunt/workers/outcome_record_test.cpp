@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "scenarios/batch/crash_failure.h"
+#include "scenarios/batch/attempt.h"
 
 namespace assize::scenarios {
 namespace {

@@ -25,4 +25,8 @@ std::span<const Parts> all_parts();
 /// Returns the plan without the parts in [begin, end), and without references to them.
 Plan without(const Plan& plan, const Parts& parts, std::size_t begin, std::size_t end);
 
+/// Removes all references to clients, nodes, groups, topics and partitions that the plan does not
+/// have (any more): sends, subscriptions, replicas, and the faults that would have no target.
+void drop_dangling(Plan& plan);
+
 }  // namespace assize::scenarios

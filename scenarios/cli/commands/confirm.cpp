@@ -138,9 +138,9 @@ sim::Result<void, std::string> write_plans(const Confirmation& all) {
 
 sim::Result<void, std::string> run_on_model(Confirmation& all, const CommonOptions& common) {
     const ChildRun child{all.folder / "model", {all.folder / kPlanFile}};
-    auto ran = confirm::run_children({child}, {}, common, [](const ChildRun&, int) {});
-    if (!ran) return ran;
-    auto run = read_saved_run(confirm::run_folder_in(child.folder).string());
+    ChildPool pool(1, sim::Duration::zero());
+    TRY(confirm::run_children({child}, pool, common, [](const ChildRun&, int) {}));
+    auto run = read_saved_run(latest_run_in(child.folder).string());
     if (!run)
         return sim::Failure(read_whole_file(child.folder / confirm::kOutputFile).value_or(""));
     all.model = std::move(*run);
@@ -161,9 +161,9 @@ sim::Result<void, std::string> run_on_kafka(Confirmation& all, const ConfirmOpti
     // Restarts count too: beside the starts of other attempts, one has taken 40 s instead of 3.
     const std::int64_t jvms = std::ssize(plan.cluster.nodes) + plan.cluster.zookeepers +
                               std::ranges::count_if(plan.faults, confirm::restarts_node);
-    const confirm::ChildPace pace{options.jobs, kStartOfJvm * jvms / number_of_cores()};
+    ChildPool pool(options.jobs, kStartOfJvm * jvms / number_of_cores());
     bool has_shown_output = false;
-    return confirm::run_children(runs, pace, common, [&](const ChildRun& run, int status) {
+    return confirm::run_children(runs, pool, common, [&](const ChildRun& run, int status) {
         const bool is_control = run.folder == control.folder;
         Trial trial = confirm::judge_trial(run.folder, status, all.adaptation.anomaly,
                                            is_control ? nullptr : &all.model);

@@ -6,9 +6,9 @@
 #include <string>
 #include <vector>
 
+#include "scenarios/batch/child_pool.h"
 #include "scenarios/console/common_options.h"
 #include "sim/result.h"
-#include "sim/time.h"
 
 namespace assize::scenarios::confirm {
 
@@ -21,16 +21,11 @@ struct ChildRun {
     std::vector<std::string> arguments;  // The plan, and further options.
 };
 
-struct ChildPace {
-    int jobs = 1;                                   // The most runs at a time.
-    sim::Duration stagger = sim::Duration::zero();  // Real time between the starts of two of them.
-};
-
 /// Starts the runs in their order, and calls `on_end` with the exit status of each as it ends.
 /// After an interrupt it ends those that still run, without a call.
 /// Fails: if a folder cannot be made, or a process cannot be started.
 sim::Result<void, std::string> run_children(
-    const std::vector<ChildRun>& runs, const ChildPace& pace, const CommonOptions& common,
+    const std::vector<ChildRun>& runs, ChildPool& pool, const CommonOptions& common,
     const std::function<void(const ChildRun&, int status)>& on_end);
 
 }  // namespace assize::scenarios::confirm

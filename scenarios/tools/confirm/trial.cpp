@@ -91,12 +91,6 @@ std::string_view Trial::outcome() const {
     return kNames[static_cast<std::size_t>(ending)];
 }
 
-std::filesystem::path run_folder_in(const std::filesystem::path& out) {
-    std::error_code error;
-    const std::filesystem::path name = std::filesystem::read_symlink(out / "latest", error);
-    return error ? name : out / name;
-}
-
 checkers::Verdict narrowed(checkers::Verdict verdict, const Anomaly& anomaly) {
     const auto is_other = [&](const checkers::PropertyVerdict& each) {
         return !each.has_violation() || !is_of(anomaly, each.name);
@@ -112,7 +106,7 @@ Trial judge_trial(const std::filesystem::path& out, int status, const Anomaly& a
                   const SavedRun* model) {
     Trial trial{.name = out.filename().string()};
     const std::vector<std::string> errors = errors_of_child(out);
-    const std::filesystem::path folder = run_folder_in(out);
+    const std::filesystem::path folder = latest_run_in(out);
     auto run = read_saved_run(folder.string());
     if (!run) {
         trial.summary = errors.empty() ? fmt::format("exit status {}", status) : errors.front();

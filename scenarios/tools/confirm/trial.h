@@ -35,9 +35,6 @@ struct Trial {
 
 inline constexpr const char* kControlName = "control";
 
-/// Returns the folder of the run that `assize run --out OUT` has written; empty if there is none.
-std::filesystem::path run_folder_in(const std::filesystem::path& out);
-
 /// Returns the verdict with only the guarantees of the anomaly, if it violates one; else all of it.
 checkers::Verdict narrowed(checkers::Verdict verdict, const Anomaly& anomaly);
 

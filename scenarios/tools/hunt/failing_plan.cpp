@@ -64,12 +64,6 @@ LoadError no_failure(const std::string& path, const std::string& property, const
 
 }  // namespace
 
-std::string plan_path_of(const std::string& run_or_plan) {
-    std::error_code ignored;
-    if (!fs::is_directory(run_or_plan, ignored)) return run_or_plan;
-    return (fs::path(run_or_plan) / kPlanFile).string();
-}
-
 sim::Result<FailingPlan, LoadError> find_failing_plan(const std::string& run_or_plan,
                                                       const std::string& property,
                                                       const AttemptLimits& limits) {

@@ -17,9 +17,6 @@ struct FailingPlan {
     Failure failure;
 };
 
-/// Returns the path of a plan, given itself or the folder of a run.
-std::string plan_path_of(const std::string& run_or_plan);
-
 /// Reads a plan, or that of a run folder, and runs it in another process. `property`: the failure
 /// to return; if it is empty, the leading one.
 /// Fails: kBadInput if there is no such plan, or its run has no verdict; kNothingRan if it has no

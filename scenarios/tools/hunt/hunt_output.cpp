@@ -92,8 +92,7 @@ std::filesystem::path run_example(const std::string& plan, const std::filesystem
     run_and_capture({std::filesystem::read_symlink("/proc/self/exe", error), "run", "--quiet",
                      "--max-wall=10s", "--out=" + out.string(), plan},
                     StandardError::kDropped);
-    const auto name = std::filesystem::read_symlink(out / "latest", error);
-    return error ? std::filesystem::path() : out / name;
+    return latest_run_in(out);
 }
 
 void add_story(FailureKind& kind, const std::filesystem::path& folder) {

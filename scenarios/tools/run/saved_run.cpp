@@ -94,4 +94,16 @@ sim::Result<SavedRun, std::string> read_saved_run(const std::string& folder,
                     .plan = read_whole_file((path / "plan.toml").string()).value_or("")};
 }
 
+std::string plan_path_of(const std::string& run_or_plan) {
+    std::error_code ignored;
+    if (!fs::is_directory(run_or_plan, ignored)) return run_or_plan;
+    return (fs::path(run_or_plan) / kPlanFile).string();
+}
+
+fs::path latest_run_in(const fs::path& out) {
+    std::error_code error;
+    const fs::path name = fs::read_symlink(out / "latest", error);
+    return error ? name : out / name;
+}
+
 }  // namespace assize::scenarios

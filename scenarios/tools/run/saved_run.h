@@ -38,4 +38,10 @@ sim::Result<reports::Excerpt, std::string> read_events(const reports::EventLog::
                                                        const checkers::Verdict& verdict,
                                                        const reports::Interest& interest = {});
 
+/// Returns the path of a plan, given the plan itself or the folder of a run.
+std::string plan_path_of(const std::string& run_or_plan);
+
+/// Returns the folder of the run that `assize run --out OUT` has written; empty if there is none.
+std::filesystem::path latest_run_in(const std::filesystem::path& out);
+
 }  // namespace assize::scenarios

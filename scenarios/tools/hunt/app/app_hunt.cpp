@@ -12,7 +12,7 @@
 #include "scenarios/format/plan_file.h"
 #include "scenarios/os/cores.h"
 #include "scenarios/tools/hunt/app/aimed_faults.h"
-#include "scenarios/tools/hunt/app/session_outcome.h"
+#include "scenarios/tools/hunt/app/sessions.h"
 #include "scenarios/tools/hunt/app/shrink_by_sessions.h"
 #include "scenarios/tools/hunt/findings.h"
 

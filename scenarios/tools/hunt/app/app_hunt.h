@@ -2,7 +2,7 @@
 
 #include <string>
 
-#include "scenarios/tools/hunt/app/session_pool.h"
+#include "scenarios/tools/hunt/app/sessions.h"
 #include "scenarios/tools/hunt/hunt.h"
 #include "sim/result.h"
 

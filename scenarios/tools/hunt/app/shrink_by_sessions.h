@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "scenarios/plan/plan.h"
-#include "scenarios/tools/hunt/app/session_pool.h"
+#include "scenarios/tools/hunt/app/sessions.h"
 
 namespace assize::scenarios {
 

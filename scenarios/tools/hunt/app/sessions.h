@@ -2,15 +2,16 @@
 
 #include <cstdint>
 #include <filesystem>
-#include <list>
+#include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
 #include "reports/trace/run_summary.h"
-#include "scenarios/os/stopwatch.h"
-#include "scenarios/os/subprocess.h"
+#include "scenarios/batch/attempt.h"
+#include "scenarios/batch/child_pool.h"
 #include "scenarios/plan/plan.h"
 #include "sim/result.h"
 
@@ -48,8 +49,7 @@ public:
     explicit SessionPool(Options options);
     ~SessionPool();
 
-    /// Returns false also for a moment after a start: applications need most CPU time to start.
-    bool has_room() const;
+    bool has_room() const { return children_.has_room(); }
     bool is_empty() const { return running_.empty(); }
     /// Fails: with a message, if a file cannot be written or Assize cannot be started.
     sim::Result<void, std::string> start(std::uint64_t job, Plan plan, std::int64_t limit_ns);
@@ -59,16 +59,23 @@ public:
     std::vector<std::uint64_t> cancel();
 
 private:
-    struct Running {
-        std::shared_ptr<HuntedSession> session;
-        std::int64_t limit_ns = 0;
-        Stopwatch clock;
-        ChildProcess child;  // Ends before the files of the session are removed.
-    };
-
     const Options options_;
-    std::list<Running> running_;
-    std::int64_t started_ = 0;
+    std::map<std::uint64_t, std::shared_ptr<HuntedSession>> running_;  // By their numbers.
+    ChildPool children_{options_.size, sim::Duration::milliseconds(150)};
+    std::uint64_t started_ = 0;
 };
+
+/// Sums up a session for a hunt. A signature is the property and a hash of the name and the title
+/// of the scenario, so that the plans of several applications can share a corpus.
+///
+/// The session is undecided, and the application is not accused, if a known cause in Kafka has
+/// broken a promise, or if it makes no progress after an error at which it may give up.
+Outcome outcome_of(const HuntedSession& session, const AttemptLimits& limits);
+
+/// Returns the kind_in_words() of each fault that began and hit something.
+std::vector<std::string> fired_in(const HuntedSession& session);
+
+/// Returns a sentence for each property of the application that the session could not check.
+std::set<std::string> unchecked_in(const HuntedSession& session);
 
 }  // namespace assize::scenarios

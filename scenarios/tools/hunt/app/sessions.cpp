@@ -1,17 +1,41 @@
-#include "scenarios/tools/hunt/app/session_outcome.h"
+#include "scenarios/tools/hunt/app/sessions.h"
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <csignal>
+#include <fstream>
+#include <utility>
 
+#include "checkers/caveat_list.h"
+#include "reports/json/verdict_json.h"
 #include "reports/story/headline.h"
 #include "scenarios/batch/results/hunt_result.h"
+#include "scenarios/format/plan_file.h"
+#include "scenarios/os/input_file.h"
+#include "scenarios/os/output_file.h"
+#include "scenarios/plan/secured_cluster.h"
+#include "scenarios/run/run_folder.h"
 #include "scenarios/tools/hunt/app/aimed_faults.h"
+#include "scenarios/tools/run/saved_run.h"
 #include "sim/running_hash.h"
 
 namespace assize::scenarios {
-
 namespace {
+
+constexpr std::string_view kSessionOutput = "output.txt";
+
+void read_results(HuntedSession& session) {
+    const std::filesystem::path run = latest_run_in(session.out);
+    if (run.empty()) return;
+    session.run = run;
+    std::error_code ignored;
+    std::filesystem::rename(session.out / kSessionOutput, session.run / kSessionOutput, ignored);
+    const auto text = read_whole_file((session.run / kVerdictFile).string());
+    if (!text) return;
+    auto summary = reports::read_verdict_json(*text, kVerdictFile, checkers::list_caveats());
+    if (summary) session.summary = std::move(*summary);
+}
 
 bool is_about_application(const std::string& property) {
     return property.starts_with("app.");
@@ -38,6 +62,74 @@ Outcome outcome_without_verdict(const HuntedSession& session) {
 }
 
 }  // namespace
+
+HuntedSession::~HuntedSession() {
+    std::error_code ignored;
+    if (!is_kept) std::filesystem::remove_all(out, ignored);
+}
+
+std::string HuntedSession::end_of_output() const {
+    constexpr std::streamoff kBytes = 1'500;
+    std::ifstream file(run / kSessionOutput, std::ios::ate);
+    const std::streamoff size = file.tellg();
+    file.seekg(std::max<std::streamoff>(size - kBytes, 0));
+    std::string text;
+    if (size > kBytes) std::getline(file, text);  // The rest of a line.
+    std::getline(file, text, '\0');
+    return text;
+}
+
+SessionPool::SessionPool(Options options) : options_(std::move(options)) {
+    std::error_code ignored;
+    std::filesystem::remove_all(options_.folder, ignored);
+}
+
+SessionPool::~SessionPool() {
+    cancel();
+    std::error_code unless_empty;
+    std::filesystem::remove(options_.folder, unless_empty);
+}
+
+sim::Result<void, std::string> SessionPool::start(std::uint64_t job, Plan plan,
+                                                  std::int64_t limit_ns) {
+    const auto session = std::make_shared<HuntedSession>();
+    session->job = job;
+    session->plan = std::move(plan);
+    session->run = session->out = options_.folder / std::to_string(++started_);
+    const std::filesystem::path file = session->out / kPlanFile;
+    TRY(write_whole_file(file, to_toml(session->plan)));
+
+    std::vector<std::string> words = options_.serve;
+    words.insert(words.end(), {file.string(), "--port", "0", "--out", session->out.string(), "--"});
+    words.insert(words.end(), options_.command.begin(), options_.command.end());
+    ChildOptions child{.file = (session->out / kSessionOutput).string()};
+    // A session that is killed cannot remove the keys that it has made up.
+    if (is_secure(completed(session->plan.security, session->plan.cluster))) {
+        child.environment["TMPDIR"] = std::filesystem::absolute(session->out).string();
+    }
+    if (const auto started = children_.start(started_, words, child, limit_ns); !started)
+        return sim::Failure(fmt::format("cannot start {}: {}", words.front(), started.error()));
+    running_[started_] = session;
+    return {};
+}
+
+std::shared_ptr<HuntedSession> SessionPool::take() {
+    const auto ended = children_.take();
+    if (!ended) return nullptr;
+    const std::shared_ptr<HuntedSession> session = running_.extract(ended->job).mapped();
+    session->exit_status = ended->exit_status;
+    session->wall_ns = ended->wall_ns;
+    read_results(*session);
+    return session;
+}
+
+std::vector<std::uint64_t> SessionPool::cancel() {
+    std::vector<std::uint64_t> jobs;
+    for (const auto& [number, session] : running_) jobs.push_back(session->job);
+    children_.kill();  // The processes end before their files are removed.
+    running_.clear();
+    return jobs;
+}
 
 Outcome outcome_of(const HuntedSession& session, const AttemptLimits& limits) {
     using enum Outcome::Ending;

@@ -6,7 +6,7 @@ function(embed_text file)
        CONTENT "R\"text(@text@)text\"\n" @ONLY)
 endfunction()
 embed_text(real/nodes/pom.xml)
-embed_text(cli/commands/init.toml)
+embed_text(tools/info/init.toml)
 
 # The library that other projects link (docs/embedding.md).
 assize_library(

@@ -2,6 +2,9 @@
 
 #include <CLI/CLI.hpp>
 #include <functional>
+#include <memory>
+#include <string>
+#include <type_traits>
 
 #include "scenarios/cli/command_line.h"
 #include "scenarios/console/common_options.h"
@@ -9,10 +12,48 @@
 
 namespace assize::scenarios {
 
-/// A command of the program.
+/// A command of the program. Each file in commands/ fills in one.
 struct Command {
-    CLI::App* parser;               // Owned by the parser of the command line.
-    std::function<ExitCode()> run;  // Called at most once, after parsing.
+    CLI::App& line;              // The parser of the whole command line.
+    CLI::App* parser = nullptr;  // The parser of this command, which `line` owns.
+    std::function<ExitCode(const CommonOptions&)> run = {};  // Called at most once, after parsing.
+
+    /// Sets the name of the command and the function that carries it out. Returns the options that
+    /// `function` will get; they live as long as the command. Must be called first.
+    template <class Options>
+    auto& define(const char* name, ExitCode (*function)(Options, const CommonOptions&),
+                 const char* description) {
+        parser = line.add_subcommand(name, description);
+        const auto options = std::make_shared<std::remove_cvref_t<Options>>();
+        run = [=](const CommonOptions& common) { return function(*options, common); };
+        return *options;
+    }
+
+    /// Adds an option, or a positional argument if `names` has no dash. The help shows `type`.
+    template <class Value>
+    CLI::Option* option(const char* names, const char* type, Value& value,
+                        const std::string& meaning) {
+        return parser->add_option(names, value, meaning)->type_name(type);
+    }
+
+    /// Adds a positional argument that must be given.
+    template <class Value>
+    CLI::Option* required(const char* name, const char* type, Value& value, const char* meaning) {
+        return option(name, type, value, meaning)->required();
+    }
+
+    /// Adds an option that can be repeated. Each occurrence takes one word.
+    CLI::Option* repeatable(const char* names, const char* type, std::vector<std::string>& values,
+                            const std::string& meaning) {
+        return option(names, type, values, meaning)->allow_extra_args(false);
+    }
+
+    void flag(const char* names, bool& value, const char* meaning) {
+        parser->add_flag(names, value, meaning);
+    }
+
+    /// Sets the text at the end of the help.
+    void footer(const char* text) { parser->footer(std::string(text)); }
 };
 
 }  // namespace assize::scenarios

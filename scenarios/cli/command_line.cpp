@@ -9,15 +9,12 @@
 #include <memory>
 #include <sstream>
 #include <string>
-#include <vector>
 
 #include "reports/document/text_wrapper.h"
 #include "scenarios/cli/command.h"
 #include "scenarios/console/build_info.h"
-#include "scenarios/console/color.h"
 #include "scenarios/console/print_document.h"
 #include "scenarios/console/print_error.h"
-#include "scenarios/console/progress.h"
 #include "scenarios/console/safe_streams.h"
 #include "scenarios/plan/suggest.h"
 
@@ -144,7 +141,8 @@ ExitCode parse_and_run(int argc, const char* const* argv, const std::vector<Comm
     std::vector<Command> commands;
     for (const CommandGroup& group : table) {
         for (AddCommand* add : group.commands) {
-            commands.push_back(add(line, common));
+            commands.push_back({line});
+            add(commands.back());
             commands.back().parser->group(group.heading);
         }
     }
@@ -175,10 +173,12 @@ ExitCode parse_and_run(int argc, const char* const* argv, const std::vector<Comm
             ExitCode::kUsage,
             "a command is missing; try `assize run leader_crash`, or see `assize --help`");
     }
-    if (const auto wrong = check_color(common)) return print_error(ExitCode::kUsage, *wrong);
-    if (const auto wrong = check_progress(common)) return print_error(ExitCode::kUsage, *wrong);
+    auto wrong = check_choice("--color", common.color, {"auto", "always", "never"});
+    if (!wrong)
+        wrong = check_choice("--progress", common.progress, {"auto", "bar", "plain", "none"});
+    if (wrong) return print_error(ExitCode::kUsage, *wrong);
     set_color_of_stdout(color_for(common));
-    return chosen->run();
+    return chosen->run(common);
 }
 
 }  // namespace

@@ -2,18 +2,13 @@
 
 #include <vector>
 
-// Only declared, because main.cpp is compiled alone, and CLI11 takes seconds to compile.
-namespace CLI {
-class App;
-}
-
 namespace assize::scenarios {
 
+// Only declared, because main() is compiled alone, and CLI11 takes seconds to compile.
 struct Command;
-struct CommonOptions;
 
-/// Adds a command to `line`. Parsing fills `common`, which outlives the command.
-using AddCommand = Command(CLI::App& line, const CommonOptions& common);
+/// Declares the name, the options and the help of a command.
+using AddCommand = void(Command& command);
 
 AddCommand add_audit;
 AddCommand add_bench;
@@ -30,7 +25,7 @@ AddCommand add_log;
 AddCommand add_merge;
 AddCommand add_replay;
 AddCommand add_run;
-AddCommand add_run_on_model;  // The same without a real Kafka: see run_on_kafka.h.
+AddCommand add_run_on_model;  // Has the same help as add_run, but rejects --on.
 AddCommand add_schema;
 AddCommand add_serve;
 AddCommand add_show;

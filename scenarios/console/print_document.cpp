@@ -1,21 +1,39 @@
 #include "scenarios/console/print_document.h"
 
 #include <fmt/format.h>
+#include <unistd.h>
 
 #include <cerrno>
+#include <cstdlib>
 #include <cstring>
 #include <fstream>
+#include <string_view>
 
-#include "scenarios/console/color.h"
+#include "reports/json/json_text.h"
 #include "scenarios/console/print_error.h"
 
 namespace assize::scenarios {
-
 namespace {
+
+bool is_set(const char* variable) {
+    const char* value = std::getenv(variable);
+    return value && *value != '\0';
+}
+
+bool is_dumb_terminal() {
+    const char* term = std::getenv("TERM");
+    return term && std::string_view(term) == "dumb";
+}
 
 bool summary_failed = false;
 
 }  // namespace
+
+reports::Color color_for(const CommonOptions& common) {
+    const bool of_itself = isatty(STDOUT_FILENO) == 1 && !is_set("NO_COLOR") && !is_dumb_terminal();
+    const bool wanted = common.color == "always" || (common.color == "auto" && of_itself);
+    return wanted ? reports::Color::kYes : reports::Color::kNo;
+}
 
 void print_document(const reports::Document& document, const CommonOptions& common) {
     using Level = reports::Document::Level;
@@ -33,6 +51,10 @@ void print_document(const reports::Document& document, const CommonOptions& comm
 
 bool has_summary_failed() {
     return summary_failed;
+}
+
+void print_json(const nlohmann::ordered_json& json) {
+    fmt::print("{}", reports::json_text(json, reports::JsonLayout::kDocument));
 }
 
 }  // namespace assize::scenarios

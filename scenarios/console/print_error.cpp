@@ -1,8 +1,12 @@
 #include "scenarios/console/print_error.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
+#include <algorithm>
 #include <cstdio>
+
+#include "scenarios/plan/suggest.h"
 
 namespace assize::scenarios {
 
@@ -18,6 +22,13 @@ ExitCode print_error_lines(ExitCode code, std::string_view whys) {
         whys.remove_prefix(end == std::string_view::npos ? whys.size() : end + 1);
     }
     return code;
+}
+
+std::optional<std::string> check_choice(std::string_view option, const std::string& value,
+                                        const std::vector<std::string>& choices) {
+    if (std::ranges::count(choices, value) > 0) return std::nullopt;
+    return fmt::format("{} is '{}'{}; it is one of {}", option, value, did_you_mean(value, choices),
+                       fmt::join(choices, ", "));
 }
 
 }  // namespace assize::scenarios

@@ -1,6 +1,9 @@
 #pragma once
 
+#include <optional>
+#include <string>
 #include <string_view>
+#include <vector>
 
 #include "scenarios/run/exit_code.h"
 
@@ -12,5 +15,9 @@ ExitCode print_error(ExitCode code, std::string_view why);
 
 /// Calls print_error() once for each line of `whys`.
 ExitCode print_error_lines(ExitCode code, std::string_view whys);
+
+/// Returns an error message unless `value` is one of the choices of the option.
+std::optional<std::string> check_choice(std::string_view option, const std::string& value,
+                                        const std::vector<std::string>& choices);
 
 }  // namespace assize::scenarios

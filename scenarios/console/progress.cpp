@@ -1,16 +1,11 @@
 #include "scenarios/console/progress.h"
 
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 #include <unistd.h>
 
-#include <algorithm>
 #include <cstdio>
 #include <string_view>
 #include <utility>
-#include <vector>
-
-#include "scenarios/plan/suggest.h"
 
 namespace assize::scenarios {
 
@@ -22,8 +17,6 @@ constexpr std::int64_t kPlainEvery = 10 * kSecond;
 /// Number of calls for each look at the clock, which is slower than a call.
 constexpr int kCallsPerLook = 16;
 
-const std::vector<std::string> kProgressModes{"auto", "bar", "plain", "none"};
-
 /// Bypasses `stderr`, which would escape these control characters (safe_streams.h).
 void erase_progress_line() {
     constexpr std::string_view kErase = "\r\x1b[K";
@@ -31,14 +24,6 @@ void erase_progress_line() {
 }
 
 }  // namespace
-
-std::optional<std::string> check_progress(const CommonOptions& common) {
-    if (std::ranges::find(kProgressModes, common.progress) != kProgressModes.end())
-        return std::nullopt;
-    return fmt::format("--progress is '{}'{}; it is one of {}", common.progress,
-                       did_you_mean(common.progress, kProgressModes),
-                       fmt::join(kProgressModes, ", "));
-}
 
 ProgressLine::Kind ProgressLine::kind_of(const CommonOptions& common) {
     if (common.quiet || common.progress == "none") return Kind::kNone;

@@ -2,16 +2,12 @@
 
 #include <cstdint>
 #include <functional>
-#include <optional>
 #include <string>
 
 #include "scenarios/console/common_options.h"
 #include "scenarios/os/stopwatch.h"
 
 namespace assize::scenarios {
-
-/// Returns an error if the value of `--progress` is invalid.
-std::optional<std::string> check_progress(const CommonOptions& common);
 
 /// Shows progress on standard error: a line that is updated on a terminal, or else a new line from
 /// time to time. Shows nothing in the first second.

@@ -68,7 +68,8 @@ LAYERS = {
                 "html", "live"],
     "scenarios": ["os", "plan", "generate", "format", "target", "workloads", "faults", "run",
                   "monitor", "batch", "real", "testing", "console", "tools", "cli"],
-    "scenarios/tools": ["run", "check", "serve", "inspect", "hunt", "audit", "sweep", "confirm"],
+    "scenarios/tools": ["run", "info", "check", "serve", "inspect", "hunt", "audit", "sweep",
+                        "confirm"],
 }
 
 # Exceptions: the rule, the path or folder, and the reason.

@@ -5,8 +5,6 @@
 
 #include <algorithm>
 #include <iterator>
-#include <map>
-#include <set>
 #include <utility>
 
 namespace assize::scenarios {

@@ -1,24 +1,18 @@
 #include "scenarios/batch/shrink/shrink.h"
 
 #include <algorithm>
-#include <cstdint>
 #include <map>
 #include <optional>
 #include <set>
 #include <span>
-#include <string>
 #include <utility>
 #include <variant>
-#include <vector>
 
-#include "scenarios/batch/attempt.h"
-#include "scenarios/batch/outcome.h"
 #include "scenarios/batch/results/hunt_result.h"
 #include "scenarios/batch/shrink/removal.h"
 #include "scenarios/batch/workers/run_plans.h"
 #include "scenarios/format/plan_file.h"
 #include "scenarios/os/stopwatch.h"
-#include "scenarios/plan/plan.h"
 #include "sim/running_hash.h"
 
 namespace assize::scenarios {

@@ -1,4 +1,3 @@
-#include <utility>
 
 #include "scenarios/batch/shrink/simplify.h"
 

@@ -9,7 +9,6 @@
 #include "scenarios/batch/shrink/choices.h"
 #include "scenarios/batch/shrink/removal.h"
 #include "scenarios/batch/shrink/simplify.h"
-#include "scenarios/plan/target_text.h"
 
 namespace assize::scenarios {
 

@@ -2,11 +2,9 @@
 
 #include <poll.h>
 
-#include <deque>
 #include <utility>
 
 #include "scenarios/batch/workers/outcome_record.h"
-#include "scenarios/os/stopwatch.h"
 
 namespace assize::scenarios {
 namespace {

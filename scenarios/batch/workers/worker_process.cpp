@@ -6,11 +6,9 @@
 #include <sys/prctl.h>
 #include <sys/resource.h>
 #include <sys/socket.h>
-#include <sys/types.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include <algorithm>
 #include <array>
 #include <cerrno>
 #include <csignal>
@@ -18,13 +16,10 @@
 #include <cstdio>
 #include <cstring>
 #include <exception>
-#include <optional>
-#include <string>
 #include <string_view>
 #include <system_error>
 #include <utility>
 
-#include "scenarios/batch/attempt.h"
 #include "scenarios/batch/workers/outcome_record.h"
 #include "scenarios/run/branch.h"
 

@@ -5,11 +5,7 @@
 
 #include <algorithm>
 #include <utility>
-#include <vector>
 
-#include "scenarios/batch/attempt.h"
-#include "scenarios/batch/workers/worker_process.h"
-#include "scenarios/os/stopwatch.h"
 #include "sim/invariant.h"
 
 namespace assize::scenarios {

@@ -1,272 +1,40 @@
-#include <fmt/format.h>
-
-#include <algorithm>
-#include <filesystem>
-#include <fstream>
-#include <iterator>
-#include <map>
-#include <memory>
-#include <optional>
-#include <set>
-#include <string>
-#include <vector>
-
-#include "reports/html/document_html.h"
 #include "scenarios/cli/command.h"
-#include "scenarios/cli/commands/hunt_options.h"
-#include "scenarios/console/build_info.h"
-#include "scenarios/console/interrupt.h"
-#include "scenarios/console/print_document.h"
-#include "scenarios/console/print_error.h"
-#include "scenarios/console/progress.h"
-#include "scenarios/os/output_file.h"
-#include "scenarios/os/subprocess.h"
-#include "scenarios/tools/audit/live/read_cluster.h"
-#include "scenarios/tools/audit/read/read_files.h"
-#include "scenarios/tools/audit/report/audit_report.h"
-#include "scenarios/tools/audit/report/audit_words.h"
-#include "scenarios/tools/audit/search/run_audit.h"
+#include "scenarios/tools/audit/audit_command.h"
 
 namespace assize::scenarios {
 
-namespace {
-
-/// The options as the user wrote them. Empty: the default.
-struct AuditSettings : HuntSettings {
-    std::string bootstrap_server;
-    std::string command_config;
-    std::string fail_on;
-    std::string emit_scenario;
-};
-
-sim::Result<audit::Deployment, std::vector<FileError>> read_sources(const AuditSettings& settings) {
-    if (settings.bootstrap_server.empty()) return audit::read_files(settings.paths);
-    std::optional<std::string> config;
-    if (!settings.command_config.empty()) config = settings.command_config;
-    auto live = audit::read_cluster(settings.bootstrap_server, config);
-    if (!live) return sim::Failure(std::vector{live.error()});
-    return audit::read_files(settings.paths, std::move(*live));
-}
-
-sim::Result<audit::AuditOptions, std::string> audit_options(AuditSettings settings) {
-    if (settings.paths.empty() && settings.bootstrap_server.empty()) {
-        return sim::Failure("audit needs files, such as server.properties, or --bootstrap-server");
-    }
-    if (settings.budget.empty() && settings.runs.empty()) settings.budget = "60s";
-    if (settings.seed.empty()) settings.seed = "1";
-    HuntOptions hunt;
-    if (const auto wrong = take_limits(settings, hunt)) return sim::Failure(wrong->why);
-    // A check of a repository must not pass without runs.
-    const bool is_check = !settings.fail_on.empty() || !settings.junit.empty();
-    if (hunt.limits.runs == 0 && (settings.emit_scenario.empty() || is_check)) {
-        return sim::Failure(
-            "--runs 0 requires --emit-scenario, and cannot be used with --fail-on or --junit");
-    }
-    audit::AuditOptions options{.seed = hunt.seed,
-                                .runs = hunt.limits.runs,
-                                .budget_seconds = hunt.limits.budget_seconds,
-                                .workers = hunt.workers,
-                                .folder = settings.out,
-                                .program = "/proc/self/exe",
-                                .command = "assize audit"};
-    const auto add = [&](const char* option, const std::string& value) {
-        if (!value.empty()) options.command += option + for_shell(value);
-    };
-    for (const std::string& path : settings.paths) add(" ", path);
-    add(" --bootstrap-server ", settings.bootstrap_server);
-    add(" --command-config ", settings.command_config);
-    if (settings.out.empty()) {
-        const std::filesystem::path first = settings.paths.empty() ? "cluster" : settings.paths[0];
-        options.folder = "out/audit-" + first.stem().string();
-    }
-    return options;
-}
-
-/// Writes audit.json, audit.html and the JUnit file.
-sim::Result<void, std::string> write_audit(const audit::AuditResult& result,
-                                           const std::filesystem::path& folder,
-                                           const std::string& junit,
-                                           const std::set<audit::Harm>& fail_on) {
-    audit::ExampleFiles files{.folder = folder};
-    for (const audit::Row& row : result.rows) {
-        for (const audit::Cell& cell : row.cells) {
-            std::ifstream file(cell.timeline);
-            if (file)
-                files.pictures[cell.timeline].assign(std::istreambuf_iterator<char>(file), {});
-        }
-    }
-    const std::string git(build_info().git_revision);
-    auto written = write_whole_file(folder / "audit.json", audit_json(result, git));
-    if (written) {
-        written = write_whole_file(folder / "audit.html",
-                                   to_html(audit_document(result, files), "assize audit"));
-    }
-    if (!written || junit.empty()) return written;
-    return write_whole_file(junit, audit_junit(result, fail_on, git));
-}
-
-ExitCode exit_code_of_audit(const audit::AuditResult& result,
-                            const std::set<audit::Harm>& fail_on) {
-    if (!result.is_completed) return ExitCode::kInterrupted;
-    ExitCode code = ExitCode::kHeld;
-    for (const audit::Row& row : result.rows) {
-        if (has_harm(row, fail_on)) return ExitCode::kViolated;
-        // A check of a repository must not pass for lack of runs.
-        const bool is_untried = row.runs == 0 && row.not_applicable.empty();
-        if ((is_untried || !result.topics_left_out.empty()) && !fail_on.empty())
-            code = ExitCode::kUndecided;
-        if (may_have_harm(row, fail_on)) code = ExitCode::kUndecided;
-    }
-    return code;
-}
-
-ExitCode audit_and_report(const audit::Deployment& deployment, const audit::SmallCluster& cluster,
-                          audit::AuditOptions options, const std::string& junit,
-                          const std::set<audit::Harm>& fail_on, const CommonOptions& common) {
-    const InterruptGuard interrupt_guard;
-    const audit::AuditResult before = result_before_runs(deployment, cluster);
-    // These files remain if the audit is killed. They also show a wrong path before the long work.
-    auto written = write_audit(before, options.folder, junit, fail_on);
-    if (!written && !is_out_of_space(written.error()))
-        return print_error(ExitCode::kCannotWrite, written.error());
-
-    const std::string page = options.folder / "audit.html";
-    std::optional<ProgressLine> progress(std::in_place, common, "auditing");
-    options.interrupted = InterruptGuard::is_interrupt_requested;
-    options.on_progress = [&](const std::string& step, std::size_t runs) {
-        progress->show([&] { return fmt::format("{}; {} runs so far", step, runs); });
-    };
-    options.on_first_table = [&](const audit::AuditResult& so_far) {
-        if (!options.budget_seconds || options.interrupted()) return;
-        progress.emplace(common, "auditing");
-        written = write_audit(so_far, options.folder, junit, fail_on);
-        if (!written || common.quiet || common.json) return;
-        fmt::print(stderr, "{}.\nThe first results are in {}. More runs and the fixes follow.\n\n",
-                   audit::wording::answer_of(so_far).sentence, page);
-    };
-    const auto result = run_audit(deployment, cluster, options);
-    progress.reset();
-    if (!result) return print_error(ExitCode::kCannotWrite, result.error());
-
-    written = write_audit(*result, options.folder, junit, fail_on);
-    reports::Document document = audit_document(*result);
-    if (written) document.code("Report", page);
-    if (fail_on.empty() && result->is_completed && document.tone() != reports::Tone::kGood)
-        document.paragraph(
-            "The exit code is 0. Use --fail-on to choose the impacts that make it 1.");
-    print_document(document, common);
-    if (common.json) fmt::print("{}", audit_json(*result, std::string(build_info().git_revision)));
-    if (!written) return print_error(ExitCode::kCannotWrite, written.error());
-    if (result->file_error) return print_error(ExitCode::kCannotWrite, *result->file_error);
-    return exit_code_of_audit(*result, fail_on);
-}
-
-/// Returns a file that the audit has read and would write, if there is one.
-std::optional<std::string> overwritten_input(const AuditSettings& settings,
-                                             const audit::Deployment& deployment,
-                                             const std::filesystem::path& folder) {
-    std::set<std::string> inputs = deployment.side_files;
-    inputs.insert(settings.paths.begin(), settings.paths.end());
-    inputs.insert(settings.command_config);
-    const std::filesystem::path outputs[] = {settings.emit_scenario, settings.junit,
-                                             folder / "audit.json", folder / "audit.html"};
-    for (const std::string& input : inputs) {
-        for (const auto& output : outputs) {
-            std::error_code missing;
-            if (std::filesystem::equivalent(input, output, missing)) return input;
-        }
-    }
-    return std::nullopt;
-}
-
-/// Removes the results of an earlier audit, which would otherwise pass for those of an audit that
-/// ends while it reads its sources. The inputs are not all known yet, so other files are kept.
-void remove_earlier_audit(const std::filesystem::path& folder, const std::string& junit) {
-    const std::pair<std::filesystem::path, const char*> results[] = {
-        {junit, "<testsuite name=\"assize.audit\""},
-        {folder / "audit.json", "\"schema\""},
-        {folder / "audit.html", "<title>Assize"}};
-    for (const auto& [path, mark] : results) {
-        std::error_code ignored;
-        if (!std::filesystem::is_regular_file(path, ignored)) continue;
-        std::string start(512, ' ');
-        std::ifstream(path).read(start.data(), std::ssize(start));
-        if (start.find(mark) != start.npos) std::filesystem::remove(path, ignored);
-    }
-}
-
-ExitCode run_audit_command(const AuditSettings& settings, const CommonOptions& common) {
-    const auto options = audit_options(settings);
-    if (!options) return print_error(ExitCode::kUsage, options.error());
-    sim::Result<std::set<audit::Harm>, std::string> fail_on;
-    if (!settings.fail_on.empty()) fail_on = audit::parse_harms(settings.fail_on);
-    if (!fail_on) return print_error(ExitCode::kUsage, "--fail-on: " + fail_on.error());
-
-    if (options->runs != 0) remove_earlier_audit(options->folder, settings.junit);
-    const auto deployment = read_sources(settings);
-    if (!deployment) return print_error_lines(ExitCode::kBadInput, to_string(deployment.error()));
-    if (const auto input = overwritten_input(settings, *deployment, options->folder)) {
-        return print_error(
-            ExitCode::kUsage,
-            *input + " is an input of the audit, and would be overwritten; name another file");
-    }
-    const auto cluster = small_cluster_of(*deployment);
-    if (!cluster) return print_error_lines(ExitCode::kBadInput, to_string(cluster.error()));
-    if (!settings.emit_scenario.empty()) {
-        const auto written = write_whole_file(settings.emit_scenario, cluster->file);
-        if (!written) return print_error(ExitCode::kCannotWrite, written.error());
-    }
-    if (options->runs == 0) {
-        audit::AuditResult read = result_before_runs(*deployment, *cluster);
-        read.is_completed = true;
-        print_document(
-            input_document(read, "Wrote the cluster as a scenario to " + settings.emit_scenario),
-            common);
-        if (common.json) fmt::print("{}", audit_json(read, std::string(build_info().git_revision)));
-        return ExitCode::kHeld;
-    }
-    return audit_and_report(*deployment, *cluster, *options, settings.junit, *fail_on, common);
-}
-
-}  // namespace
-
-Command add_audit(CLI::App& line, const CommonOptions& common) {
-    CLI::App* parser = line.add_subcommand(
-        "audit",
+void add_audit(Command& command) {
+    auto& options = command.define(
+        "audit", run_audit_command,
         "Find the faults that lose data in your cluster, and the settings that prevent it");
-    const auto settings = std::make_shared<AuditSettings>();
     const auto add = [&](const char* name, std::string& value, const char* meaning,
                          const char* type) {
-        return parser->add_option(name, value, meaning)->type_name(type)->take_last();
+        return command.option(name, type, value, meaning)->take_last();
     };
-    parser
-        ->add_option("file", settings->paths,
-                     "Your configuration: server.properties, Docker Compose, Strimzi, Helm values, "
-                     "client settings, or the output of kafka-topics --describe")
-        ->type_name("FILE...");
-    CLI::Option* servers = add("--bootstrap-server", settings->bootstrap_server,
+    command.option("file", "FILE...", options.paths,
+                   "Your configuration: server.properties, Docker Compose, Strimzi, Helm values, "
+                   "client settings, or the output of kafka-topics --describe");
+    CLI::Option* servers = add("--bootstrap-server", options.bootstrap_server,
                                "Read the configuration from a running cluster", "HOSTS");
-    add("--command-config", settings->command_config,
+    add("--command-config", options.command_config,
         "The TLS and SASL settings for --bootstrap-server", "FILE")
         ->needs(servers);
-    add("--budget", settings->budget,
+    add("--budget", options.budget,
         "Finish within this real time. Without --runs, the default is 60s", "TIME");
-    add("--runs", settings->runs,
+    add("--runs", options.runs,
         "Run each fault N times. Without --budget, the result is repeatable", "N");
-    add("--seed", settings->seed,
+    add("--seed", options.seed,
         "The first seed (default: 1). 'commit' derives it from the git revision", "N");
-    add("-j,--jobs", settings->workers, "The number of parallel runs (default: one for each core)",
+    add("-j,--jobs", options.workers, "The number of parallel runs (default: one for each core)",
         "N");
-    add("--fail-on", settings->fail_on,
+    add("--fail-on", options.fail_on,
         "Exit with code 1 if a run has one of these impacts: lost, not-recovered, duplicated, "
         "reordered, skipped, write-outage, read-outage, or any",
         "LIST");
-    add("--out", settings->out, "The folder for the results (default: out/audit-FILE)", "DIR");
-    add("--junit", settings->junit, "Also write the results as JUnit XML", "FILE");
-    add("--emit-scenario", settings->emit_scenario,
+    add("--out", options.out, "The folder for the results (default: out/audit-FILE)", "DIR");
+    add("--junit", options.junit, "Also write the results as JUnit XML", "FILE");
+    add("--emit-scenario", options.emit_scenario,
         "Write the cluster as a scenario file. Add --runs 0 to skip the audit", "FILE");
-    return Command{.parser = parser,
-                   .run = [settings, &common] { return run_audit_command(*settings, common); }};
 }
 
 }  // namespace assize::scenarios

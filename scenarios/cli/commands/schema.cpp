@@ -1,25 +1,13 @@
-#include "scenarios/format/schema.h"
-
-#include <fmt/format.h>
-
-#include <memory>
-
 #include "scenarios/cli/command.h"
+#include "scenarios/tools/info/info_commands.h"
 
 namespace assize::scenarios {
 
-Command add_schema(CLI::App& line, const CommonOptions&) {
-    CLI::App* parser =
-        line.add_subcommand("schema", "Print the JSON Schema of scenario files, for your editor");
-    parser->footer("Example:\n  assize schema > scenario.schema.json");
-    const auto plan = std::make_shared<bool>(false);
-    parser->add_flag("--plan", *plan, "Print the schema of plan files (plan.toml) instead");
-    return Command{.parser = parser, .run = [plan] {
-                       const auto language =
-                           *plan ? format::Language::kPlan : format::Language::kScenario;
-                       fmt::print("{}\n", json_schema(language));
-                       return ExitCode::kHeld;
-                   }};
+void add_schema(Command& command) {
+    auto& options = command.define("schema", run_schema,
+                                   "Print the JSON Schema of scenario files, for your editor");
+    command.footer("Example:\n  assize schema > scenario.schema.json");
+    command.flag("--plan", options.of_plan, "Print the schema of plan files (plan.toml) instead");
 }
 
 }  // namespace assize::scenarios

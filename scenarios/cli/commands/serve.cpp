@@ -1,270 +1,12 @@
-#include <fmt/format.h>
-#include <unistd.h>
-
-#include <algorithm>
-#include <array>
-#include <cstddef>
-#include <cstdint>
-#include <memory>
-#include <optional>
-#include <string>
-#include <string_view>
-#include <utility>
-#include <vector>
-
-#include "model/config/key_text.h"
-#include "model/config/parse.h"
-#include "scenarios/cli/command.h"
-#include "scenarios/cli/options/limit_options.h"
-#include "scenarios/cli/options/plan_options.h"
-#include "scenarios/console/print_error.h"
-#include "scenarios/format/java_properties.h"
-#include "scenarios/format/units.h"
-#include "scenarios/os/stopwatch.h"
-#include "scenarios/plan/secured_cluster.h"
-#include "scenarios/tools/serve/http/access.h"
-#include "scenarios/tools/serve/live/live_source.h"
-#include "scenarios/tools/serve/live/session_security.h"
-#include "scenarios/tools/serve/served_plan.h"
+#include "scenarios/cli/shared_options.h"
 #include "scenarios/tools/serve/served_session.h"
 
 namespace assize::scenarios {
 
-namespace {
-
-constexpr int kPortMax = 65'535;
-
-/// The scenario of `assize serve` without one.
-constexpr std::string_view kQuietCluster = R"(title = "A cluster for development"
-[cluster]
-brokers = 3
-controllers = 1
-[cluster.config]
-"group.initial.rebalance.delay.ms" = 0
-[cluster.link]
-latency = "20us"
-)";
-
-/// The clients of --traffic without a scenario.
-constexpr std::string_view kQuietTraffic = R"([[topic]]
-name = "orders"
-partitions = 3
-[[producer]]
-topic = "orders"
-rate = 20
-keys = 10
-[[consumer]]
-topics = ["orders"]
-group = "billing"
-count = 2
-)";
-
-std::optional<std::string> check_serve_options(const ServeOptions& options) {
-    constexpr std::size_t kHostBytesMax = 253;
-    for (const auto& [name, port] :
-         {std::pair("--port", options.port), {"--http", options.http_port}}) {
-        if (port >= 0 && port <= kPortMax) continue;
-        return fmt::format("{} is {}; expected a port up to {}, or 0 for free ports", name, port,
-                           kPortMax);
-    }
-    if (!(options.speed >= serve::ClockPace::kSpeedMin &&
-          options.speed <= serve::ClockPace::kSpeedMax)) {
-        return fmt::format("--speed is {}; expected a number from 0.01 to 1000", options.speed);
-    }
-    for (const auto& [name, time] :
-         {std::pair("--for", options.length), {"--stuck-after", options.stuck_after}}) {
-        if (!time || format::read_duration(*time) > sim::Duration::zero()) continue;
-        return fmt::format("{} is '{}'; expected a duration such as 60s or 5m", name, *time);
-    }
-    if (serve::kind_of_address(options.listen) == serve::AddressKind::kInvalid) {
-        return fmt::format("--listen is '{}'; expected an IP address such as 0.0.0.0",
-                           options.listen);
-    }
-    if (options.security && *options.security != "ssl" && *options.security != "sasl_plaintext" &&
-        *options.security != "sasl_ssl") {
-        return fmt::format("--security is '{}'; expected ssl, sasl_plaintext or sasl_ssl",
-                           *options.security);
-    }
-    if (!options.advertise) return std::nullopt;
-    const std::string& host = *options.advertise;
-    const bool is_name =
-        !host.empty() && host.size() <= kHostBytesMax && host.find_first_of(":/, ") == host.npos;
-    if (is_name || serve::kind_of_address(host) != serve::AddressKind::kInvalid)
-        return std::nullopt;
-    return fmt::format("--advertise is '{}'; expected a host name or an IP address, without a port",
-                       host);
-}
-
-sim::Result<Plan, LoadError> load_quiet_cluster(PlanChoice choice, const ServeOptions& options,
-                                                Secrets& secrets) {
-    choice.path = "serve";
-    const std::string text =
-        fmt::format("{}{}", kQuietCluster, options.traffic ? kQuietTraffic : "");
-    auto plan = load_plan(choice, text, &secrets);
-    if (!plan) return plan;
-    const auto brokers = std::ranges::count_if(plan->cluster.nodes, &model::NodeConfig::is_broker);
-    const auto set_at_most = [&](const char* key, std::ptrdiff_t value) {
-        plan->cluster.settings.try_emplace(key, std::to_string(std::min(brokers, value)));
-    };
-    set_at_most("default.replication.factor", 3);
-    set_at_most("offsets.topic.replication.factor", 3);
-    set_at_most("transaction.state.log.replication.factor", 3);
-    set_at_most("transaction.state.log.min.isr", 2);
-    return plan;
-}
-
-/// Adds the defaults of --security to a plan that was read with its protocol.
-sim::Result<Plan, LoadError> with_security_defaults(Plan plan) {
-    SecurityPlan& security = plan.security;
-    const SecurityPlan in_keys = completed({}, plan.cluster);
-    if (in_keys.protocol != SecurityProtocol::kPlaintext) {
-        // The table would replace the user's listeners, and with them their keys.
-        if (std::exchange(security.protocol, SecurityProtocol::kPlaintext) == in_keys.protocol)
-            return plan;
-        return sim::Failure(LoadError{
-            ExitCode::kUsage, fmt::format("--security does not fit the listener {}, which is {}",
-                                          client_listener(plan), to_string(in_keys.protocol))});
-    }
-    if (!security.users.empty()) return plan;
-    if (!security.client_certificates && !security.authorizer && !in_keys.authorizer) {
-        security.client_certificates = false;
-    }
-    if (!security.clients().has_sasl() || plan.cluster.zookeepers > 0) return plan;
-    // The first is that of the made-up settings; the others serve an application's own.
-    std::string offered(to_string(security.mechanism));
-    for (const Mechanism each :
-         {Mechanism::kPlain, Mechanism::kScramSha256, Mechanism::kScramSha512}) {
-        if (each != security.mechanism) offered += fmt::format(",{}", to_string(each));
-    }
-    plan.cluster.settings.emplace("listener.name.clients.sasl.enabled.mechanisms", offered);
-    return plan;
-}
-
-std::string advertised_host(const ServeOptions& options) {
-    if (options.advertise) return *options.advertise;
-    if (serve::kind_of_address(options.listen) != serve::AddressKind::kAllInterfaces) {
-        return options.listen;
-    }
-    std::array<char, 256> name{};
-    gethostname(name.data(), name.size() - 1);
-    return name.data();
-}
-
-sim::Result<ServedPorts, LoadError> open_ports(const Plan& plan, const ServeOptions& options) {
-    ServedPorts all{{.date_shift = date_shift_of_now(), .host = advertised_host(options)}};
-    const auto brokers = std::ranges::count_if(plan.cluster.nodes, &model::NodeConfig::is_broker);
-    const auto servers = brokers + plan.cluster.zookeepers;
-    if (options.port + servers - 1 > kPortMax) {
-        return sim::Failure(
-            LoadError{ExitCode::kUsage,
-                      fmt::format("--port is {}; {} brokers{} need ports above {}", options.port,
-                                  brokers, servers > brokers ? " and ZooKeeper" : "", kPortMax)});
-    }
-    for (int i = 0; i < servers; ++i) {
-        const auto number = static_cast<std::uint16_t>(options.port == 0 ? 0 : options.port + i);
-        auto port = serve::ListeningPort::open(options.listen, number);
-        if (!port) {
-            return sim::Failure(LoadError{ExitCode::kCannotWrite,
-                                          port.error() + " (use --port 0 to choose free ports)"});
-        }
-        std::string& list = i < brokers ? all.bootstrap_servers : all.zookeeper_connect;
-        if (!list.empty()) list += ",";
-        list += serve::host_and_port(all.header.host, port->port());
-        all.header.ports.push_back(port->port());
-        all.ports.push_back(std::move(*port));
-    }
-    auto port =
-        serve::ListeningPort::open(options.listen, static_cast<std::uint16_t>(options.http_port));
-    if (!port)
-        return sim::Failure(
-            LoadError{ExitCode::kCannotWrite, port.error() + " (choose another port with --http)"});
-    const auto token = http::random_token();
-    if (!token) return sim::Failure(LoadError{ExitCode::kInternal, token.error()});
-    all.url = "http://" + serve::host_and_port(all.header.host, port->port());
-    all.token = *token;
-    all.http = std::move(*port);
-    return all;
-}
-
-/// Prepares the security of the session before a port is open, and warns if it has none.
-sim::Result<serve::SessionSecurity, std::string> security_of(const Plan& plan, Secrets secrets,
-                                                             const ServeOptions& options) {
-    const auto brokers = std::ranges::count_if(plan.cluster.nodes, &model::NodeConfig::is_broker);
-    serve::SessionHeader any_ports{.host = advertised_host(options)};
-    any_ports.ports.assign(static_cast<std::size_t>(brokers + plan.cluster.zookeepers), kPortMax);
-    auto made = serve::with_listeners(plan, any_ports).and_then([&](const Plan& served) {
-        return serve::SessionSecurity::make(served, std::move(secrets), any_ports.host);
-    });
-    if (made && !made->authenticates_all() &&
-        serve::kind_of_address(options.listen) != serve::AddressKind::kLoopback) {
-        fmt::print(stderr,
-                   "assize: warning: anybody who can reach {} can use this cluster; {} has "
-                   "no authentication\n",
-                   options.listen, plan.cluster.zookeepers > 0 ? "ZooKeeper" : "it");
-    }
-    return made;
-}
-
-/// Returns "server.properties:7: " if the error begins with a key that comes from that file.
-std::string place_of(const std::string& error, const Plan& plan, const PlanChoice& choice) {
-    const std::string key = error.substr(0, error.find(':'));
-    const auto sets_it = [&](const std::string& each) { return each.find(key) != each.npos; };
-    if (!choice.broker_config || std::ranges::any_of(choice.settings, sets_it)) return "";
-    const auto text = read_text(*choice.broker_config);
-    const auto given = read_properties(text ? *text : "", *choice.broker_config);
-    if (!given) return "";
-    const std::string prefix = "listener.name." + model::config::lowered(client_listener(plan));
-    for (const std::string& name : {prefix + "." + key, key}) {
-        const auto found = std::ranges::find(given->properties, name, &BrokerFile::Property::key);
-        if (found != given->properties.end())
-            return fmt::format("{}:{}: ", given->path, found->line);
-    }
-    return "";
-}
-
-ExitCode run_serve(const ServeOptions& options, const CommonOptions& common) {
-    if (const auto wrong = check_serve_options(options))
-        return print_error(ExitCode::kUsage, *wrong);
-    auto choice = choice_of(options);
-    if (!choice) return print_error(ExitCode::kUsage, choice.error());
-    if (options.security) choice->settings.push_back("security.protocol=" + *options.security);
-    Secrets secrets;
-    auto plan = load_served_plan(*choice, options, secrets);
-    if (plan && options.security) plan = with_security_defaults(std::move(*plan));
-    if (!plan) return print_error_lines(plan.error().code, plan.error().why);
-    if (plan->app && options.command.empty()) {
-        return print_error(ExitCode::kUsage,
-                           "this scenario tests an application; add its command after the options: "
-                           "-- COMMAND [ARG...]");
-    }
-    plan->real_clients = options.traffic ? RealClientsRole::kBeside : RealClientsRole::kInstead;
-    const auto security = security_of(*plan, std::move(secrets), options);
-    if (!security) {
-        return print_error(ExitCode::kBadInput,
-                           place_of(security.error(), *plan, *choice) + security.error());
-    }
-    auto open = open_ports(*plan, options);
-    if (!open) return print_error(open.error().code, open.error().why);
-    return serve_session(serve::without_workload(*plan), *security, std::move(*open), options,
-                         common);
-}
-
-}  // namespace
-
-sim::Result<Plan, LoadError> load_served_plan(PlanChoice choice, const ServeOptions& options,
-                                              Secrets& secrets) {
-    if (choice.path != kSwarmPath) {
-        choice.settings.emplace_back(options.traffic ? "real_clients=beside"
-                                                     : "real_clients=instead");
-    }
-    return choice.path.empty() ? load_quiet_cluster(choice, options, secrets)
-                               : load_plan(choice, &secrets);
-}
-
-Command add_serve(CLI::App& line, const CommonOptions& common) {
-    CLI::App* parser = line.add_subcommand(
-        "serve", "Start a simulated cluster that real Kafka clients can connect to");
-    parser->footer(
+void add_serve(Command& command) {
+    auto& options = command.define(
+        "serve", run_serve, "Start a simulated cluster that real Kafka clients can connect to");
+    command.footer(
         "To test a program, add -- COMMAND [ARG...] after the options. The session ends when the\n"
         "command exits. The command gets these environment variables:\n"
         "  KAFKA_BOOTSTRAP_SERVERS     The addresses of the brokers\n"
@@ -274,59 +16,37 @@ Command add_serve(CLI::App& line, const CommonOptions& common) {
         "Examples:\n"
         "  assize serve --traffic --open\n"
         "  assize serve leader_crash -- python3 my_producer.py");
-    const auto options = std::make_shared<ServeOptions>();
-    options->command = common.client_command;
-    parser
-        ->add_option("scenario", options->path,
-                     "The cluster and its faults (default: three brokers without faults)")
-        ->type_name("SCENARIO|PLAN");
-    parser
-        ->add_option("--port", options->port,
-                     "The port of the first broker (default: 9092). The other brokers use the next "
-                     "ports. Use 0 to choose free ports")
-        ->type_name("N");
-    parser
-        ->add_option("--http", options->http_port,
-                     "The port of the live page and the HTTP API (default: a free port)")
-        ->type_name("PORT");
-    parser->add_flag("--open", options->opens_page, "Open the live page in a browser");
-    parser
-        ->add_option("--speed", options->speed,
-                     "Run the clock N times as fast as real time (default: 1)")
-        ->type_name("N");
-    parser->add_flag("--paused", options->starts_paused,
-                     "Keep the clock stopped until you press Resume on the live page");
-    parser
-        ->add_option("--for", options->length,
-                     "End the session after this much real time, such as 60s")
-        ->type_name("TIME");
-    parser->add_flag("--until-eof", options->ends_with_input,
-                     "End the session when the pipe on standard input is closed");
-    parser
-        ->add_option("--stuck-after", options->stuck_after,
-                     "Report a client as stuck after this much real time without progress "
-                     "(default: 60s, or the scenario's [app] timeout)")
-        ->type_name("TIME");
-    parser
-        ->add_option(
-            "--listen", options->listen,
-            "Listen on this IP address (default: 127.0.0.1, which only this machine can reach)")
-        ->type_name("ADDRESS");
-    parser
-        ->add_option("--advertise", options->advertise,
-                     "The host name that the brokers advertise to clients")
-        ->type_name("HOST");
-    parser
-        ->add_option(
-            "--security", options->security,
-            "Require ssl, sasl_plaintext or sasl_ssl. Assize creates the certificates and a user")
-        ->type_name("PROTOCOL");
-    parser->add_flag("--traffic", options->traffic,
-                     "Also run the simulated clients of the scenario, until the session ends");
-    add_plan_options(*parser, *options);
-    add_limits(*parser, options->limits);
-    return Command{.parser = parser,
-                   .run = [options, &common] { return run_serve(*options, common); }};
+    command.option("scenario", "SCENARIO|PLAN", options.path,
+                   "The cluster and its faults (default: three brokers without faults)");
+    command.option("--port", "N", options.port,
+                   "The port of the first broker (default: 9092). The other brokers use the next "
+                   "ports. Use 0 to choose free ports");
+    command.option("--http", "PORT", options.http_port,
+                   "The port of the live page and the HTTP API (default: a free port)");
+    command.flag("--open", options.opens_page, "Open the live page in a browser");
+    command.option("--speed", "N", options.speed,
+                   "Run the clock N times as fast as real time (default: 1)");
+    command.flag("--paused", options.starts_paused,
+                 "Keep the clock stopped until you press Resume on the live page");
+    command.option("--for", "TIME", options.length,
+                   "End the session after this much real time, such as 60s");
+    command.flag("--until-eof", options.ends_with_input,
+                 "End the session when the pipe on standard input is closed");
+    command.option("--stuck-after", "TIME", options.stuck_after,
+                   "Report a client as stuck after this much real time without progress (default: "
+                   "60s, or the scenario's [app] timeout)");
+    command.option(
+        "--listen", "ADDRESS", options.listen,
+        "Listen on this IP address (default: 127.0.0.1, which only this machine can reach)");
+    command.option("--advertise", "HOST", options.advertise,
+                   "The host name that the brokers advertise to clients");
+    command.option(
+        "--security", "PROTOCOL", options.security,
+        "Require ssl, sasl_plaintext or sasl_ssl. Assize creates the certificates and a user");
+    command.flag("--traffic", options.traffic,
+                 "Also run the simulated clients of the scenario, until the session ends");
+    add_plan_options(command, options);
+    add_limits(command, options.limits);
 }
 
 }  // namespace assize::scenarios

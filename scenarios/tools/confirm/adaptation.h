@@ -8,11 +8,21 @@
 
 #include "scenarios/format/file_error.h"
 #include "scenarios/plan/plan.h"
+#include "scenarios/run/run.h"
 #include "scenarios/tools/confirm/anomaly.h"
-#include "scenarios/tools/confirm/rehearsal.h"
 #include "sim/result.h"
 
 namespace assize::scenarios::confirm {
+
+/// The number of rehearsals by which a plan is judged.
+inline constexpr int kRehearsals = 10;
+
+/// Runs a plan in the model, and checks it without the events inside its nodes. Rehearsal 0 has
+/// the events of an ordinary run. Each other one has its own seed, and nodes that are slow like
+/// JVMs: to start, at the first request of each API, and now and then at any message. The higher
+/// the number, the busier is their machine.
+/// Requires: no other simulation exists in this thread.
+RunResult rehearse(Plan plan, int number);
 
 /// The plan without its decisive fault, in which the model never shows the anomaly.
 struct Control {

@@ -1,60 +1,196 @@
 #include "scenarios/tools/confirm/confirmation.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
+#include <cctype>
 #include <nlohmann/json.hpp>
+#include <sstream>
 #include <utility>
 
+#include "reports/drawing/svg.h"
+#include "reports/html/document_html.h"
 #include "reports/json/json_text.h"
+#include "reports/story/run_document.h"
+#include "reports/story/story_picture.h"
 #include "scenarios/console/build_info.h"
-#include "scenarios/console/machine_info.h"
+#include "scenarios/format/plan_file.h"
+#include "scenarios/os/input_file.h"
+#include "scenarios/os/output_file.h"
+#include "scenarios/os/subprocess.h"
+#include "scenarios/real/real_cluster.h"
+#include "scenarios/run/run_folder.h"
+#include "scenarios/tools/info/machine_info.h"
 
 namespace assize::scenarios::confirm {
-
 namespace {
 
-nlohmann::ordered_json json_of_trial(const Trial& trial) {
-    return {{"name", trial.name},
-            {"outcome", trial.outcome()},
-            {"summary", trial.summary},
-            {"hints", trial.hints},
-            {"run", trial.folder}};
+nlohmann::ordered_json json_of_kafka_run(const KafkaRun& real_run) {
+    return {{"name", real_run.name},
+            {"outcome", real_run.outcome()},
+            {"summary", real_run.summary},
+            {"hints", real_run.hints},
+            {"run", real_run.folder}};
+}
+
+using reports::Document;
+using reports::Tone;
+
+/// Returns the summary of a run with only the guarantees that the anomaly violates.
+reports::RunSummary narrowed_summary(const Confirmation& all, const SavedRun& run) {
+    reports::RunSummary summary = run.summary;
+    summary.verdict = narrowed(summary.verdict, all.adaptation.anomaly);
+    return summary;
+}
+
+sim::Result<void, std::string> draw_side(const Confirmation& all, const SavedRun& run,
+                                         const char* file) {
+    return write_whole_file(all.folder / file,
+                            to_svg(reports::story_picture(narrowed_summary(all, run), run.log)));
+}
+
+/// Adds the violation of a run, its steps, and its picture. Returns the start of the faults.
+std::int64_t add_side(Document& page, const Confirmation& all, const SavedRun& run,
+                      const char* picture) {
+    const reports::RunSummary summary = narrowed_summary(all, run);
+    const checkers::PropertyVerdict* property = first_violation(summary.verdict);
+    if (property) {
+        page.paragraph(fmt::format("{} is violated: {}. Expected: {}. Observed: {}.",
+                                   property->name, property->summary, property->expected,
+                                   property->observed));
+    }
+    const reports::Story story = reports::make_story(summary, run.log);
+    add_steps(page, story);
+    if (property && property->caveat) {
+        page.paragraph(
+            fmt::format("{}. See: {}.", property->caveat->summary, property->caveat->reference));
+    }
+    page.pictures({{"", picture}});
+    return story.origin_ns;
+}
+
+void write_runs(Document& page, const Confirmation& all) {
+    std::string clocks;
+    if (const KafkaRun* example = all.example()) {
+        page.heading(fmt::format("On Kafka {}, in {}", all.kafka.version, example->name));
+        if (example->ending != KafkaRun::Ending::kShown)
+            page.paragraph("This attempt does not show the anomaly.");
+        const std::int64_t origin_ns = add_side(page, all, *example->run, kKafkaPicture);
+        const std::string file =
+            fmt::format("{}/{}/{}", example->folder, kNodesFolder, real::kClockFile);
+        const std::string clock = read_whole_file(all.folder / file).value_or("");
+        clocks = fmt::format(
+            "The steps count from the start of the faults. In {}, the faults start at {:.3f} ms of "
+            "the run. The logs of the nodes are in UTC, and {}. {} has another line for each time "
+            "that the clock of the run waited for a busy machine.",
+            example->name, static_cast<double>(origin_ns) / 1e6, clock.substr(0, clock.find('\n')),
+            file);
+    }
+    page.heading("On the model");
+    page.paragraph(
+        "The model also shows the events inside the nodes. The real runs are judged only by what "
+        "clients saw.");
+    if (!shows(all.adaptation.anomaly, all.model.summary.verdict))
+        page.paragraph("With the seed of this plan, the model does not show the anomaly.",
+                       Tone::kUnsure);
+    add_side(page, all, all.model, kModelPicture);
+
+    std::vector<Document::Row> results, logs;
+    const auto add = [&](const KafkaRun& real_run) {
+        const bool has_run = !real_run.folder.empty();
+        const std::string link = has_run ? fmt::format("{}/{}", real_run.folder, kReportFile)
+                                         : fmt::format("{}/{}", real_run.name, kOutputFile);
+        results.push_back({{real_run.name, link}, result_in_words(real_run)});
+        if (!has_run) return;
+        const std::string nodes = fmt::format("{}/{}/", real_run.folder, kNodesFolder);
+        logs.push_back({{nodes, nodes}, fmt::format("{}", fmt::join(real_run.hints, ". "))});
+    };
+    for (const KafkaRun& attempt : all.attempts) add(attempt);
+    if (all.control) add(*all.control);
+    page.heading("Attempts");
+    page.table({"run", "result"}, results);
+    page.heading("Logs of the nodes", Document::Level::kDetail);
+    page.table({"folder", "comparison with the model"}, logs);
+    page.paragraph(clocks);
+}
+
+/// Returns the plan without its defaults, and with only the first rows of each long list.
+std::string short_plan(const Plan& plan) {
+    constexpr int kRowsMost = 8;
+    std::istringstream lines(to_toml(plan, Defaults::kOmitted));
+    std::string text;
+    int rows = 0;
+    for (std::string line; std::getline(lines, line);) {
+        rows = line.starts_with("    [") ? rows + 1 : 0;
+        if (rows <= kRowsMost) text += line + "\n";
+        if (rows == kRowsMost + 1) text += fmt::format("    # more in {}\n", kPlanFile);
+    }
+    return text;
+}
+
+void write_setup(Document& page, const Confirmation& all) {
+    const Machine machine = inspect_machine();
+    page.heading("Versions and settings", Document::Level::kDetail);
+    page.table({}, {{"Kafka", all.kafka.version},
+                    {"Java", all.kafka.java_version},
+                    {"System", fmt::format("{}, {} cores", machine.kernel, machine.cores)},
+                    {"Cluster", all.model.summary.cluster},
+                    {"Tool", version_line()}});
+    page.paragraph(
+        "The nodes are unchanged Kafka processes on one machine. A crash is SIGKILL, and a pause "
+        "is SIGSTOP. A proxy on each link blocks, delays and drops messages. The clients are "
+        "Assize's models of the Java clients, with the same defaults. In the plan, the times of "
+        "faults count from the end of the warm-up. Each send lists the microseconds since the "
+        "start of the warm-up, the topic, the partition, the key, and the size in bytes.");
+    page.code("", short_plan(all.adaptation.plan));
+    for (const std::string& change : all.adaptation.changes)
+        page.paragraph(fmt::format("The plan was changed for real processes: {}.", change));
+
+    page.heading("Commands for single runs", Document::Level::kDetail);
+    page.paragraph(
+        "Run these in the folder of this report. A real run cannot be repeated exactly.");
+    page.code("One more attempt",
+              fmt::format("assize run {} --on {}", kPlanFile, for_shell(all.on)));
+    if (!all.adaptation.control) return;
+    page.code("The control run",
+              fmt::format("assize run {} --on {}", kControlPlanFile, for_shell(all.on)));
 }
 
 }  // namespace
 
-void Confirmation::add_attempt(Trial attempt) {
+void Confirmation::add_attempt(KafkaRun attempt) {
     // The events of a run take much memory.
-    for (Trial& earlier : attempts) {
+    for (KafkaRun& earlier : attempts) {
         if (earlier.run && attempt.run)
             (attempt.ending < earlier.ending ? earlier : attempt).run.reset();
     }
     attempts.push_back(std::move(attempt));
 }
 
-const Trial* Confirmation::example() const {
+const KafkaRun* Confirmation::example() const {
     const auto found =
-        std::ranges::find_if(attempts, [](const Trial& each) { return each.run.has_value(); });
+        std::ranges::find_if(attempts, [](const KafkaRun& each) { return each.run.has_value(); });
     return found == attempts.end() ? nullptr : &*found;
 }
 
-std::ptrdiff_t Confirmation::count(Trial::Ending ending) const {
-    return std::ranges::count(attempts, ending, &Trial::ending);
+std::ptrdiff_t Confirmation::count(KafkaRun::Ending ending) const {
+    return std::ranges::count(attempts, ending, &KafkaRun::ending);
 }
 
 std::string_view Confirmation::result() const {
-    if (count(Trial::Ending::kShown) > 0) return "confirmed";
-    return count(Trial::Ending::kNoVerdict) < std::ssize(attempts) ? "not confirmed" : "undecided";
+    if (count(KafkaRun::Ending::kShown) > 0) return "confirmed";
+    return count(KafkaRun::Ending::kNoVerdict) < std::ssize(attempts) ? "not confirmed"
+                                                                      : "undecided";
 }
 
 std::string Confirmation::attempts_in_words() const {
-    std::string words =
-        fmt::format("Kafka {} showed the anomaly in {} of {} attempt{}", kafka.version,
-                    count(Trial::Ending::kShown), attempts.size(), attempts.size() == 1 ? "" : "s");
-    if (const auto idle = count(Trial::Ending::kIdle); idle > 0)
+    std::string words = fmt::format("Kafka {} showed the anomaly in {} of {} attempt{}",
+                                    kafka.version, count(KafkaRun::Ending::kShown), attempts.size(),
+                                    attempts.size() == 1 ? "" : "s");
+    if (const auto idle = count(KafkaRun::Ending::kIdle); idle > 0)
         words += fmt::format("; in {} a fault had no effect", idle);
-    if (const auto open = count(Trial::Ending::kNoVerdict); open > 0)
+    if (const auto open = count(KafkaRun::Ending::kNoVerdict); open > 0)
         words += fmt::format("; {} had no verdict", open);
     return words;
 }
@@ -73,7 +209,7 @@ std::string Confirmation::control_in_words() const {
                "plan";
     const std::size_t fault = adaptation.control->fault + 1;
     if (!control) return fmt::format("The control run without fault {} was interrupted", fault);
-    if (control->ending == Trial::Ending::kNoVerdict) {
+    if (control->ending == KafkaRun::Ending::kNoVerdict) {
         return fmt::format("The control run without fault {} had no verdict: {}", fault,
                            control->summary);
     }
@@ -115,8 +251,8 @@ std::string Confirmation::json() const {
     for (const Symptom& each : adaptation.anomaly.symptoms)
         symptoms.push_back({{"property", each.property}, {"kind", each.kind}});
     Json all = Json::array();
-    for (const Trial& each : attempts) all.push_back(json_of_trial(each));
-    Json of_control = control ? json_of_trial(*control) : Json();
+    for (const KafkaRun& each : attempts) all.push_back(json_of_kafka_run(each));
+    Json of_control = control ? json_of_kafka_run(*control) : Json();
     if (control) of_control["without"] = adaptation.control->without;
     const std::string& not_promised = adaptation.anomaly.not_promised;
     const Json document{{"schema", 1},
@@ -129,7 +265,7 @@ std::string Confirmation::json() const {
                         {"cause_in", cause() ? Json(to_string(*cause()->cause_in)) : Json()},
                         {"changes", adaptation.changes},
                         {"model", {{"seeds", kRehearsals}, {"shown", adaptation.shown}}},
-                        {"shown", count(Trial::Ending::kShown)},
+                        {"shown", count(KafkaRun::Ending::kShown)},
                         {"attempts", all},
                         {"control", of_control},
                         {"versions",
@@ -140,6 +276,57 @@ std::string Confirmation::json() const {
                         {"folder", folder.string()},
                         {"reproduce", command}};
     return reports::json_text(document, reports::JsonLayout::kDocument);
+}
+
+std::string result_in_words(const KafkaRun& real_run) {
+    constexpr const char* kResults[] = {"Anomaly shown", "Anomaly not shown",
+                                        "A fault had no effect", "No verdict"};
+    std::string words = fmt::format("{}: {}.", kResults[static_cast<std::size_t>(real_run.ending)],
+                                    real_run.summary);
+    if (real_run.ending == KafkaRun::Ending::kShown || real_run.hints.empty()) return words;
+    return fmt::format("{} Compared with the model: {}.", words, fmt::join(real_run.hints, "; "));
+}
+
+Document confirm_document(const Confirmation& all) {
+    const Adaptation& adaptation = all.adaptation;
+    const bool is_shown = all.count(KafkaRun::Ending::kShown) > 0;
+    const std::string promise = all.promise_in_words();
+    std::string label(all.result());
+    for (char& each : label) each = static_cast<char>(std::toupper(each));
+    Document page(
+        is_shown && promise.empty() && !all.is_control_affected() ? Tone::kBad : Tone::kUnsure,
+        label, all.attempts_in_words());
+    const auto tell = [&](bool is_warning, const std::string& sentence) {
+        page.paragraph(sentence + ".", is_warning ? std::optional(Tone::kUnsure) : std::nullopt);
+    };
+    page.paragraph("Scenario: " + (adaptation.plan.title.empty() ? adaptation.plan.scenario
+                                                                 : adaptation.plan.title));
+    page.paragraph(fmt::format(
+        "Assize, a simulator of Kafka, found this anomaly: {}. Its model shows it with {} of {} "
+        "seeds. Then the same clients and faults ran on real processes.",
+        to_words(adaptation.anomaly), adaptation.shown, kRehearsals));
+    if (!promise.empty()) tell(true, promise);
+    tell(all.needs_java_client(), all.clients_in_words());
+    tell(all.is_control_affected(), all.control_in_words());
+    if (const auto& control = adaptation.control)
+        page.paragraph(fmt::format("Fault {} is: {}", control->fault + 1, control->without));
+    for (const std::string& others : adaptation.anomaly.not_tried)
+        page.paragraph(fmt::format("Also violated on the model, but not tried: {}.", others));
+    write_runs(page, all);
+    write_setup(page, all);
+    page.footer();
+    page.code("Reproduce", all.command);
+    return page;
+}
+
+sim::Result<void, std::string> write_report(const Confirmation& confirmation) {
+    const KafkaRun* example = confirmation.example();
+    const Document page = confirm_document(confirmation);
+    TRY(draw_side(confirmation, confirmation.model, kModelPicture));
+    if (example) TRY(draw_side(confirmation, *example->run, kKafkaPicture));
+    TRY(write_whole_file(confirmation.folder / "README.md", to_markdown(page)));
+    TRY(write_whole_file(confirmation.folder / "confirm.html", to_html(page, "assize confirm")));
+    return write_whole_file(confirmation.folder / "confirm.json", confirmation.json());
 }
 
 }  // namespace assize::scenarios::confirm

@@ -6,10 +6,12 @@
 #include <string>
 #include <vector>
 
+#include "reports/document/document.h"
 #include "scenarios/real/nodes/distribution.h"
 #include "scenarios/tools/confirm/adaptation.h"
-#include "scenarios/tools/confirm/trial.h"
+#include "scenarios/tools/confirm/kafka_run.h"
 #include "scenarios/tools/run/saved_run.h"
+#include "sim/result.h"
 
 namespace assize::scenarios::confirm {
 
@@ -23,17 +25,19 @@ struct Confirmation {
     Adaptation adaptation;
     real::Distribution kafka;
     SavedRun model = {};  // The simulated run of the adapted plan.
-    /// In the order in which they ended. Only example() keeps its Trial::run.
-    std::vector<Trial> attempts = {};
-    std::optional<Trial> control = {};  // None until it has ended.
+    /// In the order in which they ended. Only example() keeps its KafkaRun::run.
+    std::vector<KafkaRun> attempts = {};
+    std::optional<KafkaRun> control = {};  // None until it has ended.
 
-    void add_attempt(Trial attempt);
+    void add_attempt(KafkaRun attempt);
     /// Returns the attempt that tells a reader most; null if none has written a verdict.
-    const Trial* example() const;
-    std::ptrdiff_t count(Trial::Ending ending) const;
+    const KafkaRun* example() const;
+    std::ptrdiff_t count(KafkaRun::Ending ending) const;
     /// Returns "confirmed", "not confirmed", or "undecided" if no attempt has a verdict.
     std::string_view result() const;
-    bool is_control_affected() const { return control && control->ending == Trial::Ending::kShown; }
+    bool is_control_affected() const {
+        return control && control->ending == KafkaRun::Ending::kShown;
+    }
 
     /// Returns "Kafka 4.4.0 showed the anomaly in 3 of 5 attempts", and the attempts that say
     /// nothing.
@@ -50,5 +54,20 @@ struct Confirmation {
     /// Returns the text of confirm.json.
     std::string json() const;
 };
+
+inline constexpr const char* kModelPicture = "model.svg";
+inline constexpr const char* kKafkaPicture = "kafka.svg";
+inline constexpr const char* kReportFiles[] = {"confirm.json", "confirm.html", "README.md",
+                                               kModelPicture, kKafkaPicture};
+
+/// Returns the result of a run on Kafka for a reader: "Anomaly shown: record 5 was written twice."
+std::string result_in_words(const KafkaRun& real_run);
+
+/// Returns the result of a confirmation, for a reader who knows Kafka but not Assize.
+reports::Document confirm_document(const Confirmation& confirmation);
+
+/// Writes the document as README.md and confirm.html, its two pictures, and last confirm.json.
+/// Fails: with the file and the error of the system.
+sim::Result<void, std::string> write_report(const Confirmation& confirmation);
 
 }  // namespace assize::scenarios::confirm

@@ -7,7 +7,7 @@
 #include <map>
 #include <span>
 
-#include "scenarios/tools/inspect/fault_list.h"
+#include "scenarios/tools/inspect/examined_run.h"
 
 namespace assize::scenarios::confirm {
 

@@ -4,13 +4,26 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <map>
+#include <nlohmann/json.hpp>
+#include <optional>
+#include <set>
 #include <utility>
 
+#include "reports/words/sentences.h"
 #include "scenarios/batch/results/plan_comment.h"
+#include "scenarios/batch/workers/run_plans.h"
+#include "scenarios/console/interrupt.h"
+#include "scenarios/console/print_document.h"
+#include "scenarios/console/print_error.h"
+#include "scenarios/console/progress.h"
 #include "scenarios/format/plan_file.h"
 #include "scenarios/os/input_file.h"
 #include "scenarios/os/output_file.h"
 #include "scenarios/plan/property_names.h"
+#include "scenarios/plan/suggest.h"
+#include "scenarios/tools/hunt/shrink_command.h"
+#include "scenarios/tools/serve/saved_session.h"
 
 namespace assize::scenarios {
 
@@ -59,6 +72,199 @@ std::vector<std::string> plan_files_in(const std::string& folder) {
     return paths;
 }
 
+using CorpusJson = nlohmann::ordered_json;
+
+const std::vector<std::string> kCorpusActions{"add", "list", "verify"};
+
+CorpusJson json_of_entry(const CorpusEntry& corpus_entry) {
+    return {{"path", corpus_entry.path},
+            {"property", corpus_entry.failure.property},
+            {"signature", corpus_entry.failure.signature},
+            {"summary", corpus_entry.failure.summary},
+            {"open", corpus_entry.is_open()}};
+}
+
+// --- add
+
+/// Returns the file of a smaller plan for the same failure, if the corpus has one.
+std::optional<std::string> find_smaller(const std::string& folder, const FailingPlan& failing) {
+    const auto corpus = read_corpus(folder);
+    const CorpusEntry* corpus_entry = corpus ? find_open(*corpus, failing.failure) : nullptr;
+    const auto size = [](const Plan& plan) { return to_toml(plan, Defaults::kOmitted).size(); };
+    const bool is_same =
+        corpus_entry && corpus_entry->plan.cluster.bug == failing.plan.cluster.bug &&
+        corpus_entry->failure.unpromised.empty() == failing.failure.unpromised.empty();
+    if (!is_same || size(corpus_entry->plan) >= size(failing.plan)) return std::nullopt;
+    return corpus_entry->path;
+}
+
+ExitCode add_to_corpus(const CorpusOptions& options, const CommonOptions& common) {
+    if (options.plan.empty()) {
+        return print_error(ExitCode::kUsage,
+                           "corpus add needs a run or a plan (RUN|PLAN), such as out/latest");
+    }
+    const auto failing = find_failing_plan(
+        options.plan, {},
+        {.judged = options.judged, .caveats = {}, .strict = options.judged == Judged::kAll});
+    if (!failing) return print_error(failing.error());
+    const auto text = read_text(failing->path);
+    const std::string note = text ? note_in(comment_at_top(*text)) : "";
+    const auto smaller = find_smaller(options.folder, *failing);
+    const auto path =
+        smaller ? *smaller : keep(options.folder, failing->plan, failing->failure, note);
+    if (!path) return print_error(ExitCode::kCannotWrite, path.error());
+    if (common.json) {
+        print_json({{"path", *path}});
+    }
+    reports::Document document(
+        reports::Tone::kGood, "",
+        smaller ? "The corpus already has this failure, and kept the smaller plan"
+                : "The failure was added to the corpus");
+    document.paragraph(fmt::format("{}: {}", failing->failure.property, failing->failure.summary));
+    document.code("Plan", *path);
+    print_document(document, common);
+    return ExitCode::kHeld;
+}
+
+// --- list
+
+ExitCode list_corpus(const std::vector<CorpusEntry>& corpus, const CommonOptions& common) {
+    if (common.json) {
+        CorpusJson all = CorpusJson::array();
+        for (const CorpusEntry& corpus_entry : corpus) all.push_back(json_of_entry(corpus_entry));
+        print_json({{"corpus", all}});
+    }
+    reports::Document document(reports::Tone::kGood, "",
+                               fmt::format("The corpus has {} ({} not fixed yet)",
+                                           reports::count_of(std::ssize(corpus), "failure"),
+                                           std::ranges::count_if(corpus, &CorpusEntry::is_open)));
+    for (const CorpusEntry& corpus_entry : corpus) {
+        document.footer();
+        document.code(!corpus_entry.error.empty() ? "Unreadable"
+                      : corpus_entry.is_open()    ? "Not fixed"
+                                                  : "Fixed",
+                      corpus_entry.path);
+        document.paragraph(corpus_entry.failure.summary);
+    }
+    if (!corpus.empty()) print_document(document, common);
+    return ExitCode::kHeld;
+}
+
+// --- verify
+
+std::vector<CorpusStatus> find_statuses(const std::vector<CorpusEntry>& corpus,
+                                        const CorpusOptions& options, const CommonOptions& common) {
+    ProgressLine progress(common, "verifying");
+    std::vector<CorpusStatus> corpus_statuses(corpus.size(), CorpusStatus::kStale);
+    std::size_t ended = 0;
+    const auto interrupted = [&] {
+        progress.show([&] { return fmt::format("{} of {} plans", ended, corpus.size()); });
+        return InterruptGuard::is_interrupt_requested();
+    };
+    std::map<std::pair<Judged, std::string>, std::vector<std::size_t>> by_limits;
+    for (std::size_t i = 0; i < corpus.size(); ++i) {
+        by_limits[{corpus[i].judged(), corpus[i].failure.caveat}].push_back(i);
+    }
+    for (const auto& group : by_limits) {
+        const std::vector<std::size_t>& chosen = group.second;
+        std::vector<const Plan*> plans;
+        for (const std::size_t i : chosen) plans.push_back(&corpus[i].plan);
+        const RunPlansOptions how{.workers = options.workers,
+                                  .limits = corpus[chosen.front()].limits(),
+                                  .interrupted = interrupted};
+        run_plans(plans, how, [&](std::size_t index, const Outcome& outcome) {
+            corpus_statuses[chosen[index]] = corpus_status_of(corpus[chosen[index]], outcome);
+            ++ended;
+            return plans.size();
+        });
+    }
+    return corpus_statuses;
+}
+
+ExitCode exit_code_of_statuses(const std::vector<CorpusStatus>& corpus_statuses) {
+    const auto has = [&](CorpusStatus corpus_status) {
+        return std::ranges::find(corpus_statuses, corpus_status) != corpus_statuses.end();
+    };
+    if (has(CorpusStatus::kFailsAgain) || has(CorpusStatus::kFailsAnew) ||
+        has(CorpusStatus::kFixed)) {
+        return ExitCode::kViolated;
+    }
+    return has(CorpusStatus::kStale) ? ExitCode::kBadInput : ExitCode::kHeld;
+}
+
+reports::Document statuses_document(const std::vector<CorpusEntry>& corpus,
+                                    const std::vector<CorpusStatus>& corpus_statuses,
+                                    const CorpusOptions& options) {
+    const auto changed = std::ranges::count_if(corpus_statuses, [&](CorpusStatus each) {
+        return exit_code_of_statuses({each}) != ExitCode::kHeld &&
+               !(options.update && each == CorpusStatus::kFixed);
+    });
+    reports::Document document(
+        changed > 0 ? reports::Tone::kBad : reports::Tone::kGood, changed > 0 ? "FAILED" : "PASSED",
+        changed > 0 ? fmt::format("{} of {} plans had an unexpected result", changed, corpus.size())
+                    : "every plan in the corpus had its expected result");
+    for (const CorpusStatus status : std::set(corpus_statuses.begin(), corpus_statuses.end())) {
+        document.heading(std::string(to_string(status)) +
+                         (status == CorpusStatus::kStale
+                              ? " (this version of Assize cannot run these plans)"
+                              : ""));
+        for (std::size_t i = 0; i < corpus.size(); ++i) {
+            if (corpus_statuses[i] == status) document.code("", corpus[i].path);
+        }
+        if (status == CorpusStatus::kFixed && options.update)
+            document.paragraph("These plans are now regression tests, which must pass.");
+    }
+    return document;
+}
+
+/// Prints the JSON, the errors, and with --quiet the plans that had an unexpected result.
+void print_statuses(const std::vector<CorpusEntry>& corpus,
+                    const std::vector<CorpusStatus>& corpus_statuses, const CommonOptions& common) {
+    CorpusJson all = CorpusJson::array();
+    for (std::size_t i = 0; i < corpus.size(); ++i) {
+        const std::string_view corpus_status = to_string(corpus_statuses[i]);
+        if (common.json) {
+            all.push_back(json_of_entry(corpus[i]));
+            all.back()["standing"] = corpus_status;
+        } else if (common.quiet && exit_code_of_statuses({corpus_statuses[i]}) != ExitCode::kHeld) {
+            fmt::print("{:<20}  {}\n", corpus_status, corpus[i].path);
+        }
+        if (!corpus[i].error.empty()) print_error_lines(ExitCode::kBadInput, corpus[i].error);
+        if (corpus[i].plan.app) print_error(ExitCode::kBadInput, needs_command(corpus[i].path).why);
+    }
+    if (common.json) print_json({{"corpus", all}});
+}
+
+/// Turns the failures that were fixed into regression tests.
+ExitCode update_corpus(const std::vector<CorpusEntry>& corpus,
+                       std::vector<CorpusStatus>& corpus_statuses) {
+    for (std::size_t i = 0; i < corpus.size(); ++i) {
+        if (corpus_statuses[i] != CorpusStatus::kFixed) continue;
+        if (const auto marked = mark_fixed(corpus[i]); !marked) {
+            return print_error(ExitCode::kCannotWrite, marked.error());
+        }
+        corpus_statuses[i] = CorpusStatus::kStillHolds;
+    }
+    return exit_code_of_statuses(corpus_statuses);
+}
+
+ExitCode verify_corpus(const std::vector<CorpusEntry>& corpus, const CorpusOptions& options,
+                       const CommonOptions& common) {
+    const InterruptGuard interrupt_guard;
+    std::vector<CorpusStatus> corpus_statuses = find_statuses(corpus, options, common);
+    if (InterruptGuard::is_interrupt_requested())
+        return print_error(ExitCode::kInterrupted, "interrupted");
+    print_document(statuses_document(corpus, corpus_statuses, options), common);
+    print_statuses(corpus, corpus_statuses, common);
+    if (options.update) return update_corpus(corpus, corpus_statuses);
+    if (std::ranges::find(corpus_statuses, CorpusStatus::kFixed) != corpus_statuses.end()) {
+        print_error(
+            ExitCode::kViolated,
+            "some failures no longer happen; add --update to turn them into regression tests");
+    }
+    return exit_code_of_statuses(corpus_statuses);
+}
+
 }  // namespace
 
 std::string place_in_corpus(const Failure& failure) {
@@ -85,10 +291,8 @@ sim::Result<std::vector<CorpusEntry>, std::string> read_corpus(const std::string
         return sim::Failure(fmt::format("{} is a file; a corpus is a folder", folder));
     }
     std::vector<CorpusEntry> corpus;
-    for (const std::string& path : plan_files_in(folder)) {
-        auto corpus_entry = TRY(read_corpus_entry(path));
-        corpus.push_back(std::move(corpus_entry));
-    }
+    for (const std::string& path : plan_files_in(folder))
+        corpus.push_back(TRY(read_corpus_entry(path)));
     return corpus;
 }
 
@@ -145,6 +349,21 @@ CorpusStatus corpus_status_of(const CorpusEntry& corpus_entry, const Outcome& ou
     const auto same =
         std::ranges::find(outcome.failures, corpus_entry.failure.signature, &Failure::signature);
     return same == outcome.failures.end() ? CorpusStatus::kFailsAnew : CorpusStatus::kStillFails;
+}
+
+ExitCode run_corpus(const CorpusOptions& options, const CommonOptions& common) {
+    if (std::ranges::find(kCorpusActions, options.action) == kCorpusActions.end()) {
+        return print_error(ExitCode::kUsage,
+                           unknown_word("action", options.action, kCorpusActions));
+    }
+    if (options.action == "add") return add_to_corpus(options, common);
+    const auto corpus = read_corpus(options.folder);
+    if (!corpus) return print_error(ExitCode::kBadInput, corpus.error());
+    if (corpus->empty()) {
+        print_error(ExitCode::kNothingRan, fmt::format("there are no plans in {}", options.folder));
+    }
+    if (options.action == "list") return list_corpus(*corpus, common);
+    return corpus->empty() ? ExitCode::kNothingRan : verify_corpus(*corpus, options, common);
 }
 
 }  // namespace assize::scenarios

@@ -7,6 +7,8 @@
 
 #include "scenarios/batch/attempt.h"
 #include "scenarios/batch/outcome.h"
+#include "scenarios/console/common_options.h"
+#include "scenarios/os/cores.h"
 #include "scenarios/plan/plan.h"
 #include "sim/result.h"
 
@@ -68,5 +70,18 @@ std::string_view to_string(CorpusStatus corpus_status);
 
 /// Compares the outcome of the plan with the file.
 CorpusStatus corpus_status_of(const CorpusEntry& corpus_entry, const Outcome& outcome);
+
+/// The options of `assize corpus`.
+struct CorpusOptions {
+    std::string action;
+    std::string plan;
+    std::string folder = "corpus";
+    int workers = number_of_cores();
+    bool update = false;
+    Judged judged = Judged::kPromises;
+};
+
+/// Adds a failure to a corpus, lists the failures of a corpus, or runs its plans again.
+ExitCode run_corpus(const CorpusOptions& options, const CommonOptions& common);
 
 }  // namespace assize::scenarios

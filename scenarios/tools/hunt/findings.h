@@ -3,7 +3,6 @@
 #include <cstdint>
 #include <map>
 #include <string>
-#include <vector>
 
 #include "scenarios/batch/outcome.h"
 #include "scenarios/batch/results/hunt_result.h"

@@ -2,19 +2,66 @@
 
 #include <algorithm>
 #include <deque>
-#include <map>
-#include <optional>
+#include <set>
+#include <string_view>
 #include <utility>
 
 #include "scenarios/batch/workers/rank_pool.h"
+#include "scenarios/batch/workers/run_plans.h"
 #include "scenarios/batch/workers/workers.h"
 #include "scenarios/os/stopwatch.h"
 #include "scenarios/tools/hunt/findings.h"
-#include "scenarios/tools/hunt/single_faults.h"
 
 namespace assize::scenarios {
-
 namespace {
+
+/// The number of runs for each kind of fault.
+constexpr std::size_t kRunsOfSingleFault = 8;
+
+/// Returns what one run shows.
+SingleFault single_fault_in(const Outcome& outcome) {
+    SingleFault one{.runs = 1, .runs_with_loss = outcome.run_impact.lost > 0 ? 1 : 0};
+    for (const checkers::Advice& advice : outcome.advice) {
+        if (advice.property == to_string(checkers::Property::kAckedSurvives))
+            one.advice[advice.key + "=" + advice.proposed + " instead of " + advice.present] = 1;
+    }
+    return one;
+}
+
+/// Finds the kinds of faults that lose acknowledged records by themselves. A run has several kinds,
+/// so each is tried alone: in the first plans of `seeds` that have it, without their other faults.
+/// Returns the results by the name of the kind; those so far if the runs are interrupted.
+std::map<std::string, SingleFault> try_single_faults(const Workers::MakePlan& plan_of,
+                                                     const std::vector<std::uint64_t>& seeds,
+                                                     const RunPlansOptions& options) {
+    // By round, so that each kind has a run before any has two.
+    std::vector<std::vector<std::pair<std::uint64_t, std::string_view>>> rounds(kRunsOfSingleFault);
+    std::map<std::string_view, std::size_t> chosen;
+    for (const std::uint64_t seed : seeds) {
+        std::set<std::string_view> kinds;
+        for (const FaultPlan& fault : plan_of(seed).faults) kinds.insert(name_of(fault.action));
+        for (const std::string_view kind : kinds) {
+            if (chosen[kind] < rounds.size()) rounds[chosen[kind]++].emplace_back(seed, kind);
+        }
+    }
+    std::vector<std::pair<std::uint64_t, std::string_view>> jobs;
+    for (const auto& round : rounds) jobs.insert(jobs.end(), round.begin(), round.end());
+
+    const auto make_plan = [&](std::uint64_t job) {
+        Plan plan = plan_of(jobs[job].first);
+        std::erase_if(plan.faults, [&](const FaultPlan& each) {
+            return name_of(each.action) != jobs[job].second;
+        });
+        return plan;
+    };
+    std::map<std::string, SingleFault> found;
+    run_plans(jobs.size(), make_plan, options, [&](std::size_t job, const Outcome& outcome) {
+        if (outcome.has_verdict())
+            found[std::string(jobs[job].second)].add(single_fault_in(outcome));
+        return jobs.size();
+    });
+    return found;
+}
 
 constexpr std::int64_t kNsPerSecond = 1'000'000'000;
 /// Passing runs that are run again: one of so many.
@@ -199,9 +246,10 @@ void Hunt::explain_losses() {
         const std::uint64_t seed = jobs_.seed_of_run(run);
         if (std::ranges::count(seeds, seed) == 0) seeds.push_back(seed);
     }
-    result.single_faults =
-        try_single_faults(options_.source.plan, seeds, workers_for(options_),
-                          [this] { return is_interrupted() || is_over(search_part()); });
+    const auto is_late = [this] { return is_interrupted() || is_over(search_part()); };
+    result.single_faults = try_single_faults(
+        options_.source.plan, seeds,
+        {options_.workers, options_.of_run, is_late, options_.wall_seconds_of_run});
 }
 
 // --- Shrinking.

@@ -6,10 +6,9 @@
 #include <utility>
 
 #include "scenarios/run/run_folder.h"
-#include "scenarios/tools/run/exit_status.h"
 #include "scenarios/tools/run/live_run.h"
+#include "scenarios/tools/run/run_output.h"
 #include "scenarios/tools/run/saved_run.h"
-#include "scenarios/tools/run/summary.h"
 #include "scenarios/tools/serve/saved_session.h"
 
 namespace assize::scenarios {
@@ -55,11 +54,29 @@ sim::Result<ExaminedRun, LoadError> examine(const std::string& path, const Commo
     if (!fs::exists(fs::path(path) / kTraceFile, ignored) && !refuse_real_run(path))
         return examine(plan, plan_path, common);
     auto saved = read_saved_run(path);
-    if (!saved) return sim::Failure(LoadError{ExitCode::kBadInput, std::move(saved.error())});
+    if (!saved) return sim::Failure(bad_input(std::move(saved.error())));
     return ExaminedRun{.path = path,
                        .plan = std::move(plan),
                        .summary = std::move(saved->summary),
                        .log = std::move(saved->log)};
+}
+
+std::vector<BegunFault> faults_in(const reports::EventLog& log) {
+    std::vector<BegunFault> faults;
+    for (std::size_t i = 0; i < log.size(); ++i) {
+        if (log.kind_of(i) != "fault_began") continue;
+        faults.push_back({.fault = static_cast<std::size_t>(log.number(i, "fault").value_or(0)),
+                          .at = log[i].at,
+                          .what = std::string(log.text(i, "what").value_or(""))});
+    }
+    return faults;
+}
+
+std::optional<sim::Instant> start_of_faults(const reports::EventLog& log) {
+    for (std::size_t i = 0; i < log.size(); ++i) {
+        if (log.kind_of(i) == "phase_began" && log.text(i, "phase") == "faults") return log[i].at;
+    }
+    return std::nullopt;
 }
 
 }  // namespace assize::scenarios

@@ -1,6 +1,9 @@
 #pragma once
 
+#include <cstddef>
+#include <optional>
 #include <string>
+#include <vector>
 
 #include "reports/trace/event_log.h"
 #include "reports/trace/run_summary.h"
@@ -27,5 +30,18 @@ sim::Result<ExaminedRun, LoadError> examine(const std::string& path, const Commo
 /// Runs a plan. Fails: the run has no verdict.
 sim::Result<ExaminedRun, LoadError> examine(const Plan& plan, const std::string& path,
                                             const CommonOptions& common);
+
+/// A fault as it happened in a run.
+struct BegunFault {
+    std::size_t fault;  // Index in Plan::faults.
+    sim::Instant at;
+    std::string what;  // "crash broker-1"
+};
+
+/// Returns the faults that began, in the order of time.
+std::vector<BegunFault> faults_in(const reports::EventLog& log);
+
+/// Returns the start of the faults phase. None if the run ended before.
+std::optional<sim::Instant> start_of_faults(const reports::EventLog& log);
 
 }  // namespace assize::scenarios

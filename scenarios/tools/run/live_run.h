@@ -1,18 +1,20 @@
 #pragma once
 
+namespace assize::reports {
+class OutlineRecorder;
+}
+
+#include <filesystem>
 #include <functional>
+#include <optional>
 #include <string>
 
 #include "reports/trace/event_log.h"
 #include "scenarios/console/common_options.h"
 #include "scenarios/plan/plan.h"
-#include "scenarios/run/exit_code.h"
 #include "scenarios/run/run.h"
+#include "scenarios/run/run_folder.h"
 #include "scenarios/tools/run/limits.h"
-
-namespace assize::reports {
-class OutlineRecorder;
-}
 
 namespace assize::scenarios {
 
@@ -52,5 +54,15 @@ struct LiveOptions {
 /// test the program prints the seed and exits with ExitCode::kCrashed.
 /// A run that reaches a limit has a note that names it, and is undecided unless it broke a promise.
 LiveRun run_live(const Plan& plan, const LiveOptions& options, const CommonOptions& common);
+
+/// The option --metrics [FILE].
+struct MetricsOption {
+    std::optional<std::string> file = std::nullopt;  // Empty if the option has no value.
+
+    /// Returns the value for LiveOptions::metrics_file of the run in `folder`.
+    std::string file_in(const std::filesystem::path& folder) const {
+        return file && file->empty() ? (folder / kMetricsFile).string() : file.value_or("");
+    }
+};
 
 }  // namespace assize::scenarios

@@ -15,12 +15,11 @@
 #include "scenarios/os/subprocess.h"
 #include "scenarios/plan/caveat_names.h"
 #include "scenarios/plan/cluster_mode.h"
-#include "scenarios/tools/run/bug_name.h"
+#include "scenarios/plan/suggest.h"
 #include "scenarios/tools/run/scenario_library.h"
-#include "scenarios/tools/run/seed.h"
+#include "sim/numbers.h"
 
 namespace assize::scenarios {
-
 namespace {
 
 /// The endings of files that are never scenarios, with the command that reads them.
@@ -30,10 +29,6 @@ constexpr std::pair<std::string_view, std::string_view> kInputsOfOtherCommands[]
     {".yml", "audit"},
     {".edn", "check"},
     {".jsonl", "check"}};
-
-LoadError bad_input(std::string why) {
-    return {ExitCode::kBadInput, std::move(why)};
-}
 
 /// Applies "phases.faults=20s" or "features.bad_disks=40%". Returns what was expected instead.
 std::optional<std::string> apply_setting(std::string_view setting, SwarmSettings& swarm) {
@@ -77,9 +72,7 @@ std::optional<std::string> apply_setting(std::string_view setting, SwarmSettings
 }  // namespace
 
 sim::Result<std::string, LoadError> read_text(const std::string& path) {
-    auto text = read_whole_file(path);
-    if (!text) return sim::Failure(bad_input(std::move(text.error())));
-    return std::move(*text);
+    return read_whole_file(path).map_error(bad_input);
 }
 
 sim::Result<std::string, LoadError> read_scenario_text(const std::string& name_or_path) {
@@ -102,16 +95,14 @@ sim::Result<BrokerFile, LoadError> read_broker_file(const std::optional<std::str
 
 sim::Result<Plan, LoadError> draw_chosen(const PlanChoice& choice) {
     if (choice.broker_config) {
-        return sim::Failure(
-            LoadError{ExitCode::kUsage, "--broker-config needs a scenario: the swarm is drawn"});
+        return sim::Failure(bad_usage("--broker-config needs a scenario: the swarm is drawn"));
     }
     SwarmSettings swarm{.bug = choice.bug};
     for (const std::string& setting : choice.settings) {
         if (const auto expected = apply_setting(setting, swarm)) {
             Secrets secrets;
             const std::string shown = format::without_passwords(setting, secrets);
-            return sim::Failure(
-                LoadError{ExitCode::kUsage, fmt::format("--set {}: {}", shown, *expected)});
+            return sim::Failure(bad_usage(fmt::format("--set {}: {}", shown, *expected)));
         }
     }
     return with_bug(draw_plan(choice.seed.value_or(1), swarm), choice.bug);
@@ -184,11 +175,26 @@ sim::Result<PlanChoice, std::string> choice_of(const PlanOptions& options) {
                             options.seed));
         }
     }
-    if (options.bug) {
-        const auto bug = TRY(parse_bug(*options.bug));
-        choice.bug = bug;
-    }
+    if (options.bug) choice.bug = TRY(parse_bug(*options.bug));
     return choice;
+}
+
+std::optional<std::uint64_t> parse_seed(std::string_view text) {
+    const bool is_hex = text.starts_with("0x") || text.starts_with("0X");
+    return sim::parse_number<std::uint64_t>(text.substr(is_hex ? 2 : 0), is_hex ? 16 : 10);
+}
+
+std::string seed_text(std::uint64_t seed) {
+    // People choose small seeds and write them in decimal. Random seeds are shorter in hex.
+    return seed < 1'000'000 ? std::to_string(seed) : fmt::format("0x{:x}", seed);
+}
+
+sim::Result<model::PlantedBug, std::string> parse_bug(const std::string& name) {
+    if (const auto bug = model::planted_bug_of(name)) return *bug;
+    std::vector<std::string> names;
+    for (const model::PlantedBug each : model::all_planted_bugs())
+        names.emplace_back(to_string(each));
+    return sim::Failure(unknown_word("bug", name, names));
 }
 
 }  // namespace assize::scenarios

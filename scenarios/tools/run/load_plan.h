@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "model/planted_bug.h"
+#include "scenarios/console/print_error.h"
 #include "scenarios/format/java_properties.h"
 #include "scenarios/plan/plan.h"
 #include "scenarios/plan/secrets.h"
@@ -34,6 +35,19 @@ struct LoadError {
     ExitCode code;
     std::string why;
 };
+
+inline LoadError bad_input(std::string why) {
+    return {ExitCode::kBadInput, std::move(why)};
+}
+
+inline LoadError bad_usage(std::string why) {
+    return {ExitCode::kUsage, std::move(why)};
+}
+
+/// Prints each line of the error to standard error, and returns its code.
+inline ExitCode print_error(const LoadError& error) {
+    return print_error_lines(error.code, error.why);
+}
 
 /// Returns the content of a file. Fails: kBadInput.
 sim::Result<std::string, LoadError> read_text(const std::string& path);
@@ -78,5 +92,14 @@ struct PlanOptions {
 
 /// Fails: with a message, if the seed or the planted bug is invalid.
 sim::Result<PlanChoice, std::string> choice_of(const PlanOptions& options);
+
+/// Parses a decimal or, after 0x, hexadecimal seed. Returns nothing if it is not a 64-bit number.
+std::optional<std::uint64_t> parse_seed(std::string_view text);
+
+/// Returns "42" for a small seed, and a text such as "0x5eed41" for a large one.
+std::string seed_text(std::uint64_t seed);
+
+/// Returns the planted bug of that name. Fails: with an error message that suggests another name.
+sim::Result<model::PlantedBug, std::string> parse_bug(const std::string& name);
 
 }  // namespace assize::scenarios

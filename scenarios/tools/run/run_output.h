@@ -5,13 +5,38 @@
 #include <cstdint>
 #include <string>
 #include <string_view>
+#include <vector>
 
+#include "reports/trace/run_summary.h"
+#include "scenarios/console/common_options.h"
 #include "scenarios/os/stopwatch.h"
+#include "scenarios/plan/plan.h"
+#include "scenarios/run/exit_code.h"
+#include "scenarios/run/run.h"
 #include "scenarios/run/run_folder.h"
 #include "scenarios/tools/run/live_run.h"
-#include "scenarios/tools/run/summary.h"
 
 namespace assize::scenarios {
+
+/// Returns the data of a run for reports, except its events and its folder.
+reports::RunSummary summary_of(const Plan& plan, const std::string& path, const RunResult& result,
+                               const std::string& reproduce);
+
+/// Sets `needed_faults` of a run that did not simply pass, by running its plan again without each
+/// fault. It does nothing if that would take more than a second or two, or after Ctrl-C.
+/// Requires: `summary` is the result of `plan` on the model, with the clients of the plan.
+void find_needed_faults(const Plan& plan, reports::RunSummary& summary);
+
+/// Prints the reason why a run has no verdict to standard error. Returns the exit code.
+ExitCode print_run_error(const Plan& plan, const std::string& path, const RunResult& result,
+                         const std::string& reproduce);
+
+/// Prints the errors of the plan (faults without effect), and a file that could not be written, to
+/// standard error.
+void print_plan_errors(const std::string& path, const RunResult& result);
+
+/// Returns the errors of the plan with their positions in the file: "x.toml:35: fault 1 ...".
+std::vector<std::string> errors_in_words(const std::string& path, const RunResult& result);
 
 /// Prints the time of each step of the command with -v.
 class StepTimer {

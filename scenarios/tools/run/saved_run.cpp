@@ -2,7 +2,6 @@
 
 #include <fmt/format.h>
 
-#include <filesystem>
 #include <memory>
 #include <utility>
 
@@ -72,11 +71,10 @@ std::optional<LoadError> refuse_real_run(const fs::path& folder) {
     const fs::path plan = folder / kPlanFile;
     if (!fs::is_directory(folder / kNodesFolder, ignored) || !fs::exists(plan, ignored))
         return std::nullopt;
-    return LoadError{
-        ExitCode::kBadInput,
+    return bad_input(
         fmt::format("{} is a run on a real Kafka, which cannot be run again exactly; use timeline, "
                     "log or show to read its events, or simulate its plan with: assize run {}",
-                    folder.string(), for_shell(plan.string()))};
+                    folder.string(), for_shell(plan.string())));
 }
 
 sim::Result<SavedRun, std::string> read_saved_run(const std::string& folder,

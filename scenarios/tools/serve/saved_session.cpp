@@ -14,7 +14,7 @@
 #include "scenarios/os/output_file.h"
 #include "scenarios/os/subprocess.h"
 #include "scenarios/run/run_folder.h"
-#include "scenarios/tools/run/exit_status.h"
+#include "scenarios/tools/run/run_output.h"
 #include "scenarios/tools/serve/served_plan.h"
 #include "scenarios/tools/serve/standalone_plan.h"
 

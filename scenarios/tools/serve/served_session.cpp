@@ -20,7 +20,6 @@
 #include "scenarios/os/stopwatch.h"
 #include "scenarios/plan/caveat_names.h"
 #include "scenarios/plan/secured_cluster.h"
-#include "scenarios/tools/run/exit_status.h"
 #include "scenarios/tools/run/limits.h"
 #include "scenarios/tools/run/run_output.h"
 #include "scenarios/tools/serve/gateway/real_clients.h"

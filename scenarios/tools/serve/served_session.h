@@ -43,6 +43,9 @@ struct ServedPorts {
     std::string token = {};
 };
 
+/// Carries out `assize serve`: reads the plan, opens the ports, and calls serve_session().
+ExitCode run_serve(ServeOptions options, const CommonOptions& common);
+
 /// Reads the plan of a session; with an empty path, that of the default cluster. Fails: as
 /// load_plan().
 sim::Result<Plan, LoadError> load_served_plan(PlanChoice choice, const ServeOptions& options,

@@ -1,6 +1,6 @@
 // No plan of ours comes out in two ways, so that the runs which do are those of two plans.
 
-#include "scenarios/tools/run/second_run.h"
+#include "scenarios/tools/run/run_command.h"
 
 #include <gtest/gtest.h>
 

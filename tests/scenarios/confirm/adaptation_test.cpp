@@ -6,7 +6,7 @@
 #include "scenarios/format/plan_file.h"
 #include "scenarios/generate/plan_of.h"
 #include "scenarios/real/refusals.h"
-#include "scenarios/tools/confirm/stretched_times.h"
+#include "scenarios/tools/confirm/plan_changes.h"
 #include "tests/scenarios/library/library_file.h"
 
 namespace assize::scenarios::confirm {

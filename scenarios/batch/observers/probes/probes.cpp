@@ -4,22 +4,11 @@
 
 namespace assize::scenarios {
 
-namespace {
-
-constexpr std::span<const probes::Rule> (*kAreas[])() = {
-    probes::client_rules,    probes::controller_rules,  probes::group_rules,
-    probes::log_rules,       probes::replication_rules, probes::transaction_rules,
-    probes::zookeeper_rules,
-};
-
-}  // namespace
-
 const std::vector<Probe>& all_probes() {
     static const std::vector<Probe> kProbes = [] {
         std::vector<Probe> all;
-        for (const auto area : kAreas) {
-            for (const probes::Rule& rule : area()) all.push_back({rule.name, rule.meaning});
-        }
+        for (const probes::Rule& rule : probes::all_rules())
+            all.push_back({rule.name, rule.meaning});
         std::ranges::sort(all, {}, &Probe::name);
         return all;
     }();
@@ -27,9 +16,8 @@ const std::vector<Probe>& all_probes() {
 }
 
 ProbeRecorder::ProbeRecorder(sim::Trace& trace) : trace_(trace) {
-    for (const auto area : kAreas) {
-        for (const probes::Rule& rule : area()) watch_of(*rule.kind).rules.push_back(&rule);
-    }
+    for (const probes::Rule& rule : probes::all_rules())
+        watch_of(*rule.kind).rules.push_back(&rule);
     for (const probes::Memory& memory : probes::memories()) {
         watch_of(*memory.kind).memories.push_back(&memory);
     }

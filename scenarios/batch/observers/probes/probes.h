@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "scenarios/batch/observers/probes/probe_state.h"
-#include "scenarios/batch/observers/probes/rule.h"
+#include "scenarios/batch/observers/probes/rules.h"
 #include "sim/trace.h"
 
 namespace assize::scenarios {

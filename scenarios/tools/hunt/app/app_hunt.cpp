@@ -12,7 +12,6 @@
 #include "scenarios/format/plan_file.h"
 #include "scenarios/os/cores.h"
 #include "scenarios/tools/hunt/app/aimed_faults.h"
-#include "scenarios/tools/hunt/app/sessions.h"
 #include "scenarios/tools/hunt/app/shrink_by_sessions.h"
 #include "scenarios/tools/hunt/findings.h"
 

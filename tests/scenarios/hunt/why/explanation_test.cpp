@@ -1,4 +1,4 @@
-#include "scenarios/tools/inspect/why/explanation.h"
+#include "scenarios/tools/inspect/explanation.h"
 
 #include <gtest/gtest.h>
 
@@ -10,7 +10,6 @@
 #include "reports/trace/event_log.h"
 #include "scenarios/run/needed_faults.h"
 #include "scenarios/run/run.h"
-#include "scenarios/tools/inspect/why/plan_variations.h"
 #include "tests/scenarios/run/plans.h"
 
 namespace assize::scenarios {

@@ -7,7 +7,7 @@
 #include "scenarios/batch/workers/workers.h"
 #include "scenarios/generate/swarm/swarm.h"
 #include "scenarios/run/branch.h"
-#include "scenarios/tools/inspect/why/plan_variations.h"
+#include "scenarios/tools/inspect/explanation.h"
 #include "tests/scenarios/run/plans.h"
 
 namespace assize::scenarios {

@@ -1,0 +1,23 @@
+#pragma once
+
+#include <span>
+#include <string_view>
+
+#include "scenarios/batch/observers/probes/probe_state.h"
+#include "sim/fact.h"
+#include "sim/trace.h"
+
+namespace assize::scenarios::probes {
+
+/// A probe as a condition on one kind of events, and on what happened before.
+struct Rule {
+    std::string_view name;
+    std::string_view meaning;
+    const sim::FactKind* kind;
+    bool (*holds)(const sim::Event& event, const ProbeState& probe_state);
+};
+
+/// Returns the rules of all probes.
+std::span<const Rule> all_rules();
+
+}  // namespace assize::scenarios::probes

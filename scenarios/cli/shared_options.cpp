@@ -1,0 +1,120 @@
+#include "scenarios/cli/shared_options.h"
+
+#include <fmt/format.h>
+
+#include "scenarios/format/units.h"
+#include "scenarios/os/cores.h"
+#include "scenarios/plan/caveat_names.h"
+#include "sim/numbers.h"
+
+namespace assize::scenarios {
+namespace {
+
+/// Adds an option whose text `take` stores. It returns false if the text is not `expected`.
+template <class Take>
+void add_limit(Command& command, const std::string& name, const char* type, const char* expected,
+               Take take, const char* meaning) {
+    const auto take_or_refuse = [=](const std::string& text) {
+        if (take(text)) return;
+        throw CLI::ValidationError(fmt::format("{} is '{}'; expected {}", name, text, expected));
+    };
+    command.parser->add_option_function<std::string>(name, take_or_refuse, meaning)
+        ->type_name(type);
+}
+
+}  // namespace
+
+void add_set(Command& command, std::vector<std::string>& settings) {
+    command
+        .option("--set", "KEY=VALUE", settings,
+                "Change a value of the scenario, such as cluster.brokers=5; repeatable")
+        ->expected(1)
+        ->allow_extra_args(false)
+        ->multi_option_policy(CLI::MultiOptionPolicy::TakeAll);
+}
+
+void add_broker_config(Command& command, std::optional<std::string>& path) {
+    command.option(
+        "--broker-config", "FILE", path,
+        "Apply this server.properties to all nodes. It overrides the scenario's [cluster.config]");
+}
+
+void add_plan_options(Command& command, PlanOptions& options) {
+    command.option("--seed", "N", options.seed,
+                   "The seed for all random choices, such as 42 or 0x2a. The same seed gives the "
+                   "same run (default: the scenario's seed)");
+    add_set(command, options.settings);
+    add_broker_config(command, options.broker_config);
+    command.option("--out", "DIR", options.out,
+                   "Write the results to a new folder in DIR (default: out)");
+    command.option("--bug,--variant", "NAME", options.bug,
+                   "Switch on a bug in the simulated cluster (see assize list bugs)");
+    add_strict(command, options.strict);
+    add_caveat_policy(command, options.caveats);
+}
+
+void add_strict(Command& command, bool& strict) {
+    command.flag("--strict", strict,
+                 "Also fail (exit code 1) if records were lost, duplicated, skipped or "
+                 "reordered, a transaction was torn, or a client is stuck, even if Kafka allows "
+                 "that with these settings");
+}
+
+void add_caveat_policy(Command& command, checkers::CaveatPolicy& policy) {
+    const auto add = [&](const char* name, checkers::CaveatPolicy::Ids& ids, const char* meaning) {
+        const auto insert = [&ids](const std::vector<std::string>& given) {
+            ids.insert(given.begin(), given.end());
+        };
+        command.parser->add_option_function<std::vector<std::string>>(name, insert, meaning)
+            ->type_name("ID[,ID]")
+            ->delimiter(',')
+            ->allow_extra_args(false)
+            ->check([](const std::string& id) { return check_caveat_id(id).value_or(""); });
+    };
+    add("--allow", policy.allowed,
+        "Accept violations that have this known cause (see assize list caveats)");
+    add("--deny", policy.denied,
+        "Fail on violations that have this known cause, even if it is allowed");
+}
+
+void add_all_probes(Command& command, bool& all_probes) {
+    command.flag("--all-probes", all_probes,
+                 "Also fail if there is a coverage probe that no run reached");
+}
+
+void add_limits(Command& command, Limits& limits) {
+    const auto take_memory = [&limits](const std::string& text) {
+        limits.memory_bytes = format::read_bytes(text).value_or(0);
+        return limits.memory_bytes > 0;
+    };
+    const auto take_events = [&limits](const std::string& text) {
+        limits.events = sim::parse_number<std::uint64_t>(text).value_or(0);
+        return limits.events > 0;
+    };
+    const auto take_wall = [&limits](const std::string& text) {
+        limits.wall = format::read_duration(text).value_or(sim::Duration::zero());
+        return limits.wall > sim::Duration::zero();
+    };
+    add_limit(command, "--max-memory", "SIZE", "a size such as 500MB or 4GiB", take_memory,
+              "Stop the run when it uses this much memory, such as 4GiB (default: half of the "
+              "machine's memory)");
+    add_limit(command, "--max-events", "N", "a positive number", take_events,
+              "Stop the run after this many events (default: no limit)");
+    add_limit(command, "--max-wall", "TIME", "a duration such as 60s or 5m", take_wall,
+              "Stop the run after this much real time, such as 5m (default: no limit)");
+}
+
+void add_metrics(Command& command, MetricsOption& option) {
+    command.parser
+        ->add_option_function<std::string>(
+            "--metrics", [&option](const std::string& file) { option.file = file; },
+            "Write metrics for Prometheus to FILE (default: metrics.txt in the folder of the run)")
+        ->expected(0, 1)
+        ->type_name("[FILE]");
+}
+
+void add_jobs(Command& command, int& jobs, const char* meaning) {
+    command.option("-j,--jobs", "N", jobs, meaning)->check(CLI::Range(1, kWorkersMost));
+}
+
+}  // namespace assize::scenarios

@@ -1,0 +1,40 @@
+#pragma once
+
+// The options that several commands have. Each variable must live as long as the command.
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "scenarios/cli/command.h"
+#include "scenarios/tools/run/live_run.h"
+#include "scenarios/tools/run/load_plan.h"
+
+namespace assize::scenarios {
+
+/// Adds --set.
+void add_set(Command& command, std::vector<std::string>& settings);
+
+/// Adds --broker-config.
+void add_broker_config(Command& command, std::optional<std::string>& path);
+
+/// Adds an option for each member of `options` except the path.
+void add_plan_options(Command& command, PlanOptions& options);
+
+/// Adds --strict.
+void add_strict(Command& command, bool& strict);
+/// Adds --allow and --deny.
+void add_caveat_policy(Command& command, checkers::CaveatPolicy& policy);
+/// Adds --all-probes.
+void add_all_probes(Command& command, bool& all_probes);
+
+/// Adds --max-memory, --max-events and --max-wall.
+void add_limits(Command& command, Limits& limits);
+
+/// Adds --metrics.
+void add_metrics(Command& command, MetricsOption& option);
+
+/// Adds -j and --jobs.
+void add_jobs(Command& command, int& jobs, const char* meaning);
+
+}  // namespace assize::scenarios

@@ -1,0 +1,20 @@
+#pragma once
+
+#include <string>
+
+#include "scenarios/tools/hunt/hunt_settings.h"
+
+namespace assize::scenarios {
+
+/// The options of `assize audit` as the user wrote them. An empty option has its default.
+struct AuditSettings : HuntSettings {
+    std::string bootstrap_server;
+    std::string command_config;
+    std::string fail_on;
+    std::string emit_scenario;
+};
+
+/// Reads the configuration, audits it, and writes and prints the reports.
+ExitCode run_audit_command(const AuditSettings& settings, const CommonOptions& common);
+
+}  // namespace assize::scenarios

@@ -1,0 +1,139 @@
+#include "scenarios/tools/confirm/kafka_run.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <fstream>
+#include <utility>
+
+#include "scenarios/tools/confirm/differences.h"
+
+namespace assize::scenarios::confirm {
+
+namespace {
+
+bool is_of(const Anomaly& anomaly, const std::string& property) {
+    return std::ranges::count(anomaly.symptoms, property, &Symptom::property) > 0;
+}
+
+/// Returns the error messages of a child, without the name of the program.
+std::vector<std::string> errors_of_child(const std::filesystem::path& out) {
+    constexpr std::string_view kHead = "assize: ";
+    std::vector<std::string> errors;
+    std::ifstream output(out / kOutputFile);
+    for (std::string line; std::getline(output, line);) {
+        if (line.starts_with(kHead)) errors.push_back(line.substr(kHead.size()));
+    }
+    return errors;
+}
+
+/// Returns a sentence for each fault that hit nothing, unless it does so on the model, too. That is
+/// an error of the run, or a note if the fault is optional (FaultDriver::errors() and idle()).
+std::vector<std::string> idle_faults_of(const std::vector<std::string>& errors, const SavedRun& run,
+                                        const SavedRun* model) {
+    std::vector<std::string> idle;
+    for (const std::string& error : errors) {
+        const std::size_t end = error.find(") never fired: ");
+        if (end != std::string::npos) idle.push_back(error.substr(error.rfind("fault ", end)));
+    }
+    for (const std::string& note : run.summary.notes) {
+        const std::size_t end =
+            std::min(note.find(", struck nothing: "), note.find(", never began: "));
+        const auto is_same = [&](const std::string& other) {
+            return other.starts_with(note.substr(0, end));
+        };
+        if (end == std::string::npos) continue;
+        if (!model || std::ranges::none_of(model->summary.notes, is_same)) idle.push_back(note);
+    }
+    return idle;
+}
+
+/// Also adds the notes that only the real run has, such as that the machine was overloaded.
+void add_comparison(std::vector<std::string>& hints, const SavedRun& model, const SavedRun& run) {
+    for (std::string& each : differences(model.log, run.log)) hints.push_back(std::move(each));
+    for (const std::string& note : run.summary.notes) {
+        if (std::ranges::count(model.summary.notes, note) + std::ranges::count(hints, note) == 0)
+            hints.push_back(note);
+    }
+}
+
+}  // namespace
+
+std::string violations_in_words(const checkers::Verdict& verdict, std::string_view head) {
+    std::vector<std::string> violated;
+    for (const checkers::PropertyVerdict& each : verdict.properties) {
+        if (!each.has_violation()) continue;
+        violated.push_back(fmt::format("{} ({})", each.name, fmt::join(each.anomalies, ", ")));
+    }
+    if (violated.empty()) return "no guarantee is violated";
+    return fmt::format("{}: {}", head, fmt::join(violated, ", "));
+}
+
+const checkers::PropertyVerdict* first_violation(const checkers::Verdict& verdict) {
+    const checkers::PropertyVerdict* leading = verdict.leading();
+    if (leading && leading->has_violation()) return leading;
+    const auto found =
+        std::ranges::find_if(verdict.properties, &checkers::PropertyVerdict::has_violation);
+    return found == verdict.properties.end() ? nullptr : &*found;
+}
+
+std::string_view KafkaRun::outcome() const {
+    if (name == kControlName && ending == Ending::kMissed) {
+        const auto is_broken = [](const checkers::PropertyVerdict& each) {
+            return each.has_violation() && each.promise == checkers::Promise::kPromised;
+        };
+        const bool has_other = std::ranges::any_of(run->summary.verdict.properties, is_broken);
+        return has_other ? "other-violation" : "held";
+    }
+    constexpr std::string_view kNames[] = {"shown", "missed", "idle", "no-verdict"};
+    return kNames[static_cast<std::size_t>(ending)];
+}
+
+checkers::Verdict narrowed(checkers::Verdict verdict, const Anomaly& anomaly) {
+    const auto is_other = [&](const checkers::PropertyVerdict& each) {
+        return !each.has_violation() || !is_of(anomaly, each.name);
+    };
+    if (std::ranges::all_of(verdict.properties, is_other)) return verdict;
+    std::erase_if(verdict.properties, is_other);
+    std::erase_if(verdict.run_impact.impacts,
+                  [&](const auto& each) { return !verdict.find(each.property); });
+    return verdict;
+}
+
+KafkaRun judge_kafka_run(const std::filesystem::path& out, int status, const Anomaly& anomaly,
+                         const SavedRun* model) {
+    KafkaRun real_run{.name = out.filename().string()};
+    const std::vector<std::string> errors = errors_of_child(out);
+    const std::filesystem::path folder = latest_run_in(out);
+    auto run = read_saved_run(folder.string());
+    if (!run) {
+        real_run.summary = errors.empty() ? fmt::format("exit status {}", status) : errors.front();
+        return real_run;
+    }
+    real_run.folder = real_run.name + "/" + folder.filename().string();
+    real_run.hints = idle_faults_of(errors, *run, model);
+    const checkers::Verdict& verdict = run->summary.verdict;
+    const auto is_undecided = [&](const Symptom& symptom) {
+        const checkers::PropertyVerdict* found = verdict.find(symptom.property);
+        return !found || found->status == checkers::Status::kUndecided;
+    };
+    if (shows(anomaly, verdict)) {
+        const checkers::Verdict part = narrowed(verdict, anomaly);
+        real_run.ending = KafkaRun::Ending::kShown;
+        real_run.summary =
+            (first_violation(part) ? *first_violation(part) : part.properties[0]).summary;
+    } else if (run->summary.stopped_early || std::ranges::all_of(anomaly.symptoms, is_undecided)) {
+        real_run.summary = fmt::format("{} is undecided; {}", anomaly.symptoms.begin()->property,
+                                       violations_in_words(verdict));
+    } else {
+        real_run.ending =
+            real_run.hints.empty() ? KafkaRun::Ending::kMissed : KafkaRun::Ending::kIdle;
+        real_run.summary = violations_in_words(verdict);
+    }
+    if (model) add_comparison(real_run.hints, *model, *run);
+    real_run.run = std::move(*run);
+    return real_run;
+}
+
+}  // namespace assize::scenarios::confirm

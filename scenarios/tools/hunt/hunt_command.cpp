@@ -1,0 +1,382 @@
+#include "scenarios/tools/hunt/hunt_command.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <cstdio>
+#include <cstdlib>
+#include <filesystem>
+#include <fstream>
+#include <memory>
+#include <optional>
+#include <string_view>
+#include <system_error>
+#include <utility>
+
+#include "reports/html/document_html.h"
+#include "reports/words/sentences.h"
+#include "scenarios/batch/results/hunt_result.h"
+#include "scenarios/batch/results/junit.h"
+#include "scenarios/batch/results/plan_comment.h"
+#include "scenarios/console/build_info.h"
+#include "scenarios/console/common_options.h"
+#include "scenarios/console/interrupt.h"
+#include "scenarios/console/print_document.h"
+#include "scenarios/console/print_error.h"
+#include "scenarios/console/progress.h"
+#include "scenarios/os/output_file.h"
+#include "scenarios/os/stopwatch.h"
+#include "scenarios/os/subprocess.h"
+#include "scenarios/plan/caveat_names.h"
+#include "scenarios/plan/property_names.h"
+#include "scenarios/run/exit_code.h"
+#include "scenarios/tools/hunt/app/app_hunt.h"
+#include "scenarios/tools/hunt/corpus.h"
+#include "scenarios/tools/hunt/hunt.h"
+#include "scenarios/tools/hunt/hunt_json.h"
+#include "scenarios/tools/hunt/hunt_report.h"
+#include "scenarios/tools/run/load_plan.h"
+#include "scenarios/tools/run/saved_run.h"
+
+namespace assize::scenarios {
+namespace {
+
+/// The files of a hunt that describe its result. They are written at the beginning, after each new
+/// kind of failure, and at the end, so that a hunt that is killed leaves what it found.
+struct HuntFiles {
+    std::filesystem::path folder;
+    std::filesystem::path junit;  // Empty: no JUnit file is written.
+
+    /// Returns an error message for each file that could not be written. `trouble`: as for
+    /// to_junit().
+    std::vector<std::string> write(const HuntResult& result, const std::string& trouble) const;
+
+    std::filesystem::path page() const { return folder / "hunt.html"; }
+};
+
+namespace fs = std::filesystem;
+
+std::vector<std::string> HuntFiles::write(const HuntResult& result,
+                                          const std::string& trouble) const {
+    const std::string git(build_info().git_revision);
+    std::vector<std::string> errors;
+    const auto write = [&](const fs::path& path, const std::string& content) {
+        if (auto written = write_whole_file(path, content); !written)
+            errors.push_back(written.error());
+    };
+    write(folder / kHuntFile, to_hunt_json(result, git));
+    write(page(), reports::to_html(hunt_document(result, {.trouble = trouble, .folder = folder}),
+                                   "assize hunt"));
+    if (!junit.empty()) write(junit, to_junit(result, format::property_names(), git, trouble));
+    return errors;
+}
+
+/// The conditions for a hunt to pass, besides having no failure.
+struct HuntRequirements {
+    bool all_probes = false;
+    bool all_parts = false;  // All shards are in it, and have ended.
+};
+
+bool has_kind(const HuntResult& result, const char* property) {
+    return std::ranges::any_of(
+        result.kinds, [&](const FailureKind& kind) { return kind.failure.property == property; });
+}
+
+std::int64_t runs_that_ended(const HuntResult& result, Outcome::Ending ending) {
+    const auto count = result.endings.find(std::string(to_string(ending)));
+    return count == result.endings.end() ? 0 : count->second;
+}
+
+/// A reason other than its failures for which a hunt does not pass.
+struct HuntError {
+    ExitCode code = ExitCode::kHeld;
+    std::string why = {};
+};
+
+HuntError trouble_of(const HuntResult& result, const HuntRequirements& demands) {
+    using enum Outcome::Ending;
+    if (result.interrupted) {
+        return {ExitCode::kInterrupted, "the hunt was interrupted"};
+    }
+    if (std::string gaps = demands.all_parts ? gaps_in(result.parts) : ""; !gaps.empty()) {
+        return {ExitCode::kUndecided, std::move(gaps)};
+    }
+    if (result.runs + result.replayed == 0) return {ExitCode::kNothingRan, "nothing ran"};
+    if (result.runs > 0 && runs_that_ended(result, kNoVerdict) == result.runs) {
+        return {ExitCode::kBadInput, "no run has a verdict"};
+    }
+    std::vector<std::string_view> missing;
+    for (const Probe& each : missing_probes(result)) missing.push_back(each.name);
+    if (demands.all_probes && !missing.empty()) {
+        return {ExitCode::kViolated, fmt::format("no run reached {}", fmt::join(missing, ", "))};
+    }
+    // The runs of other scenarios must not hide one that tests nothing.
+    for (const auto& [scenario, best] : result.best_exit_codes) {
+        const auto code = static_cast<ExitCode>(best);
+        if (code <= ExitCode::kViolated || code == ExitCode::kCrashed) continue;
+        const bool is_only = result.best_exit_codes.size() == 1;
+        return {code, fmt::format("no run{} was decided", is_only ? "" : " of " + scenario)};
+    }
+    if (runs_that_ended(result, kOverLimit) > 0) {
+        return {ExitCode::kUndecided, "a run exceeded its limits"};
+    }
+    return {};
+}
+
+ExitCode exit_code_of_hunt(const HuntResult& result, const HuntError& trouble) {
+    if (result.interrupted) return ExitCode::kInterrupted;
+    if (!result.errors.empty()) return ExitCode::kCannotWrite;
+    if (has_kind(result, kDeterminismProperty)) return ExitCode::kNonDeterminism;
+    if (has_kind(result, kCrashProperty)) return ExitCode::kCrashed;
+    return result.kinds.empty() ? trouble.code : ExitCode::kViolated;
+}
+
+/// No further plan is run for its explanation after this time.
+constexpr std::int64_t kExplainingNs = 10'000'000'000;
+
+/// Runs a plan in another process, which may crash, and returns the folder of the run. Returns an
+/// empty path if there is none.
+std::filesystem::path run_example(const std::string& plan, const std::filesystem::path& out) {
+    std::error_code error;
+    std::filesystem::remove(out / "latest", error);
+    run_and_capture({std::filesystem::read_symlink("/proc/self/exe", error), "run", "--quiet",
+                     "--max-wall=10s", "--out=" + out.string(), plan},
+                    StandardError::kDropped);
+    return latest_run_in(out);
+}
+
+void add_story(FailureKind& kind, const std::filesystem::path& folder) {
+    const auto run = read_saved_run(folder.string());
+    if (!run || run->summary.stopped_early) return;
+    reports::Story story = reports::make_story(run->summary, run->log);
+    const checkers::PropertyVerdict* about = story.headline.about;
+    if (!about || about->name != kind.failure.property) {
+        // The story may be about a known cause that the hunt accepts.
+        if (about && about->caveat && about->caveat->id != kind.failure.caveat) return;
+        if (story.headline.tone == reports::Tone::kGood) return;
+        if (!story.headline.limit) story.reasons.push_back(sentence_about(kind.failure));
+    }
+    story.headline = {story.headline.tone, story.headline.label, story.headline.sentence};
+    kind.story = std::move(story);
+    kind.story_folder = folder.string();
+}
+
+/// Explains the failures that have a recorded session or a small plan, which is cheap to run.
+void add_stories(HuntResult& result, const std::filesystem::path& folder) {
+    const Stopwatch stopwatch;
+    for (std::size_t i = 0; i < result.kinds.size(); ++i) {
+        if (result.interrupted || InterruptGuard::is_interrupt_requested()) return;
+        FailureKind& kind = result.kinds[i];
+        const std::string& property = kind.failure.property;
+        if (property == kCrashProperty || property == kDeterminismProperty) continue;
+        std::filesystem::path run = kind.run_folder;
+        const bool is_small = !kind.plan_file.empty() && (kind.shrink_runs > 0 || kind.was_known);
+        if (run.empty() && is_small && stopwatch.elapsed_ns() < kExplainingNs)
+            run = run_example(kind.plan_file, folder / fmt::format("failure-{}", i + 1));
+        if (!run.empty()) add_story(kind, run);
+    }
+}
+
+/// Explains the shrunk failures, writes the files, and prints the result as the common options say:
+/// the report or the JSON, annotations for GitHub Actions, and errors.
+///
+/// Returns the exit code: that of the worst failure, unless the hunt was interrupted or could not
+/// write its results. kUndecided if a run exceeded its limits, no run was decided, or a part is
+/// missing.
+ExitCode end_hunt(HuntResult result, const HuntRequirements& demands, const HuntFiles& files,
+                  const CommonOptions& common) {
+    const HuntError trouble = trouble_of(result, demands);
+    add_stories(result, files.folder);
+    const std::vector<std::string> unwritten = files.write(result, trouble.why);
+    result.errors.insert(result.errors.end(), unwritten.begin(), unwritten.end());
+    const ExitCode code = exit_code_of_hunt(result, trouble);
+    if (common.json) fmt::print("{}", to_hunt_json(result, std::string(build_info().git_revision)));
+    CommonOptions output = common;
+    output.quiet = common.quiet && result.kinds.empty();  // A failure is never hidden.
+    const std::string page = unwritten.empty() ? files.page().string() : "";
+    print_document(hunt_document(result, {.trouble = trouble.why, .exit_code = code, .page = page}),
+                   output);
+    std::fflush(stdout);
+    if (std::getenv("GITHUB_ACTIONS")) fmt::print(stderr, "{}", github_annotations(result));
+    for (const std::string& error : result.errors) print_error(code, error);
+    if (!trouble.why.empty()) print_error(code, trouble.why);
+    return code;
+}
+
+constexpr const char* kHuntNotEnded = "the hunt has not ended";
+
+/// Prints the first seed before anything can go wrong. Standard output starts with the result.
+void print_head(const HuntSettings& settings, const HuntOptions& options,
+                const CommonOptions& common) {
+    if (common.quiet) return;
+    const bool has_command = !settings.command.empty();
+    fmt::print(stderr, "assize: hunting in {} from seed {}{}, with {} at a time{}\n",
+               settings.paths.empty() ? (has_command ? "the default cluster" : "random clusters")
+                                      : reports::listed(settings.paths),
+               seed_text(options.seed),
+               options.shard.count == 1 ? "" : ", shard " + to_string(options.shard),
+               reports::count_of(options.workers, has_command ? "session" : "run"),
+               options.ranks ? fmt::format(" on each of {} ranks", options.ranks->count()) : "");
+}
+
+HuntResult result_without_runs(const HuntSettings& settings, const HuntOptions& options) {
+    HuntResult result{.seed = options.seed, .parts = {{options.command, options.shard}}};
+    if (!settings.command.empty()) result.sessions.emplace();
+    return result;
+}
+
+/// Writes the first files, and connects the hunt to its files, its progress line and Ctrl-C.
+void begin_hunt(const HuntSettings& settings, HuntOptions& options, const HuntFiles& files,
+                ProgressLine& progress, const CommonOptions& common) {
+    // This file is GoogleTest's sign that a program knows about shards.
+    if (const char* path = std::getenv("GTEST_SHARD_STATUS_FILE")) std::ofstream touched(path);
+    options.interrupted = InterruptGuard::is_interrupt_requested;
+    options.on_new_kind = [&](const HuntResult& so_far) { files.write(so_far, kHuntNotEnded); };
+    options.on_progress = [&](const HuntResult& so_far) {
+        progress.show([&] { return hunt_progress(so_far); });
+    };
+    options.on_new_kind(result_without_runs(settings, options));
+    print_head(settings, options, common);
+}
+
+ExitCode lead_hunt(const HuntSettings& settings, HuntOptions options, const CommonOptions& common) {
+    const HuntFiles files{settings.folder(options.shard), settings.junit};
+    const InterruptGuard interrupt_guard;
+    std::optional<ProgressLine> progress(std::in_place, common, "hunting");
+    begin_hunt(settings, options, files, *progress, common);
+    HuntResult result = hunt(options);
+    progress.reset();
+    return end_hunt(std::move(result), {.all_probes = settings.all_probes}, files, common);
+}
+
+AppHuntOptions application_options(const HuntSettings& settings, HuntOptions hunt) {
+    std::error_code ignored;
+    std::vector<std::string> serve{std::filesystem::read_symlink("/proc/self/exe", ignored),
+                                   "serve", "--quiet"};
+    std::string rest = policy_options(settings.caveats, settings.strict);
+    if (!settings.speed.empty()) {
+        serve.push_back("--speed=" + settings.speed);
+        rest += " --speed " + for_shell(settings.speed);
+    }
+    if (settings.strict) serve.emplace_back("--strict");
+    for (const std::string& id : settings.caveats.allowed) serve.push_back("--allow=" + id);
+    for (const std::string& id : settings.caveats.denied) serve.push_back("--deny=" + id);
+    // The faults of a session depend on the requests of a first session, so only a hunt has them.
+    hunt.source.reproduce = [command = hunt.command, first = hunt.seed](std::uint64_t seed) {
+        const std::string option = " --seed " + seed_text(first);
+        return std::string(command).replace(command.find(option), option.size(),
+                                            " --seed " + seed_text(seed) + " --runs 1");
+    };
+    SessionPool::Options sessions{
+        .serve = std::move(serve),
+        .command = settings.command,
+        .folder = settings.folder(hunt.shard) /
+                  fmt::format("sessions-{:x}", hunt.seed + hunt.shard.index),
+        .size = hunt.workers};
+    return {std::move(hunt), std::move(sessions), rest + application_words(settings)};
+}
+
+ExitCode run_application_hunt(const HuntSettings& settings, const CommonOptions& common) {
+    if (settings.all_probes) {
+        return print_error(ExitCode::kUsage, "--all-probes does not work with -- COMMAND");
+    }
+    auto given = hunt_options(settings);
+    if (!given) return print_error(given.error());
+    AppHuntOptions options = application_options(settings, std::move(*given));
+    const HuntFiles files{settings.folder(options.hunt.shard), settings.junit};
+    const InterruptGuard interrupt_guard;
+    std::optional<ProgressLine> progress(std::in_place, common, "hunting");
+    begin_hunt(settings, options.hunt, files, *progress, common);
+    auto result = hunt_application(options);
+    progress.reset();
+    if (result) return end_hunt(std::move(*result), {}, files, common);
+    const NoHunt& refusal = result.error();
+    const HuntResult nothing = result_without_runs(settings, options.hunt);
+    files.write(nothing, refusal.why);
+    if (common.json)
+        fmt::print("{}", to_hunt_json(nothing, std::string(build_info().git_revision)));
+    const CommonOptions only_summary{.quiet = true, .summary = common.summary};
+    print_document(hunt_document(nothing, {.trouble = refusal.why}), only_summary);
+    fmt::print(stderr, "{}", refusal.output);
+    return print_error(static_cast<ExitCode>(refusal.exit_status),
+                       "the hunt cannot start: " + refusal.why);
+}
+
+/// Reads the result of a part. Its folder may have been moved here from another machine, so plans
+/// are looked for in it first.
+sim::Result<HuntResult, LoadError> read_part(const fs::path& path) {
+    std::error_code ignored;
+    const fs::path file = fs::is_directory(path, ignored) ? path / kHuntFile : path;
+    const auto text = TRY(read_text(file.string()));
+    HuntResult part = TRY(read_hunt_json(text, file.string()).map_error(bad_input));
+    for (FailureKind& kind : part.kinds) {
+        const fs::path here = file.parent_path() / "corpus" / place_in_corpus(kind.failure);
+        if (fs::exists(here, ignored)) kind.plan_file = here.string();
+    }
+    return part;
+}
+
+/// Copies the plan of a kind into the merged corpus. Returns an error message if that fails.
+std::optional<std::string> take_plan(FailureKind& kind, const fs::path& corpus) {
+    if (kind.plan_file.empty()) return std::nullopt;
+    const fs::path to = corpus / place_in_corpus(kind.failure);
+    std::error_code error, ignored;
+    fs::create_directories(to.parent_path(), error);
+    if (!error && !fs::equivalent(kind.plan_file, to, ignored)) {
+        fs::copy_file(kind.plan_file, to, fs::copy_options::overwrite_existing, error);
+    }
+    if (error) return fmt::format("cannot copy {}: {}", kind.plan_file, error.message());
+    kind.plan_file = to.string();
+    return std::nullopt;
+}
+
+bool has_same_seeds(const HuntResult& one, const HuntResult& other) {
+    return std::ranges::find_first_of(one.parts, other.parts, &HuntPart::has_seeds_of) !=
+           one.parts.end();
+}
+
+}  // namespace
+
+ExitCode run_hunt(HuntSettings settings, const CommonOptions& common) {
+    settings.command = common.client_command;
+    if (!settings.command.empty()) return run_application_hunt(settings, common);
+    if (!settings.speed.empty()) return print_error(ExitCode::kUsage, "--speed needs -- COMMAND");
+    const std::unique_ptr<Ranks> ranks = settings.join_ranks();
+    // The ranks share all seeds, and mpirun starts one rank for each core.
+    if (ranks && settings.shard.empty()) settings.shard = "1/1";
+    if (ranks && settings.workers.empty()) settings.workers = "1";
+    auto options = hunt_options(settings);
+    if (!options) return print_error(options.error());
+    options->ranks = ranks.get();
+    if (!ranks || ranks->own() == 0) return lead_hunt(settings, std::move(*options), common);
+    // If a rank ended at the SIGTERM of mpirun, rank 0 would be killed before its report.
+    const InterruptGuard interrupt_guard;
+    if (assist_hunt(*options)) return ExitCode::kHeld;
+    return print_error(ExitCode::kInternal, "rank 0 does not respond");
+}
+
+ExitCode run_merge(const MergeOptions& options, const CommonOptions& common) {
+    std::optional<HuntResult> merged;
+    for (const std::string& path : options.parts) {
+        auto part = read_part(path);
+        if (!part) return print_error(part.error());
+        if (merged && has_same_seeds(*merged, *part)) {
+            return print_error(ExitCode::kBadInput,
+                               fmt::format("{} has the same seeds as an earlier shard", path));
+        }
+        if (merged) {
+            merge(*merged, *part);
+        } else {
+            merged = std::move(*part);
+        }
+    }
+    for (FailureKind& kind : merged->kinds) {
+        auto error = take_plan(kind, fs::path(options.out) / "corpus");
+        if (error) merged->errors.push_back(std::move(*error));
+    }
+    return end_hunt(std::move(*merged), {.all_probes = options.all_probes, .all_parts = true},
+                    {options.out, options.junit}, common);
+}
+
+}  // namespace assize::scenarios

@@ -1,0 +1,54 @@
+#include <fmt/format.h>
+
+#include <cerrno>
+#include <cstdio>
+#include <cstring>
+#include <string>
+
+#include "scenarios/console/print_document.h"
+#include "scenarios/console/print_error.h"
+#include "scenarios/format/schema.h"
+#include "scenarios/os/subprocess.h"
+#include "scenarios/tools/info/info_commands.h"
+
+namespace assize::scenarios {
+namespace {
+
+/// The text of init.toml.
+constexpr const char* kFirstScenario =
+#include "scenarios/tools/info/init.toml.inc"
+    ;
+
+}  // namespace
+
+ExitCode run_init(const InitOptions& options, const CommonOptions& common) {
+    const std::string& path = options.path;
+    std::FILE* const stream = std::fopen(path.c_str(), "wx");  // "x" fails if the file exists.
+    if (!stream && errno == EEXIST) {
+        return print_error(ExitCode::kCannotWrite,
+                           path + " already exists; choose another name: assize init FILE");
+    }
+    const bool is_written = stream && std::fputs(kFirstScenario, stream) >= 0;
+    if (!stream || std::fclose(stream) != 0 || !is_written) {
+        const std::string why = fmt::format("cannot write {}: {}", path, std::strerror(errno));
+        if (stream) std::remove(path.c_str());
+        return print_error(ExitCode::kCannotWrite, why);
+    }
+    reports::Document document(reports::Tone::kGood, "", "Created " + path);
+    document.paragraph(
+        "In this scenario, the leader of a partition crashes while a producer writes with "
+        "acks=all. Its comments show what you can change.");
+    document.footer();
+    document.code("Run it", "assize run " + for_shell(path));
+    print_document(document, common);
+    if (common.json) print_json({{"path", path}});
+    return ExitCode::kHeld;
+}
+
+ExitCode run_schema(const SchemaOptions& options, const CommonOptions&) {
+    using format::Language;
+    fmt::print("{}\n", json_schema(options.of_plan ? Language::kPlan : Language::kScenario));
+    return ExitCode::kHeld;
+}
+
+}  // namespace assize::scenarios

@@ -1,0 +1,143 @@
+#include "scenarios/tools/inspect/replay.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <optional>
+#include <utility>
+
+#include "checkers/caveat_list.h"
+#include "reports/json/verdict_json.h"
+#include "scenarios/console/print_error.h"
+#include "scenarios/format/plan_file.h"
+#include "scenarios/os/subprocess.h"
+#include "scenarios/plan/caveat_names.h"
+#include "scenarios/run/run_folder.h"
+#include "scenarios/tools/run/first_difference.h"
+#include "scenarios/tools/run/load_plan.h"
+#include "scenarios/tools/run/run_output.h"
+#include "scenarios/tools/run/saved_run.h"
+#include "scenarios/tools/serve/saved_session.h"
+
+namespace assize::scenarios {
+
+namespace fs = std::filesystem;
+
+namespace {
+
+/// A plan with the results of its last run, if they exist.
+struct SavedPlan {
+    std::string plan_path;
+    fs::path folder;
+    std::optional<reports::RunSummary> summary = std::nullopt;
+
+    /// Returns true if the run had real clients, even if their session is missing now.
+    bool is_served() const {
+        return has_session(plan_path) ||
+               (summary && std::ranges::count(summary->files, kSessionFile) > 0);
+    }
+};
+
+sim::Result<SavedPlan, LoadError> find_saved_plan(const std::string& path) {
+    SavedPlan saved{.plan_path = path, .folder = fs::path(path).parent_path()};
+    std::error_code ignored;
+    if (fs::is_directory(path, ignored)) {
+        saved.folder = path;
+        saved.plan_path = (saved.folder / kPlanFile).string();
+    }
+    const std::string verdict = (saved.folder / kVerdictFile).string();
+    // The verdict belongs to plan.toml. A shrunk plan in the same folder has another trace.
+    if (fs::path(saved.plan_path).filename() != kPlanFile) return saved;
+    if (auto real = refuse_real_run(saved.folder)) return sim::Failure(std::move(*real));
+    if (!fs::exists(verdict, ignored)) return saved;
+    const auto text = TRY(read_text(verdict));
+    auto summary = reports::read_verdict_json(text, verdict, checkers::list_caveats());
+    if (!summary) return sim::Failure(bad_input(summary.error()));
+    saved.summary = std::move(*summary);
+    return saved;
+}
+
+sim::Result<Plan, LoadError> read_saved_plan(const SavedPlan& saved) {
+    const auto text = TRY(read_text(saved.plan_path));
+    if (!is_plan(text)) {
+        return sim::Failure(
+            bad_input(fmt::format("{} is not a plan; run a scenario with: assize run {}",
+                                  saved.plan_path, for_shell(saved.plan_path))));
+    }
+    return load_plan({.path = saved.plan_path});
+}
+
+/// Describes the difference between this run and the last one.
+std::string what_differs(const SavedPlan& saved, const reports::RunSummary& now,
+                         const reports::EventLog& log) {
+    std::string what = fmt::format(
+        "the replay differs from the saved run (trace hash {} before, {} now)",
+        reports::hash_text(saved.summary->trace_hash), reports::hash_text(now.trace_hash));
+    if (saved.summary->git != now.git || saved.summary->version != now.version) {
+        what += fmt::format("; the saved run used assize {} ({}), and the replay used {} ({})",
+                            saved.summary->version, saved.summary->git, now.version, now.git);
+    }
+    const auto before = read_events_in(saved.folder, saved.summary->verdict);
+    if (!before) return what + "\n  the saved trace cannot be read: " + before.error();
+    return what + "\n  " + first_difference(before->log, log).value_or("all events are the same");
+}
+
+}  // namespace
+
+ExitCode run_replay(const ReplayOptions& options, const CommonOptions& common) {
+    const auto saved = find_saved_plan(options.path);
+    if (!saved) return print_error(saved.error());
+    const auto plan = read_saved_plan(*saved);
+    if (!plan) return print_error(plan.error());
+
+    const std::string reproduce = "assize replay " + for_shell(options.path) +
+                                  policy_options(options.caveats, options.strict);
+    const bool is_served = saved->is_served();
+    if (!is_served && !options.as_plan.empty()) {
+        return print_error(
+            ExitCode::kUsage,
+            fmt::format("--as-plan is only for sessions of assize serve; {} has no real clients",
+                        saved->plan_path));
+    }
+    const LiveOptions live{
+        .reproduce = reproduce,
+        .history_file = options.history,
+        .history_sends_max = SIZE_MAX,
+        .limits = options.limits,
+        .caveats = options.caveats,
+        .metrics_file = options.metrics.file_in(saved->folder),
+        .sees_nodes = !saved->summary || saved->summary->verdict.not_checked.empty(),
+        .strict = options.strict,
+        .amend = [&](RunResult& result) {
+            // The recording of a session does not show that a signal ended it.
+            if (saved->summary && !saved->summary->completed && !saved->summary->stopped_early)
+                result.verdict.unknowns.emplace_back("the session was interrupted");
+        }};
+    const auto replayed =
+        is_served ? replay_session(*plan, saved->plan_path, options.as_plan, live, common)
+                  : run_live(*plan, live, common);
+    if (!replayed) return print_error(replayed.error());
+    const LiveRun& again = *replayed;
+    if (!again.result.has_verdict()) {
+        return print_run_error(*plan, saved->plan_path, again.result, reproduce);
+    }
+    reports::RunSummary summary = summary_of(*plan, saved->plan_path, again.result, reproduce);
+    const bool is_same = !saved->summary || saved->summary->trace_hash == summary.trace_hash;
+    if (saved->summary && is_same) summary.determinism = reports::Determinism::kChecked;
+    if (!is_same) summary.exit_code.reset();
+    if (!is_served) find_needed_faults(*plan, summary);
+    print_report(summary, again, common);
+    print_plan_errors(saved->plan_path, again.result);
+    // A part of a run has another hash than the whole.
+    const bool is_partial =
+        again.result.stopped_early || (saved->summary && saved->summary->stopped_early);
+    if (!is_same && is_partial) {
+        print_error(ExitCode::kUndecided,
+                    "the traces were not compared, because a limit stopped one of the runs");
+    }
+    if (is_same || is_partial) return exit_code_of(again.result);
+    return print_error(ExitCode::kNonDeterminism, what_differs(*saved, summary, again.log));
+}
+
+}  // namespace assize::scenarios

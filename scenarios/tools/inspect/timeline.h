@@ -1,0 +1,34 @@
+#pragma once
+
+#include <set>
+#include <string>
+#include <vector>
+
+#include "reports/timeline/text.h"
+#include "scenarios/console/common_options.h"
+#include "scenarios/run/exit_code.h"
+
+namespace assize::scenarios {
+
+/// The options of `assize timeline`.
+struct TimelineRequest {
+    std::string run;
+    std::string view;  // Empty: the other options select it.
+    std::vector<std::string> outputs;
+    std::vector<std::string> slices;
+    std::string property;
+    std::string from;
+    std::string to;
+    bool all = false;
+    std::size_t rows = 60;
+    reports::TextOptions text = {};
+    std::set<std::string> given;  // The names of the options on the command line: "--rows".
+};
+
+/// Draws a saved run as a story, a message diagram or a graph of causes.
+ExitCode run_timeline(const TimelineRequest& request, const CommonOptions& common);
+
+/// Returns the suffixes of the output formats as a text: ".svg, .png, ..."
+std::string timeline_suffixes();
+
+}  // namespace assize::scenarios

@@ -1,0 +1,21 @@
+#pragma once
+
+#include <string>
+
+#include "scenarios/console/common_options.h"
+#include "scenarios/os/cores.h"
+#include "scenarios/run/exit_code.h"
+
+namespace assize::scenarios {
+
+/// The options of `assize why`.
+struct WhyOptions {
+    std::string run;
+    int futures = 8;  // The number of runs that continue from each step.
+    int workers = number_of_cores();
+};
+
+/// Prints the faults that the failure of a run needs, and when the failure became certain.
+ExitCode run_why(const WhyOptions& command, const CommonOptions& common);
+
+}  // namespace assize::scenarios

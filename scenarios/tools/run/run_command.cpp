@@ -1,0 +1,121 @@
+#include "scenarios/tools/run/run_command.h"
+
+#include <fmt/format.h>
+
+#include "scenarios/console/print_error.h"
+#include "scenarios/format/plan_file.h"
+#include "scenarios/os/folder_lock.h"
+#include "scenarios/os/output_file.h"
+#include "scenarios/os/subprocess.h"
+#include "scenarios/run/run_folder.h"
+#include "scenarios/tools/run/first_difference.h"
+#include "scenarios/tools/run/run_output.h"
+
+namespace assize::scenarios {
+namespace {
+
+LiveOptions live_options_of(const RunCommandOptions& options, const std::string& reproduce,
+                            const RunFolder& folder, const RealRun* kafka) {
+    LiveOptions live{.reproduce = reproduce,
+                     .trace_file = folder.path_of(kTraceFile).string(),
+                     .history_file = folder.path_of(kHistoryFile).string(),
+                     .limits = options.limits,
+                     .caveats = options.caveats,
+                     .metrics_file = options.metrics.file_in(folder.path()),
+                     .sees_nodes = !options.clients_only,
+                     .strict = options.strict};
+    if (!kafka) return live;
+    live.run_on_nodes = [kafka, nodes = folder.path_of(kNodesFolder)](const Plan& plan,
+                                                                      const RunOptions& given) {
+        return kafka->run(plan, nodes, given);
+    };
+    return live;
+}
+
+/// `kafka` is null for the model.
+ExitCode run_plan(const Plan& plan, const PlanChoice& choice, const RealRun* kafka,
+                  const RunCommandOptions& options, const CommonOptions& common) {
+    StepTimer phases(common.verbose);
+    std::string reproduce = command_for(choice, plan.seed);
+    if (kafka) reproduce += " --on " + for_shell(kafka->on);
+    if (options.clients_only) reproduce += " --clients-only";
+    const std::string name = run_name(plan.scenario, plan.seed) + (kafka ? "-kafka" : "");
+    // Real nodes keep their data in the folder while they run.
+    sim::Result<OwnedDescriptor, std::string> lock = OwnedDescriptor();
+    if (kafka) lock = lock_folder(std::filesystem::path(options.out) / name);
+    if (!lock) return print_error(ExitCode::kCannotWrite, lock.error());
+    auto folder = RunFolder::create(options.out, name);
+    if (!folder) return print_error(ExitCode::kCannotWrite, folder.error());
+    const std::string plan_text = to_toml(plan);
+    // If this run is killed, the link must not lead to the verdict of an earlier one.
+    const bool is_written = folder->write(kPlanFile, plan_text) && folder->become_latest();
+    if (!is_written && !is_out_of_space(*folder->error()))
+        return print_error(ExitCode::kCannotWrite, *folder->error());
+    phases.done("the plan");
+
+    LiveRun live_run = run_live(plan, live_options_of(options, reproduce, *folder, kafka), common);
+    phases.done("the run");
+    if (!live_run.result.has_verdict()) {
+        return print_run_error(plan, choice.path, live_run.result, reproduce);
+    }
+
+    reports::RunSummary summary = summary_of(plan, choice.path, live_run.result, reproduce);
+    if (kafka) {
+        summary.target = kafka->target;
+        summary.target->nodes_cpu_ns = live_run.result.stats.nodes_cpu_ns;
+        summary.target->assize_cpu_ns = own_cpu_ns();
+    }
+    ExitCode determinism = ExitCode::kHeld;
+    if (options.check_determinism && !live_run.result.stopped_early) {
+        const LiveRun second = run_live(
+            plan,
+            {.reproduce = reproduce, .limits = options.limits, .sees_nodes = !options.clients_only},
+            common);
+        for (const std::string& error : second.result.file_errors)
+            live_run.result.file_errors.push_back(error);
+        determinism = second.result.stopped_early ? ExitCode::kUndecided
+                                                  : compare_runs(plan, live_run, second, reproduce);
+        const bool is_same = determinism == ExitCode::kHeld;
+        if (is_same) summary.determinism = reports::Determinism::kChecked;
+        phases.done("the second run");
+    }
+    if (determinism != ExitCode::kHeld) summary.exit_code.reset();
+    if (!kafka) find_needed_faults(plan, summary);
+    phases.done("the runs without each fault");
+    write_reports(*folder, summary, live_run, plan_text, phases);
+    print_report(summary, live_run, common);
+    print_plan_errors(choice.path, live_run.result);
+    const ExitCode judged = exit_code_of(live_run.result);
+    if (determinism == ExitCode::kUndecided && judged == ExitCode::kViolated) return judged;
+    return determinism == ExitCode::kHeld ? judged : determinism;
+}
+
+}  // namespace
+
+ExitCode run_scenario(const RunCommandOptions& options, const CommonOptions& common) {
+    const auto choice = choice_of(options);
+    if (!choice) return print_error(ExitCode::kUsage, choice.error());
+    const auto plan = load_plan(*choice);
+    if (!plan) return print_error(plan.error());
+    if (!options.on) return run_plan(*plan, *choice, nullptr, options, common);
+    if (!options.prepare_real_run)
+        return print_error(ExitCode::kUsage, "--on needs the whole program: ./assize run");
+    const auto kafka = options.prepare_real_run(*options.on, *plan, choice->path, common);
+    if (!kafka) return print_error(kafka.error());
+    return run_plan(*plan, *choice, &*kafka, options, common);
+}
+
+ExitCode compare_runs(const Plan& plan, const LiveRun& first, const LiveRun& second,
+                      const std::string& reproduce) {
+    if (second.result.trace_hash == first.result.trace_hash) return ExitCode::kHeld;
+    return print_error(
+        ExitCode::kNonDeterminism,
+        fmt::format("two runs of the same plan differ, with seed {}: {}\nReproduce:  {} "
+                    "--check-determinism",
+                    seed_text(plan.seed),
+                    first_difference(first.log, second.log)
+                        .value_or("their trace hashes differ, but their events do not"),
+                    reproduce));
+}
+
+}  // namespace assize::scenarios

@@ -1,0 +1,222 @@
+#include "scenarios/tools/serve/ctl_command.h"
+
+#include <fmt/format.h>
+#include <toml++/toml.h>
+
+#include <algorithm>
+#include <cstdlib>
+#include <sstream>
+
+#include "reports/json/json_text.h"
+#include "scenarios/console/interrupt.h"
+#include "scenarios/console/print_error.h"
+#include "scenarios/format/units.h"
+#include "scenarios/plan/fault.h"
+#include "scenarios/plan/suggest.h"
+#include "scenarios/tools/serve/control_text.h"
+#include "scenarios/tools/serve/http/client.h"
+
+namespace assize::scenarios {
+namespace {
+
+/// A request, and the function that turns its reply into text.
+struct CtlRequest {
+    std::string method;
+    std::string path;
+    std::string (*text_of)(const http::Json&);
+    http::Json body = http::Json::object();
+};
+
+/// Reads a table, an array or a quoted text as in a scenario file, or as JSON. All else is a text.
+sim::Result<http::Json, std::string> ctl_value_of(const std::string& text) {
+    if (text.find_first_of("{[\"") != 0) return http::Json(text);
+    // The session refuses less than this depth, and writing a value is recursive.
+    const auto is_shallow = [](int depth, auto, const auto&) { return depth < 32; };
+    if (http::Json::accept(text)) return http::Json::parse(text, is_shallow);
+    try {
+        std::ostringstream json;
+        json << toml::json_formatter(toml::parse("value = " + text));
+        return http::Json::parse(json.str()).at("value");
+    } catch (const toml::parse_error& error) {
+        return sim::Failure(
+            fmt::format("{} is not valid TOML or JSON: {}", text, error.description()));
+    }
+}
+
+/// Returns the table of an action from its short form, such as `slow_link broker-1 by=50ms`. A
+/// plain value belongs to the first key of the action's example. The other side of a fault of the
+/// network is every other host, unless `to` is given.
+sim::Result<http::Json, std::string> ctl_table_of(const FaultKind& kind, http::Json value,
+                                                  const std::vector<std::string>& keys) {
+    const std::size_t brace = kind.example.find("{ ");
+    if (brace != kind.example.npos && !value.is_object()) {
+        const std::string_view inside = kind.example.substr(brace + 2);
+        const std::string first(inside.substr(0, inside.find(' ')));
+        const http::Json others = {"nodes", "clients"};
+        if (first == "groups" && value.is_string()) value = http::Json::array({value, others});
+        value = http::Json{{first, value}};
+        if (first == "from") value["to"] = others;
+    }
+    for (const std::string& each : keys) {
+        const std::size_t equals = each.find('=');
+        if (equals == each.npos || !value.is_object()) {
+            return sim::Failure(
+                fmt::format("{} takes no argument '{}'; expected {}, as in {}", kind.name, each,
+                            value.is_object() ? "KEY=VALUE" : "one value", kind.example));
+        }
+        const std::string text = each.substr(equals + 1);
+        const auto given = ctl_value_of(text);
+        if (!given) return given;
+        const bool is_number_or_flag = given->is_string() && http::Json::accept(text);
+        value[each.substr(0, equals)] = is_number_or_flag ? http::Json::parse(text) : *given;
+    }
+    return value;
+}
+
+sim::Result<CtlRequest, std::string> ctl_action_of(CtlOptions options) {
+    if (options.verb == "restart") {
+        if (!options.value)
+            return sim::Failure(std::string("restart needs a target, such as broker-1"));
+        // A shutdown that takes longer than the fault is completed before the new start.
+        options.verb = fault::ShutDown::kKind.name;
+        if (!options.lasts) options.lasts = "1s";
+    }
+    const auto kind = std::ranges::find(fault_kinds(), options.verb, &FaultKind::name);
+    if (kind == fault_kinds().end()) {
+        std::vector<std::string> known{"status", "heal", "wait", "verdict", "restart"};
+        for (const FaultKind& each : fault_kinds()) known.emplace_back(each.name);
+        return sim::Failure(unknown_word("action", options.verb, known));
+    }
+    if (!options.value) {
+        return sim::Failure(fmt::format("{} needs a value, as in {}", kind->name, kind->example));
+    }
+    const auto action = ctl_value_of(*options.value).and_then([&](const http::Json& value) {
+        return ctl_table_of(*kind, value, options.keys);
+    });
+    if (!action) return sim::Failure(action.error());
+    CtlRequest request{"POST", "/api/faults", fault_line, {{options.verb, *action}}};
+    if (options.lasts) request.body["for"] = *options.lasts;
+    if (!options.when) return request;
+    return ctl_value_of(*options.when).map([&](const http::Json& when) {
+        request.body["when"] = when.is_string() ? http::Json{{"event", when}} : when;
+        return request;
+    });
+}
+
+sim::Result<CtlRequest, std::string> ctl_request_of(const CtlOptions& options) {
+    const std::string& verb = options.verb;
+    if (options.timeout && verb != "wait")
+        return sim::Failure(std::string("--timeout can be used only with wait"));
+    for (const auto& [name, time] :
+         {std::pair("--for", options.lasts), {"--timeout", options.timeout}}) {
+        if (!time || format::read_duration(*time)) continue;
+        return sim::Failure(
+            fmt::format("{} is '{}'; expected a duration such as 5s or 250ms", name, *time));
+    }
+    // With a value, `reset` is the fault that resets connections.
+    const bool is_reset = verb == "reset" && !options.value;
+    if (!is_reset && verb != "status" && verb != "verdict" && verb != "heal" && verb != "wait")
+        return ctl_action_of(options);
+    if (options.lasts || options.when)
+        return sim::Failure(fmt::format("{} takes neither --for nor --when", verb));
+    if (!options.keys.empty())
+        return sim::Failure(fmt::format("{} takes no argument '{}'", verb, options.keys.front()));
+    if (is_reset) return CtlRequest{"POST", "/api/reset", reset_text};
+    if (verb == "heal" && !options.value) return CtlRequest{"DELETE", "/api/faults", healing_text};
+    if (verb == "heal") return CtlRequest{"DELETE", "/api/faults/" + *options.value, fault_line};
+    if (verb == "wait") {
+        return ctl_value_of(options.value.value_or("healthy")).map([&](const http::Json& until) {
+            CtlRequest request{"POST", "/api/wait", nullptr, {{"until", until}}};
+            if (options.timeout) request.body["timeout"] = *options.timeout;
+            return request;
+        });
+    }
+    if (options.value)
+        return sim::Failure(fmt::format("{} takes no argument '{}'", verb, *options.value));
+    if (verb == "status") return CtlRequest{"GET", "/api/cluster", cluster_text};
+    return CtlRequest{"GET", "/api/verdict", verdict_so_far_text};
+}
+
+ExitCode print_refusal(int status, const http::Json& error) {
+    const http::Json& field = error.at("field");
+    const std::string why = (field.is_null() ? "" : field.get<std::string>() + ": ") +
+                            error.at("error").get<std::string>();
+    if (status == 401)
+        return print_error(ExitCode::kUsage, "ASSIZE_TOKEN is not the token of this session");
+    if (status == 403) return print_error(ExitCode::kUsage, why);
+    if (status == 408 || status == 409) return print_error(ExitCode::kViolated, why);
+    return print_error(status < 500 ? ExitCode::kBadInput : ExitCode::kInternal, why);
+}
+
+/// Returns a new fault once the cluster has answered its operator, or as it is after the timeout of
+/// a wait. A paused cluster answers nothing.
+http::Json answered_fault(const http::Json& fault, http::Client& client) {
+    if (fault.at("awaits_answer") == false) return fault;
+    const auto clock = client.send("GET", "/api/clock");
+    if (!clock || http::Json::parse(clock->body).value("paused", true)) return fault;
+    const http::Json wait{{"until", {{"fault", fault.at("id")}}}};
+    if (!client.send("POST", "/api/wait", wait.dump())) return fault;
+    const auto now = client.send("GET", "/api/faults/" + fault.at("id").dump());
+    return now && now->status == 200 ? http::Json::parse(now->body) : fault;
+}
+
+/// Throws if the reply has another form than the route's.
+ExitCode print_reply(const CtlRequest& request, const http::Reply& reply, http::Client& client,
+                     const CommonOptions& common) {
+    http::Json json = http::Json::parse(reply.body);
+    const bool has_added =
+        reply.status == 200 && request.method == "POST" && request.path == "/api/faults";
+    if (has_added) json = answered_fault(json, client);
+    if (common.json) fmt::print("{}", reports::json_text(json, reports::JsonLayout::kDocument));
+    if (reply.status != 200) return print_refusal(reply.status, json);
+    if (!common.json && !common.quiet && request.text_of) {
+        std::string text = request.text_of(json);
+        if (request.path == "/api/cluster") {
+            const auto faults = client.send("GET", "/api/faults");
+            if (faults && faults->status == 200)
+                text += fault_lines(http::Json::parse(faults->body));
+        }
+        fmt::print("{}", text);
+    }
+    if (has_added && !json.at("error").is_null())
+        return print_error(ExitCode::kBadInput, "the cluster rejected the operator's request");
+    if (request.path != "/api/verdict") return ExitCode::kHeld;
+    return static_cast<ExitCode>(json.at("exit_code").get<int>());
+}
+
+}  // namespace
+
+ExitCode run_ctl(const CtlOptions& options, const CommonOptions& common) {
+    constexpr std::string_view kScheme = "http://";
+    const auto request = ctl_request_of(options);
+    if (!request) return print_error(ExitCode::kUsage, request.error());
+    const char* const token = std::getenv("ASSIZE_TOKEN");
+    if (options.url.empty() || !token) {
+        return print_error(
+            ExitCode::kUsage,
+            "set ASSIZE_URL and ASSIZE_TOKEN to the values that assize serve prints");
+    }
+    const std::string url = options.url.substr(0, options.url.find('/', kScheme.size()));
+    const std::size_t colon = url.find_last_not_of("0123456789");
+    if (!url.starts_with(kScheme) || url[colon] != ':' || url.size() - colon > 6) {
+        return print_error(ExitCode::kUsage,
+                           fmt::format("the URL is '{}'; expected http://HOST:PORT", url));
+    }
+    survive_closed_output();
+    http::Client client(url, token);
+    const bool has_body = request->method == "POST";
+    const auto reply = client.send(request->method, request->path,
+                                   has_body ? reports::json_text(request->body) : "");
+    if (!reply) {
+        return print_error(ExitCode::kInternal,
+                           fmt::format("cannot reach assize serve at {}: {}", url, reply.error()));
+    }
+    try {
+        return print_reply(*request, *reply, client, common);
+    } catch (const http::Json::exception&) {
+        return print_error(ExitCode::kInternal,
+                           fmt::format("the server at {} is not assize serve", url));
+    }
+}
+
+}  // namespace assize::scenarios

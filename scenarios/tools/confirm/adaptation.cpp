@@ -117,7 +117,7 @@ std::vector<std::size_t> mildest_first(const std::vector<FaultPlan>& faults) {
     return indexes;
 }
 
-Control without_fault(const Plan& plan, std::size_t index) {
+Control control_without(const Plan& plan, std::size_t index) {
     Control control{plan, index, fault_lines_of(plan).at(index)};
     control.plan.faults.erase(control.plan.faults.begin() + static_cast<std::ptrdiff_t>(index));
     // The missing fault can leave others without an effect.
@@ -143,7 +143,7 @@ ControlRuns try_control(const Plan& plan, const Anomaly& anomaly) {
 std::optional<Control> control_for(const Plan& plan, const Anomaly& anomaly) {
     std::optional<Control> second_best;
     for (const std::size_t index : mildest_first(plan.faults)) {
-        Control control = without_fault(plan, index);
+        Control control = control_without(plan, index);
         const ControlRuns runs = try_control(control.plan, anomaly);
         if (runs == ControlRuns::kHold) return control;
         if (runs != ControlRuns::kUnfit && !second_best) second_best = std::move(control);

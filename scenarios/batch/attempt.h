@@ -31,8 +31,7 @@ struct AttemptLimits {
     Judged judged = Judged::kPromises;
     /// Its ids take precedence over `judged`, and Judged::kAll over its `allows_all`.
     checkers::CaveatPolicy caveats = {.allows_all = true};
-    bool has_features = false;  // True if Outcome::features are recorded.
-    bool strict = false;        // See Verdict::is_strict.
+    bool strict = false;  // See Verdict::is_strict.
 };
 
 using SignatureOf = std::function<std::string(const checkers::PropertyVerdict&)>;
@@ -45,5 +44,12 @@ std::vector<Failure> failures_of(const checkers::Verdict& verdict, const Attempt
 /// Runs a plan in this process and sums up the result. Sets the limits, `caveats` and `on_verdict`
 /// of `options`. Requires: no other simulation exists in this thread.
 Outcome attempt(const Plan& plan, const AttemptLimits& limits = {}, RunOptions options = {});
+
+/// Returns the failure of a run in which the code under test crashed. `message` is the text that it
+/// left: the first line is the summary, and the rest, such as a backtrace, is `observed`.
+///
+/// Crashes with the same first line are of one kind, whatever numbers it contains. Context after
+/// "; " does not count.
+Failure crash_failure(std::string_view message);
 
 }  // namespace assize::scenarios

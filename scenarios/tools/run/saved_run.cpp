@@ -2,7 +2,6 @@
 
 #include <fmt/format.h>
 
-#include <filesystem>
 #include <memory>
 #include <utility>
 
@@ -72,11 +71,10 @@ std::optional<LoadError> refuse_real_run(const fs::path& folder) {
     const fs::path plan = folder / kPlanFile;
     if (!fs::is_directory(folder / kNodesFolder, ignored) || !fs::exists(plan, ignored))
         return std::nullopt;
-    return LoadError{
-        ExitCode::kBadInput,
+    return bad_input(
         fmt::format("{} is a run on a real Kafka, which cannot be run again exactly; use timeline, "
                     "log or show to read its events, or simulate its plan with: assize run {}",
-                    folder.string(), for_shell(plan.string()))};
+                    folder.string(), for_shell(plan.string())));
 }
 
 sim::Result<SavedRun, std::string> read_saved_run(const std::string& folder,
@@ -92,6 +90,18 @@ sim::Result<SavedRun, std::string> read_saved_run(const std::string& folder,
                     .summary = std::move(summary),
                     .log = std::move(excerpt.log),
                     .plan = read_whole_file((path / "plan.toml").string()).value_or("")};
+}
+
+std::string plan_path_of(const std::string& run_or_plan) {
+    std::error_code ignored;
+    if (!fs::is_directory(run_or_plan, ignored)) return run_or_plan;
+    return (fs::path(run_or_plan) / kPlanFile).string();
+}
+
+fs::path latest_run_in(const fs::path& out) {
+    std::error_code error;
+    const fs::path name = fs::read_symlink(out / "latest", error);
+    return error ? name : out / name;
 }
 
 }  // namespace assize::scenarios

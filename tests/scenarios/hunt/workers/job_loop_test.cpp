@@ -1,4 +1,4 @@
-#include "scenarios/batch/workers/job_loop.h"
+#include "scenarios/batch/workers/worker_process.h"
 
 #include <gtest/gtest.h>
 
@@ -7,7 +7,7 @@
 #include "scenarios/batch/workers/workers.h"
 #include "scenarios/generate/swarm/swarm.h"
 #include "scenarios/run/branch.h"
-#include "scenarios/tools/inspect/why/plan_variations.h"
+#include "scenarios/tools/inspect/explanation.h"
 #include "tests/scenarios/run/plans.h"
 
 namespace assize::scenarios {

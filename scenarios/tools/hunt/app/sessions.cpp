@@ -1,0 +1,196 @@
+#include "scenarios/tools/hunt/app/sessions.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <csignal>
+#include <fstream>
+#include <utility>
+
+#include "checkers/caveat_list.h"
+#include "reports/json/verdict_json.h"
+#include "reports/story/headline.h"
+#include "scenarios/batch/results/hunt_result.h"
+#include "scenarios/format/plan_file.h"
+#include "scenarios/os/input_file.h"
+#include "scenarios/os/output_file.h"
+#include "scenarios/plan/secured_cluster.h"
+#include "scenarios/run/run_folder.h"
+#include "scenarios/tools/hunt/app/aimed_faults.h"
+#include "scenarios/tools/run/saved_run.h"
+#include "sim/running_hash.h"
+
+namespace assize::scenarios {
+namespace {
+
+constexpr std::string_view kSessionOutput = "output.txt";
+
+void read_results(HuntedSession& session) {
+    const std::filesystem::path run = latest_run_in(session.out);
+    if (run.empty()) return;
+    session.run = run;
+    std::error_code ignored;
+    std::filesystem::rename(session.out / kSessionOutput, session.run / kSessionOutput, ignored);
+    const auto text = read_whole_file((session.run / kVerdictFile).string());
+    if (!text) return;
+    auto summary = reports::read_verdict_json(*text, kVerdictFile, checkers::list_caveats());
+    if (summary) session.summary = std::move(*summary);
+}
+
+bool is_about_application(const std::string& property) {
+    return property.starts_with("app.");
+}
+
+std::string signature_in(const Plan& plan, const std::string& property) {
+    sim::RunningHash hash;
+    hash.add(std::string_view(plan.scenario));
+    hash.add(std::string_view(plan.title));
+    return fmt::format("{}-{:08x}", property, hash.value() >> 32U);
+}
+
+Outcome outcome_without_verdict(const HuntedSession& session) {
+    using enum Outcome::Ending;
+    if (!session.exit_status) return {kOverLimit, "the session did not end"};
+    const int status = *session.exit_status;
+    const std::string why = fmt::format("assize serve ended with exit code {}", status);
+    const std::set<int> crashes{5, 70, 128 + SIGABRT, 128 + SIGSEGV};
+    if (!crashes.contains(status)) return {kNoVerdict, why};
+    return {.ending = kCrashed,
+            .failures = {{.property = kCrashProperty,
+                          .signature = signature_in(session.plan, kCrashProperty),
+                          .summary = why + ": see output.txt"}}};
+}
+
+}  // namespace
+
+HuntedSession::~HuntedSession() {
+    std::error_code ignored;
+    if (!is_kept) std::filesystem::remove_all(out, ignored);
+}
+
+std::string HuntedSession::end_of_output() const {
+    constexpr std::streamoff kBytes = 1'500;
+    std::ifstream file(run / kSessionOutput, std::ios::ate);
+    const std::streamoff size = file.tellg();
+    file.seekg(std::max<std::streamoff>(size - kBytes, 0));
+    std::string text;
+    if (size > kBytes) std::getline(file, text);  // The rest of a line.
+    std::getline(file, text, '\0');
+    return text;
+}
+
+SessionPool::SessionPool(Options options) : options_(std::move(options)) {
+    std::error_code ignored;
+    std::filesystem::remove_all(options_.folder, ignored);
+}
+
+SessionPool::~SessionPool() {
+    cancel();
+    std::error_code unless_empty;
+    std::filesystem::remove(options_.folder, unless_empty);
+}
+
+sim::Result<void, std::string> SessionPool::start(std::uint64_t job, Plan plan,
+                                                  std::int64_t limit_ns) {
+    const auto session = std::make_shared<HuntedSession>();
+    session->job = job;
+    session->plan = std::move(plan);
+    session->run = session->out = options_.folder / std::to_string(++started_);
+    const std::filesystem::path file = session->out / kPlanFile;
+    TRY(write_whole_file(file, to_toml(session->plan)));
+
+    std::vector<std::string> words = options_.serve;
+    words.insert(words.end(), {file.string(), "--port", "0", "--out", session->out.string(), "--"});
+    words.insert(words.end(), options_.command.begin(), options_.command.end());
+    ChildOptions child{.file = (session->out / kSessionOutput).string()};
+    // A session that is killed cannot remove the keys that it has made up.
+    if (is_secure(completed(session->plan.security, session->plan.cluster))) {
+        child.environment["TMPDIR"] = std::filesystem::absolute(session->out).string();
+    }
+    if (const auto started = children_.start(started_, words, child, limit_ns); !started)
+        return sim::Failure(fmt::format("cannot start {}: {}", words.front(), started.error()));
+    running_[started_] = session;
+    return {};
+}
+
+std::shared_ptr<HuntedSession> SessionPool::take() {
+    const auto ended = children_.take();
+    if (!ended) return nullptr;
+    const std::shared_ptr<HuntedSession> session = running_.extract(ended->job).mapped();
+    session->exit_status = ended->exit_status;
+    session->wall_ns = ended->wall_ns;
+    read_results(*session);
+    return session;
+}
+
+std::vector<std::uint64_t> SessionPool::cancel() {
+    std::vector<std::uint64_t> jobs;
+    for (const auto& [number, session] : running_) jobs.push_back(session->job);
+    children_.kill();  // The processes end before their files are removed.
+    running_.clear();
+    return jobs;
+}
+
+Outcome outcome_of(const HuntedSession& session, const AttemptLimits& limits) {
+    using enum Outcome::Ending;
+    if (!session.summary) return outcome_without_verdict(session);
+    const checkers::Verdict& verdict = session.summary->verdict;
+    Outcome outcome{.ending = kUndecided, .trace_hash = session.summary->trace_hash};
+    outcome.stats.events = static_cast<std::uint64_t>(session.summary->stats.events);
+    outcome.stats.virtual_time = sim::Duration::nanoseconds(session.summary->stats.virtual_ns);
+    for (const auto* each : verdict.caveats()) outcome.caveats.emplace_back(each->id);
+    outcome.failures = failures_of(verdict, limits, [&](const checkers::PropertyVerdict& each) {
+        return signature_in(session.plan, each.name);
+    });
+    std::erase_if(outcome.failures, [&](const Failure& each) {
+        if (is_about_application(each.property) && !outcome.caveats.empty()) {
+            outcome.why = "a known cause in Kafka broke a promise: " + outcome.caveats.front();
+            return true;
+        }
+        if (each.property != "app.progress" || !may_stop_application(session.plan)) return false;
+        outcome.why = "no progress after an error at which an application may give up";
+        return true;
+    });
+    const reports::Headline headline = reports::headline_of(verdict);
+    for (Failure& each : outcome.failures) {
+        if (!headline.impact || headline.impact->property != each.property) continue;
+        each.summary =
+            fmt::format("{}: {}", reports::in_words(*headline.impact), headline.about->summary);
+    }
+    if (!outcome.failures.empty()) {
+        outcome.ending = kViolated;
+    } else if (outcome.why.empty() && verdict.result == checkers::Result::kUndecided) {
+        outcome.why = checkers::why_undecided(verdict);
+        if (session.exit_status == static_cast<int>(ExitCode::kBadInput))
+            outcome.ending = kIdleFault;
+    } else if (outcome.why.empty() && session.exit_status != 0 && outcome.caveats.empty()) {
+        outcome.why = fmt::format("exit code {} of the session", session.exit_status.value_or(-1));
+    } else if (outcome.why.empty()) {
+        outcome.ending = kHeld;
+    }
+    return outcome;
+}
+
+std::vector<std::string> fired_in(const HuntedSession& session) {
+    std::vector<std::string> kinds;
+    if (!session.summary) return kinds;
+    for (const std::int64_t number : session.summary->faults_fired) {
+        const auto index = static_cast<std::size_t>(number - 1);
+        // COMMAND can add faults through the API.
+        if (index >= session.plan.faults.size()) continue;
+        kinds.push_back(kind_in_words(session.plan.faults[index].action));
+    }
+    return kinds;
+}
+
+std::set<std::string> unchecked_in(const HuntedSession& session) {
+    std::set<std::string> sentences;
+    for (const checkers::PropertyVerdict& each : session.summary->verdict.properties) {
+        if (!is_about_application(each.name) || each.status != checkers::Status::kUndecided)
+            continue;
+        sentences.insert(each.name + ": " + (each.summary.empty() ? each.reason : each.summary));
+    }
+    return sentences;
+}
+
+}  // namespace assize::scenarios

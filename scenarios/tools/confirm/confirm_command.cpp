@@ -31,7 +31,7 @@
 #include "scenarios/tools/confirm/run_on_kafka.h"
 #include "scenarios/tools/hunt/hunt_json.h"
 #include "scenarios/tools/run/saved_run.h"
-#include "scenarios/tools/serve/saved_session.h"
+#include "scenarios/tools/serve/session_replay.h"
 #include "sim/result.h"
 
 namespace assize::scenarios::confirm {

@@ -23,7 +23,7 @@
 #include "scenarios/plan/property_names.h"
 #include "scenarios/plan/suggest.h"
 #include "scenarios/tools/hunt/shrink_command.h"
-#include "scenarios/tools/serve/saved_session.h"
+#include "scenarios/tools/serve/session_replay.h"
 
 namespace assize::scenarios {
 

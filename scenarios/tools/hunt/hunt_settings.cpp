@@ -13,7 +13,6 @@
 #include "scenarios/format/plan_file.h"
 #include "scenarios/format/read_scenario.h"
 #include "scenarios/format/units.h"
-#include "scenarios/format/varied_values.h"
 #include "scenarios/generate/plan_of.h"
 #include "scenarios/generate/swarm/swarm.h"
 #include "scenarios/os/cores.h"
@@ -21,8 +20,8 @@
 #include "scenarios/os/subprocess.h"
 #include "scenarios/plan/caveat_names.h"
 #include "scenarios/tools/run/scenario_library.h"
-#include "scenarios/tools/serve/saved_session.h"
-#include "scenarios/tools/serve/served_session.h"
+#include "scenarios/tools/serve/session_replay.h"
+#include "scenarios/tools/serve/session_loop.h"
 #include "sim/running_hash.h"
 
 namespace assize::scenarios {

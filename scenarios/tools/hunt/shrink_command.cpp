@@ -22,7 +22,7 @@
 #include "scenarios/plan/caveat_names.h"
 #include "scenarios/tools/hunt/corpus.h"
 #include "scenarios/tools/run/saved_run.h"
-#include "scenarios/tools/serve/saved_session.h"
+#include "scenarios/tools/serve/session_replay.h"
 
 namespace assize::scenarios {
 namespace {

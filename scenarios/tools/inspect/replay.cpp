@@ -18,7 +18,7 @@
 #include "scenarios/tools/run/load_plan.h"
 #include "scenarios/tools/run/run_output.h"
 #include "scenarios/tools/run/saved_run.h"
-#include "scenarios/tools/serve/saved_session.h"
+#include "scenarios/tools/serve/session_replay.h"
 
 namespace assize::scenarios {
 

@@ -19,8 +19,8 @@
 #include "scenarios/tools/serve/http/access.h"
 #include "scenarios/tools/serve/live/live_source.h"
 #include "scenarios/tools/serve/live/session_security.h"
-#include "scenarios/tools/serve/served_plan.h"
-#include "scenarios/tools/serve/served_session.h"
+#include "scenarios/tools/serve/plan_with_listeners.h"
+#include "scenarios/tools/serve/session_loop.h"
 
 namespace assize::scenarios {
 namespace {

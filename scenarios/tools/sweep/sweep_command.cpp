@@ -30,7 +30,7 @@
 #include "scenarios/format/overrides.h"
 #include "scenarios/format/units.h"
 #include "scenarios/os/output_file.h"
-#include "scenarios/tools/serve/saved_session.h"
+#include "scenarios/tools/serve/session_replay.h"
 #include "sim/result.h"
 
 namespace assize::scenarios {

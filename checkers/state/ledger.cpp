@@ -44,11 +44,11 @@ const RecordIndex& Ledger::record_index() const {
     std::optional<CommittedRead> read;
     if (!sees_nodes()) {
         read.emplace(sends_, transactions_, read_spans_, partitions(), have_readers_caught_up_);
-        const auto& topics = history_.partitions.deleted_topics();
         for (std::uint32_t partition = 0; partition < partitions(); ++partition) {
             logs_.assume(partition, log_start_seen(partition), read->stable_end(partition));
-            const auto deleted = topics.find(topic_of(partitions_[partition]));
-            if (deleted != topics.end()) logs_.assume_deleted(partition, deleted->second);
+            const auto deleted =
+                history_.partitions.last_deletion_named(topic_of(partitions_[partition]));
+            if (deleted) logs_.assume_deleted(partition, *deleted);
         }
     }
     record_index_ = std::make_unique<RecordIndex>(compaction(), sends_, logs_, read_spans_,

@@ -61,8 +61,6 @@ void LossOracle::on_event(const Events& event) {
             if (!ghost.in_force) continue;
             note_overlooked(*ghost.partition, ghost.in_force->isr, Loss::Cause::kUnnoticedRestart);
         }
-    } else if (const auto* deleted = event.as<model::TopicDeleted>()) {
-        deleted_.insert_or_assign(deleted->topic, event.id);
     }
 }
 

@@ -43,8 +43,7 @@ class LossOracle {
 public:
     using Events =
         EventOfAll<DiskDamageEvents,
-                   EventOf<model::ConfigChanged, model::LogStartMoved, model::TopicDeleted,
-                           model::BecameLeader,
+                   EventOf<model::ConfigChanged, model::LogStartMoved, model::BecameLeader,
                            model::FeatureLevelChanged, model::ControllerActivated>>;
 
     using Brokers = std::set<std::int32_t>;
@@ -94,7 +93,7 @@ public:
     /// Requires: the shadows do not show the event yet, and LogDamage has seen it.
     void on_event(const Events& event);
     /// Takes the place of all other calls if nodes are not seen: the last state is in force.
-    using ViewEvents = EventOf<model::PartitionChanged, model::TopicDeleted>;
+    using ViewEvents = EventOf<model::PartitionChanged>;
     void on_view(const ViewEvents& event);
     void on_in_force(PartitionShadow& partition, PartitionState state);
     /// A leader asks the controller for an ISR. The controller elects from it if the same change
@@ -233,7 +232,6 @@ private:
     sim::EventId min_isr_changed_at_{0};
     std::vector<Ghost> ghosts_;  // By the partition's number.
     std::vector<Loss> losses_;
-    std::map<std::string, sim::EventId, std::less<>> deleted_;  // By topic: its last deletion.
     std::optional<sim::EventId> metadata_lost_;
     std::map<std::string, PartitionState, std::less<>> view_;  // By partition.
     std::multimap<std::string, PartitionState> unclean_in_view_;

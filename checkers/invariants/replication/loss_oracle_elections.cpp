@@ -103,11 +103,11 @@ void LossOracle::note_election(const PartitionShadow& partition, const Partition
 
 void LossOracle::on_in_force(PartitionShadow& partition, PartitionState state) {
     Ghost& ghost = ghost_of(partition);
-    const auto deleted = deleted_.find(topic_of(partition.label));
-    if (!ghost.in_force && deleted != deleted_.end()) {
+    const auto deleted = shadows_.last_deletion_named(topic_of(partition.label));
+    if (!ghost.in_force && deleted) {
         for (Loss& loss : losses_) {
             // A broker may begin to lead after the deletion, which lost metadata can undo.
-            const bool is_of_deleted = !metadata_lost_ || loss.elected_at < deleted->second;
+            const bool is_of_deleted = !metadata_lost_ || loss.elected_at < *deleted;
             if (loss.is_in(partition.label) && is_of_deleted) loss.ended_at = state.decided_at;
         }
     }
@@ -150,11 +150,6 @@ void LossOracle::on_in_force(PartitionShadow& partition, PartitionState state) {
 }
 
 void LossOracle::on_view(const ViewEvents& event) {
-    if (const auto* deleted = event.as<model::TopicDeleted>()) {
-        std::erase_if(view_,
-                      [&](const auto& each) { return topic_of(each.first) == deleted->topic; });
-        return;
-    }
     const model::PartitionChanged& fact = *event.as<model::PartitionChanged>();
     const std::string name = fact.topic + "-" + std::to_string(fact.partition);
     const PartitionState state{.leader_epoch = fact.leader_epoch,
@@ -176,14 +171,12 @@ const LossOracle::PartitionState* LossOracle::in_force(const PartitionShadow& pa
 }
 
 const LossOracle::PartitionState* LossOracle::in_force(std::string_view partition) const {
-    if (const auto seen = view_.find(partition); seen != view_.end()) return &seen->second;
+    const auto seen = view_.find(partition);
     const Ghost* ghost = latest_ghost(partition);
-    if (!ghost) return nullptr;
+    if (seen == view_.end() && !ghost) return nullptr;
+    const PartitionState& state = seen != view_.end() ? seen->second : *ghost->in_force;
     // A topic that is created again may have fewer partitions.
-    const auto deleted = deleted_.find(topic_of(partition));
-    const bool is_deleted =
-        deleted != deleted_.end() && ghost->in_force->decided_at < deleted->second;
-    return is_deleted ? nullptr : &*ghost->in_force;
+    return state.decided_at < shadows_.last_deletion_named(topic_of(partition)) ? nullptr : &state;
 }
 
 bool LossOracle::was_uncleanly_replaced(const PartitionShadow& partition,

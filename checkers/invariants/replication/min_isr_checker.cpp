@@ -17,8 +17,6 @@ void MinIsrChecker::on_event(const Events& event) {
         std::int64_t& lowest = lowest_.try_emplace(topic, value).first->second;
         lowest = std::min(lowest, value);
     }
-    // The configuration of the run has only one topic of each name.
-    if (const auto* deleted = event.as<model::TopicDeleted>()) lowest_[deleted->topic] = 1;
     if (!setup_) return;
     with_partition<model::BecameLeader>(shadows_, event, [&](const auto& fact, const auto& log) {
         const std::string name(topic_of(log.label));
@@ -27,6 +25,8 @@ void MinIsrChecker::on_event(const Events& event) {
         auto least = std::min<std::int64_t>(topic->min_insync_replicas, std::ssize(fact.replicas));
         const auto dynamic = lowest_.find(lowest_.contains(name) ? name : "");
         if (dynamic != lowest_.end()) least = std::min(least, dynamic->second);
+        // The configuration of the run has only one topic of each name.
+        if (shadows_.last_deletion_named(name)) least = std::min<std::int64_t>(least, 1);
         if (fact.min_isr >= least) return;
         violations_.add(Invariant::kMinIsrAsConfigured,
                         {fmt::format("{} at {}", log.label, fact.broker.value())},

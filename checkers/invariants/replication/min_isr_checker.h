@@ -18,7 +18,7 @@ namespace assize::checkers {
 /// Source: Kafka's documentation, "Topic-Level Configs" and "Updating Broker Configs".
 class MinIsrChecker {
 public:
-    using Events = EventOf<model::ConfigChanged, model::TopicDeleted, model::BecameLeader>;
+    using Events = EventOf<model::ConfigChanged, model::BecameLeader>;
 
     MinIsrChecker(PartitionHistory& shadows, Violations& violations)
         : shadows_(shadows), violations_(violations) {}

@@ -182,4 +182,9 @@ std::optional<sim::EventId> PartitionHistory::deletion_of(std::string_view topic
     return found == deletions_by_id_.end() ? std::nullopt : std::optional(found->second);
 }
 
+std::optional<sim::EventId> PartitionHistory::last_deletion_named(std::string_view topic) const {
+    const auto found = deletions_by_name_.find(topic);
+    return found == deletions_by_name_.end() ? std::nullopt : std::optional(found->second);
+}
+
 }  // namespace assize::checkers

@@ -108,6 +108,8 @@ public:
 
     /// Returns the first deletion of the topic with that id, if any.
     std::optional<sim::EventId> deletion_of(std::string_view topic_id) const;
+    /// Returns the last deletion of a topic with that name, if any.
+    std::optional<sim::EventId> last_deletion_named(std::string_view topic) const;
     /// Returns the last deletion for each topic name that had one.
     const Deletions& deleted_topics() const { return deletions_by_name_; }
 

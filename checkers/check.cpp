@@ -114,7 +114,8 @@ CheckerSet::CheckerSet(RunConfig setup, sim::Trace& trace, CheckerSetOptions opt
     }
     ledger_.set_epoch_lookup(
         [this](std::string_view partition, std::int32_t epoch, std::int64_t offset) {
-            return run_.partition_history().log_of_leader(partition, epoch).epoch_at(offset);
+            const PartitionHistory& history = run_.partition_history();
+            return history.log_of_leader(partition, model::LeaderEpoch(epoch)).epoch_at(offset);
         });
     // The white box sees each event first: it subscribed before.
     trace_.subscribe(*this);

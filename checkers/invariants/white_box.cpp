@@ -115,7 +115,7 @@ void WhiteBox::note_losses_of_quorum(const DiskDamageEvents& event) {
     for (const model::BrokerId node : processes_.wiped_by(event.id)) quorum_.wiped(node.value());
     for (const LogDamage::Hit& hit : damage_.hits()) {
         const bool is_metadata = hit.partition->label == kMetadataLabel;
-        const bool is_wiped = processes_.node(hit.broker).wiped_at == event.id;
+        const bool is_wiped = processes_.node(model::BrokerId(hit.broker)).wiped_at == event.id;
         if (!is_metadata || is_wiped) continue;
         // A single voter also counts records that it has not synced yet.
         const auto voters = std::ranges::count_if(

@@ -18,8 +18,9 @@ std::optional<WitnessStep> shrunken_isr(const PartitionEvents& of_partition, sim
         if (!change.elects) last = &change;
     }
     if (!last || last->now.size() >= last->before.size()) return std::nullopt;
-    return WitnessStep{last->event, fmt::format("ISR [{}] -> [{}]", fmt::join(last->before, " "),
-                                                fmt::join(last->now, " "))};
+    return WitnessStep{last->event, fmt::format("ISR [{}] -> [{}]",
+                                                fmt::join(numbers_of_brokers(last->before), " "),
+                                                fmt::join(numbers_of_brokers(last->now), " "))};
 }
 
 /// Returns the election that may have lost the record: the first later leader without it.

@@ -88,8 +88,8 @@ void ReplicationCauses::on(const model::FollowerStateUpdated& fact, sim::EventId
     Replica& follower = partition.replicas[id];
     if (!follower.follows || follower.leader_epoch > epoch) return;
     if (std::exchange(follower.fetched_in, epoch) == epoch) return;
-    const EpochRuns& of_leader = shadows_.log_of(partition.name, fact.broker.value());
-    const EpochRuns& of_follower = shadows_.log_of(partition.name, id);
+    const EpochRuns& of_leader = shadows_.log_of(partition.name, fact.broker);
+    const EpochRuns& of_follower = shadows_.log_of(partition.name, fact.follower);
     if (follower.leader_epoch < epoch) {
         partition.causes.push_back(
             {.steps = {{event, fmt::format("a fetch of epoch {} is served in epoch {}",

@@ -14,12 +14,6 @@ namespace assize::checkers {
 
 namespace {
 
-Outages::Brokers numbers_of_brokers(const std::vector<model::BrokerId>& ids) {
-    Outages::Brokers numbers;
-    for (const model::BrokerId id : ids) numbers.push_back(id.value());
-    return numbers;
-}
-
 /// The first subject of a decision can be its record in the metadata log.
 std::optional<sim::NameId> led_partition_of(const sim::Event& event) {
     const bool is_decision = event.as<model::PartitionChanged>() && !event.about.subjects.empty();

@@ -39,7 +39,8 @@ OffsetsChecker::Log& OffsetsChecker::log_of(std::string_view group) {
 void OffsetsChecker::follow_epoch(std::string_view group, std::int32_t epoch) {
     const auto pending = pending_.find(group);
     if (pending == pending_.end() || epoch <= log_of(group).coordinator_epoch) return;
-    const EpochRuns& log = shadows_.log_of_leader(topic_.partition_of(group), epoch);
+    const EpochRuns& log =
+        shadows_.log_of_leader(topic_.partition_of(group), model::LeaderEpoch(epoch));
     if (!log.empty()) reload_pending(pending->first, log, log.end());
 }
 
@@ -85,8 +86,8 @@ void OffsetsChecker::decide(const model::PendingOffsetsDecided& fact) {
         return each.producer_id == fact.producer_id && each.written_at < fact.written_at;
     };
     // The marker may be of an earlier epoch than the coordinator that reports it.
-    const EpochRuns& log =
-        shadows_.log_of_leader(topic_.partition_of(fact.group), fact.coordinator_epoch);
+    const EpochRuns& log = shadows_.log_of_leader(topic_.partition_of(fact.group),
+                                                  model::LeaderEpoch(fact.coordinator_epoch));
     const std::int32_t epoch = log.epoch_at(fact.written_at).value_or(fact.coordinator_epoch);
     for (const Pending& each : found->second.present) {
         if (is_decided(each)) add_decision(each, fact, epoch);
@@ -161,7 +162,8 @@ void OffsetsChecker::add(const F& fact, bool is_tombstone) {
 void OffsetsChecker::check(const model::CoordinatorLoaded& fact) {
     Log& log = logs_[std::string(fact.partition)];
     log.coordinator_epoch = fact.coordinator_epoch;
-    const EpochRuns& loaded = shadows_.log_of_leader(fact.partition, fact.coordinator_epoch);
+    const EpochRuns& loaded =
+        shadows_.log_of_leader(fact.partition, model::LeaderEpoch(fact.coordinator_epoch));
     for (const auto& [group, pending] : pending_) {
         if (topic_.partition_of(group) == fact.partition) reload_pending(group, loaded, fact.end);
     }

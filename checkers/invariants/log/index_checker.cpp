@@ -36,7 +36,7 @@ std::optional<LogFiles::Sum> IndexChecker::sum(const ReplicaKey& replica,
 }
 
 bool IndexChecker::is_judged(const ReplicaRef& replica_ref) const {
-    return !processes_.node(replica_ref.broker).disk_erred_at;
+    return !processes_.node(BrokerId(replica_ref.broker)).disk_erred_at;
 }
 
 void IndexChecker::violate(const ReplicaRef& replica_ref, std::string_view what,

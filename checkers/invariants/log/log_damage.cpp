@@ -104,7 +104,7 @@ void LogDamage::on_log(const sim::Event& event) {
             if constexpr (std::is_same_v<F, model::LogCreated>) {
                 Log& log = logs_[{partition.number, fact.broker}];
                 if (has_other_log(partition, fact.broker, fact.path)) log.lost_from = 0;
-                const std::pair replica_ref(processes_.node(fact.broker).host,
+                const std::pair replica_ref(processes_.node(model::BrokerId(fact.broker)).host,
                                             std::string(fact.path));
                 if (without_topic_id_.erase(replica_ref) > 0) log.lost_pages_from = 0;
                 read(fact, partition, 0);
@@ -126,7 +126,7 @@ void LogDamage::on_disaster(const sim::Event& event) {
     shadows_.for_each([&](const PartitionShadow& partition) {
         for (const auto& [broker, shadow] : partition.replicas) {
             if (!shadow.exists) continue;
-            const ProcessHistory::Node& node = processes_.node(broker);
+            const ProcessHistory::Node& node = processes_.node(model::BrokerId(broker));
             const ReplicaRef replica_ref{partition, broker, shadow,
                                          logs_[{partition.number, broker}]};
             if (node.wiped_at == event.id) {
@@ -256,7 +256,7 @@ template <class Visit>
 void LogDamage::for_logs_with(sim::HostId host, std::string_view path, Visit visit) {
     shadows_.for_each([&](const PartitionShadow& partition) {
         for (const auto& [broker, shadow] : partition.replicas) {
-            if (!shadow.exists || processes_.node(broker).host != host) continue;
+            if (!shadow.exists || processes_.node(model::BrokerId(broker)).host != host) continue;
             Log& log = logs_[{partition.number, broker}];
             // A checkpoint, or the parent directory of all logs, affects each of them.
             const std::string_view all = parent_of(log.directory);
@@ -310,7 +310,8 @@ bool LogDamage::has_other_log(const PartitionShadow& partition, std::int32_t bro
 
 std::int64_t LogDamage::kept_end(const PartitionShadow& partition, std::int32_t broker) const {
     const ReplicaShadow* log = partition.find(broker);
-    return log && log->loaded_at >= processes_.node(broker).wiped_at ? log->end : 0;
+    return log && log->loaded_at >= processes_.node(model::BrokerId(broker)).wiped_at ? log->end
+                                                                                      : 0;
 }
 
 std::uint64_t LogDamage::struck_at(const PartitionShadow& partition, std::int32_t broker) const {

@@ -180,7 +180,8 @@ void ProducerChecker::on(const ProducerStatesRebuilt& fact, const ReplicaRef& re
 
 void ProducerChecker::check_rebuilt(Log& log, const Memories& told, const ReplicaRef& replica_ref) {
     for (const auto& [id, memory] : told) log.known.producers.try_emplace(id);
-    const bool is_judged = log.complete && !processes_.node(replica_ref.broker).disk_erred_at;
+    const bool is_judged =
+        log.complete && !processes_.node(BrokerId(replica_ref.broker)).disk_erred_at;
     for (auto& [id, producer] : log.known.producers) {
         const auto found = told.find(id);
         const auto memory = found == told.end() ? std::nullopt : std::optional(found->second);

@@ -29,7 +29,7 @@ void DirectoryChecker::on_activity(const sim::Event& event, const PartitionShado
     if (found == failures_.end()) return;
     const std::string_view log = damage_.directory_of(partition, broker);
     for (const Failure& failure : found->second) {
-        const bool has_restarted = processes_.node(broker).died_at > failure.event;
+        const bool has_restarted = processes_.node(BrokerId(broker)).died_at > failure.event;
         if (has_restarted || event.at <= failure.at) continue;
         if (log.substr(0, log.rfind('/')) != failure.directory) continue;
         violations_.add(Invariant::kFailedDirectoryIsOffline,

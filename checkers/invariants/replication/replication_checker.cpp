@@ -42,7 +42,7 @@ ReplicationChecker::Ghost& ReplicationChecker::ghost_of(const PartitionShadow& p
 
 ReplicationChecker::Replica& ReplicationChecker::replica_of(const ReplicaRef& replica_ref) {
     Replica& replica = replica_ref.ghost.replicas[replica_ref.broker];
-    if (sim::EventId(replica.since) < processes_.node(replica_ref.broker).died_at)
+    if (sim::EventId(replica.since) < processes_.node(BrokerId(replica_ref.broker)).died_at)
         replica = Replica();
     return replica;
 }
@@ -405,7 +405,7 @@ bool ReplicationChecker::is_sent_after(const FollowerStateUpdated& fact,
 
 void ReplicationChecker::on(const FollowerStateUpdated& fact, ReplicaRef replica_ref) {
     const std::int32_t follower = fact.follower.value();
-    const auto died_at = processes_.node(follower).died_at;
+    const auto died_at = processes_.node(BrokerId(follower)).died_at;
     replica_of(replica_ref).fetches[follower] = {
         .event = violations_.event(),
         .is_of_earlier_life = died_at && !is_sent_after(fact, died_at->value())};
@@ -507,7 +507,7 @@ void ReplicationChecker::on(const FollowerReadServed& fact, ReplicaRef replica_r
 void ReplicationChecker::check_maximal(const ReplicaRef& replica_ref, const Replica& leader) {
     const LossOracle::PartitionState* in_force = losses_.in_force(replica_ref.partition);
     if (!in_force || leader.role != Role::kLeader) return;
-    if (sim::EventId(leader.since) < processes_.node(replica_ref.broker).died_at) return;
+    if (sim::EventId(leader.since) < processes_.node(BrokerId(replica_ref.broker)).died_at) return;
     if (leader.epoch != in_force->leader_epoch) return;
     if (!std::ranges::includes(leader.maximal, in_force->isr)) {
         violate(Invariant::kLeaderWaitsForIsr, replica_ref,

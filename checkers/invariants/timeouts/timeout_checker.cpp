@@ -115,7 +115,7 @@ void TimeoutChecker::on_message(const EventOf<MessageReceived>& event) {
 void TimeoutChecker::on_request(std::string_view api, sim::HostId peer, Duties& duties, Start now) {
     if (api == "BrokerHeartbeat") {
         for (auto& [broker, last] : duties.unfenced) {
-            if (history_.node(broker).host == peer) last = now;
+            if (history_.node(BrokerId(broker)).host == peer) last = now;
         }
     }
     if (duties.groups.empty() || std::ranges::count(kRequestsOfMembers, api) == 0) return;

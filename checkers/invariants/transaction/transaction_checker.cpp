@@ -158,7 +158,7 @@ void TransactionChecker::on_loaded(const EventOf<TransactionCoordinatorLoaded>& 
     epoch = std::max(epoch, fact.coordinator_epoch);
     for (auto& [id, known] : known_) {
         if (known.log != fact.partition || fact.coordinator_epoch < epoch) continue;
-        known.steps.on_loaded(shadows_.log_of_leader(known.log, epoch), fact.end);
+        known.steps.on_loaded(shadows_.log_of_leader(known.log, LeaderEpoch(epoch)), fact.end);
         known.loaded = event.id;
     }
 }

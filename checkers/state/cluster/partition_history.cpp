@@ -75,11 +75,12 @@ void PartitionHistory::on_event(const Events& event) {
                           std::optional<std::int64_t> from, std::int64_t to, std::int64_t end) {
         PartitionEvents* events = events_for(event, fact.topic_id);
         if (!events) return;
-        const std::int64_t before = std::exchange(events->log_ends[fact.broker], end);
-        if (to >= from.value_or(before)) return;
-        events->drops.push_back({how, model::BrokerId(fact.broker),
-                                 model::Offset(from.value_or(before)), model::Offset(to),
-                                 event.id});
+        const model::BrokerId broker(fact.broker);
+        model::Offset& log_end = events->log_ends.try_emplace(broker, 0).first->second;
+        const model::Offset before(from.value_or(log_end.value()));
+        log_end = model::Offset(end);
+        if (to < before.value())
+            events->drops.push_back({how, broker, before, model::Offset(to), event.id});
     };
     if (const auto* appended = event.as<model::BatchAppended>()) {
         on(*appended, event);
@@ -103,7 +104,7 @@ void PartitionHistory::on_event(const Events& event) {
 void PartitionHistory::on(const model::BatchAppended& fact, const sim::Event& event) {
     PartitionEvents* events = events_for(event, fact.topic_id);
     if (!events) return;
-    events->log_ends[fact.broker] = fact.end;
+    events->log_ends.insert_or_assign(model::BrokerId(fact.broker), model::Offset(fact.end));
     if (fact.origin != model::AppendedBy::kClient) return;
     events->appends.push_back({.begin = model::Offset(fact.base),
                                .end = model::Offset(fact.end),
@@ -125,10 +126,11 @@ void PartitionHistory::on(const model::BecameLeader& fact, const sim::Event& eve
 
 void PartitionHistory::on(const model::PartitionChanged& fact, sim::EventId event) {
     PartitionEvents& events = named(fact.topic + "-" + std::to_string(fact.partition)).events;
-    std::vector<std::int32_t> before;
+    const std::vector<model::BrokerId> now(fact.isr.begin(), fact.isr.end());
+    std::vector<model::BrokerId> before;
     if (!events.isr_changes.empty()) before = events.isr_changes.back().now;
-    if (before != fact.isr)
-        events.isr_changes.push_back({std::move(before), fact.isr, fact.leader_elected, event});
+    if (before != now)
+        events.isr_changes.push_back({std::move(before), now, fact.leader_elected, event});
     if (fact.leader_elected && fact.leader)
         events.elections.push_back({model::BrokerId(*fact.leader), event});
 }
@@ -159,16 +161,17 @@ const PartitionShadow* PartitionHistory::known(std::string_view label,
     return found == all.rend() ? nullptr : found->get();
 }
 
-const EpochRuns& PartitionHistory::log_of(std::string_view label, std::int32_t broker) const {
+const EpochRuns& PartitionHistory::log_of(std::string_view label, model::BrokerId broker) const {
     const PartitionShadow* partition = known(label, "");
-    const ReplicaShadow* replica = partition ? partition->find(broker) : nullptr;
+    const ReplicaShadow* replica = partition ? partition->find(broker.value()) : nullptr;
     return replica ? replica->runs : unknown_;
 }
 
-const EpochRuns& PartitionHistory::log_of_leader(std::string_view label, std::int32_t epoch) const {
+const EpochRuns& PartitionHistory::log_of_leader(std::string_view label,
+                                                 model::LeaderEpoch epoch) const {
     const PartitionShadow* partition = known(label, "");
-    if (!partition || !partition->leaders.contains(epoch)) return unknown_;
-    return log_of(label, partition->leaders.at(epoch));
+    if (!partition || !partition->leaders.contains(epoch.value())) return unknown_;
+    return log_of(label, model::BrokerId(partition->leaders.at(epoch.value())));
 }
 
 const PartitionEvents& PartitionHistory::events_of(std::string_view label) const {

@@ -16,6 +16,12 @@
 
 namespace assize::checkers {
 
+inline std::vector<std::int32_t> numbers_of_brokers(const std::vector<model::BrokerId>& ids) {
+    std::vector<std::int32_t> numbers;
+    for (const model::BrokerId id : ids) numbers.push_back(id.value());
+    return numbers;
+}
+
 /// The events of a partition as its clients know it: by its name, since the last deletion of a
 /// topic with that name. A topic that replaces another one without a deletion, because metadata was
 /// lost, continues these lists: its empty logs have dropped the records of the lost topic.
@@ -40,8 +46,8 @@ struct PartitionEvents {
     };
     /// A change of the ISR by the controller.
     struct IsrChange {
-        std::vector<std::int32_t> before;
-        std::vector<std::int32_t> now;
+        std::vector<model::BrokerId> before;
+        std::vector<model::BrokerId> now;
         bool elects;  // It also changes the leader.
         sim::EventId event;
     };
@@ -56,7 +62,7 @@ struct PartitionEvents {
     std::vector<Drop> drops = {};
     std::vector<IsrChange> isr_changes = {};
     std::vector<Election> elections = {};
-    std::map<std::int32_t, std::int64_t> log_ends = {};  // By broker.
+    std::map<model::BrokerId, model::Offset> log_ends = {};
     bool was_deleted = false;  // The events belong to a later topic with the same name.
 
     /// Returns the latest append that covers the offset, of one broker or of any.
@@ -101,9 +107,9 @@ public:
     /// Returns the partition "orders-0" of each topic that had this name, oldest first.
     std::span<const std::unique_ptr<PartitionShadow>> with_label(std::string_view label) const;
     /// Returns the records of "orders-0" that a broker has now; none if unknown.
-    const EpochRuns& log_of(std::string_view label, std::int32_t broker) const;
+    const EpochRuns& log_of(std::string_view label, model::BrokerId broker) const;
     /// Returns the records that the leader of an epoch has now.
-    const EpochRuns& log_of_leader(std::string_view label, std::int32_t epoch) const;
+    const EpochRuns& log_of_leader(std::string_view label, model::LeaderEpoch epoch) const;
     const PartitionEvents& events_of(std::string_view label) const;
 
     /// Returns the first deletion of the topic with that id, if any.

@@ -181,8 +181,8 @@ const ProcessHistory::Process& ProcessHistory::find(std::string_view name) const
     return found_or_empty(by_name_, name);
 }
 
-const ProcessHistory::Node& ProcessHistory::node(std::int32_t id) const {
-    return found_or_empty(nodes_, model::BrokerId(id));
+const ProcessHistory::Node& ProcessHistory::node(model::BrokerId id) const {
+    return found_or_empty(nodes_, id);
 }
 
 const ProcessHistory::Node& ProcessHistory::zookeeper(std::int32_t id) const {

@@ -107,7 +107,7 @@ public:
     }
 
     /// Returns a broker or a controller. It has no events if the id is unknown.
-    const Node& node(std::int32_t id) const;
+    const Node& node(model::BrokerId id) const;
     /// Returns a ZooKeeper server. Servers and brokers may have equal ids.
     const Node& zookeeper(std::int32_t id) const;
     /// Returns the brokers and controllers whose disk an event has wiped.

@@ -34,8 +34,8 @@ TEST_F(ClusterHistoryTest, a_restart_keeps_the_deaths_of_a_process) {
     EXPECT_EQ(process.why_down(), "");
     EXPECT_EQ(process.starts.size(), 2u);
     ASSERT_EQ(process.deaths.size(), 1u);
-    EXPECT_TRUE(processes.node(1).died_at == process.deaths[0].event);
-    EXPECT_TRUE(processes.node(1).lost_power_at);
+    EXPECT_TRUE(processes.node(model::BrokerId(1)).died_at == process.deaths[0].event);
+    EXPECT_TRUE(processes.node(model::BrokerId(1)).lost_power_at);
     EXPECT_FALSE(processes.zookeeper(1).lost_power_at);
 }
 

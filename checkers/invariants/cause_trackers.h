@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <set>
 
 #include "checkers/core/router.h"
 #include "checkers/invariants/replication/loss.h"
@@ -28,10 +29,16 @@ public:
     /// A known reason why an eligible replica may lack committed records.
     struct Shortfall {
         Loss::Cause cause;
-        std::int64_t from;  // The first offset that the replica may lack.
+        std::int64_t from;          // The first offset that the replica may lack.
+        bool deletes_logs = false;  // The logs of the whole ISR are about to be deleted.
     };
+    /// Called with the leader and the ISR of a committed state, before it is in force.
     virtual std::optional<Shortfall> shortfall_of(const PartitionShadow& partition,
-                                                  std::int32_t broker) const = 0;
+                                                  std::optional<std::int32_t> leader,
+                                                  const std::set<std::int32_t>& isr) const = 0;
+    /// Returns a known reason why the next state may add a tainted replica to the ISR.
+    virtual std::optional<Loss::Cause> why_tainted_may_join(const PartitionShadow& partition,
+                                                            std::int32_t leader_epoch) const = 0;
     /// Returns null if there is no known reason why the log of the replica may differ.
     virtual const UndetectedDivergence* divergence_of(const PartitionShadow& partition,
                                                       std::int32_t broker) const = 0;

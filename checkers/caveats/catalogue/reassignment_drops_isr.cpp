@@ -12,7 +12,7 @@ namespace {
 void observe_reassignment_drops_isr(Observation& seen) {
     add_losses(seen, Loss::Cause::kIsrDropped);
     for (const std::string& partition : seen.run().partitions()) {
-        const auto dropped_at = seen.losses().isr_dropped_at(partition);
+        const auto dropped_at = seen.losses().may_lose_since(partition, Loss::Cause::kIsrDropped);
         if (!dropped_at) continue;
         const Cause cause{
             *dropped_at, fmt::format("a cancelled reassignment deleted the logs of all ISR members "

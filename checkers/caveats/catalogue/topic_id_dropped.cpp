@@ -13,8 +13,8 @@ namespace {
 void observe_topic_id_dropped(Observation& seen) {
     const WhiteBox& box = seen.run().white_box();
     for (const auto& [name, topic] : box.zookeeper()->znodes().topics()) {
-        if (!topic.id_dropped_at) continue;
-        const Cause cause{*topic.id_dropped_at,
+        if (!topic.ids_by_tools.contains("")) continue;
+        const Cause cause{topic.ids_by_tools.at(""),
                           fmt::format("a tool wrote the znode of {} without its topic id", name)};
         for (const InvariantViolation& each : box.violations()) {
             if (each.invariant != Invariant::kValidIdAndTopicZnodes ||

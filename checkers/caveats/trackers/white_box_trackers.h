@@ -1,5 +1,7 @@
 #pragma once
 
+#include <algorithm>
+
 #include "checkers/caveats/trackers/forgotten_records.h"
 #include "checkers/caveats/trackers/stale_min_isr.h"
 #include "checkers/caveats/trackers/undetected_divergences.h"
@@ -11,7 +13,8 @@ namespace assize::checkers {
 struct WhiteBoxTrackers final : CauseTrackers {
     /// Requires: the box has seen no event yet, and sees none after this object is destroyed.
     explicit WhiteBoxTrackers(WhiteBox& box)
-        : stale_min_isr(box.history().partitions, box.losses()),
+        : checked(box),
+          stale_min_isr(box.history().partitions, box.losses()),
           divergences(box),
           forgotten_records(box.transactions()) {
         box.set_trackers(*this);
@@ -27,15 +30,33 @@ struct WhiteBoxTrackers final : CauseTrackers {
     }
     void on_in_force(const PartitionShadow& partition) override { stale_min_isr.update(partition); }
     std::optional<Shortfall> shortfall_of(const PartitionShadow& partition,
-                                          std::int32_t broker) const override {
-        const auto from = stale_min_isr.may_lack_from(partition, broker);
-        return from ? std::optional(Shortfall{Loss::Cause::kStaleMinIsr, *from}) : std::nullopt;
+                                          std::optional<std::int32_t> leader,
+                                          const std::set<std::int32_t>& isr) const override {
+        const auto from = leader ? stale_min_isr.may_lack_from(partition, *leader) : std::nullopt;
+        if (from) return Shortfall{Loss::Cause::kStaleMinIsr, *from};
+        if (!checked.zookeeper()) return std::nullopt;
+        // KAFKA-14424: the ISR has only replicas that a reassignment added, and has dropped again.
+        const KafkaZnodes::Partition& znode = checked.zookeeper()->znodes().being_committed();
+        const auto is_dropped = [&](std::int32_t id) {
+            return !broker_lists::contains(znode.replicas, id) && znode.ever_adding.contains(id);
+        };
+        if (!std::ranges::all_of(isr, is_dropped)) return std::nullopt;
+        return Shortfall{.cause = Loss::Cause::kIsrDropped, .from = 0, .deletes_logs = true};
+    }
+    /// KAFKA-14139: with ZooKeeper, a leader's request for a larger ISR may be older than a fault.
+    std::optional<Loss::Cause> why_tainted_may_join(const PartitionShadow& partition,
+                                                    std::int32_t leader_epoch) const override {
+        const bool is_by_leader =
+            checked.losses().in_force(partition)->leader_epoch == leader_epoch;
+        if (!checked.zookeeper() || !is_by_leader) return std::nullopt;
+        return Loss::Cause::kStaleIsrExpansion;
     }
     const UndetectedDivergence* divergence_of(const PartitionShadow& partition,
                                               std::int32_t broker) const override {
         return divergences.find(partition, broker);
     }
 
+    const WhiteBox& checked;
     StaleMinIsr stale_min_isr;
     UndetectedDivergences divergences;
     ForgottenRecords forgotten_records;

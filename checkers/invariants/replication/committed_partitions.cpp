@@ -61,7 +61,6 @@ void CommittedPartitions::commit(const Change& change) {
                               .by_operator = now.reason == kElectedByOperator,
                               .adds_removed_replica = !are_apart(now.adding, now.removing),
                               .leaving = {change.leaving.begin(), change.leaving.end()},
-                              .has_dropped_isr = change.has_dropped_isr,
                               .decided_at = at});
 }
 

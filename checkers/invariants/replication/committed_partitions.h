@@ -32,8 +32,6 @@ public:
         bool is_of_assignment = false;
         /// Members of the ISR that a leader may be told to ignore. None with KRaft.
         std::vector<std::int32_t> leaving = {};
-        /// True if the ISR has only replicas that a reassignment added, and has dropped again.
-        bool has_dropped_isr = false;
     };
     void commit(const Change& change);
 

@@ -170,10 +170,10 @@ std::optional<std::int64_t> LossOracle::may_be_gone_from(std::string_view partit
     return from;
 }
 
-std::optional<sim::EventId> LossOracle::isr_dropped_at(std::string_view partition) const {
+std::optional<sim::EventId> LossOracle::may_lose_since(std::string_view partition,
+                                                       Loss::Cause cause) const {
     const Ghost* ghost = latest_ghost(partition);
-    if (!ghost || !ghost->unclean || ghost->unclean->cause != Loss::Cause::kIsrDropped)
-        return std::nullopt;
+    if (!ghost || !ghost->unclean || ghost->unclean->cause != cause) return std::nullopt;
     return ghost->unclean->at;
 }
 

@@ -35,8 +35,7 @@ namespace assize::checkers {
 ///     the new leader is tainted, after all of E were tainted; or if the CauseTrackers know why the
 ///     new leader may lack the records;
 ///     or, with ZooKeeper, from the offset on where the new leader is tainted, if it stayed in the
-///     ISR across a change of the controller, or joined it while it was tainted, or after a
-///     cancelled reassignment has dropped all members of the ISR.
+///     ISR across a change of the controller, or the CauseTrackers know why it could join the ISR.
 /// O3: what the next leader lacks is gone, and no longer committed.
 /// Source: docs/kafka/rules.md#loss-of-records.
 class LossOracle {
@@ -64,8 +63,7 @@ public:
         std::int32_t min_isr = 1;
         bool by_operator = false;           // An operator asked for an unclean election.
         bool adds_removed_replica = false;  // A reassignment adds and removes the same replica.
-        Brokers leaving = {};          // The replicas that a reassignment removes, or has dropped.
-        bool has_dropped_isr = false;  // The ISR has only replicas of a cancelled reassignment.
+        Brokers leaving = {};  // The replicas that a reassignment removes, or has dropped.
         sim::EventId decided_at{0};
 
         /// Returns the members of ISR and ELR.
@@ -146,8 +144,8 @@ public:
     /// Returns the offset from which on records of "orders-0" may be gone although no leader lacks
     /// them yet: faults hit all members of ISR and ELR, and no replica has led since.
     std::optional<std::int64_t> may_be_gone_from(std::string_view partition) const;
-    /// Returns when a cancelled reassignment dropped the whole ISR, if no replica has led since.
-    std::optional<sim::EventId> isr_dropped_at(std::string_view partition) const;
+    /// Returns the decision that allows a loss with that cause, if no replica has led since.
+    std::optional<sim::EventId> may_lose_since(std::string_view partition, Loss::Cause cause) const;
     /// Returns the offset of the first damaged record on the disk of a replica.
     std::optional<std::int64_t> damaged_at(std::string_view partition, std::int32_t broker) const;
     /// Returns the permitted unclean elections that on_view() got, by partition.

@@ -82,13 +82,12 @@ void LossOracle::note_election(const PartitionShadow& partition, const Partition
         ghost.last_unclean_epoch = state.leader_epoch;
     };
     const auto known =
-        trackers_ ? trackers_->shortfall_of(partition, state.leader.value_or(-1)) : std::nullopt;
-    if (known) return note_unclean(known->cause, known->from);
-    if (state.has_dropped_isr) {
-        if (isr_dropped_at(partition.label)) return;
-        note_unclean(Loss::Cause::kIsrDropped, 0);
+        trackers_ ? trackers_->shortfall_of(partition, state.leader, state.isr) : std::nullopt;
+    if (known) {
+        if (known->deletes_logs && may_lose_since(partition.label, known->cause)) return;
+        note_unclean(known->cause, known->from);
         // The leader of this state may still begin to lead, before its log is deleted.
-        if (state.leader) ++ghost.last_unclean_epoch;
+        if (known->deletes_logs && state.leader) ++ghost.last_unclean_epoch;
         return;
     }
     if (!is_from_outside(ghost, state)) return;
@@ -120,9 +119,10 @@ void LossOracle::on_in_force(PartitionShadow& partition, PartitionState state) {
         Brokers joining = state.isr;
         std::erase_if(joining, [&](std::int32_t id) { return ghost.in_force->isr.contains(id); });
         for (const std::int32_t broker : joining) ghost.overlooked.erase(broker);
-        if (state.leader_epoch == ghost.in_force->leader_epoch) {
-            note_overlooked(partition, joining, Loss::Cause::kStaleIsrExpansion);
-        }
+        const auto cause = trackers_
+                               ? trackers_->why_tainted_may_join(partition, state.leader_epoch)
+                               : std::nullopt;
+        if (cause) note_overlooked(partition, joining, *cause);
         // The broker that was elected last may begin to lead after it has left the ISR.
         const bool may_lead_late = !state.leader && ghost.last_elected != ghost.latest_leader;
         std::erase_if(ghost.overlooked, [&](const auto& each) {

@@ -205,9 +205,8 @@ void KafkaZnodes::on_topic(const Write& write, const std::string& name) {
     if (write.change.kind == ZnodeChange::Kind::kCreate) topic = {};
     const std::string id = text_of_json(member_of_znode(json, "topic_id"));
     if (!topic.id.empty() && id != topic.id) {
-        if (id.empty() && !sessions_of_brokers_.contains(write.transaction.fact.session)) {
-            topic.id_dropped_at = topic.id_dropped_at.value_or(write.transaction.changed_at);
-        }
+        if (!sessions_of_brokers_.contains(write.transaction.fact.session))
+            topic.ids_by_tools.try_emplace(id, write.transaction.changed_at);
         violations_.add(Invariant::kValidIdAndTopicZnodes,
                         {.text = "topic " + name, .partition = name + "-0"}, "the id " + topic.id,
                         id.empty() ? "no id" : "the id " + id, {write.transaction.changed_at});
@@ -355,9 +354,6 @@ void KafkaZnodes::commit(const Write& write, const std::string& topic, std::int3
         leaving.push_back(broker);
     }
     if (before) partition.ever_adding.insert(before->adding.begin(), before->adding.end());
-    const bool has_dropped_isr = std::ranges::all_of(fact.isr, [&](std::int32_t broker) {
-        return !contains(partition.replicas, broker) && partition.ever_adding.contains(broker);
-    });
     fact.leader_elected = fact.leader && (!before || before->leader != fact.leader);
     fact.unclean = before && fact.leader && !contains(before->isr, *fact.leader);
     if (fact.leader_elected && std::exchange(partition.is_unclean_election_requested, false)) {
@@ -365,12 +361,12 @@ void KafkaZnodes::commit(const Write& write, const std::string& topic, std::int3
     }
     // A later decision would count as one about a new topic of the same name.
     const auto deleted_at = topics_.at(topic).deleted_at;
+    being_committed_ = &partition;
     partitions_.commit({.state = fact,
                         .logs = &shadows_.find_by_label(name_of(fact), fact.topic_id),
                         .decided_at = deleted_at.value_or(write.transaction.changed_at),
                         .is_of_assignment = state.written_at != write.transaction.changed_at,
-                        .leaving = std::move(leaving),
-                        .has_dropped_isr = has_dropped_isr});
+                        .leaving = std::move(leaving)});
     if (!deleted_at) restate(write, std::move(fact));
 }
 

@@ -58,8 +58,8 @@ public:
         std::string id = {};  // The last one that its znode had.
         std::map<std::int32_t, Partition> partitions = {};
         std::optional<sim::EventId> deleted_at = std::nullopt;  // The request to delete it.
-        /// A client that is no broker wrote its znode without the id.
-        std::optional<sim::EventId> id_dropped_at = std::nullopt;
+        /// The ids with which clients other than brokers replaced its id, and the first such write.
+        std::map<std::string, sim::EventId> ids_by_tools = {};
     };
     struct Election {
         std::int32_t broker;
@@ -85,6 +85,8 @@ public:
     const std::map<std::string, Topic, std::less<>>& topics() const { return topics_; }
     /// Returns null if the assignment of the topic has no such partition.
     Partition* find(std::string_view topic, std::int32_t partition);
+    /// Requires: a state of the partition is just being passed to CommittedPartitions.
+    const Partition& being_committed() const { return *being_committed_; }
     const std::map<std::int32_t, Election>& elections() const { return elections_; }  // By epoch.
     /// Returns the epoch of the owner of /controller, if it has one.
     std::optional<std::int32_t> controller_epoch() const {
@@ -130,6 +132,7 @@ private:
     Restate restate_;
     std::map<std::string, Topic, std::less<>> topics_;
     std::map<std::string, Settings, std::less<>> configs_;  // By path.
+    const Partition* being_committed_ = nullptr;
     std::optional<Election> controller_;
     std::int32_t epoch_ = 0;  // In /controller_epoch.
     std::map<std::int32_t, Election> elections_;

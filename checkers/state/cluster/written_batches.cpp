@@ -61,18 +61,14 @@ void Logs::on(const sim::HostWiped&, const sim::Event& event) {
     }
 }
 
-void Logs::on(const model::LogCreated& fact, const sim::Event& event) {
-    Partition* partition = partition_of(event, fact.topic_id);
-    if (!partition) return;
-    Replica& replica = partition->replicas[fact.broker];
+void Logs::on(const model::LogCreated& fact, Partition& partition, const sim::Event& event) {
+    Replica& replica = partition.replicas[fact.broker];
     replica = Replica{.log_start = fact.log_start, .created = event.id};
 }
 
-void Logs::on(const model::LogLoaded& fact, const sim::Event& event) {
-    Partition* partition = partition_of(event, fact.topic_id);
-    if (!partition) return;
-    partition->loads.push_back({fact.broker, event.id});
-    Replica& replica = partition->replicas[fact.broker];
+void Logs::on(const model::LogLoaded& fact, Partition& partition, const sim::Event& event) {
+    partition.loads.push_back({fact.broker, event.id});
+    Replica& replica = partition.replicas[fact.broker];
     // A loss of power may undo a truncation that was not flushed.
     while (!replica.cut.empty() && written_[replica.cut.back()].end() <= fact.log_end) {
         replica.held.push_back(replica.cut.back());
@@ -84,28 +80,24 @@ void Logs::on(const model::LogLoaded& fact, const sim::Event& event) {
     replica.has_led = false;
 }
 
-void Logs::on(const model::BatchAppended& fact, const sim::Event& event) {
-    Partition* partition = partition_of(event, fact.topic_id);
-    if (!partition) return;
+void Logs::on(const model::BatchAppended& fact, Partition& partition, const sim::Event& event) {
     const bool copied = fact.origin == model::AppendedBy::kReplication;
-    std::uint32_t batch = copied ? original_of(*partition, fact) : kNoNumber;
-    if (batch == kNoNumber) batch = write(*partition, fact, event);
-    Replica& replica = partition->replicas[fact.broker];
+    std::uint32_t batch = copied ? original_of(partition, fact) : kNoNumber;
+    if (batch == kNoNumber) batch = write(partition, fact, event);
+    Replica& replica = partition.replicas[fact.broker];
     cut(replica, fact.base, event.id);
     replica.cut.clear();
     const std::int64_t end = replica.held.empty() ? 0 : written_[replica.held.back()].end();
-    if (copied && end < partition->cleaned_end) {
-        partition->late_copies.push_back(
-            {fact.broker, end, std::min(fact.end, partition->cleaned_end), event.id, event.at});
+    if (copied && end < partition.cleaned_end) {
+        partition.late_copies.push_back(
+            {fact.broker, end, std::min(fact.end, partition.cleaned_end), event.id, event.at});
     }
-    if (copied) inherit_removed(*partition, replica, fact.base);
+    if (copied) inherit_removed(partition, replica, fact.base);
     replica.held.push_back(batch);
 }
 
-void Logs::on(const model::TxnMarkerAppended& fact, const sim::Event& event) {
-    Partition* partition = partition_of(event, fact.topic_id);
-    if (!partition) return;
-    const Replica& replica = partition->replicas[fact.broker];
+void Logs::on(const model::TxnMarkerAppended& fact, Partition& partition, const sim::Event&) {
+    const Replica& replica = partition.replicas[fact.broker];
     if (replica.held.empty()) return;
     WrittenBatch& marker = written_[replica.held.back()];
     if (marker.base != fact.base) return;
@@ -114,32 +106,25 @@ void Logs::on(const model::TxnMarkerAppended& fact, const sim::Event& event) {
     marker.producer_epoch = static_cast<std::int16_t>(fact.producer_epoch);
 }
 
-void Logs::on(const model::ProducersExpired& fact, const sim::Event& event) {
-    Partition* partition = partition_of(event, fact.topic_id);
-    if (!partition) return;
-    for (const std::int64_t id : fact.producer_ids) partition->expired.push_back({id, event.id});
+void Logs::on(const model::ProducersExpired& fact, Partition& partition, const sim::Event& event) {
+    for (const std::int64_t id : fact.producer_ids) partition.expired.push_back({id, event.id});
 }
 
-void Logs::on(const model::LogTruncated& fact, const sim::Event& event) {
-    Partition* partition = partition_of(event, fact.topic_id);
-    if (!partition) return;
-    partition->truncations += 1;
-    partition->loads.push_back({fact.broker, event.id});
-    cut(partition->replicas[fact.broker], fact.to, event.id);
+void Logs::on(const model::LogTruncated& fact, Partition& partition, const sim::Event& event) {
+    partition.truncations += 1;
+    partition.loads.push_back({fact.broker, event.id});
+    cut(partition.replicas[fact.broker], fact.to, event.id);
 }
 
-void Logs::on(const model::LogTruncationFlushed& fact, const sim::Event& event) {
-    Partition* partition = partition_of(event, fact.topic_id);
-    if (partition) partition->replicas[fact.broker].cut.clear();
+void Logs::on(const model::LogTruncationFlushed& fact, Partition& partition, const sim::Event&) {
+    partition.replicas[fact.broker].cut.clear();
 }
 
-void Logs::on(const model::LogRestarted& fact, const sim::Event& event) {
-    Partition* partition = partition_of(event, fact.topic_id);
-    if (!partition) return;
-    Replica& replica = partition->replicas[fact.broker];
+void Logs::on(const model::LogRestarted& fact, Partition& partition, const sim::Event& event) {
+    Replica& replica = partition.replicas[fact.broker];
     cut(replica, 0, event.id);
     replica = Replica{.log_start = fact.at, .created = event.id};
-    inherit_removed(*partition, replica, fact.at);
+    inherit_removed(partition, replica, fact.at);
 }
 
 void Logs::on(const model::SegmentDeleted& fact, const sim::Event& event) {
@@ -151,27 +136,21 @@ void Logs::on(const model::SegmentDeleted& fact, const sim::Event& event) {
         by_size ? DeletedBy::kRetentionBytes : DeletedBy::kRetentionMs;
 }
 
-Logs::DeletedBy Logs::deleted_by(const Replica& replica, model::LogStartReason reason) {
-    return reason == model::LogStartReason::kRetention ? replica.retention
-                                                       : DeletedBy::kDeleteRecords;
-}
-
-void Logs::on(const model::LogStartMoved& fact, const sim::Event& event) {
-    Partition* partition = partition_of(event, fact.topic_id);
-    if (!partition) return;
-    Replica& replica = partition->replicas[fact.broker];
+void Logs::on(const model::LogStartMoved& fact, Partition& partition, const sim::Event& event) {
+    Replica& replica = partition.replicas[fact.broker];
     replica.log_start = std::max(replica.log_start, fact.to);
-    if (fact.reason == model::LogStartReason::kLeader) replace_deleted(*partition, replica);
-    if (fact.to <= partition->deleted_below()) return;
-    partition->deletions.push_back(
-        {.below = fact.to, .event = event.id, .by = deleted_by(replica, fact.reason)});
+    if (fact.reason == model::LogStartReason::kLeader) replace_deleted(partition, replica);
+    if (fact.to <= partition.deleted_below()) return;
+    // A follower adopts the deletions of its leader.
+    const bool is_retention = fact.reason == model::LogStartReason::kRetention;
+    const DeletedBy by = is_retention ? replica.retention : DeletedBy::kDeleteRecords;
+    partition.deletions.push_back({.below = fact.to, .event = event.id, .by = by});
 }
 
-void Logs::on(const model::LogCleaned& fact, const sim::Event& event) {
-    Partition* partition = partition_of(event, fact.topic_id);
-    if (!partition || fact.end <= partition->cleaned_end) return;
-    partition->cleaned_end = fact.end;
-    partition->cleanings.emplace(fact.end, event.id);
+void Logs::on(const model::LogCleaned& fact, Partition& partition, const sim::Event& event) {
+    if (fact.end <= partition.cleaned_end) return;
+    partition.cleaned_end = fact.end;
+    partition.cleanings.emplace(fact.end, event.id);
 }
 
 bool Logs::was_cleaned(std::uint32_t partition, std::int64_t offset, sim::EventId before) const {
@@ -193,11 +172,10 @@ void Logs::on(const model::HighWatermarkMoved& fact, const sim::Event& event) {
     }
 }
 
-void Logs::on(const model::BecameLeader& fact, const sim::Event& event) {
-    Partition* partition = partition_of(event, fact.topic_id);
+void Logs::on(const model::BecameLeader& fact, Partition& partition, const sim::Event&) {
     // After lost metadata the last leader may lead again in an earlier epoch.
-    if (partition && partition->leader() == fact.broker.value())
-        partition->replicas[fact.broker.value()].has_led = true;
+    if (partition.leader() == fact.broker.value())
+        partition.replicas[fact.broker.value()].has_led = true;
 }
 
 void Logs::on(const model::TopicDeleted& fact, const sim::Event& event) {

@@ -117,19 +117,13 @@ public:
     Logs(ClusterHistory& history, Names& partitions, Sends& sends)
         : history_(history), partitions_(partitions), sends_(sends) {}
 
-    void on(const model::LogCreated& fact, const sim::Event& event);
-    void on(const model::LogLoaded& fact, const sim::Event& event);
-    void on(const model::BatchAppended& fact, const sim::Event& event);
-    void on(const model::LogTruncated& fact, const sim::Event& event);
-    void on(const model::LogTruncationFlushed& fact, const sim::Event& event);
-    void on(const model::LogRestarted& fact, const sim::Event& event);
+    /// Handles a fact about a log, unless its topic is internal.
+    template <class Fact>
+    void on(const Fact& fact, const sim::Event& event) {
+        if (Partition* found = partition_of(event, fact.topic_id)) on(fact, *found, event);
+    }
     void on(const model::SegmentDeleted& fact, const sim::Event& event);
-    void on(const model::LogStartMoved& fact, const sim::Event& event);
-    void on(const model::LogCleaned& fact, const sim::Event& event);
-    void on(const model::TxnMarkerAppended& fact, const sim::Event& event);
-    void on(const model::ProducersExpired& fact, const sim::Event& event);
     void on(const model::HighWatermarkMoved& fact, const sim::Event& event);
-    void on(const model::BecameLeader& fact, const sim::Event& event);
     void on(const model::TopicDeleted& fact, const sim::Event& event);
     /// Empties the logs on a disk that is wiped. Its broker may never start again to report that.
     void on(const sim::HostWiped& fact, const sim::Event& event);
@@ -159,8 +153,17 @@ public:
     bool was_cleaned(std::uint32_t partition, std::int64_t offset, sim::EventId before) const;
 
 private:
-    /// Returns what increased a log start. A follower adopts the deletions of its leader.
-    static DeletedBy deleted_by(const Replica& replica, model::LogStartReason reason);
+    void on(const model::LogCreated& fact, Partition& partition, const sim::Event& event);
+    void on(const model::LogLoaded& fact, Partition& partition, const sim::Event& event);
+    void on(const model::BatchAppended& fact, Partition& partition, const sim::Event& event);
+    void on(const model::TxnMarkerAppended& fact, Partition& partition, const sim::Event& event);
+    void on(const model::ProducersExpired& fact, Partition& partition, const sim::Event& event);
+    void on(const model::LogTruncated& fact, Partition& partition, const sim::Event& event);
+    void on(const model::LogTruncationFlushed& fact, Partition& partition, const sim::Event& event);
+    void on(const model::LogRestarted& fact, Partition& partition, const sim::Event& event);
+    void on(const model::LogStartMoved& fact, Partition& partition, const sim::Event& event);
+    void on(const model::LogCleaned& fact, Partition& partition, const sim::Event& event);
+    void on(const model::BecameLeader& fact, Partition& partition, const sim::Event& event);
     Partition* partition_of(const sim::Event& event, std::string_view topic_id);
     Partition& partition(std::uint32_t number);
     /// Returns the number for the logs of a partition that has had no event yet.

@@ -29,6 +29,12 @@ std::vector<SubjectRange> subjects_of(const sim::Event& event, const sim::Trace&
 /// Returns the topic of a partition: "orders" for "orders-0".
 std::string_view topic_of(std::string_view partition);
 
+/// Returns the label "orders-0" of the partition that a fact names by its topic and its index.
+template <class Fact>
+std::string label_in(const Fact& fact) {
+    return std::string(fact.topic) + "-" + std::to_string(fact.partition);
+}
+
 /// Returns the partition whose records an event is about, if any.
 std::optional<sim::NameId> partition_of(const sim::Event& event);
 

@@ -1,6 +1,6 @@
 #include "checkers/caveats/trackers/recreated_replicas.h"
 
-#include <fmt/format.h>
+#include "checkers/core/witness.h"
 
 namespace assize::checkers {
 
@@ -14,9 +14,7 @@ bool RecreatedReplicas::is_reassigned_during_deletion(const model::LeaderAndIsrS
 }
 
 void RecreatedReplicas::on_event(const Events& event) {
-    const auto key_of = [](const auto& fact) {
-        return Key(fmt::format("{}-{}", fact.topic, fact.partition), fact.broker);
-    };
+    const auto key_of = [](const auto& fact) { return Key(label_in(fact), fact.broker); };
     if (const auto* sent = event.as<model::LeaderAndIsrSent>()) {
         if (is_reassigned_during_deletion(*sent))
             reassigned_.emplace(sent->topic_id, sent->partition);

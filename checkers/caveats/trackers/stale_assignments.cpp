@@ -1,7 +1,5 @@
 #include "checkers/caveats/trackers/stale_assignments.h"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <utility>
 
@@ -43,7 +41,7 @@ void StaleAssignments::on_event(const Events& event) {
         if (!is_new) return;
         for (auto& [id, group] : groups_) {
             group.has_new_partitions = true;
-            group.added.insert(fmt::format("{}-{}", partition->topic, partition->partition));
+            group.added.insert(label_in(*partition));
             if (group.is_returning) group.has_skipped_assignment = true;
         }
     }

@@ -7,6 +7,8 @@
 #include <utility>
 #include <vector>
 
+#include "checkers/core/witness.h"
+
 namespace assize::checkers {
 
 using namespace model;
@@ -133,7 +135,7 @@ void ControllerChecker::check_brokers(const PartitionChanged* before, const Part
         const bool is_current =
             i >= now.isr_broker_epochs.size() || now.isr_broker_epochs[i] == broker->second.epoch;
         if (broker->second.fenced || !is_current) {
-            violations_.add(Invariant::kJoinsIsrWhenCaughtUp, {name_of(now)},
+            violations_.add(Invariant::kJoinsIsrWhenCaughtUp, {label_in(now)},
                             fmt::format("{}, unfenced, with epoch {} to join",
                                         broker_name(now.isr[i]), broker->second.epoch),
                             broker->second.fenced
@@ -146,7 +148,7 @@ void ControllerChecker::check_brokers(const PartitionChanged* before, const Part
     const auto leader = elected ? brokers_.find(*now.leader) : brokers_.end();
     if (leader != brokers_.end() && leader->second.fenced) {
         violations_.add(
-            Invariant::kFencedBrokerLeadsNothing, {name_of(now)}, "a leader that is not fenced",
+            Invariant::kFencedBrokerLeadsNothing, {label_in(now)}, "a leader that is not fenced",
             fmt::format("{} elected", broker_name(*now.leader)), {leader->second.said_at, at});
     }
 }

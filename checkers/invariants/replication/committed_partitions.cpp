@@ -6,6 +6,8 @@
 #include <algorithm>
 #include <set>
 
+#include "checkers/core/witness.h"
+
 namespace assize::checkers {
 
 using namespace model;
@@ -26,10 +28,6 @@ std::string list(const Numbers& numbers) {
 }
 
 }  // namespace broker_lists
-
-std::string name_of(const PartitionChanged& fact) {
-    return fmt::format("{}-{}", fact.topic, fact.partition);
-}
 
 const PartitionChanged* CommittedPartitions::before(const PartitionChanged& change) const {
     const auto found = partitions_.find({change.topic_id, change.partition});
@@ -69,7 +67,7 @@ void CommittedPartitions::check_sets(const PartitionChanged& now, sim::EventId a
     const auto check = [&](bool holds, std::string expected) {
         if (holds) return;
         violations_.add(
-            Invariant::kValidIsrAndElr, {name_of(now)}, std::move(expected),
+            Invariant::kValidIsrAndElr, {label_in(now)}, std::move(expected),
             fmt::format("replicas {}, ISR {}, ELR {}, leader {}, min ISR {}", list(now.replicas),
                         list(now.isr), list(now.elr), now.leader.value_or(-1), now.min_isr),
             {at});
@@ -83,7 +81,7 @@ void CommittedPartitions::check_sets(const PartitionChanged& now, sim::EventId a
     // A replica may be in both lists, if a reassignment is replaced by one back to the old
     // replicas.
     if (!includes(now.replicas, now.adding) || !includes(now.replicas, now.removing)) {
-        violations_.add(Invariant::kReassignmentEndsInSync, {name_of(now)},
+        violations_.add(Invariant::kReassignmentEndsInSync, {label_in(now)},
                         "replicas to add and to remove, of the replicas",
                         fmt::format("replicas {}, adding {}, removing {}", list(now.replicas),
                                     list(now.adding), list(now.removing)),
@@ -96,7 +94,7 @@ void CommittedPartitions::check_epochs(const Partition& before, const PartitionC
     const PartitionChanged& old = before.state;
     const auto check = [&](bool holds, std::string expected) {
         if (holds) return;
-        violations_.add(Invariant::kPartitionEpochsIncrease, {name_of(now)}, std::move(expected),
+        violations_.add(Invariant::kPartitionEpochsIncrease, {label_in(now)}, std::move(expected),
                         fmt::format("partition epoch {}, leader epoch {}, leader {}",
                                     now.partition_epoch, now.leader_epoch, now.leader.value_or(-1)),
                         {before.decided_at, at});
@@ -123,7 +121,7 @@ void CommittedPartitions::check_reassignment(const Partition& before, const Part
     const auto& awaited = old.adding.size() < old.removing.size() ? now.replicas : old.adding;
     // An unclean election in the same change replaces the ISR that has ended the reassignment.
     if (includes(now.isr, awaited) || (now.unclean && includes(old.isr, awaited))) return;
-    violations_.add(Invariant::kReassignmentEndsInSync, {name_of(now)},
+    violations_.add(Invariant::kReassignmentEndsInSync, {label_in(now)},
                     fmt::format("all of {} in sync when the reassignment ends", list(awaited)),
                     fmt::format("ISR {}", list(now.isr)), {before.decided_at, at});
 }

@@ -71,7 +71,4 @@ std::string list(const Numbers& numbers);
 
 }  // namespace broker_lists
 
-/// Returns "orders-0".
-std::string name_of(const model::PartitionChanged& fact);
-
 }  // namespace assize::checkers

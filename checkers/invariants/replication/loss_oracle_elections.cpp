@@ -151,7 +151,7 @@ void LossOracle::on_in_force(PartitionShadow& partition, PartitionState state) {
 
 void LossOracle::on_view(const ViewEvents& event) {
     const model::PartitionChanged& fact = *event.as<model::PartitionChanged>();
-    const std::string name = fact.topic + "-" + std::to_string(fact.partition);
+    const std::string name = label_in(fact);
     const PartitionState state{.leader_epoch = fact.leader_epoch,
                                .leader = fact.leader,
                                .replicas = {fact.replicas.begin(), fact.replicas.end()},

@@ -10,20 +10,11 @@ namespace assize::checkers {
 
 using namespace model;
 
-namespace {
-
-template <class Fact>
-std::string label_in_request(const Fact& fact) {
-    return fmt::format("{}-{}", fact.topic, fact.partition);
-}
-
-}  // namespace
-
 void ControlChecker::on_event(const Events& event) {
     if (!event.emitter) return;
     Broker& broker = brokers_[event.emitter->process];
     if (const auto* cached = event.as<PartitionMetadataCached>()) {
-        broker.partitions[label_in_request(*cached)].cached_leader = cached->leader;
+        broker.partitions[label_in(*cached)].cached_leader = cached->leader;
     } else if (const auto* sent = event.as<LeaderAndIsrSent>()) {
         on(*sent);
     } else if (const auto* handled = event.as<ControlRequestHandled>()) {
@@ -31,7 +22,7 @@ void ControlChecker::on_event(const Events& event) {
     } else if (const auto* applied = event.as<LeaderAndIsrHandled>()) {
         // A leader keeps its role and version if it is told of a successor that is not alive.
         if (applied->error != "NONE" || applied->leader != applied->broker) return;
-        Replica& replica = broker.partitions[label_in_request(*applied)];
+        Replica& replica = broker.partitions[label_in(*applied)];
         replica.version = applied->partition_epoch;
         replica.applied_at = event.id;
     } else if (const auto* stopped = event.as<StopReplicaHandled>()) {
@@ -159,7 +150,7 @@ void ControlChecker::on(const LeaderAndIsrSent& fact) {
     if (state && state->leader == fact.leader && state->leader_epoch == fact.leader_epoch &&
         std::ranges::is_permutation(state->isr, fact.isr))
         return;
-    violations_.add(Invariant::kSentStateIsCommitted, about_partition(label_in_request(fact)),
+    violations_.add(Invariant::kSentStateIsCommitted, about_partition(label_in(fact)),
                     state ? text(*state) : "a version that is committed",
                     fmt::format("version {}: {}", fact.partition_epoch, text(fact)),
                     {state ? state->written_at : sim::EventId(0)});

@@ -7,6 +7,8 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
+#include "checkers/core/witness.h"
+
 namespace assize::checkers {
 
 using namespace model;
@@ -363,7 +365,7 @@ void KafkaZnodes::commit(const Write& write, const std::string& topic, std::int3
     const auto deleted_at = topics_.at(topic).deleted_at;
     being_committed_ = &partition;
     partitions_.commit({.state = fact,
-                        .logs = &shadows_.find_by_label(name_of(fact), fact.topic_id),
+                        .logs = &shadows_.find_by_label(label_in(fact), fact.topic_id),
                         .decided_at = deleted_at.value_or(write.transaction.changed_at),
                         .is_of_assignment = state.written_at != write.transaction.changed_at,
                         .leaving = std::move(leaving)});

@@ -125,7 +125,7 @@ void PartitionHistory::on(const model::BecameLeader& fact, const sim::Event& eve
 }
 
 void PartitionHistory::on(const model::PartitionChanged& fact, sim::EventId event) {
-    PartitionEvents& events = named(fact.topic + "-" + std::to_string(fact.partition)).events;
+    PartitionEvents& events = named(label_in(fact)).events;
     const std::vector<model::BrokerId> now(fact.isr.begin(), fact.isr.end());
     std::vector<model::BrokerId> before;
     if (!events.isr_changes.empty()) before = events.isr_changes.back().now;

@@ -7,6 +7,7 @@
 #include <memory>
 #include <utility>
 
+#include "checkers/core/checker_assert.h"
 #include "reports/story/headline.h"
 #include "scenarios/batch/observers/probes/probes.h"
 #include "scenarios/batch/observers/witness_shape.h"
@@ -78,7 +79,9 @@ constexpr auto kEndings = std::to_array<EndingRow>({{"held", ExitCode::kHeld},
                                                     {"over limit", ExitCode::kUndecided},
                                                     {"no verdict", ExitCode::kBadInput},
                                                     {"idle fault", ExitCode::kBadInput},
-                                                    {"nothing ran", ExitCode::kNothingRan}});
+                                                    {"nothing ran", ExitCode::kNothingRan},
+                                                    {"internal error", ExitCode::kInternal}});
+static_assert(static_cast<int>(ExitCode::kInternal) == checkers::kFailedAssertionExitCode);
 
 void set_ending(Outcome& outcome, const RunResult& result) {
     using enum Outcome::Ending;
@@ -205,6 +208,13 @@ Failure crash_failure(std::string_view message) {
             .signature = fmt::format("crash-{:08x}", static_cast<std::uint32_t>(hash.value())),
             .summary = std::string(first),
             .observed = std::string(rest)};
+}
+
+Failure internal_failure(std::string_view message) {
+    Failure failure = crash_failure(message);
+    failure.signature.replace(0, failure.property.size(), kInternalErrorProperty);
+    failure.property = kInternalErrorProperty;
+    return failure;
 }
 
 }  // namespace assize::scenarios

@@ -51,5 +51,7 @@ Outcome attempt(const Plan& plan, const AttemptLimits& limits = {}, RunOptions o
 /// Crashes with the same first line are of one kind, whatever numbers it contains. Context after
 /// "; " does not count.
 Failure crash_failure(std::string_view message);
+/// Does the same for a run in which an assertion of a checker failed.
+Failure internal_failure(std::string_view message);
 
 }  // namespace assize::scenarios

@@ -14,7 +14,8 @@ namespace assize::scenarios {
 /// explain it are of the same kinds and happened in the same kinds of processes. Times, numbers and
 /// names do not count. With a known cause, only the property and that cause count.
 struct Failure {
-    /// "durability.acked-survives"; or "limit.write_outage", "impact.skipped", or "crash".
+    /// "durability.acked-survives"; or "limit.write_outage", "impact.skipped", "crash", or
+    /// "internal-error".
     std::string property;
     /// The property and a hash of the witness: "durability.acked-survives-7b3e01c2". Or the
     /// property and the caveat.
@@ -30,14 +31,15 @@ struct Failure {
 /// The result of a run as far as a hunt needs it. Small, because workers send it to the hunt.
 struct Outcome {
     enum class Ending : std::uint8_t {
-        kHeld,        // No failure. Violations with a known cause are in `caveats`.
-        kViolated,    // The run failed: see `failures`.
-        kUndecided,   // The run shows no violation, but does not prove a guarantee either.
-        kCrashed,     // The code under test crashed: see `failures`.
-        kOverLimit,   // The run was stopped at a limit of time or events.
-        kNoVerdict,   // The plan is not possible, or the cluster did not start: see `why`.
-        kIdleFault,   // No failure, but a fault that the plan asks for had no effect.
-        kNothingRan,  // No client had a record to send.
+        kHeld,           // No failure. Violations with a known cause are in `caveats`.
+        kViolated,       // The run failed: see `failures`.
+        kUndecided,      // The run shows no violation, but does not prove a guarantee either.
+        kCrashed,        // The code under test crashed: see `failures`.
+        kOverLimit,      // The run was stopped at a limit of time or events.
+        kNoVerdict,      // The plan is not possible, or the cluster did not start: see `why`.
+        kIdleFault,      // No failure, but a fault that the plan asks for had no effect.
+        kNothingRan,     // No client had a record to send.
+        kInternalError,  // An assertion of a checker failed: see `failures`.
     };
     Ending ending = Ending::kNoVerdict;
     std::string why = {};  // Why the run proves nothing, or less than its plan asked for.
@@ -57,7 +59,7 @@ struct Outcome {
     /// Returns true if the run reached its end and was checked.
     bool has_verdict() const {
         return ending != Ending::kCrashed && ending != Ending::kOverLimit &&
-               ending != Ending::kNoVerdict;
+               ending != Ending::kNoVerdict && ending != Ending::kInternalError;
     }
 };
 

@@ -91,7 +91,7 @@ PlanCheck check_plan(const Plan& plan, const PlanCheckOptions& options) {
     const AttemptLimits limits{.judged = judged, .caveats = options.caveats};
     const Outcome outcome = run_in_worker(plan, {.limits = limits});
     const auto failure = std::ranges::find_if(outcome.failures, [&](const Failure& each) {
-        return wanted.empty() || each.property == wanted || each.property == kCrashProperty;
+        return wanted.empty() || each.property == wanted || ends_process(each);
     });
     if (failure == outcome.failures.end()) return check_without_failure(outcome);
     // An empty plan also lacks an expected violation, so that failure cannot be shrunk.

@@ -143,6 +143,12 @@ void add_loss_runs(HuntResult& into, std::int64_t runs, const std::vector<std::u
 /// The property of a failure that is no broken promise.
 inline constexpr const char* kCrashProperty = "crash";
 inline constexpr const char* kDeterminismProperty = "determinism";
+inline constexpr const char* kInternalErrorProperty = "internal-error";
+
+/// Returns true if a run with this failure ends the process in which it runs.
+inline bool ends_process(const Failure& failure) {
+    return failure.property == kCrashProperty || failure.property == kInternalErrorProperty;
+}
 
 /// Adds the result of another part of a hunt. Of a kind that both have, the plan with fewer faults
 /// stays.

@@ -62,8 +62,7 @@ std::string body_of(const FailureKind& kind) {
 /// Failures of promises are <failure>, crashes and differences are <error>.
 JunitCase::Outcome junit_outcome_of(const FailureKind& kind) {
     const Failure& failure = kind.failure;
-    const bool is_error =
-        failure.property == kCrashProperty || failure.property == kDeterminismProperty;
+    const bool is_error = ends_process(failure) || failure.property == kDeterminismProperty;
     return {is_error ? "error" : "failure",
             kind.story ? kind.story->headline.line() : failure.summary, failure.signature,
             body_of(kind)};

@@ -57,7 +57,7 @@ std::string commented_plan(const Plan& plan, const Failure& failure, const std::
     std::string text;
     for (const FailureLine& line : kFailureLines) {
         // A backtrace is of no use with another build.
-        if (failure.property == kCrashProperty && line.field == &Failure::observed) continue;
+        if (ends_process(failure) && line.field == &Failure::observed) continue;
         const std::string& value = failure.*line.field;
         if (!value.empty()) text += fmt::format("{}{}\n", line.prefix, reports::on_one_line(value));
     }

@@ -327,7 +327,7 @@ void Shrinker::take(const VariationRunner::Hit& hit) {
 
 void Shrinker::try_all_candidates() {
     // A plan that crashes would end this process.
-    const bool may_run_plan = shrunk_.failure.property != kCrashProperty;
+    const bool may_run_plan = !ends_process(shrunk_.failure);
     // A limit is about the user's cluster and clients. Others would exceed it for other reasons.
     const bool is_of_limit = shrunk_.failure.property.starts_with(kLimitPrefix);
     Candidates candidates(shrunk_.plan,

@@ -20,6 +20,7 @@
 #include <system_error>
 #include <utility>
 
+#include "checkers/core/checker_assert.h"
 #include "scenarios/batch/workers/outcome_record.h"
 #include "scenarios/run/branch.h"
 
@@ -301,7 +302,10 @@ WorkerProcess::Death WorkerProcess::death() {
     const int status = end_of(std::exchange(process_, -1));
     std::string message = beginning_of(log_.get());
     if (message.empty()) message = words_for(status);
-    return {.message = std::move(message), .from_outside = is_from_outside(status)};
+    return {.message = std::move(message),
+            .from_outside = is_from_outside(status),
+            .is_internal_error =
+                WIFEXITED(status) && WEXITSTATUS(status) == checkers::kFailedAssertionExitCode};
 }
 
 }  // namespace assize::scenarios

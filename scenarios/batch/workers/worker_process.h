@@ -56,8 +56,9 @@ public:
 
     /// The end of a process.
     struct Death {
-        std::string message;  // Its first line says why it ended.
-        bool from_outside;    // By a signal that no program sends to itself, such as SIGKILL.
+        std::string message;     // Its first line says why it ended.
+        bool from_outside;       // By a signal that no program sends to itself, such as SIGKILL.
+        bool is_internal_error;  // An assertion of a checker has failed.
     };
     /// Returns why the process ended. Requires: read() returned kEnded; called once.
     Death death();

@@ -90,6 +90,11 @@ std::optional<Outcome> Workers::look_at(WorkerSlot& seat) {
 std::optional<Outcome> Workers::bury(WorkerSlot& seat) {
     const WorkerProcess::Death death = seat.process->death();
     seat.process.reset();
+    if (death.is_internal_error) {
+        return Outcome{.ending = Outcome::Ending::kInternalError,
+                       .why = "Assize had an internal error",
+                       .failures = {internal_failure(death.message)}};
+    }
     if (!death.from_outside) {
         return Outcome{.ending = Outcome::Ending::kCrashed,
                        .failures = {crash_failure(death.message)}};

@@ -114,7 +114,9 @@ HuntError trouble_of(const HuntResult& result, const HuntRequirements& demands) 
     // The runs of other scenarios must not hide one that tests nothing.
     for (const auto& [scenario, best] : result.best_exit_codes) {
         const auto code = static_cast<ExitCode>(best);
-        if (code <= ExitCode::kViolated || code == ExitCode::kCrashed) continue;
+        if (code <= ExitCode::kViolated || code == ExitCode::kCrashed ||
+            code == ExitCode::kInternal)
+            continue;
         const bool is_only = result.best_exit_codes.size() == 1;
         return {code, fmt::format("no run{} was decided", is_only ? "" : " of " + scenario)};
     }
@@ -127,6 +129,7 @@ HuntError trouble_of(const HuntResult& result, const HuntRequirements& demands) 
 ExitCode exit_code_of_hunt(const HuntResult& result, const HuntError& trouble) {
     if (result.interrupted) return ExitCode::kInterrupted;
     if (!result.errors.empty()) return ExitCode::kCannotWrite;
+    if (has_kind(result, kInternalErrorProperty)) return ExitCode::kInternal;
     if (has_kind(result, kDeterminismProperty)) return ExitCode::kNonDeterminism;
     if (has_kind(result, kCrashProperty)) return ExitCode::kCrashed;
     return result.kinds.empty() ? trouble.code : ExitCode::kViolated;
@@ -168,8 +171,7 @@ void add_stories(HuntResult& result, const std::filesystem::path& folder) {
     for (std::size_t i = 0; i < result.kinds.size(); ++i) {
         if (result.interrupted || InterruptGuard::is_interrupt_requested()) return;
         FailureKind& kind = result.kinds[i];
-        const std::string& property = kind.failure.property;
-        if (property == kCrashProperty || property == kDeterminismProperty) continue;
+        if (ends_process(kind.failure) || kind.failure.property == kDeterminismProperty) continue;
         std::filesystem::path run = kind.run_folder;
         const bool is_small = !kind.plan_file.empty() && (kind.shrink_runs > 0 || kind.was_known);
         if (run.empty() && is_small && stopwatch.elapsed_ns() < kExplainingNs)

@@ -37,6 +37,7 @@ constexpr std::size_t kCausesShown = 3;  // A longer list of caveats or open run
 std::string effect_of_failure(const Failure& failure) {
     static const std::map<std::string_view, std::string_view> kEffects{
         {kCrashProperty, "crashed the simulator"},
+        {kInternalErrorProperty, "hit a bug in Assize"},
         {kDeterminismProperty, "had different events on a second try"},
         {"app.at-least-once", "missed records"},
         {"app.at-most-once", "duplicated records"},
@@ -62,6 +63,7 @@ std::string effect_of_failure(const Failure& failure) {
 
 std::string label_of_failure(const Failure& failure) {
     if (failure.property == kCrashProperty) return "CRASHED";
+    if (failure.property == kInternalErrorProperty) return "INTERNAL ERROR";
     if (failure.property == kDeterminismProperty) return "NOT DETERMINISTIC";
     return failure.signature.ends_with(kNotAsExpected) ? "NOT AS EXPECTED" : "FAILED";
 }

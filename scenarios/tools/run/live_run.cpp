@@ -9,6 +9,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <cstdio>
+#include <cstdlib>
 #include <cstring>
 #include <memory>
 #include <utility>
@@ -31,8 +32,8 @@ namespace {
 
 /// Handles a crash of the program (a violated invariant, an invalid access) as a crash of the code
 /// under test while this object exists: prints `message` to standard error, removes the files and
-/// empty folders in `half_written`, and exits with ExitCode::kCrashed. Only one may exist at a
-/// time.
+/// empty folders in `half_written`, and exits with ExitCode::kCrashed. It also removes them if an
+/// assertion of a checker ends the program. Only one may exist at a time.
 class CrashGuard {
 public:
     CrashGuard(const std::string& message, std::vector<std::string> half_written);
@@ -48,10 +49,14 @@ std::array<std::byte, 64 * 1024> stack_of_handler;  // Used if a fiber's stack o
 
 constexpr std::array kCrashes{SIGABRT, SIGSEGV, SIGBUS, SIGFPE, SIGILL};
 
+extern "C" void remove_half_written() {
+    for (const std::string& path : half_written_paths) std::remove(path.c_str());
+}
+
 extern "C" void on_crash(int) {
     const std::size_t length = strnlen(message_text.data(), message_text.size());
     [[maybe_unused]] const auto written = write(STDERR_FILENO, message_text.data(), length);
-    for (const std::string& path : half_written_paths) std::remove(path.c_str());
+    remove_half_written();
     _exit(static_cast<int>(ExitCode::kCrashed));
 }
 
@@ -59,6 +64,7 @@ CrashGuard::CrashGuard(const std::string& message, std::vector<std::string> half
     message_text.fill('\0');
     message.copy(message_text.data(), message_text.size() - 1);
     half_written_paths = std::move(half_written);
+    [[maybe_unused]] static const int registered = std::at_quick_exit(&remove_half_written);
     const stack_t stack{
         .ss_sp = stack_of_handler.data(), .ss_flags = 0, .ss_size = stack_of_handler.size()};
     sigaltstack(&stack, nullptr);
@@ -69,6 +75,7 @@ CrashGuard::CrashGuard(const std::string& message, std::vector<std::string> half
 }
 
 CrashGuard::~CrashGuard() {
+    half_written_paths.clear();
     struct sigaction action = {};
     action.sa_handler = SIG_DFL;
     for (const int signal : kCrashes) sigaction(signal, &action, nullptr);

@@ -51,7 +51,8 @@ struct LiveOptions {
 };
 
 /// Runs a plan for a user: Ctrl-C stops it, progress is shown, and after a crash of the code under
-/// test the program prints the seed and exits with ExitCode::kCrashed.
+/// test the program prints the seed and exits with ExitCode::kCrashed. After a failed assertion of
+/// a checker it does the same, but with ExitCode::kInternal.
 /// A run that reaches a limit has a note that names it, and is undecided unless it broke a promise.
 LiveRun run_live(const Plan& plan, const LiveOptions& options, const CommonOptions& common);
 

@@ -202,7 +202,8 @@ std::string swept_verdict(const SweepRun& run) {
 
 bool has_swept_failure(const SweepRun& run) {
     return run.outcome && (run.outcome->ending == Outcome::Ending::kViolated ||
-                           run.outcome->ending == Outcome::Ending::kCrashed);
+                           run.outcome->ending == Outcome::Ending::kCrashed ||
+                           run.outcome->ending == Outcome::Ending::kInternalError);
 }
 
 Document::Cell swept_result_cell(const SweepRun& run) {
@@ -392,7 +393,7 @@ ExitCode exit_code_of_sweep(const Sweep& sweep) {
     if (InterruptGuard::is_interrupt_requested()) return ExitCode::kInterrupted;
     std::set<ExitCode> codes;
     for (const SweepRun& run : sweep.runs) codes.insert(exit_code_of(run.outcome->ending));
-    for (const ExitCode worst : {ExitCode::kCrashed, ExitCode::kViolated}) {
+    for (const ExitCode worst : {ExitCode::kInternal, ExitCode::kCrashed, ExitCode::kViolated}) {
         if (codes.contains(worst)) return worst;
     }
     return *codes.rbegin();

@@ -55,9 +55,11 @@ Outcome outcome_without_verdict(const HuntedSession& session) {
     const std::string why = fmt::format("assize serve ended with exit code {}", status);
     const std::set<int> crashes{5, 70, 128 + SIGABRT, 128 + SIGSEGV};
     if (!crashes.contains(status)) return {kNoVerdict, why};
-    return {.ending = kCrashed,
-            .failures = {{.property = kCrashProperty,
-                          .signature = signature_in(session.plan, kCrashProperty),
+    const bool is_internal = status == static_cast<int>(ExitCode::kInternal);
+    const char* property = is_internal ? kInternalErrorProperty : kCrashProperty;
+    return {.ending = is_internal ? kInternalError : kCrashed,
+            .failures = {{.property = property,
+                          .signature = signature_in(session.plan, property),
                           .summary = why + ": see output.txt"}}};
 }
 

@@ -17,6 +17,7 @@
 #include <stdexcept>
 #include <string>
 
+#include "checkers/core/checker_assert.h"
 #include "sim/invariant.h"
 #include "tests/scenarios/run/plans.h"
 
@@ -31,12 +32,22 @@ Plan impossible_plan() {
 }
 
 /// Jobs whose worker does not survive. All other jobs have an impossible plan.
-enum Job : std::uint64_t { kAbort = 100, kInvariant, kSegfault, kThrow, kExit, kLoop, kKilled };
+enum Job : std::uint64_t {
+    kAbort = 100,
+    kInvariant,
+    kSegfault,
+    kThrow,
+    kExit,
+    kLoop,
+    kKilled,
+    kAssertion
+};
 
 Plan plan_of_job(std::uint64_t job) {
     switch (job) {
         case kAbort: std::fputs("something is wrong\n", stderr); std::abort();
         case kInvariant: INVARIANT(job == 0, "offsets grow"); break;
+        case kAssertion: CHECKER_ASSERT(job == 0, "the records add up"); break;
         case kSegfault: raise(SIGSEGV); break;
         case kThrow: throw std::runtime_error("no such replica");
         case kExit: _exit(3);
@@ -113,6 +124,18 @@ TEST(Workers, AttributeACrashToItsJobAndGoOn) {
         EXPECT_TRUE(outcome.failures[0].summary.starts_with(message->second))
             << outcome.failures[0].summary;
     }
+}
+
+TEST(Workers, ReportAFailedAssertionOfACheckerAsAnInternalError) {
+    const auto outcomes = outcomes_of({kAssertion, 200}, {.count = 1});
+    const Outcome& outcome = outcomes.at(kAssertion);
+    EXPECT_EQ(exit_code_of(outcome.ending), ExitCode::kInternal);
+    EXPECT_FALSE(outcome.has_verdict());
+    ASSERT_EQ(outcome.failures.size(), 1U);
+    EXPECT_EQ(outcome.failures[0].property, "internal-error");
+    EXPECT_TRUE(outcome.failures[0].signature.starts_with("internal-error-"));
+    EXPECT_TRUE(outcome.failures[0].summary.starts_with("internal error: "));
+    EXPECT_EQ(outcomes.at(200).ending, Ending::kNoVerdict);
 }
 
 TEST(Workers, StopAnEndlessLoopAtTheLimit) {

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "checkers/caveats/catalogue.h"
+#include "checkers/consistency.h"
 #include "checkers/explain/advice/advise.h"
 #include "checkers/explain/impact/impact_totals.h"
 #include "checkers/explain/impact/transaction_errors.h"
@@ -268,6 +269,7 @@ Verdict CheckerSet::finish(const std::vector<Expectation>& expectations, CaveatP
     verdict.limits = impact_collector_.check_limits(run_);
     if (!setup_.sees_nodes) without_nodes.complete(verdict);
     settle(verdict);
+    assert_consistent(verdict, sim::EventId(trace_.size()));
     return verdict;
 }
 

@@ -6,6 +6,7 @@
 #include <set>
 #include <utility>
 
+#include "checkers/core/checker_assert.h"
 #include "checkers/core/witness.h"
 
 namespace assize::checkers {
@@ -90,8 +91,12 @@ PropertyVerdict Decision::verdict_on(const Findings& findings) const {
                             .exposure = findings.exposure};
     std::optional<Judged> worst;
     std::set<std::string> anomalies;
+    bool has_unexplained = false;
     findings.for_each_violation([&](const Violation& violation) {
         Judged judged = judge(findings.property, violation);
+        CHECKER_ASSERT(violation.describe, "a violation can be described");
+        CHECKER_ASSERT(violation.cases >= 0, "no number of cases is negative");
+        has_unexplained |= judged.guarantee.is_promised() && !judged.cause;
         verdict.cases += violation.cases;
         if (judged.cause && std::ranges::count(verdict.caveats, judged.cause->caveat) == 0) {
             verdict.caveats.push_back(judged.cause->caveat);
@@ -110,6 +115,9 @@ PropertyVerdict Decision::verdict_on(const Findings& findings) const {
     } else if (!findings.doubts.empty()) {
         report_doubts(findings, verdict);
     }
+    CHECKER_ASSERT(!has_unexplained || (verdict.status == Status::kViolated &&
+                                        verdict.promise == Promise::kPromised && !verdict.caveat),
+                   "no known cause or doubt hides a broken promise that is unexplained");
     name_final_reads(verdict.summary);
     name_final_reads(verdict.reason);
     return verdict;
@@ -147,6 +155,7 @@ void Decision::report_doubts(const Findings& findings, PropertyVerdict& verdict)
         const bool is_alike = each.anomaly == doubt.anomaly;
         verdict.cases += is_alike ? each.cases : 0;
     }
+    CHECKER_ASSERT(doubt.describe, "a doubt can be described");
     doubt.describe(verdict);
 }
 

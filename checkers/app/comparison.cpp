@@ -8,6 +8,7 @@
 #include <span>
 #include <utility>
 
+#include "checkers/core/checker_assert.h"
 #include "checkers/core/witness.h"
 
 namespace assize::checkers::app {
@@ -116,6 +117,10 @@ public:
         }
         allow_for_blind(blind_inputs, blind_outputs);
         sum_.records = sum_.once + sum_.repeated + sum_.lost + sum_.behind + sum_.unchecked;
+        CHECKER_ASSERT(sum_.records == demanded_ + blind_inputs,
+                       "each input is delivered once, repeated, lost, behind or unchecked");
+        CHECKER_ASSERT(sum_.behind >= 0 && sum_.unchecked >= 0,
+                       "no input is both delivered and lost");
         find_doubts();
         return std::move(found_);
     }
@@ -196,6 +201,7 @@ private:
         const std::int64_t repeated = at_most(delivered, arrived - allowed);
         const std::int64_t lost = at_most(demand.due, demand.due + share.least - possible);
         const bool is_certain = demand.is_certain && possible == arrived;
+        demanded_ += demand.sends;
         sum_.once += delivered - repeated;
         sum_.repeated += repeated;
         sum_.lost += lost;
@@ -209,12 +215,14 @@ private:
         if (lost > 0) return add_loss(std::move(one), lost);
         sum_.extra_copies += arrived - allowed;
         std::erase_if(one.outputs, [](const Item& each) { return !was_readable(each); });
+        CHECKER_ASSERT(one.outputs.size() >= 2, "a repeated input has two outputs");
         auto& first = found_.first_repeated;
         if (!first || one.outputs[1].event < first->outputs[1].event) first = std::move(one);
     }
 
     /// Requires: an output was readable, and no input.
     void add_if_aborted(Items inputs, Items outputs) {
+        CHECKER_ASSERT(std::ranges::any_of(outputs, was_readable), "an output was readable");
         const auto input = std::ranges::find(inputs, Presence::kAborted, &Item::presence);
         if (input == inputs.end()) return;
         found_.aborted += 1;
@@ -330,6 +338,7 @@ private:
     DeliverySummary& sum_ = found_.summary;
     const Item* first_blind_ = nullptr;
     const Item* first_stranger_ = nullptr;  // An output without input.
+    std::int64_t demanded_ = 0;             // The inputs with an identity.
     bool has_blind_ = false;
     bool may_repeat_ = false;
 };

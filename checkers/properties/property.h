@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "checkers/core/checker_assert.h"
 #include "checkers/core/violation.h"
 #include "checkers/properties/run_state.h"
 #include "checkers/verdict.h"
@@ -52,6 +53,7 @@ struct Findings {
             search([&](const Violation& each) {
                 if (found++ >= kKept) visit(each);
             });
+            CHECKER_ASSERT(found > kKept, "a search finds its violations again");
         }
     }
 };

@@ -4,6 +4,7 @@
 #include <map>
 #include <utility>
 
+#include "checkers/core/checker_assert.h"
 #include "sim/stable_sort.h"
 
 namespace assize::checkers {
@@ -16,6 +17,8 @@ namespace {
 void add_stretches(const ReadSpan& read_span, std::uint32_t index, std::vector<Stretch>& all) {
     std::size_t delivery = 0;
     const auto add = [&](const ReadSpan::Turn* turn, bool replaces, std::size_t until) {
+        CHECKER_ASSERT(delivery <= until && until <= read_span.deliveries.size(),
+                       "the turns of a read span are in the order of its deliveries");
         std::int64_t begin = turn ? turn->position : read_span.from;
         if (begin == state::kNoOffset && delivery < until)
             begin = read_span.deliveries[delivery].offset;

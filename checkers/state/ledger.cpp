@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "checkers/core/checker_assert.h"
 #include "checkers/core/witness.h"
 
 namespace assize::checkers::state {
@@ -25,6 +26,7 @@ bool hand_over(const EventOf<Facts...>& event, To& to) {
 }  // namespace
 
 void Ledger::on_event(const Events& event) {
+    CHECKER_ASSERT(!is_provisional_, "a provisional ledger sees no event");
     if (hand_over(FactsOfLogs(event), logs_)) return;
     if (hand_over(FactsOfSends(event), sends_)) return;
     if (hand_over(FactsOfReadSpans(event), read_spans_)) return;
@@ -57,11 +59,13 @@ const RecordIndex& Ledger::record_index() const {
 }
 
 void Ledger::end_provisional() {
+    CHECKER_ASSERT(is_provisional_, "only a provisional ledger is opened again");
     is_provisional_ = false;
     if (std::exchange(record_index_, nullptr)) logs_.reopen();
 }
 
 std::int64_t Ledger::log_start_seen(std::uint32_t partition) const {
+    CHECKER_ASSERT(!sees_nodes(), "the log start is estimated only without the events of nodes");
     std::int64_t start = 0;
     for (const ReadSpan& read_span : read_spans_.all()) {
         if (read_span.partition != partition) continue;

@@ -12,6 +12,8 @@
 #include <utility>
 #include <vector>
 
+#include "checkers/core/checker_assert.h"
+
 namespace assize::checkers::state {
 
 /// The sizes of a PackedVector. They decide on memory and time only, never on a value.
@@ -76,6 +78,7 @@ public:
     /// Requires: `end` <= size(); `edit` does not use this vector.
     template <class Edit>
     void update_each(std::size_t begin, std::size_t end, Edit edit) {
+        CHECKER_ASSERT(begin >= end || end <= size_, "a range is within its vector");
         while (begin < end) {
             T* entry = change(begin).data() + index_in_block(begin);
             const std::size_t count = std::min(end - begin, block_size() - index_in_block(begin));
@@ -128,10 +131,12 @@ private:
     std::size_t block_size() const { return std::size_t{1} << packing_.block_bits; }
     std::size_t index_in_block(std::size_t index) const { return index & (block_size() - 1); }
     [[gnu::noinline]] void add_blocks(std::size_t count, const T& entry) {
+        CHECKER_ASSERT(size_ == blocks_.size() * block_size(), "all earlier blocks are full");
         blocks_.insert(blocks_.end(), count, Block{pack(std::vector<T>(block_size(), entry))});
         size_ += count * block_size();
     }
     Plain& open(std::size_t index) const {
+        CHECKER_ASSERT(index < size_, "an index is within its vector");
         const std::size_t number = index >> packing_.block_bits;
         if (blocks_[number].plain == kPacked) [[unlikely]]
             make_plain(number);
@@ -156,6 +161,8 @@ private:
         }
         blocks_[number].plain = slot;
         unpack(blocks_[number].runs, plain_[slot].entries);
+        CHECKER_ASSERT(number + 1 == blocks_.size() || plain_[slot].entries.size() == block_size(),
+                       "unpacking restores all entries of a block");
     }
 
     /// Returns true if the words of `entry` are those of `before` plus `step`, and then moves both

@@ -6,6 +6,8 @@
 #include <tuple>
 #include <utility>
 
+#include "checkers/core/checker_assert.h"
+
 namespace assize::checkers::state {
 namespace {
 
@@ -156,6 +158,8 @@ void RecordIndex::enter_written(std::uint32_t number) {
     const WrittenBatch& batch = logs_.written()[number];
     const SentBatch* sent = batch.sent == kNoNumber ? nullptr : &sends_.batches()[batch.sent];
     if (sent && sends_.is_itemised(*sent)) {
+        CHECKER_ASSERT(sent->records == batch.count,
+                       "a written batch has the size of its sent batch");
         sends_.for_each_send_in(*sent, [&](std::uint32_t index, std::uint32_t send) {
             enter_written(number, batch.base + index, {sent->producer, send});
         });
@@ -326,17 +330,20 @@ void RecordIndex::settle_locations() {
         RecordLocation location = locations_[index];
         if (location.partition == kNoNumber) continue;
         const auto row = offsets_[location.partition].find(location.offset);
+        CHECKER_ASSERT(row, "the offset of each location has a row");
+        CHECKER_ASSERT(location.final_read == kNoEvent || row->fate == OffsetFate::kRead,
+                       "an offset that the final read found counts as read");
         const ReadSpan* last = final_[location.partition];
         const WrittenBatch* batch =
             location.written == kNoNumber ? nullptr : &logs_.written()[location.written];
         const bool seen_by_all = batch && batch->committed != kNoEvent;
         // If the batch was lost, compaction has removed the record that took its offset.
         const bool is_displaced =
-            batch && !batch->survives && row && row->written != kNoNumber &&
+            batch && !batch->survives && row->written != kNoNumber &&
             logs_.written()[row->written].survives &&
             location.offset >= logs_.partitions()[location.partition].deleted_below() &&
             (!last || location.offset >= last->final_from);
-        location.deleted = row && row->fate == OffsetFate::kDeleted && !is_displaced &&
+        location.deleted = row->fate == OffsetFate::kDeleted && !is_displaced &&
                            (location.delivered != kNoEvent || seen_by_all || location.told);
         location.survives = location.final_read != kNoEvent;
         // A later topic of that name can have another record at the offset.
@@ -347,6 +354,8 @@ void RecordIndex::settle_locations() {
                                    !logs_.partitions()[batch->partition].topic_deletion();
             location.survives = location.survives || is_in_log;
         }
+        CHECKER_ASSERT(!location.survives || !location.deleted,
+                       "a deleted record does not survive");
         locations_.set(index, location);
     }
 }

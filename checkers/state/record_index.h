@@ -5,6 +5,7 @@
 #include <string_view>
 #include <vector>
 
+#include "checkers/core/checker_assert.h"
 #include "checkers/state/clients/committed_read.h"
 #include "checkers/state/clients/entries.h"
 #include "checkers/state/clients/read_spans.h"
@@ -136,6 +137,7 @@ public:
     bool is_duplicated(SendRef send) const;
 
     const OffsetMap<OffsetRow>& offsets(std::uint32_t partition) const {
+        CHECKER_ASSERT(partition < offsets_.size(), "only a known partition has offsets");
         return offsets_[partition];
     }
     /// Returns the last read of all that a partition holds. Null if there was none.
@@ -155,7 +157,12 @@ public:
     const std::vector<Hole>& holes() const { return holes_; }
 
 private:
-    std::size_t index_of(SendRef send) const { return base_[send.producer] + send.number; }
+    std::size_t index_of(SendRef send) const {
+        CHECKER_ASSERT(
+            send.producer < base_.size() && send.number < sends_.of(send.producer).size(),
+            "only a known send has locations");
+        return base_[send.producer] + send.number;
+    }
     /// Calls edit(RecordLocation&) for the location of a send, which is added if it is new.
     template <class Edit>
     void update_location(SendRef send, std::uint32_t partition, std::int64_t offset, Edit edit);

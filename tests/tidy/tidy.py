@@ -65,7 +65,8 @@ MODEL_ROOMS = {
 # Each may include itself and those before it; "a+b" is one layer.
 LAYERS = {
     "checkers": ["core+verdict+caveat_list", "jepsen", "state", "invariants", "properties",
-                 "contract", "caveats", "explain", "decision", "without_nodes", "check", "app"],
+                 "contract", "caveats", "explain", "decision", "without_nodes", "consistency",
+                 "check", "app"],
     "checkers/caveats": ["matching+trackers", "catalogue"],
     "reports": ["trace", "words", "outline", "timeline", "drawing", "document", "story", "json",
                 "html", "live"],

@@ -1,10 +1,12 @@
 #include "checkers/caveats/matching/lost_metadata.h"
 
 #include "checkers/caveats/matching/producer_state.h"
+#include "checkers/core/checker_assert.h"
 
 namespace assize::checkers {
 
 void add_lost_metadata(Observation& seen, const std::string& how) {
+    CHECKER_ASSERT(seen.run().white_box().metadata_lost(), "metadata was lost");
     const Cause cause{seen.run().white_box().metadata_lost()->seen_at,
                       "committed metadata was lost: " + how};
     seen.add(kOfLostDecisions, {}, cause);

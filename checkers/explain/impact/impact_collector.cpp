@@ -10,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "checkers/core/checker_assert.h"
 #include "checkers/explain/impact/client_outages.h"
 #include "checkers/explain/impact/impact_totals.h"
 #include "checkers/properties/delivery/missing_batches.h"
@@ -22,13 +23,19 @@ namespace {
 using state::Ledger;
 using state::Send;
 
+/// Requires: `run_impact` has the failed sends.
 void count_sends(RunImpact& run_impact, const RunState& run) {
     const Ledger& ledger = run.ledger();
+    std::int64_t failed = 0;
+    for (const FailedSends& each : run_impact.failed) failed += each.records;
     for (std::uint32_t producer = 0; producer < ledger.sends().producers(); ++producer) {
         const auto& sends = ledger.sends().of(producer);
         for (std::uint32_t number = 0; number < sends.size(); ++number) {
             const Send& send = sends[number];
-            if (!send.invoked_at_all()) continue;
+            if (!send.invoked_at_all()) {
+                failed -= send.has_ended && !send.ok() ? 1 : 0;  // The trace has only its end.
+                continue;
+            }
             run_impact.sent += 1;
             run_impact.acknowledged += send.ok() ? 1 : 0;
             run_impact.unanswered += send.has_ended ? 0 : 1;
@@ -37,6 +44,8 @@ void count_sends(RunImpact& run_impact, const RunState& run) {
             run_impact.repeated += ledger.record_index().is_duplicated({producer, number}) ? 1 : 0;
         }
     }
+    CHECKER_ASSERT(run_impact.sent == run_impact.acknowledged + failed + run_impact.unanswered,
+                   "each send is acknowledged, has failed, or has no answer");
 }
 
 std::vector<FailedSends> failed_sends(const std::vector<ErrorSummary>& errors) {
@@ -72,8 +81,8 @@ void ImpactCollector::on_event(const Events& event) {
 
 RunImpact ImpactCollector::add_up(const Verdict& verdict, const RunState& run) const {
     RunImpact run_impact;
-    count_sends(run_impact, run);
     run_impact.failed = failed_sends(verdict.errors);
+    count_sends(run_impact, run);
     run_impact.outages = outages_.summarize();
     run_impact.elections = outages_.elections();
     const OutageEvidence evidence{run, times_, faults_, outages_};

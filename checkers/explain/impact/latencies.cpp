@@ -4,6 +4,7 @@
 #include <bit>
 #include <cstddef>
 
+#include "checkers/core/checker_assert.h"
 #include "checkers/core/send_value.h"
 #include "checkers/core/witness.h"
 
@@ -38,6 +39,7 @@ typename Map::mapped_type& flow_entry(Map& map, std::string_view name) {
 }  // namespace
 
 void DurationCounts::add(sim::Duration duration, std::int64_t times) {
+    CHECKER_ASSERT(duration >= sim::Duration::zero() && times >= 0, "no latency is negative");
     count_ += times;
     worst_ = std::max(worst_, duration);
     if (count_ <= kExactDurationsMost) {
@@ -70,6 +72,7 @@ std::vector<std::pair<sim::Duration, std::int64_t>> DurationCounts::counts() con
 }
 
 LatencySummary DurationCounts::summarize(FaultPeriod period) const {
+    CHECKER_ASSERT(count_ > 0, "percentiles need a latency");
     LatencySummary summary{.period = period, .sends = count_, .worst = worst_};
     std::int64_t smaller = 0;
     for (const auto& [duration, times] : counts()) {
@@ -77,6 +80,9 @@ LatencySummary DurationCounts::summarize(FaultPeriod period) const {
         if (smaller * 100 < count_ * 99) summary.p99 = duration;
         smaller += times;
     }
+    CHECKER_ASSERT(smaller == count_, "each latency is counted once");
+    CHECKER_ASSERT(summary.median <= summary.p99 && summary.p99 <= summary.worst,
+                   "percentiles are in order");
     return summary;
 }
 

@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "checkers/core/checker_assert.h"
 #include "checkers/core/event_of.h"
 #include "checkers/core/run_impact.h"
 #include "checkers/explain/impact/fault_times.h"
@@ -114,6 +115,8 @@ public:
     }
     /// Returns the process that became the controller last. Requires: one had by then.
     const std::string& controller_at(sim::Instant at) const {
+        CHECKER_ASSERT(activations_.upper_bound(at) != activations_.begin(),
+                       "a controller was active");
         return std::prev(activations_.upper_bound(at))->second;
     }
 

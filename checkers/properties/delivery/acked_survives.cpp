@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <bit>
 
+#include "checkers/core/checker_assert.h"
 #include "checkers/core/witness.h"
 #include "checkers/properties/ledger_property.h"
 #include "checkers/properties/loss_witness.h"
@@ -265,12 +266,17 @@ Findings AckedSurvives::finish(const RunState& run) {
     Findings findings{.property = Property::kAckedSurvives};
     Tally found = findings.add_search([this, &run](const ViolationSink& sink) {
         Tally tally;
+        std::int64_t of_deleted_topics = 0;  // These losses do not count as acknowledged.
         for (const Acked& acked : acked_) {
             const auto lost = judge(acked, run, tally);
             if (!lost) continue;
             tally.lost += 1;
+            of_deleted_topics += partitions_[acked.partition].is_deleted ? 1 : 0;
             sink(violation_of(*lost, run));
         }
+        CHECKER_ASSERT(tally.acknowledged + of_deleted_topics ==
+                           tally.survived + tally.lost + tally.deleted + tally.unknown,
+                       "each acknowledged record is found, lost, deleted or unchecked");
         return tally;
     });
     // A record that no replica has is lost, even if its partition cannot be read.
@@ -296,6 +302,8 @@ Findings AckedSurvives::finish(const RunState& run) {
                          {"lost", found.lost},
                          {"without_offset", without_offset_}};
     if (found.unknown <= 0) return findings;
+    CHECKER_ASSERT(!found.unread.empty(),
+                   "an unchecked record is in a partition that was not read");
     findings.doubts = {unchecked_records(found.unknown, why_unread(*found.unread.begin(), run))};
     findings.doubts.front().acks = found.with_all > 0 ? -1 : 1;
     return findings;

@@ -7,6 +7,7 @@
 #include <set>
 #include <utility>
 
+#include "checkers/core/checker_assert.h"
 #include "checkers/core/witness.h"
 #include "checkers/properties/group/describe_incident.h"
 #include "checkers/properties/group/pipeline_causes.h"
@@ -210,10 +211,14 @@ GroupDelivery::Part GroupDelivery::analyse(GroupPartition& history, const RunSta
     }
     if (ledger_.logs().at(history.partition).topic_deletion())
         part.skips.never_seen += std::exchange(part.skips.behind, 0);
+    CHECKER_ASSERT(part.repeats.repeated <= part.repeats.records,
+                   "a repeated record was processed");
+    CHECKER_ASSERT(part.skips.expired <= part.skips.never_seen, "an expired record was never seen");
     if (part.skips.behind > 0) part.slow_interval = interval_if_busy(part.owner, run);
     part.repeats.offsets = {};  // It refers to the history.
     for (std::vector<Incident>* all : {&part.repeats.incidents, &part.skips.incidents}) {
         for (Incident& each : *all) {
+            CHECKER_ASSERT(each.first <= each.last, "an incident has a range of offsets");
             if (!part.pipeline) {
                 settle(each, run, ledger_);
             } else if (!is_by_position(each)) {

@@ -6,6 +6,8 @@
 #include <tuple>
 #include <utility>
 
+#include "checkers/core/checker_assert.h"
+
 namespace assize::checkers {
 
 using model::PositionReason;
@@ -80,6 +82,8 @@ private:
         const Stretch* stretch = history_.stretch_with(read_span, now.offset, now.event);
         if (!stretch) return;
         Processed known = found_.offsets.get(now.offset);
+        CHECKER_ASSERT(known.last <= now.event,
+                       "records are taken in the order of their processing");
         if (known.times == 0 || known.send != now.send) {  // Another record, after a truncation.
             known = {.send = now.send, .times = 0};
             found_.records += 1;

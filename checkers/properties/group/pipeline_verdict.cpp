@@ -6,6 +6,8 @@
 #include <utility>
 #include <vector>
 
+#include "checkers/core/checker_assert.h"
+#include "checkers/core/witness.h"
 #include "checkers/properties/group/delivery.h"
 #include "checkers/properties/group/describe_incident.h"
 #include "checkers/properties/ledger_property.h"
@@ -53,6 +55,7 @@ void describe_fold(PropertyVerdict& verdict, const state::Ledger& ledger,
     verdict.observed = fmt::format("{} in record {}", found.observed, ledger.name_of(found.result));
     verdict.witness = {{ledger.sends().at(found.input).invoked, "the input is sent"},
                        {found.event, "violated here"}};
+    keep_few(verdict.witness);
     verdict.subjects = {{"records", part.partition, found.offset, found.offset + 1},
                         {"send", ledger.sends().producer_name(found.result.producer),
                          found.result.number, std::int64_t{found.result.number} + 1}};
@@ -78,6 +81,8 @@ void check_pipelines(Findings& findings, const GroupDelivery& delivery, const Ru
     for (const PipelinePart& part : delivery.parts(run)) {
         if (!part.pipeline) continue;
         count_inputs(findings, part);
+        CHECKER_ASSERT(part.wrong_folds.first.has_value() == (part.wrong_folds.count > 0),
+                       "wrong results have a first case");
         findings.was_tested = findings.was_tested || part.repeats.records > 0;
         for (const auto* incidents : {&part.repeats.incidents, &part.skips.incidents}) {
             for (const Incident& each : *incidents) {

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <vector>
 
+#include "checkers/core/checker_assert.h"
 #include "checkers/state/clients/entries.h"
 
 namespace assize::checkers::state {
@@ -14,6 +15,8 @@ class CrcIndex {
 public:
     /// Requires: the batch is the last of `batches`, and in no list yet.
     void add(std::vector<SentBatch>& batches) {
+        CHECKER_ASSERT(!batches.empty() && batches.back().alike == kNoNumber,
+                       "a batch is added once");
         if ((used_ + 1) * 2 > slots_.size()) grow(batches);
         const auto number = static_cast<std::uint32_t>(batches.size() - 1);
         std::uint32_t& slot =

@@ -8,6 +8,8 @@
 #include <utility>
 #include <vector>
 
+#include "checkers/core/checker_assert.h"
+
 namespace assize::checkers::state {
 
 /// The number of a text, send or batch that does not exist.
@@ -37,14 +39,20 @@ public:
         return number;
     }
     /// Returns the first number of the text that has this number.
-    std::uint32_t first_of(std::uint32_t number) const { return first_[number]; }
+    std::uint32_t first_of(std::uint32_t number) const {
+        CHECKER_ASSERT(number < first_.size(), "a number has a text");
+        return first_[number];
+    }
     bool has_renewed() const { return has_renewed_; }
     /// Returns kNoNumber if the text has no number.
     std::uint32_t find(std::string_view text) const {
         const auto found = numbers_.find(text);
         return found == numbers_.end() ? kNoNumber : found->second;
     }
-    const std::string& operator[](std::uint32_t number) const { return texts_[number]; }
+    const std::string& operator[](std::uint32_t number) const {
+        CHECKER_ASSERT(number < texts_.size(), "a number has a text");
+        return texts_[number];
+    }
     std::uint32_t size() const { return static_cast<std::uint32_t>(texts_.size()); }
 
 private:

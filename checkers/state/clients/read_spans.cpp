@@ -2,6 +2,7 @@
 
 #include <string_view>
 
+#include "checkers/core/checker_assert.h"
 #include "checkers/state/clients/provenance.h"
 
 namespace assize::checkers::state {
@@ -117,6 +118,8 @@ ReadSpan& ReadSpans::processed_by(ReadSpan& current, std::int64_t offset) {
             while (end > 0 && given[end - 1].offset != offset) --end;
             if (end == 0) {
                 if (read_span->before == kNoNumber) return current;
+                CHECKER_ASSERT(&all_[read_span->before] < read_span,
+                               "a read span follows an older one");
                 continue;
             }
             next = end - 1;
@@ -169,6 +172,9 @@ ReadSpan* ReadSpans::read_span_of(const sim::Event& event, std::uint32_t partiti
 
 ReadSpan& ReadSpans::begin(const sim::Event& event, std::uint32_t reader, std::uint32_t partition) {
     std::uint32_t& now = current(reader, partition);
+    CHECKER_ASSERT(
+        now == kNoNumber || (all_[now].reader == reader && all_[now].partition == partition),
+        "the current read span is of its reader and partition");
     if (now != kNoNumber && all_[now].over == kNoEvent) {
         all_[now].over = event.id;
         all_[now].end = ReadSpanEnd::kAssigned;

@@ -3,6 +3,7 @@
 #include <string>
 #include <utility>
 
+#include "checkers/core/checker_assert.h"
 #include "checkers/core/send_value.h"
 
 namespace assize::checkers::state {
@@ -83,6 +84,7 @@ void Sends::on(const model::ProducerBatchSent& fact, const sim::Event& event) {
         new_batch(fact, event, producer);
     }
     SentBatch& batch = batches_[known];
+    CHECKER_ASSERT(batch.producer == producer, "a batch stays with its producer");
     batch.attempts = fact.attempt;
     batch.last_sent = event.id;
     batch.in_flight_since = event.at;
@@ -174,6 +176,7 @@ std::uint32_t Sends::note_append(std::uint32_t partition, std::int64_t base, std
         if (best == kNoNumber || batches_[i].appends < batches_[best].appends) best = i;
     }
     if (best == kNoNumber) return kNoNumber;
+    CHECKER_ASSERT(batches_[best].crc == crc, "the index finds batches by their checksum");
     batches_[best].appends += 1;
     auto& sends = producers_[batches_[best].producer].sends;
     if (batches_[best].run_count > 0) {

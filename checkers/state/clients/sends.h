@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include "checkers/core/checker_assert.h"
 #include "checkers/state/clients/crc_index.h"
 #include "checkers/state/clients/entries.h"
 #include "checkers/state/clients/names.h"
@@ -47,6 +48,7 @@ public:
     std::uint32_t find_producer(std::string_view name) const { return names_.find(name); }
     /// By number; those that were never invoked are blank.
     const PackedVector<Send>& of(std::uint32_t producer) const {
+        CHECKER_ASSERT(producer < producers_.size(), "a send has a known producer");
         return producers_[producer].sends;
     }
     Send at(SendRef send) const { return of(send.producer)[send.number]; }

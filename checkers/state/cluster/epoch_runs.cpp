@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "checkers/core/checker_assert.h"
+
 namespace assize::checkers {
 
 /// Returns the first run that ends above `offset`.
@@ -21,6 +23,7 @@ std::optional<std::int32_t> EpochRuns::epoch_at(std::int64_t offset) const {
 void EpochRuns::append(std::int64_t begin, std::int64_t end, std::int32_t epoch) {
     if (!runs_.empty() && begin < runs_.back().end) cut_end(begin);
     if (begin >= end) return;
+    CHECKER_ASSERT(runs_.empty() || runs_.back().end <= begin, "runs do not overlap");
     if (!runs_.empty() && runs_.back().epoch == epoch && runs_.back().end == begin) {
         runs_.back().end = end;
     } else {

@@ -4,6 +4,8 @@
 #include <optional>
 #include <vector>
 
+#include "checkers/core/checker_assert.h"
+
 namespace assize::checkers {
 
 /// The offsets of a log's records, with their leader epochs. Within an epoch, the leader writes
@@ -21,9 +23,9 @@ public:
 
     bool empty() const { return runs_.empty(); }
     /// Requires: not empty.
-    std::int64_t begin() const { return runs_.front().begin; }
-    std::int64_t end() const { return runs_.back().end; }
-    std::int32_t last_epoch() const { return runs_.back().epoch; }
+    std::int64_t begin() const { return some_runs().front().begin; }
+    std::int64_t end() const { return some_runs().back().end; }
+    std::int32_t last_epoch() const { return some_runs().back().epoch; }
     const std::vector<Run>& runs() const { return runs_; }
 
     /// Returns the epoch of the record at `offset`, if any.
@@ -46,6 +48,10 @@ public:
                                                  std::int64_t end) const;
 
 private:
+    const std::vector<Run>& some_runs() const {
+        CHECKER_ASSERT(!runs_.empty(), "only a log with records has a first and a last one");
+        return runs_;
+    }
     std::vector<Run>::const_iterator run_at_or_after(std::int64_t offset) const;
 
     std::vector<Run> runs_;

@@ -5,6 +5,8 @@
 #include <map>
 #include <utility>
 
+#include "checkers/core/checker_assert.h"
+
 namespace assize::checkers::state {
 
 LostMarkers find_lost_markers(std::span<const WrittenBatch> written) {
@@ -13,6 +15,8 @@ LostMarkers find_lost_markers(std::span<const WrittenBatch> written) {
     LostMarkers found(written.size());
     for (std::size_t number = written.size(); number-- > 0;) {
         const WrittenBatch& batch = written[number];
+        CHECKER_ASSERT(number == 0 || written[number - 1].written <= batch.written,
+                       "batches are in the order of time");
         if (batch.part == TransactionPart::kNone) continue;
         ByOffset& lost = later[{batch.partition, batch.producer_id}];
         // A replaced leader may write a marker late. Its log has only the batches below that.

@@ -5,6 +5,8 @@
 #include <limits>
 #include <utility>
 
+#include "checkers/core/checker_assert.h"
+
 namespace assize::checkers::state {
 
 namespace {
@@ -99,6 +101,8 @@ void Logs::on(const model::BatchAppended& fact, const sim::Event& event) {
             {fact.broker, end, std::min(fact.end, partition->cleaned_end), event.id, event.at});
     }
     if (copied) inherit_removed(*partition, replica, fact.base);
+    CHECKER_ASSERT(written_[batch].partition == number_of(*partition),
+                   "a replica holds batches of its partition");
     replica.held.push_back(batch);
 }
 
@@ -185,6 +189,8 @@ void Logs::on(const model::HighWatermarkMoved& fact, const sim::Event& event) {
     Partition* partition = partition_of(event, fact.topic_id);
     if (!partition) return;
     Replica& replica = partition->replicas[fact.broker];
+    CHECKER_ASSERT(replica.committed <= replica.held.size(),
+                   "a replica holds its committed batches");
     while (replica.committed < replica.held.size()) {
         WrittenBatch& batch = written_[replica.held[replica.committed]];
         if (batch.end() > fact.to) break;
@@ -297,6 +303,7 @@ void Logs::close_transactions(Partition& partition, const Replica& replica) {
 TransactionFate Logs::fate_of(const WrittenBatch& batch) const {
     if (batch.part != TransactionPart::kRecords) return TransactionFate::kNone;
     if (batch.closed_by == kNoNumber) return TransactionFate::kOpen;
+    CHECKER_ASSERT(written_[batch.closed_by].is_marker(), "only a marker ends a transaction");
     return written_[batch.closed_by].part == TransactionPart::kCommitMarker
                ? TransactionFate::kCommitted
                : TransactionFate::kAborted;
@@ -316,6 +323,7 @@ std::uint32_t Logs::add(const PartitionShadow& added) {
     const std::uint32_t before = partitions_.of(added.label);
     const std::uint32_t number = partition(before).history ? partitions_.renew(before) : before;
     Partition& made = partition(number);
+    CHECKER_ASSERT(!made.history, "two partitions do not share a number");
     made.history = &added;
     if (number == before) return number;
     made.before = before;

@@ -5,6 +5,7 @@ assize_test(
   ../format/arbitrary_plan.cpp
   ../run/plans.cpp
   hunt_test.cpp
+  internal_error_test.cpp
   regressions_test.cpp
   probes_test.cpp
   results/corpus_test.cpp

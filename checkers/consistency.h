@@ -1,0 +1,11 @@
+#pragma once
+
+#include "checkers/verdict.h"
+
+namespace assize::checkers {
+
+/// Asserts that the parts of a finished verdict agree with each other, and that its witnesses
+/// name no event after `last`.
+void assert_consistent(const Verdict& verdict, sim::EventId last);
+
+}  // namespace assize::checkers

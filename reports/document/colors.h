@@ -6,7 +6,7 @@
 
 namespace assize::reports {
 
-// ANSI escape sequences. kPlain ends each of the others.
+// ANSI escape sequences for colours. kPlain resets the colour.
 inline constexpr std::string_view kRed = "\x1b[1;31m";
 inline constexpr std::string_view kGreenCode = "\x1b[1;32m";
 inline constexpr std::string_view kYellow = "\x1b[1;33m";

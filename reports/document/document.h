@@ -11,17 +11,18 @@
 
 namespace assize::reports {
 
-/// The colour of a result: green, red or yellow. It is the same in every form of the output.
+/// The colour of a result: green, red or yellow. All output formats use the same colour.
 enum class Tone : std::uint8_t { kGood, kBad, kUnsure };
 /// Returns "good", "bad" or "unsure".
 ENUM_NAMES(Tone);
 
-/// The result of a command, for a reader. It is written as text for a terminal, as Markdown, or as
-/// HTML (reports/html/document_html.h). All strings are plain text: each form escapes them.
+/// The human-readable result of a command. A document can be written as terminal text, as Markdown,
+/// or as HTML (reports/html/document_html.h). All strings are plain text, because each output
+/// format does its own escaping.
 class Document {
 public:
     struct Cell {
-        // Not explicit, so that a row can be written as {"a", "b"}.
+        // These constructors are implicit, so that a row can be written as {"a", "b"}.
         Cell(std::string words) : text(std::move(words)) {}
         Cell(const char* words) : text(words) {}
         Cell(std::string words, std::string target, std::optional<Tone> color = std::nullopt)
@@ -33,17 +34,19 @@ public:
     };
     using Row = std::vector<Cell>;
 
-    /// A section of kDetail is printed only with -v. It is collapsed in Markdown and in HTML.
+    /// The level of a section. A terminal prints a kDetail section only with -v. Markdown and HTML
+    /// show a kDetail section collapsed.
     enum class Level : bool { kMain, kDetail };
 
-    /// The x values of a plot. Categories are any texts, and are drawn at equal distances.
+    /// The type of a plot's x values. Categories are arbitrary strings, and are drawn evenly
+    /// spaced.
     enum class Axis : bool { kNumbers, kCategories };
 
     struct Block {
         enum class Kind : std::uint8_t { kParagraph, kTable, kCode, kPictures, kPlot, kLinks };
         Kind kind;
         std::string text = {};   // The paragraph, the code, or the title of the plot.
-        std::string label = {};  // The label of the code.
+        std::string label = {};  // The label of a code block.
         std::optional<Tone> tone = std::nullopt;
         Row headings = {};
         std::vector<Row> rows = {};
@@ -56,8 +59,8 @@ public:
         std::string anchor = {};
     };
 
-    /// Starts with the result line, which is "LABEL: sentence". Either part may be empty.
-    /// A label that ends in BUT continues without the colon.
+    /// Creates a document that starts with the result line "LABEL: sentence". The label or the
+    /// sentence may be empty. The colon is omitted if the label ends in BUT.
     Document(Tone tone, std::string label, std::string sentence);
 
     /// Starts a section. A section without blocks is not written.
@@ -66,21 +69,23 @@ public:
     void footer() { heading(""); }
     /// Makes the current section the target of the link "#name". Only HTML has such links.
     void anchor(std::string name) { sections_.back().anchor = std::move(name); }
-    /// Adds a paragraph, unless the text is empty. A tone makes it stand out.
+    /// Adds a paragraph, unless the text is empty. A paragraph with a tone is highlighted.
     void paragraph(std::string text, std::optional<Tone> tone = std::nullopt);
-    /// Adds a table, unless it has no rows. `headings` may be empty. A row may have fewer cells
-    /// than the others; its last cell then spans the remaining columns. A terminal wraps the last
-    /// cell of each row, and aligns a column of numbers to the right. If the table is too wide, it
-    /// writes the headings in two lines, and then moves the columns closer together.
+    /// Adds a table, unless it has no rows. `headings` may be empty. If a row has fewer cells than
+    /// the other rows, its last cell spans the remaining columns. In a terminal, the last cell of
+    /// each row is wrapped, and columns of numbers are right-aligned. If the table is too wide for
+    /// the terminal, the headings are split into two lines. If that is not enough, the gaps between
+    /// the columns are reduced.
     void table(Row headings, std::vector<Row> rows);
-    /// Adds text that the reader copies, such as a command. Its lines are never broken. A terminal
-    /// shows "label:  text", and aligns the labels of a section.
+    /// Adds text that the reader will copy, such as a command. The text is never wrapped. A
+    /// terminal shows "label:  text", and aligns the labels within a section.
     void code(std::string label, std::string text);
-    /// Adds pictures side by side. Each cell has a caption and the path of a file. A terminal does
-    /// not show them.
+    /// Adds pictures side by side. Each cell holds a caption and a file path. A terminal does not
+    /// show pictures.
     void pictures(Row files);
-    /// Adds a line plot, which only HTML shows. The first column has the x values, and each further
-    /// column is a line. Requires: each y value is a number, or empty for a gap.
+    /// Adds a line plot, which only HTML shows. The first column holds the x values, and each
+    /// further column is drawn as a line.
+    /// Requires: each y value is a number, or is empty to leave a gap.
     void plot(std::string title, Row headings, std::vector<Row> rows, Axis axis = Axis::kNumbers);
     /// Adds a list of links, which only HTML shows.
     void links(Row targets);
@@ -102,13 +107,13 @@ enum class Color : bool { kNo, kYes };
 
 struct TextStyle {
     Color color = Color::kNo;
-    Document::Level level = Document::Level::kMain;  // kDetail: all sections.
+    Document::Level level = Document::Level::kMain;  // kDetail prints all sections.
 };
 
-/// Returns the document for a terminal. Only code is wider than 100 columns.
+/// Formats the document for a terminal. Only code blocks can be wider than 100 columns.
 std::string to_text(const Document& document, const TextStyle& style = {});
 
-/// Returns the document as GitHub's Markdown.
+/// Formats the document as GitHub Flavored Markdown.
 std::string to_markdown(const Document& document);
 
 }  // namespace assize::reports

@@ -8,7 +8,8 @@ namespace assize::reports {
 
 namespace {
 
-/// Leaves single underscores as they are, because they are not markup inside a word.
+/// Escapes text for Markdown. Single underscores are not escaped, because they are not markup
+/// inside a word.
 std::string for_markdown(std::string_view text) {
     std::string escaped;
     for (std::size_t i = 0; i < text.size(); ++i) {

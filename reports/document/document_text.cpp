@@ -13,9 +13,11 @@ namespace assize::reports {
 namespace {
 
 constexpr std::size_t kPageColumns = 100;
-constexpr std::size_t kColumnsOfLastCell = 24;  // With less room, the cell starts a new line.
+/// If fewer columns are left for the last cell of a row, the cell starts on a new line.
+constexpr std::size_t kColumnsOfLastCell = 24;
 
-/// Writes the blocks of one section. Colours are added to finished lines, so they take no columns.
+/// Writes the blocks of one section. Colour codes are added after a line has been laid out, so they
+/// do not count towards its width.
 class SectionWriter {
 public:
     SectionWriter(const Document::Section& section, Color color)
@@ -44,7 +46,8 @@ private:
         return fmt::format("{}{}{}", code, words, kPlain);
     }
 
-    /// Writes `words` after `head`, which is `indent` columns wide if it contains colours.
+    /// Writes `head`, followed by the wrapped `words`. If `head` contains colour codes, `indent`
+    /// must give its visible width.
     void wrap(const std::string& head, std::string_view words, std::string_view code,
               std::optional<std::size_t> indent = std::nullopt) {
         const std::size_t columns = indent.value_or(columns_of(head));
@@ -84,7 +87,7 @@ private:
         return columns;
     }
 
-    /// Returns the headings with their last words in a second row.
+    /// Splits the headings into two rows. The second row holds the last word of each heading.
     static std::vector<Document::Row> in_two_rows(const Document::Row& headings) {
         std::vector<Document::Row> rows(2);
         for (const Document::Cell& heading : headings) {
@@ -141,7 +144,8 @@ private:
         text_ += line.erase(line.find_last_not_of(' ') + 1) + '\n';
     }
 
-    /// A command is never indented line by line, because that would change its quoted arguments.
+    /// Returns true if the code starts on the same line as its label. A command always does,
+    /// because indenting each of its lines would change its quoted arguments.
     static bool follows_label(const Document::Block& block) {
         return block.text.starts_with("assize ") || block.text.find('\n') == std::string::npos;
     }

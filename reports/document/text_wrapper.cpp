@@ -46,7 +46,7 @@ std::string clipped(std::string_view text, std::size_t columns) {
 void TextWrapper::phrases(std::string_view head, const std::vector<std::string>& phrases,
                           std::string_view gap, std::size_t indent) {
     std::string line(head);
-    bool fresh = true;  // Nothing is in the line yet but its beginning.
+    bool fresh = true;  // True while the line contains no phrase yet.
     for (const std::string& phrase : phrases) {
         const std::size_t needed = (fresh ? 0 : gap.size()) + columns_of(phrase);
         if (columns_of(line) + needed > columns_ && columns_of(line) > indent) {

@@ -7,15 +7,15 @@
 
 namespace assize::reports {
 
-/// Returns the number of columns of UTF-8 text: one for each character.
+/// Returns the width of UTF-8 text, counting one column for each character.
 std::size_t columns_of(std::string_view text);
-/// Returns the text, filled with spaces up to `columns`.
+/// Returns the text, padded with spaces to a width of `columns`.
 std::string padded(std::string_view text, std::size_t columns);
-/// Returns at most `columns` of the text, with "..." at the end if it is longer.
+/// Truncates the text to at most `columns` columns. Truncated text ends with "...".
 std::string clipped(std::string_view text, std::size_t columns);
 
-/// Lines of text, no wider than a page. Phrases that do not fit continue on the next line,
-/// indented.
+/// Builds lines of text with a maximum width. A phrase that does not fit continues on the next
+/// line, which is indented.
 class TextWrapper {
 public:
     explicit TextWrapper(std::size_t columns) : columns_(columns) {}
@@ -23,11 +23,12 @@ public:
     /// Writes one line, and clips it if it does not fit.
     void line(std::string_view text) { lines_.push_back(clipped(text, columns_)); }
     void blank() { lines_.emplace_back(); }
-    /// Writes `head`, then phrases with `gap` between them. A phrase is broken between words only
-    /// if it does not fit on a line of its own.
+    /// Writes `head`, followed by the phrases separated by `gap`. A phrase is split between words
+    /// only if it is too long for a whole line.
     void phrases(std::string_view head, const std::vector<std::string>& phrases,
                  std::string_view gap, std::size_t indent);
-    /// Writes `head`, then text that is broken between words and indented as far as `head`.
+    /// Writes `head`, followed by word-wrapped text. Continuation lines are indented by the width
+    /// of `head`.
     void text(std::string_view head, std::string_view text);
 
     std::size_t columns() const { return columns_; }

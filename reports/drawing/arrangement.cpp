@@ -55,11 +55,12 @@ std::string label_of(const Timeline::Arrow& arrow, std::int64_t count) {
     return label;
 }
 
-// The parts of a row by slot, in steps of half a lane: lane 1 is at 2, and 3 is between lanes 1
-// and 2.
+// Tracks which parts of a row's slots are occupied. Horizontal positions count half lanes. For
+// example, lane 1 is at position 2, and position 3 is between lanes 1 and 2.
 class Slots {
 public:
-    // The first slot, from `first` on, in which nothing else lies in [from, to].
+    // Reserves the positions [from, to] in the first slot that has room, starting the search at
+    // slot `first`. Returns that slot.
     std::int32_t place(std::int32_t first, std::size_t from, std::size_t to) {
         for (std::int32_t slot = first;; ++slot) {
             const bool taken = std::ranges::any_of(taken_, [&](const Taken& each) {
@@ -102,7 +103,7 @@ Arrangement::Arrangement(const Timeline& timeline) : timeline_(timeline) {
     for (std::size_t row = 0; row < timeline.rows.size(); ++row) {
         place_row(rest_of(captions_, caption, row), rest_of(flags_, flag, row), level[row]);
     }
-    // Slanted arrows meet lanes below the captions.
+    // A slanted arrow must touch its lanes below the captions, so it needs one more slot.
     for (const Wire& wire : wires_) {
         if (wire.slot) continue;
         for (const std::size_t row : {wire.arrow->from_row, wire.arrow->to_row}) {
@@ -111,7 +112,7 @@ Arrangement::Arrangement(const Timeline& timeline) : timeline_(timeline) {
     }
 }
 
-// The ends of an arrow have no flags of their own.
+// Creates a flag or a caption for each mark, except for marks at the ends of an arrow.
 void Arrangement::take_marks() {
     std::set<std::uint64_t> ends;
     for (const Timeline::Arrow& arrow : timeline_.arrows) {
@@ -133,8 +134,8 @@ void Arrangement::take_marks() {
 
 void Arrangement::take_arrows() {
     for (const Timeline::Arrow& arrow : timeline_.arrows) {
-        if (arrow.from_lane == arrow.to_lane)
-            continue;  // A message to itself: its ends have marks.
+        // A message from a lane to itself is shown by marks, not by an arrow.
+        if (arrow.from_lane == arrow.to_lane) continue;
         if (Wire* same = wire_like(arrow)) {
             same->count += arrow.count;
             continue;
@@ -154,7 +155,8 @@ void Arrangement::take_arrows() {
     }
 }
 
-// Arrows are in order of the rows where they end.
+// Returns an existing wire that looks the same as `arrow`, or null. The search can stop early
+// because arrows are sorted by the row in which they end.
 Arrangement::Wire* Arrangement::wire_like(const Timeline::Arrow& arrow) {
     for (auto wire = wires_.rbegin(); wire != wires_.rend(); ++wire) {
         if (wire->arrow->to_row != arrow.to_row) return nullptr;

@@ -12,12 +12,14 @@
 
 namespace assize::reports {
 
-/// The parts of a picture on and between its lanes, in their vertical order, before they get
-/// positions. A row has slots, one below the other. Parts that would overlap are in different
-/// slots. Requires: the timeline outlives it.
+/// Decides the vertical order of a picture's labels and arrows, before they get coordinates. Each
+/// row is divided into slots, which are stacked vertically. Elements that would overlap are put
+/// into different slots.
+/// Requires: the timeline outlives this object.
 class Arrangement {
 public:
-    /// A mark as a flag on its lane, or, without a lane, as a caption across all.
+    /// The label that shows a mark. It is drawn on the mark's lane. If the mark has no lane, the
+    /// label is a caption across all lanes.
     struct Flag {
         const Timeline::Mark* mark;
         FlagStyle style;
@@ -26,15 +28,15 @@ public:
         std::int32_t slot;
     };
 
-    /// An arrow, or several equal ones with the same ends. A level arrow begins and ends in one
-    /// row, in a slot; the others are slanted.
+    /// One drawn arrow, which can represent several identical messages. A horizontal ("level")
+    /// arrow starts and ends in the same row, and occupies a slot. All other arrows are slanted.
     struct Wire {
         const Timeline::Arrow* arrow;
         std::int64_t count;
         ArrowStyle style;
         std::string label;
         std::int32_t label_width;
-        std::optional<std::int32_t> slot;  // Of a level arrow.
+        std::optional<std::int32_t> slot;  // Set only for a horizontal arrow.
 
         bool rightwards() const { return arrow->from_lane < arrow->to_lane; }
     };
@@ -42,16 +44,19 @@ public:
     explicit Arrangement(const Timeline& timeline);
 
     const Timeline& timeline() const { return timeline_; }
-    const std::vector<Flag>& captions() const { return captions_; }  // By row.
-    const std::vector<Flag>& flags() const { return flags_; }        // By row, then by lane.
-    const std::vector<Wire>& wires() const { return wires_; }  // In the order of the timeline.
+    /// Returns the captions, sorted by row.
+    const std::vector<Flag>& captions() const { return captions_; }
+    /// Returns the flags, sorted by row and then by lane.
+    const std::vector<Flag>& flags() const { return flags_; }
+    /// Returns the wires in timeline order.
+    const std::vector<Wire>& wires() const { return wires_; }
     std::int32_t slots(std::size_t row) const { return slots_[row]; }
 
     std::span<const Flag> flags_of(std::size_t row, std::size_t lane) const;
-    /// Returns the slot of a row in which slanted arrows meet a lane: that of its flag, if it has
-    /// one.
+    /// Returns the slot in which slanted arrows touch the lane in this row. If the lane has a flag
+    /// in the row, this is the flag's slot.
     std::int32_t slot_of(std::size_t row, std::size_t lane) const;
-    /// Returns the width of a lane's parts there, to either side.
+    /// Returns how far the elements in this slot extend to each side of the lane.
     std::int32_t reach(std::size_t row, std::size_t lane, std::int32_t slot) const;
 
 private:
@@ -64,11 +69,13 @@ private:
     std::vector<Flag> captions_;
     std::vector<Flag> flags_;
     std::vector<Wire> wires_;
-    std::vector<std::int32_t> slots_;        // The number of slots of each row, at least 1.
-    std::vector<std::int32_t> captions_of_;  // The slots for captions of each row: its first ones.
+    std::vector<std::int32_t> slots_;  // The number of slots in each row. It is at least 1.
+    /// The number of caption slots in each row. Captions use the first slots of a row.
+    std::vector<std::int32_t> captions_of_;
 };
 
-/// The length of an arrow: a lost message ends on its way.
+/// Returns the length of an arrow as a percentage of the distance to the receiver. The arrow of a
+/// lost message stops early.
 constexpr std::int32_t percent_of_way(Timeline::Fate fate) {
     return fate == Timeline::Fate::kLost ? 62 : 100;
 }

@@ -19,7 +19,7 @@ std::int64_t square_root(std::int64_t square) {
     return root;
 }
 
-// Returns the direction of the line, with length kUnit. A line without length points up.
+// The direction of a line, as a vector of length kUnit. A line of length zero points up.
 struct Direction {
     std::int64_t x;
     std::int64_t y;

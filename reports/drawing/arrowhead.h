@@ -7,7 +7,8 @@
 
 namespace assize::reports {
 
-/// A point in tenths, for the end of a slanted line and the corners of its head.
+/// A position in tenths of a point. The ends of slanted lines and the corners of arrowheads need
+/// this precision.
 struct FinePoint {
     std::int32_t x_tenths;
     std::int32_t y_tenths;
@@ -16,15 +17,15 @@ struct FinePoint {
 };
 
 FinePoint fine(Point point);
-/// Returns "12" or "12.5".
+/// Formats a number of tenths as a decimal, such as "12" or "12.5".
 std::string decimal(std::int32_t tenths);
 
-/// The length of an arrowhead in points. Its width is 7/10 of that.
+/// The length of an arrowhead in points. The width is 7/10 of the length.
 constexpr std::int32_t kHeadLength = 7;
 
-/// The head of a line. Its tip is the end of the line.
+/// The arrowhead of a line. The tip of the arrowhead is the line's end point.
 struct Arrowhead {
-    FinePoint base;  // The middle of its back, where the line stops.
+    FinePoint base;  // The middle of the back edge. The drawn line stops here.
     FinePoint left;
     FinePoint right;
 };

@@ -21,7 +21,7 @@ namespace assize::reports {
 
 namespace {
 
-/// Places in the log: (earlier, later), sorted by the later one.
+/// Pairs of event indexes (earlier, later), sorted by the later index.
 using HappensBefore = std::vector<std::pair<std::size_t, std::size_t>>;
 
 bool is_fault_event(const Describer& describer, std::size_t index) {
@@ -30,16 +30,18 @@ bool is_fault_event(const Describer& describer, std::size_t index) {
            words->mark >= Timeline::MarkKind::kCrash && words->mark <= Timeline::MarkKind::kRepair;
 }
 
-// Returns true for the fate of a frame that the network states within the send, before its event.
+// Returns true if the event reports what the network did to a frame while it was being sent. Such
+// an event comes just before the frame's MessageSent event.
 bool is_within_send(const EventLog& log, std::size_t index) {
     return log[index].message && index + 1 < log.size() &&
            log[index + 1].message == log[index].message && log.is<model::MessageSent>(index + 1);
 }
 
-// Returns the direct relations among the first `size` events.
+// Returns the direct happens-before edges among the first `size` events.
 HappensBefore happens_before(const EventLog& log, const Describer& describer, std::size_t size) {
     HappensBefore edges;
-    std::map<std::pair<std::string, std::int64_t>, std::size_t> last;  // By process, rule, fault...
+    // The index of the latest event for each process, rule, fault and connection.
+    std::map<std::pair<std::string, std::int64_t>, std::size_t> last;
     std::multimap<std::uint64_t, std::size_t> of_message;
     std::optional<std::size_t> fault;
     for (std::size_t i = 0; i < size; ++i) {
@@ -66,9 +68,11 @@ HappensBefore happens_before(const EventLog& log, const Describer& describer, st
         }
         if (!is_fault_event(describer, i)) continue;
         follow("rule", log.number(i, "rule"), kind == sim::RuleInstalled::kName);
-        follow("fault" + who, log.number(i, "fault"), true);  // Of the plan, or of a host's disk.
+        // This matches both faults of the plan and disk faults of a host.
+        follow("fault" + who, log.number(i, "fault"), true);
         follow("connection", log.number(i, "connection"), kind == sim::FrameDropped::kName);
-        // The trace does not link a fault to its effects: they follow at once, on its targets.
+        // The trace does not link a fault to its effects. We treat an event as an effect if it
+        // happens on a target of the fault at the same instant.
         if (kind == model::FaultBegan::kName || kind == model::FaultEnded::kName) {
             fault = i;
         } else if (fault && log[*fault].at == log[i].at) {
@@ -83,12 +87,13 @@ HappensBefore happens_before(const EventLog& log, const Describer& describer, st
     return edges;
 }
 
-/// The parts of a log from which its graph is made.
+/// The inputs from which the cause graph is built.
 struct CauseSources {
     const EventLog& log;
     const Describer& describer;
     const Messages& messages;
-    const std::map<std::size_t, std::string>& witness;  // Step and role, by place in the log.
+    /// Maps the index of each witness event to its step number and role.
+    const std::map<std::size_t, std::string>& witness;
     const std::vector<FaultEffect>& effects;
     const HappensBefore& edges;
     const std::optional<std::vector<std::int64_t>>& needed_faults;
@@ -100,9 +105,10 @@ struct CauseSources {
     }
 };
 
-// Returns the events that deserve a node, the most important first: the witness; then, latest
-// first, faults with their effects, messages to the witness, decisions of the timeline, and
-// messages to those. Faults that are known not to be needed come last.
+// Returns the events that should get a node, most important first. The witness events come first.
+// They are followed by these groups, each with its latest event first: faults and their effects,
+// messages that led to witness events, decisions shown in the timeline, and messages that led to
+// those decisions. Faults that are known to be unnecessary come last.
 std::vector<std::size_t> ranked_events(const CauseSources& sources,
                                        const checkers::Verdict& verdict) {
     const EventLog& log = sources.log;
@@ -129,7 +135,8 @@ std::vector<std::size_t> ranked_events(const CauseSources& sources,
         if (sources.is_needed_fault(i)) raise(i, 0);
         if (log.is<model::FaultBegan>(i) && in_past[i]) raise(i, rank_of_fault(i));
     }
-    // A fault can matter by preventing events, so it need not be in the past of the witness.
+    // A fault can matter by preventing events, so it counts even if no happens-before path leads
+    // from the fault to the witness.
     for (const FaultEffect& effect : sources.effects) {
         if (effect.verb.empty()) continue;
         raise(effect.fault, rank_of_fault(effect.fault));
@@ -151,10 +158,11 @@ std::vector<std::size_t> ranked_events(const CauseSources& sources,
     return ranked;
 }
 
-// Sets the parents to the transitive reduction. `shown` has the place in the log of each node.
+// Sets the parents of each node to the transitive reduction of `edges`. `shown` holds the event
+// index of each node.
 void connect_nodes(CauseGraph& graph, const std::vector<std::size_t>& shown,
                    const HappensBefore& edges) {
-    // For each event, the nodes that are it or happen before it.
+    // past[i] holds the nodes that happen before event i, and the node of event i itself.
     std::vector<std::bitset<CauseGraph::kNodesMost>> past(shown.back() + 1);
     for (std::size_t n = 0; n < shown.size(); ++n) past[shown[n]].set(n);
     for (const auto& [from, to] : edges) past[to] |= past[from];
@@ -168,7 +176,8 @@ void connect_nodes(CauseGraph& graph, const std::vector<std::size_t>& shown,
     }
 }
 
-// Adds the labelled arrows, which replace the plain ones between the same nodes.
+// Adds the labelled arrows from faults to their effects. A labelled arrow replaces the plain arrow
+// between the same two nodes.
 void connect_faults(CauseGraph& graph, const std::vector<std::size_t>& shown,
                     const CauseSources& sources) {
     for (std::size_t fault = 0; fault + 1 < shown.size(); ++fault) {
@@ -208,7 +217,8 @@ std::optional<CauseGraph> make_cause_graph(
     const std::optional<std::vector<std::int64_t>>& needed_faults) {
     const checkers::PropertyVerdict* property = shown_property(verdict);
     if (!property || !property->has_violation()) return std::nullopt;
-    std::map<std::size_t, std::string> witness;  // Step and role, by place in the log.
+    // Maps the index of each witness event to its step number and role.
+    std::map<std::size_t, std::string> witness;
     int number = 0;
     for (const checkers::WitnessStep& step : property->witness) {
         number += 1;
@@ -254,7 +264,8 @@ std::optional<CauseGraph> make_cause_graph(
 }
 
 std::string to_dot(const CauseGraph& graph, const std::string& report) {
-    // By CauseGraph::Kind. The shapes differ, so colour is not needed.
+    // The style of each CauseGraph::Kind. The shapes differ, so the graph is readable without
+    // colour.
     constexpr std::pair<std::string_view, std::string_view> kLooks[] = {
         {"fault", R"(shape=box3d, margin=0.13, fillcolor="#ffe2bf")"},
         {"message", R"(shape=box, style="rounded,dashed")"},

@@ -12,43 +12,47 @@
 
 namespace assize::reports {
 
-/// The happens-before graph of a witness. The relation consists of the order of each process, send
-/// before receive, the causes that events state, and a fault before its effects.
-/// Invariant: a path leads from one node to another if and only if the first happens before the
-/// second, also through events that are no nodes; no edge from a parent is implied by the others.
+/// The happens-before graph of a witness (the events that show how a violation happened). An event
+/// happens before the later events of its process, and before the events that name it as a cause. A
+/// send happens before its receive, and a fault happens before its effects.
+/// Invariant: a path leads from node A to node B if and only if A happens before B, possibly
+/// through events that have no node. No parent edge is implied by the other edges.
 struct CauseGraph {
     static constexpr std::size_t kNodesMost = 40;
 
     enum class Kind : std::uint8_t { kFault, kMessage, kDecision, kViolation };
     /// A labelled arrow from a fault to its effect.
     struct Cause {
-        std::size_t fault;      // An earlier node.
-        std::string_view verb;  // "drops", "causes", "is needed for"
+        std::size_t fault;      // The index of the fault's node, which is an earlier node.
+        std::string_view verb;  // The label: "drops", "causes" or "is needed for".
     };
     struct Node {
         sim::EventId event;
         Kind kind;
         bool in_witness;
-        std::vector<std::string> label;         // Paragraphs.
-        std::vector<std::size_t> parents = {};  // Earlier nodes with an edge to this one.
-        std::vector<Cause> causes = {};         // These faults are not among the parents.
+        std::vector<std::string> label;         // The paragraphs of the node's label.
+        std::vector<std::size_t> parents = {};  // The earlier nodes that have an edge to this node.
+        /// Labelled arrows from faults. These faults are not also listed in `parents`.
+        std::vector<Cause> causes = {};
     };
 
     std::string title = {};
-    std::vector<Node> nodes = {};  // In order of time.
-    std::size_t omitted = 0;       // Faults, messages and decisions that have no node.
+    std::vector<Node> nodes = {};  // Sorted by time.
+    std::size_t omitted = 0;  // The number of faults, messages and decisions that have no node.
 };
 
-/// Returns the graph for the violated property that leads the verdict; none if there is no such
-/// property, or the log has no event of its witness. Every fault in the graph has an arrow.
-/// `needed_faults` is RunSummary::needed_faults. A needed fault that starts before the violation is
-/// always a node; if none of its effects is known, its arrow leads to the violation.
+/// Returns the graph for the main violated guarantee of the verdict. Returns std::nullopt if no
+/// such guarantee exists, or if the log contains none of its witness events. Every fault in the
+/// graph has an arrow. `needed_faults` is RunSummary::needed_faults. A needed fault that starts
+/// before the violation always gets a node. If no effect of such a fault is known, its arrow points
+/// to the violation.
 std::optional<CauseGraph> make_cause_graph(
     const EventLog& log, const checkers::Verdict& verdict,
     const std::optional<std::vector<std::int64_t>>& needed_faults = std::nullopt);
 
-/// Returns the graph and its legend as DOT without positions. Nodes link to their events in
-/// `report`, a URL; an empty one is the page that contains the picture.
+/// Returns the graph and its legend in DOT format, without positions. Each node links to its event
+/// in the report at the URL `report`. If `report` is empty, the links point to the page that
+/// contains the picture.
 std::string to_dot(const CauseGraph& graph, const std::string& report);
 
 }  // namespace assize::reports

@@ -17,8 +17,8 @@ namespace assize::reports {
 
 namespace {
 
-// Returns the number of bytes after the ampersand at `at` that Graphviz takes for an XML entity; 0:
-// none.
+// Returns the length of the text that Graphviz would treat as an XML entity, not counting the
+// ampersand at `at`. Returns 0 if the text does not look like an entity.
 std::size_t entity_length(std::string_view text, std::size_t at) {
     std::size_t end = at + 1;
     if (end < text.size() && text[end] == '#') ++end;
@@ -27,12 +27,14 @@ std::size_t entity_length(std::string_view text, std::size_t at) {
     return end > first && end < text.size() && text[end] == ';' ? end - at : 0;
 }
 
-// Graphviz has bold text only in HTML-like labels, which are centred.
+// Returns true if the text needs an HTML-like label. Graphviz supports bold text only in such
+// labels, and always centres them.
 bool is_html(const Text& text) {
     return text.weight == FontWeight::kBold;
 }
 
-// The end of a line has its alignment: left (\\l), or right.
+// Returns the DOT label for the text. DOT sets the alignment with an escape at the end of the line:
+// `\l` for left, and `\r` for right.
 std::string label_of(const Text& text) {
     if (is_html(text)) return "<<b>" + escaped_for_xml(text.says) + "</b>>";
     std::string label = dot_quoted(text.says);
@@ -40,8 +42,8 @@ std::string label_of(const Text& text) {
     return label.insert(label.size() - 1, text.align == Align::kLeft ? "\\l" : "\\r");
 }
 
-// Graphviz centres text that it takes to be wider than its box. Text at one end of its box gets
-// room at the other end, or it would move.
+// Returns the box to give to Graphviz. Graphviz centres any text that it considers wider than its
+// box. To keep left-aligned or right-aligned text in place, the box is widened at the opposite end.
 Box room_of(const Shape& shape) {
     Box box = shape.box;
     const std::int32_t more = 6 + box.width / 10;
@@ -83,7 +85,7 @@ std::string_view arrowhead_of(Head head) {
     return "?";
 }
 
-// Returns points as inches, the unit of Graphviz for nodes, without rounding.
+// Converts points to inches, which Graphviz uses for node sizes. The result has six decimals.
 std::string inches(std::int32_t points) {
     return fmt::format("{}.{:06}", points / 72, points % 72 * 1'000'000 / 72);
 }
@@ -103,7 +105,7 @@ private:
     void line(const Line& line);
     void shape(const Shape& shape, std::size_t index);
     void tag(const Tag& tag);
-    // Graphviz counts y from below.
+    // Flips the y coordinate, because Graphviz measures y from the bottom.
     std::string position(FinePoint point) const {
         return decimal(point.x_tenths) + ',' + decimal(picture_.height * 10 - point.y_tenths);
     }
@@ -128,7 +130,8 @@ std::string DotWriter::write() {
     return std::move(dot_);
 }
 
-// Adds points for the ends of lines, and two corners that fix the size of the picture.
+// Adds an invisible node for each end of a line. Two more nodes at opposite corners fix the size of
+// the picture.
 void DotWriter::points() {
     dot_ += "{ node [shape=point, style=invis, width=0, height=0, label=\"\"];\n";
     std::set<std::pair<std::int32_t, std::int32_t>> written;
@@ -145,8 +148,8 @@ void DotWriter::points() {
     dot_ += "}\n";
 }
 
-// Returns a Bezier curve whose inner points are on the line, too. It ends at the back of the head;
-// otherwise the head would point the wrong way.
+// Writes the line as a straight Bezier curve. The curve ends at the back of the arrowhead, because
+// otherwise the arrowhead would point the wrong way.
 void DotWriter::line(const Line& line) {
     const bool headless = line.head == Head::kNone;
     const FinePoint from = fine(line.from);
@@ -206,9 +209,9 @@ void DotWriter::tag(const Tag& tag) {
 
 }  // namespace
 
-// Graphviz replaces escapes such as \N (the name of the
-// node), and copies everything that looks like an entity into an SVG, whether XML knows it or not.
-// A character of no width (U+200B) prevents that.
+// Graphviz expands escapes such as \N (the node's name), so backslashes must be escaped. Graphviz
+// also copies anything that looks like an entity into the SVG, even if XML does not define that
+// entity. A zero-width space (U+200B) after the ampersand prevents this.
 std::string dot_quoted(std::string_view text) {
     std::string escaped = "\"";
     for (std::size_t at = 0; at < text.size(); ++at) {

@@ -7,12 +7,13 @@
 
 namespace assize::reports {
 
-/// Returns the picture as a DOT graph with all positions: `dot` draws it without a layout of its
-/// own (layout=nop2, which is `neato -n2`). Shapes are nodes; lines are edges between invisible
-/// points. The same picture gives the same bytes. Requires: texts are clean (text.h), ids differ.
+/// Returns the picture as a DOT graph in which every position is fixed, so `dot` does no layout
+/// (layout=nop2, which equals `neato -n2`). Shapes become nodes, and lines become edges between
+/// invisible points. The output is deterministic.
+/// Requires: all texts have been passed through clean() (text.h), and all ids are unique.
 std::string to_dot(const Picture& picture);
 
-/// Returns clean text as a quoted string of DOT.
+/// Returns the text as a quoted DOT string. The text must have been passed through clean().
 std::string dot_quoted(std::string_view text);
 
 }  // namespace assize::reports

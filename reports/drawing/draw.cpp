@@ -12,7 +12,7 @@ namespace assize::reports {
 
 namespace {
 
-constexpr std::int32_t kPixelsMost = 16'000;  // At Graphviz's 96 to the inch.
+constexpr std::int32_t kPixelsMost = 16'000;  // Graphviz uses 96 pixels per inch.
 constexpr std::int32_t kPdfPointsMost = 14'400;
 
 std::optional<std::string> too_large(const Picture& picture, PictureFormat format) {

@@ -16,19 +16,20 @@ namespace assize::reports {
 
 enum class PictureFormat : std::uint8_t { kSvg, kPng, kPdf, kDot };
 ENUM_NAMES(PictureFormat);
-/// Returns the format for a file name such as "x.svg"; none if it is no picture.
+/// Returns the format for a file name such as "x.svg", or std::nullopt if the name does not end in
+/// a picture format.
 std::optional<PictureFormat> picture_format_of(std::string_view file_name);
 
-/// A picture, as the bytes of a file.
+/// A rendered picture.
 struct Drawn {
     std::string bytes;
-    std::vector<std::string> remarks;  // Warnings of Graphviz.
+    std::vector<std::string> remarks;  // The warnings that Graphviz reported.
 };
 
-/// Draws pages, one below the other. Graphviz writes PNG and PDF.
-/// Fails: if the picture is too large for the format, with advice (a PNG has at most 16 000 pixels
-/// in each direction, because its renderer would scale down a larger one; a PDF page has 200
-/// inches); and if Graphviz fails.
+/// Draws the pages one below the other. PNG and PDF are rendered by Graphviz.
+/// Fails: Graphviz fails, or the picture is too large for the format. In the second case, the error
+/// message includes advice. A PNG is limited to 16,000 pixels in each direction, because the
+/// renderer would scale down a larger picture. A PDF page is limited to 200 inches.
 tl::expected<Drawn, std::string> draw(std::span<const Timeline> pages, PictureFormat format,
                                       const LayoutOptions& options = {});
 tl::expected<Drawn, std::string> draw(const Timeline& page, PictureFormat format,
@@ -36,7 +37,8 @@ tl::expected<Drawn, std::string> draw(const Timeline& page, PictureFormat format
 
 tl::expected<Drawn, std::string> draw(const Picture& picture, PictureFormat format);
 
-/// Draws a DOT graph with the layout engine that it names. Fails: if Graphviz fails.
+/// Draws a DOT graph with the layout engine that the graph specifies.
+/// Fails: Graphviz reports an error.
 tl::expected<Drawn, std::string> draw_dot(std::string dot, PictureFormat format);
 
 }  // namespace assize::reports

@@ -19,12 +19,13 @@ namespace assize::reports {
 
 namespace {
 
-// A message that crosses a network partition and takes longer than this was delayed by it.
+// If a message across a network partition takes longer than this, we assume that the partition
+// delayed it.
 constexpr sim::Duration kLongTransit = sim::Duration::milliseconds(100);
-// The longest time after the end of a fault in which a timeout can still be its effect.
+// A timeout can count as an effect of a fault for this long after the fault has ended.
 constexpr sim::Duration kAfterEffects = sim::Duration::seconds(60);
 
-/// Pairs of a fault's area and a kind of event with which such a fault affects its target.
+/// Maps a fault's area to the kinds of events that such a fault directly causes on its target.
 constexpr std::pair<std::string_view, std::string_view> kDirectEffects[] = {
     {"death", sim::ProcessDied::kName},       {"death", sim::HostWiped::kName},
     {"pause", sim::ProcessPaused::kName},     {"disk", sim::DiskFaultStruck::kName},
@@ -76,8 +77,9 @@ private:
         return std::ranges::find(targets_, process) != targets_.end();
     }
 
-    // The rules of a fault directly follow it. Those between sides name the hosts of each side in
-    // braces: "cut {0} <-> {1, 2}".
+    // Records a network rule that the fault installed. These rules come directly after the fault in
+    // the trace. A rule that separates hosts lists each side in braces, for example "cut {0} <->
+    // {1, 2}".
     void learn_rule(std::size_t index) {
         const std::string_view kind = log_.kind_of(index);
         if (kind == model::FaultBegan::kName || log_[index].at != log_[fault_].at)
@@ -86,7 +88,7 @@ private:
         rules_.insert(log_.number(index, &sim::RuleInstalled::rule).value_or(-1));
         const std::string_view text =
             log_.text(index, &sim::RuleInstalled::description).value_or("");
-        std::map<std::string, std::size_t> sides;  // By process.
+        std::map<std::string, std::size_t> sides;  // Maps each process to its side.
         for (std::size_t open = text.find('{'); open != text.npos;
              open = text.find('{', open + 1)) {
             const std::size_t close = std::min(text.find('}', open), text.size());
@@ -106,7 +108,7 @@ private:
     void learn_direct_effect(std::size_t index) {
         if (direct_ || !is_active_) return;
         const std::string_view kind = log_.kind_of(index);
-        // Some faults, such as slow processing, have no event of their own in the process.
+        // Some faults, such as slow processing, cause no specific event in the target process.
         const std::string_view process = log_.process_of(index);
         const bool is_affected =
             area_ == "operator" ? process == "operator" : area_ != "network" && is_target(process);
@@ -118,7 +120,8 @@ private:
             direct_ = FaultEffect{fault_, index, "causes"};
     }
 
-    // Returns what a rule of the fault did to a frame; empty for any other event.
+    // Returns a verb for what one of the fault's rules did to a frame. Returns an empty string for
+    // any other event.
     std::string_view verb_of_frame(std::size_t index, const Messages& messages) {
         if (!log_[index].message ||
             !rules_.contains(log_.number(index, &sim::FrameDropped::rule).value_or(-2)))
@@ -134,7 +137,8 @@ private:
                                                     : "delays";
     }
 
-    // Returns what a network partition did to a message; empty if it did nothing.
+    // Returns a verb for what a network partition did to the message. Returns an empty string if
+    // the message was not affected.
     std::string_view verb_of_message(const Message& message, const Messages& messages) const {
         if (!is_active_ || separated_.empty() || messages.was_struck(message)) return "";
         if (!separated_.contains({std::string(message.from), std::string(message.to)})) return "";
@@ -142,8 +146,9 @@ private:
         return log_[*message.received].at - log_[message.sent].at > kLongTransit ? "delays" : "";
     }
 
-    // A fault causes a timeout if it stops the process that the timeout waits for, or the messages
-    // between the two. A timeout that comes after the fault counts if no message came in between.
+    // Records a timeout if the fault caused it. The fault is the cause if it stopped the awaited
+    // process, or disrupted the messages between the two processes. A timeout after the end of the
+    // fault counts only if no message has arrived since then.
     void learn_timeout(std::size_t index, const Messages& messages) {
         const std::string_view kind = log_.kind_of(index);
         if (timeout_) return;
@@ -154,7 +159,7 @@ private:
                                log_.number(index, &model::MessageReceived::peer).value_or(-1)));
         for (const std::string& awaited : awaited_by(index)) {
             const Link link{observer, awaited};
-            // A process that is down is silent whatever its disk does.
+            // A disk fault is not the cause if the awaited process is down anyway.
             const bool is_stopped = area_ != "network" && direct_ && is_target(awaited) &&
                                     (area_ == "death" || !messages.is_down(awaited, index));
             if (!is_stopped && !separated_.contains(link) && !disturbed_.contains(link)) continue;
@@ -167,13 +172,15 @@ private:
             effects_.push_back({fault_, i, ""});
     }
 
-    // The trace has no messages of ZooKeeper, and an excerpt of it may miss any message.
+    // Returns true if no message arrived over the link after the fault ended. Returns false if this
+    // is unknown, because the trace has no ZooKeeper messages, and an excerpt may be missing any
+    // message.
     bool is_silent(const Link& link, std::size_t index) const {
         return !heard_.contains(link) && log_.missing_between(fault_, index) == 0 &&
                !describer_.zookeeper().servers().contains(link.first);
     }
 
-    // Returns the processes that a timeout waited for; none if the event is not a timeout.
+    // Returns the processes that a timeout waited for. The list is empty for other events.
     std::vector<std::string> awaited_by(std::size_t index) const {
         const std::string_view kind = log_.kind_of(index);
         const auto number = [&](FieldName field) { return log_.number(index, field).value_or(-1); };
@@ -223,14 +230,17 @@ private:
     const std::vector<std::string_view> targets_;
     bool is_starting_ = true;
     bool is_active_ = true;
-    sim::Instant ended_at_ = sim::Instant::origin();  // Valid once the fault is not active.
+    sim::Instant ended_at_ = sim::Instant::origin();  // Valid only after the fault has ended.
     std::set<std::int64_t> rules_;
-    std::set<Link> separated_;  // Processes on different sides of a rule, in both orders.
-    std::set<Link> disturbed_;  // The two ends of each frame that a rule affected, in both orders.
-    std::set<Link> heard_;      // The receivers and senders of messages after the fault ended.
+    /// The pairs of processes that a rule separates. Each pair is stored in both orders.
+    std::set<Link> separated_;
+    /// The sender and receiver of each frame that a rule affected, stored in both orders.
+    std::set<Link> disturbed_;
+    /// The (receiver, sender) pairs of messages that arrived after the fault ended.
+    std::set<Link> heard_;
     std::optional<FaultEffect> direct_;
     std::optional<FaultEffect> message_;
-    std::optional<FaultEffect> timeout_;  // Of a session, a follower or a transaction.
+    std::optional<FaultEffect> timeout_;  // The timeout of a session, a follower or a transaction.
     std::optional<FaultEffect> request_timeout_;
     std::vector<FaultEffect> effects_;
 };

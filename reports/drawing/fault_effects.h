@@ -10,14 +10,16 @@
 
 namespace assize::reports {
 
-/// An event that a fault of the plan caused. The trace does not state these links.
+/// An event that a fault of the plan caused. The trace does not record these links, so they are
+/// inferred.
 struct FaultEffect {
-    std::size_t fault;      // The place of the fault_began event in the log.
-    std::size_t event;      // A later place.
-    std::string_view verb;  // "drops", "delays", "causes". Empty if the event needs no arrow.
+    std::size_t fault;  // The index of the fault_began event.
+    std::size_t event;  // The index of the effect, which is greater than `fault`.
+    /// The arrow's label: "drops", "delays" or "causes". Empty if the event needs no arrow.
+    std::string_view verb;
 };
 
-/// The places in the log of the first and the last event of a witness.
+/// The indexes of the first and the last event of a witness.
 struct WitnessRange {
     std::size_t first;
     std::size_t last;

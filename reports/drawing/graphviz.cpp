@@ -11,8 +11,8 @@ namespace assize::reports {
 
 namespace {
 
-// Graphviz calls a function without a context for warnings, so they are global. A warning comes in
-// pieces, and ends with a newline.
+// The buffer that collects Graphviz's warnings. It is global because Graphviz's callback has no
+// context argument. A warning arrives in pieces, and ends with a newline.
 std::string* told_now = nullptr;
 
 int take_piece(char* piece) {
@@ -44,7 +44,7 @@ class Graph {
 public:
     Graph(GVC_t* context, const std::string& dot)
         : context_(context), graph_(agmemread(dot.c_str())) {
-        // nop2: take nodes' and edges' positions as they are.
+        // The "nop2" engine keeps the given positions of nodes and edges.
         laid_out_ = graph_ != nullptr && gvLayout(context_, graph_, "nop2") == 0;
     }
     Graph(const Graph&) = delete;
@@ -54,7 +54,7 @@ public:
         if (graph_ != nullptr) agclose(graph_);
     }
 
-    // Empty if rendering failed.
+    // Returns the rendered graph, or an empty string if rendering failed.
     std::string render(const char* format) {
         char* data = nullptr;
         unsigned length = 0;

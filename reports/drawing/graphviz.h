@@ -9,15 +9,17 @@
 
 namespace assize::reports {
 
-/// Draws graphs by Graphviz: at their given positions, unless they name a `layout` engine.
-/// Graphviz has global state. Requires: one object at a time, in one thread. The first one costs
-/// about 30 ms, because Graphviz looks for fonts, and some memory that is never freed.
+/// Draws graphs with Graphviz. A graph keeps its given positions unless it specifies a `layout`
+/// engine. The first use takes about 30 ms, because Graphviz searches for fonts. It also allocates
+/// some memory that is never freed.
+/// Requires: only one object exists at a time, and only one thread uses it, because Graphviz has
+/// global state.
 class Graphviz {
 public:
     enum class Format : std::uint8_t { kSvg, kPng, kPdf };
 
-    /// A picture, and the warnings of Graphviz, a line each. A picture that is too large for the
-    /// renderer is scaled down with a warning only.
+    /// A rendered picture, and Graphviz's warnings (one line each). If a picture is too large for
+    /// the renderer, Graphviz scales it down and only reports a warning.
     struct Drawing {
         std::string bytes;
         std::vector<std::string> remarks;
@@ -28,8 +30,9 @@ public:
     Graphviz(const Graphviz&) = delete;
     Graphviz& operator=(const Graphviz&) = delete;
 
-    /// Fails: if the text is no graph, or Graphviz lacks the renderer, with the message of
-    /// Graphviz. Prints nothing.
+    /// Renders a DOT graph. Nothing is printed to the terminal.
+    /// Fails: the text is not a valid graph, or the renderer is not installed. The error is
+    /// Graphviz's message.
     tl::expected<Drawing, std::string> draw(std::string_view dot, Format format);
 
 private:

@@ -17,10 +17,11 @@ constexpr std::int32_t kRightLeast = 560;
 constexpr std::int32_t kGapLeast = 76;
 constexpr std::int32_t kNotesWidthMost = 250;
 constexpr std::size_t kNoteLinesMost = 3;
-constexpr std::int32_t kAir = 6;  // Between parts beside each other.
+constexpr std::int32_t kAir = 6;  // The gap between adjacent elements.
 constexpr std::int32_t kTip = kAir + 8;
 
-// The longer the time, the wider the gap: 4 points for each doubling beyond a millisecond.
+// Returns the gap between two rows that are `time` apart. Above one millisecond, each doubling of
+// the time adds 4 points, up to 16 points.
 std::int32_t gap_for(sim::Duration time) {
     const auto ms =
         static_cast<std::uint64_t>(std::max<std::int64_t>(time.nanoseconds(), 0)) / 1'000'000;
@@ -32,7 +33,8 @@ std::int32_t gap_for(sim::Duration time) {
 
 std::int32_t head_width(const Timeline::Lane& lane) {
     const std::int32_t text = width_of(clean(lane.name), 10, FontWeight::kBold);
-    // The corners of a hexagon take a quarter of it on either side, but not at the text's height.
+    // A hexagon needs extra width, because each pointed end takes a quarter of the width. The text
+    // can use a part of that space.
     const bool is_hexagon =
         lane.role == Timeline::Role::kController || lane.role == Timeline::Role::kZooKeeper;
     return is_hexagon ? (text + 6) * 4 / 3 : text + 16;
@@ -40,7 +42,7 @@ std::int32_t head_width(const Timeline::Lane& lane) {
 
 namespace {
 
-// The width of a lane's head and of the text below it.
+// Returns the width needed for a lane's heading and the text below the heading.
 std::int32_t top_width(const Timeline::Lane& lane) {
     return std::max(head_width(lane),
                     width_of(clean(lane.first), kLabelText, FontWeight::kRegular) + 4);
@@ -108,7 +110,7 @@ std::vector<std::int32_t> Grid::gaps() const {
     for (std::size_t lane = 0; lane + 1 < lanes.size(); ++lane) {
         widen(lane, (top_width(lanes[lane]) + top_width(lanes[lane + 1])) / 2 + kAir);
     }
-    // Flags beside each other.
+    // Make room for flags on adjacent lanes.
     const auto& flags = arrangement_.flags();
     for (const Arrangement::Flag& flag : flags) {
         const std::size_t lane = *flag.mark->lane;
@@ -117,7 +119,8 @@ std::vector<std::int32_t> Grid::gaps() const {
         const std::int32_t next = arrangement_.reach(flag.mark->row, lane + 1, flag.slot);
         widen(lane, flag.width / 2 + next + kAir);
     }
-    // Arrows need room for their label between the parts at their ends, or at least for a slope.
+    // An arrow needs room for its label between the elements at its two ends. At a minimum, it
+    // needs room for its slope.
     for (const Arrangement::Wire& wire : arrangement_.wires()) {
         const Timeline::Arrow& arrow = *wire.arrow;
         const auto reach_at = [&](std::size_t row, std::size_t lane) {

@@ -19,43 +19,46 @@ constexpr std::int32_t kNoteText = 9;
 constexpr std::int32_t kNoteHeight = 12;
 constexpr std::size_t kRowsWithoutFeet = 20;
 
-/// The positions of lanes and rows, from the upper left corner of the timeline. Their distances
-/// depend on the parts on and between them.
+/// The coordinates of lanes and rows, measured from the upper left corner of the timeline. The
+/// spacing depends on the sizes of the labels and arrows.
 class Grid {
 public:
-    /// A break of the timeline that is drawn.
+    /// The bar that represents a break (a range of omitted events).
     struct Bar {
         const Timeline::Break* gap;
         Box box;
     };
-    /// Additional room above a row, by row.
+    /// The additional space above each row.
     using Extra = std::vector<std::int32_t>;
 
-    /// `top` is the upper end of the heads of the lanes.
+    /// `top` is the y coordinate of the upper edge of the lane headings.
     Grid(const Arrangement& arrangement, std::int32_t top, const Extra& extra);
 
-    // Columns: ids of events, times, numbers of the witness steps, lanes, and notes.
+    // These functions return x coordinates. From left to right, the columns are event ids, times,
+    // witness step numbers, lanes and notes.
 
     std::int32_t ids_right() const { return ids_right_; }
     std::int32_t times_right() const { return times_right_; }
-    std::int32_t numbers() const { return numbers_; }  // The middle.
+    /// Returns the centre of the column of step numbers.
+    std::int32_t numbers() const { return numbers_; }
     std::int32_t x(std::size_t lane) const { return lanes_[lane]; }
     std::int32_t lanes_left() const { return lanes_left_; }
     std::int32_t lanes_right() const { return lanes_right_; }
     std::int32_t notes_left() const { return lanes_right_ + 10; }
-    std::int32_t right()
-        const;  // The right end. The picture is at least as wide as its title needs.
+    /// Returns the right edge. The picture can be wider if its title needs more room.
+    std::int32_t right() const;
     std::int32_t gap(std::size_t lane) const { return lanes_[lane + 1] - lanes_[lane]; }
 
-    // Rows: the middle of a slot, and the ends of parts that last for several rows.
+    // These functions return y coordinates. y() returns the middle of a slot.
 
     std::int32_t y(std::size_t row, std::int32_t slot) const;
     std::int32_t heads_top() const { return heads_top_; }
-    /// The top of the row with the names of the lanes' first periods, below the heads.
+    /// Returns the top of the line below the lane headings. This line names the period that each
+    /// lane is in when the timeline starts.
     std::int32_t firsts_top() const { return heads_top_ + kHeadHeight; }
     std::int32_t lanes_top() const;
     std::int32_t lanes_bottom() const { return tops_.back(); }
-    /// A timeline with many rows has the heads of its lanes at the lower end, too.
+    /// Returns true if the lane headings are repeated at the bottom, as they are in long timelines.
     bool has_feet() const { return tops_.size() > kRowsWithoutFeet; }
     std::int32_t feet_bottom() const { return lanes_bottom() + (has_feet() ? kHeadHeight : 0); }
     const std::vector<Bar>& bars() const { return bars_; }
@@ -79,12 +82,13 @@ private:
     std::int32_t lanes_right_ = 0;
     std::int32_t notes_width_ = 0;
     std::vector<std::int32_t> lanes_;
-    std::vector<std::int32_t> tops_;  // Of each row, and then the end.
+    /// The top of each row, followed by the bottom of the last row.
+    std::vector<std::int32_t> tops_;
     std::vector<Bar> bars_;
     std::vector<std::vector<std::string>> notes_;
 };
 
-/// Returns the width of the head of a lane.
+/// Returns the width of a lane's heading.
 std::int32_t head_width(const Timeline::Lane& lane);
 
 }  // namespace assize::reports

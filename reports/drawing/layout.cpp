@@ -113,8 +113,8 @@ void paint_sample(const Entry& entry, Point at, Picture& picture) {
     }
 }
 
-/// Adds the meaning of all signs that occur, from `at` on, in lines no wider than `width`.
-/// Returns the height of the legend.
+/// Draws the legend for all symbols that the timeline uses. The legend starts at `at` and is
+/// wrapped at `width`. Returns the height of the legend.
 std::int32_t paint_legend(const Timeline& timeline, Point at, std::int32_t width,
                           Picture& picture) {
     const std::vector<Entry> entries = entries_of(timeline);
@@ -153,7 +153,7 @@ std::int32_t paint_lines(const std::vector<std::string>& lines, Point at, const 
     return y - pitch / 2 - at.y;
 }
 
-// Adds title, subject and legend. Returns their height.
+// Draws the title, the subject and the legend. Returns their total height.
 std::int32_t paint_header(const Timeline& timeline, std::int32_t width, Picture& picture) {
     const std::int32_t room = width - 2 * kMargin;
     std::int32_t y = kMargin;
@@ -187,7 +187,7 @@ std::vector<std::string> footer_of(const Timeline& timeline, std::size_t labels_
     return says;
 }
 
-// Returns the lower end.
+// Draws the footer, and returns the y coordinate of its lower edge.
 std::int32_t paint_footer(const Timeline& timeline, std::size_t labels_left_out, std::int32_t top,
                           std::int32_t width, Picture& picture) {
     std::int32_t y = top;
@@ -199,8 +199,8 @@ std::int32_t paint_footer(const Timeline& timeline, std::size_t labels_left_out,
     return y;
 }
 
-// Moves rows apart where labels have no room. That is repeated a few times, because other labels
-// can collide then.
+// The result of place(), which moves rows apart where a label has no room. Moving rows can make
+// other labels collide, so place() repeats this a few times.
 struct Placed {
     Grid grid;
     Routes routes;
@@ -233,7 +233,8 @@ void move_down(Picture& picture, std::int32_t by) {
     for (Shape& shape : picture.shapes) shape.box.top += by;
 }
 
-// The first row of a page is the last of the page before, which has the ids of its events.
+// Removes the ids that an earlier page already uses. Duplicates occur because each page starts with
+// the last row of the previous page.
 void drop_ids(Picture& picture, std::set<std::string>& given) {
     const auto drop = [&](Tag& tag) {
         if (!tag.id.empty() && !given.insert(tag.id).second) tag.id.clear();

@@ -9,20 +9,21 @@
 namespace assize::reports {
 
 struct LayoutOptions {
-    std::string report = {};  // The target of links from events: "report.html". Empty: no links.
+    /// The file that events link to, such as "report.html". If empty, the picture has no links.
+    std::string report = {};
 };
 
-/// A timeline as a picture: lanes are columns, time runs down.
+/// Lays out a timeline as a picture. Lanes are columns, and time runs downwards.
 ///
-/// Each shown event has a row, whatever the time between them; longer times have a wider gap. A bar
-/// across the lanes counts the events that were left out. The times at the left are exact.
-/// Texts never overlap. A long text is cut off with an ellipsis, and complete in its tooltip. A
-/// label without room is in the tooltip only, and the footer counts it. The first part that shows
-/// an event has the id "e<event>".
+/// Every shown event has a row. Rows are not spaced to scale, but a longer time gives a wider gap.
+/// The times at the left are exact. A bar across the lanes shows the number of omitted events.
+/// Texts never overlap. A long text is truncated with an ellipsis, and its tooltip has the full
+/// text. A label that does not fit appears only in the tooltip, and the footer counts such labels.
+/// The first element that shows an event has the id "e<event>".
 Picture lay_out(const Timeline& timeline, const LayoutOptions& options = {});
 
-/// Returns the pages of a timeline in one picture, one below the other. Requires: at least one
-/// page.
+/// Lays out the pages of a timeline as one picture, one page below the other.
+/// Requires: `pages` is not empty.
 Picture lay_out(std::span<const Timeline> pages, const LayoutOptions& options = {});
 
 }  // namespace assize::reports

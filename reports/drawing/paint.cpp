@@ -28,8 +28,9 @@ std::string url_of(std::string_view file) {
     return url;
 }
 
-// Returns the side of a network fault that a lane is on, from 1, by the text of the fault:
-// "partition {broker-1} | {broker-2 broker-3}". 0 if it is on none.
+// Determines which side of a network fault each lane is on, by parsing the fault's text, such as
+// "partition {broker-1} | {broker-2 broker-3}". Sides are numbered from 1. A lane that is on no
+// side gets 0.
 auto sides_of(const Timeline& timeline, const Timeline::Band& band) {
     std::map<std::string, int, std::less<>> sides;
     int side = 0;
@@ -127,8 +128,8 @@ void Painter::lanes() {
     }
 }
 
-// Draws the periods of groups, consumers and transactions as bands along their lanes. Those of
-// transactions lie on the others, and are narrower.
+// Draws the periods of groups, consumers and transactions as bands along their lanes. Transaction
+// bands are narrower, and are drawn on top of the other bands.
 void Painter::periods() {
     std::size_t which = 0;
     for (const Timeline::Period& period : timeline_.periods) {
@@ -153,8 +154,7 @@ void Painter::paint_period(const Timeline::Period& period, std::int32_t half, st
                                         clean(period.text), fate)}});
 }
 
-// --- Faults that last: a band along each lane that they hit, and a wall where no message
-// passes.
+// --- Lasting faults. Each affected lane gets a band, and a wall shows where messages are blocked.
 
 std::int32_t Painter::band_half(std::size_t band) const {
     const Timeline::Band& one = timeline_.bands[band];
@@ -202,7 +202,7 @@ void Painter::walls() {
 
 // --- Breaks.
 
-// The lanes are visible through the bar, so that the eye can follow them.
+// Draws the bars for omitted events. The bars are translucent, so the lanes stay visible.
 void Painter::bars() {
     for (const Grid::Bar& bar : grid_.bars()) {
         picture_.shapes.push_back({.box = bar.box,
@@ -229,7 +229,7 @@ void Painter::bar_texts() {
     }
 }
 
-// --- The heads of the lanes.
+// --- Lane headings.
 
 void Painter::heads(std::int32_t top) {
     for (std::size_t lane = 0; lane < timeline_.lanes.size(); ++lane) {
@@ -256,7 +256,7 @@ void Painter::heads(std::int32_t top) {
     }
 }
 
-// The periods in which the timeline begins.
+// Writes below each lane heading the period that the lane is in when the timeline starts.
 void Painter::firsts() {
     for (std::size_t lane = 0; lane < timeline_.lanes.size(); ++lane) {
         const std::string first = clean(timeline_.lanes[lane].first);
@@ -294,7 +294,7 @@ void Painter::arrow(const Arrangement::Wire& wire, const Route& route) {
                               .tag = tag_of(told.sent, std::string(wire.style.classes), tooltip)});
     if (told.fate == Timeline::Fate::kLost) cross(route.to);
     if (told.fate == Timeline::Fate::kRepeated) {
-        // The second line of a copy.
+        // A repeated message is drawn with a double line.
         const std::int32_t off = 3;
         picture_.lines.push_back({.from = {route.from.x, route.from.y + off},
                                   .to = {route.to.x, route.to.y + off},
@@ -311,7 +311,7 @@ void Painter::cross(Point middle) {
     }
 }
 
-// Draws a dot where a message is sent, unless there is a flag.
+// Draws a dot at the start of each arrow, unless a flag is already drawn at that point.
 void Painter::dots() {
     constexpr std::int32_t kRadius = 3;
     for (std::size_t at = 0; at < routes_.of_wire.size(); ++at) {

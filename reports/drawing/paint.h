@@ -15,7 +15,7 @@
 
 namespace assize::reports {
 
-/// Paints the arranged parts onto the picture. The order of calls is the order of layers.
+/// Draws the arranged elements into the picture. Later calls draw on top of earlier calls.
 class Painter {
 public:
     Painter(const Arrangement& arrangement, const Grid& grid, const Routes& routes,
@@ -51,7 +51,7 @@ private:
     void notes();
 
     std::int32_t band_half(std::size_t band) const;
-    /// Returns the y of a row, or the lower end of the lanes for a row after the last one.
+    /// Returns the y coordinate of a row. For a row past the end, returns the bottom of the lanes.
     std::int32_t end_of(std::size_t row) const;
     Tag tag_of(sim::EventId event, std::string classes, std::string tooltip);
 
@@ -61,11 +61,11 @@ private:
     const Routes& routes_;
     const LayoutOptions& options_;
     Picture picture_;
-    std::set<std::uint64_t> told_;  // Events whose id is in use.
+    std::set<std::uint64_t> told_;  // The events whose id an element already uses.
 };
 
-/// Returns a text in a box of its own. `at` is the left end, the middle or the right end of its
-/// middle line.
+/// Returns a shape that contains only text. The text is centred vertically on `at`. Depending on
+/// `align`, `at` is the left end, the middle or the right end of the text.
 Shape text_at(Point at, Align align, Text text, Tag tag = {});
 
 constexpr std::int32_t kTextHeight = 12;

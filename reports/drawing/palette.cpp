@@ -95,7 +95,7 @@ constexpr FlagStyle flag(std::string_view border, std::string_view text,
     return {Outline::kRectangle, {.colour = kPaper}, {border, 10, Dash::kSolid}, text, glyph};
 }
 
-// Faults have another background than reactions of the cluster.
+// Faults have their own background colour, to distinguish them from the cluster's reactions.
 constexpr FlagStyle fault(std::string_view glyph) {
     return {Outline::kRectangle, {.colour = "#FDF3DD"}, {kOrange, 12, Dash::kSolid}, kInk, glyph};
 }

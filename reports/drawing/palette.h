@@ -7,9 +7,10 @@
 
 namespace assize::reports {
 
-// The colours are those of Okabe and Ito, which differ with any kind of colour vision. A shape, a
-// dash or a word always says the same. On white they are too light for small text: the colours for
-// text have a contrast of at least 5 (WCAG requires 4.5).
+// These colours come from the Okabe-Ito palette, which colour-blind readers can distinguish. Colour
+// is never the only cue: a shape, a dash pattern or a word gives the same information. The palette
+// is too light for small text on white, so text uses darker colours. These have a contrast ratio of
+// at least 5 (WCAG requires 4.5).
 
 constexpr std::string_view kPaper = "#FFFFFF";
 constexpr std::string_view kInk = "#1A1A1A";
@@ -30,19 +31,19 @@ constexpr std::string_view kGreenText = "#00704F";
 constexpr std::string_view kVermilionText = "#A84300";
 constexpr std::string_view kPurpleText = "#8A3A66";
 
-/// Returns the line for a lane.
+/// Returns the line style for a lane in this state.
 Stroke stroke_of(Timeline::LaneStateKind state);
 /// Returns false for a process that has not started yet.
 bool is_drawn(const Timeline::LaneState& state);
 /// Returns the meaning of a lane's state, for the legend.
 std::string_view legend_text_of(Timeline::LaneStateKind state);
 
-/// Returns the fill of a period's band. Two consecutive generations differ.
+/// Returns the fill of a period's band. Consecutive generations of a group get different fills.
 Paint paint_of(const Timeline::Period& period, std::size_t which);
 /// Returns the meaning of a period's band, for the legend.
 std::string_view legend_text_of(Timeline::PeriodKind kind);
 
-/// The look of a message.
+/// The style of a message's arrow.
 struct ArrowStyle {
     Stroke stroke;
     Head head;
@@ -51,13 +52,13 @@ struct ArrowStyle {
 };
 ArrowStyle style_of(Timeline::Fate fate);
 
-/// The look of a mark: a flag on its lane.
+/// The style of a flag, which is the label that shows a mark on its lane.
 struct FlagStyle {
     Outline outline = Outline::kRectangle;
     Paint fill;
     Stroke border;
     std::string_view text;
-    std::string_view glyph;  // Before its text.
+    std::string_view glyph;  // A symbol that is drawn before the text.
 };
 FlagStyle style_of(Timeline::MarkKind kind);
 

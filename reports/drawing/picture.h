@@ -7,9 +7,9 @@
 
 namespace assize::reports {
 
-// A picture with all positions: shapes with a text in them, and straight lines. It looks the same
-// in all formats (DOT, SVG). Units: points (1/72 inch), x to the right and y downwards, from the
-// upper left corner.
+// A position in a picture. A picture consists of straight lines and of shapes that contain text.
+// All positions are fixed, so the picture looks the same in DOT and SVG.
+// Units: points (1/72 inch) from the upper left corner. x grows to the right, and y downwards.
 
 struct Point {
     std::int32_t x;
@@ -34,7 +34,7 @@ struct Box {
     bool operator==(const Box&) const = default;
 };
 
-/// A colour such as #0072B2, and its opacity. Empty: none.
+/// A colour such as #0072B2, and its opacity. An empty colour paints nothing.
 struct Paint {
     std::string_view colour = {};
     std::int32_t percent = 100;
@@ -44,7 +44,7 @@ enum class Dash : std::uint8_t { kSolid, kDashed, kDotted };
 
 struct Stroke {
     std::string_view colour = {};
-    std::int32_t tenths = 0;  // Its width, in tenths of a point.
+    std::int32_t tenths = 0;  // The line width, in tenths of a point.
     Dash dash = Dash::kSolid;
 };
 
@@ -53,7 +53,7 @@ enum class FontWeight : std::uint8_t { kRegular, kBold };
 /// The position of a text in its box.
 enum class Align : std::uint8_t { kLeft, kMiddle, kRight };
 
-/// One line of text. Requires: it is clean (text.h).
+/// One line of text. Requires: the text has been passed through clean() (text.h).
 struct Text {
     std::string says = {};
     std::int32_t size = 10;
@@ -62,17 +62,17 @@ struct Text {
     Align align = Align::kMiddle;
 };
 
-/// The event that a part of the picture shows, for tooltips, links and styles.
+/// Links an element of the picture to the event that it shows, for tooltips, links and styles.
 struct Tag {
-    std::string id = {};       // Unique in the picture; empty: no event.
-    std::string classes = {};  // Separated by spaces.
+    std::string id = {};       // Unique within the picture. Empty if the element shows no event.
+    std::string classes = {};  // CSS classes, separated by spaces.
     std::string tooltip = {};
     std::string href = {};
 };
 
 enum class Outline : std::uint8_t { kNone, kRectangle, kRounded, kHexagon, kOctagon, kCircle };
 
-/// A shape that fills its box, and a text in it, half-way down.
+/// A shape that fills its box, with a text that is centred vertically.
 struct Shape {
     Outline outline = Outline::kNone;
     Box box;
@@ -93,9 +93,9 @@ struct Line {
     Tag tag = {};
 };
 
-/// Lines are drawn first, then the shapes, each in the order given.
+/// A complete picture. The lines are drawn first, then the shapes, each in the given order.
 struct Picture {
-    std::string title = {};  // For screen readers.
+    std::string title = {};  // The title that screen readers announce.
     std::int32_t width = 0;
     std::int32_t height = 0;
     std::vector<Line> lines = {};

@@ -11,14 +11,15 @@ namespace assize::reports {
 
 namespace {
 
-/// The boxes that are in use. Requires: none begins above 0.
+/// The areas of the picture that are already occupied. Requires: no box has a negative y.
 class Occupied {
 public:
     void add(const Box& box);
     bool is_free(const Box& box) const;
 
 private:
-    std::vector<std::vector<Box>> stripes_;  // By height; a box is in all stripes that it touches.
+    /// The boxes, grouped into horizontal stripes. A box is stored in every stripe that it touches.
+    std::vector<std::vector<Box>> stripes_;
 };
 
 constexpr std::int32_t kStripe = 64;
@@ -90,7 +91,7 @@ Routes Router::find() {
     return routes;
 }
 
-// Adds flags, captions and bars, which have their positions already.
+// Marks the flags, captions and bars as occupied. Their positions are already fixed.
 void Router::take_rows() {
     for (const auto& flag : arrangement_.flags()) {
         const std::int32_t y = grid_.y(flag.mark->row, flag.slot);
@@ -121,7 +122,8 @@ Route Router::run(const Wire& wire) const {
     return route;
 }
 
-// Returns the end of a lost message: between two lanes, because on a lane it would seem to arrive.
+// Returns the x coordinate at which the arrow of a lost message ends. The arrow ends between two
+// lanes, because an arrow that ends on a lane would look as if the message had arrived.
 std::int32_t Router::lost_at(const Route& route) const {
     const std::int32_t way = route.to.x - route.from.x;
     const std::int32_t first = percent_of_way(Timeline::Fate::kLost);
@@ -132,7 +134,8 @@ std::int32_t Router::lost_at(const Route& route) const {
     return route.from.x + way * first / 100;
 }
 
-// Places a label half a lane from the sender, or further if it is too wide.
+// Places the label of a horizontal arrow half a lane away from the sender. A wide label is placed
+// further away.
 Box Router::level_label(const Wire& wire, const Route& route) const {
     const std::int32_t side = wire.rightwards() ? 1 : -1;
     const std::int32_t room = std::abs(route.to.x - route.from.x) - kHeadLength - 6;
@@ -157,8 +160,8 @@ bool Router::place_slanted(const Wire& wire, Route& route) {
     return false;
 }
 
-// Places a label along the line, as near as possible to half a lane from the sender, and between
-// lanes if possible.
+// Places a label on the arrow, as close as possible to half a lane away from the sender. A position
+// between lanes is preferred.
 std::optional<Box> Router::place_on(const Wire& wire, const Route& route,
                                     std::int32_t width) const {
     const std::size_t sender = wire.arrow->from_lane;

@@ -14,15 +14,15 @@ namespace assize::reports {
 /// The position of an arrow and of its label.
 struct Route {
     Point from;
-    Point to;                  // For a lost message: a point on its way.
-    std::optional<Box> label;  // None if there is no label, or no room for it.
+    Point to;                  // For a lost message, this point is short of the receiver.
+    std::optional<Box> label;  // Empty if the arrow has no label, or the label does not fit.
     std::string text;          // The label, shortened if necessary.
 };
 
-/// The routes of all arrows. Their labels overlap nothing.
+/// The routes of all arrows. No label overlaps another element.
 struct Routes {
     std::vector<Route> of_wire;
-    std::vector<std::size_t> without_room;  // Wires whose label has no room.
+    std::vector<std::size_t> without_room;  // The indexes of the wires whose label does not fit.
 };
 Routes find_routes(const Arrangement& arrangement, const Grid& grid);
 

@@ -12,7 +12,7 @@ namespace assize::reports {
 
 namespace {
 
-// Appends to the one document.
+// Writes a picture as an SVG document.
 class SvgWriter {
 public:
     std::string write(const Picture& picture);
@@ -52,7 +52,7 @@ std::string SvgWriter::write(const Picture& picture) {
     return std::move(svg_);
 }
 
-// --- Parts that show an event are a group, with a tooltip and a link.
+// Opens the SVG group for an element that shows an event. The group has a tooltip and a link.
 
 void SvgWriter::begin(const Tag& tag) {
     if (!tag.id.empty() || !tag.classes.empty() || !tag.tooltip.empty()) {
@@ -121,7 +121,7 @@ void SvgWriter::dash(Dash dash) {
     }
 }
 
-// --- Shapes, with the corners that Graphviz gives them.
+// --- Shapes. Their corners match the shapes that Graphviz draws.
 
 void SvgWriter::shape(const Shape& shape) {
     begin(shape.tag);

@@ -7,11 +7,12 @@
 
 namespace assize::reports {
 
-/// Returns the picture as an SVG 1.1 document. Graphviz draws the same, but takes 50 times as long.
-/// The same picture gives the same bytes.
+/// Returns the picture as an SVG 1.1 document. Graphviz would draw the same picture, but takes 50
+/// times as long. The output is deterministic.
 std::string to_svg(const Picture& picture);
 
-/// Returns the text with escapes for XML text and attributes. Requires: `text` is clean (text.h).
+/// Escapes text for use in XML content and attributes.
+/// Requires: `text` has been passed through clean() (text.h).
 std::string escaped_for_xml(std::string_view text);
 
 }  // namespace assize::reports

@@ -10,7 +10,8 @@ namespace assize::reports {
 
 namespace {
 
-// The advance widths of DejaVu Sans 2.37, in units of 1/2048 of its size, from U+0020 to U+017F.
+// The advance widths of the characters U+0020 to U+017F in DejaVu Sans 2.37. The unit is 1/2048 of
+// the font size.
 constexpr std::uint32_t kUnits = 2048;
 constexpr char32_t kFirst = 0x20;
 using Table = std::array<std::uint16_t, 0x160>;

@@ -10,27 +10,29 @@
 
 namespace assize::reports {
 
-/// The font of all pictures. Viewers without it take Verdana, which is as wide.
+/// The font of all pictures. Viewers without this font use Verdana, which has the same width.
 constexpr std::string_view kFontName = "DejaVu Sans";
 
-/// Returns the width of a text in points, rounded up. The advance widths of the font are in a
-/// table, so that a picture is the same on machines without the font. Characters that are not in
-/// the table are taken to be as wide as they are high. Requires: `text` is clean.
+/// Returns the width of a text in points, rounded up. The character widths come from a built-in
+/// table, so the layout does not depend on the installed fonts. A character that is not in the
+/// table is assumed to be as wide as it is high.
+/// Requires: `text` has been passed through clean().
 std::int32_t width_of(std::string_view text, std::int32_t size, FontWeight weight);
 
 inline std::int32_t width_of(const Text& text) {
     return width_of(text.says, text.size, text.weight);
 }
 
-/// Returns clean text for a picture: UTF-8 without control characters. Invalid bytes, and
-/// characters that XML does not allow, become U+FFFD; line breaks and tabs become spaces.
+/// Makes text safe for a picture. The result is valid UTF-8 without control characters. Invalid
+/// bytes, and characters that XML does not allow, become U+FFFD. Line breaks and tabs become
+/// spaces.
 std::string clean(std::string_view text);
 
-/// Returns clean text, cut off with an ellipsis if it is wider than `width`.
+/// Returns the text, truncated with an ellipsis if it is wider than `width`.
 std::string fitted(std::string_view text, std::int32_t size, FontWeight weight, std::int32_t width);
 
-/// Returns lines that are no wider than `width`, broken between words. The last of `lines_most`
-/// lines is cut off if the text is longer.
+/// Wraps the text between words into lines that are no wider than `width`. If the text needs more
+/// than `lines_most` lines, the last line is truncated.
 std::vector<std::string> wrapped(std::string_view text, std::int32_t size, FontWeight weight,
                                  std::int32_t width, std::size_t lines_most);
 

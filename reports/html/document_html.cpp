@@ -14,11 +14,11 @@ namespace assize::reports {
 
 namespace {
 
-/// The body of a page. Only put() writes, and it escapes every argument, so that no text of a
-/// user's file becomes markup.
+/// Builds the body of an HTML page. All output goes through put(), which escapes every argument.
+/// Text from a user's file therefore cannot become markup.
 class HtmlBody {
 public:
-    /// Appends `markup` with the texts in place of its "{}".
+    /// Appends `markup`, replacing each "{}" with the next of the escaped `texts`.
     template <class... Texts>
     void put(std::string_view markup, const Texts&... texts) {
         html_ += fmt::format(fmt::runtime(markup), escaped_for_xml(clean(texts))...);
@@ -50,7 +50,7 @@ private:
             case Document::Block::Kind::kCode: return code(block);
             case Document::Block::Kind::kPictures: return pictures(block.headings);
             case Document::Block::Kind::kPlot:
-                // document.js replaces the table by its plot.
+                // In the browser, document.js replaces this table with a plot.
                 put("<h3>{}</h3>", block.text);
                 return table(block,
                              block.axis == Document::Axis::kNumbers ? "plot" : "plot categories");
@@ -61,7 +61,8 @@ private:
     void table(const Document::Block& block, std::string_view style) {
         std::size_t columns = block.headings.size();
         for (const Document::Row& each : block.rows) columns = std::max(columns, each.size());
-        constexpr std::size_t kColumnsOfMatrix = 7;  // A phone needs a compact style for it.
+        // A table with this many columns needs a compact style on a phone.
+        constexpr std::size_t kColumnsOfMatrix = 7;
         put(R"(<div class="{}"><table class="{}">)", style,
             columns < kColumnsOfMatrix ? "narrow" : "matrix");
         if (!block.headings.empty()) row(block.headings, "th", columns);
@@ -70,7 +71,8 @@ private:
     }
 
     void row(const Document::Row& cells, std::string_view tag, std::size_t columns) {
-        constexpr std::size_t kShort = 14;  // Times and counts stay on one line.
+        // Short cells, such as times and counts, are not wrapped.
+        constexpr std::size_t kShort = 14;
         put("<tr>");
         for (const Document::Cell& cell : cells) {
             const std::size_t span = &cell == &cells.back() ? columns + 1 - cells.size() : 1;
@@ -95,7 +97,7 @@ private:
         put("<div class=\"sides\">");
         for (const Document::Cell& file : files) {
             put(file.text.empty() ? "<div>" : "<div><h3>{}</h3>", file.text);
-            // Browsers do not follow a link to embedded data.
+            // A "data:" image gets no link, because browsers do not follow links to embedded data.
             put(file.link.starts_with("data:")
                     ? R"(<img src="{1}" alt="{0}"></div>)"
                     : R"(<a href="{1}"><img src="{1}" alt="{0}"></a></div>)",

@@ -7,8 +7,8 @@
 
 namespace assize::reports {
 
-/// Returns a document as a complete HTML page, which needs no network. `command` is shown in its
-/// top bar: "assize hunt".
+/// Returns the document as a self-contained HTML page. The top bar of the page shows `command`,
+/// such as "assize hunt".
 std::string to_html(const Document& document, std::string_view command);
 
 /// Returns the HTML of a document's result line and sections, for use inside another page.

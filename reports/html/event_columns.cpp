@@ -14,7 +14,7 @@ namespace assize::reports {
 
 namespace {
 
-// Appends text as JSON. Most text needs no escapes, and then no library.
+// Appends the text as a JSON string. Most text needs no escaping, and bypasses the JSON library.
 void append_quoted(fmt::memory_buffer& out, std::string_view text) {
     const bool plain = std::ranges::all_of(
         text, [](char c) { return c >= ' ' && c <= '~' && c != '"' && c != '\\' && c != '<'; });
@@ -25,7 +25,7 @@ void append_quoted(fmt::memory_buffer& out, std::string_view text) {
     out.append(json_text(text));
 }
 
-// A JSON list that grows.
+// A JSON array that is built one value at a time.
 class Column {
 public:
     void number(std::int64_t value) {
@@ -33,7 +33,7 @@ public:
         separate();
         out_.append(digits.data(), digits.data() + digits.size());
     }
-    // Adds the difference to the last number.
+    // Appends the difference between `value` and the previous value.
     void difference(std::int64_t value) {
         number(value - last_);
         last_ = value;
@@ -60,7 +60,7 @@ private:
     std::int64_t last_ = 0;
 };
 
-// Numbers names densely, in the order in which they come.
+// Assigns consecutive numbers to names, in the order of their first use.
 class Numbering {
 public:
     std::int64_t of(EventLog::Name name) {
@@ -81,7 +81,8 @@ private:
 
 struct FieldColumn {
     EventLog::Name name;
-    EventLog::Value::Type type = EventLog::Value::Type::kNothing;  // Until there is a value.
+    // kNothing until the first value is added.
+    EventLog::Value::Type type = EventLog::Value::Type::kNothing;
     Column values = {};
 };
 
@@ -117,7 +118,8 @@ public:
         write_rows("messages", messages_);
         write_rows("causes", causes_);
         member("lines", "{" + lines_ + "}");
-        member("texts", texts(texts_.names()));  // Last: the others add to them.
+        // "texts" must be written last, because the other members add texts to it.
+        member("texts", texts(texts_.names()));
         return std::move(out_) + "}";
     }
 
@@ -153,7 +155,8 @@ private:
         if (describer_.tells_of_history(index)) add_line(index);
     }
 
-    // A kind's fields are the same in each of its events, and in the same order.
+    // Adds the fields of an event to their columns. All events of one kind have the same fields in
+    // the same order.
     void add_fields(std::vector<FieldColumn>& columns, std::size_t index) {
         std::size_t next = 0;
         for (const EventLog::Field& field : log_.fields_of(index)) {
@@ -235,7 +238,7 @@ private:
     std::string changed_;
     std::string lines_;
     Numbering kinds_, processes_, texts_;
-    std::vector<std::vector<FieldColumn>> fields_;  // By kind.
+    std::vector<std::vector<FieldColumn>> fields_;  // The field columns of each event kind.
     Column subjects_[5];
     Column messages_[2];
     Column causes_[2];

@@ -7,19 +7,23 @@
 
 namespace assize::reports {
 
-/// The events as JSON columns, as events.js reads them:
-///     texts     each text once; all else refers to them by index
-///     first, ids       the first id; how far each next one is from the one before, null: always 1
-///     times     nanoseconds, each since the one before
-///     kinds, kind      the kinds by text; which one each event is of
-///     processes, process   the same, -1: none
-///     changed   one digit an event
-///     fields    by kind: [[name, type, values]], a value an event of that kind. Numbers ("n") are
-///               differences to the last one, texts ("t") indices, flags ("f") 0 and 1, lists ("l")
-///               as they are; null: nothing
-///     subjects  [kind, name, event, begin, length] as columns; event and begin as differences
-///     messages  [event, message] as columns of differences;  causes  [event, cause] likewise
-///     lines     by index: the lines that depend on earlier events (Describer::tells_of_history)
+/// Returns the events as JSON columns, in the format that events.js reads:
+///   texts      Each distinct string once. The other members refer to strings by index.
+///   first      The id of the first event.
+///   ids        The difference between each id and the previous id. Null if it is always 1.
+///   times      The nanoseconds between each event and the previous event.
+///   kinds      The names of the event kinds. `kind` has the kind of each event.
+///   processes  The names of the processes. `process` has the process of each event, or -1.
+///   changed    One digit for each event.
+///   fields     For each kind, [[name, type, values]] with one value for each event of that kind.
+///              A number ("n") is the difference from the previous number. A text ("t") is an
+///              index. A flag ("f") is 0 or 1. A list ("l") is unchanged. Null means no value.
+///   subjects   The columns [kind, name, event, begin, length]. `event` and `begin` are
+///              differences.
+///   messages   The columns [event, message], as differences.
+///   causes     The columns [event, cause], as differences.
+///   lines      The descriptions that depend on earlier events (Describer::tells_of_history),
+///              keyed by event index.
 std::string event_columns(const EventLog& log, const Describer& describer);
 
 }  // namespace assize::reports

@@ -8,12 +8,13 @@
 
 namespace assize::reports {
 
-/// Returns report.html: one file that needs no network and works from file://. It has the
-/// explanation, the impact, a searchable timeline, properties, plots, configuration and commands.
+/// Returns the content of report.html, a self-contained page that also works from file://. The page
+/// shows the explanation, the impact, a searchable timeline, the guarantees, plots, the
+/// configuration and commands.
 ///
-/// The page (page.html, *.css, *.js in this folder, and dygraphs) is fixed when Assize is built;
-/// the run is data in it: JSON, and the events as compressed columns, about 8 bytes an event.
-/// `plan` is the text of plan.toml, shown as it is.
+/// The page template (page.html, the CSS and JavaScript files, and dygraphs) is compiled into
+/// Assize. The run is embedded as JSON. Its events are stored as compressed columns, which take
+/// about 8 bytes per event. `plan` is the text of plan.toml, and is shown unchanged.
 std::string html_report(const RunSummary& run, const EventLog& log, std::string_view plan);
 
 }  // namespace assize::reports

@@ -24,7 +24,7 @@ std::string_view kind_of_phase(GroupHistory::Phase phase) {
     return "?";
 }
 
-/// A list of places in the log, each as the difference to the one before.
+/// A list of event indexes. Each index is stored as the difference from the previous index.
 class Places {
 public:
     void add(std::size_t index) {

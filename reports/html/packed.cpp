@@ -33,7 +33,8 @@ std::string base64(std::string_view bytes) {
 std::string packed(std::string_view text) {
     uLongf size = compressBound(text.size());
     std::string bytes(size, '\0');
-    // Only a lack of memory makes it fail, and the bound is enough.
+    // The result is not checked. The buffer is large enough, so only running out of memory could
+    // make the call fail.
     compress2(reinterpret_cast<Bytef*>(bytes.data()), &size,
               reinterpret_cast<const Bytef*>(text.data()), text.size(), Z_BEST_SPEED);
     return base64({bytes.data(), size});

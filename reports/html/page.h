@@ -5,18 +5,18 @@
 
 namespace assize::reports {
 
-// The fixed parts of report.html, in pieces. Made by assemble.py.
+// The fixed parts of the HTML pages, split into pieces. assemble.py generates them.
 
-/// Returns the part before the data of the run.
+/// Returns the part of report.html that comes before the run's data.
 std::span<const std::string_view> page_before_data();
-/// Returns the part after it.
+/// Returns the part of report.html that comes after the run's data.
 std::span<const std::string_view> page_after_data();
 
-// The frame of a Document (document_html.h), whose data are the elements of its body.
+// These functions return the parts that surround the body of a Document (document_html.h).
 std::span<const std::string_view> document_before_data();
 std::span<const std::string_view> document_after_data();
 
-// The same of the live page, which has no data between the two.
+// These functions return the two parts of the live page. No data is inserted between them.
 std::span<const std::string_view> live_before_data();
 std::span<const std::string_view> live_after_data();
 

@@ -55,7 +55,7 @@ Json names_of(const std::map<std::int64_t, std::string>& names) {
     return all;
 }
 
-// Returns the words for the kinds of events that the log has.
+// Returns the sentence templates for the event kinds that occur in the log.
 Json words_of(const EventLog& log) {
     Json all = Json::object();
     for (const EventGroup& group : all_event_words()) {
@@ -102,7 +102,7 @@ std::vector<sim::EventId> shown_in(const Timeline& page) {
     return shown;
 }
 
-/// Returns the places of the events that a timeline of the run shows, in order.
+/// Returns the sorted indexes of the events that the run's timeline shows.
 std::vector<std::size_t> slice_of(const EventLog& log, const checkers::Verdict& verdict) {
     std::vector<std::size_t> events;
     for (const Timeline& page : make_timelines(log, verdict)) {
@@ -156,7 +156,8 @@ Json summary_data(const RunSummary& run, const EventLog& log, const Describer& d
         {"scenario", run.scenario},
         {"path", run.path},
         {"title", run.title},
-        {"seed", std::to_string(run.seed)},  // A text: JavaScript's numbers are too short.
+        // The seed is a string, because a JavaScript number cannot hold 64 bits.
+        {"seed", std::to_string(run.seed)},
         {"version", run.version},
         {"git", run.git},
         {"target", run.target_name()},

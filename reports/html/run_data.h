@@ -10,15 +10,15 @@
 
 namespace assize::reports {
 
-/// Returns the members of run_data() that need only the events of the witness: the head of the
-/// page, the story and the properties.
+/// Returns the members of run_data() that need no events other than the witness. These are the page
+/// header, the story and the guarantees.
 nlohmann::ordered_json summary_data(const RunSummary& run, const EventLog& log,
                                     const Describer& describer);
-/// Returns its member `properties`.
+/// Returns the `properties` member of summary_data().
 nlohmann::ordered_json properties_data(const checkers::Verdict& verdict);
 
-/// Returns the data of a run for report.html, without its events, as JSON that is safe in a script
-/// tag.
+/// Returns the run's data for report.html, excluding the events. The JSON is safe to embed in a
+/// script element.
 std::string run_data(const RunSummary& run, const EventLog& log, const Describer& describer,
                      std::string_view plan);
 

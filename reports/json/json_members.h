@@ -20,50 +20,52 @@
 
 namespace assize::reports {
 
-/// Thrown by a read at the first member that makes no sense, with a sentence that names it.
+/// Thrown when reading finds an invalid member. The message names the member.
 struct BadJsonMember : std::runtime_error {
     using std::runtime_error::runtime_error;
 };
 
-/// A place in a JSON document that is either written or read, so that one list of members serves
-/// both directions. A struct T is listed by a function `void members(JsonMembers&, T&)`.
-/// Times are milliseconds, with fractions. A read throws BadJsonMember.
+/// A cursor into a JSON document that is being either written or read. This lets one function list
+/// the members of a struct for both directions. For a struct T, that function is `void
+/// members(JsonMembers&, T&)`. Times are stored as fractional milliseconds. Reading throws
+/// BadJsonMember if the input is invalid.
 class JsonMembers {
 public:
     using Json = nlohmann::ordered_json;
     enum class Direction : bool { kWrite, kRead };
 
-    /// `path` names the place in errors, "properties[1].witness"; it is empty for the document.
+    /// `path` identifies this value in error messages, for example "properties[1].witness". The
+    /// path of the root is empty.
     JsonMembers(Json& json, Direction direction, std::string path = "")
         : json_(json), direction_(direction), path_(std::move(path)) {}
 
     bool is_reading() const { return direction_ == Direction::kRead; }
 
-    /// Writes or reads a member. Required members that are missing are read as null.
+    /// Writes or reads a member. When reading, a missing member is treated as null.
     template <class T>
     void required(const char* name, T& value) {
         member(name).transfer(value);
     }
 
-    /// Like required(), but a read leaves `value` as it is if the member is missing.
+    /// Like required(), but when reading, a missing member leaves `value` unchanged.
     template <class T>
     void optional(const char* name, T& value) {
         if (!is_reading() || json_.contains(name)) required(name, value);
     }
 
-    /// Like optional(), but a write leaves the member out unless `is_written` is true.
+    /// Like optional(), but when writing, the member is omitted unless `is_written` is true.
     template <class T>
     void optional(const char* name, T& value, bool is_written) {
         if (is_reading() || is_written) optional(name, value);
     }
-    /// Returns true if there is a value to write, or a member to read that is not null. A read
-    /// then makes a value.
+    /// When writing, returns true if `value` is set. When reading, first constructs `value` if the
+    /// member is not null.
     template <class T>
     bool has_value_or_null(const char* name, std::optional<T>& value) {
         if (!json_[name].is_null() && is_reading()) value.emplace();
         return value.has_value();
     }
-    /// Writes or reads a member that is missing if there is no value.
+    /// Writes or reads a member that is omitted if `value` is empty.
     template <class T>
     void if_any(const char* name, std::optional<T>& value) {
         if (is_reading() && json_.contains(name)) value.emplace();
@@ -91,24 +93,26 @@ public:
         return {json_[name], direction_, path_.empty() ? name : path_ + "." + name};
     }
 
-    /// Requires: this place is a list, with that element unless it is written.
+    /// Returns a cursor for an element of this list.
+    /// Requires: this value is a list. When reading, the element must exist.
     JsonMembers element(std::size_t index) {
         return {json_[index], direction_, fmt::format("{}[{}]", path_, index)};
     }
 
-    /// Throws the error that this place is not `what`.
+    /// Throws BadJsonMember with the message "<path> is not <what>".
     [[noreturn]] void reject(std::string_view what) const {
         throw BadJsonMember(fmt::format("{} is not {}", path_.empty() ? "the file" : path_, what));
     }
 
-    /// Writes or reads this place as a whole.
+    /// Writes or reads the whole value at this cursor.
     template <class T>
     void transfer(T& value) {
         container(Json::value_t::object, "an object");
         members(*this, value);
     }
 
-    /// An enumerator is its to_string(), which must return "?" for the value after the last one.
+    /// Writes or reads an enumerator as its to_string() name. to_string() must return "?" for the
+    /// value that follows the last enumerator.
     template <class T>
     requires std::is_enum_v<T>
     void transfer(T& value) {
@@ -168,7 +172,7 @@ public:
         if (at) transfer(*at);
     }
 
-    /// A span is a pair: [5460.0, 5496.8].
+    /// Writes or reads a time span as a pair, such as [5460.0, 5496.8].
     void transfer(checkers::TimeSpan& span) {
         container(Json::value_t::array, "a pair of milliseconds");
         if (is_reading() && json_.size() != 2) reject("a pair of milliseconds");
@@ -177,7 +181,7 @@ public:
     }
 
 private:
-    // A read overwrites copies of `blank`.
+    // Writes or reads a list. When reading, each element starts as a copy of `blank`.
     template <class T>
     void list(std::vector<T>& values, const T& blank) {
         container(Json::value_t::array, "a list");

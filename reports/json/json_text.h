@@ -11,10 +11,12 @@ enum class JsonLayout : bool {
     kDocument,  // Indented, with a line feed at the end.
 };
 
-/// Returns a value as JSON. Bytes that are not UTF-8 become U+FFFD: users and clients choose names.
+/// Serializes a value as JSON. Invalid UTF-8 bytes become U+FFFD. Such bytes can occur because
+/// users and clients choose names.
 std::string json_text(const nlohmann::ordered_json& value, JsonLayout layout = JsonLayout::kLine);
 
-/// Returns the same JSON without any "<", so that no text in it can end a script element of a page.
+/// Returns equivalent JSON that contains no "<". This prevents a string in the JSON from closing
+/// the script element of an HTML page.
 std::string json_for_script(std::string_view json);
 
 }  // namespace assize::reports

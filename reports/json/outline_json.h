@@ -8,10 +8,12 @@
 
 namespace assize::reports {
 
-/// Returns the content of outline.json. Its members are those of RunOutline, and no contract.
+/// Returns the content of outline.json. The members mirror RunOutline, and are not a stable format.
 std::string to_outline_json(const RunOutline& outline);
 
-/// Reads it. Fails: with the place and what was expected there, without the name of the file.
+/// Parses the content of outline.json.
+/// Fails: the text is invalid. The error gives the location and what was expected, but not the file
+/// name.
 tl::expected<RunOutline, std::string> read_outline_json(std::string_view text);
 
 }  // namespace assize::reports

@@ -29,7 +29,7 @@ void promise_member(JsonMembers& json, checkers::Promise& promise) {
     promise = is_promised ? checkers::Promise::kPromised : checkers::Promise::kNone;
 }
 
-// A witness is two lists beside each other: the ids of its events, and their roles.
+// Writes or reads a witness as two parallel lists: the event ids and their roles.
 void witness_members(JsonMembers& json, std::vector<checkers::WitnessStep>& witness) {
     std::vector<sim::EventId> events;
     std::vector<std::string> roles;
@@ -82,8 +82,8 @@ void caveat_members(JsonMembers json, checkers::PropertyVerdict& property,
 
 }  // namespace
 
-// --- The members of verdict.json, in its order. JsonMembers finds these functions by
-// argument-dependent lookup, which does not see an anonymous namespace.
+// --- The members of verdict.json, in file order. These functions are not in an anonymous
+// namespace, because JsonMembers could not find them there by argument-dependent lookup.
 
 static void members(JsonMembers& json, checkers::SubjectRange& subject) {
     json.required("kind", subject.kind);
@@ -115,7 +115,7 @@ static void members(JsonMembers& json, checkers::Expectation& expectation) {
 }
 
 static void members(JsonMembers& json, checkers::LimitVerdict& verdict) {
-    // The names of ServiceLimit::Unit in the file, and their sizes.
+    // The name of each ServiceLimit::Unit in the file, and its scale factor.
     constexpr std::pair<std::string_view, double> kUnits[] = {
         {"count", 1}, {"percent", 1e4}, {"ms", 1e6}};
     json.required("name", verdict.limit.measure);
@@ -515,7 +515,7 @@ tl::expected<RunSummary, std::string> read_verdict_json(std::string_view text,
     } catch (const BadJsonMember& bad) {
         return tl::unexpected(fmt::format("{}: {}", name, bad.what()));
     } catch (const nlohmann::ordered_json::parse_error& bad) {
-        // The library's own code for the error precedes "parse error at line 3, column 5: ...".
+        // Skip the library's error code, which precedes "parse error at line 3, column 5".
         const std::string_view what = bad.what();
         const std::size_t begin = what.find("parse error");
         return tl::unexpected(

@@ -10,14 +10,15 @@
 
 namespace assize::reports {
 
-/// The version of the members of verdict.json and their meaning.
+/// The schema version of verdict.json.
 constexpr int kVerdictSchema = 1;
 
-/// Returns the text of verdict.json (docs/reports.md). It also has what a later report of the run
-/// needs: `title`, `cluster`, `expectations`, each property's `summary`, `reason`, `roles` ...
+/// Returns the text of verdict.json (docs/reports.md). The file also contains what is needed to
+/// generate a report later, such as `title`, `cluster`, `expectations`, and the `summary`, `reason`
+/// and `roles` of each guarantee.
 std::string to_verdict_json(const RunSummary& run);
 
-/// Returns the document of which to_verdict_json() returns the text.
+/// Returns the content of verdict.json as a JSON value instead of as text.
 nlohmann::ordered_json verdict_document(RunSummary run);
 
 class JsonMembers;
@@ -25,10 +26,10 @@ class JsonMembers;
 void impact_members(JsonMembers& json, checkers::RunImpact& run_impact,
                     std::vector<checkers::Advice>& advice);
 
-/// What to_verdict_json() wrote; members that only it writes may be missing.
-/// Fails: with a sentence that names the member that makes no sense and what it may be, or the
-/// place where the text is no JSON; `name` is what the file is called. Ids of caveats are looked up
-/// in `catalogue`.
+/// Parses the output of to_verdict_json(). Members that only to_verdict_json() writes are optional.
+/// Caveat ids are looked up in `catalogue`. `name` is the file name for error messages.
+/// Fails: the text is not valid JSON, or a member is invalid. The error gives the position of the
+/// syntax error, or names the member and its allowed values.
 tl::expected<RunSummary, std::string> read_verdict_json(
     std::string_view text, std::string_view name,
     const std::vector<const checkers::CaveatInfo*>& catalogue = {});

@@ -23,7 +23,7 @@ using nlohmann::ordered_json;
 constexpr int kLiveEventsOfKindMost = 50;
 constexpr std::size_t kLiveLinesMost = 12;
 
-/// Returns the events in words, and counts those that are left out.
+/// Returns a row that describes each event, and counts the omitted events in `skipped`.
 ordered_json live_event_rows(const EventLog& log, std::uint64_t after, std::int64_t& skipped) {
     ordered_json rows = ordered_json::array();
     if (log.empty() || log[log.size() - 1].id.value() <= after) return rows;
@@ -47,7 +47,7 @@ ordered_json live_event_rows(const EventLog& log, std::uint64_t after, std::int6
     return rows;
 }
 
-/// Returns the largest value in each step of the outline.
+/// Returns a plot line with the maximum of `value` in each time step of the outline.
 RunOutline::Line line_of_health(const LiveTimeline& timeline, const RunOutline& outline,
                                 std::int64_t LiveTimeline::Health::*value) {
     const auto step_at = [&](std::int64_t ns) {
@@ -63,7 +63,8 @@ RunOutline::Line line_of_health(const LiveTimeline& timeline, const RunOutline& 
     return line;
 }
 
-/// A pass is provisional while the session runs. A doubt about records is never green.
+/// Adapts the headline to a session that is still running. A pass becomes "PASSED SO FAR". The
+/// result is not green if it is undecided whether the acknowledged records survived.
 void adapt_headline(ordered_json& headline, const checkers::Verdict& verdict) {
     if (headline["label"] == "PASSED") {
         headline["label"] = "PASSED SO FAR";
@@ -130,7 +131,8 @@ std::vector<std::uint64_t> story_of(const checkers::Verdict& verdict) {
 EventLog read_story(const std::vector<std::uint64_t>& story, const std::filesystem::path& trace,
                     const LiveTimeline& timeline) {
     EventLog log;
-    // The outline marks the log as an excerpt, from which the logs of replicas cannot be derived.
+    // Setting an outline marks the log as an excerpt. The story then does not try to reconstruct
+    // the replicas' logs from the events.
     log.set_origin({.outline = std::make_shared<RunOutline>()});
     auto file = TraceFrames::open(trace);
     if (!file || story.empty()) return log;

@@ -13,30 +13,33 @@
 
 namespace assize::reports {
 
-// The JSON texts about a run that goes on: docs/control.md#the-verdict-and-the-timeline.
+// An event of a run in progress. The JSON formats in this file are described in
+// docs/control.md#the-verdict-and-the-timeline.
 
 struct LiveEvent {
-    std::uint64_t id;  // In the trace.
+    std::uint64_t id;  // The event's id in the trace.
     std::string kind;
     std::string json;
 };
 
-/// Returns the events of a timeline after the one with that id; of a kind only the last 50.
+/// Returns the timeline's events whose id is greater than `after`. Only the last 50 events of each
+/// kind are included.
 std::vector<LiveEvent> live_events(const LiveTimeline& timeline, std::uint64_t after);
 
-/// Returns those events, all spans, and the plots of an outline with at most 12 lines each.
+/// Returns JSON with the events of live_events(), all spans, and the outline's plots. Each plot has
+/// at most 12 lines.
 std::string live_timeline_json(const LiveTimeline& timeline, std::uint64_t after,
                                const RunOutline& outline);
 
-/// Returns the ids of the events that the story of a verdict tells, in ascending order.
+/// Returns the ids of the events that the verdict's story mentions, in ascending order.
 std::vector<std::uint64_t> story_of(const checkers::Verdict& verdict);
 
-/// Returns the events of a story from a trace file, among those of the timeline that its words
-/// refer to. An event that cannot be read is left out.
+/// Reads the story's events from a trace file. The result also contains the timeline events that
+/// are needed to describe them. An event that cannot be read is skipped.
 EventLog read_story(const std::vector<std::uint64_t>& story, const std::filesystem::path& trace,
                     const LiveTimeline& timeline);
 
-/// Returns verdict.json for `so_far`, which replaces the verdict of the summary.
+/// Returns verdict.json for `run`, using `so_far` as the verdict.
 std::string live_verdict_json(RunSummary run, const checkers::VerdictSoFar& so_far,
                               std::int64_t checked_ns, int exit_code, const EventLog& story);
 

@@ -120,7 +120,8 @@ void LiveTimeline::count(const std::string& name, const PartitionState& state, i
                                       : fmt::format("leads {}", fmt::join(led, ", ")));
 }
 
-/// Continues a span with the same text that has just ended.
+/// Opens a span. If a "leads" span with the same lane and text has just ended, that span is
+/// continued instead.
 void LiveTimeline::open(const SpanKey& key, std::string text) {
     close(key);
     Span span{key.first == "fault" ? "" : key.second, key.first, std::move(text), now_};
@@ -141,7 +142,8 @@ void LiveTimeline::close(const SpanKey& key) {
     if (ended_.size() > kEndedSpansKept) ended_.pop_front();
 }
 
-/// Words need the starts of processes for the names of nodes and hosts.
+/// Drops the oldest events. The first ProcessStarted event of each host is kept, because event
+/// descriptions get the names of nodes and hosts from it.
 void LiveTimeline::forget_old_events() {
     EventLog kept;
     std::set<std::optional<std::int64_t>> hosts;

@@ -16,38 +16,43 @@
 
 namespace assize::reports {
 
-/// The timeline of a run that goes on: its last key events, the periods of faults, processes and
-/// leaders, and the health of its partitions. Each list forgets its oldest entries.
-/// Units: nanoseconds since the start of the run.
+/// The timeline of a run in progress. It holds the latest key events, the periods of faults,
+/// process states and leaderships, and the health of the partitions. Each list has a size limit,
+/// and drops its oldest entries.
+/// Units: times are nanoseconds since the start of the run.
 class LiveTimeline {
 public:
-    static constexpr std::size_t kEventsKept = 4000;  // At least; at most twice as many.
+    /// At least this many recent events are kept, and at most twice as many.
+    static constexpr std::size_t kEventsKept = 4000;
     static constexpr std::size_t kEndedSpansKept = 500;
     static constexpr std::size_t kHealthsKept = 10'000;
 
     struct Span {
-        std::string lane;       // The name of a process; empty for a fault.
+        std::string lane;       // The process name. Empty for a fault.
         std::string_view kind;  // "fault", "down", "paused", "leads" or "controller".
         std::string text;
         std::int64_t from;
         std::optional<std::int64_t> to = std::nullopt;
     };
-    /// The numbers of impaired partitions, from a time on.
+    /// The numbers of unhealthy partitions, valid from the time `from`.
     struct Health {
         std::int64_t from = 0;
         std::int64_t under_replicated = 0;
         std::int64_t offline = 0;
-        std::int64_t leader_down = 0;  // The controller has not replaced it yet.
+        /// The partitions whose leader is down and has not been replaced yet.
+        std::int64_t leader_down = 0;
     };
-    using SpanKey = std::pair<std::string_view, std::string>;  // Kind, and lane or fault.
+    /// The kind of a span, and its lane or its fault.
+    using SpanKey = std::pair<std::string_view, std::string>;
 
-    /// Requires: the trace outlives this.
+    /// Requires: the trace outlives this object.
     explicit LiveTimeline(const sim::Trace& trace) : trace_(trace) {}
 
-    /// It must see all key events of the outline (OutlineRecorder).
+    /// Must be called for every key event that OutlineRecorder reports.
     void on_event(const sim::Event& event);
 
-    /// Has no events about internal topics. It keeps the first start of a process on each host.
+    /// Returns the recent events, except events about internal topics. The log also keeps the first
+    /// process start on each host.
     const EventLog& log() const { return log_; }
     const std::deque<Span>& ended_spans() const { return ended_; }
     const std::map<SpanKey, Span>& open_spans() const { return open_; }
@@ -61,11 +66,13 @@ private:
 
     void on_process(const sim::Event& event);
     void on_partition(const model::PartitionChanged& fact);
-    /// Returns the health from now on, to change it.
+    /// Returns the entry for the current time, so that the caller can update it.
     Health& present_health();
-    /// Adds the partitions that a process leads to Health::leader_down, or takes them out.
+    /// Adds the partitions that the process leads to Health::leader_down. If `sign` is -1,
+    /// subtracts them instead.
     void count_led_by(const std::string& process, int sign);
-    /// Adds a partition to the health and the leaders, or with `sign` -1 takes it out.
+    /// Adds a partition to the health counts and to its leader's set of partitions. If `sign` is
+    /// -1, removes the partition instead.
     void count(const std::string& name, const PartitionState& state, int sign);
     void open(const SpanKey& key, std::string text);
     void close(const SpanKey& key);
@@ -79,7 +86,8 @@ private:
     std::map<SpanKey, Span> open_;
     std::deque<Health> healths_{Health()};
     std::map<std::string, std::map<std::int32_t, PartitionState>> topics_;
-    std::map<std::int32_t, std::set<std::string>> led_;  // By broker, without internal topics.
+    /// The partitions that each broker leads, excluding internal topics.
+    std::map<std::int32_t, std::set<std::string>> led_;
 };
 
 }  // namespace assize::reports

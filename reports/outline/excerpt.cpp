@@ -11,7 +11,7 @@ namespace {
 constexpr std::size_t kFaultsWithNeighbours = 40;
 constexpr std::int64_t kRecordsOfSubjectMost = 64;
 
-/// Chooses the events of an excerpt, a frame of the trace at a time.
+/// Selects the events of an excerpt, processing one frame of the trace file at a time.
 class ExcerptChoice {
 public:
     ExcerptChoice(const RunOutline& outline, const checkers::Verdict& verdict,
@@ -28,7 +28,8 @@ public:
         for (const checkers::SubjectRange& subject : interest.subjects) search_for(subject);
     }
 
-    /// Returns true if the frame may have events for the excerpt that are not known by their ids.
+    /// Returns true if the frame must be searched, because it may contain wanted events whose ids
+    /// are not known in advance.
     bool is_searched(const TraceFrames::Frame& frame, const TraceFrames::Frame* next) const {
         return is_filtered(frame, next) || has_subjects(frame, next);
     }
@@ -38,7 +39,7 @@ public:
         return id != taken_.end() && (!next || *id < next->first_id);
     }
 
-    /// Adds the chosen ones of the events of a frame.
+    /// Adds the selected events of a frame to the excerpt.
     void add(const EventLog& events, const TraceFrames::Frame& frame,
              const TraceFrames::Frame* next, Excerpt& excerpt) {
         std::vector<std::size_t> filtered;
@@ -98,7 +99,8 @@ private:
         if (is_of_records && subject.end - subject.begin > kRecordsOfSubjectMost) {
             subject.end = subject.begin + kRecordsOfSubjectMost;
         }
-        // Nearly all events of a partition, group or producer have such a subject.
+        // Match these subjects by name only, because nearly all events of a partition, group or
+        // producer have such a subject.
         if (subject.kind == "leader_epoch" || subject.kind == "group" ||
             subject.kind == "transaction") {
             subject.kind.clear();
@@ -122,7 +124,8 @@ private:
         return step != steps_.end() && (!next || *step < next->first_id + interest_.far);
     }
 
-    // An event of a kind that the outline has cut needs only the name of a subject.
+    // Returns true if the event is about a wanted subject. If the outline omits some events of this
+    // kind (RunOutline::cut_kinds), it is enough that the subject's name matches.
     bool is_about_subjects(const EventLog& events, std::size_t index) const {
         for (const EventLog::Subject& its : events.subjects_of(index)) {
             for (const checkers::SubjectRange& wanted : subjects_) {
@@ -138,7 +141,7 @@ private:
     const RunOutline& outline_;
     const Interest& interest_;
     std::set<std::uint64_t> taken_;
-    std::set<std::uint64_t> steps_;  // Of the witness that the timeline shows.
+    std::set<std::uint64_t> steps_;  // The ids of the witness events that the timeline shows.
     std::vector<checkers::SubjectRange> subjects_;
     std::size_t found_ = 0;
     std::size_t filtered_ = 0;

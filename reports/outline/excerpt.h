@@ -14,31 +14,40 @@
 
 namespace assize::reports {
 
-/// The events of a long run that are wanted besides those of its reports.
+/// Specifies which events to read from a long run, in addition to the events that its reports need.
 struct Interest {
-    std::vector<std::uint64_t> events = {};  // Ids; each with the events around it.
-    std::string property = {};               // Its witness in place of that of the leading one.
-    std::vector<checkers::SubjectRange> subjects = {};  // The whole trace is searched for them.
-    std::optional<EventFilter> filter = {};             // The same, after the event `after`.
+    /// The ids of events to read, together with the events around them.
+    std::vector<std::uint64_t> events = {};
+    /// If set, the witness of this guarantee is read instead of the main guarantee's witness.
+    std::string property = {};
+    /// The whole trace is searched for events about these subjects.
+    std::vector<checkers::SubjectRange> subjects = {};
+    /// The trace is searched for matching events whose id is greater than `after`.
+    std::optional<EventFilter> filter = {};
     std::uint64_t after = 0;
 
-    // Sizes, in events.
-    std::uint64_t near = 2500;        // All events this close to the witness are read.
-    std::uint64_t far = 50'000;       // Those this close are searched for its subjects.
-    std::size_t found_most = 50'000;  // For subjects and filter each; exceeded by up to a frame.
+    // The following limits are numbers of events.
+    std::uint64_t near = 2500;  // All events within this distance of the witness are read.
+    /// Events within this distance are searched for the witness's subjects.
+    std::uint64_t far = 50'000;
+    /// The maximum number of matches, applied separately to `subjects` and to `filter`. The limit
+    /// can be exceeded by up to one frame.
+    std::size_t found_most = 50'000;
 };
 
 /// The events of a run that were read.
 struct Excerpt {
     EventLog log;
-    /// The log has all events of the filter up to this id. None: up to the end of the trace.
+    /// The log contains all events that match the filter up to this id. Empty if the whole trace
+    /// was searched.
     std::optional<std::uint64_t> filtered_until = {};
 };
 
-/// Reads the events for the reports of a run from its trace file. Without an outline these are all.
-/// With one they are its key events, the witnesses, the events around them and around the first
-/// faults, and what `interest` adds; only the frames of the file that have them are read.
-/// Fails: a part of the file that is read is damaged.
+/// Reads the events that the reports need from a run's trace file. If the run has no outline, all
+/// events are read. Otherwise, the result contains the outline's key events, the witnesses, the
+/// events around the witnesses and the first faults, and the events that `interest` requests. Only
+/// the frames that contain these events are read.
+/// Fails: a frame that must be read is damaged.
 tl::expected<Excerpt, TraceReadError> read_excerpt(const EventLog::Origin& origin,
                                                    const checkers::Verdict& verdict,
                                                    const Interest& interest = {});

@@ -49,7 +49,8 @@ void OutlineRecorder::on_event(const sim::Event& event) {
 }
 
 bool OutlineRecorder::takes_run(const sim::Event& run) {
-    return run.as<model::SendInvoked>() || run.as<model::SendEnded>();  // Never key events.
+    // Sends are never key events, so they can be processed in bulk.
+    return run.as<model::SendInvoked>() || run.as<model::SendEnded>();
 }
 
 RunOutline OutlineRecorder::plots_so_far() const {

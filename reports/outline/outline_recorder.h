@@ -13,17 +13,20 @@
 
 namespace assize::reports {
 
-/// Collects the outline of a run. Key events are those of the kinds that a timeline shows whichever
-/// records it is about (reports/words).
+/// Records the outline of a run (RunOutline). An event is a key event if a timeline shows events of
+/// its kind regardless of which records the timeline is about (see reports/words).
 class OutlineRecorder final : public sim::TraceSubscriber {
 public:
-    /// The events that are kept of a kind: half of them the first, half of them the last.
-    static constexpr std::size_t kNeededEventsMost = 4000;  // If it has Weight::kMust.
+    /// These constants limit the number of events that are kept of each kind. Half of the kept
+    /// events are the earliest, and half are the latest.
+    /// The limit for kinds that have Weight::kMust.
+    static constexpr std::size_t kNeededEventsMost = 4000;
     static constexpr std::size_t kOtherEventsMost = 500;
     static constexpr std::size_t kLostMessagesMost = 10'000;
 
-    /// Subscribes. The outline has the current number and time of events at any time, and is
-    /// complete when the recorder is gone. Requires: trace and outline outlive this.
+    /// Subscribes to the trace. The outline's event count and last time are always up to date. The
+    /// rest of the outline is complete only after the recorder has been destroyed.
+    /// Requires: the trace and the outline outlive this object.
     OutlineRecorder(sim::Trace& trace, RunOutline& outline);
     ~OutlineRecorder() override;
     OutlineRecorder(const OutlineRecorder&) = delete;
@@ -32,17 +35,18 @@ public:
     void on_event(const sim::Event& event) override;
     bool takes_run(const sim::Event& run) override;
 
-    /// Sets a function that gets each key event, also those that the outline does not keep.
+    /// Sets a callback for every key event, including the events that the outline does not keep.
     void set_listener(std::function<void(const sim::Event&)> listener) {
         listener_ = std::move(listener);
     }
-    /// Returns an outline with the number and time of events, and the plots so far.
+    /// Returns an outline that contains only the event count, the last time, and the plots so far.
     RunOutline plots_so_far() const;
 
 private:
     struct KeyKind {
-        std::size_t most = 0;   // 0: its events are routine.
-        std::size_t count = 0;  // Of its events so far.
+        /// The number of events to keep. It is 0 for kinds that are not key events.
+        std::size_t most = 0;
+        std::size_t count = 0;  // The number of events seen so far.
         std::deque<std::uint64_t> last = {};
     };
     void keep(const sim::Event& event, KeyKind& kind);
@@ -51,7 +55,7 @@ private:
     RunOutline& outline_;
     PlotLines plots_;
     std::function<void(const sim::Event&)> listener_;
-    std::map<std::uint64_t, KeyKind> kinds_;  // By the hash of the name.
+    std::map<std::uint64_t, KeyKind> kinds_;  // Keyed by the hash of the kind's name.
 };
 
 }  // namespace assize::reports

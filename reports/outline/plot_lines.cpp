@@ -12,7 +12,7 @@ bool is_plot_of_counts(std::string_view plot) {
     return plot == "sends" || plot == "reads";
 }
 
-// Allocates only for a new name.
+// Returns the entry for `name`, creating it if needed. Memory is allocated only for a new name.
 template <class Entry>
 Entry& entry_named(std::map<std::string, Entry, std::less<>>& entries, std::string_view name) {
     const auto found = entries.find(name);
@@ -33,7 +33,7 @@ void PlotLines::on_event(const sim::Event& event) {
     } else if (const auto* ended = event.as<model::SendEnded>()) {
         on_ended(client, *ended, event.count);
     } else if (const auto* delivered = event.as<model::RecordDelivered>()) {
-        // The readers of the final check are no part of the workload.
+        // The readers that perform the final read are not part of the workload.
         const std::string_view name = trace_.name(event.emitter->process);
         if (client.group || name.starts_with("reader")) return;
         on_read(entry_named(consumers_, name), name, delivered->partition, delivered->offset);
@@ -102,7 +102,8 @@ void PlotLines::on_read(Reader& reader, std::string_view name, std::string_view 
     if (reader.reads) (*reader.reads)[step_] += 1;
     const std::size_t place = place_of(partition);
     reader.read[place] = offset + 1;
-    // A record is at least as old as the next one that was sampled.
+    // Only some send times are sampled. The record is at least as old as the next sampled record,
+    // so that record's age is a lower bound.
     const auto& sampled = partitions_[place].sampled;
     const auto next = sampled.lower_bound(offset);
     if (next != sampled.end()) keep_larger(reader.end_to_end, now_ns_ - next->second);
@@ -112,7 +113,7 @@ void PlotLines::on_position(const sim::Event& event, Client& client) {
     if (const auto* assigned = event.as<model::PartitionAssigned>()) {
         client.group = &entry_named(groups_, assigned->group);
     } else if (const auto* set = event.as<model::ConsumerPositionSet>()) {
-        // The lag of a partition counts from here on, also if none of its records is read for long.
+        // Start measuring the partition's lag now, even if no record is read for a long time.
         const std::string_view name = trace_.name(event.emitter->process);
         if (name.starts_with("reader")) return;
         Reader& reader = client.group ? *client.group : entry_named(consumers_, name);
@@ -140,7 +141,7 @@ void PlotLines::on_replica(const sim::Event& event) {
     if ((!moved && !stable && !leads && !truncated) || event.about.subjects.empty()) return;
     const std::string_view name = trace_.name(event.about.subjects.front().name);
     Partition& partition = partitions_[place_of(name)];
-    // Nobody can read the acknowledged records that are lost.
+    // Lost records must not count as lag, because no consumer can read them.
     if (leads || truncated) {
         const std::int64_t log_end = leads ? leads->start_offset.value() : truncated->to;
         partition.acknowledged_end = std::min(partition.acknowledged_end, log_end);
@@ -214,7 +215,7 @@ void PlotLines::copy_ended_steps(RunOutline& outline) const {
     }
 }
 
-// Returns null if the plot has no room for another line.
+// Returns the named line, creating it if needed. Returns null if the plot has too many lines.
 PlotLines::Line* PlotLines::line(const char* plot, std::string_view name) {
     auto& lines = plots_[plot];
     const std::string key(name);

@@ -15,44 +15,50 @@
 
 namespace assize::reports {
 
-/// Aggregates the plots of a run (RunOutline::plots) from its events. When a line is full, the step
-/// doubles and neighbours are joined: counts are added, and of other values the larger one stays.
-/// Lags are sampled at the end of each step. Latency from end to end is that of sampled records.
+/// Computes the plots of a run (RunOutline::plots) from its events. When a line is full, the time
+/// step doubles, and adjacent values are merged. Counts are merged by adding them, and other values
+/// by taking the maximum. Lag is sampled at the end of each step. End-to-end latency is measured on
+/// a sample of the records.
 class PlotLines {
 public:
     static constexpr std::size_t kStepsMost = 512;
-    static constexpr std::size_t kLinesMost = 128;  // Of a plot: those that begin first.
+    /// The maximum number of lines in a plot. Lines that start later are dropped.
+    static constexpr std::size_t kLinesMost = 128;
 
-    /// Requires: the trace outlives this.
+    /// Requires: the trace outlives this object.
     explicit PlotLines(const sim::Trace& trace) : trace_(trace) {}
 
-    /// Also takes runs of send_invoked and send_ended.
+    /// Processes an event. Also accepts a sim::EventRun of send_invoked or send_ended events.
     void on_event(const sim::Event& event);
     /// Returns the numbers of invoked and of acknowledged sends so far.
     std::pair<std::int64_t, std::int64_t> sends() const { return {invoked_, acknowledged_}; }
-    /// Moves the plots into the outline. Requires: no event follows.
+    /// Moves the plots into the outline. Requires: on_event() is not called afterwards.
     void finish(RunOutline& outline);
-    /// Copies the plots into the outline, without the step that has not ended.
+    /// Copies the plots into the outline, excluding the current, incomplete time step.
     void copy_ended_steps(RunOutline& outline) const;
 
 private:
     using Line = RunOutline::Line;
-    using Positions = std::map<std::size_t, std::int64_t>;  // By the place in partitions_.
+    /// Offsets, keyed by the index into `partitions_`.
+    using Positions = std::map<std::size_t, std::int64_t>;
 
     struct Partition {
         std::int64_t acknowledged_end = 0;
         std::int64_t high_watermark = 0;
-        std::optional<std::int64_t> stable;  // The last stable offset, while it is behind.
+        /// The last stable offset. Set only while it is behind the high watermark.
+        std::optional<std::int64_t> stable;
         std::optional<sim::ProcessId> leader;
         Line* unstable = nullptr;
-        std::map<std::int64_t, std::int64_t> sampled;  // The time of a send, by its offset.
+        /// The send times of sampled records, keyed by offset.
+        std::map<std::int64_t, std::int64_t> sampled;
         std::int64_t next_sample_ns = 0;
     };
-    /// A consumer without a group, or a group.
+    /// A consumer group, or a consumer that has no group.
     struct Reader {
         Positions read;
         Positions committed;
-        std::map<std::int64_t, Positions> pending;  // Offsets in transactions, by producer id.
+        /// The offsets in open transactions, keyed by producer id.
+        std::map<std::int64_t, Positions> pending;
         Line* reads = nullptr;
         Line* end_to_end = nullptr;
     };
@@ -62,7 +68,7 @@ private:
         std::int64_t open;
     };
     struct Client {
-        std::map<std::int64_t, OpenSends> sends;  // By the number of the first one.
+        std::map<std::int64_t, OpenSends> sends;  // Keyed by the number of the first send.
         Reader* group = nullptr;
     };
 
@@ -89,9 +95,9 @@ private:
     std::int64_t acknowledged_ = 0;
     std::map<std::string, std::map<std::string, Line>> plots_;
     Line* sent_ = nullptr;
-    Line* ended_[3] = {};          // By SendOutcome.
-    Line* latency_[3] = {};        // By SendOutcome.
-    std::vector<Client> clients_;  // By ProcessId.
+    Line* ended_[3] = {};          // Indexed by SendOutcome.
+    Line* latency_[3] = {};        // Indexed by SendOutcome.
+    std::vector<Client> clients_;  // Indexed by ProcessId.
     std::vector<Partition> partitions_;
     std::map<std::string, std::size_t, std::less<>> places_;
     std::map<std::string, Reader, std::less<>> consumers_;

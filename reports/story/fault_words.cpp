@@ -15,11 +15,12 @@ namespace assize::reports {
 
 namespace {
 
-/// The words for the field `what` of a fault_began event. The first row that matches applies.
+/// Translates the `what` field of a fault_began event into words. The first matching row is used.
 struct FaultWords {
-    std::string_view what;  // A pattern (sentences.h).
+    std::string_view what;  // A pattern for match_pattern() (sentences.h).
     std::string_view label;
-    /// "(s)" is the ending of a verb whose subject is the list of targets. "(for)" is the duration.
+    /// The sentence template. "(s)" is a verb ending that is used only if there is a single target.
+    /// "(for)" is replaced by the duration.
     std::string_view sentence;
 };
 
@@ -94,7 +95,7 @@ constexpr FaultWords kFaultSentences[] = {
     {"*", "fault", "a fault starts: $1"},
 };
 
-/// Returns "a b c" as "a, b and c" if it is a list of processes or ids, and other texts unchanged.
+/// Rewrites a list of processes or ids such as "a b c" to "a, b and c". Other text is unchanged.
 std::string with_list_in_words(const std::string& text, const StoryEvents::Fault& fault) {
     constexpr std::size_t kNamesMost = 5;
     std::istringstream words(text);
@@ -133,7 +134,7 @@ std::string restart_of(const StoryEvents& events, const StoryEvents::Fault& faul
     return is_one ? " It stays down." : " They stay down.";
 }
 
-/// Returns true if a fault stops one process, which an earlier fault has already stopped.
+/// Returns true if the fault stops a single process, and that process is already down.
 bool is_already_down(const StoryEvents& events, const StoryEvents::Fault& fault) {
     if (!fault.stops_targets || fault.targets.size() != 1) return false;
     bool is_down = false;
@@ -145,7 +146,8 @@ bool is_already_down(const StoryEvents& events, const StoryEvents::Fault& fault)
     return is_down;
 }
 
-/// Marks the first mention of the broker that leads the story's partition when a fault starts.
+/// Inserts "(the leader of <partition>)" after the first mention of the broker that leads the
+/// story's partition when the fault starts.
 void mark_leader(std::string& sentence, const StoryEvents& events,
                  const StoryEvents::Fault& fault) {
     std::string leader;
@@ -159,7 +161,8 @@ void mark_leader(std::string& sentence, const StoryEvents& events,
     for (std::size_t at = 0;
          !leader.empty() && (at = sentence.find(leader, at)) != sentence.npos;) {
         at += leader.size();
-        if (sentence[at] >= '0' && sentence[at] <= '9') continue;  // broker-10 is not broker-1.
+        // Do not mistake "broker-10" for "broker-1".
+        if (sentence[at] >= '0' && sentence[at] <= '9') continue;
         sentence.insert(at, fmt::format(" (the leader of {})", events.partition));
         return;
     }

@@ -6,10 +6,11 @@
 
 namespace assize::reports {
 
-/// Returns the sentences about a fault or an action of an operator, with its duration.
+/// Returns sentences that describe a fault or an operator action, including its duration.
 std::string fault_sentence(const StoryEvents& events, const StoryEvents::Fault& fault);
 
-/// Returns the kind of a fault in a few words, for the lane of a picture: "network partition".
+/// Returns a short name for the kind of a fault, such as "network partition". Pictures use it as a
+/// lane name.
 std::string fault_label(const StoryEvents& events, const StoryEvents::Fault& fault);
 
 }  // namespace assize::reports

@@ -20,7 +20,8 @@ using checkers::Verdict;
 
 struct ImpactWords {
     Impact impact;
-    std::string_view property;  // Empty: any. An anomaly can have a more specific standard name.
+    /// The guarantee, for anomalies that have a more specific standard name. Empty matches any.
+    std::string_view property;
     std::string_view label;
     std::string_view participle;
 };
@@ -126,8 +127,9 @@ void name_outcome(Headline& headline, const Lead& lead, const Verdict& verdict) 
                                              grouped(records)));
 }
 
-/// Returns true if the lead is only duplicates or reordering that Kafka allows, and that the
-/// scenario is not about, while clients stood still for a long time.
+/// Returns true if a long outage should be the headline instead of `lead`. This is the case if
+/// `lead` is only about duplicates or reordering that Kafka allows, and the scenario does not
+/// expect them.
 bool is_outranked_by_outage(const Lead& lead, const Verdict& verdict) {
     const checkers::ClientOutage* outage = longest_outage(verdict.run_impact);
     if (lead.kind != Lead::Kind::kRecords || lead.expectation || !outage) return false;
@@ -198,7 +200,7 @@ const checkers::ClientOutage* longest_outage(const checkers::RunImpact& run_impa
 }
 
 std::string in_words(const ImpactTotal& impact) {
-    // The description of an impact on an application's records has its own verb.
+    // For an impact on an application's records, the description already contains a verb.
     if (impact.property.starts_with("app.") && impact.impact != Impact::kStuck)
         return amount_of(impact);
     return fmt::format("{} {} {}", amount_of(impact), impact.records == 1 ? "was" : "were",

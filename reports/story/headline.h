@@ -13,16 +13,18 @@ inline constexpr sim::Duration kOrdinaryFailover = sim::Duration::seconds(12);
 /// An outage of this length is more serious than duplicates or reordering that Kafka allows.
 inline constexpr sim::Duration kStandstill = sim::Duration::seconds(30);
 
-/// The first line about a run: its most serious effect, whether or not a guarantee covers it.
-/// An expectation of the scenario changes the exit code, but not the tone.
+/// The first line of a run's output. It names the most serious effect, whether or not a guarantee
+/// covers that effect. If the scenario expects the effect, the exit code changes, but the tone does
+/// not.
 struct Headline {
     Tone tone = Tone::kGood;
-    std::string label;     // "DATA LOST", "PASSED" ...
+    std::string label;     // For example, "DATA LOST" or "PASSED".
     std::string sentence;  // "76 of 1,274 acknowledged records in topic orders"
     const checkers::PropertyVerdict* about = nullptr;  // The guarantee concerned, if any.
     const checkers::ImpactTotal* impact = nullptr;     // The records concerned, if any.
     const checkers::LimitVerdict* limit = nullptr;     // The limit that is exceeded, if any.
-    bool is_about_service = false;  // An outage, failed sends or a limit come first.
+    /// True if the headline is about an outage, failed sends or an exceeded limit.
+    bool is_about_service = false;
 
     std::string line() const { return Document(tone, label, sentence).result_line(); }
 };
@@ -30,14 +32,14 @@ struct Headline {
 /// Requires: the verdict outlives the headline.
 Headline headline_of(const checkers::Verdict& verdict);
 
-/// Returns true if the headline is about something that happened, and that faults can have caused.
+/// Returns true if the headline reports an effect that faults could have caused.
 inline bool has_effect(const Headline& headline) {
     return headline.impact || headline.is_about_service ||
            (headline.about && headline.about->has_violation());
 }
 
-/// Returns true if another run shows the effect that is the headline of `verdict`. An outage counts
-/// if it has at least three quarters of the length.
+/// Returns true if `other` shows the effect that is the headline of `verdict`. An outage in `other`
+/// must be at least three quarters as long as the outage in `verdict`.
 bool shows_same_effect(const checkers::Verdict& verdict, const checkers::Verdict& other);
 
 /// Returns the longer of the longest write outage and the longest read outage, or null.

@@ -10,7 +10,7 @@
 
 namespace assize::reports {
 
-/// The log of one replica at a moment, as KIP-101 draws it.
+/// The log of one replica at one point in time, in the style of the diagrams in KIP-101.
 struct ReplicaLog {
     /// The offsets [begin, end), which were written in one leader epoch.
     struct Range {
@@ -18,18 +18,19 @@ struct ReplicaLog {
         std::int64_t end;
         std::int64_t epoch;
     };
-    std::vector<Range> ranges = {};  // In order. They include the offsets below `start`.
-    std::int64_t start = 0;          // The log start offset.
+    /// Sorted by offset. The ranges include the offsets below `start`.
+    std::vector<Range> ranges = {};
+    std::int64_t start = 0;  // The log start offset.
     std::int64_t high_watermark = 0;
-    bool is_leader = false;  // True for the broker that became the leader last.
+    bool is_leader = false;  // True for the broker that most recently became the leader.
     bool is_down = false;
 
     std::int64_t end() const { return ranges.empty() ? start : ranges.back().end; }
 };
 
-/// Returns the replicas of the story's partition after an event, by broker. A broker that is down
-/// has the log that it had when it stopped. Returns nothing for the excerpt of a long run, because
-/// that does not have all appends.
+/// Returns each broker's replica of the story's partition, as it was after the event `last`. A
+/// broker that is down keeps the log that it had when it stopped. The result is empty for an
+/// excerpt of a long run, because an excerpt is missing some appends.
 std::map<std::string, ReplicaLog> replica_logs_after(const StoryEvents& events, std::size_t last);
 
 }  // namespace assize::reports

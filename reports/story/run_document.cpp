@@ -164,7 +164,7 @@ Document run_document(const RunSummary& run, const EventLog& log) {
         document.code(has_report ? "Report" : "Files",
                       run.folder + (has_report ? "/report.html" : "/"));
     }
-    // Real nodes never repeat a run exactly.
+    // The label differs because a run on real Kafka cannot be reproduced exactly.
     if (!run.reproduce.empty())
         document.code(run.target ? "Try again" : "Reproduce", run.reproduce);
     return document;

@@ -47,7 +47,8 @@ public:
 
 private:
     static constexpr std::size_t kOfOneKindMost = 3;
-    static constexpr std::int64_t kRecordsOfLoad = 10'000;  // Below this, rates say nothing.
+    /// Rates are not meaningful for fewer records than this.
+    static constexpr std::int64_t kRecordsOfLoad = 10'000;
 
     bool is_told(std::string_view clause) const {
         if (clause.empty()) return false;
@@ -97,8 +98,9 @@ private:
         }
     }
 
-    /// Adds the longest outage of each kind that no client's wait has explained. Beside an impact
-    /// on records they would distract, so only -v has them then.
+    /// Adds the longest cluster outage of each kind that has not been mentioned as the cause of a
+    /// client's wait. If records were affected, these outages would distract, so only -v shows
+    /// them.
     void add_other_outages() {
         if (!impact_.impacts.empty() && impact_.impacts.front().impact < checkers::Impact::kStuck)
             return;
@@ -109,7 +111,8 @@ private:
         }
     }
 
-    /// Returns ", because ..." if all sends with an error have one cause that is not told yet.
+    /// Returns a ", because ..." clause if all sends that failed with `error` have the same cause,
+    /// and that cause has not been mentioned yet.
     std::string only_cause(const std::string& error) const {
         if (error == "CLIENT_CRASHED") return ", because the producer stopped before the response";
         std::set<std::string> causes;
@@ -139,14 +142,15 @@ private:
         }
     }
 
-    /// Adds one sentence for each call, error and cause, for all clients together.
+    /// Adds one sentence for each combination of call, error and cause. The sentence covers all
+    /// clients.
     void add_errors() {
         const auto kind = [](const checkers::ClientError& each) {
             return std::tie(each.call, each.error, each.cause);
         };
         std::vector<std::string> clauses;
         for (const checkers::ClientError& first : impact_.client_errors) {
-            // The sentences about failed sends and rejections have covered these.
+            // The sentences about failed sends and rejections already cover these errors.
             const bool is_covered = first.call == "send" || first.error.ends_with("TION_FAILED");
             if (first.cause.empty() ? is_covered : is_told(first.cause)) continue;
             std::set<std::string> clients;
@@ -194,7 +198,8 @@ private:
         const bool has_load = impact_.acknowledged >= kRecordsOfLoad;
         bool has_rebalanced = false;
         for (const auto& [group, count] : impact_.rebalances) {
-            // The first assignment counts too. A few rebalances are no news beside an impact.
+            // The count includes the first assignment. If the run had an impact, a few rebalances
+            // are not worth mentioning.
             if (count < (impact_.impacts.empty() ? 2 : 5)) continue;
             add(fmt::format("group {} had {} rebalances", group, count));
             has_rebalanced = true;

@@ -7,19 +7,20 @@
 
 namespace assize::reports {
 
-/// Returns what the clients of a run saw, as paragraphs: outages with their causes, errors, the
-/// results of groups and pipelines, and latencies. Figures that are ordinary are left out.
-/// `told` is text that the reader has seen; causes that it contains are not repeated.
+/// Returns paragraphs that describe what the clients saw: outages and their causes, errors, the
+/// results of groups and pipelines, and latencies. Unremarkable numbers are omitted. `told` is the
+/// text that the reader has already seen. Causes that appear in `told` are not repeated.
 std::vector<std::string> seen_by_clients(const checkers::Verdict& verdict, std::string_view told);
 
 /// Returns the first paragraph of seen_by_clients() that is about a rejection or an error, if any.
 std::vector<std::string> main_errors(const checkers::Verdict& verdict);
 
-/// Returns the states of the cluster that a client waited for during its outage, in time order.
+/// Returns the cluster outages that kept a client waiting during its own outage, in time order.
 std::vector<const checkers::Outage*> waits_during(const checkers::RunImpact& run_impact,
                                                   const checkers::ClientOutage& outage);
 
-/// Returns true if the cause of a client's outage says no more than one of its waits.
+/// Returns true if one of the `waits` already explains the client's outage, so its cause adds no
+/// information.
 bool is_explained_by(const std::vector<const checkers::Outage*>& waits,
                      const checkers::ClientOutage& outage);
 

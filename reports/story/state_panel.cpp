@@ -17,7 +17,8 @@ namespace assize::reports {
 
 namespace {
 
-/// Builds each kind of panel from its cells at one moment, which is the place of an event.
+/// Builds the state panel. Each column of the panel shows the state at one "moment", which is an
+/// event index.
 class PanelBuilder {
 public:
     PanelBuilder(const Story& story, const checkers::Verdict& verdict, const StoryEvents& events)
@@ -53,7 +54,8 @@ public:
 private:
     using Cell = StatePanel::Cell;
     using Chip = StatePanel::Chip;
-    using Cells = std::vector<std::pair<std::string, Cell>>;  // By the name of the row.
+    // The cells of one column, each with the name of its row.
+    using Cells = std::vector<std::pair<std::string, Cell>>;
     static constexpr std::size_t kChipsMost = 3;
     static constexpr std::size_t kRowsMost = 5;
 
@@ -65,7 +67,8 @@ private:
         return found;
     }
 
-    /// Returns false if the longest wait of a client was only a failover, and not the stall.
+    /// Returns false if the longest client outage was only an ordinary failover, and not the stall
+    /// that the story is about.
     bool has_long_wait() const {
         const checkers::ClientOutage* outage = longest_outage(verdict_.run_impact);
         return outage && (outage->length() > kOrdinaryFailover ||
@@ -90,7 +93,8 @@ private:
         return "at " + story_time(events_.time(event) - events_.origin_ns);
     }
 
-    /// Takes the first, the middle and the last of the moments.
+    /// Builds a panel. If there are more than three moments, only the first, the middle and the
+    /// last are shown.
     StatePanel panel_of(std::string title, std::vector<std::size_t> moments,
                         const std::function<Cells(std::size_t)>& cells_after) const {
         std::ranges::sort(moments);
@@ -118,7 +122,8 @@ private:
                                 : fmt::format("{} to {}", begin, end - 1);
     }
 
-    /// Marks the offsets that the last leader of the run does not have in the same epoch.
+    /// Returns the cell for a replica's log. Offsets are highlighted if the run's final leader does
+    /// not have them with the same leader epoch.
     static Cell log_cell(const ReplicaLog& replica, const ReplicaLog* final_log) {
         Cell cell{.note = fmt::format("{}, high watermark {}",
                                       replica.is_down     ? "down"
@@ -177,7 +182,8 @@ private:
                            events_.number(event, &model::ProducerBatchSent::base_sequence));
     }
 
-    /// Shows the requests that had the same content as the appends of the witness.
+    /// Returns a panel of the Produce requests that carried the same batch as the witness's
+    /// appends.
     StatePanel attempts(const std::vector<std::size_t>& appends) const {
         const auto requests = witnessed({model::ProducerBatchSent::kName});
         const auto is_same_batch = [&](std::size_t a, std::size_t b) {
@@ -211,10 +217,11 @@ private:
             {appends.front(), appends.back()}, cells_after);
     }
 
-    /// Returns the records of one producer and the marker after them, in each partition.
+    /// Returns a cell for each partition, showing the producer's records and the marker after them.
     Cells transaction_cells(std::size_t first, std::size_t moment) const {
         const std::int64_t producer = events_.number(first, &model::BatchAppended::producer_id);
-        std::map<std::string, std::pair<std::int64_t, Cell>> logs;  // With the first offset.
+        // The first offset and the cell of each partition.
+        std::map<std::string, std::pair<std::int64_t, Cell>> logs;
         Cell coordinator;
         for (const std::size_t each :
              events_.of({model::BatchAppended::kName, model::TxnMarkerAppended::kName,
@@ -261,7 +268,8 @@ private:
     }
 
     Cells group_cells(const std::string& group, std::size_t moment) const {
-        std::map<std::string, std::string> positions;  // By owner.
+        // The position of each consumer that owned the partition.
+        std::map<std::string, std::string> positions;
         std::string committed = "none";
         std::string pending;
         for (const std::size_t each : events_.of(

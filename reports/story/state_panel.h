@@ -9,20 +9,21 @@
 
 namespace assize::reports {
 
-/// The look of a bar or a box of the story picture. Its text always says the same as its look.
+/// The style of a bar or a box in the story picture. The text of the bar or box always conveys the
+/// same information as the style.
 enum class Look : std::uint8_t { kNeutral, kLeader, kFollower, kGood, kBad, kWaiting, kDown };
 
-/// The state that matters for a story, at up to three moments.
+/// A table that shows the state relevant to a story at up to three points in time ("moments").
 /// Invariant: each row has one cell for each moment.
 struct StatePanel {
     struct Chip {
         std::string text;
-        std::string detail;  // A second line; may be empty.
+        std::string detail;  // An optional second line of text.
         Look look;
     };
     struct Cell {
         std::vector<Chip> chips = {};
-        std::string note = {};  // Below the chips.
+        std::string note = {};  // The text below the chips.
     };
     struct Row {
         std::string name;
@@ -30,12 +31,12 @@ struct StatePanel {
     };
 
     std::string title = {};
-    std::vector<std::string> moments = {};  // Their captions.
+    std::vector<std::string> moments = {};  // The caption of each moment.
     std::vector<Row> rows = {};             // Empty if the run has no state to show.
 };
 
-/// Returns the state for the kind of a story's result: the logs of the replicas, the attempts of a
-/// producer, the parts of a transaction, the offsets of a group, or the waits of an outage.
+/// Returns the panel that suits the story's result. The panel shows the replicas' logs, a
+/// producer's attempts, the parts of a transaction, a group's offsets, or the causes of an outage.
 StatePanel state_panel_of(const Story& story, const checkers::Verdict& verdict,
                           const StoryEvents& events);
 

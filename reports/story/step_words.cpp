@@ -9,13 +9,16 @@ namespace assize::reports {
 
 namespace {
 
-/// The words for an event in a story. The first row that applies is used. An event without a row
-/// gets its line of the event log (reports/words).
+/// A sentence template for an event in a story. The first matching row is used. If no row matches,
+/// the story uses the event's line from the event log (reports/words).
 struct StepWords {
-    std::string_view kind;  // Empty: any.
-    /// "field=pattern" or "role=pattern" (sentences.h). Empty: always.
+    std::string_view kind;  // The event kind. Empty matches any kind.
+    /// The condition, either "field=pattern" or "role=pattern" (see sentences.h for patterns). An
+    /// empty condition always matches.
     std::string_view when;
-    std::string_view sentence;  // With the places of EventWords, and $1 for a match of `when`.
+    /// The template. It can use the placeholders of EventWords, and $1 for the text that a wildcard
+    /// in `when` matched.
+    std::string_view sentence;
     StepRank rank = StepRank::kMajor;
 };
 
@@ -167,7 +170,7 @@ constexpr StepWords kStepSentences[] = {
     {model::SendsAwaited::kName, "", "the run ends"},
 };
 
-/// A second sentence for the roles that say more than their events.
+/// An extra sentence for each witness role that adds information to the event's own sentence.
 constexpr std::pair<std::string_view, std::string_view> kRoleSentences[] = {
     {"* without it: UNCLEAN", "The election is unclean, because this broker was not in the ISR."},
     {"* before retention.ms asks for that", "The records are younger than retention.ms."},

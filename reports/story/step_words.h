@@ -11,9 +11,10 @@ namespace assize::reports {
 
 /// The importance of an event for a story.
 enum class StepRank : std::uint8_t {
-    kNever,      // Another step says the same.
-    kMinor,      // It is left out if there are too many steps.
-    kContinues,  // It joins the step before it, if that step is only moments earlier.
+    kNever,  // The event is omitted, because another step says the same thing.
+    kMinor,  // The event is omitted if there are too many steps.
+    /// The event is merged into the previous step, if that step happened just before it.
+    kContinues,
     kMajor,
 };
 
@@ -22,7 +23,8 @@ struct EventSentence {
     StepRank rank;
 };
 
-/// Returns the sentences for an event. `role` is its role in a witness, or empty.
+/// Returns the sentences for an event. `role` is the event's role in the witness, and is empty if
+/// the event is not in the witness.
 EventSentence event_sentence(const StoryEvents& events, std::size_t event, std::string_view role);
 
 }  // namespace assize::reports

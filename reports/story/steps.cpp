@@ -48,12 +48,14 @@ private:
     using Fault = StoryEvents::Fault;
     static constexpr std::size_t kActiveFaultsMost = 4;
     static constexpr std::size_t kStepsEnough = 5;
-    static constexpr std::int64_t kMoment = 100'000'000;  // Steps this close happen together.
+    /// Steps that are closer than this (in nanoseconds) count as simultaneous.
+    static constexpr std::int64_t kMoment = 100'000'000;
 
     struct Candidate {
         StoryStep step;
         StepRank rank;
-        std::size_t event;  // The first one; the size of the log if there is none.
+        /// The index of the step's first event, or the size of the log if the step has no event.
+        std::size_t event;
     };
 
     void add(std::size_t event, EventSentence sentence) {
@@ -67,7 +69,8 @@ private:
                                event});
     }
 
-    /// Makes a fault a step, and returns the sentences that follow its own.
+    /// Selects the fault as a step. Returns a reference to the extra sentences that will follow the
+    /// fault's own sentence.
     std::string& remark_about(const Fault& fault) {
         return remarks_[static_cast<std::size_t>(&fault - events_.faults.data())];
     }
@@ -88,7 +91,8 @@ private:
     void add_witness() {
         for (const auto& [event, role] : events_.witness) {
             const std::string_view kind = events_.log.kind_of(event);
-            if (kind == model::FaultBegan::kName) continue;  // add_faults() selects them.
+            // add_faults() decides which faults become steps.
+            if (kind == model::FaultBegan::kName) continue;
             EventSentence sentence = event_sentence(events_, event, role);
             if (const Fault* fault = fault_behind(event)) {
                 const std::size_t stop = sentence.text.find(". ");
@@ -97,7 +101,7 @@ private:
                 continue;
             }
             if (kind.ends_with("_awaited")) sentence.text = final_sentence();
-            // An outage that outranks the witness has the first claim to the steps.
+            // If the headline is an outage, the outage's steps take priority over the witness.
             if (headline_.is_about_service)
                 sentence.rank = std::min(sentence.rank, StepRank::kMinor);
             add(event, std::move(sentence));
@@ -108,7 +112,7 @@ private:
         return "The run ends. " + as_sentence(headline_.about->summary);
     }
 
-    /// Returns true if an event during the outage is a step towards its end.
+    /// Returns true if an event during the outage contributed to ending the outage.
     bool is_part_of_outage(std::size_t event, bool is_read) const {
         const std::string_view kind = events_.log.kind_of(event);
         if (kind == model::BrokerFencingChanged::kName)
@@ -117,14 +121,15 @@ private:
         if (kind == model::ControllerActivated::kName || kind == model::ZkSessionExpired::kName)
             return true;
         if (kind == model::PartitionAssigned::kName && !is_read) return false;
-        // The leader and the ISR of the partition do not matter while a coordinator is the cause.
+        // If a coordinator caused the outage, the partition's leader and ISR are irrelevant.
         if (kind != model::PartitionAssigned::kName &&
             events_.outage->kind >= checkers::OutageKind::kNoGroupCoordinator)
             return false;
         return events_.describer.partition_of(event) == events_.partition;
     }
 
-    /// Adds the marker that ended a wait. Its first append is the leader's.
+    /// Adds the transaction marker that ended the wait. Every replica appends the marker, and the
+    /// step uses the first append, which is the leader's.
     void add_last_marker(checkers::TimeSpan wait) {
         std::optional<std::size_t> last;
         for (const std::size_t each : events_.of_partition({model::TxnMarkerAppended::kName})) {
@@ -137,8 +142,8 @@ private:
             add(*last, event_sentence(events_, *last, ""));
     }
 
-    /// Returns the outage whose course the steps tell, or null. The wait of a consumer that was
-    /// overtaken by retention is only the background of its story.
+    /// Returns the outage that the steps describe, or null. If retention deleted records before a
+    /// consumer read them, the consumer's outage is only background, so the result is null.
     const checkers::ClientOutage* told_outage() const {
         const bool is_background = !headline_.is_about_service && headline_.impact &&
                                    headline_.impact->impact == checkers::Impact::kSkipped;
@@ -173,7 +178,8 @@ private:
                                events_.log.size()});
     }
 
-    /// An outage usually starts with a fault. If no step is near its start, that is a step too.
+    /// Adds a step for the start of the outage, unless another step is close to it. Usually the
+    /// fault that caused the outage is such a step.
     void add_start_of_outage() {
         const checkers::ClientOutage* outage = told_outage();
         if (!outage || outage->length() <= kOrdinaryFailover) return;
@@ -189,7 +195,8 @@ private:
             {{start, as_sentence(sentence), outage->client}, StepRank::kMinor, events_.log.size()});
     }
 
-    /// The witness of a stall has only its end. Adds the rejections and the failures of nodes.
+    /// Adds the rejections and node failures that explain a stall. They are needed because the
+    /// witness of a stall shows only how the stall ended.
     void add_reasons_for_stall() {
         const bool is_stall =
             headline_.impact && headline_.impact->impact >= checkers::Impact::kStuck;
@@ -205,8 +212,8 @@ private:
         if (!failures.empty()) add(failures.front(), event_sentence(events_, failures.front(), ""));
     }
 
-    /// Returns true if an error concerns the story: it stops clients, or it is a failed commit of
-    /// a consumer at the time of one of its steps.
+    /// Returns true if a client error is relevant to the story. It is relevant if it blocks
+    /// clients, or if it is a failed commit at about the time of one of the consumer's steps.
     bool is_relevant(const checkers::ClientError& error, std::size_t event) const {
         if (headline_.is_about_service) return true;
         if (!headline_.impact) return false;
@@ -216,14 +223,15 @@ private:
             if (events_.log.process_of(each) != error.client ||
                 std::abs(events_.time(event) - events_.time(each)) >= kMoment)
                 continue;
-            if (events_.log.is<model::OffsetCommitEnded>(each)) return false;  // It is a step.
+            // The failed commit is already a step.
+            if (events_.log.is<model::OffsetCommitEnded>(each)) return false;
             is_near = true;
         }
         return is_near && error.call == "commit" && !error.cause.empty();
     }
 
-    /// Adds the first error that concerns the story. The reasons of a story explain rejections and
-    /// outages already, so only a failed commit gets its cause here.
+    /// Adds the first client error that is relevant to the story. Only a failed commit gets its
+    /// cause here, because Story::reasons already explains rejections and outages.
     void add_client_error() {
         for (const checkers::ClientError& each : run_.verdict.run_impact.client_errors) {
             const auto event = events_.log.find(each.first);
@@ -236,14 +244,15 @@ private:
         }
     }
 
-    /// Records that were deleted before a consumer read them have no witness.
+    /// Adds a step for records that were deleted before a consumer read them. Such a deletion has
+    /// no witness that would show it.
     void add_deletion() {
         if (!events_.witness.empty() || run_.verdict.run_impact.deleted_unread.empty()) return;
         const auto moves = events_.of_partition({model::LogStartMoved::kName});
         if (!moves.empty()) add(moves.front(), event_sentence(events_, moves.front(), ""));
     }
 
-    /// Returns the times in the trace between which a fault can have contributed to the story.
+    /// Returns the range of trace times in which a fault could have contributed to the story.
     std::pair<std::int64_t, std::int64_t> window() const {
         std::vector<std::int64_t> times;
         if (events_.outage) times.push_back(events_.outage->span.from.since_origin().nanoseconds());
@@ -254,7 +263,8 @@ private:
         return {std::ranges::min(times) - kMoment, std::ranges::max(times)};
     }
 
-    /// Returns the faults that were active during the story. Faults of its processes come first.
+    /// Returns the faults that were active during the story. Faults that hit the story's processes
+    /// come first.
     std::vector<const Fault*> active_faults() const {
         const auto [from, to] = window();
         std::vector<const Fault*> faults;
@@ -287,7 +297,7 @@ private:
         return faults;
     }
 
-    /// Returns a sentence about the records that only a broker had when a fault stopped it.
+    /// Returns a sentence about the records that existed only on the broker that the fault stopped.
     std::string unreplicated_at(const Fault& fault) const {
         const bool is_loss =
             headline_.impact && headline_.impact->impact == checkers::Impact::kLost;
@@ -302,8 +312,9 @@ private:
         return fmt::format(" It is the only replica that has {}.", offsets_in_words(others, own));
     }
 
-    /// Returns true if a fault stopped a process that the cause of the outage names, when the
-    /// outage started. An earlier fault with a similar outage makes such a fault seem unnecessary.
+    /// Returns true if the fault stopped a process at the start of the outage, and the outage's
+    /// cause names that process. Such a fault can wrongly appear unnecessary if an earlier fault
+    /// caused a similar outage.
     bool starts_outage(const Fault& fault) const {
         const checkers::ClientOutage* outage = told_outage();
         if (!outage || !fault.stops_targets) return false;
@@ -314,7 +325,7 @@ private:
                });
     }
 
-    /// Adds the faults, and returns the remark about their selection.
+    /// Adds the faults as steps. Returns a remark that says how the faults were selected.
     std::string add_faults() {
         if (events_.faults.empty()) return "";
         for (const Fault* each : run_.needed_faults ? needed_faults() : active_faults())
@@ -325,7 +336,8 @@ private:
         for (const auto& [place, remark] : remarks_) {
             const Fault* fault = &events_.faults[place];
             std::string text = fault_sentence(events_, *fault);
-            // The remarks are about the moment of the fault, so they precede the restart.
+            // The remarks describe the moment of the fault, so they go before the sentence about
+            // the restart.
             text.insert(text.find(". ") == text.npos ? text.size() : text.find(". ") + 1,
                         unreplicated_at(*fault) + remark);
             add(fault->began, {std::move(text), StepRank::kMajor});
@@ -347,7 +359,7 @@ private:
                                : " Assize has not established which faults are needed.");
     }
 
-    /// Appends a step to the one before it.
+    /// Merges a step into the previous step.
     void join(std::size_t second) {
         StoryStep& first = candidates_[second - 1].step;
         const StoryStep next = candidates_[second].step;
@@ -375,7 +387,7 @@ private:
         }
     }
 
-    /// Removes the last minor step. If there is none, joins the two steps that are closest.
+    /// Removes the last minor step. If no step is minor, merges the two closest steps.
     void shorten() {
         for (std::size_t i = candidates_.size(); i-- > 0;) {
             if (candidates_[i].rank != StepRank::kMinor) continue;
@@ -383,7 +395,7 @@ private:
             return;
         }
         const auto cost = [&](std::size_t i) {
-            // Steps that are already joined come last, so that no step becomes long.
+            // Prefer steps that have not been merged yet, so that no step becomes too long.
             return std::pair(
                 candidates_[i].step.events.size() + candidates_[i - 1].step.events.size(),
                 gap_before(i));
@@ -399,7 +411,8 @@ private:
     const Headline& headline_;
     const StoryEvents& events_;
     std::vector<Candidate> candidates_;
-    /// The faults that become steps, by their places in `events_.faults`, with further sentences.
+    /// The faults that become steps. Maps an index into `events_.faults` to the extra sentences
+    /// about that fault.
     std::map<std::size_t, std::string> remarks_;
 };
 

@@ -5,9 +5,10 @@
 
 namespace assize::reports {
 
-/// Sets the steps of a story, which has its headline, and the remark about them. The steps are the
-/// faults that are needed, the witness of the violation, and the events that end an outage. If
-/// there are too many, minor steps are left out and close ones are joined. No fault is left out.
+/// Fills in `story.steps` and `story.about_steps`. The story's headline must already be set. The
+/// steps are the needed faults, the witness of the violation, and the events that end an outage. If
+/// there are too many steps, minor steps are dropped, and steps that are close in time are merged.
+/// A fault is never dropped.
 void find_steps(Story& story, const RunSummary& run, const StoryEvents& events);
 
 }  // namespace assize::reports

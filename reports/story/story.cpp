@@ -52,8 +52,8 @@ void add_cause(Sentences& all, const Headline& headline) {
     }
 }
 
-/// Adds the impacts that are worse than the headline or that no other sentence counts, the other
-/// known causes, and the limits that are exceeded.
+/// Adds sentences for the effects that the headline does not cover: impacts that are worse or not
+/// counted elsewhere, other known causes, and exceeded limits.
 void add_other_effects(Sentences& all, const checkers::Verdict& verdict, const Headline& headline) {
     using checkers::Impact;
     for (const checkers::ImpactTotal& each : verdict.run_impact.impacts) {
@@ -122,7 +122,7 @@ std::string why_not_failed(const checkers::Verdict& verdict, const Headline& hea
 }
 
 std::string change_in_words(const checkers::Advice& advice, const std::vector<std::string>& where) {
-    // The values of these keys are addresses, and the advice has only their number.
+    // These settings hold lists of addresses, but the advice gives only the number of servers.
     if (advice.key == "controller.quorum.voters" || advice.key == "zookeeper.connect") {
         return fmt::format("Run the quorum on {} instead of {} (see {}).", advice.proposed,
                            advice.present, advice.key);
@@ -137,8 +137,8 @@ std::string change_in_words(const checkers::Advice& advice, const std::vector<st
                        advice.present.empty() ? "not set" : advice.present);
 }
 
-/// The workaround for a bug comes first. Other workarounds are general, so they follow the advice
-/// that is specific to the run.
+/// Adds the caveat's workaround. The workaround for a Kafka bug comes first. Other workarounds are
+/// generic, so they come after the advice that is specific to this run.
 void add_workaround(Sentences& all, const checkers::Verdict& verdict,
                     const checkers::CaveatInfo& caveat) {
     const auto is_repeated = [&](const checkers::Advice& each) {
@@ -149,11 +149,12 @@ void add_workaround(Sentences& all, const checkers::Verdict& verdict,
     all.insert(is_bug ? all.begin() : all.end(), as_sentence(caveat.workaround));
 }
 
-/// The advice for errors whose fix depends on the application, so that no value can be proposed.
+/// Advice for client errors whose fix depends on the application. This advice cannot propose a
+/// specific value.
 struct ErrorAdvice {
     checkers::ClientErrorKind kind;
     std::string_view key;     // The advice is left out if other advice names this key.
-    std::string_view advice;  // "{}" is the client.
+    std::string_view advice;  // "{}" is replaced by the client's name.
 };
 
 constexpr ErrorAdvice kErrorAdvice[] = {
@@ -205,8 +206,8 @@ void add_advice_without_values(Sentences& all, const checkers::Verdict& verdict,
     }
 }
 
-/// Retention goes by the timestamps of records. Adds the reason and the advice if it deleted unread
-/// records whose timestamps were older than the cluster itself.
+/// Adds an explanation and advice if retention deleted unread records because their timestamps were
+/// older than the cluster itself. Retention uses the timestamps of the records.
 void add_old_timestamps(Story& story, const checkers::Verdict& verdict, const StoryEvents& events) {
     const checkers::ImpactTotal* impact = story.headline.impact;
     if (!impact || impact->impact != checkers::Impact::kSkipped || story.headline.about) return;
@@ -221,7 +222,8 @@ void add_old_timestamps(Story& story, const checkers::Verdict& verdict, const St
             fmt::format("The records were written during this run, but by the clock of {} their "
                         "timestamps were {} old.",
                         events.log.process_of(each), short_duration(age)));
-        if (!verdict.caveats().empty()) return;  // The clock of the broker is wrong.
+        // A caveat means that the broker's clock is wrong, so the advice below does not apply.
+        if (!verdict.caveats().empty()) return;
         story.advice.insert(story.advice.begin(),
                             "Correct the timestamps that the producer sets, or set "
                             "message.timestamp.type=LogAppendTime on the topic.");
@@ -229,8 +231,8 @@ void add_old_timestamps(Story& story, const checkers::Verdict& verdict, const St
     }
 }
 
-/// Returns the sentences below a headline: whether Kafka allows the result, its known cause, and
-/// the other effects that a reader must not miss.
+/// Returns the sentences that follow the headline. They say whether Kafka allows the result, give
+/// its known cause, and list other important effects.
 std::vector<std::string> reasons_for(const RunSummary& run, const Headline& headline) {
     Sentences all;
     const checkers::ClientOutage* outage = longest_outage(run.verdict.run_impact);
@@ -251,8 +253,8 @@ std::vector<std::string> reasons_for(const RunSummary& run, const Headline& head
     return all;
 }
 
-/// Returns the sentence that gives the exit code and its reason. It is empty for a green result
-/// with exit code 0, and if the run does not decide an exit code.
+/// Returns a sentence that gives the exit code and its reason. Returns an empty string if the
+/// result is green with exit code 0, or if the run does not determine an exit code.
 std::string exit_code_sentence(const RunSummary& run, const Headline& headline) {
     const auto objections = objections_to(run.verdict);
     const int code = run.exit_code.value_or(0);
@@ -275,11 +277,11 @@ std::vector<std::string> advice_for(const checkers::Verdict& verdict, const Head
         const std::string& fix =
             std::ranges::max_element(refusals, {}, &checkers::AccessRefusal::times)->remedy;
         add_sentence(all, fix);
-        // A full stop would become a part of the command.
+        // Remove the full stop, because it would look like part of the command.
         if (fix.find("kafka-") != fix.npos) all.back().pop_back();
     }
     const auto change = [](const checkers::Advice& each) {
-        // A change that proposes the name of each client is the same for all of them.
+        // Changes that propose each client's own name as the value count as one change.
         return std::tuple(each.key, each.proposed == each.where ? "" : each.proposed, each.present,
                           each.cost);
     };
@@ -310,13 +312,13 @@ Story make_story(const RunSummary& run, const StoryEvents& events) {
     story.reasons = reasons_for(run, story.headline);
     story.about_exit_code = exit_code_sentence(run, story.headline);
     if (story.reasons.empty() && has_effect(story.headline)) {
-        // No guarantee or outage explains the result, so the errors of the clients have to.
+        // No guarantee or outage explains the result, so use the clients' errors instead.
         story.reasons = main_errors(run.verdict);
     }
     find_steps(story, run, events);
     std::string told = fmt::format("{} {}", story.headline.sentence, fmt::join(story.reasons, " "));
     for (const StoryStep& step : story.steps) told += step.sentence;
-    // Without its events, the summary of the first case is all that is known about a violation.
+    // If the witness events are not available, the violation's summary is all that we know.
     const checkers::PropertyVerdict* about = story.headline.about;
     if (about && events.witness.empty() && told.find(about->summary) == std::string::npos)
         story.reasons.insert(story.reasons.begin(), as_sentence(about->summary));

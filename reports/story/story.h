@@ -14,33 +14,37 @@ namespace assize::reports {
 
 /// One step of an explanation.
 struct StoryStep {
-    /// Units: nanoseconds since the start of the faults phase, which is the clock of `at` in a
-    /// scenario. Earlier times are negative.
+    /// The time in nanoseconds since the start of the faults phase. A scenario's `at` uses the same
+    /// clock. Times before the faults phase are negative.
     std::int64_t at_ns = 0;
-    std::string sentence;                   // One or more complete sentences.
-    std::string process = {};               // The process that acts. Empty if there is none.
+    std::string sentence;      // One or more complete sentences.
+    std::string process = {};  // The process that acts in this step. Empty if no process acts.
     std::vector<sim::EventId> events = {};  // The events that the sentence describes.
-    std::vector<std::int64_t> faults = {};  // The faults that it describes, by their place from 0.
+    /// The faults that the sentence describes, as zero-based indexes into the plan.
+    std::vector<std::int64_t> faults = {};
 };
 
-/// The explanation of a run, for a reader who knows Kafka but not Assize. The terminal, the
-/// picture, the report, the live page and the messages of tests all show this one explanation.
-/// Invariant: there are at most kStepsMost steps, in the order of time.
+/// The explanation of a run, for a reader who knows Kafka but not Assize. The terminal output, the
+/// picture, the report, the live page and test failure messages all show the same story.
+/// Invariant: there are at most kStepsMost steps, sorted by time.
 struct Story {
     static constexpr std::size_t kStepsMost = 7;
 
     Headline headline;
     std::vector<std::string> reasons = {};  // The cause of the result, and other effects.
-    std::string about_exit_code = {};       // Empty for a pass, and if the code is not known.
+    /// Explains the exit code. Empty if the run passed, or if the exit code is unknown.
+    std::string about_exit_code = {};
     std::vector<StoryStep> steps = {};
-    std::string about_steps = {};  // Says how the faults were selected, if not by experiment.
+    /// A remark on how the faults in the steps were selected. Empty if no remark is needed.
+    std::string about_steps = {};
     std::vector<std::string> clients = {};  // The effects that clients saw.
-    std::vector<std::string> advice = {};   // Each has a change and its cost.
-    std::int64_t origin_ns = 0;             // The start of the faults phase in the trace.
-    std::string partition = {};  // The partition that the story is about; empty if there is none.
+    std::vector<std::string> advice = {};   // Each entry describes a change and its cost.
+    std::int64_t origin_ns = 0;             // The trace time at which the faults phase started.
+    std::string partition = {};             // The partition that the story is about, if any.
 };
 
-/// Explains a run. The log may be empty or an excerpt; steps whose events it lacks are left out.
+/// Explains a run. The log may be empty or an excerpt. A step is omitted if its events are missing
+/// from the log.
 /// Requires: `run` outlives the story.
 Story make_story(const RunSummary& run, const EventLog& log);
 
@@ -48,7 +52,7 @@ class StoryEvents;
 /// Explains a run whose events the caller has already indexed.
 Story make_story(const RunSummary& run, const StoryEvents& events);
 
-/// Returns a time of a story as "3.004 s".
+/// Formats the time of a step, for example as "3.004 s".
 std::string story_time(std::int64_t at_ns);
 
 }  // namespace assize::reports

@@ -79,12 +79,13 @@ const checkers::ClientOutage* StoryEvents::find_outage(
             headline.impact && headline.impact->impact != checkers::Impact::kStuck;
         if (!is_about_records || (is_long && !run_impact.refusals.empty())) return longest;
     }
-    // Records that were deleted unread have no witness. The wait of their reader explains them.
+    // Records that were deleted unread have no witness, so the read outage explains them.
     const auto& read = run_impact.longest_read_outage;
     return witness.empty() && !run_impact.deleted_unread.empty() && read ? &*read : nullptr;
 }
 
-/// A short outage belongs to a story about failed sends only if the first of them failed in it.
+/// Returns the longest write outage if the first failed send happened during it, and otherwise
+/// null. A short outage is relevant to a story about failed sends only in that case.
 const checkers::ClientOutage* StoryEvents::outage_with_failed_send(
     const checkers::RunImpact& run_impact) const {
     const auto error =

@@ -14,16 +14,16 @@
 
 namespace assize::reports {
 
-/// The events of a run, indexed for its story. An event is identified by its place in the log.
-/// The log and the verdict must outlive this object.
+/// The events of a run, indexed for building its story. An event is identified by its index in the
+/// log. The log and the verdict must outlive this object.
 class StoryEvents {
 public:
     /// One occurrence of a fault of the plan.
     struct Fault {
-        std::int64_t number;  // Its place in the plan, from 0.
+        std::int64_t number;  // The fault's zero-based index in the plan.
         std::size_t began;
         std::optional<std::size_t> ended;
-        std::vector<std::string> targets;  // Processes.
+        std::vector<std::string> targets;  // The names of the affected processes.
         bool stops_targets;                // True for a crash, a shutdown, a power loss or a wipe.
     };
 
@@ -38,11 +38,11 @@ public:
     std::int64_t time(std::size_t event) const {
         return log[event].at.since_origin().nanoseconds();
     }
-    /// Returns a field of an event, or 0 if it has no such number.
+    /// Returns a numeric field of an event, or 0 if the event has no such field.
     std::int64_t number(std::size_t event, FieldName field) const {
         return log.number(event, field).value_or(0);
     }
-    /// Returns a field of an event, or an empty text.
+    /// Returns a text field of an event, or an empty string if the event has no such field.
     std::string text(std::size_t event, FieldName field) const {
         return std::string(log.text(event, field).value_or(""));
     }
@@ -51,12 +51,13 @@ public:
     const Describer describer;
     const Headline headline;
     std::int64_t origin_ns = 0;  // The start of the faults phase.
-    std::vector<Fault> faults;   // In the order of their starts.
-    /// The events of the headline's witness that the log has, each with its role.
+    std::vector<Fault> faults;   // Sorted by start time.
+    /// The index and the role of each event in the headline's witness. Events that are missing from
+    /// the log are omitted.
     std::vector<std::pair<std::size_t, std::string>> witness;
     /// The outage that the story explains. Null if it explains only a witness.
     const checkers::ClientOutage* outage = nullptr;
-    std::string partition;  // The partition that the story is about; empty if there is none.
+    std::string partition;  // The partition that the story is about, if any.
 
 private:
     void find_faults();
@@ -65,7 +66,8 @@ private:
         const checkers::RunImpact& run_impact) const;
     std::string find_partition() const;
 
-    std::vector<std::vector<std::size_t>> by_kind_;  // By the Name of the kind.
+    /// The event indexes of each kind, indexed by the kind's EventLog::Name.
+    std::vector<std::vector<std::size_t>> by_kind_;
 };
 
 }  // namespace assize::reports

@@ -15,7 +15,8 @@ namespace assize::reports {
 
 namespace {
 
-constexpr std::size_t kStoryLanesMost = 8;  // Only lanes with steps can exceed it.
+/// Lanes that have steps are shown even beyond this limit.
+constexpr std::size_t kStoryLanesMost = 8;
 constexpr std::string_view kClusterLane = "cluster";
 
 /// Returns 0 for a client, and higher numbers for the lanes that come below the clients.
@@ -50,7 +51,7 @@ private:
         bool is_down = false;
         bool is_paused = false;
         std::string role = {};
-        std::int64_t broker = -1;  // Only of a follower.
+        std::int64_t broker = -1;  // The broker id. Set only for a follower.
     };
 
     void take(std::size_t event) {
@@ -122,7 +123,7 @@ StoryLane& lane_named(std::vector<StoryLane>& lanes, std::string_view name) {
     return found != lanes.end() ? *found : lanes.emplace_back(StoryLane{std::string(name)});
 }
 
-/// Puts a span over those that a lane has.
+/// Adds a span to the lane, replacing the parts of existing spans that it overlaps.
 void overlay(StoryLane& lane, const StoryLane::Span& span) {
     std::vector<StoryLane::Span> spans{span};
     for (const StoryLane::Span& each : lane.spans) {
@@ -135,7 +136,8 @@ void overlay(StoryLane& lane, const StoryLane::Span& span) {
     lane.spans = std::move(spans);
 }
 
-/// Adds a lane for each kind of fault in the steps, unless the state of a process shows the fault.
+/// Adds a lane for each kind of fault in the steps. Crashes and pauses get no lane, because the
+/// lane of the process already shows them.
 void add_fault_lanes(std::vector<StoryLane>& lanes, const Story& story, const StoryEvents& events) {
     for (const StoryEvents::Fault& fault : events.faults) {
         const sim::EventId id = events.log[fault.began].id;
@@ -144,7 +146,7 @@ void add_fault_lanes(std::vector<StoryLane>& lanes, const Story& story, const St
         });
         const std::string label = fault_label(events, fault);
         if (step == story.steps.end() || fault.stops_targets || label == "pause") continue;
-        // An action of the operator has no bar, so its lane would be empty without the marker.
+        // An operator action has no bar, so it needs a lane only if it has a step marker.
         if (label == "operator" && step->events.front() != id) continue;
         StoryLane& lane = lane_named(lanes, label);
         if (step->events.front() == id)

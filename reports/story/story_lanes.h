@@ -8,9 +8,10 @@
 
 namespace assize::reports {
 
-/// One row of the story picture: the roles of a process over time, or the duration of faults.
+/// One row of the story picture. It shows the roles of a process over time, or when faults were
+/// active.
 struct StoryLane {
-    /// Units: nanoseconds on the clock of the story, [from, to).
+    /// The time range [from, to), in nanoseconds since the start of the faults phase.
     struct Span {
         std::int64_t from;
         std::int64_t to;
@@ -18,12 +19,14 @@ struct StoryLane {
         Look look;
     };
     std::string name;
-    std::vector<Span> spans = {};         // In order, without overlaps.
-    std::vector<std::size_t> steps = {};  // The steps that are marked on it, from 0.
+    std::vector<Span> spans = {};  // Sorted by time. Spans do not overlap.
+    /// The zero-based indexes of the steps that are marked on this lane.
+    std::vector<std::size_t> steps = {};
 };
 
-/// Returns the lanes of the faults in the steps, of the processes that act in them, and of the
-/// replicas and the owners of the story's partition. Each step is marked on exactly one lane.
+/// Returns the lanes of the story picture. There are lanes for the faults and the processes in the
+/// steps, and for the replicas and the consumers of the story's partition. Each step is marked on
+/// exactly one lane.
 std::vector<StoryLane> lanes_of(const Story& story, const checkers::Verdict& verdict,
                                 const StoryEvents& events);
 

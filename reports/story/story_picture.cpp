@@ -13,7 +13,7 @@ namespace assize::reports {
 
 namespace {
 
-// Units: points, which are 4/3 of a pixel.
+// These sizes are in points. One point is 4/3 of a pixel.
 constexpr std::int32_t kStoryWidth = 750;
 constexpr std::int32_t kStoryLeft = 18;
 constexpr std::int32_t kStoryRight = kStoryWidth - 18;
@@ -28,7 +28,8 @@ struct LookStyle {
     Stroke border;
 };
 
-/// By Look. Brightness and borders differ too, so that the picture can be printed in grey.
+/// The style for each Look. The styles also differ in brightness and border, so that the picture
+/// can be printed in greyscale.
 constexpr LookStyle kLookStyles[] = {
     {"#F1F3F5", kGreyText, {}},
     {"#0B5C8E", kPaper, {}},
@@ -38,10 +39,10 @@ constexpr LookStyle kLookStyles[] = {
     {"#F9E3B0", "#5C4300", {"#C98500", 6}},
     {kPaper, kInk, {kGrey, 8, Dash::kDashed}},
 };
-constexpr std::string_view kToneInks[] = {kGreenText, "#B3261E", "#7A5A00"};  // By Tone.
+constexpr std::string_view kToneInks[] = {kGreenText, "#B3261E", "#7A5A00"};  // Indexed by Tone.
 
-/// Maps the clock of a story to x. The scale is linear, except that one long quiet period between
-/// two steps may be folded.
+/// Maps story times to x coordinates. The scale is linear, except that one long quiet period
+/// between two steps may be cut out. That period is called the fold.
 class TimeAxis {
 public:
     /// Requires: `times` is sorted, and not empty.
@@ -70,7 +71,8 @@ public:
         return kStoryBarsLeft + static_cast<std::int32_t>(linear / (span_ / width) + in_fold);
     }
 
-    /// Returns round times, at least 55 points apart, that are not in the fold.
+    /// Returns the times of the axis ticks. They are round numbers, at least 55 points apart, and
+    /// outside the fold.
     std::vector<std::int64_t> ticks() const {
         std::int64_t step = 1'000'000;
         for (int i = 0; step * 10 < span_; ++i) step = i % 3 == 1 ? step * 5 / 2 : step * 2;
@@ -90,7 +92,7 @@ public:
 private:
     static constexpr std::int32_t kFoldWidth = 10;
     std::int64_t from_;
-    std::int64_t span_;  // Without the fold.
+    std::int64_t span_;  // The length of time that the axis covers, excluding the fold.
     std::optional<std::pair<std::int64_t, std::int64_t>> fold_;
 };
 
@@ -127,14 +129,15 @@ private:
     /// Writes one line, and shortens it if it is wider than its box.
     void label(Box box, Text text) {
         text.says = fitted(clean(text.says), text.size, text.weight, box.width);
-        // Graphviz, which writes PNG and PDF, centres bold text. So the box shrinks to its text.
+        // Shrink the box to fit the text, because Graphviz always centres bold text when it renders
+        // PNG and PDF.
         const std::int32_t spare = box.width - width_of(text);
         if (text.align == Align::kRight) box.left += spare;
         if (text.align != Align::kMiddle) box.width -= spare;
         if (!text.says.empty()) picture_.shapes.push_back({.box = box, .text = std::move(text)});
     }
 
-    /// Writes wrapped text at (left, y_), and moves down.
+    /// Writes wrapped text at (left, y_), and advances y_ past the text.
     void paragraph(std::int32_t left, const Text& text, std::size_t lines_most,
                    std::int32_t right = kStoryRight) {
         const std::int32_t height = text.size * 14 / 10;
@@ -222,7 +225,8 @@ private:
 
     void paint_lane(const StoryLane& lane, const TimeAxis& axis) {
         row_name(lane.name, kStoryBarHeight);
-        // Markers move right to avoid one another, and back where they would leave the picture.
+        // Shift markers to the right so that they do not overlap. Shift them back to the left if
+        // they would leave the picture.
         std::vector<std::int32_t> markers;
         for (const std::size_t step : lane.steps) {
             const std::int32_t wanted = axis.x(story_.steps[step].at_ns) - kMarkerSize / 2;
@@ -248,7 +252,7 @@ private:
         y_ += kStoryLanePitch;
     }
 
-    /// Writes the text of a span into its widest part without a marker, if it fits there.
+    /// Writes the span's text in the widest part of the span that has no marker, if the text fits.
     void span_label(const StoryLane::Span& span, std::int32_t left, std::int32_t right,
                     std::vector<std::int32_t> obstacles) {
         obstacles.push_back(right);
@@ -276,7 +280,7 @@ private:
             y_ += 4;
         }
         paragraph(kTextLeft, {story_.about_steps, 9, FontWeight::kRegular, kGreyText}, 2);
-        // Without steps, the figures of the clients are the whole story.
+        // If the story has no steps, show what the clients saw instead.
         for (std::size_t i = 0; story_.steps.empty() && i < story_.clients.size() && i < 6; ++i)
             paragraph(kStoryLeft, {story_.clients[i], 10, FontWeight::kRegular, kInk}, 3);
     }

@@ -5,9 +5,9 @@
 
 namespace assize::reports {
 
-/// Returns the default timeline of a run: its result, lanes in true time, the numbered steps, the
-/// state that matters, and the first advice. The picture is 1,000 pixels wide. It has its own
-/// background, so it is readable on any page. No text overlaps other text.
+/// Returns the default timeline picture of a run. It shows the result, lanes drawn to scale, the
+/// numbered steps, the relevant state, and the first piece of advice. The picture is 1,000 pixels
+/// wide. It has its own background, so it is readable on any page. Texts never overlap.
 Picture story_picture(const RunSummary& run, const EventLog& log);
 
 }  // namespace assize::reports

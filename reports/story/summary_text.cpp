@@ -25,7 +25,8 @@ struct Outcome {
     std::string_view what;
 };
 
-/// Returns a second sentence with the outcomes that occurred, or nothing.
+/// Returns an additional sentence that lists the outcomes with a nonzero count. Returns an empty
+/// string if all counts are zero.
 std::string other_outcomes(std::string_view thing, std::initializer_list<Outcome> outcomes) {
     std::vector<std::string> clauses;
     for (const Outcome& each : outcomes) {
@@ -38,7 +39,7 @@ std::vector<std::string> causes_in_words(const std::vector<checkers::GroupCause>
                                          std::string_view thing, std::string_view skipped) {
     std::vector<std::string> words;
     for (const checkers::GroupCause& cause : causes) {
-        // The cause describes the first case, and the number covers all cases of its kind.
+        // The cause describes only the first case, but the count includes all cases of that kind.
         const bool is_repeat = cause.anomaly == checkers::GroupAnomaly::kRepeated;
         words.push_back(
             fmt::format("{}. In all, {} in this way", cause.cause,
@@ -55,7 +56,7 @@ std::string retention_in_words(const checkers::Backlog& backlog) {
     return words + ", unless this load lasts for " + short_duration(backlog.retention_after);
 }
 
-/// Returns nothing unless the group is behind and makes progress.
+/// Describes a group that is behind but still making progress. Otherwise returns an empty string.
 std::string backlog_in_words(const checkers::Backlog& backlog) {
     if (backlog.needs == sim::Duration::zero()) return "";
     const auto rate = [](double number) {
@@ -85,7 +86,8 @@ constexpr std::pair<const char*, const char*> kOutcomeWords[] = {
     {"open", "still open"},     {"commit_refused", "rejected at the commit"},
 };
 
-/// "12 committed (300 records), 1 timed out (47 records)"; empty without a transaction.
+/// Returns text such as "12 committed (300 records), 1 timed out (47 records)". The text is empty
+/// if there were no transactions.
 std::string outcomes_in_words(const std::vector<checkers::RealTransactions>& all) {
     std::vector<std::string> phrases;
     for (const auto& [outcome, words] : kOutcomeWords) {

@@ -7,7 +7,7 @@
 
 namespace assize::reports {
 
-/// The result of a group, a pipeline or a delivery, in sentences without the last full stop.
+/// Sentences that summarize a group, a pipeline or a delivery. The final full stop is omitted.
 struct SummaryText {
     std::string text;                      // "group billing processed 812 records once"
     std::vector<std::string> causes = {};  // "8 records were duplicated: consumer-2 crashed ..."
@@ -21,8 +21,8 @@ SummaryText in_words(const checkers::PipelineSummary& summary);
 /// failed but took effect.
 std::vector<SummaryText> summaries_of(const checkers::Verdict& verdict);
 
-/// Returns the account of real clients: the outcomes of all transactions, the first warnings, and
-/// the groups with the most lag. Further warnings and groups are counted.
+/// Summarizes what real clients did: the outcomes of all transactions, the first warnings, and the
+/// groups with the most lag. The remaining warnings and groups are only counted.
 std::vector<SummaryText> in_words(const checkers::ClientsSummary& clients);
 
 }  // namespace assize::reports

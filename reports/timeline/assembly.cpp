@@ -19,10 +19,10 @@ namespace assize::reports {
 
 namespace {
 
-// The arrow of a slower message is not horizontal.
+// A message that takes longer than this is drawn as a slanted arrow.
 constexpr sim::Duration kLevel = sim::Duration::milliseconds(10);
 
-// Returns the start of the last reassignment before the response of the controller.
+// Returns the index of the last reassignment start before the controller's response at `answered`.
 std::optional<std::size_t> begin_of_reassignment(const EventLog& log, std::size_t answered) {
     for (std::size_t i = answered; i > 0; --i) {
         if (log.is<model::PartitionChanged>(i - 1) &&
@@ -39,9 +39,10 @@ bool is_moving(const EventLog& log, std::size_t index) {
     return (adding && !adding->empty()) || (removing && !removing->empty());
 }
 
-/// Returns how the reassignment ended that the controller accepted with an operator_answered:
-/// "complete at 4493.026 ms". The answer comes before the replicas are moved, and a reassignment to
-/// a broker that is down never completes. Empty if the event is about something else.
+/// If the event is an operator_answered that accepts a reassignment, returns how the reassignment
+/// ended, such as "complete at 4493.026 ms". Otherwise returns an empty string. The remark is
+/// needed because the controller responds before the replicas are moved, and a reassignment to a
+/// broker that is down never completes.
 std::string remark_on_reassignment(const EventLog& log, std::size_t answered) {
     const bool is_accepted = log.is<model::OperatorAnswered>(answered) &&
                              log.text(answered, &model::OperatorAnswered::action) == "reassign" &&
@@ -77,7 +78,7 @@ Assembly::Assembly(const TimelineSources& sources, const TimelineOptions& option
     if (!sources.property && !sources.focus.has_records()) learn_sends();
 }
 
-// Counts sends and acknowledgements up to each place in the log where a count changes.
+// Records the running totals of sends and acknowledgements at each event that changes them.
 void Assembly::learn_sends() {
     if (const RunOutline* outline = sources_.log.outline()) {
         for (const auto& [id, counts] : outline->sends) {
@@ -132,7 +133,7 @@ void Assembly::add_lanes() {
     }
     if (lanes.left_out.empty()) return;
     timeline_.omitted.push_back(fmt::format("the lanes of {}", fmt::join(lanes.left_out, ", ")));
-    // Events of these processes only have no lane.
+    // Drop the rows whose events all belong to processes that did not get a lane.
     std::erase_if(rows_, [&](const RowParts& row) {
         return row.main().weight < Weight::kMust &&
                std::ranges::all_of(row.parts, [&](const Shown* part) {
@@ -151,7 +152,7 @@ std::optional<std::size_t> Assembly::lane(std::string_view process) const {
 
 void Assembly::add_rows() {
     for (const RowParts& row : rows_) last_of_row_.push_back(row.last());
-    // Joined rows may overlap by a few events of the same moment.
+    // Keep the list sorted. Joined rows can overlap by a few events that have the same time.
     for (std::size_t i = 1; i < last_of_row_.size(); ++i) {
         last_of_row_[i] = std::max(last_of_row_[i], last_of_row_[i - 1]);
     }
@@ -181,7 +182,7 @@ void Assembly::add_row(const RowParts& row) {
     }
 }
 
-/// Counts an event as shown by the last row.
+/// Records that the last row shows this event.
 void Assembly::show(std::size_t index) {
     if (index < selection_.begin || index >= selection_.end) return;
     if (shown_[index - selection_.begin]) return;
@@ -204,7 +205,8 @@ void Assembly::add_mark(const Shown& shown, std::string_view process) {
     const auto on = lane(process);
     if (!process.empty() && !on) return;
     const std::size_t row = timeline_.rows.size() - 1;
-    // The event of most weight comes first, and is the only mark of its lane in the row.
+    // A lane has at most one mark in each row. The most important event is added first, so it gets
+    // the mark.
     for (auto mark = timeline_.marks.rbegin(); mark != timeline_.marks.rend(); ++mark) {
         if (mark->row != row) break;
         if (mark->lane == on) return;
@@ -223,8 +225,8 @@ void Assembly::add_mark(const Shown& shown, std::string_view process) {
                                .step = shown.step});
 }
 
-/// Marks the lanes that a fault hits, unless they have marks for its effects. A fault of the
-/// network is a caption across all lanes.
+/// Marks the lanes that a fault hits, unless the fault's effects already have marks. A network
+/// fault becomes a caption across all lanes.
 void Assembly::add_fault(const RowParts& row, const Shown& fault) {
     const EventLog& log = sources_.log;
     if (row.parts.size() > 1) return;
@@ -257,7 +259,7 @@ void Assembly::add_fault(const RowParts& row, const Shown& fault) {
     }
 }
 
-// Describes the end of a fault with the words of its beginning.
+// Describes a fault event. The end of a fault reuses the description of the fault's start.
 std::string Assembly::words_of_fault(std::size_t index) const {
     const Describer& describer = sources_.describer;
     const auto began =
@@ -274,7 +276,7 @@ std::string Assembly::note_of(const RowParts& row) const {
         said.push_back(plain_name(fill(words->note, sources_.describer, main.index)));
     }
     for (const Shown* part : row.parts) {
-        // A caption across all lanes has the same words.
+        // Skip faults that are drawn as captions, because the caption has the same text.
         if (!is_fault_of_plan(sources_.log, part->index) || !main.role.empty()) continue;
         const Timeline::MarkKind kind = mark_of_fault(sources_.log, part->index);
         if (kind == Timeline::MarkKind::kNetworkFault || kind == Timeline::MarkKind::kFault)
@@ -301,7 +303,8 @@ std::string Assembly::note_of(const RowParts& row) const {
 
 // --- Arrows.
 
-// An EndTxn request does not name its transaction: a late one can end the next transaction.
+// Returns the label of an arrow. The label of an EndTxn request says which transaction it was sent
+// for. The request itself does not say this, so a late EndTxn can end the next transaction.
 std::string Assembly::label_of(const Message& message) const {
     const bool ends = message.api == "EndTxn" && message.is_request;
     const std::int64_t which =
@@ -335,7 +338,7 @@ void Assembly::add_arrow(const Shown& shown) {
     } else if (is_repeated(message)) {
         arrow.fate = Timeline::Fate::kRepeated;
     }
-    // The arrow of a slow message begins in the row where it was sent.
+    // The arrow of a slow message starts in the row in which the message was sent.
     if (arrow.arrived_at - arrow.sent_at > kLevel && message.sent >= selection_.begin) {
         arrow.from_row = std::min(row, row_of_sending(message.sent));
     }
@@ -377,7 +380,8 @@ bool Assembly::is_repeated(const Message& message) const {
     return false;
 }
 
-// Returns the row in which a message is sent: the one before it if that is of the same moment.
+// Returns the row in which a message's arrow starts. If the previous row has the same time as the
+// send, the arrow starts in the previous row.
 std::size_t Assembly::row_of_sending(std::size_t index) const {
     const std::size_t row = row_of(last_of_row_, index);
     const bool is_of_moment =

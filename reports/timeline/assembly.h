@@ -16,9 +16,8 @@
 
 namespace assize::reports {
 
-/// Makes one Timeline of the selected events: names lanes, sets rows, marks and arrows, and counts
-/// the events that are left out between rows.
-/// The arguments must outlive this object.
+/// Builds a Timeline from the selected events. It creates the lanes, rows, marks and arrows, and
+/// counts the omitted events between rows. The arguments must outlive this object.
 class Assembly {
 public:
     Assembly(const TimelineSources& sources, const TimelineOptions& options,
@@ -55,11 +54,12 @@ private:
     const LaneNames names_;
     const Selection& selection_;
     std::vector<RowParts> rows_;
-    std::map<std::string, std::size_t, std::less<>> lanes_;  // By process.
-    std::map<std::size_t, Sends> sends_;    // By place in the log. Only for a timeline of faults.
-    std::vector<std::size_t> last_of_row_;  // In the log.
-    std::vector<bool> shown_;               // By place in the window.
-    std::set<std::uint64_t> drawn_;         // Messages that have an arrow.
+    std::map<std::string, std::size_t, std::less<>> lanes_;  // The lane index of each process.
+    /// The send totals, keyed by event index. Used only if the timeline is about faults.
+    std::map<std::size_t, Sends> sends_;
+    std::vector<std::size_t> last_of_row_;  // The index of the last event in each row.
+    std::vector<bool> shown_;  // Whether each event is shown, indexed from the start of the window.
+    std::set<std::uint64_t> drawn_;  // The ids of the messages that already have an arrow.
     Timeline timeline_;
 };
 

@@ -15,7 +15,7 @@ namespace assize::reports {
 
 namespace {
 
-/// A fault, with the places in the log where it began and ended.
+/// The indexes of the events that started and ended a fault.
 struct FaultInterval {
     std::size_t began;
     std::optional<std::size_t> ended = {};
@@ -26,7 +26,8 @@ std::vector<FaultInterval> lasting_faults(const EventLog& log, std::string_view 
     const auto begin = log.name_of(begins);
     const auto end = log.name_of(ends);
     std::vector<FaultInterval> faults;
-    std::map<std::int64_t, std::size_t> open;  // Index in `faults`, by number.
+    // Maps the number of each active fault to its index in `faults`.
+    std::map<std::int64_t, std::size_t> open;
     for (std::size_t i = 0; begin && i < log.size(); ++i) {
         const std::int64_t which =
             log[i].kind == *begin || log[i].kind == end ? log.number(i, number).value_or(-1) : -1;

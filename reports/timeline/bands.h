@@ -9,8 +9,9 @@
 
 namespace assize::reports {
 
-/// Returns the faults that last during the rows: those of the plan or, without a plan, the rules of
-/// the network. `last_of_row` has the place in the log where each row ends.
+/// Returns a band for each fault that is active during the rows. The faults come from the plan. If
+/// the run has no plan, the network rules are used instead. `last_of_row` holds the index of the
+/// last event in each row.
 std::vector<Timeline::Band> bands_of(const EventLog& log, const Describer& describer,
                                      const std::vector<Timeline::Lane>& lanes,
                                      const std::vector<std::size_t>& last_of_row);

@@ -10,7 +10,7 @@ namespace assize::reports {
 
 namespace {
 
-// Returns the kind of an event; for a message its API, in both directions.
+// Returns the kind of an event. For a request or a response, returns the API name instead.
 std::string kind_of(const EventLog& log, std::size_t index) {
     const std::string_view kind = log.kind_of(index);
     if (kind != model::MessageSent::kName && kind != model::MessageReceived::kName)

@@ -12,19 +12,22 @@
 
 namespace assize::reports {
 
-/// Returns the events of the window [begin, begin + shown.size()) of the log that are not shown, by
-/// the rows between which they lie. `last_of_row` has the place in the log where each row ends.
+/// Groups the omitted events into breaks, according to the rows that they fall between. Only the
+/// events in [begin, begin + shown.size()) are considered. `last_of_row` holds the index of the
+/// last event in each row.
 std::vector<Timeline::Break> breaks_of(const EventLog& log, const Messages& messages,
                                        std::size_t begin, const std::vector<bool>& shown,
                                        const std::vector<std::size_t>& last_of_row);
 
-/// Returns true if a break is drawn as a bar. A short break, or one of few events, is only counted.
+/// Returns true if the break is drawn as a bar. A break that is short or has few events is only
+/// counted.
 bool has_bar(const Timeline::Break& gap);
 
-/// Returns "batch appended" for batch_appended. Kafka's names in capitals stay as they are.
+/// Turns a name such as batch_appended into "batch appended". Kafka's uppercase names are
+/// unchanged.
 std::string plain_name(std::string_view name);
 
-/// Returns the counts of kinds, the most frequent kind first.
+/// Returns the counts sorted by frequency, with the most frequent kind first.
 std::vector<Timeline::CountOfKind> by_frequency(const std::map<std::string, std::int64_t>& kinds);
 
 /// Adds up the counts of several breaks. The most frequent kind comes first.

@@ -8,7 +8,7 @@ namespace assize::reports {
 
 namespace {
 
-/// Returns the characters of UTF-8 text. An invalid byte is a character of its own.
+/// Decodes UTF-8 text into characters. Each invalid byte counts as one character.
 std::u32string characters(std::string_view text) {
     std::u32string characters;
     while (!text.empty()) {
@@ -19,7 +19,7 @@ std::u32string characters(std::string_view text) {
     return characters;
 }
 
-// A space between digits does not separate words: "4 118".
+// Returns the end of the first word. A space between digits, as in "4 118", does not end a word.
 std::size_t end_of_word(std::string_view text) {
     const auto is_digit = [&](std::size_t at) {
         return at < text.size() && text[at] >= '0' && text[at] <= '9';

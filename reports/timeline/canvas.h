@@ -21,24 +21,24 @@ struct Glyphs {
 /// Returns the text in lines of at most `width` columns, broken at spaces.
 std::vector<std::string> wrapped(std::string_view text, std::size_t width);
 
-/// Returns the number of columns of UTF-8 text: one for each character.
+/// Returns the width of UTF-8 text, counting one column for each character.
 std::size_t columns(std::string_view text);
 
-/// One line of text that is filled in any order. Columns count from 0; text beyond the width is cut
-/// off.
+/// A fixed-width line of text whose columns can be written in any order. Columns are numbered from
+/// 0. Text beyond the width is discarded.
 class TextLine {
 public:
     explicit TextLine(std::size_t width) : cells_(width, U' ') {}
 
     std::size_t width() const { return cells_.size(); }
-    /// Returns the next column.
+    /// Writes one character, and returns the next column.
     std::size_t put(std::size_t column, char32_t sign);
     void fill(std::size_t begin, std::size_t end, char32_t sign);
-    /// Writes text from `column` on, with `cut` as its last character if it does not fit before
-    /// `end`. Returns the next column.
+    /// Writes text starting at `column`, and returns the next column. If the text does not fit
+    /// before `end`, it is truncated and ends with the character `cut`.
     std::size_t write(std::size_t column, std::string_view text, std::size_t end, char32_t cut);
-    /// Returns the line as UTF-8, without spaces at its end. With `ascii`, other characters become
-    /// '?'.
+    /// Returns the line as UTF-8, without trailing spaces. If `ascii` is true, non-ASCII characters
+    /// become '?'.
     std::string text(bool ascii) const;
 
 private:

@@ -53,7 +53,8 @@ constexpr CauseRule kRules[] = {
     {model::OffsetCommitEnded::kName, "", "", "OffsetCommit", kAnswers, From::kAnybody,
      When::kThatInstant},
     {model::CommittedOffsetFetched::kName, "", "", "OffsetFetch", kAsks},
-    // An abort may be asked for, or follow from a new producer with the same transactional id.
+    // An abort is caused either by an EndTxn request, or by a new producer that uses the same
+    // transactional id.
     {model::TransactionStateChanged::kName, "to", "PrepareCommit", "EndTxn", kAsks,
      From::kProducer},
     {model::TransactionStateChanged::kName, "to", "PrepareAbort", "EndTxn", kAsks, From::kProducer},

@@ -6,25 +6,26 @@
 
 namespace assize::reports {
 
-/// The sender of a message that led to a fact.
+/// The expected sender of the message that caused an event.
 enum class From : std::uint8_t {
     kAnybody,
-    kLeader,      // The leader of the fact's partition.
+    kLeader,      // The leader of the event's partition.
     kController,  // The active controller.
-    kFollower,    // The follower that the fact names.
-    kProducer,    // The producer with the transactional id of the fact.
+    kFollower,    // The follower that the event names.
+    kProducer,    // The producer that has the event's transactional id.
 };
-/// The time between the message and the fact.
+/// How much time may pass between receiving the message and the event.
 enum class When : std::uint8_t {
-    kThatInstant,  // None.
-    kRecently,     // A request was processed, or a disk was written.
-    kBefore,       // Any: its contents may have been buffered.
+    kThatInstant,  // No time passes.
+    kRecently,     // A short time passes, to process a request or to write to a disk.
+    kBefore,       // Any time may pass, because the message's content may have been buffered.
 };
 
-/// The message that leads to facts of one kind.
+/// Describes which message causes the events of one kind.
 struct CauseRule {
     std::string_view kind;
-    std::string_view field;  // Applies only if this field has this text. Empty: always.
+    /// The rule applies only if this field equals `text`. If empty, the rule always applies.
+    std::string_view field;
     std::string_view text;
     std::string_view api;
     bool is_request;
@@ -37,7 +38,7 @@ std::span<const CauseRule> all_cause_rules();
 
 /// Returns true for the APIs between members of consumer groups and their coordinator.
 bool is_group_api(std::string_view api);
-/// Returns true for the APIs between producers and the coordinator of their transactions.
+/// Returns true for the APIs between producers and their transaction coordinator.
 bool is_transaction_api(std::string_view api);
 
 }  // namespace assize::reports

@@ -14,7 +14,7 @@ namespace assize::reports {
 
 namespace {
 
-// An attempt that takes longer has a row for its beginning, too.
+// If a failed start takes longer than this, the start of the attempt gets its own row.
 constexpr sim::Duration kShortAttempt = sim::Duration::seconds(1);
 
 }  // namespace
@@ -24,7 +24,8 @@ FailedStarts::FailedStarts(const EventLog& log) : log_(log) {
     const auto state = log.name_of(model::BrokerStateChanged::kName);
     const auto sent = log.name_of(model::MessageSent::kName);
     const auto died = log.name_of(sim::ProcessDied::kName);
-    std::map<std::uint32_t, Incarnation> incarnations;  // By the Name of the process.
+    // Keyed by the EventLog::Name of the process.
+    std::map<std::uint32_t, Incarnation> incarnations;
     for (std::size_t i = 0; i < log.size(); ++i) {
         const EventLog::Event& event = log[i];
         if (!event.process) continue;
@@ -34,7 +35,7 @@ FailedStarts::FailedStarts(const EventLog& log) : log_(log) {
         if (incarnation == incarnations.end()) continue;
         if (event.kind == state && log.text(i, &model::BrokerStateChanged::to) == "running")
             incarnation->second.was_running = true;
-        // A real broker does not tell its state.
+        // A real broker does not report its state, so a response proves that it was running.
         if (!state && event.kind == sent && log.text(i, &model::MessageSent::side) == "response")
             incarnation->second.was_running = true;
         if (event.kind != died) continue;
@@ -77,7 +78,7 @@ const FailedStarts::Series* FailedStarts::series_at(std::size_t index) const {
     return is_in && series->kind != Kind::kLife ? &*series : nullptr;
 }
 
-// Returns true for the end of a crash whose node stays down, because healing leaves it out.
+// Returns true if the event ends a crash fault, but the node stays down because healing skips it.
 bool FailedStarts::is_end_without_effect(std::size_t index) const {
     if (!log_.is<model::FaultEnded>(index) || log_.text(index, &model::FaultEnded::area) != "death")
         return false;

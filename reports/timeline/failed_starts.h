@@ -10,23 +10,24 @@
 
 namespace assize::reports {
 
-/// The starts of brokers and controllers that failed. A service manager tries again every half
-/// second: a timeline has one row for all of these attempts. A node that healing leaves out starts
-/// and dies in the same instant: a timeline has no row for that.
+/// Finds the failed starts of brokers and controllers, so that timelines can hide the noise. A
+/// service manager retries a failed start every half second, and a timeline shows all these
+/// attempts in one row. A node that healing skips starts and dies at the same instant, and a
+/// timeline does not show this at all.
 class FailedStarts {
 public:
-    /// Requires: the log is complete, and outlives this.
+    /// Requires: the log is complete, and outlives this object.
     explicit FailedStarts(const EventLog& log);
 
-    /// Returns true if a timeline leaves out the event: it belongs to a repeated attempt, or it
-    /// says that a process is up, which fails right after.
+    /// Returns true if timelines should omit the event. This is the case if the event belongs to a
+    /// repeated attempt, or if it reports that a process is up just before the process fails.
     bool is_left_out(std::size_t index) const;
-    /// Returns the remark on the end of the first attempt: "could not start; 122 more attempts
-    /// until 83100.000 ms". Empty for all other events.
+    /// For the event that ends the first failed attempt, returns a remark such as "could not start;
+    /// 122 more attempts until 83100.000 ms". Returns an empty string for all other events.
     std::string remark_on(std::size_t index) const;
 
 private:
-    /// One incarnation of a process, by its first and last event in the log.
+    /// One lifetime of a process, given by the indexes of its first and last event.
     struct Incarnation {
         std::size_t started;
         std::size_t ended;
@@ -34,8 +35,8 @@ private:
     };
     enum class Kind : std::uint8_t {
         kLife,
-        kAttempts,   // Failed starts, one after another.
-        kNoAttempt,  // It started and died in the same instant.
+        kAttempts,   // A series of consecutive failed starts.
+        kNoAttempt,  // The process started and died at the same instant.
     };
     struct Series {
         Kind kind;
@@ -49,7 +50,8 @@ private:
     bool is_end_without_effect(std::size_t index) const;
 
     const EventLog& log_;
-    std::map<std::uint32_t, std::vector<Series>> series_;  // By the Name of the process, in order.
+    /// The series of each process in time order, keyed by the EventLog::Name of the process.
+    std::map<std::uint32_t, std::vector<Series>> series_;
 };
 
 }  // namespace assize::reports

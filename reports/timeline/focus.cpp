@@ -12,7 +12,7 @@ namespace assize::reports {
 
 namespace {
 
-// More records than that are not shown one by one.
+// A range with more records than this is not shown record by record.
 constexpr std::int64_t kRecordsMost = 64;
 
 std::string name_of(const checkers::SubjectRange& range) {
@@ -33,7 +33,8 @@ bool stands_for_partition(const checkers::SubjectRange& range) {
            (range.end <= range.begin || range.begin < range.end - kRecordsMost);
 }
 
-// Shows only the first of several records that a group repeats: the others have the same cause.
+// Narrows the range to its first record. If a group processes several records twice, they all have
+// the same cause, so one record is enough.
 checkers::SubjectRange first_of(checkers::SubjectRange range) {
     range.end = std::min(range.end, range.begin + 1);
     return range;
@@ -109,7 +110,8 @@ void Focus::add_partition(const std::string& partition) {
     }
 }
 
-// Only send_ended has both the number of a send and the offset of its record.
+// Adds the record of each send in focus, and the send of each record in focus. This uses
+// send_ended, because no other event has both the send's number and the record's offset.
 void Focus::add_counterparts() {
     const auto ended = log_.name_of(model::SendEnded::kName);
     const auto records = log_.name_of("records");
@@ -139,7 +141,7 @@ void Focus::add_partition_that_changed_most() {
             if (subject.kind == epoch) ++changes[std::string(log_.text(subject.name))];
         }
     }
-    // Prefers topics of users to internal ones with as many changes.
+    // If the numbers of changes are equal, prefer a user topic to an internal topic.
     const auto rank = [](const auto& each) {
         return std::pair(each.second, !each.first.starts_with("__"));
     };
@@ -170,7 +172,7 @@ bool Focus::has_group(std::string_view group) const {
     return is_about_all_ || std::ranges::find(groups_, group) != groups_.end();
 }
 
-// Facts about a group have it in a field; those about a coordinator have it as a subject.
+// Group events name the group in a field. Coordinator events list the group as a subject.
 bool Focus::is_about_group(std::size_t index) const {
     if (const auto group = log_.text(index, "group")) return has_group(*group);
     return std::ranges::any_of(log_.subjects_of(index), [&](const EventLog::Subject& subject) {

@@ -10,36 +10,36 @@
 
 namespace assize::reports {
 
-/// Returns the property that the timelines of a run explain: the one that leads the verdict. Null
-/// if there is none, or if it has neither witness nor subjects.
+/// Returns the guarantee that the run's timelines explain, which is the verdict's main guarantee.
+/// Returns null if no such guarantee exists, or if it has neither a witness nor subjects.
 const checkers::PropertyVerdict* shown_property(const checkers::Verdict& verdict);
 
-/// Returns the subjects of a property, and the groups and transactions that its witness mentions.
+/// Returns the subjects of a guarantee, plus the groups and transactions that its witness mentions.
 std::vector<checkers::SubjectRange> shown_subjects(const EventLog& log,
                                                    const checkers::PropertyVerdict& property);
 
-/// The subject of a timeline: a few records or sends, the partitions they belong to, consumer
-/// groups, and the transactions of transactional ids.
-/// Requires: the log is complete; log and producers outlive it.
+/// What a timeline is about. The focus can contain a few records or sends, their partitions,
+/// consumer groups, and transactional ids.
+/// Requires: the log is complete. The log and `producers` outlive this object.
 class Focus {
 public:
-    /// Focuses on these subjects and on those that belong to them: the records of a send, the sends
-    /// of a record. An epoch stands for its partition, and so do more records than fit in a
-    /// picture. Without subjects the focus is the partition that changed most, and all groups and
+    /// Focuses on `subjects` and on related subjects, such as the record of a send or the sends of
+    /// a record. An epoch, or a range of too many records, is replaced by its partition. If
+    /// `subjects` is empty, the focus is the partition with the most changes, plus all groups and
     /// transactions.
     Focus(const EventLog& log, const ProducerIds& producers,
           const std::vector<checkers::SubjectRange>& subjects);
 
-    /// Returns the topic-partitions, those that were named first.
+    /// Returns the partitions in focus. The explicitly named partitions come first.
     const std::vector<std::string>& partitions() const { return partitions_; }
-    /// Returns "orders-0@41", "orders-0", or an empty text.
+    /// Returns a name for the focus, such as "orders-0@41" or "orders-0". The name can be empty.
     const std::string& name() const { return name_; }
     /// Returns true if the focus has records or sends, not only partitions.
     bool has_records() const { return !subjects_.empty(); }
 
-    /// Returns true if groups were named.
+    /// Returns true if the subjects explicitly name a group.
     bool names_groups() const { return !groups_.empty(); }
-    /// Returns true if transactional ids were named.
+    /// Returns true if the subjects explicitly name a transactional id.
     bool names_transactions() const { return !transactional_ids_.empty(); }
 
     bool has_group(std::string_view group) const;
@@ -65,7 +65,7 @@ private:
     std::vector<std::string> partitions_;
     std::vector<std::string> groups_;
     std::vector<std::string> transactional_ids_;
-    bool is_about_all_;  // Groups and transactions.
+    bool is_about_all_;  // True if all groups and transactions are in focus.
     std::vector<EventLog::Name> partition_names_;
     std::string name_;
 };

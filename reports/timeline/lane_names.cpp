@@ -66,7 +66,7 @@ std::string LaneNames::of_broker(std::size_t index, std::string_view broker) con
     return id && sources_.focus.has_transaction(*id) ? of_transaction(*id) : std::string(broker);
 }
 
-// Empty if the event is on no lane of a partition.
+// Returns the partition whose lane shows the event, or an empty string if no such lane does.
 std::string_view LaneNames::partition_served(std::size_t index) const {
     const EventLog& log = sources_.log;
     if (!sources_.focus.names_transactions() || !sources_.messages.is_by_leader(index)) return "";
@@ -79,7 +79,7 @@ std::string_view LaneNames::partition_served(std::size_t index) const {
     return partition.starts_with("__") ? "" : partition;
 }
 
-// --- Ends of messages.
+// --- Senders and receivers of messages.
 
 std::string LaneNames::sender_of(const Message& message, std::size_t index) const {
     const bool from_lane = is_broker(message.from) && sources_.focus.names_transactions();

@@ -10,11 +10,12 @@
 
 namespace assize::reports {
 
-/// Finds the lane of an event: the lane of its process, or of the process on its host. Events of
-/// these have lanes of their own, whatever the broker is, and so have the ends of their messages:
-///     "group billing"       the coordinator of a consumer group
-///     "transaction ledger"  the coordinator of a transactional id
-///     "partition orders-0"  the leader of a partition, in a timeline about transactions
+/// Determines the lane of an event. Usually this is the lane of the event's process, or of the
+/// process on the event's host. The following roles have their own lanes, regardless of which
+/// broker has the role. Their messages also start and end on these lanes.
+///   "group billing"       the coordinator of a consumer group
+///   "transaction ledger"  the coordinator of a transactional id
+///   "partition orders-0"  the leader of a partition, in a timeline about transactions
 /// The sources must outlive this object.
 class LaneNames {
 public:
@@ -24,15 +25,15 @@ public:
     static std::string of_transaction(std::string_view transactional_id);
     static std::string of_partition(std::string_view partition);
     static Timeline::Role role_of(std::string_view lane);
-    /// Returns the name at the head of a lane.
+    /// Returns the heading of a lane.
     static std::string head_of(std::string_view lane);
 
     const std::set<std::string_view>& zookeepers() const {
         return sources_.describer.zookeeper().servers();
     }
-    /// Returns the lane of the event at that place; empty if it is on none.
+    /// Returns the lane of the event at `index`, or an empty string if the event has no lane.
     std::string of(std::size_t index) const;
-    /// Returns the lane that the message comes from which led to the event at `index`.
+    /// Returns the lane of the message's sender. `index` is the event that the message caused.
     std::string sender_of(const Message& message, std::size_t index) const;
     std::string sender_of(const Message& message) const;
     std::string receiver_of(const Message& message) const;

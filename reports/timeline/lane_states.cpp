@@ -20,9 +20,10 @@ struct LaneStatus {
     bool is_replica = false;
     bool in_sync = false;
     bool is_active = false;
-    bool owns = false;                // A consumer that owns the partition.
-    bool rebalances = false;          // A group that rebalances.
-    std::string_view served_by = {};  // The broker of a transactional id or a partition.
+    bool owns = false;        // True for a consumer that owns the partition.
+    bool rebalances = false;  // True for a group that is rebalancing.
+    /// The broker that currently serves a transaction lane or a partition lane.
+    std::string_view served_by = {};
 
     Timeline::LaneStateKind state() const {
         using State = Timeline::LaneStateKind;
@@ -43,7 +44,8 @@ public:
         : log_(sources.log), describer_(sources.describer), groups_(sources.groups), lanes_(lanes) {
         if (!sources.focus.partitions().empty()) partition_ = sources.focus.partitions().front();
         statuses_.resize(lanes.size());
-        // A log may begin after its processes started, but not after its groups began.
+        // A process is initially up if the log does not contain its start. A group is always
+        // initially down, because the log always contains the group's start.
         for (std::size_t lane = 0; lane < lanes.size(); ++lane) {
             statuses_[lane].down = lanes[lane].role == Timeline::Role::kGroup ||
                                    is_started_in_log(lanes[lane].process);
@@ -65,7 +67,8 @@ public:
             status->in_sync = false;
         }
         if (kind == model::ZabStateChanged::kName) on_zab(*status, index);
-        // With ZooKeeper the controller is a broker, and a period shows it beside its other role.
+        // With ZooKeeper, the controller is also a broker. A period shows the controller role, so
+        // that the lane can keep showing the broker's role.
         if (kind == model::ControllerActivated::kName)
             status->is_active = describer_.zookeeper().servers().empty();
         if (kind == model::ControllerResigned::kName) status->is_active = false;
@@ -106,7 +109,8 @@ private:
         }
     }
 
-    // A transactional id loses its coordinator, and a partition its leader, when the broker dies.
+    // Updates the transaction lanes and the partition lanes. Such a lane goes down when the broker
+    // that serves it dies.
     void on_served(std::size_t index, std::string_view kind) {
         const std::string_view process = log_.process_of(index);
         if (kind == sim::ProcessDied::kName) {
@@ -132,8 +136,8 @@ private:
         const auto replicas = log_.numbers(index, &model::PartitionChanged::replicas);
         const auto isr = log_.numbers(index, &model::PartitionChanged::isr);
         if (!replicas || !isr) return;
-        const bool is_polled = log_.text(index, &model::PartitionChanged::reason) ==
-                               "polled";  // No broker says it leads.
+        // In a polled run, no broker reports that it became the leader.
+        const bool is_polled = log_.text(index, &model::PartitionChanged::reason) == "polled";
         const std::string leader =
             describer_.node_name(log_.number(index, &model::PartitionChanged::leader).value_or(-1));
         for (std::size_t lane = 0; lane < lanes_.size(); ++lane) {
@@ -172,7 +176,7 @@ private:
     const std::vector<Timeline::Lane>& lanes_;
     std::string_view partition_;
     std::vector<LaneStatus> statuses_;
-    std::size_t next_ = 0;  // Index in the periods of the groups.
+    std::size_t next_ = 0;  // The index of the next group period to process.
 };
 
 /// Collects the intervals of all lanes.

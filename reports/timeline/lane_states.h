@@ -9,9 +9,10 @@
 
 namespace assize::reports {
 
-/// Returns the state of each lane's process from row to row, with its role for the first partition
-/// in focus: up or down, leader in its own view, in the ISR of the controller,
-/// reader for its consumer group. `last_of_row` has the place in the log where each row ends.
+/// Returns the states of each lane over the rows. The state says whether the process is up, and
+/// gives its role for the first partition in focus. For example, the process may consider itself
+/// the leader, be in the controller's ISR, or read the partition for its consumer group.
+/// `last_of_row` holds the index of the last event in each row.
 std::vector<Timeline::LaneState> lane_states(const TimelineSources& sources,
                                              const std::vector<Timeline::Lane>& lanes,
                                              const std::vector<std::size_t>& last_of_row);

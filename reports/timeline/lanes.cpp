@@ -17,7 +17,8 @@ struct Use {
 };
 using Uses = std::map<std::string, Use, std::less<>>;
 
-/// Returns the place of a lane, from left to right: producers, controllers, brokers, consumers.
+/// Returns the sort key of a lane. From left to right, the order is producers, controllers, brokers
+/// and consumers.
 int place_of(std::string_view process) {
     switch (LaneNames::role_of(process)) {
         case Timeline::Role::kTransaction: return 2;
@@ -43,7 +44,7 @@ void count(Uses& uses, std::string_view process, bool is_needed) {
 
 Uses uses_of(const EventLog& log, const LaneNames& names, const std::vector<RowParts>& rows) {
     Uses uses;
-    std::set<std::uint64_t> drawn;  // Messages that have an arrow.
+    std::set<std::uint64_t> drawn;  // The ids of the messages that have an arrow.
     for (const RowParts& row : rows) {
         for (const Shown* part : row.parts) {
             count(uses, names.of(part->index), part->weight >= Weight::kMust);
@@ -56,7 +57,7 @@ Uses uses_of(const EventLog& log, const LaneNames& names, const std::vector<RowP
             }
         }
     }
-    // The state of one ZooKeeper server says little without that of the others.
+    // Show all ZooKeeper servers if any is shown, because one server's state means little alone.
     const auto is_used = [&](std::string_view server) { return uses.contains(server); };
     if (std::ranges::any_of(names.zookeepers(), is_used)) {
         for (const std::string_view server : names.zookeepers()) count(uses, server, false);

@@ -10,14 +10,14 @@
 
 namespace assize::reports {
 
-/// The lanes of a timeline, and the processes that have none for lack of room.
+/// The lanes of a timeline, and the processes that did not get a lane because there was no room.
 struct Lanes {
-    std::vector<Timeline::Lane> lanes;  // From producers to consumers.
-    std::vector<std::string> left_out;  // Processes.
+    std::vector<Timeline::Lane> lanes;  // Ordered from producers to consumers.
+    std::vector<std::string> left_out;  // The names of the processes without a lane.
 };
 
-/// Returns lanes for all processes that have rows, at most `most`. Processes with the fewest rows
-/// are left out first; those with an event of Weight::kMust never are.
+/// Returns at most `most` lanes for the processes that appear in the rows. Processes with the
+/// fewest rows are dropped first. A process that has an event of Weight::kMust is never dropped.
 Lanes lanes_for(const EventLog& log, const LaneNames& names, const std::vector<RowParts>& rows,
                 std::size_t most);
 

@@ -27,7 +27,7 @@ std::string title_of(const checkers::PropertyVerdict* property, const Focus& foc
                         : fmt::format("{}: {}", property->name, said);
 }
 
-/// Some rows of a timeline: [first, end).
+/// The range of rows [first, end) that forms one page.
 struct Cut {
     std::size_t first;
     std::size_t end;
@@ -79,7 +79,8 @@ void take_periods(const Timeline& whole, const Cut& cut, Timeline& page) {
     }
 }
 
-// The first row of a page is the last of the page before, which has the break before it, too.
+// Copies the breaks of one page. The break before the page's first row is skipped, because the
+// previous page ends with the same row and already shows that break.
 void take_breaks(const Timeline& whole, const Cut& cut, Timeline& page) {
     for (Timeline::Break gap : whole.breaks) {
         const bool first_page = cut.first == 0;
@@ -100,8 +101,9 @@ void count(Timeline& page) {
     page.left_out = sum_of(page.breaks);
 }
 
-/// Splits a timeline into pages of at most `rows_most` rows. Each page begins with the last row of
-/// the one before, and counts its own events. Requires: rows_most >= 2.
+/// Splits a timeline into pages of at most `rows_most` rows. Each page starts with the last row of
+/// the previous page, and has its own event counts.
+/// Requires: `rows_most` is at least 2.
 std::vector<Timeline> split_into_pages(Timeline timeline, std::size_t rows_most) {
     const std::size_t rows = timeline.rows.size();
     std::vector<Cut> cuts;

@@ -12,27 +12,29 @@
 
 namespace assize::reports {
 
-/// The choice of events for a timeline, and its size.
+/// Options that select the events of a timeline and limit its size.
 struct TimelineOptions {
-    /// Used instead of the subjects of the leading property. Empty: those of the verdict.
+    /// The subjects to show. If empty, the subjects of the verdict's main guarantee are shown.
     std::vector<checkers::SubjectRange> subjects = {};
     std::optional<sim::Instant> from = std::nullopt;
     std::optional<sim::Instant> to = std::nullopt;  // Inclusive.
     /// Shows all events of the window.
     bool all = false;
-    std::size_t rows_most = 60;   // On a page.
-    std::size_t lanes_most = 12;  // The lanes with the fewest rows are left out.
-    std::string title = {};       // Empty: made from the verdict.
-    std::string command = {};     // Shows the events that were left out; for the footer.
-    std::string target = {};      // Precedes the title: RunSummary::target_name().
+    std::size_t rows_most = 60;   // The maximum number of rows on a page.
+    std::size_t lanes_most = 12;  // Beyond this limit, the lanes with the fewest rows are dropped.
+    std::string title = {};       // If empty, the title is derived from the verdict.
+    /// The command that shows the omitted events. It is printed in the footer.
+    std::string command = {};
+    /// The value of RunSummary::target_name(). It is printed before the title.
+    std::string target = {};
 };
 
-/// Returns the pages of a run's timeline, at least one.
+/// Returns the pages of a run's timeline. There is always at least one page.
 ///
-/// If a property leads the verdict, the timeline shows its witness, the other events about the same
-/// records and their partition, and the messages between them. If all properties held, it shows the
-/// faults and their effects. The witness, faults, and changes of role, epoch and ISR of the
-/// partition are never left out.
+/// If the verdict has a main guarantee, the timeline shows that guarantee's witness, the other
+/// events about the same records and partition, and the messages between these events. If all
+/// guarantees held, the timeline shows the faults and their effects. The timeline never omits the
+/// witness, the faults, or changes of the partition's roles, leader epoch and ISR.
 std::vector<Timeline> make_timelines(const EventLog& log, const checkers::Verdict& verdict,
                                      const TimelineOptions& options = {});
 

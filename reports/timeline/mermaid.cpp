@@ -11,7 +11,7 @@ namespace assize::reports {
 
 namespace {
 
-// Replaces the characters that have a meaning in Mermaid by its entities.
+// Replaces Mermaid's special characters with entities.
 std::string escaped(std::string_view text) {
     std::string escaped;
     for (const char c : text) {

@@ -19,7 +19,8 @@ constexpr std::size_t kLookedAtMost = 2000;
 
 Messages::Messages(const EventLog& log, const Describer& describer)
     : log_(log), describer_(describer) {
-    // In a long run a message may arrive among the events that are missing: it was not lost.
+    // An excerpt of a long run may be missing the arrival of a message. Such a message must not be
+    // reported as lost.
     std::set<std::uint64_t> known_ends;
     if (log.outline()) known_ends = log.outline()->lost_messages;
     for (std::size_t i = 0; log.outline() && i < log.size(); ++i) {
@@ -44,7 +45,7 @@ Messages::Messages(const EventLog& log, const Describer& describer)
     }
 }
 
-// --- Learning.
+// --- Building the indexes.
 
 void Messages::learn_sent(std::size_t index) {
     const EventLog::Event& event = log_[index];
@@ -87,7 +88,7 @@ void Messages::learn_batch(std::size_t index) {
         batches_[*crc].push_back(index);
 }
 
-// These facts name no frame.
+// Records a ZooKeeper message. Its events have no frame id, so it gets a synthetic id.
 void Messages::learn_znode_message(std::size_t sent, std::size_t received) {
     const std::string_view api =
         log_.text(sent, &model::ZnodeWriteSent::op)
@@ -101,11 +102,12 @@ void Messages::learn_znode_message(std::size_t sent, std::size_t received) {
                                               .is_request = true});
 }
 
-// Clients read from the leader of the partition; followers from the leader that they were given.
+// Records a change of leader. Clients fetch from the partition's actual leader, but a follower
+// fetches from the leader that it was told about.
 void Messages::learn_leader(std::size_t index) {
     const std::string_view process = log_.process_of(index);
     if (log_.is<model::ControllerActivated>(index)) {
-        // Only with KRaft do brokers fetch metadata from the controller.
+        // Brokers fetch metadata from the controller only in KRaft mode.
         if (describer_.zookeeper().servers().empty()) controllers_.push_back({index, process});
         return;
     }
@@ -124,7 +126,7 @@ void Messages::learn_leader(std::size_t index) {
     }
 }
 
-// --- Asking.
+// --- Queries.
 
 namespace {
 
@@ -213,7 +215,7 @@ const Message* Messages::cause_by(const CauseRule& rule, std::size_t index) cons
     return last;
 }
 
-// Returns none if no sender is possible.
+// Returns the sender that the rule expects, or std::nullopt if no process can be the sender.
 std::optional<Messages::Sender> Messages::sender_by(const CauseRule& rule,
                                                     std::size_t index) const {
     Sender sender;
@@ -243,7 +245,7 @@ bool Messages::is_by_follower(std::size_t index) const {
     return is_of_replica(log_, index) && !is_leader_now(index);
 }
 
-// True if no leader is known.
+// Returns true if the event's process is the partition's current leader, or if no leader is known.
 bool Messages::is_leader_now(std::size_t index) const {
     const auto known = leaders_.find({std::string(), describer_.partition_of(index)});
     if (known == leaders_.end()) return true;
@@ -261,7 +263,8 @@ std::optional<std::size_t> Messages::follower_update_before(std::size_t index) c
     return std::nullopt;
 }
 
-// The checksum of the batch leads to its producer, and the time of sending to the request.
+// Finds the Produce request that caused an append. The batch's checksum identifies when the
+// producer sent the batch, and the request is the next Produce that was sent to this broker.
 const Message* Messages::produce_request_of(std::size_t append) const {
     const auto sent_crc = log_.number(append, &model::BatchAppended::sent_crc);
     const auto batches = batches_.find(

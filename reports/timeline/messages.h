@@ -15,55 +15,60 @@
 
 namespace assize::reports {
 
-/// A request or a response, as the log has it.
+/// A request or a response, reconstructed from the event log.
 struct Message {
-    std::uint64_t id;                          // The frame's; with ZooKeeper any unique one.
-    std::size_t sent;                          // Place in the log.
-    std::optional<std::size_t> received = {};  // None: it never arrived.
-    std::string_view from;                     // Processes; `to` is empty if unknown.
+    std::uint64_t id;  // The frame id. A ZooKeeper message has a synthetic, unique id instead.
+    std::size_t sent;  // The index of the event that sent the message.
+    /// The index of the receive event. Empty if the message never arrived.
+    std::optional<std::size_t> received = {};
+    /// The names of the sending and the receiving process. `to` is empty if it is unknown.
+    std::string_view from;
     std::string_view to;
     std::string_view api;
     bool is_request;
-    std::string_view error = {};  // The first error of a response; empty if none.
+    std::string_view error = {};  // The first error in a response, if any.
 };
 
-/// All messages of a log, and the events that they led to.
-/// Requires: the log is complete; log and describer outlive it.
+/// An index of all messages in a log, which can find the message that caused an event.
+/// Requires: the log is complete. The log and the describer outlive this object.
 class Messages {
 public:
     Messages(const EventLog& log, const Describer& describer);
 
     /// Returns all messages, in the order in which they were sent.
     const std::vector<Message>& all() const { return messages_; }
-    /// Returns the message in that frame; null if the log does not have it.
+    /// Returns the message with this frame id, or null if the log does not contain the message.
     const Message* find(std::uint64_t frame) const;
 
-    /// Returns the message that led to an event; null if none did. It is the last message that its
-    /// process had received of the API that leads to such events (cause_rules.h). The request of an
-    /// appended batch is found by the checksum of the batch.
+    /// Returns the message that caused an event, or null if no message did. The rules in
+    /// cause_rules.h say which API causes each kind of event. The cause is the last message of that
+    /// API that the event's process received. For an append, the batch's checksum identifies the
+    /// request.
     const Message* cause_of(std::size_t index) const;
-    /// Returns the first request of that API that the process of `index` sent to `to` (empty: to
-    /// any process) shortly after it.
+    /// Returns the first `api` request that the process of event `index` sent to `to` shortly after
+    /// that event. An empty `to` matches any receiver.
     const Message* sent_after(std::size_t index, std::string_view api, std::string_view to) const;
-    /// Returns the delay by faults; none if there was none.
+    /// Returns how long faults delayed the message, or std::nullopt if they did not delay it.
     std::optional<sim::Duration> delay_of(const Message& message) const;
-    /// Returns true if a fault held it back as long as the fault lasted.
+    /// Returns true if a fault held the message back until the fault ended.
     bool was_held(const Message& message) const { return held_.contains(message.id); }
 
-    /// Returns true if a rule of the network delayed, held, dropped or corrupted it.
+    /// Returns true if a network rule delayed, held, dropped or corrupted the message.
     bool was_struck(const Message& message) const { return struck_.contains(message.id); }
-    /// Returns the topic-partition that an event is about; empty if none.
+    /// Returns the partition that an event is about, or an empty string.
     std::string partition_of(std::size_t index) const { return describer_.partition_of(index); }
-    /// Return true if the leader of the partition, or a follower, stated the event about its log.
+    /// These functions return true if a replica emitted the event about its own log, while it was
+    /// the leader or a follower respectively.
     bool is_by_leader(std::size_t index) const;
     bool is_by_follower(std::size_t index) const;
     /// Returns true if a process was down at the time of the event, or died right after it.
     bool is_down(std::string_view process, std::size_t index) const;
 
 private:
-    /// Leaders, each with the place in the log from which on it is known.
+    /// A history of leaders. Each entry has the event index at which the leader became known.
     using Leaders = std::vector<std::pair<std::size_t, std::string_view>>;
-    /// The process that a message comes from, or its transactional id. Both empty: any process.
+    /// Identifies a sender by process name or by transactional id. If both are empty, any sender
+    /// matches.
     struct Sender {
         std::string_view process = {};
         std::string_view transactional_id = {};
@@ -88,20 +93,24 @@ private:
     const EventLog& log_;
     const Describer& describer_;
     std::vector<Message> messages_;
-    std::map<std::uint64_t, std::size_t> by_id_;              // By frame.
-    std::map<std::uint32_t, std::vector<std::size_t>> sent_;  // By process, in order.
-    std::map<std::uint32_t, std::vector<std::size_t>>
-        taken_;  // Received messages, in the same way.
-    std::map<std::int64_t, std::vector<std::size_t>> batches_;  // Places in the log, by checksum.
-    std::map<std::uint64_t, std::int64_t> delays_;              // By frame, in ns.
+    std::map<std::uint64_t, std::size_t> by_id_;  // Maps a frame id to an index into `messages_`.
+    /// The messages that each process sent, in order.
+    std::map<std::uint32_t, std::vector<std::size_t>> sent_;
+    /// The messages that each process received, in order.
+    std::map<std::uint32_t, std::vector<std::size_t>> taken_;
+    /// The indexes of the events that sent each batch, keyed by the batch's checksum.
+    std::map<std::int64_t, std::vector<std::size_t>> batches_;
+    std::map<std::uint64_t, std::int64_t> delays_;  // The delay of each frame, in nanoseconds.
     std::set<std::uint64_t> held_;
     std::set<std::uint64_t> struck_;
-    std::map<std::string, std::vector<std::size_t>, std::less<>>
-        starts_and_deaths_;  // Deaths and starts.
-    /// Writes and watch events of ZooKeeper that arrived, by the event that they led to.
+    /// The indexes of the events that started or ended each process.
+    std::map<std::string, std::vector<std::size_t>, std::less<>> starts_and_deaths_;
+    /// The ZooKeeper writes and watch notifications that arrived, keyed by the index of the event
+    /// that they caused.
     std::map<std::size_t, Message> znode_messages_;
     Leaders controllers_;
-    /// By the process that believes it (empty: the leader itself) and partition.
+    /// The leaders of each partition as each process sees them, keyed by (process, partition). The
+    /// entry with an empty process name records when the leaders themselves took over.
     std::map<std::pair<std::string, std::string>, Leaders> leaders_;
 };
 

@@ -28,8 +28,8 @@ Timeline::MarkKind mark_of(PeriodKind kind) {
     return Timeline::MarkKind::kOther;
 }
 
-// Returns true if a mark has the same meaning as the begin of a period. A partition that is given
-// up has not.
+// Returns true if the mark only repeats what the start of the period already shows. A mark for a
+// revoked partition is never redundant.
 bool says_less(const Timeline::Mark& mark, const Timeline::Period& period) {
     if (mark.kind != mark_of(period.kind)) return false;
     return period.kind != PeriodKind::kPartitions || mark.text.starts_with(kHas);
@@ -133,7 +133,7 @@ std::string text_below_head(const Timeline::Period& period) {
 void name_periods(Timeline& timeline) {
     for (const Timeline::Period& period : timeline.periods) {
         if (period.from == 0 && period.began < timeline.rows.front().event) {
-            // The partitions of a consumer matter more than its transaction.
+            // For a consumer, show its partitions in preference to its transaction.
             std::string& first = timeline.lanes[period.lane].first;
             if (first.empty() || !is_of_transaction(period.kind)) first = text_below_head(period);
             continue;

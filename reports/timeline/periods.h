@@ -9,9 +9,9 @@
 
 namespace assize::reports {
 
-/// Returns the periods of groups in focus, of their consumers, of transactions in focus, and of
-/// controllers with ZooKeeper that touch the rows. `last_of_row` says where in the log each row
-/// ends.
+/// Returns the periods that overlap the rows. These are the periods of the groups in focus, their
+/// consumers, the transactions in focus, and ZooKeeper-mode controllers. `last_of_row` holds the
+/// index of the last event in each row.
 std::vector<Timeline::Period> periods_of(const TimelineSources& sources,
                                          const std::vector<Timeline::Lane>& lanes,
                                          const std::vector<std::size_t>& last_of_row);
@@ -21,15 +21,15 @@ std::string period_in_words(const EventLog& log, const GroupHistory::Period& per
 
 /// Returns the state of a transaction in words: "transaction 7", "open", "committing".
 std::string period_in_words(const TransactionHistory::Period& period);
-/// Returns the lane that a transaction has a period on.
+/// Returns the name of the lane on which a transaction period is drawn.
 std::string lane_of(const TransactionHistory::Period& period);
 Timeline::PeriodKind kind_of(TransactionHistory::Phase phase);
 
-/// Returns the text of a period in which a timeline begins, in its shortest form.
+/// Returns a period's text in its shortest form, for display below the lane heading.
 std::string text_below_head(const Timeline::Period& period);
 
-/// Gives each period of groups and consumers a mark that names it, in the row where it begins, and
-/// lanes the names of all those that began before.
+/// Labels the periods. Each group or consumer period gets a mark in the row where it starts. A
+/// period that started before the timeline is named in Lane::first instead.
 void name_periods(Timeline& timeline);
 
 }  // namespace assize::reports

@@ -10,7 +10,7 @@ namespace assize::reports {
 
 namespace {
 
-/// The mark for the faults of an area.
+/// Maps the area of a fault to the kind of mark that shows the fault.
 struct AreaMark {
     std::string_view area;
     Timeline::MarkKind mark;
@@ -47,7 +47,8 @@ private:
     bool belong(const Shown& one, const Shown& other) const {
         if (is_fault_of_plan(log_, one.index)) return hits(one, other);
         if (is_fault_of_plan(log_, other.index)) return hits(other, one);
-        // The new batches are sent at once: in one row with them the split would not be seen.
+        // A batch split gets its own row. The new batches are sent at the same instant, and would
+        // hide the split if they shared the row.
         if (log_.is<model::ProducerBatchSplit>(one.index) ||
             log_.is<model::ProducerBatchSplit>(other.index))
             return false;
@@ -92,7 +93,7 @@ std::vector<RowParts> join_rows(const EventLog& log, const LaneNames& lanes,
             continue;
         }
         rows.push_back({.parts = {&shown}});
-        // The row of the sending lies a few rows back if other batches are on their way.
+        // The send can be a few rows earlier if other batches are in flight.
         for (std::size_t back = 2; back <= std::min<std::size_t>(rows.size(), 6); ++back) {
             const auto before = rows.end() - static_cast<std::ptrdiff_t>(back);
             if (before->parts.size() > 1 || !joining.is_sending_of(before->main(), shown)) continue;

@@ -12,26 +12,26 @@
 
 namespace assize::reports {
 
-/// The events of one row: they belong together and happened at one moment. The main event comes
-/// first.
+/// The related, simultaneous events that form one row. The main event comes first.
 struct RowParts {
     std::vector<const Shown*> parts;
     std::vector<sim::EventId> folded = {};  // Events that have no mark of their own.
 
     const Shown& main() const { return *parts.front(); }
-    /// Returns the place of its last event in the log.
+    /// Returns the index of the row's last event.
     std::size_t last() const;
 };
 
-/// Joins the events of one process at one moment, a fault with the events of the processes that it
-/// hits, and the sending of a batch with its arrival. Requires: the selection outlives the
-/// result.
+/// Groups the selected events into rows. Simultaneous events of one process share a row. A fault
+/// shares a row with its effects on its targets, and the send of a batch shares a row with the
+/// batch's arrival.
+/// Requires: the selection outlives the result.
 std::vector<RowParts> join_rows(const EventLog& log, const LaneNames& lanes,
                                 const Selection& selection);
 
-/// Returns the mark of a fault_began or fault_ended.
+/// Returns the kind of mark for a fault_began or fault_ended event.
 Timeline::MarkKind mark_of_fault(const EventLog& log, std::size_t index);
-/// Returns the processes that a fault_began or fault_ended names.
+/// Returns the target processes of a fault_began or fault_ended event.
 std::vector<std::string_view> targets_of(const EventLog& log, std::size_t index);
 bool is_fault_of_plan(const EventLog& log, std::size_t index);
 

@@ -21,7 +21,7 @@ bool is_of_the_world(std::string_view kind) {
     return kind.starts_with("rule_") || kind.starts_with("disk_fault_");
 }
 
-/// The sender, the receiver and the API of messages, and whether they are requests.
+/// Identifies similar messages by their sender, receiver, API, and whether they are requests.
 using MessageFlow = std::tuple<std::string_view, std::string_view, std::string_view, bool>;
 
 }  // namespace
@@ -104,8 +104,9 @@ void Selector::find_window(Selection& selection) const {
     selection.end = std::max(selection.begin, selection.end);
 }
 
-// Returns the last commit, because it decides where the next owner of a partition begins. The
-// timeline of a group starts there, not when the record was written.
+// Returns the last offset commit for the records in focus before `index`. A group's timeline starts
+// at this commit, not at the write of the record, because the commit determines where the
+// partition's next owner starts to read.
 std::size_t Selector::last_commit_before(std::size_t index) const {
     const EventLog& log = sources_.log;
     const auto committed = log.name_of(model::OffsetCommitted::kName);
@@ -124,7 +125,7 @@ std::size_t Selector::first_phase_of_faults() const {
     return 0;
 }
 
-// --- Choosing.
+// --- Selecting events.
 
 Weight Selector::weigh(std::size_t index) const {
     if (steps_.contains(index)) return Weight::kWitness;
@@ -159,8 +160,8 @@ bool Selector::is_about_transaction(std::size_t index) const {
 Weight Selector::weight_of_records(std::size_t index, Weight weight) const {
     if (told_.is_opening(index)) return Weight::kHigh;
     if (!sources_.focus.is_about_records(index)) return Weight::kNone;
-    // Events of the logs do not explain why a group repeats a record, and replication does not
-    // explain why a transaction is torn: they matter less here.
+    // Some events get a low weight because they do not explain the problem. Log events do not
+    // explain why a group repeats a record, and replication does not explain a torn transaction.
     const bool is_aside = (shows_groups() && !sources_.log.text(index, "group")) ||
                           (shows_transactions() && sources_.messages.is_by_follower(index));
     return is_aside ? Weight::kLow : weight;
@@ -170,16 +171,17 @@ Weight Selector::weight_always(std::size_t index, Weight weight) const {
     const std::string_view kind = sources_.log.kind_of(index);
     if (kind == sim::ProcessStarted::kName && !is_restart(index)) return Weight::kNone;
     if (kind == sim::ProcessDied::kName && is_end_of_client(index)) return Weight::kNone;
-    // A refused client tries again and again: the first time of each reason stands for all.
+    // A rejected client keeps retrying, so show only the first rejection for each reason.
     if (std::ranges::count(sources_.refusals, sources_.log[index].id,
                            &checkers::AccessRefusal::first))
         return Weight::kHigh;
-    // Faults of the plan have facts of their own.
+    // The plan's faults have their own events, so the low-level events would be duplicates.
     if (plan_tells_of_faults_ && is_of_the_world(kind)) return Weight::kNone;
     return weight;
 }
 
-// Clients end when their work is done. A broker or a controller does not.
+// Returns true if a client exited because it finished its work. Brokers and controllers never
+// finish in this way.
 bool Selector::is_end_of_client(std::size_t index) const {
     return sources_.log.text(index, &sim::ProcessDied::death) == "returned" &&
            LaneNames::role_of(sources_.log.process_of(index)) == Timeline::Role::kClient;
@@ -207,16 +209,17 @@ void Selector::choose(Selection& selection) const {
     }
 }
 
-// Adds messages that faults of the plan lost or delayed.
+// Adds the messages that the plan's faults dropped or delayed.
 void Selector::choose_struck_messages(Selection& selection) const {
-    std::set<std::uint64_t> told;  // Messages shown with their effect.
+    std::set<std::uint64_t> told;  // The messages that are already shown with their effect.
     for (Shown& shown : selection.events) {
         const Message* cause = sources_.messages.cause_of(shown.index);
         if (!cause || !sources_.messages.was_struck(*cause)) continue;
         shown.weight = std::max(shown.weight, Weight::kHigh);
         told.insert(cause->id);
     }
-    // A node may repeat a lost request many times a second. Index in the selection.
+    // A node can retry a lost request many times per second, so repeats are merged. This maps each
+    // flow to the index of its first lost message in the selection.
     std::map<MessageFlow, std::size_t> losing;
     for (const Message& message : sources_.messages.all()) {
         const MessageFlow flow{message.from, message.to, message.api, message.is_request};
@@ -239,7 +242,7 @@ void Selector::choose_struck_messages(Selection& selection) const {
     sim::stable_sort(selection.events, {}, &Shown::index);
 }
 
-// Adds lost messages. The first of several equal ones stands for all of them.
+// Adds the lost messages. Several equal messages are represented by the first message.
 void Selector::choose_lost_messages(Selection& selection) const {
     std::set<std::string_view> participants;
     for (const Shown& shown : selection.events) {
@@ -247,7 +250,7 @@ void Selector::choose_lost_messages(Selection& selection) const {
             participants.insert(sources_.log.process_of(shown.index));
     }
     participants.erase("");
-    std::map<MessageFlow, std::size_t> losing;  // Index in `lost`.
+    std::map<MessageFlow, std::size_t> losing;  // Maps each flow to an index into `lost`.
     std::vector<Shown> lost;
     for (const Message& message : sources_.messages.all()) {
         if (message.sent < selection.begin || message.sent >= selection.end) continue;
@@ -280,13 +283,14 @@ void Selector::add_causes(Selection& selection) const {
     }
 }
 
-// --- Making room.
+// --- Reducing the number of rows.
 
-// Replaces three or more equal events in a row of one process with the first of them. No series
-// continues beyond a fault, a change of role or a step of the witness.
+// Collapses three or more consecutive equal events of one process into the first event. A fault, a
+// change of role or a witness step ends every such series.
 void Selector::fold_repeats(Selection& selection) const {
     std::vector<std::vector<Shown*>> all_series;
-    std::map<std::string_view, std::pair<std::string, std::size_t>> open;  // Text and series.
+    // For each process, the text of its last event and the index of its current series.
+    std::map<std::string_view, std::pair<std::string, std::size_t>> open;
     for (Shown& shown : selection.events) {
         if (shown.weight >= Weight::kMust) open.clear();
         const EventWords* words = sources_.describer.words().find(shown.index);
@@ -319,7 +323,7 @@ void Selector::make_room(Selection& selection) const {
         kinds[plain_name(sources_.log.kind_of(shown.index))] += 1;
     const auto musts = static_cast<std::size_t>(std::ranges::count_if(
         selection.events, [](const Shown& shown) { return shown.weight >= Weight::kMust; }));
-    // If several pages are needed anyway, they have room for important events.
+    // If the timeline needs several pages anyway, keep all events of Weight::kHigh.
     const bool several_pages = musts > options_.rows_most;
     for (const Weight weight : {Weight::kLow, Weight::kMiddle, Weight::kHigh}) {
         if (selection.events.size() <= options_.rows_most) break;
@@ -339,7 +343,7 @@ void Selector::make_room(Selection& selection) const {
                     counted(static_cast<std::int64_t>(before - selection.events.size()), counts)));
 }
 
-// Keeps `room` events of that weight: those nearest to events of more weight.
+// Keeps only `room` events of this weight, preferring events close to more important events.
 void Selector::keep_nearest(Selection& selection, Weight weight, std::size_t room) const {
     std::vector<std::size_t> anchors;
     for (const Shown& shown : selection.events) {
@@ -352,7 +356,8 @@ void Selector::keep_nearest(Selection& selection, Weight weight, std::size_t roo
         if (next != anchors.begin()) least = std::min(least, index - *std::prev(next));
         return least;
     };
-    std::vector<std::pair<std::size_t, std::size_t>> candidates;  // By distance, then in order.
+    // Pairs of (distance, event index).
+    std::vector<std::pair<std::size_t, std::size_t>> candidates;
     for (const Shown& shown : selection.events) {
         if (shown.weight == weight) candidates.emplace_back(distance(shown.index), shown.index);
     }

@@ -13,16 +13,16 @@
 
 namespace assize::reports {
 
-/// An event that is shown, and the reason.
+/// An event that the timeline shows, and the reason why it is shown.
 struct Shown {
-    std::size_t index;  // Place in the log.
+    std::size_t index;  // The event's index in the log.
     Weight weight;
-    std::optional<int> step = {};    // Of the witness, from 1.
-    std::string role = {};           // Of the witness step.
-    const Message* cause = nullptr;  // The message from another process that led to it.
-    const Message* lost = nullptr;   // If the event is the sending of a message that never arrived.
-    std::int64_t alike = 1;          // The number of equal events that it stands for.
-    std::size_t last_alike = 0;      // The place of the last of them, if there are several.
+    std::optional<int> step = {};    // The witness step number, starting at 1.
+    std::string role = {};           // The event's role in the witness.
+    const Message* cause = nullptr;  // The message from another process that caused the event.
+    const Message* lost = nullptr;   // Set if the event sent a message that never arrived.
+    std::int64_t alike = 1;          // The number of equal events that this entry represents.
+    std::size_t last_alike = 0;  // The index of the last of the equal events, if there are several.
 
     void repeat_at(std::size_t place) {
         alike += 1;
@@ -32,19 +32,22 @@ struct Shown {
 
 /// The events of a log that are shown.
 struct Selection {
-    std::size_t begin = 0;  // The window: places [begin, end) in the log.
+    std::size_t begin = 0;  // The window is the range [begin, end) of event indexes.
     std::size_t end = 0;
-    std::vector<Shown> events;         // In order.
-    std::vector<std::string> omitted;  // Events that had no room, in words.
+    std::vector<Shown> events;         // Sorted by event index.
+    std::vector<std::string> omitted;  // Descriptions of the events that did not fit.
 };
 
 /// Selects the few events of a run that explain it.
 ///
-/// Events that repeat without an effect (empty fetches, heartbeats, checkpoints) have Scope::kNever
-/// in reports/words. The selector takes the events about the records in focus, the changes of their
-/// partition, faults and phases, each with the message from another process that led to it, and the
-/// first of several messages that were lost between these processes. Events of least weight are
-/// left out until the rest has room; those of Weight::kMust and kWitness never are.
+/// The selector takes the events about the records in focus, the changes of their partition, the
+/// faults and the phases. For each event, it adds the message from another process that caused the
+/// event. It also adds the first of each series of lost messages between these processes. Routine
+/// events (empty fetches, heartbeats, checkpoints) are not selected, because they have
+/// Scope::kNever in reports/words.
+///
+/// If there are too many events, the events with the lowest weight are dropped until the rest fit.
+/// Events of Weight::kMust and Weight::kWitness are never dropped.
 class Selector {
 public:
     /// The arguments must outlive this object.
@@ -57,7 +60,7 @@ private:
         int number;
         std::string role;
     };
-    using Steps = std::map<std::size_t, Step>;  // By where in the log.
+    using Steps = std::map<std::size_t, Step>;  // Keyed by event index.
 
     bool shows_witness() const { return !steps_.empty() || sources_.focus.has_records(); }
     bool shows_groups() const { return sources_.focus.names_groups(); }

@@ -20,7 +20,8 @@ ShownTransactions::ShownTransactions(const TimelineSources& sources,
 
 void ShownTransactions::learn_spans() {
     using Period = TransactionHistory::Period;
-    std::map<std::string_view, std::pair<std::size_t, const Period*>> last;  // By transactional id.
+    // Keyed by transactional id.
+    std::map<std::string_view, std::pair<std::size_t, const Period*>> last;
     for (const Period& period : sources_.transactions.periods()) {
         const bool is_ours = period.party == TransactionHistory::Party::kProducer &&
                              sources_.focus.has_transaction(period.transactional_id);
@@ -38,7 +39,8 @@ void ShownTransactions::learn_spans() {
     }
 }
 
-// A transaction that is shown only for its late request is shown from its end on.
+// Decides which transactions are shown. If a transaction is shown only because its request arrived
+// late, it is shown from the point where the producer asked to end it.
 void ShownTransactions::choose_spans(const std::vector<std::size_t>& steps) {
     for (Span& span : spans_) span.is_told = steps.empty();
     for (const std::size_t step : steps) {
@@ -66,7 +68,7 @@ void ShownTransactions::learn_openings() {
     }
     const EventLog& log = sources_.log;
     const auto moved = log.name_of(model::LastStableOffsetChanged::kName);
-    std::set<std::string> open;  // Partitions.
+    std::set<std::string> open;  // The partitions that have an open transaction.
     for (std::size_t i = 0; moved && i < log.size(); ++i) {
         if (openings_.contains(i)) open.insert(sources_.messages.partition_of(i));
         if (log[i].kind != *moved || !sources_.messages.is_by_leader(i)) continue;

@@ -8,27 +8,32 @@
 
 namespace assize::reports {
 
-/// The transactions that a timeline shows: those in focus that have a step of the witness, and
-/// those whose late request to end them ended one of these. Without a witness, all transactions in
-/// focus. Units: places in the log.
+/// The transactions that a timeline shows. A transaction in focus is shown if it contains a witness
+/// step. A transaction is also shown if its delayed request ended such a transaction. If there is
+/// no witness, all transactions in focus are shown.
+/// Units: positions are event indexes.
 class ShownTransactions {
 public:
-    /// Requires: `sources` outlives this object; `steps` are in order.
+    /// Requires: `sources` outlives this object, and `steps` is sorted.
     ShownTransactions(const TimelineSources& sources, const std::vector<std::size_t>& steps);
 
-    /// Returns true if an event about a transaction in focus belongs to one of these transactions.
+    /// Returns true if the event belongs to a shown transaction. The event must be about a
+    /// transaction in focus.
     bool contains(std::size_t index) const;
-    /// Returns true for the first record of a transaction in a partition, and for the first last
-    /// stable offset that it holds back.
+    /// Returns true for the event that writes a transaction's first record in a partition. Also
+    /// returns true for the first event in which the transaction holds back the last stable offset.
     bool is_opening(std::size_t index) const { return openings_.contains(index); }
-    /// Returns the begin of the first of these transactions, or `first` if that is earlier.
+    /// Returns the start of the earliest shown transaction, or `first` if `first` is earlier.
     std::size_t begin(std::size_t first) const;
 
 private:
-    /// From the begin of one transaction of a transactional id to the begin of the next.
+    /// The events from the start of one transaction to the start of the next transaction with the
+    /// same transactional id.
     struct Span {
         std::size_t begin;
-        std::size_t asked;  // Its producer asked to end it, or never did: the end.
+        /// The event at which the producer asked to end the transaction, or `end` if it never
+        /// asked.
+        std::size_t asked;
         std::size_t end;
         bool is_told = false;
     };

@@ -12,10 +12,10 @@
 
 namespace assize::reports {
 
-/// Everything that the parts of a timeline know about a run. The log, its describer and the
-/// verdict must outlive this object.
+/// The information about a run that is shared by all code that builds a timeline. The log, the
+/// describer and the verdict must outlive this object.
 struct TimelineSources {
-    /// Without `subjects`, the timeline is about the property that leads the verdict.
+    /// If `subjects` is empty, the timeline is about the verdict's main guarantee.
     TimelineSources(const EventLog& events, const Describer& of_events,
                     const checkers::Verdict& verdict,
                     const std::vector<checkers::SubjectRange>& subjects = {})
@@ -32,7 +32,7 @@ struct TimelineSources {
     const EventLog& log;
     const Describer& describer;
     const std::vector<checkers::AccessRefusal>& refusals;
-    const checkers::PropertyVerdict* property;  // Null if the timeline is about no property.
+    const checkers::PropertyVerdict* property;  // Null if the timeline is not about a guarantee.
     const Messages messages;
     const GroupHistory groups;
     const TransactionHistory transactions;

@@ -27,7 +27,7 @@ constexpr std::string_view kUnicodeGroupLegend =
 constexpr std::string_view kAsciiGroupLegend =
     "# has the partition for its group   & rebalance   (blank: the group has no coordinator)\n";
 
-// Breaks text into lines; all but the first are indented.
+// Wraps text into lines, and indents every line except the first.
 std::string paragraph(std::string_view text, std::size_t width) {
     std::string lines;
     for (const std::string& line : wrapped(text, width - 4)) {

@@ -8,16 +8,16 @@
 namespace assize::reports {
 
 struct TextOptions {
-    bool ascii = false;       // Only ASCII characters.
-    std::size_t width = 100;  // Columns, at least 40.
-    bool legend = false;      // Explains the signs at the end.
+    bool ascii = false;       // If true, only ASCII characters are used.
+    std::size_t width = 100;  // The width in columns. It must be at least 40.
+    bool legend = false;      // If true, a legend of the symbols is appended.
 };
 
 /// Returns the timeline as lines of text, each with a newline.
 std::string to_text(const Timeline& timeline, const TextOptions& options = {});
 
-/// Returns the timeline as a Mermaid sequence diagram (GitHub draws them in Markdown, after
-/// ```mermaid).
+/// Returns the timeline as a Mermaid sequence diagram. GitHub renders such a diagram in a Markdown
+/// code block of type "mermaid".
 std::string to_mermaid(const Timeline& timeline);
 
 }  // namespace assize::reports

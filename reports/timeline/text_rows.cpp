@@ -14,9 +14,9 @@ constexpr std::size_t kLaneWidthLeast = 5;
 constexpr std::size_t kLaneWidthMost = 16;
 constexpr std::size_t kBesideLanes = 30;
 
-// The columns between two lanes that an arrow needs for its ends, and a space.
+// The number of columns between two lanes that an arrow uses for its two ends and a space.
 constexpr std::size_t kAroundWords = 3;
-// A word that is cut shorter cannot be read.
+// Text is not truncated to fewer columns than this, because it would be unreadable.
 constexpr std::size_t kWordsLeast = 6;
 
 }  // namespace
@@ -49,7 +49,7 @@ std::span<const Timeline::Mark> TextRows::marks_of(std::size_t row) const {
     return {begin, end};
 }
 
-// --- Heads.
+// --- Lane headings.
 
 std::string TextRows::heads() const {
     TextLine line(layout_.width);
@@ -62,7 +62,8 @@ std::string TextRows::heads() const {
     return line.text(options_.ascii) + '\n' + first_periods();
 }
 
-// Returns the line below the names, with the periods that lanes are in from the first row on.
+// Returns the line below the lane headings. It names the period that each lane is in when the
+// timeline starts.
 std::string TextRows::first_periods() const {
     TextLine line(layout_.width);
     bool is_empty = true;
@@ -76,7 +77,8 @@ std::string TextRows::first_periods() const {
     return is_empty ? "" : line.text(options_.ascii) + '\n';
 }
 
-// Returns "controller-101", or "ctrl-101" or "c101" if there is less room.
+// Returns a lane's heading, such as "controller-101". In a narrow lane, the heading is shortened to
+// "ctrl-101" or "c101".
 std::string TextRows::head_of(const Timeline::Lane& lane) const {
     const std::size_t room = layout_.lane_width - 1;
     if (lane.role == Timeline::Role::kGroup && columns(lane.name) > room) {
@@ -142,7 +144,7 @@ std::string TextRows::row(std::size_t row) const {
     return text + line.text(options_.ascii) + '\n' + lines_below(row, below);
 }
 
-/// Writes the notes at the margin. Returns those that have no room.
+/// Writes a row's notes in the margin. Returns the text that did not fit.
 std::string TextRows::write_margin(TextLine& line, std::size_t column,
                                    const Timeline::Row& row) const {
     const std::string all = margin(row);
@@ -168,7 +170,7 @@ std::string TextRows::lines_below(std::size_t row, const Below& below) const {
             line.write(layout_.column(*(*mark)->lane) + 2, (*mark)->text, end, glyphs_.cut_short);
         line.put(end_of_marks, U' ');
     }
-    // Notes are to the right of the marks if they fit there, else on lines below.
+    // Notes go to the right of the marks if they fit, and otherwise on the following lines.
     const std::size_t least = TextLayout::kLanes + 2;
     std::vector<std::string> said = wrapped(below.margin, layout_.width - least);
     const auto column_of = [&](const std::string& words) {
@@ -295,7 +297,7 @@ char32_t TextRows::sign_of(Timeline::LaneStateKind state) const {
 void TextRows::draw_arrow(TextLine& line, std::size_t row, const Timeline::Arrow& arrow,
                           Told& told) const {
     if (arrow.from_row != arrow.to_row) return draw_stub(line, row, arrow, told);
-    // An arrow to the left covers the place of the mark's text, and has that text itself.
+    // An arrow that points left covers the mark's text, so the text is written in the arrow.
     std::string words;
     if (arrow.to_lane < arrow.from_lane && arrow.fate != Timeline::Fate::kLost) {
         const auto marks = marks_of(row);
@@ -325,7 +327,7 @@ void TextRows::draw_level(TextLine& line, const Timeline::Arrow& arrow,
     line.put(from, glyphs_.sent);
     const std::size_t head = right ? end - 1 : begin;
     line.put(head, lost ? glyphs_.lost : right ? glyphs_.right : glyphs_.left);
-    // The text inside of the arrow, with a space at both sides.
+    // Write the text inside the arrow, with a space on each side.
     const std::size_t first = right ? begin : begin + 1;
     const std::size_t last = right ? end - 1 : end;
     if (last <= first) return;
@@ -333,12 +335,12 @@ void TextRows::draw_level(TextLine& line, const Timeline::Arrow& arrow,
     const std::size_t room = all < 2 ? 0 : all - 2;
     const std::string words = words_within(arrow, told, room);
     const std::size_t length = columns(words);
-    if (length > room && length <= all) {  // It fits without the spaces.
+    if (length > room && length <= all) {  // The text fits only without the spaces.
         line.write(first + (right ? 0 : all - length), words, last, glyphs_.cut_short);
         return;
     }
     if (length > room && room < kWordsLeast) return;
-    // The effect of an arrow to the right is beside its head.
+    // The text is centred in an arrow that points right, whose effect is shown next to its head.
     const std::size_t at = first + (right ? (all - std::min(length, room)) / 2 : 1);
     line.put(at - 1, U' ');
     const std::size_t after = line.write(at, words, last - 1, glyphs_.cut_short);
@@ -348,7 +350,7 @@ void TextRows::draw_level(TextLine& line, const Timeline::Arrow& arrow,
 std::string TextRows::words_within(const Timeline::Arrow& arrow, std::string_view told,
                                    std::size_t room) const {
     std::string label = label_of(arrow);
-    // The direction distinguishes a response from a request.
+    // Drop the word "Response" if space is short, because the arrow's direction implies it.
     const std::size_t response = label.find("Response");
     const std::size_t needed = columns(label) + (told.empty() ? 0 : columns(told) + 3);
     if (needed > room && response != std::string::npos) label.erase(response, 8);
@@ -357,7 +359,7 @@ std::string TextRows::words_within(const Timeline::Arrow& arrow, std::string_vie
     return fmt::format("{} {} {}", told, options_.ascii ? "-" : "─", label);
 }
 
-/// Draws one end of an arrow whose other end is in another row. Both ends have its number.
+/// Draws one end of an arrow that spans several rows. Both ends are labelled with the same number.
 void TextRows::draw_stub(TextLine& line, std::size_t row, const Timeline::Arrow& arrow,
                          Told& told) const {
     const std::string number = fmt::format("#{}", number_of(arrow));
@@ -382,7 +384,7 @@ void TextRows::draw_stub(TextLine& line, std::size_t row, const Timeline::Arrow&
     told.shift[lane] = end + 1 - (column + 2);
 }
 
-/// Returns the column after the text; none if the text has no room.
+/// Draws a mark. Returns the column after its text, or std::nullopt if the text does not fit.
 std::optional<std::size_t> TextRows::draw_mark(TextLine& line, const Timeline::Mark& mark,
                                                const Told& told) const {
     using Kind = Timeline::MarkKind;
@@ -399,15 +401,15 @@ std::optional<std::size_t> TextRows::draw_mark(TextLine& line, const Timeline::M
     const std::size_t begin = column + 2 + told.shift[*mark.lane];
     const std::size_t end = room_of(mark.row, *mark.lane);
     if (begin + columns(mark.text) > end) return std::nullopt;
-    // Separates a long text from the lanes that it covers.
+    // Add a space to separate a long text from the lanes that it covers.
     const std::size_t after = line.write(begin, mark.text, end, glyphs_.cut_short);
     line.put(after, U' ');
     return after;
 }
 
-// Returns the end of the room for a mark's text: the next lane that is in use.
+// Returns the column at which a mark's text must end, which is just before the next lane in use.
 std::size_t TextRows::room_of(std::size_t row, Timeline::LaneIndex lane) const {
-    // An arrow from the right covers it.
+    // There is no room if a horizontal arrow covers the space to the right of the lane.
     const bool covered = std::ranges::any_of(arrows_[row], [&](const Timeline::Arrow* arrow) {
         return arrow->from_row == arrow->to_row &&
                std::min(arrow->from_lane, arrow->to_lane) <= lane &&

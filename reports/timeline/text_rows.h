@@ -12,18 +12,18 @@
 
 namespace assize::reports {
 
-/// The columns of a text timeline:
+/// The column positions of a text timeline. For example:
 ///
-///      2110.420 ~12   |          |          # +@41                (2) the promise
-///     time      folds lanes ...                                   notes
+///     2110.420 ~12   |          |          # +@41                (2) the promise
+///     time     folds lanes ...                                   notes
 struct TextLayout {
     static constexpr std::size_t kTimeEnd = 10;
     static constexpr std::size_t kFolds = 11;
     static constexpr std::size_t kLanes = 17;
 
-    std::size_t width;       // Of a line.
-    std::size_t lane_width;  // From one lane to the next.
-    std::size_t notes;       // Their first column.
+    std::size_t width;       // The width of a line.
+    std::size_t lane_width;  // The distance between adjacent lanes.
+    std::size_t notes;       // The first column of the notes.
 
     static TextLayout of(const Timeline& timeline, const TextOptions& options);
     std::size_t column(Timeline::LaneIndex lane) const { return kLanes + lane * lane_width; }
@@ -42,13 +42,14 @@ public:
     std::string last_break() const;
 
 private:
-    /// The changes that arrows make to the marks of a row, by lane.
+    /// Records how the arrows in a row affect the row's marks. Both vectors are indexed by lane.
     struct Told {
-        std::vector<bool> words;         // The arrow has the text of the mark.
-        std::vector<std::size_t> shift;  // The mark moves so many columns to the right.
+        std::vector<bool> words;  // True if the arrow already shows the mark's text.
+        /// The number of columns by which the mark moves to the right.
+        std::vector<std::size_t> shift;
     };
     std::string first_periods() const;
-    /// The texts that have no room in a row.
+    /// The texts that do not fit in a row, and are written below it.
     struct Below {
         std::vector<const Timeline::Mark*> marks = {};
         std::string margin = {};
@@ -80,9 +81,9 @@ private:
     const TextOptions& options_;
     const Glyphs& glyphs_;
     const TextLayout layout_;
-    std::vector<std::vector<const Timeline::Arrow*>>
-        arrows_;  // By row; an arrow is in the rows of both ends.
-    std::vector<std::vector<const Timeline::LaneState*>> states_;  // By lane.
+    /// The arrows of each row. An arrow is listed in both its start row and its end row.
+    std::vector<std::vector<const Timeline::Arrow*>> arrows_;
+    std::vector<std::vector<const Timeline::LaneState*>> states_;  // Indexed by lane.
 };
 
 }  // namespace assize::reports

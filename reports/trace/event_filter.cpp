@@ -7,7 +7,8 @@ namespace assize::reports {
 
 namespace {
 
-// A filter with the names of the log. A name that the log does not have matches nothing.
+// An EventFilter whose strings have been resolved to the log's interned names. A name that does not
+// occur in the log matches nothing.
 class Matcher {
 public:
     Matcher(const EventLog& log, const EventFilter& filter)

@@ -12,20 +12,20 @@ namespace assize::reports {
 
 /// Conditions for events of a log. An event must satisfy all of them.
 struct EventFilter {
-    std::vector<std::string> kinds = {};      // One of these; empty: any.
-    std::vector<std::string> processes = {};  // One of these; empty: any.
-    std::string about = {};                   // A subject's name: "orders-0"; empty: any.
-    std::optional<std::int64_t> offset = {};  // Of a record that the subject covers.
+    std::vector<std::string> kinds = {};      // The accepted event kinds. Empty accepts all.
+    std::vector<std::string> processes = {};  // The accepted processes. Empty accepts all.
+    std::string about = {};  // The name of a subject, such as "orders-0". Empty accepts all.
+    std::optional<std::int64_t> offset = {};  // An offset that the event's subject must include.
     std::optional<sim::Instant> from = {};
     std::optional<sim::Instant> to = {};  // Inclusive.
-    bool changed = false;                 // Only events that changed something.
+    bool changed = false;                 // If true, only events that changed some state match.
 };
 
-/// Returns the places of these events in the log, in order.
+/// Returns the indexes of the matching events, in ascending order.
 std::vector<std::size_t> matching(const EventLog& log, const EventFilter& filter);
 
-/// Returns the nearest events before and after an event that changed something and share a subject
-/// with it: at most `most` each, in order of time.
+/// The nearest events before and after a given event that changed some state and share a subject
+/// with that event. Each list is sorted by time, and has at most `most` entries.
 struct Neighbours {
     std::vector<std::size_t> before;
     std::vector<std::size_t> after;

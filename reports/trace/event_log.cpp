@@ -103,10 +103,10 @@ std::string EventLog::to_text(const Value& value) const {
     return "?";
 }
 
-// --- Filling.
+// --- Adding events.
 
 EventLog::Name EventLog::intern(std::string_view text) {
-    // Most names are those of kinds and fields, which come again and again.
+    // Check the cache first, because most strings are frequently repeated kind and field names.
     std::uint32_t& recent = recent_[recent_slot(text)];
     if (recent < texts_.size() && *texts_[recent] == text) return Name(recent);
     auto found = names_.lower_bound(text);

@@ -17,8 +17,9 @@
 
 namespace assize::reports {
 
-/// The name of a field in the trace. It is made from a member, `&model::BecameLeader::isr`, so that
-/// the compiler checks it. A text names a field that many kinds of events have, such as "group".
+/// The name of an event field in the trace. Construct it from a member pointer, such as
+/// `&model::BecameLeader::isr`, so that the compiler checks the name. Use a string only for a field
+/// that many kinds of events share, such as "group".
 struct FieldName {
     template <class Fact, class Member>
     consteval FieldName(Member Fact::*wanted) : text(sim::field_name(wanted)) {}
@@ -28,20 +29,23 @@ struct FieldName {
     std::string_view text;
 };
 
-/// The facts of a run without their types: the input of all reports. It is the same whether it was
-/// recorded during the run or read from the trace file. Of a long run it has only some, and an
-/// outline of all (reports/outline/excerpt.h).
-/// Memory: some 60 bytes a fact, 16 a field and 24 a subject; texts are kept once.
+/// The events of a run in untyped form. All reports use an EventLog as their input. The content is
+/// the same whether it was recorded during the run or read from the trace file. For a long run, the
+/// log contains only some events, plus an outline of the whole run (reports/outline/excerpt.h).
+/// Memory: an event takes about 60 bytes, a field 16, and a subject 24. Each distinct string is
+/// stored once.
 class EventLog {
 public:
-    /// A text that is stored once.
+    /// The id of an interned string.
     using Name = sim::Id<struct EventLogNameTag, std::uint32_t>;
 
     /// The value of a field.
     struct Value {
         enum class Type : std::uint8_t { kNothing, kNumber, kFlag, kText, kNumbers };
         Type type;
-        std::int64_t number;  // Or the flag, the Name of the text, or the place of the numbers.
+        /// Depending on `type`, this is the number, the flag, the text's Name, or the list's
+        /// position.
+        std::int64_t number;
     };
     struct Field {
         Name name;
@@ -62,7 +66,7 @@ public:
         sim::EventId id;
         sim::Instant at;
         Name kind;
-        std::optional<Name> process;  // None for events of a host or the network.
+        std::optional<Name> process;  // Empty for events of a host or of the network.
         std::uint32_t incarnation;    // 0 if there is no process.
         bool changed;
         std::optional<std::uint64_t> message;
@@ -72,18 +76,18 @@ public:
     struct Origin {
         std::filesystem::path file = {};
         std::shared_ptr<const RunOutline> outline = {};  // Null unless the run is long.
-        std::shared_ptr<const void> owner = {};          // Keeps a temporary file.
+        std::shared_ptr<const void> owner = {};  // Keeps a temporary trace file from being deleted.
     };
     const Origin& origin() const { return origin_; }
-    /// Returns null if the log has all events of its run.
+    /// Returns the outline of a long run, or null if the log contains all events of the run.
     const RunOutline* outline() const { return origin_.outline.get(); }
-    /// Returns the number of events of the run between two places that the log does not have.
+    /// Returns how many events of the run are missing from the log between two indexes.
     std::uint64_t missing_between(std::size_t first, std::size_t last) const;
 
     std::size_t size() const { return rows_.size(); }
     bool empty() const { return rows_.empty(); }
     const Event& operator[](std::size_t index) const { return rows_[index].event; }
-    /// Returns the place of the event with that id. Ids increase, mostly without a gap.
+    /// Returns the index of the event with this id. Ids increase, and usually have no gaps.
     std::optional<std::size_t> find(sim::EventId id) const;
 
     std::span<const Field> fields_of(std::size_t index) const;
@@ -97,25 +101,26 @@ public:
     bool is(std::size_t index) const {
         return ((kind_of(index) == Facts::kName) || ...);
     }
-    /// Returns an empty text if no process stated the event.
+    /// Returns the name of the process that emitted the event, or an empty string.
     std::string_view process_of(std::size_t index) const;
-    /// Returns none if no event has that text.
+    /// Returns the Name of an interned string, or std::nullopt if no event uses the string.
     std::optional<Name> name_of(std::string_view text) const;
 
-    /// Returns a field by its name; null if the event has no such field.
+    /// Returns the value of a field, or null if the event has no such field.
     const Value* value(std::size_t index, FieldName field) const;
 
-    // The same for one type; none if the event has no such field, or its value is of another type.
+    // These functions return the value of a field with a specific type. They return std::nullopt if
+    // the event has no such field, or if the value has a different type.
 
     std::optional<std::int64_t> number(std::size_t index, FieldName field) const;
     std::optional<bool> flag(std::size_t index, FieldName field) const;
     std::optional<std::string_view> text(std::size_t index, FieldName field) const;
     std::optional<std::span<const std::int64_t>> numbers(std::size_t index, FieldName field) const;
     std::span<const std::int64_t> numbers_of(const Value& value) const;
-    /// Returns 42, true, text, [1 2 3], or "none".
+    /// Formats a value, for example as "42", "true", "[1 2 3]" or "none". Text is unchanged.
     std::string to_text(const Value& value) const;
 
-    // Filling: an event first, then its parts.
+    // These functions build the log. Add an event first, and then its fields, subjects and causes.
 
     Name intern(std::string_view text);
     void add(const Event& event);
@@ -123,14 +128,15 @@ public:
     void add_numbers(Name field, std::span<const std::int64_t> numbers);
     void add_subject(const Subject& subject) { subjects_.push_back(subject); }
     void add_cause(std::uint64_t cause) { causes_.push_back(cause); }
-    /// Adds an event of another log with all its parts.
+    /// Copies an event from another log, including its fields, subjects and causes.
     void add_copy(const EventLog& other, std::size_t index);
     void set_origin(Origin origin) { origin_ = std::move(origin); }
 
 private:
     struct Row {
         Event event;
-        std::uint32_t first_field;  // Its parts end where those of the next event begin.
+        /// These are start indexes. Each range ends where the next event's range starts.
+        std::uint32_t first_field;
         std::uint32_t first_subject;
         std::uint32_t first_cause;
     };
@@ -144,13 +150,16 @@ private:
     std::vector<Field> fields_;
     std::vector<Subject> subjects_;
     std::vector<std::uint64_t> causes_;
-    std::vector<std::int64_t> numbers_;                        // Each list follows its length.
-    std::map<std::string, std::uint32_t, std::less<>> names_;  // Nodes do not move.
-    std::vector<const std::string*> texts_;                    // By Name: the keys of names_.
+    /// All lists of numbers. Each list is preceded by its length.
+    std::vector<std::int64_t> numbers_;
+    /// The interned strings. A std::map keeps its keys at stable addresses, which `texts_` needs.
+    std::map<std::string, std::uint32_t, std::less<>> names_;
+    std::vector<const std::string*> texts_;  // Pointers to the keys of `names_`, indexed by Name.
 
     static constexpr std::size_t kRecent = 4096;
     static std::size_t recent_slot(std::string_view text);
-    std::vector<std::uint32_t> recent_ = std::vector<std::uint32_t>(kRecent, 0);  // By slot.
+    /// A cache of recently interned Names, indexed by recent_slot().
+    std::vector<std::uint32_t> recent_ = std::vector<std::uint32_t>(kRecent, 0);
 };
 
 /// Adds an event of a running simulation to a log.
@@ -159,7 +168,7 @@ void add_event(EventLog& log, const sim::Event& event, const sim::Trace& trace);
 /// Records the events of a run into a log.
 class EventRecorder final : public sim::TraceSubscriber {
 public:
-    /// Subscribes. Requires: trace and log outlive this.
+    /// Subscribes to the trace. Requires: the trace and the log outlive this object.
     EventRecorder(sim::Trace& trace, EventLog& log);
     ~EventRecorder() override;
     EventRecorder(const EventRecorder&) = delete;

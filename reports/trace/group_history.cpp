@@ -20,7 +20,7 @@ GroupHistory::Phase phase_of(std::string_view state) {
     return GroupHistory::Phase::kRebalance;
 }
 
-/// A partition as its topic and number.
+/// A partition name, split into the topic and the partition number.
 struct NumberedPartition {
     std::string_view topic;
     std::int64_t number;
@@ -33,7 +33,7 @@ NumberedPartition numbered(std::string_view partition) {
     return {partition.substr(0, dash), number};
 }
 
-// "orders-2" before "orders-10".
+// Sorts "orders-2" before "orders-10".
 bool comes_before(std::string_view a, std::string_view b) {
     const NumberedPartition one = numbered(a);
     const NumberedPartition other = numbered(b);
@@ -59,7 +59,8 @@ void GroupHistory::take(std::size_t index) {
             log_.text(index, &model::ConsumerRebalanceBegan::group).value_or("");
     } else if (log_.is<model::GroupMemberAdded, model::MemberAssigned, model::OffsetCommitted,
                        model::CommittedOffsetFetched>(index)) {
-        // Without the facts of nodes, the operator states the offsets that it got.
+        // If the trace has no events from the nodes, the operator reports the offsets that it
+        // fetched. These events do not identify a coordinator.
         if (log_.number(index, &model::OffsetCommitted::coordinator_epoch).value_or(0) < 0) return;
         on_served(log_.text(index, &model::OffsetCommitted::group).value_or(""), index);
     }
@@ -87,7 +88,8 @@ void GroupHistory::on_coordinator(std::size_t index, bool loaded) {
     }
 }
 
-/// Learns the coordinator of a group by something that only a coordinator does.
+/// Records the event's process as the group's coordinator. Called for events that only a
+/// coordinator emits.
 void GroupHistory::on_served(std::string_view group, std::size_t index) {
     coordinators_[group] = log_.process_of(index);
     const auto open = open_periods_.find(group);
@@ -140,7 +142,7 @@ void GroupHistory::on_partition(std::size_t index, bool assigned) {
     hold(process, index, std::move(partitions));
 }
 
-// Partitions that come or go at one moment are one change.
+// Sets the partitions that a consumer holds. Changes at the same instant count as one change.
 void GroupHistory::hold(std::string_view process, std::size_t index,
                         std::vector<std::string> partitions) {
     if (const auto open = open_holdings_.find(process); open != open_holdings_.end()) {
@@ -149,7 +151,8 @@ void GroupHistory::hold(std::string_view process, std::size_t index,
             last.partitions = std::move(partitions);
             return;
         }
-        // Partitions that go one after another at one moment leave nothing in between.
+        // If several partitions are revoked at one instant, the intermediate holdings are empty
+        // ranges.
         last.to = log_[last.from].at == log_[index].at ? last.from : index;
         open_holdings_.erase(open);
     }

@@ -11,40 +11,44 @@
 
 namespace assize::reports {
 
-/// The consumer groups of a log over time: their generations and rebalances, and the partitions of
-/// each consumer.
-/// Units: places in the log. Intervals are half-open; the end of one that lasts is log.size().
-/// Invariant: the periods of a group neither overlap nor are out of order, nor are the holdings of
-/// a process. Requires: the log is complete, and outlives it.
+/// The history of the consumer groups in a log. It has each group's generations and rebalances, and
+/// each consumer's partitions.
+/// Units: positions are event indexes. Ranges are half-open. A range that never ended has
+/// log.size() as its end.
+/// Invariant: the periods of a group are sorted and do not overlap. The same is true for the
+/// holdings of a process.
+/// Requires: the log is complete, and outlives this object.
 class GroupHistory {
 public:
     enum class Phase : std::uint8_t {
-        kStable,         // All members have the partitions of the generation.
-        kRebalance,      // Members join, or wait for their partitions.
-        kEmpty,          // There are no members.
-        kNoCoordinator,  // The coordinator died or resigned, and no other has loaded the group.
+        kStable,     // All members have received their assignments.
+        kRebalance,  // Members are joining, or are waiting for their assignments.
+        kEmpty,      // There are no members.
+        /// The coordinator died or resigned, and no other broker has loaded the group.
+        kNoCoordinator,
     };
     struct Period {
         std::string_view group;
         std::size_t from;
         std::size_t to;
         Phase phase;
-        std::int64_t generation;  // At the begin.
+        std::int64_t generation;  // The generation at the start of the period.
     };
-    /// Partitions that a consumer reads for its group, as far as the consumer knows: one that was
-    /// paused may still believe to have what its group gave to another.
+    /// The partitions that a consumer believes it owns during a range of events. A consumer that
+    /// was paused may still believe that it owns partitions that the group has reassigned.
     struct Holding {
         std::string_view process;
         std::size_t from;
         std::size_t to;
-        std::vector<std::string> partitions;  // Sorted: "orders-0". Never empty.
+        /// The sorted partition names, such as "orders-0". Never empty.
+        std::vector<std::string> partitions;
     };
 
     explicit GroupHistory(const EventLog& log);
 
     const std::vector<Period>& periods() const { return periods_; }
     const std::vector<Holding>& holdings() const { return holdings_; }
-    /// Returns the group that a process is a member of; empty if none.
+    /// Returns the group that a process is a member of, or an empty string.
     std::string_view group_of(std::string_view process) const;
 
 private:
@@ -61,13 +65,17 @@ private:
     const EventLog& log_;
     std::vector<Period> periods_;
     std::vector<Holding> holdings_;
-    std::map<std::string_view, std::size_t> open_periods_;   // By group: which of `periods_`.
-    std::map<std::string_view, std::size_t> open_holdings_;  // By process: which of `holdings_`.
-    std::map<std::string_view, std::string_view> coordinators_;  // Processes, by group.
-    std::map<std::string_view, std::string_view> members_;       // Groups, by process.
+    /// Maps each group to the index of its current period.
+    std::map<std::string_view, std::size_t> open_periods_;
+    /// Maps each process to the index of its current holding.
+    std::map<std::string_view, std::size_t> open_holdings_;
+    /// Maps each group to its coordinator process.
+    std::map<std::string_view, std::string_view> coordinators_;
+    std::map<std::string_view, std::string_view> members_;  // Maps each process to its group.
 };
 
-/// Returns partitions in few words: "orders-0..3 payments-1". Requires: they are sorted.
+/// Formats a list of partitions compactly, such as "orders-0..3 payments-1".
+/// Requires: the partitions are sorted.
 std::string partitions_in_words(const std::vector<std::string>& partitions);
 
 }  // namespace assize::reports

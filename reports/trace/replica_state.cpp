@@ -26,7 +26,7 @@ bool ReplicaHistory::is_about_it(std::size_t index) const {
 }
 
 void ReplicaHistory::take(std::size_t index) {
-    // Events that the log does not have may have moved both.
+    // Forget both offsets, because the missing events may have changed them.
     if (index > 0 && log_.missing_between(index - 1, index) > 0) {
         state_.log_end.reset();
         state_.high_watermark.reset();
@@ -34,7 +34,7 @@ void ReplicaHistory::take(std::size_t index) {
     if (!process_ || log_[index].process != process_) return;
     const std::string_view kind = log_.kind_of(index);
     if (kind == sim::ProcessDied::kName) {
-        // The log is on the disk; the state in memory is lost.
+        // Only the log end offset survives, because the other state was held in memory.
         state_ = {.log_end = state_.log_end};
         return;
     }

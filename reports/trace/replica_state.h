@@ -11,30 +11,31 @@
 
 namespace assize::reports {
 
-/// The state of a replica at a moment, by the facts of its broker.
+/// The state of a replica at one point in time, derived from its broker's events.
 struct ReplicaState {
     std::optional<std::int64_t> log_end = std::nullopt;
     std::optional<std::int64_t> high_watermark = std::nullopt;
     std::optional<std::int64_t> leader_epoch = std::nullopt;
-    std::string role = {};  // "leader" or "follower"; empty if unknown.
-    std::string isr = {};   // "{1,2}", of a leader.
+    std::string role = {};  // "leader", "follower", or empty if unknown.
+    std::string isr = {};   // The ISR, such as "{1,2}". Set only for a leader.
 
     bool operator==(const ReplicaState&) const = default;
 };
 
-/// A change by an event: "log end", "42", "41". A value is empty if it was unknown.
+/// A change that an event made, such as "log end" from "42" to "41". An unknown value is empty.
 struct StateChange {
     std::string what;
     std::string before;
     std::string after;
 };
 
-/// Follows one broker's replica of one partition from the beginning of the log.
+/// Tracks the state of one broker's replica of one partition, from the start of the event log.
 class ReplicaHistory {
 public:
     ReplicaHistory(const EventLog& log, std::string_view process, std::string_view partition);
 
-    /// Returns the state after the event at `index`. Requires: indices do not decrease.
+    /// Returns the state after the event at `index`.
+    /// Requires: `index` is not smaller than in the previous call.
     const ReplicaState& after(std::size_t index);
 
 private:
@@ -48,8 +49,8 @@ private:
     ReplicaState state_;
 };
 
-/// Returns the changes by an event at the replica of its process; empty if it changed nothing
-/// there.
+/// Returns the changes that an event made to its process's replica of `partition`. The list is
+/// empty if the replica did not change.
 std::vector<StateChange> changes_of(const EventLog& log, std::size_t index,
                                     std::string_view partition);
 

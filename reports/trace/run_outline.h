@@ -10,28 +10,33 @@
 
 namespace assize::reports {
 
-/// The facts about a whole run that its reports need if they have only some of its events. It is
-/// collected while the events pass (reports/outline), and its size does not grow with their number.
+/// Summary information about a whole run. Reports need it when they load only some of the run's
+/// events. The outline is collected during the run (reports/outline), and its size does not grow
+/// with the number of events.
 struct RunOutline {
     /// The values of one line of a plot, one for each `step_ns` from the start of the run.
     using Line = std::vector<std::int64_t>;
     static constexpr std::int64_t kNoValue = -1;
 
-    std::uint64_t events = 0;  // In the trace.
-    std::int64_t last_ns = 0;  // The time of the last one.
-    /// The ids of faults, phases, and changes of processes, leaders, ISRs, groups and transactions.
+    std::uint64_t events = 0;  // The number of events in the trace.
+    std::int64_t last_ns = 0;  // The time of the last event.
+    /// The ids of the most important events: faults, phases, and changes of processes, leaders,
+    /// ISRs, groups and transactions.
     std::set<std::uint64_t> key_events = {};
-    /// The kinds that are so frequent that `key_events` has only their first and last events.
+    /// The event kinds that were too frequent to keep in full. `key_events` has only the earliest
+    /// and the latest events of these kinds.
     std::set<std::string, std::less<>> cut_kinds = {};
-    /// The numbers of invoked and of acknowledged sends, by the id of a fault or phase that began.
+    /// The numbers of invoked and acknowledged sends when each fault or phase started. The key is
+    /// the id of the start event.
     std::map<std::uint64_t, std::pair<std::int64_t, std::int64_t>> sends = {};
-    /// The last messages that were sent and never received.
+    /// The ids of the most recent messages that were sent but never received.
     std::set<std::uint64_t> lost_messages = {};
 
     std::int64_t step_ns = 1;
-    /// By plot and name of the line. "sends" and "reads" have the records of each step; "latency"
-    /// and "end_to_end" its worst time in ns; "lag", "groups" and "stable" the most records that
-    /// were seen waiting in it.
+    /// The plot lines, keyed by plot name and then by line name. "sends" and "reads" hold the
+    /// number of records in each time step. "latency" and "end_to_end" hold the worst latency in
+    /// each step, in nanoseconds. "lag", "groups" and "stable" hold the largest backlog of records
+    /// in each step.
     std::map<std::string, std::map<std::string, Line>> plots = {};
 
     bool operator==(const RunOutline&) const = default;

@@ -11,13 +11,13 @@ namespace assize::reports {
 
 /// The size of a run.
 struct RunStats {
-    std::int64_t events = 0;  // Facts in the trace.
+    std::int64_t events = 0;  // The number of events in the trace.
     std::int64_t virtual_ns = 0;
     std::int64_t wall_ns = 0;
     std::int64_t records_acked = 0;
     std::int64_t records_delivered = 0;
-    std::int64_t faults = 0;       // Faults that began.
-    std::int64_t faults_idle = 0;  // Random faults among them that had no effect.
+    std::int64_t faults = 0;       // The number of faults that started.
+    std::int64_t faults_idle = 0;  // The number of random faults that started but had no effect.
 
     bool operator==(const RunStats&) const = default;
 };
@@ -25,50 +25,57 @@ struct RunStats {
 /// Whether the run was repeated with the same result.
 enum class Determinism : std::uint8_t { kNotChecked, kChecked };
 
-/// The real Kafka on which a run took place. Such a run cannot be replayed.
+/// Describes the real Kafka cluster that a run used. Such a run cannot be replayed.
 struct RealTarget {
-    std::string version = {};        // "4.4.0"
-    std::string java = {};           // "17.0.15"
-    std::int64_t nodes_cpu_ns = 0;   // Of all JVMs.
-    std::int64_t assize_cpu_ns = 0;  // Of the proxy, the clients and the checkers.
+    std::string version = {};        // The Kafka version, such as "4.4.0".
+    std::string java = {};           // The Java version, such as "17.0.15".
+    std::int64_t nodes_cpu_ns = 0;   // The CPU time of all JVMs.
+    std::int64_t assize_cpu_ns = 0;  // The CPU time of the proxy, the clients and the checkers.
 };
 
-/// All that reports need of a run beside its events. It is the same whether the run has just ended
-/// or is read from its folder.
+/// Everything that reports need to know about a run, apart from its events. The content is the same
+/// whether the run has just ended or was read from its folder.
 struct RunSummary {
-    std::string scenario;  // Its name: "leader_crash".
-    std::string path;      // Of the scenario or plan, as the user gave it.
+    std::string scenario;  // The scenario's name, such as "leader_crash".
+    std::string path;      // The path of the scenario or plan, as the user gave it.
     std::string title = {};
     std::uint64_t seed = 0;
-    std::string version;       // Of Assize: "0.1.0".
-    std::string git;           // "1f3c9aa", with "-dirty" after changes.
-    std::string cluster = {};  // "3 brokers, 3 controllers"
-    std::string faults = {};   // The kinds of the plan: "crash, cut"; empty: none.
-    std::string bug = {};      // The planted bug; empty: none.
+    std::string version;  // The Assize version, such as "0.1.0".
+    /// The commit, such as "1f3c9aa". It ends in "-dirty" if there were uncommitted changes.
+    std::string git;
+    std::string cluster = {};  // For example, "3 brokers, 3 controllers".
+    /// The kinds of faults in the plan, such as "crash, cut". Empty if the plan has no faults.
+    std::string faults = {};
+    std::string bug = {};  // The name of the planted bug, if any.
     RunStats stats = {};
     std::uint64_t trace_hash = 0;
-    std::string folder = {};              // Of the run: "out/leader_crash-1"; empty: none is kept.
-    std::vector<std::string> files = {};  // The names of the files in it, the most useful first.
+    /// The output folder, such as "out/leader_crash-1". Empty if no folder is kept.
+    std::string folder = {};
+    /// The names of the files in `folder`, with the most useful file first.
+    std::vector<std::string> files = {};
     std::vector<std::string> notes = {};  // Further remarks, in sentences.
-    std::string reproduce;                // The whole command.
+    std::string reproduce;                // The complete command that reproduces the run.
     Determinism determinism = Determinism::kNotChecked;
-    bool stopped_early = false;  // By a limit: the trace is only the first part of the run.
+    /// True if a limit stopped the run, so the trace covers only the first part of the run.
+    bool stopped_early = false;
     checkers::Verdict verdict;
-    /// Only with [app]: the numbers, from 1, of the faults that began and had an effect.
+    /// The one-based numbers of the faults that started and had an effect. Set only for scenarios
+    /// that have an [app] table.
     std::vector<std::int64_t> faults_fired = {};
-    std::optional<RealTarget> target = std::nullopt;  // None: the model.
+    std::optional<RealTarget> target = std::nullopt;  // Empty if the run was simulated.
     bool completed = true;                            // False if a limit or a signal ended the run.
-    /// The faults without which the headline of the run does not occur, by their places in the
-    /// plan, from 0. Empty if it also occurs without any fault. None if this is not known.
+    /// The faults that are necessary to cause the run's headline, as zero-based indexes into the
+    /// plan. An empty list means that the headline also occurs without faults. std::nullopt means
+    /// that the needed faults are unknown.
     std::optional<std::vector<std::int64_t>> needed_faults = std::nullopt;
     /// The exit code of the command, if this run decides it. It is not written to files.
     std::optional<int> exit_code = std::nullopt;
 
-    /// Returns "real Kafka 4.4.0", or nothing for the model.
+    /// Returns text such as "real Kafka 4.4.0", or an empty string for a simulated run.
     std::string target_name() const { return target ? "real Kafka " + target->version : ""; }
 };
 
-/// "9c1f04e2a77b0d15"
+/// Formats a hash as 16 hex digits, such as "9c1f04e2a77b0d15".
 std::string hash_text(std::uint64_t hash);
 
 }  // namespace assize::reports

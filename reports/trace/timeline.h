@@ -12,14 +12,14 @@
 
 namespace assize::reports {
 
-/// A run as a space-time diagram: lanes side by side, and rows in the order of time.
-/// All drawers share this value (text, Mermaid, DOT, SVG, HTML). It has the contents, their order
-/// and their words, and nothing about their look.
+/// A run as a space-time diagram, with lanes side by side and rows in time order. All output
+/// formats (text, Mermaid, DOT, SVG, HTML) are drawn from this structure. It defines the content,
+/// the order and the wording, but not the appearance.
 ///
-/// Rows are in order of time and of event id, whatever the time between them.
-/// Intervals of rows are half-open, [from, to), and `to` may be rows.size(): up to the end.
-/// Each part has the ids of the events that it shows, and all events of the window are either shown
-/// or counted in a break (`shown_events` + the breaks' events = `window_events`).
+/// Rows are sorted by time and then by event id, and are not spaced to scale. Ranges of rows are
+/// half-open, [from, to). A range that lasts until the end has `to` equal to rows.size(). Each
+/// element holds the ids of the events that it shows. Every event in the window is either shown or
+/// counted in a break, so `shown_events` plus the events in all breaks equals `window_events`.
 struct Timeline {
     using LaneIndex = std::size_t;
     using RowIndex = std::size_t;
@@ -31,98 +31,105 @@ struct Timeline {
         kBroker,
         kGroup,
         kTransaction,  // The coordinator of a transactional id.
-        kPartition,    // The leader of a partition, whatever broker that is.
+        kPartition,    // The leader of a partition, whichever broker that is.
         kOther,
     };
     struct Lane {
-        std::string process;  // As in the trace: "broker-1". Of what is no process: "group
-                              // billing", "transaction ledger", "partition orders-0". Empty for
-                              // kOther: the network.
-        std::string name;     // As at the head of the lane: "broker-1".
+        /// The process name from the trace, such as "broker-1". A lane that is not a process has a
+        /// name such as "group billing", "transaction ledger" or "partition orders-0". The name is
+        /// empty for kOther, which is the network.
+        std::string process;
+        std::string name;  // The lane's heading, such as "broker-1".
         Role role;
-        std::string first = {};  // The text of the period in which the timeline begins.
+        /// The text of the period that the lane is in when the timeline starts.
+        std::string first = {};
     };
 
     /// A moment of the run, with one or more events.
     struct Row {
         sim::Instant at;
-        sim::EventId event;                   // The main event, for `assize show`.
-        std::optional<int> step = {};         // Of the witness, from 1.
-        std::string note = {};                // At the margin.
-        bool violation = false;               // The witness step that breaks the guarantee.
+        sim::EventId event;            // The main event, for `assize show`.
+        std::optional<int> step = {};  // The witness step number, starting at 1.
+        std::string note = {};         // The text in the margin.
+        bool violation = false;        // True for the witness step that violates the guarantee.
         std::vector<sim::EventId> more = {};  // The other events of the row.
     };
 
-    /// The kind of a mark. Drawers have a glyph and a colour for each.
+    /// The kind of a mark, which is the label for an event. Each kind has a symbol and a colour.
     enum class MarkKind : std::uint8_t {
         kAppend,         // Records were appended to a log.
         kHighWatermark,  // The high watermark moved.
         kTruncate,       // Records were dropped from a log, or its truncation was decided.
-        kLog,            // Anything else about a log: loaded, created, flushed, retention.
-        kIsr,            // An ISR was proposed, committed, refused, or decided by the controller.
+        kLog,            // Any other log event, such as a load, a creation, a flush or retention.
+        kIsr,            // An ISR was proposed, committed, rejected, or decided by the controller.
         kLeader,         // A leader of a partition was chosen, or took over.
-        kFollower,       // A replica follows, or stopped.
+        kFollower,       // A replica became a follower, or stopped.
         kElection,       // An election of the active controller.
-        kController,     // Anything else that a controller decided: fencing, topics, config.
-        kCrash,          // A process crashed, or its host lost power.
-        kStop,           // A process stopped in good order, or begins to.
+        /// Any other controller decision, such as fencing, or a topic or config change.
+        kController,
+        kCrash,  // A process crashed, or its host lost power.
+        kStop,   // A process shut down cleanly, or started to shut down.
         kRestart,
         kPause,
         kResume,
         kDiskFault,
         kClockFault,
         kNetworkFault,  // A fault of the network, or its effect on a connection.
-        kFault,         // Another fault of the plan, or an operator's act.
+        kFault,         // Any other fault of the plan, or an operator action.
         kRepair,        // A fault ended.
         kPhase,         // The run entered its next phase.
         kSend,          // A user gave a record to a producer, or the producer sent it.
-        kPromise,       // A client learned that a record is written.
+        kPromise,       // A client learned that a record was written.
         kRefusal,       // A client learned that a request failed.
         kUnknown,       // A client learned that a request may have failed.
         kDelivery,      // A consumer returned a record to its user, or read past its offset.
         kProcessing,    // The application of a consumer group processed a record.
-        kCommit,        // An offset was committed for a group, or removed, or returned.
-        kGroup,         // A group changed: its members, its generation, its coordinator.
-        kRebalance,     // A rebalance began.
-        kAssignment,    // A consumer was given a partition, or gave it up.
-        kTransaction,   // A transaction began, or a broker learned of it.
+        kCommit,        // A group's offset was committed, removed or fetched.
+        kGroup,         // A group's members, generation or coordinator changed.
+        kRebalance,     // A rebalance started.
+        kAssignment,    // A partition was assigned to a consumer, or revoked.
+        kTransaction,   // A transaction started, or a broker learned about it.
         kMarker,        // A transaction was decided, or its marker was written.
         kMessage,       // One end of a message whose other end is in another row.
-        kConnection,    // Anything else about the network.
-        kFile,          // Anything else about a disk.
-        kViolation,     // The guarantee is broken here.
+        kConnection,    // Any other network event.
+        kFile,          // Any other disk event.
+        kViolation,     // The event that violates the guarantee.
         kOther,
     };
     struct Mark {
         RowIndex row;
-        std::optional<LaneIndex> lane;  // None: about all lanes, or about the network.
+        /// Empty if the mark applies to all lanes, or to the network.
+        std::optional<LaneIndex> lane;
         MarkKind kind;
-        std::string text;  // Short: "appends @41", "ISR {1}", "crash".
+        std::string text;  // A short label, such as "appends @41", "ISR {1}" or "crash".
         sim::EventId event;
-        std::optional<int> step = {};  // Of the witness, from 1.
+        std::optional<int> step = {};  // The witness step number, starting at 1.
     };
 
     enum class Fate : std::uint8_t {
-        kArrived,         // It arrived, and led to an event that is shown.
-        kChangedNothing,  // It arrived, and changed nothing.
-        kLost,            // It never arrived.
-        kDelayed,         // It arrived late because of a fault.
-        kRepeated,        // A copy of a message that arrived before: a retry.
+        kArrived,         // The message arrived, and caused an event that is shown.
+        kChangedNothing,  // The message arrived, but changed nothing.
+        kLost,            // The message never arrived.
+        kDelayed,         // The message arrived late because of a fault.
+        kRepeated,        // The message is a retry of a message that arrived earlier.
     };
     struct Arrow {
         RowIndex from_row;
         LaneIndex from_lane;
-        RowIndex to_row;  // Equal to from_row if no row lies between. For a lost message: the
-                          // row in which it was lost.
+        /// The row in which the message arrived or was lost. It equals `from_row` if no other row
+        /// comes between the send and the arrival.
+        RowIndex to_row;
         LaneIndex to_lane;
         std::string label;  // "Produce x=41 acks=all"
         Fate fate;
         sim::Instant sent_at;
-        sim::Instant arrived_at;  // For a lost message: the time at which it was lost or sent.
+        /// For a lost message, this is the time at which it was lost or sent.
+        sim::Instant arrived_at;
         sim::EventId sent;
         std::optional<sim::EventId> arrived;
         std::optional<std::uint64_t> message = {};  // The frame's id.
-        std::int64_t count = 1;                     // Equal messages in a row, shown as "6 times".
+        /// The number of consecutive equal messages. It is shown as, for example, "6 times".
+        std::int64_t count = 1;
     };
 
     /// The state of a lane's process, with its role for the partition that the timeline is about.
@@ -130,7 +137,7 @@ struct Timeline {
     enum class LaneStateKind : std::uint8_t {
         kLeader,
         kInSync,
-        kOutOfSync,  // A replica, not in the ISR.
+        kOutOfSync,  // A replica that is not in the ISR.
         kUp,         // A client, a controller, or a broker without a replica.
         kActive,     // The active controller.
         kOwner,      // A consumer that reads the partition for its group.
@@ -143,33 +150,35 @@ struct Timeline {
         RowIndex from;
         RowIndex to;
         LaneStateKind state;
-        std::optional<sim::EventId> since =
-            {};  // The event that began it; none: since the beginning.
+        /// The event that started this state. Empty if the lane was in this state from the start.
+        std::optional<sim::EventId> since = {};
     };
 
-    /// A fault that lasts.
+    /// The range of rows in which a fault is active.
     struct Band {
         RowIndex from;
         RowIndex to;
-        std::vector<LaneIndex> lanes;  // The lanes that it affects, from left to right; empty: all.
+        /// The affected lanes, from left to right. Empty means all lanes.
+        std::vector<LaneIndex> lanes;
         MarkKind kind;
         std::string text;  // "partition {broker-1} | {broker-2 broker-3}"
         sim::EventId began;
-        std::optional<sim::EventId> ended;  // None: not before the end of the timeline.
+        /// Empty if the fault is still active at the end of the timeline.
+        std::optional<sim::EventId> ended;
     };
 
     /// A period in the history of a group, a consumer, a transaction or a broker, drawn beside the
     /// state of the lane.
     enum class PeriodKind : std::uint8_t {
         kGeneration,  // A group is in a generation.
-        kRebalance,   // A group changes to the next one.
-        kPartitions,  // A consumer has partitions.
-        kController,  // A broker of a cluster with ZooKeeper believes that it is the controller.
-        kOpen,        // A transaction whose end is not known on the lane.
-        kCommitted,   // A transaction, until it is committed.
-        kAborted,     // A transaction, until it is aborted.
-        kCommitting,  // The commit is asked for or decided, and not complete.
-        kAborting,    // The same for an abort.
+        kRebalance,   // A group is rebalancing.
+        kPartitions,  // A consumer owns partitions.
+        kController,  // A broker in ZooKeeper mode believes that it is the controller.
+        kOpen,        // A transaction is open, and this lane never learns its outcome.
+        kCommitted,   // A transaction is open, and will be committed.
+        kAborted,     // A transaction is open, and will be aborted.
+        kCommitting,  // A commit has been requested or decided, but is not complete.
+        kAborting,    // An abort has been requested or decided, but is not complete.
     };
     struct Period {
         LaneIndex lane;
@@ -181,40 +190,47 @@ struct Timeline {
     };
 
     struct CountOfKind {
-        std::string kind;  // A fact's name, or an API's: "Fetch request".
+        std::string kind;  // An event kind, or an API name such as "Fetch request".
         std::int64_t count;
     };
     /// The events that are left out between two rows.
     struct Break {
-        RowIndex before;  // It lies between row before - 1 and row before.
+        RowIndex before;  // The break is drawn just above this row.
         sim::Instant from;
         sim::Instant to;
         std::int64_t events;
-        std::vector<CountOfKind> by_kind;  // The most frequent first; they add up to `events`.
-        std::int64_t lost_messages = 0;    // Of these.
+        /// The counts for each kind, most frequent first. They add up to `events`.
+        std::vector<CountOfKind> by_kind;
+        std::int64_t lost_messages = 0;  // How many of the omitted events are lost messages.
     };
 
-    std::string title;        // "durability.acked-survives: record p1/41 of orders-0 was ..."
-    std::string about;        // Its subject: "orders-0@41"; empty: the faults.
-    std::vector<Lane> lanes;  // Clients, controllers, brokers, then readers.
+    std::string title;  // "durability.acked-survives: record p1/41 of orders-0 was ..."
+    /// The subject, such as "orders-0@41". Empty if the timeline is about the faults.
+    std::string about;
+    std::vector<Lane> lanes;  // Ordered as clients, controllers, brokers, and then readers.
     std::vector<Row> rows;
-    std::vector<Mark> marks;        // By row, then by lane.
-    std::vector<Arrow> arrows;      // By the row where they end.
-    std::vector<LaneState> states;  // Of each lane without gap or overlap; by lane, then by row.
-    std::vector<Band> bands;        // By the row where they begin.
-    std::vector<Period> periods;    // By lane, then by row. Those of one transactional id do not
-                                    // overlap on a lane, nor do those of no transaction.
-    std::vector<Break> breaks;      // By row; at most one before each row, and one after the last.
+    std::vector<Mark> marks;    // Sorted by row, and then by lane.
+    std::vector<Arrow> arrows;  // Sorted by the row in which they end.
+    /// Sorted by lane, and then by row. The states of a lane have no gaps and do not overlap.
+    std::vector<LaneState> states;
+    std::vector<Band> bands;  // Sorted by the row in which they start.
+    /// Sorted by lane, and then by row. Within a lane, the periods of one transactional id do not
+    /// overlap. Periods that are not about transactions do not overlap each other either.
+    std::vector<Period> periods;
+    /// Sorted by row. There is at most one break before each row, and one after the last row.
+    std::vector<Break> breaks;
 
-    // The footer: all events that were left out, and the command that shows them.
+    // The following fields form the footer, which summarizes the omitted events and gives the
+    // command that shows them.
 
-    std::int64_t window_events = 0;  // In all, shown or not.
+    std::int64_t window_events = 0;  // The number of events in the window, whether shown or not.
     std::int64_t shown_events = 0;
-    std::vector<CountOfKind> left_out;  // The most frequent first.
-    std::vector<std::string> omitted;   // Lanes or rows that had no room, in words.
+    std::vector<CountOfKind> left_out;  // The counts of omitted events, most frequent first.
+    std::vector<std::string> omitted;   // Descriptions of the lanes or rows that did not fit.
     std::string command;                // "assize timeline out/leader_crash-1 --all"
 
-    int page = 1;  // Of `pages`; each page begins with the last row of the one before.
+    /// The page number, from 1 to `pages`. Each page starts with the last row of the previous page.
+    int page = 1;
     int pages = 1;
 };
 
@@ -225,18 +241,19 @@ ENUM_NAMES(Timeline::LaneStateKind);
 ENUM_NAMES(Timeline::PeriodKind);
 bool is_of_transaction(Timeline::PeriodKind kind);
 
-/// Returns the row that shows a place in the log. `last_of_row` has the place where each row ends.
+/// Returns the row that covers the event at `index`. `last_of_row` holds the index of the last
+/// event in each row.
 Timeline::RowIndex row_of(const std::vector<std::size_t>& last_of_row, std::size_t index);
 
-/// Returns milliseconds of virtual time, as all drawers show times: "2192.880".
+/// Formats a virtual time in milliseconds, such as "2192.880". All timelines use this format.
 std::string milliseconds(sim::Instant at);
-/// Returns a duration in few digits: "28 ms", "1.4 s", "300 us", "12 h".
+/// Formats a duration briefly, such as "28 ms", "1.4 s", "300 us" or "12 h".
 std::string short_duration(sim::Duration duration);
-/// Returns "46 events: 31 Fetch request, 12 Fetch response, 3 others", with the names of the `most`
-/// most frequent kinds.
+/// Returns text such as "46 events: 31 Fetch request, 12 Fetch response, 3 others". At most `most`
+/// kinds are named, starting with the most frequent kind.
 std::string counted(std::int64_t events, const std::vector<Timeline::CountOfKind>& by_kind,
                     std::size_t most = 3);
-/// Returns 4118 as "4 118".
+/// Formats a number with thousands separators, such as "4,118".
 std::string grouped(std::int64_t number);
 
 }  // namespace assize::reports

@@ -23,15 +23,16 @@ namespace json = simdjson::ondemand;
 using Cause = TraceReadError::Cause;
 using Read = tl::expected<void, TraceReadError>;
 
-/// Turns lines into events of a log. JSON errors are thrown within this file, and caught here.
+/// Parses trace lines into an EventLog. JSON exceptions are caught in this class, and never leave
+/// this file.
 class LineReader {
 public:
     using Wanted = std::function<bool(std::uint64_t)>;
-    /// The number of a line is the id of its event. Without `wanted` all lines are read.
+    /// A line's number equals the id of its event. If `wanted` is empty, all lines are read.
     LineReader(EventLog& log, std::int64_t lines_before, Wanted wanted)
         : log_(log), wanted_(std::move(wanted)), line_(lines_before) {}
 
-    /// Requires: SIMDJSON_PADDING bytes behind the line may be read.
+    /// Requires: at least SIMDJSON_PADDING bytes after the end of the line are readable.
     Read read(std::string_view line, std::size_t capacity) {
         line_ += 1;
         if (!is_wanted() && !line.starts_with(R"({"run")")) return {};
@@ -53,7 +54,7 @@ private:
     using Type = EventLog::Value::Type;
     static constexpr EventLog::Value kNoValue{Type::kNothing, 0};
 
-    /// A sim::EventRun.
+    /// A parsed sim::EventRun, which encodes several similar events in one line.
     struct Run {
         std::int64_t count = 0;
         std::vector<EventLog::Name> counting;
@@ -115,7 +116,8 @@ private:
         return run;
     }
 
-    /// Adds the wanted events of a run. Requires: its first is the last of the log.
+    /// Adds the remaining wanted events of a sim::EventRun.
+    /// Requires: the run's first event is the last event in the log.
     Read add_rest_of(const Run& run) {
         if (run.count < 2 || run.count > sim::EventRun::kEventsMost ||
             (run.listed && std::ssize(run.texts) != run.count)) {
@@ -126,7 +128,8 @@ private:
         }
         EventLog::Event event = log_[log_.size() - 1];
         const auto of_first = log_.fields_of(log_.size() - 1);
-        std::vector<std::pair<EventLog::Field, std::string>> fields;  // With the text that counts.
+        // The fields of the first event. The string holds the text of a counting field.
+        std::vector<std::pair<EventLog::Field, std::string>> fields;
         for (const EventLog::Field& each : of_first)
             fields.emplace_back(each, log_.to_text(each.value));
         for (std::size_t i = 1; i < static_cast<std::size_t>(run.count); ++i) {
@@ -153,7 +156,7 @@ private:
         return {};
     }
 
-    /// Wraps around, since a damaged file can have any number.
+    /// Increments with wraparound, because a damaged file can contain any number.
     static void add_one(std::int64_t& number) {
         number = static_cast<std::int64_t>(static_cast<std::uint64_t>(number) + 1);
     }
@@ -189,7 +192,8 @@ private:
     }
 
     void read_subject(json::object subject) {
-        // In the order in which they are written; a braced list is evaluated from left to right.
+        // The members must be read in file order. This works because a braced list is evaluated
+        // from left to right.
         subjects_.push_back({.kind = log_.intern(subject["kind"].get_string()),
                              .name = log_.intern(subject["name"].get_string()),
                              .begin = subject["begin"].get_int64(),
@@ -262,10 +266,11 @@ private:
     std::vector<std::int64_t> numbers_;
 };
 
-/// Text as it is unpacked: complete lines are handed on, the rest waits for more.
+/// Buffers decompressed text. Complete lines are passed to the LineReader, and an incomplete line
+/// waits for more data.
 class LineBuffer {
 public:
-    /// Where `room()` bytes may be written.
+    /// Returns the position at which up to `room()` bytes may be written.
     char* end() { return bytes_.data() + size_; }
     std::size_t room() {
         if (bytes_.size() - size_ < kAtATime + simdjson::SIMDJSON_PADDING) {
@@ -309,7 +314,7 @@ tl::unexpected<TraceReadError> cannot_open(int system_error) {
         TraceReadError{Cause::kCannotOpen, 0, std::generic_category().message(system_error)});
 }
 
-/// Unpacks a file piece by piece.
+/// Decompresses and parses a trace file in chunks.
 class TraceParser {
 public:
     explicit TraceParser(EventLog& log, std::int64_t lines_before = 0,
@@ -355,7 +360,7 @@ private:
     LineReader lines_;
     LineBuffer text_;
     std::unique_ptr<ZSTD_DCtx, FreeUnpacker> unpacker_{ZSTD_createDCtx()};
-    std::size_t left_ = 1;  // 0 at the end of what was packed.
+    std::size_t left_ = 1;  // This is 0 when the compressed data has ended cleanly.
 };
 
 }  // namespace

@@ -13,21 +13,23 @@
 
 namespace assize::reports {
 
-/// The error of a trace that cannot be read. A run counts as one line for each of its events.
+/// Describes why a trace cannot be read. In line numbers, a sim::EventRun counts as one line for
+/// each of its events.
 struct TraceReadError {
     enum class Cause : std::uint8_t {
-        kCannotOpen,  // Missing, or not readable.
-        kDamaged,     // Cut off or altered.
-        kVersion,     // Written by a version of Assize with other facts.
+        kCannotOpen,  // The file is missing or not readable.
+        kDamaged,     // The file is truncated or corrupted.
+        kVersion,     // The file was written by a version of Assize that has different events.
     };
     Cause cause;
-    std::int64_t line;  // The first invalid line, from 1; 0 if no line is to blame.
-    std::string what;   // "line 812: the file is cut off": without the file's name.
+    /// The number of the first invalid line, starting at 1. It is 0 if no specific line is invalid.
+    std::int64_t line;
+    std::string what;  // A message without the file name, such as "line 812: the file is cut off".
 };
 
-/// Reads a file of sim::TraceFile (trace.jsonl.zst). The log equals the one that an EventRecorder
-/// made of that run. Takes about 0.1 s for 100 000 facts. Fails: if any part of the file is
-/// damaged.
+/// Reads a file that sim::TraceFile wrote (trace.jsonl.zst). The result equals the log that an
+/// EventRecorder would have recorded for the run. Reading 100,000 events takes about 0.1 s.
+/// Fails: any part of the file is damaged.
 tl::expected<EventLog, TraceReadError> read_trace(const std::filesystem::path& path);
 
 /// A trace file as a list of frames (sim/trace_file.h), each of which can be read alone.
@@ -35,19 +37,20 @@ class TraceFrames {
 public:
     struct Frame {
         std::uint64_t first_id;
-        sim::Instant from;       // The time of its first event.
-        std::uint64_t position;  // In the file, in bytes.
+        sim::Instant from;       // The time of the frame's first event.
+        std::uint64_t position;  // The byte offset in the file.
         std::uint64_t size;
     };
 
-    /// Reads only the heads of the frames. Fails: the file is cut off, or has no such heads.
+    /// Opens a trace file, and reads only the frame headers.
+    /// Fails: the file is truncated, or has no frame headers.
     static tl::expected<TraceFrames, TraceReadError> open(const std::filesystem::path& path);
 
     const std::vector<Frame>& frames() const { return frames_; }
     /// Returns the compressed bytes of a frame. Frames with equal bytes have equal events.
     std::string bytes_of(std::size_t frame);
-    /// Parses the events of a frame whose ids are wanted, and the first of each run; all if
-    /// `wanted` is empty.
+    /// Parses the events in a frame whose ids are `wanted`, plus the first event of each
+    /// sim::EventRun. If `wanted` is empty, all events are parsed.
     /// Fails: the frame is damaged.
     tl::expected<EventLog, TraceReadError> read(std::size_t frame,
                                                 const std::function<bool(std::uint64_t)>& wanted);

@@ -59,7 +59,7 @@ void TransactionHistory::on_state(std::size_t index) {
     }
 }
 
-// Followers repeat what the leader of the partition appended.
+// Only the leader's appends count, because followers just copy them.
 void TransactionHistory::on_batch(std::size_t index) {
     if (!log_.flag(index, &model::BatchAppended::transactional).value_or(false)) return;
     if (log_.flag(index, &model::BatchAppended::control).value_or(false)) return;
@@ -69,7 +69,8 @@ void TransactionHistory::on_batch(std::size_t index) {
         begin(key, index, 0, log_.number(index, &model::BatchAppended::base).value_or(0));
 }
 
-// A follower may append a marker when the next transaction is open at the leader already.
+// Ignores markers below the start of the open transaction. A follower can append an old marker
+// after the next transaction has already started on the leader.
 void TransactionHistory::on_marker(std::size_t index) {
     const Key key{Party::kPartition, partition_of(index), producers_.transactional_id_of(index)};
     const Open* open = find(key);

@@ -13,37 +13,41 @@
 
 namespace assize::reports {
 
-/// The transactions of a log over time, as each party knows them: the producer, the coordinator,
-/// the partitions that were written to, and the groups whose offsets are in them. Where two parties
-/// disagree about the end of one, it is torn.
-/// Units: places in the log. Intervals are half-open; the end of one that lasts is log.size().
-/// Invariant: the periods of one party and one transactional id neither overlap nor are out of
-/// order. Requires: the log is complete; log and producers outlive it.
+/// The history of the transactions in a log, as each party sees them. The parties are the producer,
+/// the coordinator, the partitions that were written to, and the groups whose offsets are in the
+/// transaction. A transaction is torn if two parties disagree about its outcome.
+/// Units: positions are event indexes. Ranges are half-open. A range that never ended has
+/// log.size() as its end.
+/// Invariant: the periods of one party and one transactional id are sorted and do not overlap.
+/// Requires: the log is complete. The log and `producers` outlive this object.
 class TransactionHistory {
 public:
     enum class Party : std::uint8_t { kProducer, kCoordinator, kPartition, kGroup };
     enum class Phase : std::uint8_t {
-        kOpen,        // Open, and no end of it is known to the party.
-        kCommitted,   // Open until it is committed.
-        kAborted,     // Open until it is aborted.
-        kCommitting,  // The commit is asked for, or decided, and not complete.
-        kAborting,    // The same for an abort.
+        kOpen,        // The transaction is open, and the party never learns its outcome.
+        kCommitted,   // The transaction is open, and will be committed.
+        kAborted,     // The transaction is open, and will be aborted.
+        kCommitting,  // A commit has been requested or decided, but is not complete.
+        kAborting,    // An abort has been requested or decided, but is not complete.
     };
     struct Period {
         Party party;
-        std::string_view name;  // Of the process, the transactional id, the partition or the group.
+        /// The party's name, which is a process, a transactional id, a partition or a group.
+        std::string_view name;
         std::string_view transactional_id;
         std::size_t from;
         std::size_t to;
         Phase phase;
-        std::int64_t transaction = 0;  // To a producer: which of its transactions, from 1.
+        /// The producer's number for the transaction, starting at 1. Set only for Party::kProducer.
+        std::int64_t transaction = 0;
     };
 
     TransactionHistory(const EventLog& log, const ProducerIds& producers);
 
-    /// In the order of their begins.
+    /// Returns the periods, sorted by their start.
     const std::vector<Period>& periods() const { return periods_; }
-    /// Returns which of its transactions a process had begun last; 0 if none.
+    /// Returns the number of the last transaction that the process had started at event `index`, or
+    /// 0 if it had not started any.
     std::int64_t transaction_of(std::string_view process, std::size_t index) const;
 
 private:
@@ -54,11 +58,12 @@ private:
         std::string_view transactional_id;
         auto operator<=>(const Key&) const = default;
     };
-    /// A transaction that has not ended: which of `periods_` it has.
+    /// A transaction that has not ended. `first` and `ending` are indexes into `periods_`.
     struct Open {
         std::size_t first;
-        std::optional<std::size_t> ending = {};  // Committing or aborting.
-        std::int64_t offset = 0;                 // Of its first record in a partition.
+        /// The period in which the transaction is committing or aborting.
+        std::optional<std::size_t> ending = {};
+        std::int64_t offset = 0;  // The offset of the transaction's first record in the partition.
     };
 
     void take(std::size_t index);

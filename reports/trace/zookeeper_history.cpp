@@ -12,7 +12,7 @@ namespace assize::reports {
 
 namespace {
 
-/// A write or a watch event: its session, its path, and its operation or type.
+/// Identifies a write or a watch notification by its session, path, and operation or type.
 using ZnodeMessage = std::tuple<std::int64_t, std::string_view, std::string_view>;
 
 ZnodeMessage znode_message_at(const EventLog& log, std::size_t index) {
@@ -28,7 +28,8 @@ ZnodeMessage znode_message_at(const EventLog& log, std::size_t index) {
 ZooKeeperHistory::ZooKeeperHistory(const EventLog& log) : log_(log) {
     if (!log.name_of(model::ZabStarted::kName)) return;
     std::map<ZnodeMessage, std::size_t> under_way;
-    std::set<std::pair<std::int64_t, ZnodeMessage>> applied;  // With the zxid.
+    // The writes that have been applied, each with its zxid.
+    std::set<std::pair<std::int64_t, ZnodeMessage>> applied;
     for (std::size_t i = 0; i < log.size(); ++i) {
         const std::string_view kind = log.kind_of(i);
         learn_controller(i, kind);

@@ -12,11 +12,12 @@
 
 namespace assize::reports {
 
-/// The sessions, writes, watches and controllers of a cluster with ZooKeeper. Empty with KRaft.
-/// Requires: the log is complete, and outlives it.
+/// The sessions, writes, watches and controllers of a cluster in ZooKeeper mode. The history is
+/// empty in KRaft mode.
+/// Requires: the log is complete, and outlives this object.
 class ZooKeeperHistory {
 public:
-    /// The time in which a broker believes that it is the controller: [from, to) in the log.
+    /// The range [from, to) of event indexes in which a broker believes that it is the controller.
     /// Periods of different brokers may overlap.
     struct ControllerPeriod {
         std::string_view process;
@@ -30,12 +31,13 @@ public:
     /// Returns the processes of the ensemble.
     const std::set<std::string_view>& servers() const { return servers_; }
     const std::vector<ControllerPeriod>& controllers() const { return controllers_; }
-    /// Returns the process that opened a session, or else the id in hexadecimal.
+    /// Returns the process that opened a session. If it is unknown, returns the session id in hex.
     std::string owner_of(std::int64_t session) const;
-    /// Returns true for a change of a znode that some server has applied before.
+    /// Returns true if the event applies a znode change that another server has already applied.
     bool is_repeated(std::size_t index) const { return repeated_.contains(index); }
-    /// Maps each first change of a znode to the event that sent its write, and each notification of
-    /// a watch to the event that fired it.
+    /// Returns a map from receiving events to sending events. The first application of a znode
+    /// change maps to the event that sent the write. A watch notification maps to the event that
+    /// fired the watch.
     const std::map<std::size_t, std::size_t>& sendings() const { return sendings_; }
 
 private:
@@ -44,7 +46,7 @@ private:
     const EventLog& log_;
     std::set<std::string_view> servers_;
     std::vector<ControllerPeriod> controllers_;
-    std::map<std::int64_t, std::string_view> owners_;  // By session.
+    std::map<std::int64_t, std::string_view> owners_;  // The process that opened each session.
     std::set<std::size_t> repeated_;
     std::map<std::size_t, std::size_t> sendings_;
 };

@@ -4,7 +4,7 @@
 
 namespace assize::reports::words {
 
-/// Producers, consumers and their users.
+/// Descriptions of the events of producers, consumers and the applications that use them.
 inline constexpr EventWords kClientWords[] = {
     {SendInvoked::kName, "",
      "sends {value} to {topic}[-{partition}][, key {key}], acks={acks:acks}[, again "

@@ -4,7 +4,7 @@
 
 namespace assize::reports::words {
 
-/// Decisions of controllers, and the metadata quorum.
+/// Descriptions of controller decisions, and of events in the metadata quorum.
 inline constexpr EventWords kControllerWords[] = {
     {BrokerRegistered::kName, "", "is registered, broker epoch {epoch}", "", Mark::kController},
     {BrokerRegistrationFailed::kName, "", "could not register: {error}", "not registered",

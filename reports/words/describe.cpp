@@ -19,7 +19,7 @@ namespace {
 
 constexpr std::string_view kMetadataLog = "__cluster_metadata-0";
 
-// 2 of "broker-2".
+// Returns the id in a process name, such as 2 for "broker-2".
 std::optional<std::int64_t> id_in(std::string_view process, std::string_view role) {
     if (!process.starts_with(role)) return std::nullopt;
     return sim::parse_number<std::int64_t>(process.substr(role.size()));
@@ -31,13 +31,13 @@ bool same(const EventLog& log, const EventLog::Value& a, const EventLog::Value& 
     return std::ranges::equal(log.numbers_of(a), log.numbers_of(b));
 }
 
-// "1.5 s" of that many nanoseconds; "-1.5 s" if they are negative.
+// Formats nanoseconds as a duration with a sign, such as "1.5 s" or "-1.5 s".
 std::string signed_duration(std::int64_t nanoseconds) {
     const auto duration = sim::Duration::nanoseconds(std::abs(nanoseconds));
     return (nanoseconds < 0 ? "-" : "") + short_duration(duration);
 }
 
-// Returns the letters and digits of a text.
+// Returns the text with everything except letters and digits removed.
 std::string bare(std::string_view text) {
     std::string letters;
     for (const char c : text) {
@@ -74,7 +74,7 @@ void Describer::learn_names() {
     }
 }
 
-// Finds the events that state the leader and the ISR of a partition.
+// Indexes the events that report the leader and the ISR of a partition.
 void Describer::learn_changes() {
     for (std::size_t i = 0; i < log_.size(); ++i) {
         if (log_.is<model::PartitionChanged, model::IsrCommitted, model::BecameLeader>(i))
@@ -88,7 +88,7 @@ Describer::View Describer::view_of(std::size_t index) const {
     return {is_decision ? event.kind : event.process.value_or(event.kind), partition_of(index)};
 }
 
-// --- One event.
+// --- Describing one event.
 
 std::string Describer::line(std::size_t index) const {
     const std::string_view sentence = words_.sentence_of(index);
@@ -101,7 +101,7 @@ bool Describer::tells_of_history(std::size_t index) const {
     return has("was}") || has("{moved}") || has("{began}") || has(":session}");
 }
 
-// "some kind: field=1 other=[2 3]"
+// Describes an event by listing its fields, such as "some kind: field=1 other=[2 3]".
 std::string Describer::by_fields(std::size_t index) const {
     std::string text(log_.kind_of(index));
     std::ranges::replace(text, '_', ' ');
@@ -150,7 +150,7 @@ std::string Describer::host_name(std::int64_t host) const {
     return found == hosts_.end() ? fmt::format("host {}", host) : found->second;
 }
 
-// --- Places.
+// --- Placeholders.
 
 bool Describer::flag(FieldName field, std::size_t index) const {
     return log_.flag(index, field).value_or(false);
@@ -243,8 +243,8 @@ std::optional<std::size_t> Describer::start_of_fault(std::size_t index) const {
     return std::nullopt;
 }
 
-// A reassignment is complete once the ISR has all replicas that it adds; until then the partition
-// has replicas to add or to remove.
+// Returns the new replicas if the event completes a reassignment. A reassignment completes when all
+// added replicas have joined the ISR. Until then, the partition lists replicas to add or remove.
 std::optional<std::string> Describer::moved_to(std::size_t index) const {
     const bool is_by_isr = log_.text(index, &model::PartitionChanged::reason) == "alter_partition";
     const bool was_moving = was("adding", "", index) || was("removing", "", index);

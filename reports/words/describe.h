@@ -15,48 +15,51 @@
 
 namespace assize::reports {
 
-/// Returns the role of a witness step as it is shown beside the step's process and line: without
-/// the name of the process, and empty if it repeats the line.
+/// Shortens the role of a witness step for display next to the step's process (`who`) and
+/// description (`line`). The process name is removed. The result is empty if the role only repeats
+/// the description.
 std::string role_beside(std::string_view role, std::string_view who, std::string_view line);
 
-/// Describes single events in plain words. Events of a kind without words are described by their
-/// fields.
-/// Requires: the log is complete, and outlives it.
+/// Describes individual events in plain words. If an event's kind has no template (EventWords), its
+/// fields are listed instead.
+/// Requires: the log is complete, and outlives this object.
 class Describer {
 public:
     explicit Describer(const EventLog& log);
 
-    /// Returns the event without its time and process: "ISR {1,2,3} -> {1} of orders-0".
+    /// Describes the event without its time and process, such as "ISR {1,2,3} -> {1} of orders-0".
     std::string line(std::size_t index) const;
-    /// Returns true if the line depends on earlier events, too.
+    /// Returns true if the result of line() also depends on earlier events.
     bool tells_of_history(std::size_t index) const;
-    /// The words that line() fills.
+    /// Returns the templates that line() uses.
     const EventWordsTable& words() const { return words_; }
-    /// Returns the process; for a message "broker-1 -> producer-1", for an event of a host the name
-    /// of its process. Empty if the event is about no process, such as the start of a phase.
+    /// Returns the name of the event's process. For a message, the result has both ends, such as
+    /// "broker-1 -> producer-1". For a host event, it is the process on that host. The result is
+    /// empty if the event has no process, for example at the start of a phase.
     std::string who(std::size_t index) const;
-    /// Returns the topic-partition that the event is about: "orders-0". Empty if it is about none.
+    /// Returns the partition that the event is about, such as "orders-0", or an empty string.
     std::string partition_of(std::size_t index) const;
 
-    /// Returns "broker-2" for 2; the number itself if no node has it.
+    /// Returns the name for a node id, such as "broker-2" for 2. An unknown id is returned as text.
     std::string node_name(std::int64_t id) const;
-    /// Returns "broker-2" for the number of its host; the number itself if no process ran there.
+    /// Returns the name of the process on a host, such as "broker-2". If no process ran on the
+    /// host, returns the host number as text.
     std::string host_name(std::int64_t host) const;
     const ProducerIds& producers() const { return producers_; }
     const ZooKeeperHistory& zookeeper() const { return zookeeper_; }
     const std::map<std::int64_t, std::string>& nodes() const { return nodes_; }
     const std::map<std::int64_t, std::string>& hosts() const { return hosts_; }
 
-    /// Returns the last FaultBegan before an event that has the same fault number, if any.
+    /// Returns the last FaultBegan event before `index` that has the same fault number, if any.
     std::optional<std::size_t> start_of_fault(std::size_t index) const;
 
-    /// Returns the text for a place of EventWords; none if its field holds nothing.
+    /// Returns the text for a placeholder of EventWords, or std::nullopt if its field has no value.
     std::optional<std::string> place(std::string_view place, std::size_t index) const;
     /// Returns true if the flag of that name is set.
     bool flag(FieldName field, std::size_t index) const;
 
 private:
-    /// A process and a partition. Each process learns of changes of a partition by itself.
+    /// One process's view of one partition. Each process learns about partition changes separately.
     using View = std::pair<EventLog::Name, std::string>;
 
     void learn_names();
@@ -76,7 +79,8 @@ private:
     std::map<std::int64_t, std::string> nodes_;
     std::map<std::int64_t, std::string> hosts_;
     const EventWordsTable words_;
-    std::map<View, std::vector<std::size_t>> changes_;  // The events that state leader and ISR.
+    /// The indexes of the events that report the leader and the ISR in each view.
+    std::map<View, std::vector<std::size_t>> changes_;
 };
 
 }  // namespace assize::reports

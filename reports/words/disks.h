@@ -4,7 +4,7 @@
 
 namespace assize::reports::words {
 
-/// Files, and the faults of disks.
+/// Descriptions of file events and disk faults.
 inline constexpr EventWords kDiskWords[] = {
     {DirectoryCreated::kName, "", "created directory {path}", "", Mark::kFile},
     {FileCreated::kName, "", "created {path}", "", Mark::kFile},

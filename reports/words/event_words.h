@@ -10,84 +10,91 @@
 
 namespace assize::reports {
 
-/// The importance of an event for a timeline: those of less weight are left out first.
+/// The importance of an event for a timeline. Events with a lower weight are dropped first.
 enum class Weight : std::uint8_t {
-    kNone,  // Shown only if all events are asked for.
+    kNone,  // Shown only if the user asks for all events.
     kLow,   // Shown if there is room.
     kMiddle,
-    kHigh,  // The fate of the records that a timeline is about.
-    kMust,  // Faults; changes of role, epoch and ISR of the partition.
+    kHigh,  // Shows what happened to the records that the timeline is about.
+    kMust,  // Faults, and changes of the partition's roles, leader epoch and ISR.
     kWitness,
 };
 
-/// The timelines that an event of a kind belongs to.
+/// Determines which timelines show the events of a kind.
 enum class Scope : std::uint8_t {
     kNever,
     kAlways,
     kCluster,      // Decisions of controllers about the whole cluster.
     kPartition,    // Events about the partition that the timeline is about.
-    kRecords,      // Events about the records or sends that it is about.
-    kGroup,        // Events about the consumer group that it is about.
-    kOwnership,    // Events about the partition in that group.
-    kTransaction,  // Events about the transactional ids that were named.
-    kProducer,     // The same; if none was named, events about all of them.
+    kRecords,      // Events about the records or sends that the timeline is about.
+    kGroup,        // Events about the consumer group that the timeline is about.
+    kOwnership,    // Events about which member of that group owns the partition.
+    kTransaction,  // Events about the transactional ids that were explicitly named.
+    kProducer,     // Like kTransaction, but includes all transactional ids if none was named.
 };
 
-/// The words and the look of one kind of event: the only place to change when the trace gets a new
-/// fact. All reports take theirs from here: the terminal, pictures and the page.
+/// The wording and the appearance of one kind of event. The terminal output, the pictures and the
+/// HTML report all use these tables, so a new kind of event needs a change only here.
 ///
-/// `sentence`, `lane` and `note` are text with places for fields:
-///     {base}          the field as it is; a list of numbers in braces
-///     {leader:node}   a node's id as its name: broker-2
-///     {host:host}     a host's number as its name
-///     {producer_id:producer}  a producer id as the transactional id, or the process, that has it
-///     {session:session}  a ZooKeeper session as the process that opened it
-///     {zxid:zxid}     a zxid in hexadecimal: 0x100000001
-///     {by_ns:time}    nanoseconds as a time with its unit
-///     {acks:acks}     -1 as "all"
-///     {reason:words}  an identifier as words: "session expired" of session_expired
-///     {isr:was}       the value that the same field had before, if it had another one
-///     {leader:node_was}  the same as a node
-///     {base..end}     the offsets of [base, end): @41, or @41..43
-///     {first..=last}  the same of [first, last]
-///     {of}            the topic-partition that the fact is about
-///     {began}         the description of the fault that the fact ends
-///     {moved}         the replicas of a partition whose reassignment the fact completes
-///     {who}, {isr:nodes}, {end:last}, {base..end:offsets}   only in stories: the process, a list
-///                     of names, the offset before `end`, and "offsets 41 to 43"
-///     [... {x} ...]   left out if {x} holds nothing, is empty or zero-length
-///     [?flag ...]     left out unless the flag is set;  [!flag ...]  unless it is not
+/// `sentence`, `lane` and `note` are templates with these placeholders:
+///   {base}                  the field's value; a list of numbers is shown in braces
+///   {leader:node}           a node id as a name, such as broker-2
+///   {host:host}             a host number as a name
+///   {producer_id:producer}  a producer id as its transactional id or its process
+///   {session:session}       a ZooKeeper session as the process that opened it
+///   {zxid:zxid}             a zxid in hexadecimal, such as 0x100000001
+///   {by_ns:time}            nanoseconds as a duration with a unit
+///   {acks:acks}             the acks setting, with -1 shown as "all"
+///   {reason:words}          an identifier as words, so session_expired is "session expired"
+///   {isr:was}               the field's previous value, if the value has changed
+///   {leader:node_was}       like :was, but shown as a node name
+///   {base..end}             the offsets [base, end), such as @41 or @41..43
+///   {first..=last}          the offsets [first, last], in the same format
+///   {of}                    the partition that the event is about
+///   {began}                 the description of the fault that the event ends
+///   {moved}                 the new replicas, if the event completes a reassignment
+/// These placeholders are available only in stories:
+///   {who}                   the event's process
+///   {isr:nodes}             a list of node names
+///   {end:last}              the offset before `end`
+///   {base..end:offsets}     a range in words, such as "offsets 41 to 43"
+/// Square brackets mark optional text:
+///   [... {x} ...]           omitted if {x} has no value, is empty, or has zero length
+///   [?flag ...]             included only if the flag is set
+///   [!flag ...]             included only if the flag is not set
 struct EventWords {
     std::string_view kind;
-    std::string_view when;      // "field=value", several joined by "&". Empty: always.
-                                // A value that ends in "*" is a prefix.
-    std::string_view sentence;  // After the name of the process. Empty: that of the next row that
-                                // applies.
-    std::string_view lane;      // So few words that they fit on a lane. Empty: the kind's name.
+    /// The conditions for this row, in the form "field=value" and joined by "&". A value that ends
+    /// in "*" matches as a prefix. An empty string always matches.
+    std::string_view when;
+    /// The text that follows the process name. If empty, the next matching row's sentence is used.
+    std::string_view sentence;
+    /// A label that is short enough to fit on a lane. If empty, the kind's name is used.
+    std::string_view lane;
     Timeline::MarkKind mark;
     Weight weight = Weight::kNone;
     Scope scope = Scope::kNever;
-    std::string_view note = {};  // At the margin of a timeline.
+    std::string_view note = {};  // The text in the margin of a timeline.
 };
 
-/// A table of words, and the name of the group under which the page shows or hides its events.
+/// A named table of EventWords. The HTML report lets the user show or hide events by group.
 struct EventGroup {
     std::string_view name;
     std::span<const EventWords> words;
 };
 
-/// Returns all tables. Rows of one kind stand together, in the order in which they are tried.
+/// Returns all tables. The rows for one event kind are adjacent, and are tried in order.
 std::span<const EventGroup> all_event_words();
 
-/// Finds the words for the events of one log.
-/// Requires: the log is complete, and outlives the table.
+/// Looks up the EventWords for the events of one log.
+/// Requires: the log is complete, and outlives this object.
 class EventWordsTable {
 public:
     explicit EventWordsTable(const EventLog& log);
 
-    /// Returns the first row that applies; null if there is none for the kind of the event.
+    /// Returns the first row that matches the event, or null if no row matches.
     const EventWords* find(std::size_t index) const;
-    /// Returns the sentence for an event; empty if there is none.
+    /// Returns the sentence template for an event, or an empty string if it has no template.
     std::string_view sentence_of(std::size_t index) const;
 
 private:
@@ -95,7 +102,8 @@ private:
     std::span<const EventWords> rows_of(std::size_t index) const;
 
     const EventLog& log_;
-    std::vector<std::span<const EventWords>> words_;  // By the Name of the kind.
+    /// Indexed by the EventLog::Name of the event kind.
+    std::vector<std::span<const EventWords>> words_;
 };
 
 }  // namespace assize::reports

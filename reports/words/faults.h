@@ -4,7 +4,7 @@
 
 namespace assize::reports::words {
 
-/// Faults of the plan, and the phases of a run.
+/// Descriptions of the plan's faults, and of the phases of a run.
 inline constexpr EventWords kFaultWords[] = {
     {PhaseBegan::kName, "", "phase: {phase:words}", "phase: {phase:words}", Mark::kPhase, kMust,
      kAlways},

@@ -8,13 +8,14 @@ namespace assize::reports {
 
 namespace {
 
-// Reads words from left to right. Brackets can be nested.
+// Expands a template from left to right. Brackets can be nested.
 class Filling {
 public:
     Filling(std::string_view words, const Describer& describer, std::size_t index)
         : words_(words), describer_(describer), index_(index) {}
 
-    // Reads up to the end or the closing bracket. Returns none if one of its places is empty.
+    // Expands the template up to its end or the closing bracket. Returns std::nullopt if a
+    // placeholder in this part has no value.
     std::optional<std::string> part() {
         std::string text;
         bool whole = true;
@@ -47,7 +48,7 @@ private:
         return wanted ? inner.value_or("") : "";
     }
 
-    // Returns the text before `end`, and continues after it.
+    // Returns the text up to the character `end`, and advances past that character.
     std::string_view until(char end) {
         const std::size_t stop = words_.find(end, at_);
         const std::string_view text = words_.substr(at_, stop - at_);

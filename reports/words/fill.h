@@ -8,7 +8,7 @@ namespace assize::reports {
 
 class Describer;
 
-/// Returns words of EventWords with the fields of the event in their places.
+/// Expands an EventWords template, replacing its placeholders with the event's fields.
 std::string fill(std::string_view words, const Describer& describer, std::size_t index);
 
 }  // namespace assize::reports

@@ -4,7 +4,7 @@
 
 namespace assize::reports::words {
 
-/// Consumer groups: their members, then their coordinators.
+/// Descriptions of consumer group events. Member events come first, then coordinator events.
 inline constexpr EventWords kGroupWords[] = {
     {RecordProcessed::kName, "", "processed {value} at {partition}@{offset}", "processes @{offset}",
      Mark::kProcessing, kHigh, kRecords},

@@ -4,7 +4,7 @@
 
 namespace assize::reports::words {
 
-/// The logs of partitions.
+/// Descriptions of the events of partition logs.
 inline constexpr EventWords kLogWords[] = {
     {BatchAppended::kName, "control=true", "appended a marker to {of} at @{base}", "marker @{base}",
      Mark::kMarker, kHigh, kRecords},

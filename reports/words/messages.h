@@ -4,7 +4,8 @@
 
 namespace assize::reports::words {
 
-/// Requests and responses. Timelines draw them as arrows, with a mark only where an arrow is cut.
+/// Descriptions of requests and responses. Timelines draw messages as arrows, and add a mark only
+/// where an arrow is cut off.
 inline constexpr EventWords kMessageWords[] = {
     {MessageSent::kName, "", "{api} {side}[: {error}]", "{api}", Mark::kMessage},
     {MessageReceived::kName, "", "{api} {side}", "{api}", Mark::kMessage},

@@ -4,7 +4,7 @@
 
 namespace assize::reports::words {
 
-/// Connections and frames, and the faults of the network.
+/// Descriptions of connection events, frame events and network faults.
 inline constexpr EventWords kNetworkWords[] = {
     {ListenerOpened::kName, "", "listens on port {port}", "", Mark::kConnection},
     {ListenerClosed::kName, "", "no longer listens on port {port}", "", Mark::kConnection},

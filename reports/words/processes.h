@@ -4,7 +4,7 @@
 
 namespace assize::reports::words {
 
-/// Processes and their hosts: starts, crashes, pauses and clocks.
+/// Descriptions of process and host events, such as starts, crashes, pauses and clock changes.
 inline constexpr EventWords kProcessWords[] = {
     {ProcessStarted::kName, "", "started", "up", Mark::kRestart, kMust, kAlways},
     {ProcessDied::kName, "death=returned", "stopped", "stopped", Mark::kStop, kMust, kAlways},

@@ -4,7 +4,7 @@
 
 namespace assize::reports::words {
 
-/// Client quotas.
+/// Descriptions of client quota events.
 inline constexpr EventWords kQuotaWords[] = {
     {QuotaChanged::kName, "value=none", "removed {key} of {entity}", "no quota", Mark::kController,
      kMiddle, kCluster},

@@ -4,11 +4,11 @@
 
 namespace assize::reports {
 
-/// Returns the word as a shell reads it: unchanged, or in single quotes.
+/// Quotes a word for the shell. A word that needs no quoting is returned unchanged.
 std::string for_shell(const std::string& word);
 
-/// Returns the text with a space in place of each newline. Clients and files choose names, and a
-/// name must not start a line of its own, which could look like a verdict.
+/// Replaces each newline with a space. Names come from clients and files, and a name with a newline
+/// could otherwise start a line that looks like a verdict.
 std::string on_one_line(std::string text);
 
 }  // namespace assize::reports

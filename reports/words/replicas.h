@@ -4,7 +4,7 @@
 
 namespace assize::reports::words {
 
-/// The leader and the in-sync replicas of partitions, and the active controller.
+/// Descriptions of changes to partition leaders, ISRs and the active controller.
 inline constexpr EventWords kReplicaWords[] = {
     {PartitionChanged::kName, "leader=none",
      "{of} has no leader, epoch {leader_epoch}, ISR [{isr:was} -> ]{isr}[, ELR {elr}] "

@@ -4,7 +4,7 @@
 
 namespace assize::reports::words {
 
-/// Logins, ACLs and credentials.
+/// Descriptions of events about logins, ACLs and credentials.
 inline constexpr EventWords kSecurityWords[] = {
     {ChannelOpened::kName, "", "accepted a {protocol} connection from {peer:host}", "accepts",
      Mark::kMessage},

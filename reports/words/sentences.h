@@ -21,8 +21,8 @@ std::string count_of(std::int64_t number, std::string_view thing);
 /// Returns "offset 41" or "offsets 41 to 43" for the range [begin, end).
 std::string offsets_in_words(std::int64_t begin, std::int64_t end);
 
-/// Matches a whole text against a pattern, in which each * stands for any text. Returns those
-/// texts, or none if the text does not match.
+/// Matches the whole text against a pattern in which each * is a wildcard. Returns the text that
+/// each wildcard matched, or std::nullopt if the text does not match.
 std::optional<std::vector<std::string>> match_pattern(std::string_view pattern,
                                                       std::string_view text);
 

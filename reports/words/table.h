@@ -6,7 +6,8 @@
 #include "sim/facts.h"
 #include "sim/network/facts.h"
 
-/// The tables of words, a header for each. They are read by event_words.cpp only.
+/// The names that the tables of EventWords use. Each table has its own header, and only
+/// event_words.cpp includes these headers.
 namespace assize::reports::words {
 
 using namespace model;

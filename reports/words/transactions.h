@@ -4,7 +4,7 @@
 
 namespace assize::reports::words {
 
-/// Transactions: their producers, then coordinators, partitions, and groups.
+/// Descriptions of transaction events at producers, coordinators, partitions and groups.
 inline constexpr EventWords kTransactionWords[] = {
     {RecordTransformed::kName, "",
      "transformed {value} at {partition}@{offset}[, in transaction {transaction}]",

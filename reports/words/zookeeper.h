@@ -4,7 +4,7 @@
 
 namespace assize::reports::words {
 
-/// The servers of a ZooKeeper ensemble: elections, synchronization and broadcast.
+/// Descriptions of the events of ZooKeeper servers: elections, synchronization and broadcast.
 inline constexpr EventWords kZabWords[] = {
     {ZabStarted::kName, "", "loaded its history up to {last_zxid:zxid}, epoch {current_epoch}",
      "has {last_zxid:zxid}", Mark::kLog, kLow, kCluster},
@@ -47,7 +47,7 @@ inline constexpr EventWords kZabWords[] = {
     {ZabExited::kName, "", "failed: {reason}", "failed", Mark::kCrash, kMust, kAlways, "{reason}"},
 };
 
-/// Sessions, znodes and watches, at ZooKeeper's servers and at their clients.
+/// Descriptions of session, znode and watch events, at both ZooKeeper servers and clients.
 inline constexpr EventWords kZnodeWords[] = {
     {ZkClientStateChanged::kName, "state=expired", "learned that its ZooKeeper session has expired",
      "session expired", Mark::kRefusal, kMust, kCluster},
@@ -100,7 +100,7 @@ inline constexpr EventWords kZnodeWords[] = {
      Mark::kController, kHigh, kCluster},
 };
 
-/// The controller of a cluster with ZooKeeper, and its requests to the brokers.
+/// Descriptions of the events of a ZooKeeper-mode controller, and of its requests to brokers.
 inline constexpr EventWords kZkControllerWords[] = {
     {BrokerZnodeCreated::kName, "", "is registered in ZooKeeper, broker epoch {broker_epoch:zxid}",
      "registered", Mark::kController, kHigh, kCluster},

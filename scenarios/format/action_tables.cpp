@@ -1,4 +1,5 @@
-// The tables of all actions, derived from the keys that they declare in scenarios/plan/faults/.
+// This file builds the table of each action from the keys that the action declares in
+// scenarios/plan/faults/.
 
 #include <algorithm>
 #include <cstdint>
@@ -25,10 +26,10 @@ struct ApiCodec : NameCodec<api_names> {
     }
 };
 
-/// The transactional id of a client in the scenario.
+/// A transactional id that a client of the scenario uses.
 using UsedTransactionalIdCodec = KnownNameCodec<validate_transactional_id, TransactionalIdCodec>;
 
-/// The codec for each type of key is the return type of its overload.
+/// Maps each type of key to its codec. The return type of each overload of `of` is the codec.
 struct KeyCodecs {
     static TargetListCodec of(fault::as::Target) { return {}; }
     static TargetsCodec of(fault::as::Targets) { return {}; }
@@ -93,7 +94,7 @@ using sim::DiskError;
 using sim::DiskOperation;
 namespace effects = sim::disk_fault;
 
-/// The table of a fault::Disk.
+/// The keys that describe a fault::Disk in a file.
 struct DiskTable {
     Target target = {};
     std::string path = "*";
@@ -213,7 +214,7 @@ struct ActionCodec<fault::Disk> : StructCodec<DiskTable> {
         return Value::of(write_fields(disk));
     }
 };
-/// Has the keys of a [[topic]].
+/// The action create_topic has the same keys as a [[topic]].
 template <>
 struct ActionCodec<fault::CreateTopic> : ExplicitCodec<TopicPlan> {
     static std::optional<fault::CreateTopic> read(ParseContext& context, const Value& value) {
@@ -242,7 +243,9 @@ Field<FaultTable> action() {
         .read =
             [](ParseContext& context, const Value& value, FaultTable& fault) {
                 auto read = ActionCodec<A>::read(context, value);
-                if (!read) read.emplace();  // Avoids a second error about a missing action.
+                // Use a default action after an error, so that the action is not also reported as
+                // missing.
+                if (!read) read.emplace();
                 if (fault.action) {
                     context.refuse(
                         value.location,

@@ -1,4 +1,4 @@
-// The table [app], and the rules for faults that name the application.
+// This file defines the table [app], and validates the faults that target the application.
 
 #include <fmt/ranges.h>
 
@@ -20,7 +20,8 @@ constexpr std::array kGuaranteeWords{"exactly-once", "at-least-once", "at-most-o
 
 struct IdentityCodec : TextCodec {
     using type = IdentityPlan;
-    /// In the order of IdentityPlan::Part. A name follows each colon.
+    /// The words for IdentityPlan::Part, in the order of the enum. In a file, a name follows the
+    /// words that end with a colon.
     static constexpr std::array<std::string_view, 4> kParts{"key", "value", "header:", "json:"};
 
     static std::optional<type> read(ParseContext& context, const Value& value) {
@@ -41,7 +42,8 @@ struct IdentityCodec : TextCodec {
     }
 };
 
-/// The application may create its topics, so they need no [[topic]].
+/// Checks only that the topic name is valid and not internal. The topic needs no [[topic]] table,
+/// because the application may create the topic itself.
 void validate_app_topic(ParseContext& context, const Entry& entry) {
     if (model::metadata::is_valid_topic_name(entry.key) && !entry.key.starts_with("__")) return;
     context.refuse(
@@ -78,7 +80,7 @@ bool names_app(FaultPlan fault) {
 }
 
 void refuse_with_app(ParseContext& context, SourceLocation location, std::string message) {
-    // Without an application, such a name is that of a pipeline's worker.
+    // If the scenario has no application, a name such as "app-1" refers to a pipeline's worker.
     context.validate_later(location, [message = std::move(message)](const Scenario& scenario) {
         return scenario.app ? message : "";
     });

@@ -24,7 +24,7 @@ constexpr std::int32_t kBrokersMost = 100;
 constexpr std::int32_t kControllersMost = 25;
 constexpr std::int64_t kPebibyte = 1ll << 50;
 
-// Offset of a wall clock when the simulation begins.
+// The offset of a host's wall clock at the start of the simulation.
 struct AheadCodec {
     using type = sim::WallInstant;
     using Ahead = DurationCodec<-24 * 3650 * kHour, 24 * 3650 * kHour>;
@@ -68,11 +68,13 @@ struct EnsembleSizeCodec : NumberCodec<std::int32_t, 0, 5> {
     }
 };
 
-/// With the short timeouts the cluster reacts to a fault within seconds instead of half a minute.
+/// The choice of timeouts. With kShort, the cluster reacts to a fault within seconds instead of
+/// half a minute.
 enum class Timeouts : std::uint8_t { kDefault, kShort };
 constexpr std::array kTimeoutWords{"default", "short"};
 
-// Requires that 'zookeepers' and 'config' were read before: the keys of 'config' take precedence.
+// Adds the short timeouts to the cluster's settings, unless 'config' already sets them.
+// Requires: The keys 'zookeepers' and 'config' have already been read.
 void read_timeouts(ParseContext& context, const Value& value, ClusterScenario& cluster) {
     if (WordCodec<Timeouts, kTimeoutWords>::read(context, value) != Timeouts::kShort) return;
     cluster.config.insert({{"replica.fetch.wait.max.ms", "200"},
@@ -98,7 +100,7 @@ Field<ClusterScenario> timeouts_field() {
                 "a session of 2s and a tick of 500ms",
             .in = In::kScenarios,
             .read = read_timeouts,
-            .write = nullptr,  // Plans have the keys in 'config'.
+            .write = nullptr,  // A plan lists the individual timeouts in 'config' instead.
             .schema = WordCodec<Timeouts, kTimeoutWords>::schema};
 }
 
@@ -109,9 +111,7 @@ Field<ClusterScenario> written_by(Field<ClusterScenario> made,
     return made;
 }
 
-// Plans of KRaft have neither of the next two keys.
-
-/// Returns a field that a plan has only if its value is not zero or false.
+/// Returns a field that is written to a plan only if its value is not zero or false.
 template <auto member, class Codec>
 Field<ClusterScenario> rare_field(const char* name, const char* documentation) {
     return written_by(
@@ -122,6 +122,7 @@ Field<ClusterScenario> rare_field(const char* name, const char* documentation) {
         });
 }
 
+// A plan for a KRaft cluster omits the table 'zookeeper'.
 std::optional<Value> write_ensemble(const ClusterScenario& cluster, const ClusterScenario* base) {
     if (!cluster.has_zookeeper()) return std::nullopt;
     Table table = write_fields(cluster.ensemble, base ? &base->ensemble : nullptr);
@@ -179,7 +180,7 @@ void validate_keys_of_node(ParseContext& context, const Entry& entry) {
     }
 }
 
-// Nodes start with the settings of the cluster.
+// Reads the settings of individual nodes. Each node inherits the settings of the cluster.
 void read_nodes(ParseContext& context, const Value& value, ClusterScenario& cluster) {
     const Table* table = value.table();
     if (!table) {
@@ -241,7 +242,8 @@ void validate_table(ParseContext& context, const Value& value, RackLink& link) {
     if (!value.has("latency") && !value.has("bandwidth")) {
         context.refuse(value.location, "a rack_link needs 'latency' or 'bandwidth', or both");
     }
-    if (context.is_plan()) return;  // It may have lost all hosts of a rack to the shrinker.
+    // A plan may name an empty rack, because the shrinker may have removed all hosts of the rack.
+    if (context.is_plan()) return;
     for (const std::string& rack : link.racks) {
         context.validate_later(location_of(value, "racks"), validate_rack, rack);
     }
@@ -280,7 +282,7 @@ void validate_table(ParseContext& context, const Value& value, LinkProfile& link
 void validate_table(ParseContext& context, const Value& value, DiskProfile& disk) {
     const auto sum = [](sim::Chance a, sim::Chance b) { return a.per_million() + b.per_million(); };
     if (sum(disk.nothing_unsynced_survives, disk.everything_unsynced_survives) > 1'000'000) {
-        // If one outcome is certain, the chance of the other need not be set to 0.
+        // If one outcome has a chance of 100%, the user does not have to set the other chance to 0.
         if (disk.nothing_unsynced_survives == sim::Chance::always()) {
             disk.everything_unsynced_survives = sim::Chance::never();
         } else if (disk.everything_unsynced_survives == sim::Chance::always()) {
@@ -419,7 +421,8 @@ Fields<ClusterScenario> fields_of(TableOf<ClusterScenario>) {
 
 namespace {
 
-// An option may replace the mode of a file. The keys of the other mode then have no effect.
+// Rejects keys that do not apply to the cluster's mode (KRaft or ZooKeeper). If a command-line
+// option sets the mode, the file's keys for the other mode are ignored instead.
 void validate_keys_of_mode(ParseContext& context, const Value& value,
                            const ClusterScenario& cluster) {
     const bool has_mode = value.has("zookeepers");
@@ -452,11 +455,13 @@ void validate_table(ParseContext& context, const Value& value, ClusterScenario& 
 void validate_cluster(ParseContext& context, const Value& file, const Scenario& scenario) {
     Plan plan{
         .scenario = {}, .cluster = cluster_of(scenario.cluster), .security = scenario.security};
-    plan.security.acls.clear();  // They may have errors, and do not change Kafka's keys.
+    // The ACLs may contain errors, and they do not affect Kafka's settings.
+    plan.security.acls.clear();
     const model::ClusterConfig cluster = secured_cluster(plan);
     const auto location_of_key = [&](const std::string& node, const std::string& key) {
         std::vector<std::string> names{key};
-        // The default of a key of security matters only because of a listener's protocol.
+        // If a SASL or TLS key is not set, its default can only be wrong because of a listener's
+        // protocol. In that case, report the error at the listener settings.
         if (key.find("sasl.") != key.npos || key.find("ssl.") != key.npos) {
             names = {key, "listener.security.protocol.map", "listeners"};
         }
@@ -474,7 +479,8 @@ void validate_cluster(ParseContext& context, const Value& file, const Scenario& 
         context.refuse(location_of(file, "variant"), std::move(wrong));
     }
     if (context.has_failed() && !scenario.security.empty()) return;
-    if (context.has_discounted_errors()) return;  // These errors were already reported.
+    // Errors in Kafka's settings have already been reported.
+    if (context.has_discounted_errors()) return;
     for (const model::NodeConfig& node : cluster.nodes) {
         const auto own = node.settings.find("listeners");
         if (own != node.settings.end() &&

@@ -20,12 +20,13 @@
 
 namespace assize::scenarios::format {
 
-// A codec defines how one type of value is read, written, and described for tools (JSON
-// Schema):
+// A codec defines how one type of value is read, how it is written, and how it is described in the
+// JSON Schema. Every codec has this form:
 //
 //     struct Codec {
 //         using type = ...;
-//         static std::optional<type> read(Reading&, const Value&);  // None: an error was added.
+//         // Returns std::nullopt after it has added an error to the context.
+//         static std::optional<type> read(ParseContext&, const Value&);
 //         static Value write(const type&);
 //         static Table schema(Language);
 //     };
@@ -34,7 +35,8 @@ namespace assize::scenarios::format {
 Table schema_of_type(std::string_view name);
 /// Returns {"anyOf": [a, b]}.
 Table either(Table a, Table b);
-/// Returns the schema of a table with these keys. `others` is the schema of further keys, or false.
+/// Returns the schema of a table that has the keys in `properties`. `others` is the schema for all
+/// other keys, or false if no other keys are allowed.
 Table object_schema(Table properties, Value others = Value::of(false));
 
 struct TextCodec {
@@ -44,7 +46,7 @@ struct TextCodec {
     static Table schema(Language) { return schema_of_type("string"); }
 };
 
-/// A text, a number or a flag, read as the text that TOML has for it.
+/// Accepts a string, a number or a boolean, and returns the value as a string in TOML's notation.
 struct ScalarCodec : TextCodec {
     static std::optional<type> read(ParseContext& context, const Value& value);
     static Table schema(Language);
@@ -73,7 +75,8 @@ struct NumberCodec {
     static Table schema(Language) { return number_schema(least, most); }
 };
 
-/// A number from 0 to 2^64 - 1; from 2^63 on as text, because of the limit of TOML's integers.
+/// A number from 0 to 2^64 - 1. Numbers from 2^63 upwards are written as strings, because they do
+/// not fit into a TOML integer.
 struct SeedCodec {
     using type = std::uint64_t;
     static std::optional<type> read(ParseContext& context, const Value& value);
@@ -87,10 +90,11 @@ Value write_duration(sim::Duration duration);
 Table duration_schema();
 
 inline constexpr std::int64_t kHour = 3'600'000'000'000;
-/// A thousand days: sums and small multiples of such times do not overflow.
+/// The longest duration in a file: 1,000 days. Sums and small multiples of this duration do not
+/// overflow.
 inline constexpr std::int64_t kLongestTime = 1000 * 24 * kHour;
 
-/// Limits are in nanoseconds.
+/// A duration between `least` and `most` nanoseconds.
 template <std::int64_t least, std::int64_t most = kLongestTime>
 struct DurationCodec {
     using type = sim::Duration;
@@ -120,7 +124,7 @@ struct BytesCodec {
     static Table schema(Language) { return bytes_schema(); }
 };
 
-/// In bytes per second.
+/// A bandwidth in bytes per second.
 template <std::int64_t most>
 struct BandwidthCodec {
     using type = std::int64_t;
@@ -131,7 +135,7 @@ struct BandwidthCodec {
     static Table schema(Language) { return bytes_schema(); }
 };
 
-/// A number of percent, or a text such as "0.5%".
+/// A probability, written as a percentage: either a number or a string such as "0.5%".
 struct ChanceCodec {
     using type = sim::Chance;
     static std::optional<type> read(ParseContext& context, const Value& value);
@@ -139,7 +143,8 @@ struct ChanceCodec {
     static Table schema(Language);
 };
 
-/// "200us"; ["100us", "300us"] for a range; { least, mean_excess }; { quantiles }.
+/// A latency distribution. A file can give a constant ("200us"), a range (["100us", "300us"]), a
+/// table with `least` and `mean_excess`, or a table with `quantiles`.
 struct LatencyCodec {
     using type = sim::LatencyDistribution;
     static std::optional<type> read(ParseContext& context, const Value& value);
@@ -149,7 +154,7 @@ struct LatencyCodec {
 
 using WordList = std::vector<std::string>;
 
-/// Reads one of the words, and returns its position among them.
+/// Reads a value that must be one of `words`, and returns its index in `words`.
 std::optional<std::size_t> read_word(ParseContext& context, const Value& value,
                                      const WordList& words);
 Table words_schema(const WordList& words);
@@ -164,7 +169,8 @@ struct NameCodec : TextCodec {
     static Table schema(Language) { return words_schema(names()); }
 };
 
-/// An enumerator. The function `names` returns the word for each one, in the order of their values.
+/// An enum value. The function `names` returns the word for each enumerator, in the order of the
+/// enum.
 template <class Enum, auto names>
 struct EnumCodec : NameCodec<names> {
     using type = Enum;
@@ -192,17 +198,17 @@ WordList enumerator_names() {
     return names;
 }
 
-/// An enumerator whose word is in the array `words`.
+/// An enum value. The array `words` contains the word for each enumerator.
 template <class Enum, const auto& words>
 using WordCodec = EnumCodec<Enum, &listed_words<words>>;
 
-/// An enumerator up to `last` whose word is the result of to_string().
+/// An enum value that is written as to_string() returns it. `last` is the highest allowed value.
 template <auto last>
 using EnumNameCodec = EnumCodec<decltype(last), &enumerator_names<last>>;
 
 Table list_schema(Table of, std::size_t least);
 
-/// An array with a minimum size.
+/// An array with at least `least` elements.
 template <class Codec, std::size_t least = 0>
 struct ListCodec {
     using type = std::vector<typename Codec::type>;
@@ -233,7 +239,7 @@ struct ListCodec {
     static Table schema(Language language) { return list_schema(Codec::schema(language), least); }
 };
 
-/// One value, or an array of them.
+/// Either a single value or an array of values.
 template <class Codec>
 struct OneOrListCodec {
     using List = ListCodec<Codec, 1>;
@@ -256,7 +262,7 @@ Table map_schema(Table of);
 
 inline void accept_any_key(ParseContext&, const Entry&) {}
 
-/// A table whose keys are names. `validate_key` checks each of them.
+/// A table whose keys the user chooses. The function `validate_key` checks each key.
 template <class Codec, void (*validate_key)(ParseContext&, const Entry&) = accept_any_key>
 struct MapCodec {
     using type = std::map<std::string, typename Codec::type>;

@@ -1,4 +1,4 @@
-// Table of [[consumer]].
+// This file defines the keys of a [[consumer]] table.
 
 #include <array>
 #include <set>

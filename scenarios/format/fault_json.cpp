@@ -12,8 +12,9 @@ namespace assize::scenarios {
 
 namespace {
 
-/// Reads one JSON value with a codec. The line of a value is the number of its field, from 1. Inner
-/// values have lower numbers, so that the first error is the most precise one.
+/// Reads one JSON value with a codec. JSON values have no line numbers here, so the reader numbers
+/// the fields from 1 and uses these numbers as lines. Nested values get lower numbers than their
+/// parents, so that the most specific error is sorted first.
 class JsonTableReader {
 public:
     JsonTableReader(const nlohmann::ordered_json& json, format::Language language)

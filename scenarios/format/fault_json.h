@@ -12,27 +12,31 @@
 
 namespace assize::scenarios {
 
-// The tables of a scenario file as JSON, read by the same code as TOML. The scenario is the one
-// whose nodes, clients and users they may name.
+// These functions read and write the tables of a scenario file as JSON, with the same code that
+// handles TOML. A table may refer to the nodes, clients and users of the `scenario` argument.
 
 /// The first error in a JSON value.
 struct FieldError {
     std::string message;
-    std::optional<std::string> field = std::nullopt;  // Such as "cut.from.0"; none: the whole.
+    /// The path of the invalid field, such as "cut.from.0". Empty if the whole value is invalid.
+    std::optional<std::string> field = std::nullopt;
 };
 
-/// Reads a [[fault]]. Without `at` and `when` it is at 0s. Passwords become stand-ins.
+/// Reads a [[fault]] table. If the table has neither `at` nor `when`, the fault starts at 0s.
+/// Passwords are replaced by stand-ins such as "[hidden-1]".
 sim::Result<FaultPlan, FieldError> read_fault(const nlohmann::ordered_json& fault,
                                               const Scenario& scenario, Secrets& secrets);
-/// Does the same with a text that has only stand-ins. Returns none if it is invalid.
+/// Like read_fault(), but reads JSON text whose passwords have already been replaced by stand-ins.
+/// Returns std::nullopt if the text is invalid.
 std::optional<FaultPlan> read_fault_text(std::string_view json, const Scenario& scenario);
-/// Reads the value of `when`; `by` must not be random.
+/// Reads the value of a fault's `when` key. The target in `by` must not be random.
 sim::Result<EventPattern, FieldError> read_event_pattern(const nlohmann::ordered_json& pattern,
                                                          const Scenario& scenario);
-/// Returns the table that read_fault() reads.
+/// Returns the fault in the JSON form that read_fault() accepts.
 nlohmann::ordered_json fault_json(const FaultPlan& fault);
 
-/// Returns all actions: [{"name", "meaning", "example", "area", "at_once", "schema"}].
+/// Returns an array that describes all actions. Each element has the fields "name", "meaning",
+/// "example", "area", "at_once" and "schema".
 nlohmann::ordered_json actions_json();
 /// Returns the JSON Schema of the argument of read_fault().
 nlohmann::ordered_json fault_schema();

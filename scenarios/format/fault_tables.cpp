@@ -64,7 +64,8 @@ WordList kafka_api_names() {
     return WordList(all.begin(), std::ranges::find(all, fault::kZooKeeperApi));
 }
 
-/// Kafka has too many requests to list them in a message.
+/// The name of a Kafka API. The error message gives only examples, because the full list is too
+/// long.
 struct KafkaApiCodec : NameCodec<kafka_api_names> {
     static std::optional<type> read(ParseContext& context, const Value& value) {
         const std::string* text = value.text();
@@ -133,7 +134,7 @@ void validate_table(ParseContext& context, const Value& value, EventPattern& pat
                             name, did_you_mean(name, known), fmt::join(known, ", ")));
         }
     }
-    // Only topics of the scenario are checked, not internal ones and other names.
+    // Internal topics are not checked, because the scenario does not define them.
     if (pattern.partition && !pattern.partition->starts_with("__")) {
         context.validate_later(location_of(value, "partition"), validate_partition,
                                *pattern.partition);

@@ -14,12 +14,12 @@
 
 namespace assize::scenarios::format {
 
-/// Types of files in which a key is allowed.
+/// The types of file in which a key is allowed.
 enum class In : std::uint8_t { kBoth, kScenarios, kPlans };
 enum class Presence : std::uint8_t { kOptional, kRequired };
 
-/// A key of a table that fills a struct S: its name, type and documentation are defined only here.
-/// Reader, writer, schema and documentation use this definition.
+/// One key of a table that is read into the struct S. This is the only definition of the key's
+/// name, type and documentation. The reader, the writer, the schema and the docs all use it.
 template <class S>
 struct Field {
     std::string_view name;
@@ -27,7 +27,8 @@ struct Field {
     Presence presence = Presence::kOptional;
     In in = In::kBoth;
     void (*read)(ParseContext& context, const Value& value, S& into);
-    /// Returns none if there is no value, or if it is equal to that in `base` (if not null).
+    /// Returns the value to write. Returns std::nullopt if the member is empty, or if `base` is not
+    /// null and has the same value.
     std::optional<Value> (*write)(const S& from, const S* base);
     Table (*schema)(Language language);
 };
@@ -35,19 +36,21 @@ struct Field {
 template <class S>
 using Fields = std::vector<Field<S>>;
 
-/// Selects the overload of `Fields<S> fields_of(TableOf<S>)` that defines the keys of a struct.
+/// A tag type. It selects the overload `Fields<S> fields_of(TableOf<S>)`, which defines the keys of
+/// the struct S.
 template <class S>
 struct TableOf {};
 
-/// The fields of a struct, in the order of reading and writing.
+/// Returns the fields of a struct, in the order in which they are read and written.
 template <class S>
 const Fields<S>& fields() {
     static const Fields<S> kFields = fields_of(TableOf<S>());
     return kFields;
 }
 
-/// Checks a struct as a whole, after its fields were read. A struct that has such rules overloads
-/// this function. The overload must be declared in tables.h if another file reads the struct.
+/// Validates a struct as a whole after its fields have been read. This default does nothing, so a
+/// struct that needs validation must overload it. Declare the overload in tables.h if another
+/// source file reads the struct.
 template <class S>
 void validate_table(ParseContext&, const Value&, S&) {}
 
@@ -109,7 +112,7 @@ constexpr auto field(std::string_view name, std::string_view documentation,
     };
 }
 
-/// Returns an optional field that only one type of file can have.
+/// Returns an optional field that is allowed only in scenarios or only in plans.
 template <auto member, class Codec>
 constexpr auto field(std::string_view name, std::string_view documentation, In in) {
     return field<member, Codec>(name, documentation, Presence::kOptional, in);
@@ -132,7 +135,7 @@ const Field<S>* find_field(std::string_view name) {
     return nullptr;
 }
 
-/// Reads a table into `into`. Missing keys leave their members unchanged.
+/// Reads a table into `into`. If a key is missing, the corresponding member keeps its value.
 template <class S>
 void read_onto(ParseContext& context, const Value& value, S& into) {
     const Table* table = value.table();
@@ -161,8 +164,8 @@ void read_onto(ParseContext& context, const Value& value, S& into) {
     validate_table(context, value, into);
 }
 
-/// Writes the fields that differ from `base`; all fields if that is null. Always in the language of
-/// plans, since scenarios are never written.
+/// Writes the fields that differ from `base`, or all fields if `base` is null. The result always
+/// uses the keys of a plan, because Assize never writes scenario files.
 template <class S>
 Table write_fields(const S& from, const S* base = nullptr) {
     Table table;
@@ -196,8 +199,8 @@ Table schema_of_fields(Language language) {
     return schema;
 }
 
-/// A table for a member that is a struct: missing keys leave their members unchanged, and members
-/// equal to the base are not written.
+/// Returns a field for a member that is itself a struct. Reading changes only the members whose
+/// keys are present. Writing omits the members that are equal to the base.
 template <auto member>
 constexpr auto field_onto(std::string_view name, std::string_view documentation) {
     using S = decltype(field_detail::struct_of(member));
@@ -216,7 +219,8 @@ constexpr auto field_onto(std::string_view name, std::string_view documentation)
     };
 }
 
-/// A table for a struct that starts as S{}; members with these default values are not written.
+/// A table that represents the struct S. Missing keys get their default values from S{}, and
+/// members with default values are not written.
 template <class S>
 struct StructCodec {
     using type = S;
@@ -238,7 +242,8 @@ struct ExplicitCodec : StructCodec<S> {
     static Value write(const S& from) { return Value::of(write_fields(from)); }
 };
 
-/// Like StructCodec, or only the value of the first field if the others have default values.
+/// Like StructCodec, but also has a short form, which is just the value of the first field. The
+/// short form can be used if all other fields have their default values.
 template <class S>
 struct ShortCodec {
     using type = S;

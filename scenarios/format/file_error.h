@@ -5,12 +5,14 @@
 
 namespace assize::scenarios {
 
-/// An error in a file, with its position: one line of text for the user.
+/// An error in a file, with its position. The user sees the error as one line of text.
 struct FileError {
-    std::string path;     // Or the option: "--set cluster.brokers=0".
-    int line = 0;         // From 1; 0: the whole file, or an option.
-    int column = 0;       // From 1, in characters.
-    std::string message;  // The invalid value, the expected one, and a suggestion.
+    std::string path;  // The file, or the command-line option, such as "--set cluster.brokers=0".
+    /// The line, counted from 1. It is 0 if the error concerns the whole file or an option.
+    int line = 0;
+    int column = 0;  // The column in characters, counted from 1.
+    /// Names the invalid value, says what was expected, and may suggest a correction.
+    std::string message;
 
     bool operator==(const FileError&) const = default;
 };

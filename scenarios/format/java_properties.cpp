@@ -19,7 +19,7 @@ namespace {
 
 constexpr std::string_view kBlanks = " \t\f";
 
-/// A line joined with its continuation lines, each without leading blanks.
+/// A line together with its continuation lines. Leading whitespace is removed from each line.
 struct LogicalLine {
     std::string text;
     int number;  // The number of the first line.
@@ -36,7 +36,7 @@ class Lines {
 public:
     explicit Lines(std::string_view text) : left_(text) {}
 
-    /// Returns the next line that is not a comment, or none at the end of the text.
+    /// Returns the next line that is not a comment, or std::nullopt at the end of the text.
     std::optional<LogicalLine> next() {
         while (!left_.empty()) {
             std::string_view line = next_natural();
@@ -67,14 +67,14 @@ private:
     int number_ = 0;
 };
 
-/// Reads the four hexadecimal digits of \uXXXX. Returns none if they are missing.
+/// Reads the four hexadecimal digits of \uXXXX. Returns std::nullopt if they are missing.
 std::optional<std::uint32_t> read_unit(std::string_view text) {
     if (text.size() < 4) return std::nullopt;
     return sim::parse_number<std::uint32_t>(text.substr(0, 4), 16);
 }
 
-/// Removes the digits of a \uXXXX from the text, or those of a surrogate pair, and returns the
-/// character.
+/// Consumes the digits of a \uXXXX escape from `text`, and returns the code point. If the escape
+/// starts a surrogate pair, the second escape is consumed as well.
 std::optional<std::uint32_t> take_code(std::string_view& text) {
     const auto first = read_unit(text);
     if (!first) return std::nullopt;
@@ -86,8 +86,8 @@ std::optional<std::uint32_t> take_code(std::string_view& text) {
     return 0x10000 + ((*first - 0xD800) << 10) + (*second - 0xDC00);
 }
 
-/// Replaces the escape sequences of a key or value. Returns none if \u is not followed by four
-/// digits.
+/// Decodes the escape sequences in a key or a value. Returns std::nullopt if \u is not followed by
+/// four hexadecimal digits.
 std::optional<std::string> unescaped(std::string_view text) {
     std::string plain;
     while (!text.empty()) {
@@ -115,7 +115,7 @@ std::optional<std::string> unescaped(std::string_view text) {
     return plain;
 }
 
-/// Splits "key = value". Both keep their escape sequences.
+/// Splits "key = value" into the key and the value, without decoding escape sequences.
 std::pair<std::string_view, std::string_view> split(std::string_view line) {
     std::size_t end = 0;
     while (end < line.size() && line[end] != '=' && line[end] != ':' &&
@@ -149,7 +149,7 @@ sim::Result<BrokerFile, FileError> read_properties(std::string_view text, std::s
         auto key = unescaped(raw_key);
         auto value = unescaped(raw_value);
         if (!key || !value) return fail("\\u is not followed by four hexadecimal digits");
-        // Errors about the following lines would show a private key.
+        // Stop here, because error messages about the following lines could reveal a private key.
         if (value->starts_with("-----BEGIN") && value->find("-----END") == value->npos) {
             return fail("the PEM text has no end; expected a backslash after each of its lines");
         }
@@ -184,7 +184,7 @@ std::optional<int> line_of_other_format(std::string_view text) {
 }
 
 std::vector<int> overridden_lines(std::string_view text) {
-    std::map<std::string, int> latest;  // By key.
+    std::map<std::string, int> latest;  // The last line on which each key appeared.
     std::vector<int> overridden;
     Lines lines(text);
     while (const auto line = lines.next()) {

@@ -10,34 +10,37 @@
 
 namespace assize::scenarios {
 
-/// The user's server.properties.
+/// The contents of the user's server.properties file.
 struct BrokerFile {
     struct Property {
         std::string key;
         std::string value;
-        int line = 0;  // The number of its first line.
+        int line = 0;  // The line on which the property starts.
         bool operator==(const Property&) const = default;
     };
 
     std::string path = {};
-    std::vector<Property> properties = {};  // In the order of the file, without duplicate keys.
+    /// The properties in file order. Each key appears only once.
+    std::vector<Property> properties = {};
 };
 
-/// Reads Java's properties format: comments with # or !, keys that end at =, : or a blank,
-/// continuation lines after a backslash, \t \n \r \f \uXXXX, and bytes in ISO 8859-1. If a key is
-/// repeated, its last value counts.
+/// Reads a file in Java's properties format. Comments start with # or !. A key ends at =, : or
+/// whitespace. A trailing backslash continues a line. The escapes are \t \n \r \f and \uXXXX, and
+/// the encoding is ISO 8859-1. If a key is repeated, its last value is used.
 /// Source: java.util.Properties.load(InputStream), which Kafka uses.
-/// Departs: a line without a key is an error.
+/// Departs: A line without a key is an error.
 sim::Result<BrokerFile, FileError> read_properties(std::string_view text, std::string_view path);
 
-/// The same for a file that is given to brokers. Java reads almost any text as properties, so this
-/// also fails for a line of YAML, JSON, XML or TOML, and for a file with no keys of brokers, or
-/// with more of clients. No error quotes a line, which may have a secret.
+/// Like read_properties(), but also checks that the file is a broker configuration, because Java
+/// accepts almost any text as properties.
+/// Fails: The file contains a line of YAML, JSON, XML or TOML, has no broker keys, or has more
+/// client keys than broker keys. Error messages never quote a line, because the line may contain a
+/// secret.
 sim::Result<BrokerFile, FileError> read_server_properties(std::string_view text,
                                                           std::string_view path);
 
-// Java reads almost any text as properties. These functions find the lines that read_properties()
-// accepts, but that are not settings. Lines count from 1.
+// Java reads almost any text as properties. The next functions find lines that read_properties()
+// accepts, but that are not effective settings. Lines are counted from 1.
 
 /// Returns the first line that belongs to another format, such as YAML, JSON, XML, TOML, Terraform,
 /// a template, a script or prose.
@@ -46,8 +49,8 @@ std::optional<int> line_of_other_format(std::string_view text);
 /// Returns the lines whose key is repeated in a later line.
 std::vector<int> overridden_lines(std::string_view text);
 
-/// Returns true if a key that Kafka does not know must not be shown. A secret that stands alone on
-/// a line, for example after a missing backslash, is read as a key.
+/// Returns true if an unknown key may really be a secret, and so must not be shown. This happens
+/// when a secret stands alone on a line, for example after a missing backslash.
 bool may_be_secret(std::string_view key, std::string_view value);
 
 }  // namespace assize::scenarios

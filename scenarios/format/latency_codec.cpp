@@ -10,7 +10,7 @@ using sim::Duration;
 using sim::LatencyDistribution;
 using Latency = DurationCodec<0, kHour>;
 
-// All keys are optional, since each distribution has its own.
+// All keys are optional, because each kind of distribution uses different keys.
 struct LatencyTable {
     std::optional<Duration> least = std::nullopt;
     std::optional<Duration> mean_excess = std::nullopt;
@@ -19,7 +19,7 @@ struct LatencyTable {
     bool operator==(const LatencyTable&) const = default;
 };
 
-// An array [per mille, latency].
+// One quantile, written as the array [per mille, latency].
 struct QuantileCodec {
     using type = LatencyDistribution::Quantile;
     static std::optional<type> read(ParseContext& context, const Value& value) {

@@ -7,13 +7,15 @@
 
 namespace assize::scenarios {
 
-/// A key of Java's clients for which librdkafka has another name, unit or default.
-/// Source: the table of configuration properties of librdkafka 2.0.
+/// A setting of the Java clients for which librdkafka has a different name, unit or default.
+/// Source: The table of configuration properties of librdkafka 2.0.
 struct LibrdkafkaKey {
     std::string_view java;
-    std::string_view names;              // Separated by blanks. The first is the usual one.
-    std::string_view default_text = {};  // In Java's unit. Empty if it is the same as Java's.
-    std::int32_t factor = 1;             // Java's value for librdkafka's value 1.
+    /// The names in librdkafka, separated by spaces. The first name is the usual one.
+    std::string_view names;
+    /// The default of librdkafka, in Java's unit. Empty if both clients have the same default.
+    std::string_view default_text = {};
+    std::int32_t factor = 1;  // Multiplying librdkafka's value by this factor gives Java's value.
 };
 
 inline constexpr LibrdkafkaKey kLibrdkafkaKeys[] = {
@@ -45,7 +47,7 @@ inline constexpr LibrdkafkaKey kLibrdkafkaKeys[] = {
     {"allow.auto.create.topics", "allow.auto.create.topics", "false"},
 };
 
-/// Returns the row that has this name of librdkafka, or null.
+/// Returns the entry for a librdkafka setting, or null if the table has no such entry.
 constexpr const LibrdkafkaKey* find_librdkafka_key(std::string_view name) {
     for (const LibrdkafkaKey& key : kLibrdkafkaKeys) {
         for (const std::string_view each : model::config::Words(key.names)) {

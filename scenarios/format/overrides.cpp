@@ -20,7 +20,7 @@ namespace assize::scenarios::format {
 
 namespace {
 
-// Returns the position of a character outside of quotes, from `at` on.
+// Returns the position of the first `wanted` outside quotes. The search starts at `at`.
 std::size_t find_outside_quotes(std::string_view text, char wanted, std::size_t at) {
     bool quoted = false;
     for (; at < text.size(); ++at) {
@@ -30,7 +30,7 @@ std::size_t find_outside_quotes(std::string_view text, char wanted, std::size_t 
     return std::string_view::npos;
 }
 
-// Splits a key at its dots; none if a part is empty.
+// Splits a key at its dots. Returns std::nullopt if any part is empty.
 std::optional<std::vector<std::string>> path_of(std::string_view key) {
     std::vector<std::string> path;
     std::size_t begin = 0;
@@ -57,19 +57,20 @@ void put_location(Value& value, SourceLocation location) {
     }
 }
 
-// Parses the value as TOML, or else takes it as text, so that the command line needs no double
-// quotes.
+// Parses the value as TOML. If that fails, the value is used as a plain string, so that users do
+// not need double quotes on the command line.
 Value value_of(const std::string& text) {
     auto parsed = read_toml("value = " + text, "");
     if (parsed && parsed->entries.size() == 1) return std::move(parsed->entries[0].value);
     return Value::of(text);
 }
 
-// Goes one step down the path, and creates missing entries. Returns null after an error.
+// Returns the child `name` of `at`, and creates the child if it is missing. Returns null after an
+// error.
 Value* step(ParseContext& context, SourceLocation location, Value& at, const std::string& name,
             const std::string& so_far) {
     const auto index = sim::parse_number<std::size_t>(name);
-    // Creates a new array in an empty table.
+    // An empty table that is accessed with an index becomes an array.
     if (index && at.table() && at.table()->entries.empty()) at.is = Array{};
     if (auto* array = std::get_if<Array>(&at.is)) {
         if (!index || *index > array->size()) {
@@ -116,16 +117,18 @@ void apply(ParseContext& context, SourceLocation location, const std::string& se
     put_location(*at, location);
 }
 
-// `path` is the names from the top of the file down to a value, joined by dots.
+// Returns true if the value at `path` is a password. `path` consists of the keys that lead from the
+// top of the file to the value, joined by dots.
 bool is_password(std::string_view path) {
     using model::config::KeyType;
     using model::config::Scope;
     const bool is_of_kafka =
         path.find("config.") != path.npos || path.starts_with(".ssl") || path.starts_with(".sasl");
-    // Keys that Kafka 4.4 does not know: those of scenarios, of plugins and of earlier releases.
+    // Kafka 4.4 does not define these keys. They belong to scenarios, plugins or earlier releases.
     if (path.ends_with(".password") || path.ends_with(".delegation.token.master.key")) return true;
     if (is_of_kafka && path.ends_with(".secret")) return true;
-    // An unknown key with one of these words may be a misspelt password, or a part of a JAAS line.
+    // An unknown key that contains one of these words may be a misspelt password key, or a part of
+    // a JAAS line.
     const auto has = [&](const char* word) { return path.find(word) != path.npos; };
     const bool may_be_secret =
         is_of_kafka ? std::ranges::any_of(std::array{"ssl", "sasl", "jaas", "passw", "secret",
@@ -153,7 +156,7 @@ std::string hidden_text(std::string_view path, const std::string& text, Secrets&
     return line->text();
 }
 
-// Returns true if there was a password to hide.
+// Replaces all passwords in `value` by stand-ins. Returns true if it found any password.
 bool hide_passwords_at(const std::string& path, Value& value, Secrets& secrets) {
     bool found = false;
     if (Table* table = value.table()) {
@@ -182,7 +185,7 @@ void apply_broker_file(const BrokerFile& broker_file, Value& file) {
     Value* at = &file;
     for (const std::string_view name : {"cluster", "config"}) {
         Table* table = at->table();
-        if (!table) return;  // The table of [cluster] reports the error.
+        if (!table) return;  // The reader of [cluster] reports this error later.
         if (!table->find(name)) table->add(std::string(name), Value::of(Table()));
         at = &table->find(name)->value;
     }
@@ -190,7 +193,7 @@ void apply_broker_file(const BrokerFile& broker_file, Value& file) {
     int option = 0;
     for (const BrokerFile::Property& each : broker_file.properties) {
         const SourceLocation location{.option = ++option};
-        // A key that Assize does not know has no effect, and may be the secret of a plugin.
+        // Hide the values of unknown keys. They have no effect, and may be the secrets of a plugin.
         const bool is_unknown = !find_key(model::config::Scope::kBroker, each.key) &&
                                 !model::config::find_listener_key(each.key) &&
                                 !model::config::reason_retired(each.key);
@@ -215,7 +218,8 @@ std::string without_passwords(std::string_view key, const std::string& value, Se
 
 std::string without_passwords(const std::string& setting, Secrets& secrets) {
     const std::size_t equals = find_outside_quotes(setting, '=', 0);
-    // A key that is followed by another separator, or by an open quote, may precede a password.
+    // The user may have typed a wrong separator or an unclosed quote after a password key. Hide
+    // everything after the key in that case.
     const std::size_t key_end = setting.find_first_of("=: ");
     if (key_end < equals && is_password("." + setting.substr(0, key_end)) &&
         setting.find_first_not_of(' ', key_end) != equals) {

@@ -12,28 +12,32 @@
 
 namespace assize::scenarios::format {
 
-/// Applies the settings of the command line to the tables of a file. Each setting is "key=value".
-/// The key is a path of names and, for arrays, indexes from 0 (one beyond the last appends); the
-/// value is TOML or plain text. Errors are added to `context`, with the positions of the options
-/// after the first `before` ones.
+/// Applies the "key=value" settings of the command line to the parsed file. The key is a path of
+/// names and array indexes. Indexes start at 0, and the index after the last element appends an
+/// element. The value is TOML or plain text. Errors are added to `context`. In error locations, the
+/// settings are numbered from `before` + 1.
 void apply_settings(ParseContext& context, std::span<const std::string> settings,
                     std::size_t before, Value& file);
 
-/// Copies the keys of the user's server.properties to [cluster.config]. Their positions are the
-/// first options.
+/// Copies the settings of the user's server.properties into [cluster.config]. In error locations,
+/// these settings count as the first options.
 void apply_broker_file(const BrokerFile& broker_file, Value& file);
 
-/// Replaces every password in the tables of a file by its stand-in: what a simulation never holds
-/// cannot reach a report. Passwords are the values of `password`, of Kafka's type PASSWORD under
-/// any prefix ("listener.name.x."), of configuration keys of plugins that end in ".password" or
-/// ".secret", and of unknown keys that may be misspelt passwords. A valid JAAS line keeps its
-/// module, the names of its options and its `username`.
+/// Replaces every password in the parsed file by a stand-in such as "[hidden-1]". The simulation
+/// never sees the real passwords, so they cannot appear in a report. The values of these keys count
+/// as passwords:
+/// - the key `password`;
+/// - Kafka keys of type PASSWORD, with any prefix such as "listener.name.x.";
+/// - plugin keys that end in ".password" or ".secret";
+/// - unknown keys that may be misspelt password keys.
+/// A valid JAAS line keeps its module, the names of its options and its `username`.
 void hide_passwords(Value& file, Secrets& secrets);
 
-/// Does the same for the value of one of Kafka's keys. Returns it unchanged if it has no password.
+/// Returns the value of a Kafka setting with its passwords replaced by stand-ins. A value without
+/// passwords is returned unchanged.
 std::string without_passwords(std::string_view key, const std::string& value, Secrets& secrets);
 
-/// Does the same for a "key=value" of the command line.
+/// Returns a "key=value" setting of the command line with its passwords replaced by stand-ins.
 std::string without_passwords(const std::string& setting, Secrets& secrets);
 
 }  // namespace assize::scenarios::format

@@ -70,7 +70,7 @@ void ParseContext::validate(const Scenario& scenario) {
 std::vector<FileError> ParseContext::errors() const {
     std::vector<Error> sorted = errors_;
     sim::stable_sort(sorted, {}, [](const Error& error) {
-        // Options have no line number.
+        // Errors in options have line 0, so they come first.
         return std::tuple(error.location.line, error.location.column, error.location.option);
     });
     std::vector<FileError> errors;

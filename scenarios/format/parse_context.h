@@ -14,36 +14,40 @@
 
 namespace assize::scenarios::format {
 
-/// Kafka's strings have less than 32 KiB, and some are made of a name and more.
+/// The maximum length of a string in a file. Kafka's strings must be shorter than 32 KiB, and some
+/// of them consist of a name from the file plus other text.
 inline constexpr std::size_t kStringBytesMost = 16 << 10;
 
-/// State of reading one file: errors so far, and checks that need the whole file.
+/// The state of reading one file. It collects the errors, and the checks that must wait until the
+/// whole file has been read.
 class ParseContext {
 public:
-    /// A check that runs after the whole file was read. Returns an error message, or an empty text.
+    /// A check that runs after the whole file has been read. It returns an error message, or an
+    /// empty string if the check passes.
     using Validator = std::function<std::string(const Scenario&)>;
 
-    /// `options` are the names of the options in messages: "--set cluster.brokers=5". The first
-    /// `broker_file_lines` of them are lines of the user's server.properties.
+    /// `options` contains the text that names each option in error messages, such as "--set
+    /// cluster.brokers=5". The first `broker_file_lines` entries name lines of the user's
+    /// server.properties.
     ParseContext(Language language, std::string path, std::vector<std::string> options,
                  std::size_t broker_file_lines = 0);
 
     Language language() const { return language_; }
     const std::string& path() const { return path_; }
     bool is_plan() const { return language_ == Language::kPlan; }
-    /// Returns true if a broker key at that position can be unknown to Kafka: plans and the user's
-    /// server.properties can have such keys.
+    /// Returns true if an unknown broker setting is allowed at `location`. Only plans and the
+    /// user's server.properties may contain unknown settings.
     bool allows_unknown_key(SourceLocation location) const {
         return is_plan() ||
                (location.option > 0 && location.option <= static_cast<int>(broker_file_lines_));
     }
 
-    /// Adds an error, unless there is one with the same position.
+    /// Adds an error, unless an error has already been reported at this location.
     void refuse(SourceLocation location, std::string message);
-    /// Adds an error for a value of the wrong type: "expected a duration ..., found 5", with a
-    /// suggestion. Returns the result of a codec that has failed.
+    /// Adds an error such as "expected a duration ..., found 5", optionally with a suggestion.
+    /// Always returns std::nullopt, so that a codec can return the result directly.
     std::nullopt_t expect(const Value& value, std::string_view what, std::string_view meant = "");
-    /// Adds an error for each text or key in `value` that is too long for Kafka's protocol.
+    /// Adds an error for each string or key in `value` that is too long for Kafka's protocol.
     void limit_texts(const Value& value);
     void limit_text(SourceLocation location, std::string_view text);
     void validate_later(SourceLocation location, Validator validate);
@@ -53,37 +57,40 @@ public:
         validate_later(location,
                        [=](const Scenario& scenario) { return check(subject, scenario); });
     }
-    /// Like validate_later(), unless there is a check for that key already.
+    /// Like validate_later(), but does nothing if a check is already registered for `key`.
     void validate_once(const std::string& key, SourceLocation location, Validator validate);
 
-    /// Runs all these checks, unless names are uncertain.
+    /// Runs all deferred checks. Does nothing if mark_names_uncertain() has been called.
     void validate(const Scenario& scenario);
-    /// Called after an error in a definition of names: unknown names are then not reported.
+    /// Call this after an error in a table that defines names, such as [cluster]. References to
+    /// unknown names are then not reported, because the first error may have caused them.
     void mark_names_uncertain() { names_are_certain_ = false; }
     bool names_are_certain() const { return names_are_certain_; }
 
     bool has_failed() const { return !errors_.empty(); }
-    /// Excludes errors in Kafka's keys from that, since these define no names.
+    /// Excludes all errors after the first `error_count` from grave_error_count(). This is used for
+    /// errors in Kafka's settings, because these settings define no names.
     void discount_errors_since(std::size_t error_count) {
         discounted_ += errors_.size() - error_count;
     }
     bool has_discounted_errors() const { return discounted_ > 0; }
     std::size_t error_count() const { return errors_.size(); }
     std::size_t grave_error_count() const { return errors_.size() - discounted_; }
-    /// Returns the errors in the order of the file; those of options first.
+    /// Returns the errors in file order. Errors in command-line options come first.
     std::vector<FileError> errors() const;
 
-    /// Positions of Kafka's keys of nodes; "" is the whole cluster.
+    /// The location of one Kafka setting of a node. `node` is empty for a cluster-wide setting.
     struct NodeKey {
         std::string node;
         std::string key;
         SourceLocation location;
     };
     std::vector<NodeKey> node_keys = {};
-    std::string node = {};  // Node whose keys are being read.
-    /// True while a fault is read. Only its checks see Scenario::real_clients.
+    std::string node = {};  // The node whose settings are currently being read.
+    /// True while a fault is being read. Scenario::real_clients is visible only to the checks of
+    /// faults.
     bool is_in_fault = false;
-    /// Kafka's keys of a scenario's cluster, once they were read. Empty for a plan.
+    /// The Kafka settings of the scenario's cluster, once they have been read. Empty for a plan.
     model::config::Settings cluster_config = {};
 
 private:

@@ -1,4 +1,4 @@
-// Table of [[pipeline]].
+// This file defines the keys of a [[pipeline]] table.
 
 #include <algorithm>
 #include <array>
@@ -16,7 +16,7 @@ namespace {
 
 constexpr std::array kPipelineOffsetsWords{"in_transaction", "by_consumer"};
 
-/// Names that other processes of a run use.
+/// A pipeline must not have one of these names, because other processes use them.
 constexpr std::array<std::string_view, 6> kTakenNames{"broker",   "controller", "producer",
                                                       "consumer", "reader",     "operator"};
 
@@ -92,8 +92,8 @@ std::string validate_pipeline_name(const std::string& name, const Scenario& scen
     return count <= 1 ? "" : fmt::format("the pipeline '{}' is defined {} times", name, count);
 }
 
-// Outputs contain the names of their inputs: two groups with the same topics would produce equal
-// outputs.
+// Rejects two groups that copy the same input topic to the same output topic. An output record is
+// identified by its input record, so the two groups would write identical records.
 std::string validate_outputs(const PipelinePlan& pipeline, const Scenario& scenario) {
     for (const PipelinePlan& other : scenario.pipelines) {
         if (other.to != pipeline.to || other.group == pipeline.group) continue;
@@ -106,7 +106,7 @@ std::string validate_outputs(const PipelinePlan& pipeline, const Scenario& scena
     return "";
 }
 
-// Each output would become an input again, without end.
+// Rejects pipelines that form a cycle, because each output would become an input again forever.
 std::string validate_cycle(const PipelinePlan& pipeline, const Scenario& scenario) {
     std::set<std::string> reached{pipeline.to};
     const auto is_reached = [&](const std::string& topic) { return reached.contains(topic); };
@@ -116,13 +116,14 @@ std::string validate_cycle(const PipelinePlan& pipeline, const Scenario& scenari
         }
     }
     const auto input = std::ranges::find_if(pipeline.from, is_reached);
-    // A pipeline that writes to its own input has an error already.
+    // A pipeline that writes directly to its own input has already been reported.
     if (input == pipeline.from.end() || *input == pipeline.to) return "";
     return fmt::format("the pipelines form a cycle: the records of {} return to {}", pipeline.to,
                        *input);
 }
 
-// Such a member would take inputs, and write no outputs.
+// Rejects a plain consumer in the pipeline's group, because that consumer would take input records
+// without writing any output.
 std::string validate_members(const PipelinePlan& pipeline, const Scenario& scenario) {
     if (std::ranges::count(scenario.consumers, pipeline.group, &ConsumerScenario::group) == 0) {
         return "";

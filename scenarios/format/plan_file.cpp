@@ -12,7 +12,8 @@ namespace assize::scenarios {
 
 namespace {
 
-// Moves the servers that differ from the cluster's settings from the ensemble to the nodes.
+// Moves the settings of ZooKeeper servers from `cluster.ensemble` to `cluster.nodes`. Servers that
+// have the cluster-wide settings get no entry.
 void add_zookeepers(ClusterScenario& cluster) {
     auto servers = std::exchange(cluster.ensemble.nodes, {});
     servers.resize(static_cast<std::size_t>(cluster.zookeepers));
@@ -41,8 +42,8 @@ ClusterScenario cluster_of(const Plan& plan) {
                             .first_producer_epoch = plan.cluster.first_producer_epoch,
                             .refuses_early_fetches = plan.cluster.refuses_early_fetches,
                             .places_in_order = plan.cluster.places_in_order};
-    // The settings of the first node become those of the cluster; other nodes list only
-    // differences.
+    // The first node's settings become the cluster-wide settings. The other nodes then list only
+    // their differences.
     if (!plan.cluster.nodes.empty()) {
         cluster.disk = plan.cluster.nodes.front().disk;
         cluster.cpu = plan.cluster.nodes.front().cpu;
@@ -104,7 +105,7 @@ ConsumerScenario consumer_table(const ConsumerPlan& consumer) {
     return scenario;
 }
 
-// Removes the entries that are equal in both tables.
+// Removes each entry of `table` that has the same value in `defaults`.
 void omit_defaults(format::Table& table, const format::Table& defaults) {
     std::erase_if(table.entries, [&](const format::Entry& entry) {
         const format::Entry* same = defaults.find(entry.key);

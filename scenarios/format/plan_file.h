@@ -18,28 +18,29 @@ namespace assize::scenarios {
 /// The only supported version of plan files.
 inline constexpr int kPlanVersion = 1;
 
-/// The treatment of keys that have their default values. Reading the file returns an equal plan
-/// either way; without them it is shorter, but means something else when a default changes.
+/// Whether a plan file includes the keys that have default values. Both forms are read back as the
+/// same plan. The form without defaults is shorter, but its meaning changes if a default changes.
 enum class Defaults : std::uint8_t { kWritten, kOmitted };
 
-/// Returns the scenario without random parts that is equal to the plan.
+/// Converts a plan to an equivalent scenario, which has no random parts.
 Scenario as_scenario(const Plan& plan);
 
-/// Writes a plan. Reading the file returns an equal plan, except for the line numbers of faults.
+/// Returns the text of the plan file. Reading this text gives an equal plan, except for the line
+/// numbers of faults.
 std::string to_toml(const Plan& plan, Defaults defaults = Defaults::kWritten);
 
-/// Returns the line of the file that describes what a fault does: `crash = "broker-1"`.
+/// Returns the TOML line for the action of a fault, such as `crash = "broker-1"`.
 std::string action_line(const FaultPlan& fault);
 
-/// Returns each fault in one line: `at = "1s", crash = "broker-1", for = "2s"`.
+/// Returns one line for each fault, such as `at = "1s", crash = "broker-1", for = "2s"`.
 std::vector<std::string> fault_lines_of(const Plan& plan);
 
-/// Returns true if a file is a plan and not a scenario: it has `plan = ...` at its top level.
-/// Returns false for invalid TOML.
+/// Returns true if the text is a plan file, which means that it has the top-level key `plan`.
+/// Returns false for a scenario and for invalid TOML.
 bool is_plan(std::string_view text);
 
-/// The other arguments are as in read_scenario().
-/// Fails: with all errors, in the order of the file.
+/// Reads a plan file. The arguments have the same meaning as in read_scenario().
+/// Fails: The file is invalid. The result lists all errors in file order.
 sim::Result<Plan, std::vector<FileError>> read_plan(std::string_view text, std::string_view path,
                                                     std::span<const std::string> settings = {},
                                                     const BrokerFile& broker_file = {},

@@ -23,16 +23,18 @@ constexpr std::int32_t kValueBytesMost = 1 << 20;
 
 using PartitionNumber = NumberCodec<std::int32_t, 0, kPartitionsMost - 1>;
 using ValueBytes = NumberCodec<std::int32_t, 0, kValueBytesMost>;
-// Intervals are whole nanoseconds, so a higher rate would be more than 1 % off.
+// The rate is limited because intervals are whole nanoseconds. Above this limit, the rounding error
+// would exceed 1%.
 using SendRate = NumberCodec<std::int64_t, 1, 10'000'000>;
 using SendInterval = DurationCodec<100>;
-using SendTime = DurationCodec<0, 2 * kLongestTime>;  // The warm-up and the faults phase.
+/// The limit covers both the warm-up and the faults phase.
+using SendTime = DurationCodec<0, 2 * kLongestTime>;
 using SendCount = NumberCodec<std::int64_t, 1, 1'000'000'000'000'000>;
 using KeyCount = NumberCodec<std::int32_t, 0, 1'000'000'000>;
 
 // --- Sends.
 
-// An array [at_us, "topic", partition or -1, "key" or "", value bytes].
+// One send, written as the array [at_us, "topic", partition or -1, "key" or "", value bytes].
 struct SendCodec {
     using type = SendPlan;
     static constexpr std::string_view kShape =
@@ -111,7 +113,7 @@ sim::Result<std::vector<std::string>, std::string> record_lines_of(const std::st
     return lines;
 }
 
-/// A text with known placeholders.
+/// A template string. Unknown placeholders are rejected.
 struct TemplateCodec : TextCodec {
     static std::optional<std::string> read(ParseContext& context, const Value& value) {
         auto text = TextCodec::read(context, value);
@@ -131,13 +133,14 @@ void validate_header_name(ParseContext& context, const Entry& header) {
                    fmt::format("expected another name: Assize adds the header {}", kSendHeader));
 }
 
-/// The path of a text file, relative to the scenario, read as its lines that are not empty. They
-/// must be valid texts of a plan, which has them in place of the path.
+/// Reads the path of a text file, relative to the scenario, and returns the file's non-empty lines.
+/// A plan stores these lines instead of the path, so each line must be a valid string in a plan.
 struct FileLinesCodec : ListCodec<TextCodec> {
     static std::optional<type> read(ParseContext& context, const Value& value) {
         const auto name = TextCodec::read(context, value);
         if (!name) return std::nullopt;
-        // A path of --set is relative to the working directory, like any path on a command line.
+        // A path given with --set is relative to the working directory, like any path on a command
+        // line.
         const std::filesystem::path scenario = value.location.option > 0 ? "" : context.path();
         auto lines = record_lines_of((scenario.parent_path() / *name).string());
         if (lines) return std::move(*lines);
@@ -147,7 +150,8 @@ struct FileLinesCodec : ListCodec<TextCodec> {
     static Table schema(Language language) { return TextCodec::schema(language); }
 };
 
-/// Checks the keys of templates against each other, and adds the defaults that lines imply.
+/// Rejects template keys that conflict with each other. If the producer has `file` or `lines`, this
+/// function also sets the defaults that these keys imply.
 void validate_templates(ParseContext& context, const Value& value, ProducerScenario& producer) {
     const bool has_lines = value.has("file") || value.has("lines");
     for (const auto& [one, other] : {std::pair("key", "keys"),
@@ -180,7 +184,8 @@ void validate_templates(ParseContext& context, const Value& value, ProducerScena
 
 // --- Clients.
 
-/// An offset from the clock of the producer's host ("-2h"), or milliseconds since 1970.
+/// A record timestamp. It is either an offset from the clock of the producer's host, such as "-2h",
+/// or a number of milliseconds since 1970.
 struct TimestampCodec {
     using type = RecordTimestamp;
     using Distance = DurationCodec<-24 * 3650 * kHour, 24 * 3650 * kHour>;

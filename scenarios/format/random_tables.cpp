@@ -8,7 +8,7 @@ namespace assize::scenarios::format {
 
 namespace {
 
-// "3s", or ["1s", "4s"].
+// Either a single duration such as "3s", or a range such as ["1s", "4s"].
 struct DurationRangeCodec {
     using type = DurationRange;
     using One = DurationCodec<1'000'000>;

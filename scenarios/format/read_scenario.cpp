@@ -28,7 +28,8 @@ std::string name_of_file(std::string_view path) {
     return std::string(name);
 }
 
-// Returns true if the rest of the file can be checked.
+// Checks that the file is of the expected type (scenario or plan). Returns true if the rest of the
+// file can be checked.
 bool validate_language(ParseContext& context, const Table& table) {
     const Entry* version = table.find("plan");
     if (table.entries.empty()) {
@@ -58,7 +59,8 @@ bool validate_language(ParseContext& context, const Table& table) {
     return false;
 }
 
-/// Returns the names of the lines of server.properties and of the options in error messages.
+/// Returns the labels that error messages use for the lines of server.properties and for the --set
+/// options.
 std::vector<std::string> options_of(std::span<const std::string> settings,
                                     const BrokerFile& broker_file) {
     std::vector<std::string> options;
@@ -72,8 +74,9 @@ std::vector<std::string> options_of(std::span<const std::string> settings,
     return options;
 }
 
-/// A malformed JAAS line is hidden as a whole, so the error about it describes its stand-in.
-/// Replaces that by the error of the line itself, which quotes nothing.
+/// Corrects the error messages about malformed JAAS lines. A malformed line is replaced entirely by
+/// a stand-in, so the original message describes the stand-in. The new message describes the real
+/// line, but does not quote it.
 void correct_jaas_errors(const std::string& path, const Value& value, const Secrets& secrets,
                          std::vector<FileError>& errors) {
     if (const Table* table = value.table()) {
@@ -91,7 +94,7 @@ void correct_jaas_errors(const std::string& path, const Value& value, const Secr
     }
 }
 
-/// Lengthens the default faults phase so that all times of a scenario lie within it.
+/// Extends the default faults phase so that it includes every time that the scenario mentions.
 void fit_faults_phase(Scenario& scenario) {
     // With Kafka's default timeouts, the cluster notices a failed broker within this time.
     constexpr sim::Duration kAfterLast = sim::Duration::seconds(10);
@@ -105,7 +108,7 @@ void fit_faults_phase(Scenario& scenario) {
         const auto* event = std::get_if<AtEvent>(&each.begins);
         if (!event) fit(std::get<AtTime>(each.begins).at + lasts);
         if (event) fit(event->since + event->then + lasts);
-        // Its event may come at any time of the usual phase.
+        // The triggering event may occur as late as the end of the default phase.
         if (event && each.lasts)
             scenario.phases.faults = std::max(scenario.phases.faults, usual + event->then + lasts);
     }
@@ -121,7 +124,8 @@ void fit_faults_phase(Scenario& scenario) {
     std::ranges::for_each(scenario.pipelines, fit_members);
 }
 
-/// Returns no position if the key is not in the file, but in an option.
+/// Returns the location of `key` in [hunt.vary]. The location is empty if the key comes from a
+/// command-line option instead of the file.
 SourceLocation location_of_varied(std::string_view key, std::string_view text,
                                   std::string_view path) {
     const auto whole = read_toml(text, path);
@@ -139,15 +143,17 @@ bool sets_faults_phase(const Table& file) {
     return phases && phases->value.has("faults");
 }
 
-/// Returns the keys that an incomplete one may stand for: producer.0.config.acks for "acks=1" or
-/// "producer.acks=1". It tries each table, so the scenario `text` accepts all keys that it returns.
+/// Suggests full keys for an incomplete setting, such as producer.0.config.acks for "acks=1" or
+/// "producer.acks=1". Each candidate is tested against the scenario in `text`, so all returned keys
+/// are valid.
 std::vector<std::string> full_keys_for(const std::string& setting, std::string_view text,
                                        std::string_view path) {
     const auto is_accepted = [&](const std::string& each) {
         return read_file(Language::kScenario, text, path, {&each, 1}, {}, nullptr).has_value();
     };
     std::vector<std::string> keys;
-    if (is_accepted(setting)) return keys;  // It only conflicts with another option.
+    // The setting is valid by itself, so it must conflict with another option.
+    if (is_accepted(setting)) return keys;
     for (std::string table :
          {"cluster.", "topic.0.", "producer.0.", "consumer.0.", "pipeline.0.", "phases."}) {
         std::string rest = setting;
@@ -183,8 +189,8 @@ sim::Result<Scenario, std::vector<FileError>> read_file(Language language, std::
     Secrets unused;
     if (!secrets) secrets = &unused;
     secrets->reserve(text);
-    // The passwords of the files come first, so that a command that has stand-ins in its options
-    // gives the same plan.
+    // Hide the passwords of the files before those of the options. The stand-ins then get the same
+    // numbers, and so the plan is the same, when a command has stand-ins in its options.
     apply_broker_file(broker_file, all);
     hide_passwords(all, *secrets);
     apply_settings(context, settings, lines, all);
@@ -231,7 +237,8 @@ std::vector<FileError> check_varied_values(const HuntScenario& hunt, std::string
                                            std::string_view path,
                                            const std::vector<std::string>& settings,
                                            const BrokerFile& broker_file) {
-    std::vector<std::pair<std::string, std::string>> all;  // Each key, and a setting of it.
+    // Pairs of a key and one "key=value" setting for that key.
+    std::vector<std::pair<std::string, std::string>> all;
     for (const auto& [key, values] : hunt.vary) {
         for (const std::string& value : values) all.emplace_back(key, key + "=" + value);
     }

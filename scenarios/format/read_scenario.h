@@ -14,19 +14,23 @@
 
 namespace assize::scenarios {
 
-/// Reads a scenario file: see docs/scenarios.md. `path` is used in messages, and gives the scenario
-/// its name. `settings` are "key=value", where the key is a path such as cluster.brokers or
-/// topic.0.config.min.insync.replicas. The keys of `broker_file` override those of
-/// [cluster.config], and `settings` override both. Passwords become stand-ins; `secrets`, unless it
-/// is null, gets the real ones.
-/// Fails: with all errors, in the order of the file. A scenario without errors has a valid cluster
-/// (model::check) and can be run.
+/// Reads a scenario file (see docs/scenarios.md). `path` is used in error messages, and determines
+/// the scenario's name. A scenario that is read without errors has a valid cluster (model::check)
+/// and can be run.
+///
+/// Each entry of `settings` has the form "key=value". The key is a path such as cluster.brokers or
+/// topic.0.config.min.insync.replicas. The settings in `broker_file` override [cluster.config], and
+/// `settings` override both.
+///
+/// Passwords are replaced by stand-ins. If `secrets` is not null, it receives the real passwords.
+/// Fails: The file is invalid. The result lists all errors in file order.
 sim::Result<Scenario, std::vector<FileError>> read_scenario(
     std::string_view text, std::string_view path, std::span<const std::string> settings = {},
     const BrokerFile& broker_file = {}, Secrets* secrets = nullptr);
 
-/// Returns an error for each value of HuntScenario::vary that a scenario accepts neither alone nor
-/// together with another one. Requires: `hunt` was read from the other arguments.
+/// Checks the values in HuntScenario::vary. Returns an error for each value that is invalid by
+/// itself and also in combination with each value of another key.
+/// Requires: `hunt` was read from the same text, path, settings and broker file.
 std::vector<FileError> check_varied_values(const HuntScenario& hunt, std::string_view text,
                                            std::string_view path,
                                            const std::vector<std::string>& settings,
@@ -34,7 +38,7 @@ std::vector<FileError> check_varied_values(const HuntScenario& hunt, std::string
 
 namespace format {
 
-/// Reads a scenario or a plan: the common part of read_scenario() and read_plan().
+/// Reads a scenario or a plan. Both read_scenario() and read_plan() use this function.
 sim::Result<Scenario, std::vector<FileError>> read_file(Language language, std::string_view text,
                                                         std::string_view path,
                                                         std::span<const std::string> settings,

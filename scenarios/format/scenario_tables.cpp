@@ -23,7 +23,7 @@ WordList bug_names() {
 
 constexpr std::array kRealClientsWords{"instead", "beside"};
 
-// The keys of [expect] that are no properties.
+// The keys of [expect] that are not names of guarantees.
 constexpr const char* kCaveats = "caveats";
 constexpr const char* kLimits = "limits";
 
@@ -40,7 +40,8 @@ void validate_property(ParseContext& context, const Entry& entry) {
                                entry.key, did_you_mean(entry.key, known)));
 }
 
-// Adds the entries of a table and its subtables. Their keys are complete paths with dots.
+// Adds the entries of `table` and its nested tables to `flat`. Each key in `flat` is the full path,
+// joined by dots.
 void add_flat(const Table& table, const std::string& prefix, Table& flat) {
     for (const Entry& each : table.entries) {
         const std::string key = prefix + each.key;
@@ -129,9 +130,9 @@ struct LimitsCodec {
     }
 };
 
-/// The table [expect]: results by property, a list of caveats, and limits. The quotes of
-/// `durability.acked-survives` are optional: without them TOML and `--set` read it as nested
-/// tables.
+/// The table [expect]. It contains the expected result for each guarantee, a list of caveats, and
+/// limits. A name such as `durability.acked-survives` may be written without quotes. TOML and
+/// `--set` then read the name as nested tables, so that form is accepted too.
 struct ExpectTable {
     using Result = EnumNameCodec<Status::kUndecided>;
     using Results = MapCodec<Result, validate_property>;
@@ -176,7 +177,7 @@ struct ExpectTable {
     }
 };
 
-// "all", "random core", or the nodes of the core.
+// The nodes to heal: "all", "random core", or a list of nodes.
 struct HealCodec {
     using type = HealingScenario;
     using What = HealingScenario::What;
@@ -210,7 +211,8 @@ Table version_schema(Language) {
     return number_schema(kPlanVersion, kPlanVersion);
 }
 
-// Marks a field that defines names to which other fields refer.
+// Replaces the read function of a field. This is used for fields that define names to which other
+// fields refer.
 Field<Scenario> defining(Field<Scenario> made,
                          void (*read)(ParseContext&, const Value&, Scenario&)) {
     made.read = read;
@@ -267,7 +269,8 @@ Fields<Scenario> fields_of(TableOf<Scenario>) {
                  .documentation = "the version of the plan format",
                  .presence = Presence::kRequired,
                  .in = In::kPlans,
-                 .read = [](ParseContext&, const Value&, S&) {},  // Checked before all other keys.
+                 // Nothing to do, because the version is checked before all other keys.
+                 .read = [](ParseContext&, const Value&, S&) {},
                  .write = [](const S&, const S*) -> std::optional<Value> {
                      return Value::of(std::int64_t{kPlanVersion});
                  },

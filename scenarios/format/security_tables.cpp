@@ -1,4 +1,5 @@
-// The table [security]. Actions read its ACLs, quotas and certificates in the same way.
+// This file defines the table [security]. The actions that change ACLs, quotas and certificates use
+// the same definitions.
 
 #include <algorithm>
 #include <array>
@@ -22,7 +23,7 @@ SecurityPlan security_of(const Scenario& scenario) {
     return completed(scenario.security, cluster_of(scenario.cluster));
 }
 
-/// `others`: the names that are valid in this place, beside those of users.
+/// Rejects `name` unless it is a known user, or one of the additional names that `others` returns.
 void require_user(ParseContext& context, SourceLocation location, std::string name,
                   std::vector<std::string> (*others)(const Scenario&)) {
     context.validate_later(location, [name = std::move(name), others](const Scenario& scenario) {
@@ -101,7 +102,8 @@ Fields<UserPlan> fields_of(TableOf<UserPlan>) {
 
 void validate_table(ParseContext& context, const Value& value, UserPlan& user) {
     const SourceLocation location = location_of(value, "name");
-    // Other characters have a meaning in JAAS lines, in super.users or in a subject.
+    // Other characters have a special meaning in JAAS lines, in super.users or in the subject of a
+    // certificate.
     if (!std::ranges::all_of(user.name, [](unsigned char c) {
             return std::isalnum(c) || c == '-' || c == '_' || c == '.';
         })) {

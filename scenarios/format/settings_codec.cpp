@@ -18,7 +18,8 @@ namespace assize::scenarios::format {
 
 namespace {
 
-// No suggestions for longer keys, since the comparison with all keys would take too long.
+// Longer keys are rejected without a suggestion, because comparing them with all known keys would
+// take too long.
 constexpr std::size_t kKeyLettersMost = 200;
 
 void flatten(ParseContext& context, const Table& table, const std::string& prefix,
@@ -38,9 +39,10 @@ void flatten(ParseContext& context, const Table& table, const std::string& prefi
             context.expect(each.value, "a text, a number, true or false, or an array of texts");
             continue;
         }
-        context.limit_text(each.value.location, *text);  // An array has become one text.
+        // Check the length again, because an array has now been joined into one string.
+        context.limit_text(each.value.location, *text);
         const auto before = flat.locations.find(key);
-        // An option overrides the file, even with another spelling of the key.
+        // A command-line option overrides the file, even if the two spell the key differently.
         if (before != flat.locations.end() && before->second.option > each.location.option)
             continue;
         if (before != flat.locations.end() && before->second.option == each.location.option) {
@@ -76,7 +78,8 @@ Table key_schema(model::config::Scope scope, const model::config::KeyFacts& key)
         case KeyType::kList: types.push_back(Value::of("array")); break;
         case KeyType::kPassword:
         case KeyType::kString:
-        case KeyType::kClass: types.push_back(Value::of("integer")); break;  // acks = 1
+        // A string setting may also be written as a number, as in acks = 1.
+        case KeyType::kClass: types.push_back(Value::of("integer")); break;
     }
     Table schema;
     schema.add("description", Value::of(describe_key(scope, key)));
@@ -92,7 +95,8 @@ void refuse_too_many_partitions(ParseContext& context, const FlatSettings& flat)
         const std::string& text = found->second;
         const std::size_t begin = text.find_first_not_of(" \t\r\n+");
         if (begin == std::string::npos) continue;
-        std::int32_t count = 0;  // Stays 0 for a text that validate_settings() refuses.
+        // The count stays 0 if the text is not a number. validate_settings() reports that error.
+        std::int32_t count = 0;
         std::from_chars(text.data() + begin, text.data() + text.size(), count);
         if (count <= kPartitionsMost) continue;
         context.refuse(flat.locations.find(key)->second,
@@ -103,11 +107,12 @@ void refuse_too_many_partitions(ParseContext& context, const FlatSettings& flat)
 
 using model::metadata::Feature;
 
-/// Features that have an effect in the model.
+/// The features that a scenario can set. Only these features have an effect in the model.
 constexpr std::array kChoices = {model::metadata::kEligibleLeaderReplicasVersion,
                                  model::metadata::kTransactionVersion};
 
-/// Fails: if the feature cannot be set or does not have that level.
+/// Parses the level of a feature.
+/// Fails: The feature cannot be set, or does not support that level.
 sim::Result<std::int16_t, std::string> read_level(const std::string& name,
                                                   const std::string& text) {
     if (!model::metadata::find_feature(name)) {
@@ -168,7 +173,8 @@ void refuse_impossible_keys(ParseContext& context, model::config::Scope scope,
             const auto& [key, value] = setting;
             const auto release = release_of(scenario.cluster.zookeepers);
             const auto why = model::config::why_unavailable(release, scope, key, value);
-            // A key that has no effect with any value asks for no feature, and only gets a note.
+            // If the key is unavailable whatever its value, the setting does not turn on a feature.
+            // Such a key only causes a note, not an error.
             if (!why || model::config::why_unavailable(release, scope, key, "")) return "";
             return fmt::format("{}={} is not possible: {}", key, value, *why);
         };
@@ -184,7 +190,7 @@ void refuse_impossible_keys(ParseContext& context, model::config::Scope scope,
     }
 }
 
-// TOML reads a dotted key without quotes as nested tables, so these are allowed as well.
+// The schema also allows nested tables, because TOML reads an unquoted dotted key that way.
 Table settings_schema(model::config::Scope scope) {
     Table properties;
     for (const model::config::KeyFacts& each : model::config::facts_of(scope)) {
@@ -215,7 +221,7 @@ Value FeaturesCodec::write(const type& levels) {
     return Value::of(std::move(table));
 }
 
-// TOML reads a dotted name without quotes as nested tables, so these are allowed as well.
+// The schema also allows nested tables, because TOML reads an unquoted dotted name that way.
 Table FeaturesCodec::schema(Language) {
     Table properties;
     for (const std::string_view name : kChoices) {

@@ -14,8 +14,9 @@
 
 namespace assize::scenarios::format {
 
-/// A flattened table of Kafka's keys: `"min.insync.replicas" = 2` and `min.insync.replicas = 2` are
-/// the same. Values are numbers, booleans, texts and, for lists, arrays of texts.
+/// A table of Kafka settings in which nested tables have been flattened. As a result,
+/// `"min.insync.replicas" = 2` and `min.insync.replicas = 2` mean the same. In the file, a value is
+/// a number, a boolean, a string or an array of strings.
 struct FlatSettings {
     model::config::Settings settings = {};
     std::map<std::string, SourceLocation, std::less<>> locations = {};
@@ -25,8 +26,8 @@ std::optional<FlatSettings> read_flat(ParseContext& context, const Value& value)
 Value write_settings(const model::config::Settings& settings);
 Table settings_schema(model::config::Scope scope);
 
-/// Returns true if an unknown broker key is accepted: a key of an earlier release, or one from a
-/// file of the user.
+/// Returns true if `key` is an unknown broker setting that is ignored instead of rejected. This
+/// applies to keys of earlier releases, and to keys from a plan or the user's server.properties.
 template <class C>
 bool is_ignored_key(const ParseContext& context, const std::string& key, const FlatSettings& flat) {
     constexpr model::config::Scope kOf = model::config::kScope<C>;
@@ -36,11 +37,12 @@ bool is_ignored_key(const ParseContext& context, const std::string& key, const F
     return location != flat.locations.end() && context.allows_unknown_key(location->second);
 }
 
-/// Returns the message of an error. That of a name of librdkafka has Java's name for the key.
+/// Returns the message for a configuration error. If the key is a librdkafka name, the message also
+/// gives the name that the Java client uses.
 std::string message_of(model::config::Scope scope, const model::config::ConfigError& error);
 
-/// Reports unknown keys and invalid values.
-/// C: as for model::config::parse_onto().
+/// Reports unknown keys and invalid values. C is a configuration type that
+/// model::config::parse_onto() accepts.
 template <class C>
 void validate_settings(ParseContext& context, const FlatSettings& flat) {
     model::config::Settings left = flat.settings;
@@ -51,7 +53,7 @@ void validate_settings(ParseContext& context, const FlatSettings& flat) {
         const model::config::ConfigError& error = parsed.error();
         const bool is_about_one =
             error.message.starts_with("Invalid value") || error.message.starts_with("Unknown");
-        // Conflicts with an invalid key are not reported.
+        // After an invalid key, do not report conflicts between keys.
         if (failed && !is_about_one) return;
         const auto location = flat.locations.find(error.key);
         if (is_ignored_key<C>(context, error.key, flat)) {
@@ -67,13 +69,13 @@ void validate_settings(ParseContext& context, const FlatSettings& flat) {
     }
 }
 
-/// Rejects valid settings that a simulation cannot have: those that turn on a feature of the other
-/// mode of the cluster, too many partitions, and unsupported keys of clients. Also stores the
-/// positions of the keys of nodes.
+/// Rejects settings that are valid in Kafka, but that this simulation cannot use. These are
+/// features of the other cluster mode (KRaft or ZooKeeper), too many partitions, and unsupported
+/// client settings. Also records the locations of node settings in `context`.
 void refuse_impossible_keys(ParseContext& context, model::config::Scope scope,
                             const FlatSettings& flat);
 
-/// Kafka's keys of a producer, a consumer, a topic or a node, checked one by one.
+/// The Kafka settings of a producer, a consumer, a topic or a node. Each setting is validated.
 template <class C>
 struct SettingsCodec {
     using type = model::config::Settings;
@@ -92,8 +94,8 @@ struct SettingsCodec {
     static Table schema(Language) { return settings_schema(model::config::kScope<C>); }
 };
 
-/// A table of features and their levels: `eligible.leader.replicas.version = 0`. A feature without
-/// an effect in the simulation is rejected.
+/// A table of Kafka features and their levels, such as `eligible.leader.replicas.version = 0`. A
+/// feature that has no effect in the simulation is rejected.
 struct FeaturesCodec {
     using type = model::metadata::FeatureLevels;
     static std::optional<type> read(ParseContext& context, const Value& value);

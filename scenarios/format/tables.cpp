@@ -18,7 +18,9 @@ std::string validate_random_partition(const std::string& text, const Scenario& s
     const std::string_view rest = std::string_view(text).substr(kRandomPartition.size());
     if (rest.empty()) return scenario.topics.empty() ? "a [[topic]] is missing" : "";
     if (rest.starts_with(kOf)) {
-        Scenario closed = scenario;  // A draw needs the number of partitions.
+        // Ignore topics that real clients create, because a random choice needs a known number of
+        // partitions.
+        Scenario closed = scenario;
         closed.real_clients.reset();
         return validate_topic(rest.substr(kOf.size()), closed);
     }
@@ -37,7 +39,7 @@ void validate_times(ParseContext& context, const Value& table, std::string_view 
     validate_time(context, location_of(table, key), std::ranges::max(times));
 }
 
-// Requires: each array has one time, or one for each client.
+// Requires: Each array contains either a single time or one time for each client.
 bool leaves_before_it_joins(const std::vector<sim::Duration>& joins,
                             const std::vector<sim::Duration>& leaves) {
     if (joins.empty() || leaves.empty()) return false;
@@ -53,7 +55,8 @@ std::optional<model::config::ConfigError> error_of(const model::config::Settings
     return config.error();
 }
 
-// Returns the position of the setting without which the others would be valid, if there is one.
+// Returns the location of a setting whose removal makes the other settings valid. Returns
+// `otherwise` if there is no such setting.
 SourceLocation location_of_config_error(const FlatSettings& flat,
                                         const model::config::Settings& settings,
                                         SourceLocation otherwise) {
@@ -132,7 +135,7 @@ void validate_idempotence(ParseContext& context, const Value& table, std::string
     model::config::Settings transactional = settings;
     transactional["transactional.id"] = "any";
     const auto error = error_of(transactional);
-    // Other errors are reported with the settings themselves.
+    // If the settings are invalid even without a transactional id, their codec reports the error.
     if (!error || error_of(settings)) return;
     const Entry* entry = table.table()->find(config);
     const auto flat = entry ? read_flat(context, entry->value) : std::nullopt;

@@ -16,25 +16,25 @@
 
 namespace assize::scenarios::format {
 
-/// A target such as "broker-1" or "leader(orders-0)": see TargetText.
+/// A target such as "broker-1" or "leader(orders-0)". TargetText lists the possible forms.
 struct TargetCodec : TextCodec {
     static std::optional<type> read(ParseContext& context, const Value& value);
 };
 
-/// One target or an array of them.
+/// A single target or an array of targets.
 struct TargetsCodec : OneOrListCodec<TargetCodec> {
     static Value write(const type& targets) { return List::write(targets); }
 };
 
-/// One target, or an array of them as a list_of().
+/// A single target or an array of targets. An array is combined into one Target with list_of().
 struct TargetListCodec : TargetsCodec {
     using type = Target;
     static std::optional<type> read(ParseContext& context, const Value& value);
     static Value write(const type& target);
 };
 
-/// A name that the scenario must define. The function `validate` checks that after the whole file
-/// was read.
+/// A name that must be defined elsewhere in the scenario. The function `validate` checks the name
+/// after the whole file has been read.
 template <auto validate, class Codec = TextCodec>
 struct KnownNameCodec : Codec {
     static std::optional<typename Codec::type> read(ParseContext& context, const Value& value) {
@@ -50,7 +50,8 @@ using TopicCodec = KnownNameCodec<validate_topic>;
 /// The group of a [[consumer]] or a [[pipeline]].
 using GroupCodec = KnownNameCodec<validate_group>;
 
-/// "orders-0"; in scenarios also "random partition" and "random partition of orders".
+/// A partition such as "orders-0". A scenario may also use "random partition" and "random partition
+/// of orders".
 struct PartitionCodec : TextCodec {
     static std::optional<type> read(ParseContext& context, const Value& value);
 };
@@ -63,7 +64,7 @@ struct BrokerCodec : KnownNameCodec<validate_broker, NumberCodec<std::int32_t, 0
 struct UserCodec : TextCodec {
     static std::optional<type> read(ParseContext& context, const Value& value);
 };
-/// The same, if clients log in with SCRAM.
+/// Like UserCodec, but also requires that clients log in with SCRAM.
 struct ScramUserCodec : TextCodec {
     static std::optional<type> read(ParseContext& context, const Value& value);
 };
@@ -76,7 +77,7 @@ inline constexpr std::int32_t kClientsMost = 5'000;
 /// The bandwidth of a host's network interface.
 using HostBandwidth = BandwidthCodec<1'000'000'000'000>;
 
-/// A [[fault]]: an action and its time.
+/// A [[fault]] table, which consists of an action and its timing.
 struct FaultTable {
     std::optional<sim::Duration> at = std::nullopt;
     std::optional<EventPattern> when = std::nullopt;
@@ -139,31 +140,33 @@ void validate_table(ParseContext& context, const Value& value, SecurityPlan& sec
 void validate_table(ParseContext& context, const Value& value, DeliveryPlan& delivery);
 void validate_table(ParseContext& context, const Value& value, AppPlan& app);
 
-/// Gives a scenario without [app] one copy if its faults name the application. With an application,
-/// faults may name all that real clients make.
+/// Adds an application with one copy if the scenario has no [app] table, but its faults target the
+/// application. If the scenario has an application, this function also sets `real_clients`, so that
+/// faults may name the topics, groups and transactional ids that real clients create.
 void add_implied_app(Scenario& scenario);
-/// Reject faults that name the application and cannot affect it.
+/// These functions reject faults that target the application, but cannot affect it.
 void validate_for_app(ParseContext& context, SourceLocation location, FaultAction action);
 void validate_for_app(ParseContext& context, SourceLocation location, const RandomFaults& faults);
 
 /// Returns the position of a key, or of the table if the key is missing.
 SourceLocation location_of(const Value& table, std::string_view key);
 
-/// Rejects a client in a plan without a unique name such as "producer-1".
+/// Rejects a client in a plan unless the client has a unique name, such as "producer-1".
 void validate_client_name(ParseContext& context, const Value& client,
                           const std::optional<std::string>& name, std::string_view kind);
 
-/// Check a scenario whose parts are valid: the cluster like Cluster::make(), and the keys of all
-/// topics together with those of the cluster.
+/// These functions validate a scenario whose individual tables are valid. The first one checks the
+/// cluster as Cluster::make() does. The second one checks the settings of each topic in combination
+/// with the cluster's settings.
 void validate_cluster(ParseContext& context, const Value& file, const Scenario& scenario);
 void validate_topic_configs(ParseContext& context, const Value& file, const Scenario& scenario);
 
-/// Returns a key of [[fault]] for each action, in the order of FaultAction.
+/// Returns one [[fault]] key for each action, in the order of FaultAction.
 Fields<FaultTable> action_fields();
 
 // Codecs and rules shared by [[consumer]], [[producer]] and [[pipeline]].
 
-/// A non-empty text. `what` is its name in messages.
+/// A non-empty string. Error messages use `what` to describe the expected value.
 template <const std::string_view& what>
 struct FilledCodec : TextCodec {
     static std::optional<type> read(ParseContext& context, const Value& value) {
@@ -179,27 +182,28 @@ using GroupNameCodec = FilledCodec<kGroupNameInMessages>;
 inline constexpr std::string_view kTransactionalIdInMessages = "a transactional id";
 using TransactionalIdCodec = FilledCodec<kTransactionalIdInMessages>;
 
-/// One time, or an array of them.
+/// A single time or an array of times.
 using TimesCodec = OneOrListCodec<DurationCodec<0>>;
 
-/// Rejects a time, relative to the start of the faults phase, that is after the end of that phase.
+/// Rejects a time that is after the end of the faults phase. `time` is measured from the start of
+/// that phase.
 void validate_time(ParseContext& context, SourceLocation location, sim::Duration time);
 
 /// The clients that a table defines.
 struct ClientCount {
     std::int32_t count;
-    std::string_view noun;  // Such as "consumer".
-    std::string_view key;   // The key with their number.
+    std::string_view noun;  // The word for one client in messages, such as "consumer".
+    std::string_view key;   // The key that sets the number of clients.
 };
-/// Rejects the keys `joins` and `leaves` unless they are one time or one for each client, within
-/// the faults phase, and no client leaves before it joins.
+/// Validates the keys `joins` and `leaves`. Each key must have either a single time or one time for
+/// each client. All times must be within the faults phase, and a client must join before it leaves.
 void validate_joins_and_leaves(ParseContext& context, const Value& table,
                                const std::vector<sim::Duration>& joins,
                                const std::vector<sim::Duration>& leaves,
                                const ClientCount& clients);
 
-/// Rejects a transactional producer that cannot be idempotent, at the setting that prevents it.
-/// `config`: the key with Kafka's settings.
+/// Rejects a transactional producer whose settings prevent idempotence. The error points to the
+/// responsible setting. `config` is the key of `table` that contains the Kafka settings.
 void validate_idempotence(ParseContext& context, const Value& table, std::string_view config,
                           const model::config::Settings& settings);
 

@@ -25,7 +25,7 @@ Table table_of(const toml::table& from) {
                                       .location = location_of(key.source()),
                                       .value = value_of(node)});
     }
-    // Restores the order of the file: toml++ sorts by name.
+    // Restore the file order, because toml++ sorts the entries by name.
     sim::stable_sort(table.entries, {}, &Entry::location);
     return table;
 }
@@ -133,7 +133,7 @@ std::string lines_of(const Table& table) {
     return text;
 }
 
-// Maximum depth of [a.b.c] headers; deeper tables are written inline.
+// The maximum depth of [a.b.c] headers. Deeper tables are written inline.
 constexpr int kHeaderDepthMost = 2;
 
 std::string section(const std::string& name, const Table& table, int depth) {
@@ -162,7 +162,7 @@ sim::Result<Table, FileError> read_toml(std::string_view text, std::string_view 
                       .message = fmt::format("the file has {} bytes; the maximum is {}",
                                              text.size(), kTextBytesMost)});
     }
-    // The packaged library reports errors only by exceptions.
+    // The packaged build of toml++ reports errors only by throwing exceptions.
     try {
         return table_of(toml::parse(text, path));
     } catch (const toml::parse_error& error) {

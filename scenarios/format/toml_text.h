@@ -13,11 +13,13 @@ namespace assize::scenarios::format {
 /// Larger texts are rejected without parsing.
 inline constexpr std::size_t kTextBytesMost = 64u << 20;
 
-/// Parses a TOML text, with the positions of all keys and values.
-/// Fails: invalid TOML, not UTF-8, or too large. `path` is used in the message.
+/// Parses a TOML text, and records the position of every key and value. `path` is used only in
+/// error messages.
+/// Fails: The text is not valid TOML, is not UTF-8, or is too large.
 sim::Result<Table, FileError> read_toml(std::string_view text, std::string_view path);
 
-/// Writes tables as TOML, in their order: scalars first, then [tables] and [[arrays of tables]].
+/// Formats a table as TOML. Plain values come first, followed by [tables] and [[arrays of tables]].
+/// Otherwise the entries keep their order.
 std::string write_toml(const Table& table);
 
 /// Writes a key and its value in one line, without a line feed.

@@ -1,4 +1,4 @@
-// The table of a [[topic]].
+// This file defines the keys of a [[topic]] table.
 
 #include <algorithm>
 #include <set>
@@ -43,13 +43,14 @@ std::string validate_factor(const TopicPlan& topic, const Scenario& scenario) {
                        topic.replication_factor, brokers);
 }
 
-// Takes a key of the cluster for one that the table of a topic lacks. Returns true if it did.
+// If the topic does not set `key`, copies the cluster setting `of_cluster` to `into`. Returns true
+// if the topic inherits the setting in this way.
 template <class Number>
 bool inherit(const ParseContext& context, const Value& topic, std::string_view key,
              const std::string& of_cluster, Number& into) {
     const auto given = context.cluster_config.find(of_cluster);
     if (given == context.cluster_config.end() || topic.has(key)) return false;
-    // The cluster reports an invalid value.
+    // An invalid value is skipped here, because the reader of [cluster] reports it.
     const auto valid = model::config::canonical_settings(model::config::Scope::kBroker, {*given},
                                                          model::config::UnknownKeys::kIgnored);
     if (valid) {

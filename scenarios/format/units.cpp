@@ -55,7 +55,7 @@ bool is_digit(char c) {
     return c >= '0' && c <= '9';
 }
 
-// Returns the value of a text without a sign, in the smallest unit.
+// Parses an unsigned number with a unit, and returns its value in the smallest unit.
 std::optional<std::int64_t> read(std::string_view text, std::span<const Unit> units) {
     std::int64_t number = 0;
     std::int64_t divisor = 1;

@@ -17,7 +17,7 @@ struct Describe {
     std::string operator()(std::int64_t number) const { return fmt::format("{}", number); }
     std::string operator()(const Fraction& fraction) const { return fraction.text; }
     std::string operator()(const std::string& text) const {
-        // Truncates long text, but never within a character.
+        // Truncate a long string, but never in the middle of a UTF-8 character.
         std::size_t end = std::min(text.size(), kShownTextMost);
         while (end < text.size() && end > 0 && !sim::begins_character(text[end])) --end;
         return fmt::format("'{}{}'", text.substr(0, end), end < text.size() ? "..." : "");

@@ -10,19 +10,19 @@
 
 namespace assize::scenarios::format {
 
-/// Type of a file. Scenarios can have random parts; plans list every detail.
+/// The type of a file. A scenario can have random parts, whereas a plan specifies every detail.
 enum class Language : std::uint8_t { kScenario, kPlan };
 
-/// Position in the file, or number of the option (from 1).
+/// The origin of a value: either a position in the file, or a command-line option.
 struct SourceLocation {
     int line = 0;
     int column = 0;
-    int option = 0;  // 0: in the file.
+    int option = 0;  // The number of the option, counted from 1. It is 0 for a value from the file.
 
     auto operator<=>(const SourceLocation&) const = default;
 };
 
-/// A number with a decimal point, as text. It is never used for arithmetic.
+/// A number with a decimal point. It is stored as text, and is never used for arithmetic.
 struct Fraction {
     std::string text;
     bool operator==(const Fraction&) const = default;
@@ -42,14 +42,17 @@ struct Table {
 
     const Entry* find(std::string_view key) const;
     Entry* find(std::string_view key);
-    /// Appends an entry. Requires: the key does not exist.
+    /// Appends an entry.
+    /// Requires: The table does not contain `key` yet.
     void add(std::string key, Value value);
-    /// Returns this table with one more entry. Requires: the key does not exist.
+    /// Returns this table with one more entry.
+    /// Requires: The table does not contain `key` yet.
     Table with(std::string key, Value value) &&;
 };
 
-/// The value of a key: one of TOML's types; initially `false`.
-/// No initializers and function bodies here: clang 14 would need the complete type Entry.
+/// A value of any TOML type. A default-constructed Value is `false`.
+/// This struct has no member initializers or function bodies, because clang 14 would then require
+/// Entry to be a complete type.
 struct Value {
     std::variant<bool, std::int64_t, Fraction, std::string, Moment, Array, Table> is;
     SourceLocation location;
@@ -73,7 +76,7 @@ struct Value {
 
 struct Entry {
     std::string key;
-    SourceLocation location;  // Position of the key.
+    SourceLocation location;  // The position of the key.
     Value value;
 };
 
@@ -115,10 +118,11 @@ inline Table* Value::table() {
     return std::get_if<Table>(&is);
 }
 
-/// Returns the value as text, as in Kafka's own files, or none.
+/// Returns the value as it would be written in a Kafka properties file. Returns std::nullopt if the
+/// value has no such form.
 std::optional<std::string> setting_text(const Value& value);
 
-/// Describes a value for messages: "the text 'abc'", "the number 5", "a table".
+/// Describes a value for an error message, for example as "'abc'", "an array" or "a table".
 std::string describe(const Value& value);
 
 }  // namespace assize::scenarios::format

@@ -17,7 +17,7 @@ namespace {
 
 using Kind = TargetText::Kind;
 
-constexpr int kTriesMost = 100;  // Attempts to draw another target.
+constexpr int kTriesMost = 100;  // The maximum number of attempts to draw a different target.
 
 const std::string& one_of(const std::vector<std::string>& names, sim::Random& random) {
     return names[random.below(names.size())];
@@ -33,7 +33,8 @@ Target random_follower(const TargetText& target, const Scenario& scenario, sim::
         target.partition ? *target.partition : random_partition(scenario.topics, random);
     const std::int32_t followers = find_topic(scenario, partition.topic)->replication_factor - 1;
     const auto nth = random.between(0, std::max(0, followers - 1));
-    // A plan cannot name a follower that does not exist, but it can name an empty set of them.
+    // A plan must not name a follower that does not exist. However, it may name the set of all
+    // followers even if that set is empty.
     if (followers == 0) return fmt::format("followers({})", to_string(partition));
     return fmt::format("follower({}, {})", to_string(partition), nth);
 }
@@ -51,7 +52,7 @@ Target drawn(const TargetText& target, const Scenario& scenario, sim::Random& ra
         case Kind::kRandomRack:
             return fmt::format("rack({})", one_of(names_of_racks(scenario), random));
         case Kind::kRandomLeader:
-            // Real clients create their topics later.
+            // The topics are not known yet, because real clients create them during the run.
             if (scenario.topics.empty()) return fmt::format("nth leader({})", random.below(1'000));
             return fmt::format("leader({})", to_string(random_partition(scenario.topics, random)));
         case Kind::kRandomFollower: return random_follower(target, scenario, random);
@@ -69,8 +70,8 @@ void draw_partition(std::string& partition, const Scenario& scenario, sim::Rando
     partition = to_string(random_partition(topics, random));
 }
 
-// Returns the number of brokers so that each set of min.insync.replicas that acknowledged a record
-// has a survivor, and min.insync.replicas can be reached.
+// Returns how many brokers must be healed. The healed brokers must be enough to satisfy
+// min.insync.replicas. They must also include at least one replica of every acknowledged record.
 std::size_t brokers_of_core(const Scenario& scenario) {
     const auto broker = config_of_first_broker(scenario);
     const auto brokers = static_cast<std::int32_t>(names_of_brokers(scenario).size());
@@ -90,7 +91,8 @@ void shuffle(std::vector<std::string>& names, sim::Random& random) {
     for (std::size_t i = names.size(); i > 1; --i) std::swap(names[i - 1], names[random.below(i)]);
 }
 
-/// Returns the copy of the application that a fault affects, if it names only one.
+/// Returns the copy of the application that a fault targets. Returns std::nullopt if the fault does
+/// not name exactly one copy.
 std::optional<Target> only_copy_in(const FaultReferences& references) {
     std::vector<Target> copies;
     for (const Target* target : references.all_targets()) {
@@ -137,7 +139,7 @@ std::vector<Target> draw_core(const Scenario& scenario, sim::Random& random) {
     shuffle(brokers, random);
     shuffle(controllers, random);
     brokers.resize(std::min(brokers.size(), needed));
-    // A broker that is also a controller counts for both.
+    // A chosen broker that is also a controller counts towards the majority of controllers.
     std::size_t chosen = 0;
     std::vector<Target> core = brokers;
     for (const std::string& each : controllers) {

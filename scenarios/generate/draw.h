@@ -6,13 +6,15 @@
 
 namespace assize::scenarios::format {
 
-// Functions that draw the random parts of a scenario.
+// These functions draw the random parts of a scenario.
 
-/// Replaces random targets by names and roles, and random partitions by numbers. Within one fault
-/// no target is drawn twice if there are others.
+/// Replaces the random targets of a fault by specific names or roles, and its random partitions by
+/// specific partitions. The fault does not get the same target twice, unless there is no
+/// alternative.
 void draw_targets(FaultPlan& fault, const Scenario& scenario, sim::Random& random);
 
-/// Draws a majority of the controllers, and enough brokers for writes with acks=all.
+/// Draws the core, which is the set of nodes to heal at the end of a run. The core contains a
+/// majority of the controllers, and enough brokers for writes with acks=all.
 std::vector<Target> draw_core(const Scenario& scenario, sim::Random& random);
 
 }  // namespace assize::scenarios::format

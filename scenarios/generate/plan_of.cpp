@@ -27,8 +27,8 @@ std::optional<SendRule> rule_of_sends(const ProducerScenario& producer, const Sc
                                       std::uint64_t seed) {
     constexpr sim::Duration kLongestSession = sim::Duration::seconds(1'000 * 86'400);
     const PhaseScenario& phases = scenario.phases;
-    // An application gets a finite input: all the records that it is promised, however long a
-    // session lasts.
+    // An application needs a finite input. A producer with a record limit therefore sends all of
+    // its records, even if the phases end before that.
     const bool outlasts_phases = scenario.app ? producer.records.has_value()
                                               : scenario.real_clients == RealClientsRole::kBeside;
     if (!producer.sends.empty() || (!producer.rate && !producer.every)) return producer.rule;
@@ -68,13 +68,14 @@ std::vector<ProducerPlan> producers_of(const Scenario& scenario, std::uint64_t s
             producers.push_back(std::move(producer));
         }
     }
-    // The file of a plan is read as it was written.
+    // Only a plan file contains explicit rules. Keep them, so that the plan is read back unchanged.
     const auto has_rule = [](const ProducerScenario& each) { return each.rule.has_value(); };
     if (std::ranges::none_of(scenario.producers, has_rule)) list_sends_if_few(producers);
     return producers;
 }
 
-/// Returns the membership of one of the consumers, counted from 0; none if they have no group.
+/// Returns the group membership of the consumer with this index, counted from 0. Returns
+/// std::nullopt if the consumers have no group.
 std::optional<MembershipPlan> membership_of(const ConsumerScenario& consumers, std::size_t index) {
     if (!consumers.group) return std::nullopt;
     const MembershipPlan defaults;
@@ -89,8 +90,8 @@ std::optional<MembershipPlan> membership_of(const ConsumerScenario& consumers, s
         .leaves = time_of_client(consumers.leaves, index)};
 }
 
-/// Returns Kafka's keys of one of the consumers. If there are several static members, the number of
-/// each, from 1, is appended to the instance id.
+/// Returns the Kafka settings of the consumer with this index. If the table defines several static
+/// members, each member's number (counted from 1) is appended to its group.instance.id.
 model::config::Settings own_config(const ConsumerScenario& consumers, std::size_t index) {
     model::config::Settings config = consumers.config;
     const auto instance = config.find("group.instance.id");

@@ -7,9 +7,9 @@
 
 namespace assize::scenarios {
 
-/// Draws all random parts of the scenario: times and keys of records, targets such as "random
-/// broker", random faults, and the core that is healed. Each part has its own random stream, so
-/// that a change to one does not affect the others.
+/// Turns a scenario into a plan by drawing all of its random parts. These are the times and keys of
+/// records, targets such as "random broker", the random faults, and the nodes to heal. Each part
+/// has its own random stream, so a change to one part does not affect the others.
 /// Requires: read_scenario() returned the scenario without an error.
 Plan plan_of(const Scenario& scenario, std::uint64_t seed);
 

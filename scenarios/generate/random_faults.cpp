@@ -22,18 +22,18 @@ namespace {
 
 using sim::Duration;
 
-/// An event that belongs to a moment of a protocol.
+/// An event that marks a RandomMoment.
 struct MomentEvent {
-    /// The type of process that emits the event, if it can be a target of faults. kReplica is
-    /// a broker whose event has a partition such as "orders-0" as its subject.
+    /// The type of process that emits the event. It is used to match the event with the target of a
+    /// fault. kReplica means that a broker emits the event about a partition, such as "orders-0".
     enum class By : std::uint8_t { kBroker, kReplica, kController, kZooKeeper, kClient };
 
     std::string_view event;
     By by = By::kBroker;
 };
 
-/// A moment of a protocol at which [[random_faults]] can begin. Most bugs need a fault in the
-/// middle of a change, and faults at uniform times rarely meet one.
+/// A step of a protocol, such as an election, at which [[random_faults]] can start. Most bugs need
+/// a fault in the middle of such a step, and faults at uniformly random times rarely hit a step.
 struct RandomMoment {
     std::string_view name;
     std::vector<MomentEvent> events;
@@ -118,7 +118,7 @@ By type_of_process(std::string_view name) {
     return !node ? By::kClient : node->is_broker ? By::kBroker : By::kController;
 }
 
-// Restricts the pattern to events of the target, if it can emit them.
+// Restricts the pattern to events that concern `target`, if the target can emit this kind of event.
 void relate(EventPattern& pattern, const MomentEvent& event, const Target& target) {
     const auto parsed = parse_target(target);
     if (!parsed) return;
@@ -141,9 +141,11 @@ Duration draw_delay(sim::Random& random) {
     }
 }
 
-/// Draws a start after `since`: shortly after an event of one of these moments. Often the event
-/// concerns `target`, which is a process or a role of a partition.
-/// Requires: `moments` is not empty, and contains names of random_moments() that the cluster has.
+/// Draws a start condition for a fault. The fault starts shortly after an event that belongs to one
+/// of `moments` and occurs after `since`. The event is often restricted to `target`, which is a
+/// process or a role such as "leader(orders-0)".
+/// Requires: `moments` is not empty, and contains only names from random_moments() that apply to
+/// the cluster.
 AtEvent draw_moment(std::span<const std::string> moments, Duration since, const Target& target,
                     const ClusterScenario& cluster, sim::Random& random) {
     const std::string& name = moments[random.below(moments.size())];
@@ -165,7 +167,7 @@ const RandomKind& random_kind_of(std::string_view name) {
     return *std::ranges::find(random_kinds(), name, &RandomKind::name);
 }
 
-// Draws a target that is the same for the whole action.
+// Draws one specific target, so that all parts of the action use the same target.
 Target draw_target(const RandomFaults& process, const Scenario& scenario, sim::Random& random) {
     FaultPlan any{.action = fault::Crash{process.targets[random.below(process.targets.size())]},
                   .begins = AtTime{Duration::zero()}};
@@ -213,7 +215,8 @@ std::vector<FaultPlan> draw_faults(const RandomFaults& process, const Scenario& 
                                    sim::Random& random) {
     sim::Random times = random.split("times");
     std::vector<FaultPlan> faults;
-    std::vector<Duration> ends;  // Ends of the faults that may still be active, in order.
+    // The end times of the faults that may still be active, in ascending order.
+    std::vector<Duration> ends;
     Duration at = Duration::zero();
     while (true) {
         at += times.exponential(process.every);

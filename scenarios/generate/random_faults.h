@@ -10,19 +10,20 @@
 
 namespace assize::scenarios::format {
 
-/// Maximum for the average number of random faults.
+/// The upper limit for the expected number of random faults.
 inline constexpr std::int64_t kRandomFaultsMost = 10'000;
 
-/// Returns the types of faults that [[random_faults]] can draw, as in name_of().
+/// Returns the names of the kinds of faults that [[random_faults]] can draw.
 const std::vector<std::string>& random_fault_kinds();
-/// Returns the moments at which random faults can begin.
+/// Returns the names of the protocol steps ("moments") at which random faults can start.
 const std::vector<std::string>& random_moment_names();
 bool need_a_topic(const std::vector<std::string>& kinds);
-/// Returns an error message if one of these kinds or moments needs the other mode of the cluster.
+/// Returns an error message if one of the named kinds or moments does not exist in the cluster's
+/// mode (KRaft or ZooKeeper).
 std::string validate_mode_of(const std::vector<std::string>& names, const ClusterScenario& cluster);
 
-/// Draws the faults of one [[random_faults]] table, ordered by time. Their targets can still be
-/// random.
+/// Draws the faults of one [[random_faults]] table, ordered by time. The faults may still contain
+/// random targets, such as "random broker".
 std::vector<FaultPlan> draw_faults(const RandomFaults& process, const Scenario& scenario,
                                    sim::Random& random);
 

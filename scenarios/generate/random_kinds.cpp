@@ -27,7 +27,8 @@ bool is_rack_or_list(const Target& target) {
     return !text || text->kind == TargetText::Kind::kRack;
 }
 
-// A host that is also on the first side of a fault counts only there.
+// Returns the second side of a network fault. The result may overlap with the first side, because a
+// host that is on both sides belongs only to the first side.
 std::vector<Target> nodes_and_other_racks(const RandomScene& scene) {
     std::vector<Target> others{"nodes"};
     for (const std::string& rack : names_of_racks(scene.scenario)) {
@@ -37,7 +38,8 @@ std::vector<Target> nodes_and_other_racks(const RandomScene& scene) {
     return others;
 }
 
-// All nodes but the target, or some of them. The only node of a cluster talks to clients only.
+// Returns some or all of the nodes other than the target. If the target is the only node, returns
+// the clients instead.
 std::vector<Target> others_of(const RandomScene& scene) {
     if (is_rack_or_list(scene.target)) return nodes_and_other_racks(scene);
     const auto target = parse_target(scene.target);
@@ -62,7 +64,7 @@ FaultAction one_target(RandomScene& scene) {
     return A{.target = scene.target};
 }
 
-// Only brokers have sessions.
+// Only brokers have ZooKeeper sessions, so any other target is replaced by the controller.
 FaultAction expire_session(RandomScene& scene) {
     if (is_rack_or_list(scene.target)) return fault::ExpireSession{scene.target};
     const TargetText target = *parse_target(scene.target);
@@ -83,7 +85,7 @@ FaultAction delay_inside_node(RandomScene& scene) {
                            .groups = !names_of_groups(scenario).empty(),
                            .transactions = !names_of_transactional_ids(scenario).empty()});
     fault::Delay delay{.target = scene.target, .point = points[scene.random.below(points.size())]};
-    // Short delays change the order of steps. Long ones outlast elections and timeouts.
+    // Short delays change the order of steps. Long delays last longer than elections and timeouts.
     const bool is_short = scene.random.happens(Chance::percent(50));
     delay.by = scene.random.between(10, is_short ? 100 : 3000) * 1_ms;
     return delay;
@@ -91,7 +93,8 @@ FaultAction delay_inside_node(RandomScene& scene) {
 
 // --- Network
 
-// Splits the nodes into two groups. The target and a random half of the others are in the first.
+// Splits the nodes into two groups. The first group contains the target and about half of the other
+// nodes.
 FaultAction split(RandomScene& scene) {
     if (is_rack_or_list(scene.target)) {
         return fault::Partition{.groups = {parts_of(scene.target), nodes_and_other_racks(scene)}};
@@ -131,7 +134,7 @@ FaultAction corrupt(RandomScene& scene) {
                           .per_mille = static_cast<std::int32_t>(scene.random.between(1, 50))};
 }
 
-// The requests whose loss or delay matters most, if the scenario has them.
+// Returns the APIs of this scenario whose loss or delay matters most.
 std::vector<std::string> main_apis_of(const Scenario& scenario) {
     std::vector<std::string> apis{"Produce",        "Fetch",           "Metadata",
                                   "AlterPartition", "BrokerHeartbeat", "ListOffsets"};
@@ -172,7 +175,7 @@ FaultAction message(RandomScene& scene) {
 FaultAction any_message(RandomScene& scene) {
     const std::vector<std::string> apis = apis_of(scene.scenario);
     fault::Message drawn = message_among(apis, scene);
-    // A rare request would not come a second time while the fault lasts.
+    // Affect the first message of a rare API, because the fault would end before a second one.
     if (drawn.nth && std::ranges::count(apis, drawn.api) < kOftenSent) drawn.nth = 1;
     return drawn;
 }
@@ -200,7 +203,7 @@ FaultAction failing_disk(RandomScene& scene) {
     return with_disk_fault(scene, operation, sim::disk_fault::Fails{},
                            sim::FaultTiming::nth(1 + scene.random.below(20)));
 }
-// Syncs lose data, with or without an error.
+// Draws a fault in which syncs lose data, with or without reporting an error.
 FaultAction lying_disk(RandomScene& scene) {
     if (scene.random.happens(Chance::percent(30))) {
         return with_disk_fault(scene, sim::DiskOperation::kSync, sim::disk_fault::LosesPages{});
@@ -311,7 +314,8 @@ bool has_fault_kind(const Scenario& scenario, std::string_view kind) {
            std::ranges::any_of(scenario.faults, is_it);
 }
 
-/// Returns true if a member of a group uses the protocol of KIP-848, or else the classic one.
+/// Returns true if any group member uses the given protocol. `is_new_protocol` selects the KIP-848
+/// protocol if true, and the classic protocol if false.
 bool has_member_with(const Scenario& scenario, bool is_new_protocol) {
     const auto in_group = [&](const ConsumerScenario& each) {
         return each.group && has_consumer_protocol(each.config) == is_new_protocol;
@@ -323,7 +327,8 @@ bool has_member_with(const Scenario& scenario, bool is_new_protocol) {
            std::ranges::any_of(scenario.pipelines, in_pipeline);
 }
 
-/// Returns 0 if no process sends the API, 1 if it follows another fault, or else kOftenSent.
+/// Returns the weight of an API in random choices. The weight is 0 if no process sends the API, 1
+/// if the API is sent only occasionally (for example after a fault), and kOftenSent otherwise.
 int weight_of(model::wire::ApiKey api, const Scenario& scenario) {
     using enum model::wire::ApiKey;
     const bool has_kraft = !scenario.cluster.has_zookeeper();

@@ -16,13 +16,13 @@ namespace assize::scenarios::format {
 struct RandomScene {
     const Scenario& scenario;
     sim::Random& random;
-    Target target;  // After the random choice: "broker-1", "leader(orders-0)".
+    Target target;  // The target that was already drawn, such as "broker-1" or "leader(orders-0)".
 };
 
 /// A type of fault that [[random_faults]] can draw. Several types can have the same FaultKind.
 struct RandomKind {
     std::string_view name;
-    /// The result may still contain random partitions.
+    /// Draws the action. The action may still contain "random partition".
     FaultAction (*draw)(RandomScene& scene);
     bool needs_topic = false;
     ModeNeed mode = ModeNeed::kNone;
@@ -30,22 +30,22 @@ struct RandomKind {
 
 std::span<const RandomKind> random_kinds();
 
-/// Returns true if a consumer with these keys uses the protocol of KIP-848.
+/// Returns true if a consumer with these settings uses the KIP-848 group protocol.
 bool has_consumer_protocol(const model::config::Settings& config);
 inline bool has_consumer_protocol(const ConsumerScenario& consumers) {
     return has_consumer_protocol(consumers.config);
 }
 
-/// The work that nodes have only in some runs.
+/// The kinds of work that nodes perform only in some runs.
 struct OptionalWork {
     bool compaction;
     bool groups;
     bool transactions;
 };
-/// Returns the points that the nodes of such a run pass.
+/// Returns the delay points that nodes can reach, given the cluster and its kinds of work.
 std::vector<model::DelayPoint> delay_points_of(const ClusterScenario& cluster, OptionalWork work);
 
-/// The number of entries in apis_of() for an API that is sent all the time. Others have fewer.
+/// How many times apis_of() lists an API that is sent constantly. Rare APIs are listed fewer times.
 inline constexpr int kOftenSent = 3;
 /// Returns all APIs that the nodes, the clients and the operator of a scenario send.
 std::vector<std::string> apis_of(const Scenario& scenario);

@@ -17,7 +17,8 @@ sim::Result<PrivateFolder, std::string> open_in_browser(const std::string& addre
         file, fmt::format(R"(<meta http-equiv="refresh" content="0; url={}">)", address)));
     const char* const chosen = std::getenv("BROWSER");
     const std::string browser = chosen && *chosen ? chosen : "xdg-open";
-    // In the background of a shell the browser outlives this process, and ignores Ctrl-C.
+    // Start the browser as a background job of a shell, so that it outlives this process and
+    // ignores Ctrl-C.
     const auto started = run_and_capture(
         {"sh", "-c", R"(command -v "$0" && { "$0" "$1" >/dev/null 2>&1 & })", browser, file});
     if (started && started->exit_status == 0) return folder;

@@ -6,9 +6,10 @@
 
 namespace assize::scenarios {
 
-/// Starts the program in BROWSER, or else xdg-open, and does not wait for it. It gets a file that
-/// redirects to `address`, since other users can read a command line. Returns the file's folder.
-/// Fails: with a description.
+/// Opens `address` with the program in $BROWSER, or with xdg-open, and does not wait for the
+/// program. Other users can read a command line, so the program receives only a file that redirects
+/// to the address. Returns the folder that contains this file.
+/// Fails: The browser cannot be started. The error describes the problem.
 sim::Result<PrivateFolder, std::string> open_in_browser(const std::string& address);
 
 }  // namespace assize::scenarios

@@ -2,7 +2,7 @@
 
 namespace assize::scenarios {
 
-/// The limit of the option -j.
+/// The maximum value of the option -j.
 inline constexpr int kWorkersMost = 1024;
 
 /// Returns the number of cores that this process may use.

@@ -13,7 +13,8 @@
 namespace assize::scenarios {
 
 /// Creates a folder, and locks it until the descriptor is closed or the process ends.
-/// Fails: only if another process has the lock. The first write reports any other error.
+/// Fails: Another process holds the lock. Other errors are ignored here, because the first write to
+/// the folder reports them.
 inline sim::Result<OwnedDescriptor, std::string> lock_folder(const std::filesystem::path& folder) {
     std::error_code ignored;
     std::filesystem::create_directories(folder, ignored);

@@ -7,12 +7,15 @@
 
 namespace assize::scenarios {
 
-// Input files of the user. Errors contain the file name and the error of the system.
+// These functions read the user's input files. Error messages contain the file name and the
+// operating system's error.
 
-/// Fails: if the file does not exist, is not readable, or is a directory.
+/// Opens a file for reading.
+/// Fails: The file does not exist, is not readable, or is a directory.
 sim::Result<std::ifstream, std::string> open_input(const std::string& path);
 
-/// Called after reading. Fails: if the file could not be read to its end.
+/// Checks for a read error. Call this after reading the file.
+/// Fails: The file could not be read to its end.
 sim::Result<void, std::string> check_all_read(const std::ifstream& file, const std::string& path);
 
 /// Returns the content of a file.

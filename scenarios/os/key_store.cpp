@@ -26,7 +26,7 @@ Bio reader_of(std::string_view bytes) {
 
 sim::Result<KeyStore, std::string> read_pem(std::string_view text, std::string password) {
     KeyStore store;
-    // With a password, even an empty one, OpenSSL does not ask on the terminal.
+    // Always pass a password, even an empty one, so that OpenSSL does not prompt on the terminal.
     const Bio all = reader_of(text);
     while (X509* next = PEM_read_bio_X509(all.get(), nullptr, nullptr, password.data())) {
         store.certificates.emplace_back(next, X509_free);
@@ -64,7 +64,7 @@ sim::Result<KeyStore, std::string> read_pkcs12(std::string_view bytes,
 
 using Extensions = std::vector<std::pair<const char*, std::string>>;
 
-/// Without an authority the certificate signs itself.
+/// Creates a key and its certificate. If `authority` is null, the certificate is self-signed.
 KeyStore make_certificate(const KeyStore* authority, const std::string& name,
                           Extensions extensions) {
     constexpr long kSecondsPerDay = 24 * 3600;

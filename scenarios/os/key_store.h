@@ -7,18 +7,19 @@
 
 #include "sim/result.h"
 
-// OpenSSL's X509 and EVP_PKEY.
+// Forward declarations of OpenSSL's types X509 and EVP_PKEY.
 struct x509_st;
 struct evp_pkey_st;
 
 namespace assize::scenarios {
 
-/// The real content of a keystore or a truststore.
+/// The contents of a real (not simulated) keystore or truststore.
 struct KeyStore {
     std::shared_ptr<evp_pkey_st> key = nullptr;
-    std::vector<std::shared_ptr<x509_st>> certificates = {};  // That of the key is the first.
+    /// The first certificate belongs to `key`.
+    std::vector<std::shared_ptr<x509_st>> certificates = {};
 
-    /// Returns the key, which is not encrypted, and the certificates as PEM.
+    /// Returns the unencrypted key and the certificates in PEM format.
     std::string pem() const;
 };
 
@@ -26,21 +27,24 @@ inline bool is_pem(std::string_view bytes) {
     return bytes.find("-----BEGIN") != bytes.npos;
 }
 
-/// Reads PEM or PKCS#12, whichever `bytes` are. `path` is for messages.
-/// Fails: with a description, for JKS, a wrong password, or bytes without a certificate.
+/// Reads a store in PEM or PKCS#12 format, and detects the format automatically. `path` is used
+/// only in error messages.
+/// Fails: The store is in JKS format, the password is wrong, or the store has no certificate.
 sim::Result<KeyStore, std::string> read_key_store(std::string_view bytes, const std::string& path,
                                                   const std::string& password);
 
-/// Returns a new certificate authority. It and its certificates are valid for a year.
+/// Returns a new certificate authority. The authority and the certificates that it issues are valid
+/// for one year.
 KeyStore make_authority();
-/// Returns a new key with the certificate "CN=name", for these host names and IP addresses.
+/// Returns a new key and a certificate with the subject "CN=name". The certificate is valid for the
+/// host names and IP addresses in `hosts`.
 KeyStore issue_certificate(const KeyStore& authority, const std::string& name,
                            const std::vector<std::string>& hosts = {});
 
 /// Returns 128 random bits as text.
 std::string random_password();
 
-/// Returns the reason of OpenSSL's oldest error, and clears its errors.
+/// Returns the description of the oldest error in OpenSSL's error queue, and clears the queue.
 std::string take_openssl_error();
 
 }  // namespace assize::scenarios

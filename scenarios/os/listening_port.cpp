@@ -13,14 +13,14 @@ namespace assize::scenarios::serve {
 
 namespace {
 
-/// The family and the port have the same places in both versions of IP.
+/// An IPv4 or IPv6 address. The family and the port have the same offsets in both structs.
 union SocketAddress {
     sockaddr_in6 v6;
     sockaddr_in v4;
     sockaddr any;
 };
 
-/// Returns an address of the family AF_UNSPEC if the text is invalid.
+/// Parses a numeric IP address. If the text is invalid, the result has the family AF_UNSPEC.
 SocketAddress socket_address(const std::string& text, std::uint16_t port) {
     SocketAddress address{};
     if (inet_pton(AF_INET, text.c_str(), &address.v4.sin_addr) == 1) {
@@ -84,7 +84,8 @@ sim::Result<ListeningPort, std::string> ListeningPort::open(const std::string& a
     set_socket_option(bound, SOL_SOCKET, SO_REUSEADDR, 1);
     if (bind(bound.get(), &local.any, size) != 0) return failure();
     if (port == 0) {
-        // Linux releases a port that it has chosen when listening stops. So bind it by number.
+        // Bind the port again by its number. If Linux has chosen the port, it releases the port as
+        // soon as the socket stops listening.
         if (getsockname(bound.get(), &local.any, &size) != 0) return failure();
         return open(address, ntohs(local.v4.sin_port));
     }

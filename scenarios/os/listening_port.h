@@ -14,27 +14,29 @@ enum class AddressKind : std::uint8_t { kInvalid, kLoopback, kAllInterfaces, kOt
 /// Classifies a numeric IPv4 or IPv6 address.
 AddressKind kind_of_address(const std::string& address);
 
-/// Returns true if a program of this machine listens on the port. That program notices nothing, if
-/// it binds its ports with SO_REUSEADDR as servers do.
+/// Returns true if a program on this machine listens on the port. The check does not disturb that
+/// program, provided that it binds its ports with SO_REUSEADDR, as servers do.
 bool is_listened_on(const std::string& address, std::uint16_t port);
-/// Returns a socket that does not block. If it cannot connect, its first use fails.
+/// Starts to connect, and returns a non-blocking socket. If the connection fails, the first use of
+/// the socket reports the error.
 OwnedDescriptor begin_connecting(const std::string& address, std::uint16_t port);
-/// Makes closing the socket reset its connection.
+/// Configures the socket so that closing it resets the connection.
 void reset_on_close(const OwnedDescriptor& socket);
 
-/// The real TCP port of one broker. No function waits.
+/// The real TCP port of one broker. None of the methods block.
 class ListeningPort {
 public:
-    /// Listens on a port, or on a free one if `port` is 0. Fails: with a message that names it.
+    /// Listens on `port`, or on any free port if `port` is 0.
+    /// Fails: The port cannot be opened. The error message names the port.
     static sim::Result<ListeningPort, std::string> open(const std::string& address,
                                                         std::uint16_t port);
 
     std::uint16_t port() const { return port_; }
     /// Returns the descriptor to poll, or -1 while connections are refused.
     int descriptor() const { return listens_ ? socket_.get() : -1; }
-    /// Returns none if no connection is waiting.
+    /// Accepts a connection. Returns std::nullopt if no connection is waiting.
     std::optional<OwnedDescriptor> accept();
-    /// Refuses connections, but keeps other programs from taking the port.
+    /// Starts to refuse connections. The port stays bound, so that no other program can take it.
     void refuse();
     void listen();
 

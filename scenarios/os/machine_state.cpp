@@ -15,7 +15,8 @@ namespace assize::scenarios {
 
 ProcessorTicks processor_ticks() {
     std::ifstream file("/proc/stat");
-    file.ignore(3);  // "cpu"; then user, nice, system, idle, iowait, irq, softirq and steal.
+    // Skip "cpu". The columns are user, nice, system, idle, iowait, irq, softirq and steal.
+    file.ignore(3);
     ProcessorTicks sum;
     for (std::int64_t column = 0, ticks = 0; column < 8 && file >> ticks; ++column) {
         sum.all += ticks;

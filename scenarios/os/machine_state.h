@@ -5,7 +5,7 @@
 
 namespace assize::scenarios {
 
-/// The time of all processors of the machine since its start, in the ticks of /proc/stat.
+/// The total time of all processors since the machine started, in the ticks of /proc/stat.
 struct ProcessorTicks {
     std::int64_t all = 0;
     std::int64_t idle = 0;
@@ -13,10 +13,11 @@ struct ProcessorTicks {
 
 ProcessorTicks processor_ticks();
 
-/// Example: "2026-01-01 12:00:00.250 UTC".
+/// Returns the current time in a form such as "2026-01-01 12:00:00.250 UTC".
 std::string utc_now_in_ms();
 
-/// Returns the resident memory of this process, or 0 if it is unknown. Safe in a signal handler.
+/// Returns the resident memory of this process, or 0 if it is unknown. This function is safe to
+/// call in a signal handler.
 std::int64_t resident_memory_bytes();
 
 }  // namespace assize::scenarios

@@ -6,7 +6,7 @@
 
 namespace assize::scenarios {
 
-/// A file descriptor that is closed with its owner. -1: none.
+/// Owns a file descriptor, and closes it on destruction. The value -1 means no descriptor.
 class OwnedDescriptor {
 public:
     OwnedDescriptor() = default;

@@ -8,10 +8,12 @@
 
 namespace assize::scenarios {
 
-/// A temporary folder that only its owner can open. It is removed with the last copy.
+/// A temporary folder that only the current user can open. The folder is removed when the last copy
+/// of the pointer is destroyed.
 using PrivateFolder = std::shared_ptr<const std::filesystem::path>;
 
-/// Creates one in TMPDIR, or else in /tmp. Fails: with the path and the error of the system.
+/// Creates a private folder in $TMPDIR, or in /tmp if that variable is not set.
+/// Fails: The folder cannot be created. The message has the path and the operating system's error.
 sim::Result<PrivateFolder, std::string> make_private_folder();
 
 }  // namespace assize::scenarios

@@ -23,7 +23,7 @@ namespace assize::scenarios {
 
 namespace {
 
-/// Returns no more than it can read: a process may end at any time.
+/// Lists a folder in /proc. Errors only shorten the list, because a process may end at any time.
 std::vector<std::filesystem::path> entries_in_proc(const std::string& folder) {
     std::vector<std::filesystem::path> entries;
     std::error_code error;
@@ -34,11 +34,13 @@ std::vector<std::filesystem::path> entries_in_proc(const std::string& folder) {
     return entries;
 }
 
-/// Returns a request for the socket at the other end of a connection.
+/// Returns a sock_diag request that looks up the socket at the other end of a connection.
 inet_diag_req_v2 request_for_peer_of(int descriptor) {
     inet_diag_req_v2 request{};
     const auto copy_end = [&](int (*get)(int, sockaddr*, socklen_t*), __be16& port, __be32* host) {
-        sockaddr_in6 address{};  // IPv4 has its port at the same place, and then its host.
+        // This struct also holds an IPv4 address. The port has the same offset, and the IPv4 host
+        // is stored in sin6_flowinfo.
+        sockaddr_in6 address{};
         socklen_t size = sizeof address;
         get(descriptor, reinterpret_cast<sockaddr*>(&address), &size);
         request.sdiag_family = static_cast<std::uint8_t>(address.sin6_family);
@@ -53,7 +55,8 @@ inet_diag_req_v2 request_for_peer_of(int descriptor) {
     return request;
 }
 
-/// Returns 0 for a closed socket, and none if the kernel does not know it or lacks sock_diag(7).
+/// Returns the inode of the requested socket, or 0 if the socket is closed. Returns std::nullopt if
+/// the kernel does not know the socket, or does not support sock_diag(7).
 std::optional<std::uint64_t> inode_by_sock_diag(const inet_diag_req_v2& request) {
     const struct {
         nlmsghdr header;
@@ -78,7 +81,7 @@ std::vector<pid_t> descendants_of(pid_t ancestor) {
         const pid_t process = std::atoi(entry.filename().c_str());
         std::string line;
         if (process == 0 || !std::getline(std::ifstream(entry / "stat"), line, '\0')) continue;
-        // The line is "PID (NAME) STATE PARENT ...", and a name can have any character.
+        // The line is "PID (NAME) STATE PARENT ...". The name may itself contain parentheses.
         const std::size_t name_end = line.rfind(')');
         pid_t parent = 0;
         if (name_end != line.npos && std::sscanf(&line[name_end], ") %*c %d", &parent) == 1)
@@ -93,13 +96,13 @@ std::vector<pid_t> descendants_of(pid_t ancestor) {
 }
 
 std::optional<std::uint64_t> peer_socket_of(int descriptor) {
-    // Reading the tables takes milliseconds. On a busy machine, clients then time out and connect
-    // again faster than they are accepted.
+    // Try sock_diag first, because reading the tables in /proc takes milliseconds. On a busy
+    // machine, that delay makes clients time out and reconnect faster than they are accepted.
     const inet_diag_req_v2 request = request_for_peer_of(descriptor);
     if (const auto inode = inode_by_sock_diag(request)) return *inode != 0 ? inode : std::nullopt;
     const unsigned own = ntohs(request.id.idiag_dport);
     const unsigned peer = ntohs(request.id.idiag_sport);
-    // Java reaches IPv4 addresses with sockets of IPv6.
+    // Also search the IPv6 table, because Java connects to IPv4 addresses through IPv6 sockets.
     for (const char* path : {"/proc/net/tcp", "/proc/net/tcp6"}) {
         std::ifstream table(path);
         for (std::string line; std::getline(table, line);) {

@@ -9,13 +9,14 @@
 
 namespace assize::scenarios {
 
-/// Bytes that grow at their end and can be read anywhere. At most 1 MiB is in memory; the rest is
-/// in a file without a name in $TMPDIR. If that cannot be written, later bytes stay in memory.
+/// An append-only byte buffer that can be read at any position. It keeps at most 1 MiB in memory,
+/// and stores the rest in an unnamed file in $TMPDIR. If that file cannot be written, all later
+/// bytes stay in memory.
 class ScratchFile {
 public:
     void append(const void* bytes, std::size_t count);
-    /// Returns the bytes that one append() has added, or a part of them. They are valid until the
-    /// next call. Reading in order is fastest.
+    /// Returns `count` bytes from position `at`. The range must be within the bytes of a single
+    /// append(). The result is valid until the next call. Sequential reads are fastest.
     std::string_view read(std::uint64_t at, std::size_t count) const;
     std::uint64_t size() const { return in_file_ + tail_.size(); }
 
@@ -24,9 +25,9 @@ private:
 
     OwnedDescriptor file_;
     std::uint64_t in_file_ = 0;
-    std::string tail_;  // The bytes after those in the file.
+    std::string tail_;  // The newest bytes, which have not been written to the file.
     bool has_failed_ = false;
-    mutable std::string cached_;  // The bytes of the file from cached_at_.
+    mutable std::string cached_;  // A copy of the part of the file that starts at `cached_at_`.
     mutable std::uint64_t cached_at_ = 0;
 };
 

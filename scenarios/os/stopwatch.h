@@ -6,7 +6,7 @@
 
 namespace assize::scenarios {
 
-/// Measures wall-clock time. Only output for the user may depend on it.
+/// Measures real time. The result may be shown to the user, but must not affect anything else.
 class Stopwatch {
 public:
     Stopwatch();
@@ -16,13 +16,14 @@ private:
     std::int64_t begun_ns_;
 };
 
-/// Returns the CPU time that this process has used, without its children.
+/// Returns the CPU time that this process has used, excluding its child processes.
 std::int64_t own_cpu_ns();
 
 /// Returns the time from sim::kWallEpoch to now, in whole milliseconds.
 sim::Duration date_shift_of_now();
 
-/// Returns another number each time, for the seeds of hunts. The seed is printed.
+/// Returns a seed for a hunt, derived from the current time. The seed is short because it is shown
+/// to the user.
 std::uint64_t seed_of_now();
 
 }  // namespace assize::scenarios

@@ -21,10 +21,10 @@ namespace assize::scenarios {
 
 namespace {
 
-/// The signal at which a guardian kills its processes.
+/// The signal that tells a guardian (see ChildProcess) to kill all its descendants.
 constexpr int kEndOfGuard = SIGUSR1;
 
-// Returns the null-terminated arguments for exec. Valid while `command` exists.
+// Returns the null-terminated argument array for exec. The array points into `command`.
 std::vector<char*> arguments_of(const std::vector<std::string>& command) {
     std::vector<char*> arguments;
     for (const std::string& argument : command) {
@@ -75,9 +75,11 @@ void write_errno(int file) {
     [[maybe_unused]] const ssize_t written = ::write(file, why, std::strlen(why));
 }
 
-/// Returns only if the program cannot be started.
+/// Sets up the child process, and executes the program. Returns only if the program cannot be
+/// started.
 void become_child(const std::vector<std::string>& command, const ChildOptions& options) {
-    setsid();  // Unlike a background group, a new session may read from the terminal.
+    // Use a new session, because a background process group must not read from the terminal.
+    setsid();
     prctl(PR_SET_PDEATHSIG, SIGKILL);
     if (options.output == StandardOutput::kToStandardError) dup2(STDERR_FILENO, STDOUT_FILENO);
     if (!options.file.empty()) {
@@ -93,7 +95,8 @@ void become_child(const std::vector<std::string>& command, const ChildOptions& o
     if (options.folder.empty() || chdir(options.folder.c_str()) == 0) become(command);
 }
 
-/// Returns the exit status of the child, or that of SIGKILL at kEndOfGuard.
+/// Waits for the child, and returns its exit status. If kEndOfGuard arrives first, returns the
+/// status of a process that was killed by SIGKILL.
 int await_child(pid_t child, pid_t parent, const sigset_t& blocked) {
     while (getppid() == parent) {
         siginfo_t got{};
@@ -108,7 +111,8 @@ int await_child(pid_t child, pid_t parent, const sigset_t& blocked) {
     return 128 + SIGKILL;
 }
 
-/// Repeats, since a process can fork while the others are killed. Leaves those of other users.
+/// Kills all descendants of this process, except processes of other users. It loops because a
+/// process can fork while the others are being killed.
 void kill_descendants() {
     for (;;) {
         pid_t ended = 0;
@@ -127,7 +131,7 @@ void kill_descendants() {
     sigset_t before;
     sigfillset(&all);
     sigprocmask(SIG_SETMASK, &all, &before);
-    // Its own session and name keep it from the signals that kill its parent.
+    // The guardian takes its own session and name, so that signals aimed at its parent miss it.
     setsid();
     prctl(PR_SET_NAME, "guardian");
     prctl(PR_SET_CHILD_SUBREAPER, 1);
@@ -141,7 +145,8 @@ void kill_descendants() {
         write_errno(errors);
         _exit(127);
     }
-    closefrom(STDERR_FILENO + 1);  // The sockets of the parent must close when it closes them.
+    // Close the inherited descriptors, so that they do not keep the parent's sockets open.
+    closefrom(STDERR_FILENO + 1);
     const int status = await_child(child, parent, all);
     kill_descendants();
     _exit(status);

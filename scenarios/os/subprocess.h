@@ -14,15 +14,16 @@ namespace assize::scenarios {
 
 /// The result of another program.
 struct Finished {
-    int exit_status;  // As in a shell: 128 + n after signal n.
+    int exit_status;  // As in a shell, the status is 128 + n if signal n ended the program.
     std::string standard_output;
 };
 
 enum class StandardError { kShared, kDropped };
 
-/// Runs a program and returns its standard output. `command` is the program, searched in PATH
-/// unless it contains a slash, and its arguments. Returns nothing if the program does not exist.
-/// The program does not inherit the environment variables named in `hidden_variables`.
+/// Runs a program, and returns its exit status and standard output. `command` contains the program
+/// and its arguments. The program is searched for in PATH unless its name contains a slash. It does
+/// not inherit the environment variables named in `hidden_variables`. Returns std::nullopt if the
+/// program does not exist.
 std::optional<Finished> run_and_capture(const std::vector<std::string>& command,
                                         StandardError standard_error = StandardError::kShared,
                                         const std::vector<std::string>& hidden_variables = {});
@@ -36,17 +37,25 @@ enum class StandardOutput { kShared, kToStandardError };
 
 struct ChildOptions {
     StandardOutput output = StandardOutput::kShared;
-    /// If not empty, this file gets standard output and error, and there is no standard input.
+    /// If this is not empty, standard output and standard error go to this file, and standard input
+    /// is /dev/null.
     std::string file = {};
-    bool appends = false;                                 // To `file`, instead of replacing it.
-    std::map<std::string, std::string> environment = {};  // In addition to that of this process.
-    std::vector<std::string> hidden_variables = {};       // Those that it does not inherit.
-    std::string folder = {};                              // Its working directory, if not empty.
+    /// If true, output is appended to `file` instead of replacing its content.
+    bool appends = false;
+    /// Environment variables to set in addition to the inherited ones.
+    std::map<std::string, std::string> environment = {};
+    /// Environment variables that the child does not inherit.
+    std::vector<std::string> hidden_variables = {};
+    /// The child's working directory. If this is empty, the directory is inherited.
+    std::string folder = {};
 };
 
-/// A program that runs beside this one, in a session of its own. Its parent is a guardian: a
-/// process that adopts its orphans, and kills it with all descendants when it exits, when this
-/// object is destroyed, and when the thread that started it ends, even by SIGKILL.
+/// A program that runs in the background, in its own session.
+///
+/// The program's parent is a helper process called the guardian, which adopts the program's
+/// orphans. The guardian kills the program and all its descendants in three cases: when the program
+/// exits, when this object is destroyed, and when the thread that started the program ends (even by
+/// SIGKILL).
 class ChildProcess {
 public:
     ChildProcess() = default;
@@ -54,19 +63,21 @@ public:
     ChildProcess(const ChildProcess&) = delete;
     ChildProcess& operator=(const ChildProcess&) = delete;
 
-    /// Called at most once. Fails: with the error of the system, if it cannot be started.
+    /// Starts the program. Call this at most once.
+    /// Fails: The program cannot be started. The message contains the operating system's error.
     sim::Result<void, std::string> start(const std::vector<std::string>& command,
                                          const ChildOptions& options);
-    /// Returns its exit status as in Finished, or none while any of its processes is left. Does
-    /// not wait.
+    /// Returns the exit status, in the same form as Finished::exit_status. Returns std::nullopt if
+    /// the program or any descendant is still running. Does not block.
     std::optional<int> exit_status();
-    /// Sends SIGTERM to its process group, and any other signal to all its processes.
+    /// Sends a signal. SIGTERM goes to the program's process group. Any other signal goes to the
+    /// program and all its descendants.
     void signal(int number) const;
     /// Returns the program and its descendants.
     std::vector<pid_t> processes() const;
 
 private:
-    pid_t guardian_ = 0;  // 0 unless it runs.
+    pid_t guardian_ = 0;  // The guardian's process id, or 0 if no guardian is running.
     std::optional<int> exit_status_;
 };
 

@@ -16,7 +16,7 @@ inline constexpr std::string_view kAppTarget = "app";
 inline constexpr std::string_view kRandomApp = "random app";
 inline constexpr std::int32_t kAppCopiesMost = 32;
 
-/// The part of a record that tells it from all others of its topic.
+/// The part of a record that identifies the record uniquely within its topic.
 struct IdentityPlan {
     enum class Part : std::uint8_t { kKey, kValue, kHeader, kJson };
     Part part = Part::kValue;
@@ -27,33 +27,39 @@ struct IdentityPlan {
 
 enum class DeliveryGuarantee : std::uint8_t { kExactlyOnce, kAtLeastOnce, kAtMostOnce };
 
-/// A promise of the application: each input reaches the output as often as the guarantee says.
-/// Invariant: exactly one of `to` and `group` is set, and `group` only with `from`. With `to`,
-/// AppPlan::identity has both topics.
+/// A delivery guarantee of the application. It states how often each input reaches the output.
+/// Invariant: Exactly one of `to` and `group` is set. If `group` is set, `from` is set too. If `to`
+/// is set, AppPlan::identity has entries for the input and output topics.
 struct DeliveryPlan {
-    /// A topic. None: the ids that the application has reported as accepted.
+    /// The input topic. If this is empty, the inputs are the ids that the application has reported
+    /// as accepted.
     std::optional<std::string> from = std::nullopt;
-    std::optional<std::string> to = std::nullopt;     // A topic.
-    std::optional<std::string> group = std::nullopt;  // Its records reported as processed.
+    std::optional<std::string> to = std::nullopt;  // The output topic.
+    /// If this is set, the outputs are the records that this group has reported as processed.
+    std::optional<std::string> group = std::nullopt;
     DeliveryGuarantee guarantee = DeliveryGuarantee::kExactlyOnce;
     bool operator==(const DeliveryPlan&) const = default;
 };
 
-/// The end of a session: when all copies have exited, or also when they have caught up.
+/// When a session ends. A session always ends when all copies of the application have exited. With
+/// kCaughtUp, it also ends when they have caught up with their input.
 enum class AppUntil : std::uint8_t { kCaughtUp, kExit };
 
-/// The table [app]: the COMMAND of `assize serve` as a part of the scenario.
+/// The table [app]. It describes the application that `assize serve` runs as its COMMAND.
 struct AppPlan {
     std::int32_t copies = 1;
-    std::optional<AppUntil> until = std::nullopt;  // None: kCaughtUp if there are producers.
-    /// The longest time without progress on a healthy cluster.
+    /// The default is kCaughtUp if the scenario has producers.
+    std::optional<AppUntil> until = std::nullopt;
+    /// The longest time that the application may make no progress while the cluster is healthy.
     sim::Duration timeout = sim::Duration::seconds(60);
-    std::map<std::string, IdentityPlan> identity = {};  // By topic.
+    /// How the records of each topic are identified.
+    std::map<std::string, IdentityPlan> identity = {};
     std::vector<DeliveryPlan> deliveries = {};
     bool operator==(const AppPlan&) const = default;
 };
 
-/// Returns the name of the process and the host of a copy, counted from 1: "app-1".
+/// Returns the name of a copy of the application, such as "app-1". Copies are counted from 1. The
+/// copy's process and its host both have this name.
 inline std::string name_of_copy(std::int32_t copy) {
     return std::string(kAppTarget) + "-" + std::to_string(copy);
 }
@@ -64,7 +70,7 @@ inline std::vector<std::string> names_of_copies(const std::optional<AppPlan>& ap
     }
     return names;
 }
-/// Returns true for "app-" and a number, whether or not that copy exists.
+/// Returns true if `name` is "app-" followed by a number. It does not check that the copy exists.
 constexpr bool is_name_of_copy(std::string_view name) {
     return name.size() > 4 && name.starts_with("app-") &&
            name.find_first_not_of("0123456789", 4) == std::string_view::npos;

@@ -11,8 +11,9 @@ namespace assize::scenarios {
 /// Returns an error message with a suggestion if no caveat has this id.
 std::optional<std::string> check_caveat_id(std::string_view id);
 
-/// Returns the options that give a command this policy: " --allow a,b --deny c", or an empty text.
-/// No option stands for `allows_all`. With `strict` they begin with " --strict".
+/// Returns the command-line options that select this policy, such as " --allow a,b --deny c". The
+/// result may be empty. It starts with " --strict" if `strict` is true. `allows_all` is ignored,
+/// because it has no option.
 std::string policy_options(const checkers::CaveatPolicy& policy, bool strict);
 
 }  // namespace assize::scenarios

@@ -4,17 +4,17 @@
 
 namespace assize::scenarios::format {
 
-/// A key of a consumer for which a file has another default than Kafka. A Plan without the key
-/// means Kafka's default, so a plan file always has it.
+/// A consumer setting whose default in Assize's files differs from Kafka's default. In a Plan
+/// object, a missing key means Kafka's default, so a plan file always lists the key explicitly.
 struct ConsumerDefault {
     const char* key;
     const char* in_file;
     const char* in_kafka;
 };
 
-/// Kafka's default would skip the records that are written before the consumer starts.
+/// With Kafka's default, a consumer would skip the records that were written before it started.
 inline constexpr ConsumerDefault kFromEarliest{"auto.offset.reset", "earliest", "latest"};
-/// Kafka's default would process the records of aborted transactions.
+/// With Kafka's default, a pipeline would process the records of aborted transactions.
 inline constexpr ConsumerDefault kOnlyCommitted{"isolation.level", "read_committed",
                                                 "read_uncommitted"};
 

@@ -9,22 +9,24 @@ namespace assize::scenarios::serve {
 
 /// The reason why the gateway ended the connection of a real client.
 enum class DropReason : std::uint8_t {
-    kBadSize,  // The size of a frame is negative, or above `socket.request.max.bytes`.
+    kBadSize,  // The size of a frame is negative, or exceeds `socket.request.max.bytes`.
     kHalfFrame,
     kNotReading,
     kTooManyConnections,
-    kTooManyBytes,    // The buffers of all connections are full, and its own are the largest.
-    kTooManyRecords,  // In one request.
+    /// The connections' buffers are full in total, and this connection uses the most space.
+    kTooManyBytes,
+    kTooManyRecords,  // A single request contains too many records.
     kTooManyClients,
-    kLargeBeforeLogin,  // Above `sasl.server.max.receive.size`.
+    kLargeBeforeLogin,  // A frame before login exceeds `sasl.server.max.receive.size`.
     kUnexpectedTls,
     kNotTls,
-    kHalfHandshake,  // The client closed the connection within it, or took too long.
+    kHalfHandshake,  // The client closed the connection during the TLS handshake, or took too long.
     kNoCertificate,
     kCertificateNotTrusted,
-    kCertificateExpired,  // Also one that is not valid yet.
+    kCertificateExpired,  // The certificate has expired, or is not valid yet.
     kTlsFailed,
-    kRefusedByClient,  // Its alert says that it does not accept the broker's certificate.
+    /// The client sent a TLS alert because it does not accept the broker's certificate.
+    kRefusedByClient,
 };
 ENUM_NAMES(DropReason);
 

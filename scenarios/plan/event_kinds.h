@@ -8,14 +8,14 @@
 
 namespace assize::scenarios {
 
-/// Returns all kinds of events that a trace can contain: those of the simulation, then of the
-/// model.
+/// Returns all kinds of events that a trace can contain. The simulator's events come first,
+/// followed by the events of the Kafka model.
 const std::vector<sim::LegendEntry>& event_kinds();
 
-/// Returns their names, in the same order.
+/// Returns the names of all kinds of events, in the order of event_kinds().
 const std::vector<std::string>& names_of_event_kinds();
 
-/// Returns null if there is no such kind.
+/// Returns the kind of event with this name, or null if there is no such kind.
 const sim::LegendEntry* find_event_kind(std::string_view name);
 
 }  // namespace assize::scenarios

@@ -22,7 +22,7 @@ constexpr std::array<FaultKind, sizeof...(Action)> kinds_in(
 
 constexpr auto kFaultKinds = kinds_in(std::type_identity<FaultAction>());
 
-/// Collects the references of an action from its keys.
+/// Visits the keys of an action, and collects the members that refer to other parts of the plan.
 template <class Action>
 struct ReferenceCollector {
     Action& action;

@@ -20,7 +20,7 @@
 
 namespace assize::scenarios {
 
-/// `type` is the variant of all alternatives of some variants.
+/// Joins several variants. `type` is a single variant that has all of their alternatives.
 template <class Variant, class... Others>
 struct JoinedVariants {
     using type = Variant;
@@ -29,16 +29,16 @@ template <class... A, class... B, class... Others>
 struct JoinedVariants<std::variant<A...>, std::variant<B...>, Others...>
     : JoinedVariants<std::variant<A..., B...>, Others...> {};
 
-/// A fault or operator action of any family, with its parameters.
+/// Any fault or operator action, together with its parameters.
 using FaultAction =
     JoinedVariants<fault::ProcessFault, fault::NetworkFault, fault::MessageFault, fault::DiskFault,
                    fault::ClockFault, fault::DelayFault, fault::OperatorFault, fault::GroupFault,
                    fault::SecurityFault>::type;
 
-/// Returns the kinds in the order of the variant.
+/// Returns all kinds of faults, in the order of the alternatives of FaultAction.
 std::span<const FaultKind> fault_kinds();
 const FaultKind& kind_of(const FaultAction& action);
-/// Returns the name in scenario files: "crash", "power_loss" ...
+/// Returns the name that scenario files use for the action, such as "crash" or "power_loss".
 inline std::string_view name_of(const FaultAction& action) {
     return kind_of(action).name;
 }
@@ -46,8 +46,8 @@ inline std::string_view name_of(const FaultAction& action) {
 /// Returns the topic that an action creates, deletes or adds partitions to.
 std::optional<std::string> topic_changed_by(const FaultAction& action);
 
-/// The members of an action that refer to parts of a plan, each list in the order of the keys.
-/// Optional members without a value are left out.
+/// Pointers to the members of an action that refer to other parts of a plan. Each list follows the
+/// order of the action's keys. Optional members without a value are omitted.
 struct FaultReferences {
     std::vector<Target*> targets;
     std::vector<std::vector<Target>*> target_lists;
@@ -59,12 +59,12 @@ struct FaultReferences {
     std::vector<std::string*> groups;
     std::vector<std::string*> transactional_ids;
 
-    /// Returns the target lists, followed by the lists of the target groups.
+    /// Returns the lists in `target_lists`, followed by the lists in `target_groups`.
     std::vector<std::vector<Target>*> sides() const;
-    /// Returns the targets, followed by those of all sides.
+    /// Returns `targets`, followed by every target in sides().
     std::vector<Target*> all_targets() const;
 };
-/// The result points into `action`.
+/// Returns the references of an action. The result points into `action`.
 FaultReferences references_of(FaultAction& action);
 
 }  // namespace assize::scenarios

@@ -23,62 +23,68 @@
 
 namespace assize::scenarios {
 
-/// The size of a null value, as in Kafka's records.
+/// The size that denotes a null value, as in Kafka's record format.
 inline constexpr std::int32_t kTombstone = -1;
 
-/// One record that a producer sends. Without a RecordTemplate its value begins with
-/// "<producer>/<number> "; sends are numbered in the order of the send calls.
+/// One record that a producer sends. Unless the producer has a RecordTemplate, the value starts
+/// with "<producer>/<number> ". Records are numbered in the order of the send calls.
 struct SendPlan {
-    sim::Duration at;  // Since the start of the warm-up.
+    sim::Duration at;  // Measured from the start of the warm-up.
     std::string topic;
-    std::optional<std::int32_t> partition = std::nullopt;  // None: the partitioner chooses.
+    std::optional<std::int32_t> partition = std::nullopt;  // If empty, the partitioner chooses.
     std::optional<std::string> key = std::nullopt;
-    std::int32_t value_bytes = 100;  // kTombstone: a header has "<producer>/<number>".
+    /// The size of the value. With kTombstone, "<producer>/<number>" is stored in a header instead.
+    std::int32_t value_bytes = 100;
     bool operator==(const SendPlan&) const = default;
 };
 
-/// Sends as a rule, from which they are drawn while the plan runs: see SendStream.
-/// Invariant: exactly one of `rate` and `every` is set.
+/// A rule that describes a producer's sends. SendStream draws the individual sends from the rule
+/// during the run.
+/// Invariant: Exactly one of `rate` and `every` is set.
 struct SendRule {
     std::string topic = {};
-    std::optional<std::int32_t> partition = std::nullopt;  // None: the partitioner chooses.
-    std::optional<std::int64_t> rate = std::nullopt;       // Records a second, at random times.
+    std::optional<std::int32_t> partition = std::nullopt;  // If empty, the partitioner chooses.
+    /// The average number of records per second. The records are sent at random times.
+    std::optional<std::int64_t> rate = std::nullopt;
     std::optional<sim::Duration> every = std::nullopt;
-    /// The sends are in [from, until), since the start of the warm-up.
+    /// Records are sent in the interval [from, until), measured from the start of the warm-up.
     sim::Duration from = sim::Duration::zero();
     sim::Duration until = sim::Duration::zero();
-    std::optional<std::int64_t> records = std::nullopt;  // The maximum.
-    std::int32_t keys = 0;                               // Different keys; 0: none.
+    std::optional<std::int64_t> records = std::nullopt;  // The maximum number of records.
+    std::int32_t keys = 0;  // The number of distinct keys. With 0, records have no key.
     std::int32_t value_bytes = 100;
     sim::Chance tombstones = sim::Chance::never();
-    std::uint64_t seed = 1;  // Decides times and keys, together with the name of the producer.
+    std::uint64_t seed = 1;  // This seed and the producer's name determine the times and the keys.
     bool operator==(const SendRule&) const = default;
 };
 
-/// Retries of an application: if its producer reports that a send failed, it sends the same record
-/// again, as a new send.
+/// Retries by the application. If the producer reports that a send failed, the application sends
+/// the same record again with a new send call.
 struct ResendPlan {
-    sim::Duration after = sim::Duration::seconds(1);  // Backoff before each retry.
-    std::int32_t times = 3;                           // Maximum for each record.
+    sim::Duration after = sim::Duration::seconds(1);  // The backoff before each retry.
+    std::int32_t times = 3;  // The maximum number of retries for each record.
     bool operator==(const ResendPlan&) const = default;
 };
 
 /// The host that a client runs on.
 struct ClientHost {
     sim::ClockOptions clock = {};
-    /// The bandwidth of its network interface in bytes per second, in each direction. None: only
-    /// links have limits.
+    /// The bandwidth of the host's network interface, in bytes per second in each direction. If
+    /// this is empty, only the links limit the bandwidth.
     std::optional<std::int64_t> bandwidth = std::nullopt;
-    /// None: a consumer is in its `client.rack`, any other client in no rack.
+    /// If this is empty, a consumer is in the rack that its `client.rack` names, and any other
+    /// client is in no rack.
     std::optional<std::string> rack = std::nullopt;
     bool operator==(const ClientHost&) const = default;
 };
 
-/// The network between hosts in different racks, where it differs from Plan::link.
-/// Departs: each pair of hosts has the bandwidth; a real line between two sites is shared.
+/// The network between hosts in different racks. Values that are not set come from Plan::link.
+/// Departs: Each pair of hosts gets the full bandwidth, whereas hosts share a real line between two
+/// sites.
 struct RackLink {
-    std::vector<std::string> racks = {};  // It connects any two of these. Empty: of all racks.
-    std::optional<sim::LatencyDistribution> latency = std::nullopt;  // One way.
+    /// The link applies between any two of these racks. An empty list means all racks.
+    std::vector<std::string> racks = {};
+    std::optional<sim::LatencyDistribution> latency = std::nullopt;  // The one-way latency.
     std::optional<std::int64_t> bytes_per_second = std::nullopt;
     bool operator==(const RackLink&) const = default;
 };
@@ -86,7 +92,8 @@ struct RackLink {
 /// The timestamp that an application gives to a record.
 struct RecordTimestamp {
     enum class Origin : std::uint8_t { kWallClock, kUnixEpoch };
-    Origin origin = Origin::kWallClock;  // kWallClock: of the producer's host.
+    /// The time to which `distance` is added. kWallClock is the clock of the producer's host.
+    Origin origin = Origin::kWallClock;
     sim::Duration distance = sim::Duration::zero();
     bool operator==(const RecordTimestamp&) const = default;
 };
@@ -94,24 +101,28 @@ struct RecordTimestamp {
 /// The transactions in which an application writes its records.
 struct TransactionsPlan {
     std::string transactional_id;
-    std::int32_t records = 10;                       // Maximum for each transaction.
-    sim::Chance abort_ratio = sim::Chance::never();  // Of those that could be committed.
+    std::int32_t records = 10;  // The maximum number of records in one transaction.
+    /// The share of transactions that the application aborts although it could commit them.
+    sim::Chance abort_ratio = sim::Chance::never();
     bool operator==(const TransactionsPlan&) const = default;
 };
 
 struct ProducerPlan {
-    std::string name;  // Also of its host and process: "producer-1".
+    std::string name;  // The name of the producer, its host and its process, such as "producer-1".
     model::config::Settings config = {};
     ClientHost host = {};
-    /// Since the start of the faults phase. None: its process starts with the warm-up.
+    /// When the producer starts, measured from the start of the faults phase. If this is empty, the
+    /// producer starts at the beginning of the warm-up.
     std::optional<sim::Duration> starts = std::nullopt;
     std::optional<TransactionsPlan> transactions = std::nullopt;
-    /// Timestamps of the records, used in turn. Empty: the producer's clock.
+    /// The timestamps of the records, used in rotation. If the list is empty, the producer's clock
+    /// is used.
     std::vector<RecordTimestamp> timestamps = {};
-    std::vector<SendPlan> sends = {};                 // In order of time.
-    std::optional<SendRule> rule = std::nullopt;      // Instead of `sends`.
-    std::optional<ResendPlan> resend = std::nullopt;  // None: no retries.
-    std::string user = {};                            // Empty: kDefaultUser.
+    std::vector<SendPlan> sends = {};             // Sorted by time.
+    std::optional<SendRule> rule = std::nullopt;  // An alternative to listing the `sends`.
+    /// If this is empty, the application does not retry failed sends.
+    std::optional<ResendPlan> resend = std::nullopt;
+    std::string user = {};  // An empty name means kDefaultUser.
     std::optional<RecordTemplate> content = std::nullopt;
     bool operator==(const ProducerPlan&) const = default;
 };
@@ -121,21 +132,24 @@ enum class Commits : std::uint8_t {
     kBefore,  // Waits for the commit, then processes the records.
     kAfter,   // Processes the records, then waits for the commit.
     kAsync,   // Processes the records, then commits without waiting.
-    kAuto,    // enable.auto.commit: the consumer commits what poll() returned before.
+    kAuto,    // The consumer commits what earlier polls returned (enable.auto.commit).
     kNone,
 };
 
 /// The membership of a consumer in a group, and the behaviour of its application.
 struct MembershipPlan {
-    std::string group;                                  // group.id
-    std::optional<std::string> pattern = std::nullopt;  // Subscribes to matching topics.
+    std::string group;  // The group.id.
+    /// If this is set, the consumer subscribes to all topics that match the pattern.
+    std::optional<std::string> pattern = std::nullopt;
     Commits commits = Commits::kAuto;
-    bool commit_leader_epoch = true;  // False: the application's commits have none (KIP-320).
-    sim::Duration processing = sim::Duration::zero();  // Processing time of each record.
-    /// True if a worker processes the records while the application continues to poll. Otherwise it
-    /// processes all records of a poll() before the next one.
+    /// If false, the application commits offsets without a leader epoch (KIP-320).
+    bool commit_leader_epoch = true;
+    sim::Duration processing = sim::Duration::zero();  // The time to process one record.
+    /// If true, a worker processes the records while the application continues to poll. If false,
+    /// the application processes all records from one poll() before it polls again.
     bool concurrent = false;
-    /// Since the start of the faults phase. None: joins with the warm-up, and never leaves.
+    /// When the consumer joins and leaves, measured from the start of the faults phase. By default,
+    /// the consumer joins at the beginning of the warm-up, and never leaves.
     std::optional<sim::Duration> joins = std::nullopt;
     std::optional<sim::Duration> leaves = std::nullopt;
     bool operator==(const MembershipPlan&) const = default;
@@ -143,99 +157,110 @@ struct MembershipPlan {
 
 /// A consumer. Without a group it reads all partitions of its topics.
 struct ConsumerPlan {
-    std::string name;  // "consumer-1"
+    std::string name;  // For example "consumer-1".
     model::config::Settings config = {};
     ClientHost host = {};
     std::vector<std::string> topics = {};  // Empty if the membership has a pattern.
     std::optional<MembershipPlan> membership = std::nullopt;
-    std::string user = {};  // Empty: kDefaultUser.
+    std::string user = {};  // An empty name means kDefaultUser.
     bool operator==(const ConsumerPlan&) const = default;
 };
 
 /// When a pipeline commits the offsets of its inputs.
 enum class PipelineOffsets : std::uint8_t {
-    kInTransaction,  // In the transaction with the outputs.
-    kByConsumer,     // After that transaction, by its consumer.
+    kInTransaction,  // The offsets are part of the transaction that writes the outputs.
+    kByConsumer,     // The consumer commits the offsets after that transaction.
 };
 
 /// An application that reads topics as a consumer group, creates one output record for each input
-/// record, and writes the outputs in transactions. It keeps a state for each key, which its outputs
-/// contain.
+/// record, and writes the outputs in transactions. The application keeps a state for each key, and
+/// includes that state in its output records.
 struct PipelinePlan {
-    std::string name;                    // Its processes are `name`-1, `name`-2 ...
-    std::string group = {};              // group.id
-    std::vector<std::string> from = {};  // Input topics.
-    std::string to = {};                 // Output topic.
-    std::int32_t workers = 1;            // Number of processes.
-    std::string transactional_id = {};   // The number of the worker is appended.
+    std::string name;                    // The workers are named "<name>-1", "<name>-2" and so on.
+    std::string group = {};              // The group.id.
+    std::vector<std::string> from = {};  // The input topics.
+    std::string to = {};                 // The output topic.
+    std::int32_t workers = 1;            // The number of processes.
+    std::string transactional_id = {};   // Each worker appends its number to this id.
     std::int32_t records_per_transaction = 100;
     sim::Chance abort_ratio = sim::Chance::never();
     PipelineOffsets offsets = PipelineOffsets::kInTransaction;
-    /// False: transactions do not include the group membership of the consumer (KIP-447).
+    /// If false, the workers do not pass the consumer's group metadata to their transactions
+    /// (KIP-447).
     bool group_metadata = true;
-    /// False: commits have no leader epochs, neither of the inputs nor of the outputs.
+    /// If false, commits contain no leader epochs for the inputs or for the outputs.
     bool commit_leader_epoch = true;
-    sim::Duration processing = sim::Duration::zero();  // Processing time of each record.
-    /// Since the start of the faults phase: none, one time for all workers, or one for each.
+    sim::Duration processing = sim::Duration::zero();  // The time to process one record.
+    /// When the workers join and leave, measured from the start of the faults phase. Each list is
+    /// empty, has a single time for all workers, or has one time for each worker.
     std::vector<sim::Duration> joins = {};
     std::vector<sim::Duration> leaves = {};
     model::config::Settings consumer_config = {};
     model::config::Settings producer_config = {};
     ClientHost host = {};
-    std::string user = {};  // Empty: kDefaultUser.
+    std::string user = {};  // An empty name means kDefaultUser.
     bool operator==(const PipelinePlan&) const = default;
 };
 
-/// Returns Kafka's keys of a client: its `config`, and those that the rest of the plan determines.
+/// Returns all Kafka settings of a client. These are its `config`, plus the settings that follow
+/// from its other fields.
 model::config::Settings settings_of(const ConsumerPlan& consumer);
 model::config::Settings settings_of(const ProducerPlan& producer);
 
-/// Returns the time of one client, counted from 0. `times` is empty, has one time for all clients,
-/// or has one for each.
+/// Returns the entry of `times` that applies to a client. Clients are counted from 0. `times` is
+/// empty, has a single time for all clients, or has one time for each client.
 std::optional<sim::Duration> time_of_client(const std::vector<sim::Duration>& times,
                                             std::size_t client);
 
 /// One process of a pipeline.
 struct WorkerPlan {
-    std::string name;              // "accounting-1"
-    std::string transactional_id;  // "accounting-1"
+    std::string name;              // For example "accounting-1".
+    std::string transactional_id;  // For example "accounting-1".
     std::optional<sim::Duration> joins;
     std::optional<sim::Duration> leaves;
-    model::config::Settings consumer;  // All of Kafka's keys, from settings_of().
+    model::config::Settings consumer;  // The complete Kafka settings, as from settings_of().
     model::config::Settings producer;
 };
 std::vector<WorkerPlan> workers_of(const PipelinePlan& pipeline);
 
-/// A pattern that matches facts of the trace, or the messages of the application.
-/// Invariant: exactly one of `event`, `request` and `response` is not empty.
+/// A pattern that matches either events in the trace or messages of the application.
+/// Invariant: Exactly one of `event`, `request` and `response` is not empty.
 struct EventPattern {
-    std::string event = {};                               // Name of the fact: "batch_appended".
-    std::optional<Target> by = std::nullopt;              // The process of the fact.
-    std::optional<std::string> partition = std::nullopt;  // Name of a subject ...
-    std::optional<std::int64_t> offset = std::nullopt;    // ... and an offset in its interval.
-    std::map<std::string, std::string> fields = {};       // Values as in the trace file.
-    std::uint64_t nth = 1;                                // The nth match, from 1.
-    // Kafka's names of APIs. A fault without a delay begins before the message is passed on.
+    std::string event = {};                   // The name of the event, such as "batch_appended".
+    std::optional<Target> by = std::nullopt;  // The process that emits the event.
+    /// The partition, or another subject, that the event must concern.
+    std::optional<std::string> partition = std::nullopt;
+    /// An offset that must be within the event's range of offsets.
+    std::optional<std::int64_t> offset = std::nullopt;
+    /// Values that the event's fields must have, written as in the trace file.
+    std::map<std::string, std::string> fields = {};
+    std::uint64_t nth = 1;  // Selects the nth match, counted from 1.
+    // The next three fields are names of Kafka APIs. A fault without a delay starts before the
+    // matching message is forwarded.
     std::string request = {};
     std::string response = {};
-    std::string after = {};  // The copy has sent this request since its last match.
+    /// If this is set, a message matches only if the same copy of the application has sent this
+    /// request since its previous match.
+    std::string after = {};
 
     bool is_of_app() const { return event.empty(); }
     bool operator==(const EventPattern&) const = default;
 };
 
-/// Time of a fault.
+/// Starts a fault at a fixed time.
 struct AtTime {
-    sim::Duration at;  // Since the start of the faults phase.
+    sim::Duration at;  // Measured from the start of the faults phase.
     bool operator==(const AtTime&) const = default;
 };
-/// The fault begins at a fact, unless another fact occurs before. Matched from the end of the
-/// warm-up.
+/// Starts a fault when the event `when` occurs, unless the event `before` occurs first. Events
+/// during the warm-up are ignored.
 struct AtEvent {
     EventPattern when;
     std::optional<EventPattern> before = std::nullopt;
-    sim::Duration then = sim::Duration::zero();  // Delay after the fact.
-    /// Earlier facts do not count. Since the start of the faults phase.
+    /// The delay between the event and the start of the fault.
+    sim::Duration then = sim::Duration::zero();
+    /// Events before this time are ignored. The time is measured from the start of the faults
+    /// phase.
     sim::Duration since = sim::Duration::zero();
     bool operator==(const AtEvent&) const = default;
 };
@@ -243,31 +268,33 @@ struct AtEvent {
 struct FaultPlan {
     FaultAction action;
     std::variant<AtTime, AtEvent> begins;
-    /// None: until the healing phase.
+    /// The duration of the fault. If this is empty, the fault lasts until the healing phase.
     std::optional<sim::Duration> lasts = std::nullopt;
-    /// Drawn by [[random_faults]]: then it is not an error if the fault has no
+    /// True if [[random_faults]] generated this fault. It is not an error if such a fault has no
     /// effect.
     bool drawn = false;
-    bool optional = false;  // The same for a fault that other faults can prevent.
+    /// True if the fault is allowed to have no effect, because other faults can prevent it.
+    bool optional = false;
     std::string note = {};  // A comment for the report.
-    int line = 0;           // Line in the file; 0: none.
+    int line = 0;           // The line of the fault in its file, or 0 if the fault has no line.
     bool operator==(const FaultPlan&) const = default;
 };
 
-/// Order of the fibers of the simulation that are ready at the same instant.
+/// The order in which the simulation runs fibers that are ready at the same instant.
 struct SchedulePlan {
     sim::kernel::ReadyOrder order = sim::kernel::ReadyOrder::kFifo;
-    /// For kPriority: the steps at which a fiber gets the lowest priority, ascending. See
-    /// sim::kernel::ReadyQueue::Options::changes.
+    /// The steps at which a fiber is given the lowest priority, in ascending order. Only kPriority
+    /// uses this list. See sim::kernel::ReadyQueue::Options::changes.
     std::vector<std::uint64_t> changes = {};
     bool operator==(const SchedulePlan&) const = default;
 };
 
-/// The nodes that are healed before the final check: all, or as few as the guarantees need.
+/// The nodes that are healed before the final check. These are either all nodes, or a core of only
+/// as many nodes as the guarantees need.
 struct HealingPlan {
     enum class What : std::uint8_t { kEverything, kCore };
     What what = What::kEverything;
-    std::vector<Target> core = {};  // For kCore: the nodes to heal.
+    std::vector<Target> core = {};  // The nodes to heal if `what` is kCore.
     sim::Duration within = sim::Duration::seconds(120);
     bool operator==(const HealingPlan&) const = default;
 };
@@ -279,24 +306,28 @@ struct PhasePlan {
     bool operator==(const PhasePlan&) const = default;
 };
 
-/// Returns all topics that exist at some time of a run, without duplicates and with their largest
-/// number of partitions: those created before the clients start (`made`), and those that an
-/// operator creates.
+/// Returns every topic that exists at any time during a run. These are the topics in `made`, which
+/// are created before the clients start, and the topics that the operator creates. Each topic is
+/// listed once, with its largest number of partitions.
 std::vector<TopicPlan> topics_ever(const std::vector<TopicPlan>& made,
                                    const std::vector<FaultPlan>& faults);
 
-/// Other random numbers from a time on: another future of the same past.
+/// Switches to a new seed during the run. The run is unchanged until the time `at`, and then
+/// continues with different random numbers.
 struct ReseedPlan {
-    sim::Duration at = sim::Duration::zero();  // Since the start of the run, as in the trace.
+    /// Measured from the start of the run, like the times in the trace.
+    sim::Duration at = sim::Duration::zero();
     std::uint64_t seed = 1;
     bool operator==(const ReseedPlan&) const = default;
 };
 
-/// The place of the real clients of `assize serve`: instead of those of the plan, or beside them.
+/// Whether the real clients of `assize serve` replace the plan's simulated clients, or run in
+/// addition to them.
 enum class RealClientsRole : std::uint8_t { kInstead, kBeside };
 
-/// A scenario without random parts, except those of the simulation (latencies, torn pages), which
-/// follow from the seed. A value type: stored in files, and later reduced by the shrinker.
+/// A scenario whose random parts have all been drawn. Only the simulation's own random choices
+/// remain, such as latencies and torn pages, and the seed determines them. A plan is a plain value
+/// that can be saved to a file and reduced by the shrinker.
 struct Plan {
     std::string scenario;
     std::string title = {};
@@ -304,31 +335,35 @@ struct Plan {
     std::optional<ReseedPlan> reseed = std::nullopt;
     model::ClusterConfig cluster = {};
     sim::LinkProfile link = {};
-    std::vector<RackLink> rack_links = {};  // A later one overrides an earlier one.
-    std::vector<TopicPlan> topics = {};     // Created before the clients start.
+    std::vector<RackLink> rack_links = {};  // Later entries override earlier entries.
+    std::vector<TopicPlan> topics = {};     // These topics are created before the clients start.
     std::vector<ProducerPlan> producers = {};
     std::vector<ConsumerPlan> consumers = {};
     std::vector<PipelinePlan> pipelines = {};
     std::vector<FaultPlan> faults = {};
     PhasePlan phases = {};
     SchedulePlan schedule = {};
-    std::map<std::string, checkers::Status> expect = {};  // By property.
-    std::vector<std::string> expected_caveats = {};       // Each must cause a violation.
-    std::vector<checkers::ServiceLimit> limits = {};      // In the order of their measures.
+    std::map<std::string, checkers::Status> expect = {};  // The expected result for each guarantee.
+    /// Each of these caveats is expected to cause a violation.
+    std::vector<std::string> expected_caveats = {};
+    std::vector<checkers::ServiceLimit> limits = {};  // Sorted in the order of checkers::Measure.
     SecurityPlan security = {};
-    /// If set, faults may name topics, groups and transactional ids that only real clients make.
+    /// If this is set, faults may name topics, groups and transactional ids that only real clients
+    /// create.
     std::optional<RealClientsRole> real_clients = std::nullopt;
     std::optional<AppPlan> app = std::nullopt;
     bool operator==(const Plan&) const = default;
 };
 
-/// Returns the members of a group by name: consumers, then workers, in the order of the plan.
+/// Returns the names of a group's members in the order of the plan. Consumers come first, followed
+/// by the workers of pipelines.
 std::vector<std::string> names_of_members(const Plan& plan, std::string_view group);
-/// Returns true if the clients of the plan also run when it is served.
+/// Returns true if the plan's simulated clients also run under `assize serve`.
 inline bool has_traffic(const Plan& plan) {
     return plan.real_clients == RealClientsRole::kBeside || plan.app;
 }
-/// Requires: the plan has an application.
+/// Returns true if the session ends once the application has caught up with its input.
+/// Requires: The plan has an application.
 inline bool ends_when_caught_up(const Plan& plan) {
     return !plan.producers.empty() && plan.app->until != AppUntil::kExit;
 }

@@ -5,7 +5,8 @@
 
 namespace assize::scenarios::format {
 
-/// Returns the names of the properties that runs are checked for, and that [expect] can contain.
+/// Returns the names of all guarantees that Assize checks. These are the names that [expect]
+/// accepts.
 const std::vector<std::string>& property_names();
 
 }  // namespace assize::scenarios::format

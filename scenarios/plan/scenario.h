@@ -19,7 +19,7 @@
 
 namespace assize::scenarios {
 
-/// Settings of a single node.
+/// The settings of a single node.
 struct NodeScenario {
     std::optional<model::config::ProcessRoles> roles = std::nullopt;  // Only in plans.
     std::optional<std::string> rack = std::nullopt;
@@ -33,58 +33,67 @@ struct NodeScenario {
     bool operator==(const NodeScenario&) const = default;
 };
 
-/// Layout of the controllers: on their own nodes, or on the brokers.
+/// Whether the controllers run on their own nodes or on the brokers.
 enum class Layout : std::uint8_t { kSeparate, kCombined };
 
 using model::config::Release;
 
 struct ClusterScenario {
-    Release defaults = Release::k4_4;  // Its default values are used for Kafka's keys.
+    /// The release whose default values are used for Kafka's settings.
+    Release defaults = Release::k4_4;
     std::string cluster_id = model::ClusterConfig{}.cluster_id;
     std::int32_t brokers = 3;
-    std::int32_t first_broker_id = 1;                        // 0 or 1.
-    std::optional<std::int32_t> controllers = std::nullopt;  // Default: 3, or the brokers.
+    std::int32_t first_broker_id = 1;  // 0 or 1.
+    /// The default is 3. In the combined layout, the default is the number of brokers.
+    std::optional<std::int32_t> controllers = std::nullopt;
     Layout roles = Layout::kSeparate;
-    std::int32_t zookeepers = 0;          // Not 0: `controllers` and `roles` have no effect.
-    model::EnsembleConfig ensemble = {};  // Without its nodes, which are in `nodes`.
-    /// Assigned in turn to the brokers, and likewise to the controllers or ZooKeeper servers.
+    std::int32_t zookeepers = 0;  // If this is not 0, `controllers` and `roles` have no effect.
+    /// The ZooKeeper settings. The settings of individual servers are stored in `nodes` instead.
+    model::EnsembleConfig ensemble = {};
+    /// The racks are assigned round-robin to the brokers, and separately to the controllers or
+    /// ZooKeeper servers.
     std::vector<std::string> racks = {};
     model::config::Settings config = {};
-    model::metadata::FeatureLevels features = {};  // Only those in the file.
+    model::metadata::FeatureLevels features = {};  // Contains only the features that the file sets.
     sim::LinkProfile link = {};
     std::vector<RackLink> rack_links = {};
     sim::DiskProfile disk = {};
     model::broker::CpuProfile cpu = {};
-    std::optional<std::int64_t> bandwidth = std::nullopt;  // Default for all nodes.
-    sim::Duration start_up = sim::Duration::zero();        // Default for all nodes.
-    /// By name. In a scenario: nodes with different settings. In a plan: all brokers and
-    /// controllers, and the ZooKeeper servers with different settings.
+    std::optional<std::int64_t> bandwidth = std::nullopt;  // The default for all nodes.
+    sim::Duration start_up = sim::Duration::zero();        // The default for all nodes.
+    /// The settings of individual nodes, by name. A scenario lists only the nodes that differ from
+    /// the cluster-wide settings. A plan lists all brokers and controllers, and the ZooKeeper
+    /// servers that differ.
     std::map<std::string, NodeScenario> nodes = {};
     std::int16_t first_producer_epoch = 0;  // See model::ClusterConfig.
-    bool refuses_early_fetches = false;     // The same.
-    bool places_in_order = false;           // The same.
+    bool refuses_early_fetches = false;     // See model::ClusterConfig.
+    bool places_in_order = false;           // See model::ClusterConfig.
 
     bool has_zookeeper() const { return zookeepers > 0; }
     bool operator==(const ClusterScenario&) const = default;
 };
 
-/// Producers with the same settings: they send at random times, regularly, or as listed.
+/// One or more producers with the same settings. They send at random times (`rate`), at regular
+/// intervals (`every`), or at listed times (`sends`).
 struct ProducerScenario {
-    std::optional<std::string> name = std::nullopt;  // None: "producer-1" ..., in order.
+    /// By default, the producers are named "producer-1", "producer-2" and so on.
+    std::optional<std::string> name = std::nullopt;
     std::int32_t count = 1;
     std::string topic = {};
-    std::optional<std::int64_t> rate = std::nullopt;  // Average records per second of each.
+    /// The average number of records that each producer sends per second.
+    std::optional<std::int64_t> rate = std::nullopt;
     std::optional<sim::Duration> every = std::nullopt;
-    std::optional<std::int64_t> records = std::nullopt;  // Maximum for each producer.
-    std::int32_t keys = 0;                               // Number of different keys; 0: none.
+    /// The maximum number of records that each producer sends.
+    std::optional<std::int64_t> records = std::nullopt;
+    std::int32_t keys = 0;  // The number of distinct keys. With 0, records have no key.
     std::int32_t value_bytes = 100;
     sim::Chance tombstones = sim::Chance::never();         // The share of null values.
-    std::optional<std::int32_t> partition = std::nullopt;  // None: the partitioner chooses.
+    std::optional<std::int32_t> partition = std::nullopt;  // If empty, the partitioner chooses.
     model::config::Settings config = {};
     ClientHost host = {};
     std::optional<sim::Duration> starts = std::nullopt;
-    /// If there is a `count`, the number of each is appended. For the next two see
-    /// TransactionsPlan.
+    /// If the table defines several producers, each producer appends its number to this id.
+    /// TransactionsPlan describes the two fields after this one.
     std::optional<std::string> transactional_id = std::nullopt;
     std::optional<std::int32_t> records_per_transaction = std::nullopt;
     std::optional<sim::Chance> abort_ratio = std::nullopt;
@@ -93,7 +102,7 @@ struct ProducerScenario {
     std::optional<SendRule> rule = std::nullopt;  // Only in plans.
     std::optional<ResendPlan> resend = std::nullopt;
     std::string user = {};
-    /// See RecordTemplate.
+    /// RecordTemplate describes the next four fields.
     std::optional<std::string> key = std::nullopt;
     std::optional<std::string> value = std::nullopt;
     std::map<std::string, std::string> headers = {};
@@ -102,18 +111,22 @@ struct ProducerScenario {
     bool operator==(const ProducerScenario&) const = default;
 };
 
-/// Consumers with the same settings. See MembershipPlan for the members of groups and for defaults.
+/// One or more consumers with the same settings. MembershipPlan describes the fields for group
+/// members, and their defaults.
 struct ConsumerScenario {
-    std::optional<std::string> name = std::nullopt;  // None: "consumer-1" ..., in order.
+    /// By default, the consumers are named "consumer-1", "consumer-2" and so on.
+    std::optional<std::string> name = std::nullopt;
     std::int32_t count = 1;
-    std::optional<std::string> group = std::nullopt;  // None: each reads all partitions.
+    /// Without a group, each consumer reads all partitions.
+    std::optional<std::string> group = std::nullopt;
     std::vector<std::string> topics = {};
     std::optional<std::string> pattern = std::nullopt;
     std::optional<Commits> commits = std::nullopt;
     std::optional<bool> commit_leader_epoch = std::nullopt;
     std::optional<sim::Duration> processing = std::nullopt;
     std::optional<bool> concurrent = std::nullopt;
-    /// One time for all, or one for each.
+    /// Each of these lists has either a single time for all consumers, or one time for each
+    /// consumer.
     std::vector<sim::Duration> joins = {};
     std::vector<sim::Duration> leaves = {};
     model::config::Settings config = {};
@@ -132,19 +145,20 @@ struct DurationRange {
 
 /// Random faults during the faults phase.
 struct RandomFaults {
-    sim::Duration every = sim::Duration::seconds(5);  // Mean interval.
-    std::vector<std::string> kinds = {};              // Names as in name_of().
-    std::vector<Target> targets = {"random broker"};  // One is drawn for each fault.
+    sim::Duration every = sim::Duration::seconds(5);  // The mean interval between faults.
+    std::vector<std::string> kinds = {};  // The kinds of faults to draw, from random_fault_kinds().
+    /// Each fault affects one randomly chosen entry of this list.
+    std::vector<Target> targets = {"random broker"};
     DurationRange lasts{sim::Duration::seconds(1), sim::Duration::seconds(4)};
-    std::int32_t at_once = 1;  // Maximum number of simultaneous faults.
-    /// Each fault waits for one of these, and begins shortly after it. Names as in RandomMoment.
-    /// Empty: faults begin at random times.
+    std::int32_t at_once = 1;  // The maximum number of simultaneous faults.
+    /// Names of protocol steps, from random_moment_names(). Each fault waits for one of these
+    /// steps, and starts shortly after it. If the list is empty, faults start at random times.
     std::vector<std::string> moments = {};
 
     bool operator==(const RandomFaults&) const = default;
 };
 
-/// The nodes that are healed at the end. kRandomCore draws them.
+/// The nodes that are healed at the end of a run. With kRandomCore, the seed selects the nodes.
 struct HealingScenario {
     enum class What : std::uint8_t { kEverything, kCore, kRandomCore };
     What what = What::kEverything;
@@ -162,31 +176,33 @@ struct PhaseScenario {
     bool operator==(const PhaseScenario&) const = default;
 };
 
-/// The random plans that a hunt draws from a scenario: see docs/scenarios.md.
+/// The table [hunt], which defines how a hunt varies the scenario. See docs/scenarios.md.
 struct HuntScenario {
-    /// Types of random faults, as in RandomFaults::kinds. Each run has some of them. Empty: only
-    /// the faults of the scenario.
+    /// The kinds of random faults to add, as in RandomFaults::kinds. Each run uses some of these
+    /// kinds. If the list is empty, a run has only the scenario's own faults.
     std::vector<std::string> faults = {};
-    /// Settings with their possible values, as for `--set`: "cluster.brokers" and 3, 4, 5. Each run
-    /// has one value of each.
+    /// Maps a `--set` key to its possible values, for example "cluster.brokers" to 3, 4 and 5. Each
+    /// run chooses one value for each key.
     std::map<std::string, std::vector<std::string>> vary = {};
-    /// True if the order of ready fibers is also drawn.
+    /// If true, each run also chooses the order in which ready fibers run.
     bool schedule = true;
-    /// True if a single run (`assize run`) also draws all this, and not only a hunt.
+    /// If true, this table also applies to a single run (`assize run`), and not only to a hunt.
     bool in_runs = false;
 
     bool operator==(const HuntScenario&) const = default;
 };
 
-/// The content of a scenario file (docs/scenarios.md). plan_of() turns it into a Plan with a seed.
-/// Faults can have targets such as "random broker". The file of a plan is also read as a scenario,
-/// but without random parts.
+/// The contents of a scenario file (see docs/scenarios.md). plan_of() combines a scenario with a
+/// seed to produce a Plan. Faults can have random targets, such as "random broker". A plan file is
+/// also read into this struct first, but it has no random parts.
 struct Scenario {
-    std::string name;  // Name of the file without folder and extension; plans contain it.
+    /// The file name without its folder and extension. A plan file stores the name explicitly.
+    std::string name;
     std::string title = {};
-    std::uint64_t seed = 1;                               // Default; the user can override it.
-    std::optional<ReseedPlan> reseed = std::nullopt;      // Only in plans.
-    std::optional<model::PlantedBug> bug = std::nullopt;  // Default; the user can override it.
+    std::uint64_t seed = 1;  // The default seed, which the user can override.
+    std::optional<ReseedPlan> reseed = std::nullopt;  // Only in plans.
+    /// The default planted bug, which the user can override.
+    std::optional<model::PlantedBug> bug = std::nullopt;
     ClusterScenario cluster = {};
     std::vector<TopicPlan> topics = {};
     std::vector<ProducerScenario> producers = {};

@@ -8,9 +8,10 @@ namespace assize::scenarios {
 
 namespace {
 
-constexpr std::string_view kStandInPrefix = "[hidden";  // Older plans have no numbers.
+/// The prefix has no dash, because the stand-ins in older plans have no number.
+constexpr std::string_view kStandInPrefix = "[hidden";
 
-/// Returns the stand-in with which `text` begins, or an empty text.
+/// Returns the stand-in at the start of `text`, or an empty string if there is no stand-in.
 std::string_view leading_stand_in(std::string_view text) {
     if (!text.starts_with(kStandInPrefix)) return {};
     const std::size_t end = text.find_first_not_of("-0123456789", kStandInPrefix.size());

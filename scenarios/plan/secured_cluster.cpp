@@ -26,12 +26,13 @@ using model::security::Jaas;
 using model::security::ResourceType;
 
 constexpr std::string_view kTrustedIssuer = "CN=assize-ca";
-/// The number of the first stand-in for a password that is made up. A file has lower ones.
+/// The number of the first stand-in for a generated password. Passwords from a file get lower
+/// numbers.
 constexpr int kFirstMadeUp = 1000;
 
 // --- Listeners.
 
-/// The names of the three kinds of listeners. Clients can share that of brokers.
+/// The names of the three kinds of listeners. Clients may use the same listener as the brokers.
 struct ListenerNames {
     std::string brokers = "PLAINTEXT";
     std::string controllers = "CONTROLLER";
@@ -55,7 +56,7 @@ ListenerNames listener_names(const Settings& file) {
     return {names.front(), controllers.substr(0, controllers.find(',')), names[names.size() > 1]};
 }
 
-/// Returns the mechanisms of a listener that are supported.
+/// Returns the SASL mechanisms that a listener enables and that the model supports.
 std::vector<Mechanism> mechanisms_of(const Settings& file, const std::string& listener) {
     const std::string enabled = listener_setting(file, listener, "sasl.enabled.mechanisms", "");
     std::vector<Mechanism> mechanisms;
@@ -66,7 +67,8 @@ std::vector<Mechanism> mechanisms_of(const Settings& file, const std::string& li
     return mechanisms;
 }
 
-/// `mechanism_key`: the key that chooses one of the listener's mechanisms; without it, the first.
+/// Returns the protocol and the SASL mechanism of a listener. The setting `mechanism_key` selects
+/// the mechanism. If that setting is missing, the first enabled mechanism is used.
 ListenerPlan listener_in(const Settings& file, const std::string& name,
                          const std::string& mechanism_key = "") {
     const std::vector<Mechanism> enabled = mechanisms_of(file, name);
@@ -75,7 +77,8 @@ ListenerPlan listener_in(const Settings& file, const std::string& name,
                 .value_or(enabled.empty() ? Mechanism::kPlain : enabled.front())};
 }
 
-/// Returns the file with the listeners of the table, if that sets any protocol.
+/// Returns the settings in `file`, with the listeners that [security] defines. If [security] sets
+/// no protocol, `file` is returned unchanged.
 Settings with_listeners_of(const SecurityPlan& security, Settings file) {
     if (security.protocol == SecurityProtocol::kPlaintext && !security.between_brokers &&
         !security.to_controllers) {
@@ -116,14 +119,16 @@ Jaas jaas_of(Mechanism mechanism, const UserPlan& user) {
             .options = {{"username", user.name}, {"password", *user.password}}};
 }
 
-/// Fails: if the listener has a line for the mechanism, and that has an error.
+/// Parses the JAAS line of a listener for one mechanism.
+/// Fails: The listener has a JAAS line for the mechanism, and the line is invalid.
 auto jaas_in(const Settings& file, const std::string& listener, Mechanism mechanism) {
     return Jaas::parse(setting_or(model::security::listener_settings(file, listener, mechanism),
                                   "sasl.jaas.config", "none required;"));
 }
 
-/// Returns the user with which nodes log in at a listener: that of its JAAS line, or kNodeUser if
-/// the line has none, or one whose password the scenario controls.
+/// Returns the user as which nodes log in at a listener. This is normally the user in the
+/// listener's JAAS line. It is kNodeUser if the line has no user, or if the line names a user whose
+/// password the scenario controls.
 UserPlan node_user(const SecurityPlan& security, const Settings& file, const std::string& listener,
                    Mechanism mechanism) {
     auto given = jaas_in(file, listener, mechanism);
@@ -153,8 +158,8 @@ std::string principal_at(const Settings& file, const std::string& listener, std:
 
 enum class Admitted { kNodes, kClients };
 
-/// Lets nodes or clients log in at a listener, beside the users that its JAAS lines have. A line
-/// with an error stays, so that the error is reported.
+/// Allows nodes or clients to log in at a listener, in addition to the users in the listener's JAAS
+/// lines. An invalid JAAS line is left unchanged, so that its error is reported later.
 void admit(const SecurityPlan& security, const std::string& listener, Admitted admitted,
            model::ClusterConfig& cluster) {
     Settings& file = cluster.settings;
@@ -165,7 +170,8 @@ void admit(const SecurityPlan& security, const std::string& listener, Admitted a
         const UserPlan node = node_user(security, file, listener, mechanism);
         Jaas jaas = jaas_of(mechanism, node);
         jaas.options.merge(given->options);
-        // A line with its own login and its own users of PLAIN decides whether that login succeeds.
+        // If a PLAIN line has both its own login and its own list of users, the node is not added
+        // to the list. The line alone then determines whether the login succeeds.
         const bool is_decided = mechanism == Mechanism::kPlain && node.name != kNodeUser &&
                                 std::ranges::any_of(jaas.options, [](const auto& option) {
                                     return option.first.starts_with("user_");
@@ -213,7 +219,8 @@ void add_super_users(const SecurityPlan& security, model::ClusterConfig& cluster
     for (const std::string& name : names) all += (all.empty() ? "User:" : ";User:") + name;
 }
 
-/// Returns the rights of the default user, unless no client has it or the table defines it.
+/// Returns the ACLs of the default user. The result is empty if no client logs in as that user, or
+/// if [security] defines the user explicitly.
 std::vector<AclPlan> acls_of_default_user(const Plan& plan) {
     const std::string user(kDefaultUser);
     const auto has_it = [&](const auto& each) { return each.user.empty() || each.user == user; };
@@ -226,7 +233,8 @@ std::vector<AclPlan> acls_of_default_user(const Plan& plan) {
             {.user = user, .allow = {"All"}, .transactional_id = "*"}};
 }
 
-/// `resources`: the first letters of the types that have the operation; x: transactional ids.
+/// An ACL operation. `resources` has one letter for each resource type that supports the operation:
+/// t for topics, g for groups, c for the cluster and x for transactional ids.
 /// Source: Kafka, AclEntry.supportedOperations.
 struct NamedOperation {
     std::string_view name;

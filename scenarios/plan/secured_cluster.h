@@ -1,6 +1,6 @@
 #pragma once
 
-// The expansion of [security] into Kafka's keys, credentials and ACLs.
+// These functions expand the table [security] into Kafka settings, credentials and ACLs.
 
 #include <string>
 #include <string_view>
@@ -12,34 +12,38 @@
 
 namespace assize::scenarios {
 
-/// Returns the table with all three kinds of listeners. If it sets no protocol, they are those in
-/// Kafka's keys of the cluster, such as a user's server.properties has.
+/// Returns `security` with all three kinds of listeners filled in. If `security` sets no protocol,
+/// the listeners come from the cluster's Kafka settings, for example from a user's
+/// server.properties.
 SecurityPlan completed(SecurityPlan security, const model::ClusterConfig& cluster);
 
-/// Returns true if a listener has TLS or SASL. Requires, for these two: `security` is completed.
+/// Returns true if any listener uses TLS or SASL.
+/// Requires: `security` is a result of completed().
 bool is_secure(const SecurityPlan& security);
 /// Returns false if all clients are User:ANONYMOUS.
+/// Requires: `security` is a result of completed().
 bool identifies_users(const SecurityPlan& security);
 
-/// Returns the cluster of the plan with listeners, logins, certificates, super users and the first
-/// ACLs. Returns a cluster without security unchanged.
+/// Returns the plan's cluster with its listeners, logins, certificates, super users and initial
+/// ACLs added. A cluster without security is returned unchanged.
 model::ClusterConfig secured_cluster(const Plan& plan);
 /// Returns the name of the listener at which the users of a secure cluster can log in.
 std::string client_listener(const Plan& plan);
 
-/// Returns the operator, the default user and the users of the table, each with a password.
+/// Returns the operator, the default user and the users in [security], each with a password.
 std::vector<UserPlan> all_users(const SecurityPlan& security);
-/// Returns Kafka's keys with which a client logs in. Requires: `security` is completed, and
-/// all_users() has `user`.
+/// Returns the Kafka settings that a client needs to log in as `user`.
+/// Requires: `security` is a result of completed(), and all_users() contains `user`.
 model::config::Settings login_settings(const SecurityPlan& security, std::string_view user);
-/// Returns the keystore and truststore of a user or a node, which are always valid.
+/// Returns a keystore and a truststore for a user or a node. These credentials never expire.
 model::security::Credentials lasting_credentials(const std::string& name);
 
 /// Returns the name of a user's principal, without "User:".
 std::string principal_name(const Plan& plan, const std::string& user);
 /// Returns Kafka's names of the operations that apply to the resource of an ACL.
 std::vector<std::string> operations_for(const AclPlan& acl);
-/// Requires: operations_for() has each operation.
+/// Converts an ACL of the plan to Kafka's ACL bindings.
+/// Requires: Every operation of the ACL is in operations_for(acl).
 std::vector<model::security::AclBinding> bindings_of(const Plan& plan, const AclPlan& acl);
 
 }  // namespace assize::scenarios

@@ -14,21 +14,22 @@
 
 namespace assize::scenarios {
 
-/// The user of the clients that name none. It may read and write all topics.
+/// The user of every client that does not specify a user. It may read and write all topics.
 inline constexpr std::string_view kDefaultUser = "client";
-/// The super users: one for the operator and the final readers, and one for the nodes.
+/// The super users. The operator and the consumers of the final read log in as kOperatorUser. The
+/// nodes log in as kNodeUser.
 inline constexpr std::string_view kOperatorUser = "operator";
 inline constexpr std::string_view kNodeUser = "node";
-/// The user or client id of a quota for all that have none of their own.
+/// The user or client id of a default quota, which applies to everyone without a specific quota.
 inline constexpr std::string_view kDefaultEntity = "<default>";
 
 using model::config::SecurityProtocol;
 using model::security::Mechanism;
 
-/// The security of one kind of connection.
+/// The security settings for one kind of connection.
 struct ListenerPlan {
     SecurityProtocol protocol = SecurityProtocol::kPlaintext;
-    Mechanism mechanism = Mechanism::kPlain;  // Without effect unless it has SASL.
+    Mechanism mechanism = Mechanism::kPlain;  // Ignored unless the protocol uses SASL.
 
     bool has_sasl() const { return uses_sasl(protocol); }
     bool has_scram() const { return has_sasl() && mechanism != Mechanism::kPlain; }
@@ -36,19 +37,22 @@ struct ListenerPlan {
     bool operator==(const ListenerPlan&) const = default;
 };
 
-/// A user of clients. It logs in with a password, or without SASL with the certificate "CN=name".
+/// A user that clients log in as. With SASL, the user has a password. Without SASL, the user is
+/// identified by the certificate "CN=name".
 struct UserPlan {
     std::string name;
-    std::optional<std::string> password = std::nullopt;  // None: made up.
+    /// If this is empty, Assize generates a password.
+    std::optional<std::string> password = std::nullopt;
     bool is_super = false;
     bool operator==(const UserPlan&) const = default;
 };
 
-/// One ACL for each of the operations, on exactly one resource. The name "*" matches all resources
-/// of the type, and any other name that ends in "*" is a prefix.
+/// A set of ACLs on exactly one resource, with one ACL for each listed operation. The resource name
+/// "*" matches all resources of its type. Any other name that ends in "*" is a prefix.
 struct AclPlan {
-    std::string user;                     // "*": all users.
-    std::vector<std::string> allow = {};  // Kafka's names: "Read", "DescribeConfigs".
+    std::string user;  // "*" means all users.
+    /// Kafka's names of operations, such as "Read" or "DescribeConfigs".
+    std::vector<std::string> allow = {};
     std::vector<std::string> deny = {};
     std::optional<std::string> topic = std::nullopt;
     std::optional<std::string> group = std::nullopt;
@@ -57,15 +61,17 @@ struct AclPlan {
     bool operator==(const AclPlan&) const = default;
 };
 
-/// The limits at each broker for a user, a client id, or the pair of both.
+/// A quota for a user, a client id, or a combination of both. Each broker applies the quota
+/// separately.
 struct QuotaPlan {
-    std::optional<std::string> user = std::nullopt;  // Each can be kDefaultEntity.
+    /// Both `user` and `client_id` can be kDefaultEntity.
+    std::optional<std::string> user = std::nullopt;
     std::optional<std::string> client_id = std::nullopt;
     std::optional<std::int64_t> producer_byte_rate = std::nullopt;  // Bytes per second.
     std::optional<std::int64_t> consumer_byte_rate = std::nullopt;
     std::optional<std::int64_t> controller_mutation_rate = std::nullopt;  // Partitions per second.
 
-    /// Returns the three rates with Kafka's keys.
+    /// Returns the three rates, each paired with its name in Kafka.
     auto rates() const {
         return std::array{std::pair{"producer_byte_rate", producer_byte_rate},
                           std::pair{"consumer_byte_rate", consumer_byte_rate},
@@ -74,28 +80,37 @@ struct QuotaPlan {
     bool operator==(const QuotaPlan&) const = default;
 };
 
-/// The certificate of a node or a user, if it is not one that is always valid.
+/// A custom certificate for a node or a user. It replaces the default certificate, which is always
+/// valid.
 struct CertificatePlan {
-    std::string of;  // "broker-1", "alice"
-    /// Since the start of the run, as in the trace; in a rotation since that. None: unlimited.
+    std::string of;  // The owner of the certificate, such as "broker-1" or "alice".
+    /// How long the certificate is valid, measured from the start of the run. For a rotated
+    /// certificate, the time is measured from the rotation. If this is empty, the certificate never
+    /// expires.
     std::optional<sim::Duration> lifetime = std::nullopt;
-    std::optional<std::string> issuer = std::nullopt;  // None: the one that all hosts trust.
-    std::vector<std::string> hosts = {};               // Empty: the name of the node.
+    /// If this is empty, the issuer is the authority that all hosts trust.
+    std::optional<std::string> issuer = std::nullopt;
+    /// If this is empty, the certificate is valid for the node's own name.
+    std::vector<std::string> hosts = {};
     bool operator==(const CertificatePlan&) const = default;
 };
 
-/// The table [security]: a short form of Kafka's keys, and the state that the operator creates
-/// before the clients start.
+/// The table [security]. It is a short form of Kafka's security settings. It also defines the
+/// users, ACLs and quotas that the operator creates before the clients start.
 struct SecurityPlan {
-    SecurityProtocol protocol = SecurityProtocol::kPlaintext;  // For clients.
+    SecurityProtocol protocol = SecurityProtocol::kPlaintext;  // The protocol that clients use.
     Mechanism mechanism = Mechanism::kPlain;
-    std::optional<ListenerPlan> between_brokers = std::nullopt;  // None: as for clients.
-    /// None: as between brokers, but PLAIN in place of SCRAM, which controllers do not support.
+    /// If this is empty, brokers connect to each other with the same protocol as clients.
+    std::optional<ListenerPlan> between_brokers = std::nullopt;
+    /// If this is empty, connections to controllers use the same protocol as connections between
+    /// brokers. However, they use PLAIN instead of SCRAM, because controllers do not support SCRAM.
     std::optional<ListenerPlan> to_controllers = std::nullopt;
-    /// ssl.client.auth=required. None: on the listeners with TLS and without SASL.
+    /// Whether ssl.client.auth=required is set. If this is empty, client certificates are required
+    /// on the listeners that use TLS without SASL.
     std::optional<bool> client_certificates = std::nullopt;
     bool authorizer = false;
-    std::optional<sim::Duration> reauthenticate = std::nullopt;  // connections.max.reauth.ms
+    /// The value of connections.max.reauth.ms.
+    std::optional<sim::Duration> reauthenticate = std::nullopt;
     std::vector<UserPlan> users = {};
     std::vector<AclPlan> acls = {};
     std::vector<QuotaPlan> quotas = {};

@@ -6,12 +6,13 @@
 
 namespace assize::scenarios {
 
-/// Returns " (did you mean X?)" with the most similar of `known`, or an empty text if none is
-/// similar: at most a third of the letters may differ, but always one.
+/// Returns " (did you mean X?)", where X is the most similar word in `known`. Returns an empty
+/// string if no word is similar. Two words are similar if they differ in one letter, or in at most
+/// a third of their letters.
 std::string did_you_mean(std::string_view word, const std::vector<std::string>& known);
 
-/// Returns the message for an unknown word: "unknown benchmark 'krenel' (did you mean kernel?); the
-/// benchmarks are ...". `kind` is a noun whose plural ends in s.
+/// Returns the error message for an unknown word, such as "unknown benchmark 'krenel' (did you mean
+/// kernel?); the benchmarks are ...". `kind` must be a noun whose plural is formed by adding "s".
 std::string unknown_word(std::string_view kind, std::string_view word,
                          const std::vector<std::string>& known);
 

@@ -63,7 +63,7 @@ bool is_of_a_group(Kind kind) {
     return kind == Kind::kCoordinator || kind == Kind::kMember || kind == Kind::kRandomMember;
 }
 
-// Parses "leader(orders-0)", "follower(orders-0, 1)", "member(billing, 0)".
+// Parses a role such as "leader(orders-0)", "follower(orders-0, 1)" or "member(billing, 0)".
 std::optional<TargetText> parse_role(std::string_view text) {
     const auto open = text.find('(');
     if (open == std::string_view::npos || !text.ends_with(')')) return std::nullopt;
@@ -118,7 +118,8 @@ std::vector<std::string> names_of_all(const Scenario& scenario) {
     return names;
 }
 
-// Suggestions for "broker-4" are only names of brokers.
+// Returns the names that have the same prefix as `text`. For example, only brokers are suggested as
+// corrections for "broker-4".
 std::vector<std::string> names_of_the_same_kind(std::string_view text, const Scenario& scenario) {
     const auto dash = text.find('-');
     const bool numbered = dash != std::string_view::npos && dash + 1 < text.size() &&
@@ -179,7 +180,8 @@ ModeNeed need_of_target(const TargetText& target) {
     }
 }
 
-// Groups and transactional ids have coordinators; a name used for both is ambiguous.
+// Checks the name in "coordinator(name)". The name must be either a group or a transactional id. A
+// name that is used for both is ambiguous.
 std::string validate_coordinated(const std::string& name, const Scenario& scenario) {
     const auto is_in = [&](const std::vector<std::string>& names) {
         return std::ranges::find(names, name) != names.end();
@@ -204,7 +206,8 @@ std::string validate_membership(const TargetText& target, const Scenario& scenar
 }
 
 bool is_known_only_in_a_session(const TargetText& target) {
-    if (target.kind == Kind::kName) return target.name == "outside";  // All real clients.
+    // The target "outside" means all real clients.
+    if (target.kind == Kind::kName) return target.name == "outside";
     return target.partition || is_of_a_group(target.kind);
 }
 

@@ -15,25 +15,27 @@ inline constexpr std::string_view kRandomPartition = "random partition";
 /// A parsed Target.
 struct TargetText {
     enum class Kind : std::uint8_t {
-        kName,         // "broker-1", "producer-2": of one node or client.
-        kBrokers,      // All nodes of a type.
-        kControllers,  //
-        kZooKeepers,   //
-        kNodes,        //
-        kClients,      //
-        kController,   // The active controller.
+        kName,     // A single node or client, such as "broker-1" or "producer-2".
+        kBrokers,  // This kind and the next four select all processes of one type.
+        kControllers,
+        kZooKeepers,
+        kNodes,
+        kClients,
+        kController,  // The active controller.
         kZooKeeperLeader,
-        kZooKeeperFollowers,  // All servers but the leader.
-        kLeader,              // Of a partition.
+        kZooKeeperFollowers,  // All ZooKeeper servers except the leader.
+        kLeader,              // The leader of a partition.
         kFollowers,
-        kFollower,  // The nth, from 0.
+        kFollower,  // The nth follower of a partition, counted from 0.
         kIsr,
-        kCoordinator,  // Of a group or a transactional id.
-        kMember,       // The nth member of a group, from 0.
-        kRack,         // The nodes and clients in it.
-        kClientId,     // The clients with that client.id.
-        kNthLeader,    // Of the nth of the partitions that exist then, counted round and round.
-        // Only in scenarios: drawn by the seed.
+        kCoordinator,  // The coordinator of a group or a transactional id.
+        kMember,       // The nth member of a group, counted from 0.
+        kRack,         // All nodes and clients in a rack.
+        kClientId,     // All clients with a given client.id.
+        /// The leader of the nth partition that exists when the fault starts. The count wraps
+        /// around.
+        kNthLeader,
+        // The remaining kinds are allowed only in scenarios. The seed determines the actual target.
         kRandomBroker,
         kRandomController,
         kRandomZooKeeper,
@@ -43,12 +45,13 @@ struct TargetText {
         kRandomClient,
         kRandomApp,
         kRandomRack,
-        kRandomLeader,    // Of any partition.
-        kRandomFollower,  // Of `partition`, or of any.
-        kRandomMember,    // Of a group.
+        kRandomLeader,    // The leader of a random partition.
+        kRandomFollower,  // A random follower of `partition`, or of a random partition.
+        kRandomMember,    // A random member of a group.
     };
     Kind kind;
-    std::string name = {};  // Of a node, a client, a rack or a group, or another id.
+    /// The name of the node, client, rack or group, or the client id or transactional id.
+    std::string name = {};
     std::optional<model::TopicPartition> partition = std::nullopt;
     std::int32_t nth = 0;
 
@@ -56,17 +59,19 @@ struct TargetText {
     bool operator==(const TargetText&) const = default;
 };
 
-/// Returns none if the text is invalid, or a list_of() targets. Does not check whether the target
-/// exists.
+/// Parses a target, but does not check that the target exists. Returns std::nullopt if the text is
+/// invalid, or is a list that list_of() has created.
 std::optional<TargetText> parse_target(std::string_view text);
 
-// With Scenario::real_clients, these accept any topic, group and transactional id, except in random
-// targets.
+// If Scenario::real_clients is set, the following functions accept any topic, group and
+// transactional id. Random targets must still refer to names that the scenario defines.
 
-/// Returns an error message if a target is misspelt or does not exist, else an empty text.
+/// Returns an error message if a target is misspelt or does not exist. Otherwise returns an empty
+/// string.
 std::string validate_target(std::string_view text, const Scenario& scenario);
 
-/// Returns an error message if the topic of "orders-0" is unknown or has fewer partitions.
+/// Returns an error message if a partition such as "orders-0" does not exist, because its topic is
+/// unknown or has too few partitions.
 std::string validate_partition(std::string_view text, const Scenario& scenario);
 std::string validate_topic(std::string_view name, const Scenario& scenario);
 /// Returns an error message if no broker has that id.

@@ -8,7 +8,8 @@
 
 namespace assize::scenarios {
 
-/// The limit for one topic. No machine has memory for so many: it only refuses absurd files early.
+/// The maximum number of partitions in one topic. No machine has enough memory to simulate this
+/// many, so the limit only serves to reject absurd files early.
 inline constexpr std::int32_t kPartitionsMost = 1'000'000;
 
 /// A topic to create.
@@ -16,7 +17,8 @@ struct TopicPlan {
     std::string name;
     std::int32_t partitions = 1;
     std::int16_t replication_factor = 3;
-    /// The brokers of each partition, the preferred leader first. Empty: the controller chooses.
+    /// The brokers of each partition, with the preferred leader first. If this is empty, the
+    /// controller chooses the brokers.
     std::vector<std::vector<std::int32_t>> assignment = {};
     model::config::Settings config = {};
     bool operator==(const TopicPlan&) const = default;

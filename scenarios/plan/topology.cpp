@@ -98,8 +98,7 @@ model::EnsembleConfig ensemble_of(const ClusterScenario& cluster) {
     return ensemble;
 }
 
-// Returns the internal topics with the state of groups and of transactions, as a broker creates
-// them.
+// Returns the name of each client. Clients without an explicit name are called "<kind>-<number>".
 
 template <class Clients>
 std::vector<std::string> numbered_names(const Clients& clients, std::string_view kind) {
@@ -132,7 +131,8 @@ model::ClusterConfig cluster_of(const ClusterScenario& cluster) {
     config.places_in_order = cluster.places_in_order;
     config.settings = with_defaults(Scope::kBroker, cluster.defaults, cluster.config);
     config.zookeepers = cluster.zookeepers;
-    // The only levels that a file with ZooKeeper can have are those that Kafka 3.9 has anyway.
+    // With ZooKeeper, the feature levels can be ignored. A file may then set only the levels that
+    // Kafka 3.9 has anyway.
     if (cluster.has_zookeeper()) {
         config.ensemble = ensemble_of(cluster);
     } else {
@@ -350,7 +350,8 @@ TopicPlan offsets_topic(const model::config::BrokerConfig& broker) {
 std::optional<model::config::BrokerConfig> config_of_first_broker(const Scenario& scenario) {
     const model::ClusterConfig cluster = cluster_of(scenario.cluster);
     const auto node = std::ranges::find_if(cluster.nodes, &model::NodeConfig::is_broker);
-    if (node == cluster.nodes.end()) return std::nullopt;  // A plan can list controllers only.
+    // A plan may list only controllers and no brokers.
+    if (node == cluster.nodes.end()) return std::nullopt;
     const auto broker = model::config_of(cluster, *node);
     if (!broker) return std::nullopt;
     return *broker;

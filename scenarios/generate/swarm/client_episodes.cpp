@@ -9,7 +9,8 @@ using namespace sim::literals;
 
 namespace {
 
-/// A coordinator waits 30 s for a response, but repeats a request at once if its connection breaks.
+/// Delays a transaction marker, and makes the coordinator send the marker again. A coordinator
+/// waits 30 s for a response, but retries immediately if its connection breaks.
 void repeat_late_marker(Episode& episode, Draws& draws) {
     const EventPattern sent{.event = "transaction_markers_sent"};
     const fault::Delay queued{.target = "brokers",
@@ -26,7 +27,7 @@ void repeat_late_marker(Episode& episode, Draws& draws) {
 
 void producer_is_late(Episode& episode, Draws& draws) {
     ProducerScenario& producer = episode.scenario().producers.back();
-    producer.records.reset();  // An earlier episode may have ended it.
+    producer.records.reset();  // Remove any record limit that an earlier episode has set.
     std::string api = "Produce";
     if (producer.transactional_id && draws.percent(50)) {
         api = draws.one_of({"EndTxn", "EndTxn", "EndTxn", "AddPartitionsToTxn", "WriteTxnMarkers"});
@@ -37,7 +38,8 @@ void producer_is_late(Episode& episode, Draws& draws) {
         timeout_in(producer.config, gives_up ? "delivery.timeout.ms" : "request.timeout.ms");
     fault::Message late = delayed_requests(api, timeout + draws.duration(200_ms, 2_s));
     if (!gives_up) late.nth = 1;
-    // A write in a transaction can also wait inside its leader, where it asks the coordinator.
+    // A transactional write can also be delayed inside the leader, while the leader verifies the
+    // transaction with the coordinator.
     if (api == "Produce" && producer.transactional_id && draws.percent(35)) {
         const fault::Delay inside{.target = "brokers",
                                   .point = model::DelayPoint::kVerificationCallback,
@@ -47,7 +49,7 @@ void producer_is_late(Episode& episode, Draws& draws) {
     } else {
         episode.add(late, timeout + 500_ms);
     }
-    // Later records can repair the damage of a late request, so some producers end here.
+    // Later records can hide the damage that a late request causes, so some producers stop here.
     if (gives_up && draws.percent(60)) {
         const sim::Duration active = episode.scenario().phases.warm_up + episode.now();
         producer.records = active * *producer.rate / 1_s + draws.number(1, 4);
@@ -73,7 +75,7 @@ void member_is_late(Episode& episode, Draws& draws) {
     const fault::Pause pause{member};
     const fault::Cut cut{.from = {member}, .to = {"brokers"}};
     episode.add(draws.one_of<FaultAction>({pause, pause, pause, cut, late, damaged}), silence);
-    // The group rebalances without the silent member.
+    // Sometimes crash the other member, so that the group rebalances without the silent member.
     if (draws.percent(30)) episode.add(fault::Crash{members.back()}, 100_ms);
     episode.wait(silence + 1_s);
 }
@@ -93,7 +95,8 @@ void commit_is_late(Episode& episode, Draws& draws) {
     const sim::Duration until_sent = draws.duration(300_ms, 900_ms);
     episode.add(late, until_sent);
     episode.wait(until_sent);
-    // The other worker takes over the partitions while the transaction has offsets of them.
+    // Stop the worker, so that the other worker takes over its partitions while the open
+    // transaction still contains offsets for them.
     episode.add(draw_stop(worker, draws), late.by);
     episode.wait(late.by + 1_s);
 }

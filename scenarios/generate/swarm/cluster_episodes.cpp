@@ -12,7 +12,7 @@ using namespace sim::literals;
 
 namespace {
 
-/// The brokers of a partition, the leader first.
+/// The ids of the brokers that store a partition. The first broker is the leader.
 using ReplicaIds = std::vector<std::int32_t>;
 
 constexpr const char* kFirstPartition = "orders-0";
@@ -21,8 +21,8 @@ Target broker_target(std::int32_t id) {
     return "broker-" + std::to_string(id);
 }
 
-/// Assigns the replicas of the first topic, so that faults can name them. Returns those of
-/// kFirstPartition.
+/// Gives the first topic an explicit replica assignment, so that faults can name the replicas.
+/// Returns the replicas of kFirstPartition.
 ReplicaIds assign_replicas(Scenario& scenario, Draws& draws) {
     TopicPlan& topic = scenario.topics.front();
     while (std::ssize(topic.assignment) < topic.partitions) {
@@ -39,7 +39,7 @@ std::vector<Target> follower_targets(const ReplicaIds& replicas) {
     return followers;
 }
 
-/// Makes the second replica the leader. Returns the new order.
+/// Makes the second replica the leader. Returns the replicas with the new leader first.
 ReplicaIds hand_over(ReplicaIds replicas, Episode& episode, Draws& draws) {
     const Target leader = broker_target(replicas.front());
     std::swap(replicas[0], replicas[1]);
@@ -54,7 +54,7 @@ ReplicaIds hand_over(ReplicaIds replicas, Episode& episode, Draws& draws) {
     return replicas;
 }
 
-/// All members leave their group, and new ones join it later.
+/// Makes all members leave their group at the time `leave`. New members join at the time `join`.
 void replace_members(Scenario& scenario, sim::Duration leave, sim::Duration join) {
     ConsumerScenario successor = scenario.consumers.back();
     if (!successor.group) return;
@@ -67,14 +67,15 @@ void replace_members(Scenario& scenario, sim::Duration leave, sim::Duration join
     scenario.consumers.push_back(std::move(successor));
 }
 
-/// Makes the controller write znodes and send requests at once.
+/// Adds a fault that immediately makes the controller write znodes and send requests.
 void give_controller_work(Episode& episode, Draws& draws) {
     const auto broker = draws.one_of<Target>({"leader(orders-0)", "follower(orders-0, 0)"});
     if (draws.percent(50)) return episode.add(fault::ExpireSession{broker});
     episode.add(fault::ShutDown{broker}, draws.duration(50_ms, 2_s));
 }
 
-/// Makes a broker lose its session, without a restart. Advances the time to that moment.
+/// Makes a broker lose its session without restarting. Advances the episode's time to the moment at
+/// which the session ends.
 void end_session(const Target& broker, Episode& episode, Draws& draws) {
     if (draws.percent(40)) return episode.add(fault::ExpireSession{broker});
     const fault::Cut cut{.from = {broker}, .to = {"zookeepers"}};
@@ -132,7 +133,8 @@ void isr_change_is_late(Episode& episode, Draws& draws) {
     if (!is_removal_late) episode.wait(absence);
     const sim::Duration until_proposed =
         is_removal_late ? absence : draws.duration(300_ms, 1500_ms);
-    episode.add(late);  // Also the next change, which could undo this one.
+    // The delay also affects the next ISR change, which could otherwise undo this change.
+    episode.add(late);
     episode.wait(until_proposed);
     if (draws.percent(85)) episode.add(lag);
     if (draws.percent(is_removal_late ? 20 : 80)) {
@@ -177,7 +179,8 @@ void voters_fail_in_turn(Episode& episode, Draws& draws) {
                                 : timeout_in(cluster.config, "controller.quorum.fetch.timeout.ms");
     for (std::int32_t turns = draws.number(2, 4); turns > 0; --turns) {
         const sim::Duration turn = election + draws.duration(300_ms, 1200_ms);
-        // Brokers still reach it. It returns at about the time when its successor is cut off.
+        // Cut the quorum leader off from the voters, but not from the brokers. It returns at about
+        // the time when its successor is cut off.
         episode.add(
             fault::Cut{.from = {leader}, .to = {format::target_of_voters(episode.scenario())}},
             turn + draws.duration(0_ms, 1_s));
@@ -205,20 +208,22 @@ void partitions_fail_in_turn(Episode& episode, Draws& draws) {
     TopicPlan& topic = episode.scenario().topics.front();
     const std::int32_t first = episode.scenario().cluster.first_broker_id;
     ReplicaIds brokers = draws.in_any_order<std::int32_t>({first, first + 1, first + 2});
-    if (const auto& known = topic.assignment; !known.empty()) {  // The episode is repeated.
+    // If this episode is a repetition, keep the replica assignment of the previous one.
+    if (const auto& known = topic.assignment; !known.empty()) {
         brokers = {known[0][0], known[0][1], known[1][1]};
     }
     topic.partitions = 2;
     topic.replication_factor = 2;
     topic.assignment = {{brokers[0], brokers[1]}, {brokers[0], brokers[2]}};
     topic.config["min.insync.replicas"] = "2";
-    // Then most requests have records for both partitions.
+    // With a long linger time, most requests contain records for both partitions.
     ProducerScenario& producer = episode.scenario().producers.front();
     producer.config["linger.ms"] = "300";
     episode.wait(500_ms);
     if (draws.percent(60)) {
-        // A request waits for one partition, while the other one, which has committed its batch,
-        // loses its follower. The response, NOT_ENOUGH_REPLICAS_AFTER_APPEND, comes in time.
+        // A Produce request waits for the first partition. Meanwhile the second partition, which
+        // has already committed its batch, loses its follower. The producer receives
+        // NOT_ENOUGH_REPLICAS_AFTER_APPEND before the request times out.
         producer.keys = 20;
         producer.rate = 10;
         producer.config["request.timeout.ms"] = "1500";
@@ -317,7 +322,7 @@ void broker_bounces(Episode& episode, Draws& draws) {
     if (draws.percent(70)) episode.add(late_control_requests(delay, draws), 200_ms);
     if (draws.percent(70)) give_controller_work(episode, draws);
     episode.wait(draws.duration(0_ms, 200_ms));
-    // The controller sees only the new registration.
+    // Stall the controller's link to ZooKeeper, so that it sees only the broker's new registration.
     if (draws.percent(50)) {
         episode.add(fault::Stall{.from = {"controller"}, .to = {"zookeepers"}},
                     draws.duration(100_ms, time_to_fence(episode) / 3));

@@ -42,7 +42,7 @@ void draw_nodes(const Features& features, Draws& draws, ClusterScenario& cluster
 
 void draw_zookeeper_timeouts(std::int32_t session, Draws& draws, ClusterScenario& cluster) {
     set_ms(cluster.config, "zookeeper.session.timeout.ms", session);
-    // By default a broker waits only one session for the first election of the ensemble.
+    // By default, a broker would wait only one session timeout for the ensemble's first election.
     set_ms(cluster.config, "zookeeper.connection.timeout.ms", 18'000);
     set_ms(cluster.config, "controller.socket.timeout.ms", draws.one_of({1000, 5000}));
     set_ms(cluster.config, "controlled.shutdown.retry.backoff.ms", 300);
@@ -54,19 +54,20 @@ void draw_zookeeper_timeouts(std::int32_t session, Draws& draws, ClusterScenario
 void draw_kraft_timeouts(std::int32_t session, Draws& draws, Settings& config) {
     set_ms(config, "broker.session.timeout.ms", session);
     set_ms(config, "broker.heartbeat.interval.ms", session / 4);
-    // Before the first election each node asks each controller after this time: Kafka's 20 ms would
-    // cost a quarter of a short run.
+    // Until the first election, each node polls each controller at this interval. With Kafka's
+    // default of 20 ms, this polling would take a quarter of the cost of a short run.
     set_ms(config, "controller.quorum.retry.backoff.ms", 100);
     set_ms(config, "controller.quorum.election.timeout.ms", 300);
-    // An idle voter waits 500 ms for the response to a fetch. It must not time out before.
+    // An idle voter waits 500 ms for each fetch response, so the timeout must be longer than that.
     set_ms(config, "controller.quorum.fetch.timeout.ms", 1000);
     set_ms(config, "controller.quorum.election.backoff.max.ms", 200);
     set_ms(config, "controller.quorum.request.timeout.ms", 800);
-    // The records of an idle controller cause a quarter of all messages.
+    // By default, the no-op records of an idle controller cause a quarter of all messages.
     if (draws.percent(75)) set_ms(config, "metadata.max.idle.interval.ms", 5000);
 }
 
-/// Short timeouts: the cluster reacts within one or two seconds instead of half a minute.
+/// Draws short timeouts, so that the cluster reacts to a fault within one or two seconds instead of
+/// half a minute.
 void draw_timeouts(Draws& draws, ClusterScenario& cluster) {
     const std::int32_t session = draws.one_of({900, 1200, 2000});
     const std::int32_t lag = draws.one_of({500, 1000, 2000});

@@ -70,14 +70,14 @@ NameList operations_of(const Features& features, Draws& draws) {
     return draws.some_of(kinds, 50);
 }
 
-// --- Streams of faults.
+// --- Streams of faults. Each stream is one [[random_faults]] table.
 
 DurationRange draw_lengths(Draws& draws) {
     return draws.one_of<DurationRange>(
         {{50_ms, 500_ms}, {50_ms, 2_s}, {50_ms, 3_s}, {1_s, 3_s}, {2_s, 5_s}});
 }
 
-/// Faults at random times: they make the cluster elect, rebalance and recover.
+/// Draws faults that start at random times. They cause elections, rebalances and recoveries.
 RandomFaults disturbances(const Features& features, Draws draws) {
     return {.every = draws.duration(400_ms, 2500_ms),
             .kinds = node_faults(features, draws),
@@ -86,7 +86,7 @@ RandomFaults disturbances(const Features& features, Draws draws) {
             .at_once = draws.one_of({1, 2, 2, 3})};
 }
 
-/// Faults in the middle of that.
+/// Draws faults that start in the middle of an election, a rebalance or another protocol step.
 RandomFaults interruptions(const Features& features, Draws draws) {
     return {.every = draws.duration(300_ms, 1500_ms),
             .kinds = node_faults(features, draws),
@@ -107,7 +107,7 @@ RandomFaults disk_trouble(const Features& features, Draws draws) {
             .lasts = {500_ms, 3_s}};
 }
 
-/// Faults between brokers and voters, while a broker reports that a disk has failed.
+/// Draws network faults that hit brokers while a broker reports a failed disk to the controller.
 RandomFaults lost_reports(Draws draws) {
     return {.every = 3_s,
             .kinds = {"cut", "reset", "stall"},
@@ -118,7 +118,7 @@ RandomFaults lost_reports(Draws draws) {
 
 // --- Applications.
 
-/// The application of a member is too slow for max.poll.interval.ms.
+/// Slows down the processing of one group member, so that it can exceed max.poll.interval.ms.
 void slow_member(Draws& draws, Scenario& scenario) {
     Episode episode(scenario, draws.duration(0_s, scenario.phases.faults - 1_s));
     const fault::SlowProcessing slow{.target = "random member of billing",
@@ -128,7 +128,7 @@ void slow_member(Draws& draws, Scenario& scenario) {
 
 // --- Episodes and phases.
 
-/// Sets the end of all faults that would last until healing.
+/// Makes every fault that has no duration end at the time `end`, instead of at healing.
 void end_faults(Scenario& scenario, sim::Duration end) {
     for (FaultPlan& fault : scenario.faults) {
         if (fault.lasts || kind_of(fault.action).lasting == model::Lasting::kAtOnce) continue;
@@ -155,7 +155,8 @@ auto draw_episode_kind(const Features& features, const Scenario& scenario, Draws
     return draws.one_of({&partitions_fail_in_turn, &disk_is_behind, &producer_is_late});
 }
 
-/// Repeats one kind of episode, with new draws, as often as it fits into the faults phase.
+/// Repeats one kind of episode as often as it fits into the faults phase. Each repetition makes new
+/// random choices.
 void add_episodes(void (*kind)(Episode&, Draws&), Draws draws, Scenario& scenario) {
     constexpr sim::Duration kAfterLast = 200_ms;
     Episode first(scenario, draws.duration(0_s, 500_ms));
@@ -199,8 +200,9 @@ void add_streams(const Features& features, const Draws& source, Scenario& scenar
     if (features.groups && draws.percent(20)) slow_member(draws, scenario);
 }
 
-// --- Runs like the first scenarios of a user. With Kafka's timeouts, a fault can end before the
-// cluster has noticed it, and its effects can begin after the healing. Short timeouts hide both.
+// --- Runs that resemble a user's first scenarios. These runs use Kafka's default timeouts. A fault
+// can then end before the cluster notices it, and its effects can start after healing. Runs with
+// short timeouts miss both cases.
 
 FaultAction draw_ordinary_action(const Features& features, Draws& draws) {
     std::vector<Target> targets{"leader(orders-0)", "leader(orders-0)", "followers(orders-0)",
@@ -233,12 +235,12 @@ void draw_faults(const Features& features, sim::Duration length, const Draws& so
     draw_phases(features, length, source.split("phases"), scenario);
     Draws draws = source.split("shape");
     const Draws of_episode = source.split("episode");
-    // A monitor of the group's lag sees offsets that no member would ask for.
+    // A tool that monitors the group's lag reads committed offsets that no member would request.
     if (features.groups && source.split("monitor").percent(20)) {
         Episode(scenario, 0_s)
             .add(fault::ReadOffsets{.group = "billing", .every = 200_ms}, scenario.phases.faults);
     }
-    // Rare and without other faults, because it takes more than a minute.
+    // This episode takes more than a minute, so it is rare and runs without other faults.
     if (features.groups && draws.percent(features.small_limits ? 4 : 1)) {
         return add_episodes(episodes::absence_is_long, of_episode, scenario);
     }
@@ -246,17 +248,18 @@ void draw_faults(const Features& features, sim::Duration length, const Draws& so
     if (has_episode) {
         add_episodes(draw_episode_kind(features, scenario, draws), of_episode, scenario);
     }
-    // Other faults often break the sequence of an episode, so most episodes are alone.
+    // Other faults often disturb the sequence of an episode, so most episodes run alone.
     const bool needs_streams = !has_episode || features.bad_disks || features.bad_clocks;
     if (needs_streams || draws.percent(10)) return add_streams(features, source, scenario);
-    // Among many faults, an election or a rebalance soon does what a node missed after a change.
+    // Sometimes add only operator actions. Other faults would soon cause an election or a
+    // rebalance, which would hide that a node has missed the operator's change.
     if (draws.percent(15)) {
         scenario.random_faults.push_back(operations(features, source.split("operator")));
     }
 }
 
 void draw_recreation(Draws draws, Scenario& scenario) {
-    // The next request for metadata would create the topic with the defaults of the brokers.
+    // Otherwise the next Metadata request would recreate the topic with the brokers' defaults.
     scenario.cluster.config["auto.create.topics.enable"] = "false";
     const sim::Duration third = scenario.phases.faults / 3;
     for (std::int32_t i = draws.one_of({1, 1, 1, 0}); i < 2; ++i) {

@@ -1,6 +1,6 @@
-// Mild faults that last for the whole faults phase. A short fault rarely meets a message that is
-// sent once, or the time between two steps of a node; these meet all of them. The file also
-// draws the delays inside nodes.
+// This file draws mild faults that last for the whole faults phase. A short fault rarely hits a
+// message that is sent only once, or the gap between two steps of a node. A lasting fault hits all
+// of them. The file also draws the delays inside nodes.
 
 #include <algorithm>
 #include <string>
@@ -17,7 +17,7 @@ using namespace sim::literals;
 
 namespace {
 
-/// Some messages of one API are lost, or arrive after their timeout.
+/// Drops some messages of one API, or delays them beyond their timeout.
 void lose_messages(Episode& episode, Draws& draws) {
     const std::vector<std::string> apis = format::apis_of(episode.scenario());
     fault::Message lost{.api = draws.in_any_order(apis).front()};
@@ -31,7 +31,8 @@ void lose_messages(Episode& episode, Draws& draws) {
     episode.add(lost);
 }
 
-/// Followers or consumers always have a fetch in flight, and high watermarks lag.
+/// Delays Fetch responses. Followers or consumers then always have a fetch in flight, and high
+/// watermarks lag behind.
 void slow_down_fetches(Episode& episode, Draws& draws) {
     fault::Message slow = delayed_requests("Fetch", draws.duration(30_ms, 400_ms));
     slow.side = fault::Message::Side::kResponse;
@@ -50,7 +51,8 @@ void slow_down_syncs(Episode& episode, Draws& draws) {
                               .effect = sim::disk_fault::Slow{draws.duration(10_ms, 60_ms)}}});
 }
 
-/// Groups rebalance again before they are stable, and other consumers reset their positions.
+/// Restarts clients frequently. Groups then rebalance again before they become stable, and
+/// consumers without a group reset their positions.
 void restart_clients(Episode& episode, Draws& draws) {
     Scenario& scenario = episode.scenario();
     std::vector<Target> clients{"random consumer", "random consumer", "random client"};
@@ -65,7 +67,7 @@ void restart_clients(Episode& episode, Draws& draws) {
     }
 }
 
-// --- Delays inside nodes, as with FoundationDB's BUGGIFY: each run delays a few of the points.
+// --- Delays inside nodes. Like FoundationDB's BUGGIFY, each run enables only a few delay points.
 
 using model::DelayPoint;
 
@@ -75,15 +77,16 @@ fault::Delay draw_inner_delay(DelayPoint point, Draws& draws) {
         delay.target =
             draws.one_of<Target>({"brokers", "brokers", "random broker", "leader(orders-0)"});
     }
-    // Short delays change the order of steps. Long ones outlast elections and timeouts.
+    // Short delays change the order of steps. Long delays last longer than elections and timeouts.
     const sim::Duration longest = draws.one_of({30_ms, 500_ms, 3_s});
     delay.by = draws.duration(10_ms, longest);
     if (draws.percent(30)) delay.count = draws.number(1, 3);
     return delay;
 }
 
-/// Returns a time shortly before one of the other faults, or the next change of a partition: a
-/// delay matters most while leaders and coordinators move. Some begin at any time.
+/// Draws the start of a delay. Most delays start shortly before another fault or at the next change
+/// of a partition, because a delay matters most while leaders and coordinators move. The other
+/// delays start at a random time.
 decltype(FaultPlan::begins) draw_delay_start(const std::vector<FaultPlan>& others,
                                              sim::Duration phase, Draws& draws) {
     const sim::Duration any_time = draws.duration(0_s, phase - 500_ms);

@@ -1,7 +1,9 @@
-// Faults and actions of the operator that the streams and episodes do not have.
+// This file draws the faults and operator actions that the random fault streams and the episodes do
+// not include.
 //
-// Not drawn: add_partitions by a tool from before Kafka 2.8. After the known bug topic-id-dropped,
-// consumers fetch without a pause, and such a run costs as much as a hundred others.
+// It never draws add_partitions by a tool from before Kafka 2.8. That action triggers the known bug
+// topic-id-dropped, after which consumers fetch without a pause. Such a run costs as much as a
+// hundred other runs.
 
 #include <string>
 #include <vector>
@@ -33,8 +35,8 @@ void change_brokers(Episode& episode, Draws& draws, sim::Duration lasts) {
     episode.add(alter, lasts);
 }
 
-/// Gives a partition another number of replicas. With a throttle, the reassignment lasts long
-/// enough to meet other faults, or the next reassignment.
+/// Reassigns a partition to a different number of replicas. The reassignment is usually throttled,
+/// so that it overlaps with other faults or with the next reassignment.
 void move_replicas(Episode& episode, Draws& draws, sim::Duration lasts) {
     const Scenario& scenario = episode.scenario();
     if (draws.percent(70)) {
@@ -58,7 +60,7 @@ void read_group_offsets(Episode& episode, Draws& draws, sim::Duration lasts) {
         lasts);
 }
 
-/// Answers a few requests of clients with any error that Kafka has for them.
+/// Makes a few client requests fail with a random error that Kafka can return for their API.
 void answer_with_error(Episode& episode, Draws& draws, sim::Duration /*lasts*/) {
     std::vector<std::string> apis = format::apis_of(episode.scenario());
     std::erase_if(apis, [](const std::string& api) { return !fault::find_api_errors(api); });
@@ -80,8 +82,8 @@ void corrupt_link(Episode& episode, Draws& draws, sim::Duration lasts) {
                 lasts);
 }
 
-/// Any operation on one kind of file fails, hangs or reads a wrong bit. Most files are only read
-/// when a node starts.
+/// Makes one operation on one kind of file fail, hang or read a flipped bit. Note that a node reads
+/// most files only when it starts.
 void spoil_files(Episode& episode, Draws& draws, sim::Duration lasts) {
     using enum sim::DiskOperation;
     const ClusterScenario& cluster = episode.scenario().cluster;

@@ -1,5 +1,5 @@
-// Settings and ways of applications that few users have, and small limits. Each is a row of a
-// table.
+// This file draws unusual settings, unusual application behaviour and small limits. Each setting or
+// limit is a row in one of the tables below.
 
 #include <algorithm>
 #include <span>
@@ -19,9 +19,10 @@ namespace {
 
 using model::config::Settings;
 
-// Rows for draw_key_values(), with values that take effect within a run.
+// These tables contain rows for draw_key_values(). The values are chosen so that they take effect
+// within one run.
 
-/// Running brokers can change these.
+/// The settings that can be changed while a broker is running.
 constexpr std::string_view kRareDynamicKeys[] = {
     "log.cleaner.threads=2",
     "log.segment.delete.delay.ms=0|500",
@@ -68,7 +69,7 @@ constexpr std::string_view kRareConsumerKeys[] = {
     "fetch.min.bytes=500",
 };
 
-/// Keys of topics, and the keys of brokers that are their defaults.
+/// Pairs of a topic setting and the broker setting that provides its default.
 constexpr std::pair<const char*, const char*> kInheritedKeys[] = {
     {"delete.retention.ms", "log.cleaner.delete.retention.ms"},
     {"min.insync.replicas", "min.insync.replicas"},
@@ -76,8 +77,8 @@ constexpr std::pair<const char*, const char*> kInheritedKeys[] = {
     {"retention.ms", "log.retention.ms"},
 };
 
-/// Draws one value for each key of a row such as "batch.size=0|300 buffer.memory=1024". A repeated
-/// value is drawn more often.
+/// Draws one value for each key in a row such as "batch.size=0|300 buffer.memory=1024". A value
+/// that is listed several times is drawn more often.
 Settings draw_key_values(std::string_view row, Draws& draws) {
     Settings drawn;
     for (const std::string_view setting : model::config::Words(row, ' ')) {
@@ -90,7 +91,8 @@ Settings draw_key_values(std::string_view row, Draws& draws) {
     return drawn;
 }
 
-/// Leaves the keys alone that are set: other draws depend on them.
+/// Adds the settings of some random rows to `config`. Keys that are already set keep their values,
+/// because other random choices depend on them.
 void set_rare_keys(std::span<const std::string_view> rows, Draws& draws, Settings& config) {
     for (const std::string_view row : rows) {
         if (draws.percent(15)) config.merge(draw_key_values(row, draws));
@@ -105,9 +107,11 @@ Settings draw_one_rare_key(std::span<const std::string_view> rows, Draws& draws)
 void vary_cluster(Draws draws, ClusterScenario& cluster) {
     set_rare_keys(kRareDynamicKeys, draws, cluster.config);
     set_rare_keys(kRareBrokerKeys, draws, cluster.config);
-    // Each fetch of a small write then waits for this time, and with replica.fetch.max.bytes=1 it
-    // brings one batch. Followers must keep up with pipelines, and with five members that commit
-    // each 200 ms. Source: Kafka, DelayedFetch.tryComplete.
+    // With replica.fetch.min.bytes, each fetch of a small write waits for the maximum wait time.
+    // With replica.fetch.max.bytes=1, the fetch also returns only one batch. The wait must be
+    // short, so that followers keep up with pipelines and with five members that commit every 200
+    // ms.
+    // Source: Kafka, DelayedFetch.tryComplete.
     if (cluster.config.contains("replica.fetch.min.bytes")) {
         cluster.config["replica.fetch.wait.max.ms"] = "25";
     }
@@ -119,7 +123,7 @@ void vary_producer(Draws& draws, ProducerScenario& producer) {
     set_rare_keys(kRareClientKeys, draws, producer.config);
     set_rare_keys(kRareProducerKeys, draws, producer.config);
     if (!draws.percent(15)) return;
-    // Brokers refuse a timestamp that is more than an hour ahead.
+    // Brokers reject a timestamp that is more than one hour in the future.
     const std::vector<RecordTimestamp> offsets{
         {.distance = -7200_s}, {.distance = -1_s}, {}, {.distance = 1800_s}};
     producer.timestamps = draws.some_of(offsets, 40);
@@ -128,7 +132,8 @@ void vary_producer(Draws& draws, ProducerScenario& producer) {
 void vary_consumer(Draws& draws, ConsumerScenario& consumer) {
     set_rare_keys(kRareClientKeys, draws, consumer.config);
     set_rare_keys(kRareConsumerKeys, draws, consumer.config);
-    // Small fetches never reach that size, so with a long wait the consumer would fall behind.
+    // Small fetches never reach fetch.min.bytes, so a long wait would make the consumer fall
+    // behind.
     if (consumer.config.contains("fetch.min.bytes")) consumer.config["fetch.max.wait.ms"] = "25";
     if (!consumer.group) return;
     if (draws.percent(15)) consumer.concurrent = true;
@@ -137,8 +142,8 @@ void vary_consumer(Draws& draws, ConsumerScenario& consumer) {
     }
 }
 
-/// Adds a member with the other protocol. The coordinator converts the group when it joins or
-/// leaves, if the policy allows that.
+/// Adds a member that uses the other group protocol (classic or KIP-848). When this member joins or
+/// leaves, the coordinator converts the group if the migration policy allows it.
 void migrate_group(ConsumerScenario member, Draws draws, Scenario& scenario) {
     for (const char* key : {"group.instance.id", "partition.assignment.strategy",
                             "session.timeout.ms", "heartbeat.interval.ms"}) {
@@ -163,7 +168,8 @@ void migrate_group(ConsumerScenario member, Draws draws, Scenario& scenario) {
         draws.one_of({"upgrade", "downgrade", "disabled"});
 }
 
-/// Adds a topic. Members subscribe to both by name or by pattern, or one member only to the first.
+/// Adds a second topic. The group members subscribe to both topics, by name or by pattern. In some
+/// runs, one member subscribes only to the first topic.
 void add_second_topic(Draws draws, Scenario& scenario) {
     const std::string first = scenario.topics.front().name;
     const TopicPlan topic{.name = "returns",
@@ -189,9 +195,10 @@ void add_second_topic(Draws draws, Scenario& scenario) {
     scenario.consumers.insert(scenario.consumers.end(), others.begin(), others.end());
 }
 
-// --- Limits that are so small that caches, buffers, indexes and epochs run over within a run.
+// --- Limits that are so small that caches, buffers, indexes and epochs overflow within one run.
 
-// Rows for draw_key_values(). The text of a row is also the name of its random stream.
+// These tables contain rows for draw_key_values(). The text of a row is also the name of the row's
+// random stream.
 
 constexpr std::string_view kSmallBrokerLimits[] = {
     "max.incremental.fetch.session.cache.slots=0|1|2",
@@ -200,7 +207,8 @@ constexpr std::string_view kSmallBrokerLimits[] = {
     "replica.fetch.response.max.bytes=1|400",
     "log.index.size.max.bytes=96|240 log.index.interval.bytes=100",
     "log.cleaner.dedupe.buffer.size=96|240",
-    // The logs of the coordinators are compacted. Their segments cannot be smaller than 1 MiB.
+    // This row makes compaction run on the coordinators' logs. It rolls segments by time, because
+    // their segment size cannot be below 1 MiB.
     "log.roll.ms=1000|3000 log.cleaner.backoff.ms=300 log.cleaner.min.cleanable.ratio=0.05 "
     "log.cleaner.delete.retention.ms=2000|60000",
     "producer.id.expiration.ms=4000 producer.id.expiration.check.interval.ms=500",
@@ -261,7 +269,7 @@ void draw_rare_settings(const Features& features, const Draws& source, Scenario&
         migrate_group(*std::ranges::find_if(scenario.consumers, in_group),
                       source.split("migration"), scenario);
     }
-    // The ACLs are drawn for the first topic.
+    // Runs with security get no second topic, because the ACLs cover only the first topic.
     if (features.groups && !features.security && draws.percent(30)) {
         add_second_topic(source.split("second topic"), scenario);
     }
@@ -290,7 +298,8 @@ void draw_limits(const Features& features, const Draws& source, Scenario& scenar
     if (source.split("metadata").percent(35)) keep_little_metadata(cluster);
     Draws epochs = source.split("epochs");
     if (!features.has_transactions() || !epochs.percent(60)) return;
-    // With transaction.version=2 each transaction takes an epoch, before that only failures do.
+    // With transaction.version=2, every transaction uses up one epoch. With older versions, only
+    // failures use up epochs.
     const std::int32_t left =
         epochs.number(0, features.old_protocols || features.has_zookeeper() ? 2 : 20);
     cluster.first_producer_epoch = static_cast<std::int16_t>(32766 - left);

@@ -13,7 +13,7 @@ namespace {
 
 const std::string kWriter = "writer";
 const std::string kReader = "reader";
-const std::string kGuest = "guest";  // No client of the workload has it.
+const std::string kGuest = "guest";  // No client of the workload logs in as this user.
 
 ListenerPlan draw_listener(const Features& features, Draws& draws) {
     using enum SecurityProtocol;
@@ -67,19 +67,19 @@ void draw_acls(const Features& features, Draws draws, Scenario& scenario) {
         allow(kReader, {"Read"}, &AclPlan::group, "accounting");
         acls.push_back({.user = kReader, .allow = {"Write"}, .transactional_id = "accounting-*"});
     }
-    // The number of a producer follows the transactional id of its table.
+    // The transactional id of each producer ends with the producer's number, so use a prefix ACL.
     for (AclPlan& acl : acls) {
         if (acl.transactional_id == "payments") *acl.transactional_id += "*";
     }
-    // Names that match nothing, but are sorted between a topic and its prefixes.
+    // These ACLs match no topic, but their names sort between the real topic and its prefixes.
     for (const char* other : {"oak*", "ordeal*", "order", "orders-eu*"}) {
         if (draws.percent(40)) acls.push_back({.user = "*", .deny = {"All"}, .topic = other});
     }
 }
 
-/// A user with some rights, but none of an operator, sends the requests of an operator.
+/// Makes a user without administrative rights send administrative requests.
 void draw_forbidden_requests(Draws draws, Scenario& scenario) {
-    // Then everybody may change a resource that has no ACL.
+    // With this setting, every user may change a resource that has no ACL.
     if (scenario.cluster.config.contains("allow.everyone.if.no.acl.found")) return;
     const auto rights = draws.some_of<std::string>({"Describe", "DescribeConfigs", "Read"}, 60);
     scenario.security.acls.push_back({.user = kGuest, .allow = rights, .topic = "orders"});
@@ -128,7 +128,7 @@ fault::LogIn draw_login(const Scenario& scenario, Draws& draws) {
     return login;
 }
 
-/// Adds one change of the operator that suits the cluster, if any.
+/// Adds at most one security-related action that applies to the cluster's configuration.
 void add_security_change(Episode& episode, Draws& draws) {
     const SecurityPlan& security = episode.scenario().security;
     const sim::Duration lasts = draws.one_of({10_ms, 300_ms, 1_s, 3_s});
@@ -138,7 +138,7 @@ void add_security_change(Episode& episode, Draws& draws) {
         if (draws.percent(40)) episode.add(fault::Crash{broker}, lasts);
         episode.add(login, lasts + security.reauthenticate.value_or(1_s) + 1_s);
     } else if (security.authorizer && draws.percent(60)) {
-        // A broker that is away gets several changes at once.
+        // Sometimes stop a broker, so that it receives several ACL changes at once when it returns.
         if (draws.percent(30)) episode.add(draw_stop("random broker", draws), lasts + 500_ms);
         episode.add(draw_acl_change(security, draws), lasts);
     } else if (security.clients().has_scram() && draws.percent(60)) {
@@ -148,7 +148,7 @@ void add_security_change(Episode& episode, Draws& draws) {
         episode.add(spoil);
         episode.wait(lasts);
         if (episode.now() >= episode.scenario().phases.faults) return;
-        // Only a new connection shows a certificate.
+        // Reset the connections, because a certificate is checked only on a new connection.
         episode.add(fault::Reset{.from = {"clients"}, .to = {"brokers"}});
         episode.wait(300_ms);
         if (episode.now() >= episode.scenario().phases.faults) return;
@@ -157,11 +157,11 @@ void add_security_change(Episode& episode, Draws& draws) {
     }
 }
 
-/// The rates are below those of most workloads, and the windows short, so that clients are
-/// throttled within a run.
+/// Draws quotas that throttle clients within one run. The rates are lower than the rates of most
+/// workloads, and the quota windows are short.
 void draw_quotas(Draws draws, Scenario& scenario) {
     scenario.cluster.config["quota.window.num"] = draws.one_of<std::string>({"2", "2", "3"});
-    // A batch that exceeds the quota of all windows is never fetched.
+    // Keep batches small, because a batch that exceeds the quota of all windows is never fetched.
     for (ProducerScenario& each : scenario.producers) each.config["batch.size"] = "512";
     for (PipelinePlan& each : scenario.pipelines) each.producer_config["batch.size"] = "512";
     const std::string any(kDefaultEntity);

@@ -12,7 +12,7 @@ namespace {
 
 constexpr std::string_view kInput = "orders";
 constexpr std::string_view kOutput = "totals";
-/// Clients find new partitions after this time. Kafka's default is five minutes.
+/// Clients discover new partitions after this many milliseconds. Kafka's default is five minutes.
 constexpr std::string_view kMetadataAge = "1000";
 
 // --- Topics.
@@ -21,11 +21,13 @@ void compact(const Features& features, Draws draws, model::config::Settings& con
     config["cleanup.policy"] = features.retention ? "compact,delete" : "compact";
     config["segment.ms"] = draws.one_of<std::string>({"300", "800"});
     config["min.cleanable.dirty.ratio"] = "0.05";
-    // Only a time that is longer than the run shows each tombstone that is removed too early.
+    // The last value is longer than the run. Only such a value reveals every tombstone that is
+    // removed too early.
     config["delete.retention.ms"] = draws.one_of<std::string>({"300", "1000", "8000", "600000"});
 }
 
-// A batch must fit into a segment: see `batch.size` of the producers below.
+// Sets small segments and a short retention. A batch must fit into a segment, so the producers
+// below limit their `batch.size`.
 void retain_little(Draws draws, model::config::Settings& config) {
     config["internal.segment.bytes"] = "4096";
     if (draws.percent(70)) config["retention.bytes"] = draws.one_of<std::string>({"4096", "12288"});
@@ -45,11 +47,12 @@ TopicPlan draw_topic(std::string_view name, const Features& features, Draws& dra
     }
     topic.config["min.insync.replicas"] = std::to_string(minimum);
     if (features.compaction) compact(features, draws.split("compaction"), topic.config);
-    // Workers cannot restore their state from results that were deleted.
+    // The output topic rarely has a short retention, because workers cannot restore their state
+    // from deleted output records.
     if (features.retention && (name == kInput || draws.split("results").percent(30))) {
         retain_little(draws.split("retention"), topic.config);
     }
-    // Producers have to split batches of more than three records.
+    // With this limit, producers must split batches that have more than three records.
     if (draws.percent(4)) topic.config["max.message.bytes"] = "500";
     return topic;
 }
@@ -75,14 +78,15 @@ model::config::Settings producer_config(const Features& features, Draws& draws) 
     return config;
 }
 
-/// With many keys, a tombstone is the last record of its key for longer.
+/// Draws the keys and tombstones for a compacted topic. With many keys, a tombstone remains the
+/// last record of its key for a longer time.
 void draw_compacted_keys(Draws draws, ProducerScenario& producer) {
     producer.keys = draws.one_of({4, 20, 50});
     producer.tombstones = sim::Chance::percent(draws.one_of({0u, 10u, 30u, 50u}));
 }
 
 void add_producers(const Features& features, Draws draws, Scenario& scenario) {
-    // A pipeline writes each record again.
+    // Use fewer producers with a pipeline, because the pipeline writes each record a second time.
     const std::int32_t tables = features.pipeline ? 1 : draws.one_of({1, 1, 2});
     for (std::int32_t i = 0; i < tables; ++i) {
         ProducerScenario producer{.count = draws.one_of({1, 1, 2}),
@@ -108,7 +112,7 @@ void add_transactional_producers(const Features& features, Draws draws, Scenario
     if (draws.percent(30)) producer.config["transaction.timeout.ms"] = "2000";
     scenario.producers.push_back(producer);
     if (!draws.percent(20)) return;
-    // A new instance of the application fences the old one.
+    // Start a second producer with the same transactional id, which fences the first producer.
     producer.starts = draws.duration(500_ms, 2500_ms);
     scenario.producers.push_back(std::move(producer));
 }
@@ -164,7 +168,7 @@ void add_group(const Features& features, Draws draws, Scenario& scenario) {
     scenario.consumers.push_back(members);
     if (!draws.percent(30)) return;
     members.count = 1;
-    // Within the shortest phase of faults: see kShortestFaultsOfSwarm.
+    // These times fit into the shortest faults phase (kShortestFaultsOfSwarm).
     members.joins = {draws.duration(500_ms, 1500_ms)};
     members.config.erase("group.instance.id");
     if (draws.percent(50))

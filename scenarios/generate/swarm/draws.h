@@ -12,18 +12,20 @@
 
 namespace assize::scenarios {
 
-/// Random choices for the generator of random scenarios.
+/// A source of random choices for generating scenarios.
 class Draws {
 public:
-    /// Returns a uniform number in [0, bound).
+    /// A function that returns a uniformly distributed number in [0, bound).
     using Source = std::uint64_t (*)(std::uint64_t bound);
 
     explicit Draws(sim::Random random) : random_(random) {}
-    /// Takes all numbers from a property testing library. Zero gives false, the least value or the
-    /// first one, so that smaller numbers give simpler choices.
+    /// Takes all numbers from `source`, which belongs to a property testing library. Smaller
+    /// numbers give simpler choices. Zero gives false, the minimum of a range, or the first element
+    /// of a list.
     explicit Draws(Source source) : random_(0), source_(source) {}
 
-    /// Returns the child stream with that name. Children of a Source share it.
+    /// Returns the child stream with this name. If the numbers come from a Source, all children
+    /// share that Source.
     Draws split(std::string_view name) const {
         return source_ ? *this : Draws(random_.split(name));
     }
@@ -32,23 +34,26 @@ public:
         if (!source_) return random_.happens(chance);
         return sim::Chance::percent(99 - static_cast<std::uint32_t>(source_(100))) < chance;
     }
-    /// Returns true in so many percent of the cases.
+    /// Returns true with a probability of `chance` percent.
     bool percent(std::uint32_t chance) { return happens(sim::Chance::percent(chance)); }
-    /// Uniform in [least, most].
+    /// Returns a uniformly distributed number in [least, most].
     std::int32_t number(std::int32_t least, std::int32_t most) {
         return static_cast<std::int32_t>(between(least, most));
     }
-    /// Uniform in [least, most], in steps of 10 ms so that plans are readable.
+    /// Returns a uniformly distributed duration in [least, most]. The result is a multiple of 10
+    /// ms, so that plans are easy to read.
     sim::Duration duration(sim::Duration least, sim::Duration most) {
         const sim::Duration step = sim::Duration::milliseconds(10);
         return between(least / step, most / step) * step;
     }
-    /// A repeated value is drawn more often.
+    /// Returns a random element. A value that is listed several times is drawn more often.
     template <class T>
     T one_of(std::initializer_list<T> all) {
         return all.begin()[below(all.size())];
     }
-    /// Returns each element with that chance, and at least one. Requires: `all` is not empty.
+    /// Returns a random, non-empty subset. Each element is included with a probability of `chance`
+    /// percent.
+    /// Requires: `all` is not empty.
     template <class T>
     std::vector<T> some_of(const std::vector<T>& all, std::uint32_t chance) {
         std::vector<T> some;

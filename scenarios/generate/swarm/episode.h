@@ -10,24 +10,25 @@
 
 namespace assize::scenarios {
 
-/// A sequence of related faults that is being added to a scenario.
+/// Builds an episode, which is a sequence of related faults in a scenario.
 ///
 /// Independent faults rarely hit the same replicas within one step of a protocol. The faults of an
-/// episode share their targets, and their times follow from the timeouts of the scenario. Kinds,
-/// targets, order and times are still random.
+/// episode therefore share their targets, and their times are derived from the scenario's timeouts.
+/// The kinds, targets, order and exact times of the faults are still random.
 class Episode {
 public:
-    /// Requires: `scenario` has its cluster and its clients, and outlives this.
+    /// Requires: `scenario` already has its cluster and its clients, and outlives this object.
     Episode(Scenario& scenario, sim::Duration begin) : scenario_(scenario), now_(begin) {}
 
-    /// Adds a fault that begins at the current time of the episode.
+    /// Adds a fault that starts at the episode's current time.
     void add(FaultAction action, std::optional<sim::Duration> lasts = std::nullopt);
-    /// Adds a fault that begins after the first such event from the current time on.
+    /// Adds a fault that starts `delay` after the next matching event. Events before the episode's
+    /// current time are ignored.
     void add_after(EventPattern event, sim::Duration delay, FaultAction action,
                    std::optional<sim::Duration> lasts = std::nullopt);
     /// Advances the current time.
     void wait(sim::Duration duration) { now_ += duration; }
-    /// Returns the current time, since the start of the faults phase.
+    /// Returns the episode's current time, measured from the start of the faults phase.
     sim::Duration now() const { return now_; }
 
     Scenario& scenario() { return scenario_; }
@@ -37,69 +38,78 @@ private:
     sim::Duration now_;
 };
 
-/// Returns the value of a key in milliseconds. Requires: the swarm has set the key.
+/// Returns a setting whose value is in milliseconds as a duration.
+/// Requires: `config` contains `key`.
 sim::Duration timeout_in(const model::config::Settings& config, const std::string& key);
 
-/// Returns the time after which a silent broker is fenced, or has lost its session.
+/// Returns how long a broker must be silent before it is fenced or loses its ZooKeeper session.
 sim::Duration time_to_fence(Episode& episode);
-/// Returns the time after which a leader wants to remove a silent follower from the ISR.
+/// Returns how long a follower must be silent before its leader tries to remove it from the ISR.
 sim::Duration time_to_shrink(Episode& episode);
 
 fault::Message delayed_requests(std::string api, sim::Duration by);
-/// Returns the ids of so many different brokers, in any order.
+/// Returns the ids of `count` different brokers, in random order.
 std::vector<std::int32_t> draw_replicas(const ClusterScenario& cluster, std::int32_t count,
                                         Draws& draws);
-/// Returns a crash, a power loss, a shutdown or a pause.
+/// Draws a fault that stops the target: a crash, a power loss, a shutdown or a pause.
 FaultAction draw_stop(const Target& target, Draws& draws);
 
-/// The kinds of episodes. Each advances the time to its end.
+/// Each function adds one kind of episode, and advances the episode's time to the end of the
+/// episode.
 namespace episodes {
 
-// Episodes of the cluster.
+// Episodes that affect the cluster.
 
 /// The leadership of a partition moves several times, while its replicas miss records or metadata.
 void leadership_moves(Episode& episode, Draws& draws);
-/// A follower leaves the ISR and returns. One of these changes reaches the controller late, and
-/// replicas fail meanwhile.
+/// A follower leaves the ISR and rejoins it. One of these two changes reaches the controller late,
+/// and replicas fail in the meantime.
 void isr_change_is_late(Episode& episode, Draws& draws);
-/// The replicas of a partition fail one after the other. The last one returns first.
+/// The replicas of a partition fail one after another. The replica that failed last returns first.
 void replicas_fail_in_turn(Episode& episode, Draws& draws);
 /// All nodes of one kind fail at once.
 void nodes_fail_together(Episode& episode, Draws& draws);
-/// Leaders of the quorum or the ensemble are cut off one after the other, each with records that it
-/// cannot commit. Requires: more than one voter.
+/// Successive leaders of the KRaft quorum or the ZooKeeper ensemble are isolated. Each leader is
+/// left with records that it cannot commit.
+/// Requires: The cluster has more than one voter.
 void voters_fail_in_turn(Episode& episode, Draws& draws);
-/// Two partitions have the same leader, and lose their only followers at different times.
+/// Two partitions have the same leader and one follower each. The two followers fail at different
+/// times.
 void partitions_fail_in_turn(Episode& episode, Draws& draws);
-/// A broker fails while its disk is behind with the syncs of several segments.
+/// A broker fails while several of its log segments are still waiting to be synced.
 void disk_is_behind(Episode& episode, Draws& draws);
-/// For about a minute a broker is down and groups have no members. That is the shortest time after
-/// which Kafka deletes offsets and old metadata.
+/// A broker is down, and groups have no members, for about a minute. A minute is the shortest time
+/// after which Kafka deletes committed offsets and old metadata.
 void absence_is_long(Episode& episode, Draws& draws);
-/// The partition of a coordinator is reassigned several times, also together with one of a topic.
-/// Requires: groups or transactions.
+/// A coordinator's partition is reassigned several times, sometimes together with a partition of an
+/// ordinary topic.
+/// Requires: The scenario has groups or transactions.
 void coordinator_moves(Episode& episode, Draws& draws);
-/// The first topic is deleted and created again. A broker or a client may miss both.
+/// The first topic is deleted and created again. A broker or a client may miss both changes.
 void topic_is_recreated(Episode& episode, Draws& draws);
 
 // Episodes of a cluster with ZooKeeper.
 
-/// The controller loses its session while it has work, or while its requests are late.
+/// The controller loses its session while it is busy, or while its requests are delayed.
 void controller_is_replaced(Episode& episode, Draws& draws);
-/// A broker registers again so soon that requests for its last registration are still in flight.
+/// A broker registers again so quickly that requests for its previous registration are still in
+/// flight.
 void broker_bounces(Episode& episode, Draws& draws);
-/// Several brokers lose their sessions in a row. Then an ISR has to change.
+/// Several brokers lose their sessions, one after another. Afterwards an ISR has to change.
 void sessions_expire(Episode& episode, Draws& draws);
-/// A server misses writes, and servers fail while it catches up. Requires: more than one server.
+/// A ZooKeeper server misses some writes, and servers fail while it catches up.
+/// Requires: The ensemble has more than one server.
 void ensemble_synchronizes(Episode& episode, Draws& draws);
 
-// Episodes of clients.
+// Episodes that affect clients.
 
-/// Requests of a producer arrive after it has sent them again, or has given them up.
+/// A producer's requests arrive after the producer has retried them or has given up on them.
 void producer_is_late(Episode& episode, Draws& draws);
-/// A member of a group is silent for about its session, and returns. Requires: Features::groups.
+/// A group member is silent for about one session timeout, and then returns.
+/// Requires: Features::groups is set.
 void member_is_late(Episode& episode, Draws& draws);
-/// A worker of a pipeline stops while its commit is in flight. Requires: Features::pipeline.
+/// A pipeline's worker stops while its commit is in flight.
+/// Requires: Features::pipeline is set.
 void commit_is_late(Episode& episode, Draws& draws);
 
 }  // namespace episodes

@@ -13,11 +13,12 @@ struct Feature {
     bool Features::*is_used;
     std::string_view name;
     std::string_view words;
-    std::uint32_t percent;  // Of the runs, by default.
+    std::uint32_t percent;  // The default percentage of runs that use the feature.
     std::uint32_t percent_with_transactions = percent;
 };
 
-/// Transactions and the pipeline come first: the shares of the others depend on them.
+/// Transactions and the pipeline must come first, because the probabilities of the other features
+/// depend on them.
 constexpr auto kFeatures = std::to_array<Feature>({
     {&Features::transactions, "transactions", "transactions", 25},
     {&Features::pipeline, "pipeline", "a pipeline", 12},

@@ -21,73 +21,79 @@ struct Features {
     bool retention = false;
     bool recreation = false;  // A topic is deleted and created again.
     bool small_limits = false;
-    bool unsafe_clients = false;  // No acks=all, idempotence, retries, or epoch in commits.
-    bool unsafe_cluster = false;  // Two replicas, min.insync.replicas=1, unclean elections ...
-    bool old_protocols = false;   // Defaults and features of older releases.
-    bool bad_disks = false;       // Disks that fail, lie or rot.
+    /// Clients may run without acks=all, idempotence or retries, or commit without a leader epoch.
+    bool unsafe_clients = false;
+    /// The cluster may have only two replicas, min.insync.replicas=1 or unclean elections, for
+    /// example.
+    bool unsafe_cluster = false;
+    bool old_protocols = false;  // The cluster uses the defaults and features of older releases.
+    bool bad_disks = false;      // Disks may fail, report false syncs or corrupt stored data.
     bool bad_clocks = false;
     bool security = false;
-    bool delays = false;  // Inside nodes.
+    bool delays = false;  // Work inside nodes is delayed.
     bool rare_settings = false;
     bool rare_faults = false;
     bool lasting_faults = false;
-    bool defaults = false;          // Topics and clients leave keys unset.
-    bool default_timeouts = false;  // Those of Kafka, with a few faults that last long.
-    std::int32_t zookeepers = 0;    // 0: KRaft.
+    bool defaults = false;  // Topics and clients leave some settings at their defaults.
+    /// The run uses Kafka's default timeouts, and has a few long faults.
+    bool default_timeouts = false;
+    std::int32_t zookeepers = 0;  // The number of ZooKeeper servers, or 0 for KRaft.
 
     bool has_transactions() const { return transactions || pipeline; }
     bool has_groups() const { return groups || pipeline; }
     bool has_zookeeper() const { return zookeepers > 0; }
 };
 
-/// The shares of the runs that use features, by their names: "bad_disks". Others have their
-/// defaults.
+/// Maps the name of a feature, such as "bad_disks", to the share of runs that use the feature.
+/// Features that are not listed keep their default share.
 using FeatureChances = std::map<std::string, sim::Chance, std::less<>>;
 
 std::vector<std::string_view> feature_names();
-/// Each feature has its own random stream.
+/// Draws the features of one run. Each feature has its own random stream.
 Features draw_features(const FeatureChances& chances, Draws draws);
-/// Returns the names of the features: "groups, compaction".
+/// Returns the enabled features as text, such as "groups, compaction".
 std::string to_words(const Features& features);
 
-// The parts of a random scenario, in this order: each uses the earlier ones.
+// The following functions draw the parts of a random scenario. Each function uses the parts that
+// have been drawn before it.
 
 void draw_cluster(const Features& features, Draws draws, ClusterScenario& cluster);
 /// Draws topics, producers, consumers and pipelines.
 void draw_workload(const Features& features, const Draws& source, Scenario& scenario);
-/// Draws the phases, an episode or random faults, and the times at which members are slow.
+/// Draws the phases, and an episode or random faults. Also draws when group members are slow.
 void draw_faults(const Features& features, sim::Duration length, const Draws& source,
                  Scenario& scenario);
-/// Adds delays inside nodes, most of them near the faults that the scenario has.
+/// Adds delays inside nodes. Most delays start close to an existing fault of the scenario.
 void draw_delays(const Features& features, Draws draws, Scenario& scenario);
-/// Draws values for keys that the other parts leave alone, a second topic for the group, and a
-/// member with the other group protocol.
+/// Draws values for settings that the other functions do not set. It may also add a second topic
+/// for the group, and a member that uses the other group protocol.
 void draw_rare_settings(const Features& features, const Draws& source, Scenario& scenario);
-/// Draws up to four faults of the kinds that no stream or episode has.
+/// Draws up to four faults of kinds that the random fault streams and the episodes do not include.
 void draw_rare_faults(const Features& features, Draws draws, Scenario& scenario);
 /// Draws mild faults that last until healing: lost messages, slow fetches or syncs, and restarts of
 /// clients.
 void draw_lasting_faults(Draws draws, Scenario& scenario);
-/// Lets the first topic inherit keys from the brokers, and gives clients Kafka's long timeouts: the
-/// short ones of the swarm would soon end the wait of a client that is stuck.
+/// Makes the first topic inherit settings from the brokers, and gives clients Kafka's long default
+/// timeouts. The swarm's short timeouts would hide a stuck client, because they soon end its wait.
 void draw_defaults(Draws draws, Scenario& scenario);
-/// Draws the phases, and one to three faults of everyday operation. Most last until the healing.
+/// Draws the phases, and one to three faults that are common in production. Most of these faults
+/// last until healing.
 void draw_ordinary_faults(const Features& features, sim::Duration length, Draws draws,
                           Scenario& scenario);
-/// Removes the timeouts that the other parts have set, so that those of Kafka apply.
+/// Removes the timeouts that the other functions have set, so that Kafka's defaults apply.
 void use_default_timeouts(Scenario& scenario);
 /// Draws protocols, users and ACLs, and the changes that an operator makes to them.
 void draw_security(const Features& features, const Draws& source, Scenario& scenario);
-/// Lowers limits of nodes and clients so far that the run reaches them.
+/// Lowers the limits of nodes and clients so that the run reaches them.
 void draw_limits(const Features& features, const Draws& source, Scenario& scenario);
-/// Lets the operator delete the first topic and create it again, once or twice. Requires: its
-/// settings are final.
+/// Makes the operator delete and recreate the first topic, once or twice.
+/// Requires: The topic's settings will not change any more.
 void draw_recreation(Draws draws, Scenario& scenario);
 
-/// Makes nodes write snapshots of the metadata often, and delete the log before them.
+/// Makes nodes write metadata snapshots often, and delete the part of the log before each snapshot.
 void keep_little_metadata(ClusterScenario& cluster);
 
-/// Return one of the rare settings that an operator can change at any time.
+/// These functions return one unusual setting that an operator can change at any time.
 model::config::Settings draw_topic_change(Draws& draws);
 model::config::Settings draw_broker_change(Draws& draws);
 

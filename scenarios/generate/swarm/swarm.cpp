@@ -14,7 +14,7 @@ using namespace sim::literals;
 
 namespace {
 
-// Steps of a typical run, up to the end of its faults.
+// The number of simulation steps that a typical run takes until its faults phase ends.
 constexpr std::int32_t kStepsMost = 200'000;
 
 SchedulePlan draw_schedule(Draws draws) {
@@ -37,8 +37,8 @@ std::int32_t draw_zookeepers(const SwarmSettings& settings, Draws draws) {
     return draws.one_of({1, 1, 1, 3, 3, 3, 3, 5});
 }
 
-/// Returns random faults of some of these types. Half of the runs have them at moments of a
-/// protocol.
+/// Returns random faults of some of the given kinds. In half of the runs, the faults start at
+/// protocol steps such as elections.
 RandomFaults added_faults(const std::vector<std::string>& kinds, Draws draws) {
     RandomFaults faults{.every = draws.duration(300_ms, 2500_ms),
                         .kinds = draws.some_of(kinds, 50),
@@ -95,7 +95,8 @@ Scenario draw_swarm(std::uint64_t seed, const SwarmSettings& settings, const Dra
 Scenario draw_workload_for(const ClusterScenario& cluster, const Draws& source) {
     Features features = draw_features({}, source.split("features"));
     features.zookeepers = cluster.zookeepers;
-    // Internal topics have three replicas, and the drawn members have short sessions.
+    // Transactions and groups need three brokers, because internal topics have three replicas.
+    // Groups also need a cluster that allows the short session timeouts of the generated members.
     const auto session = cluster.config.find("group.min.session.timeout.ms");
     if (cluster.brokers < 3) features.transactions = false;
     if (cluster.brokers < 3 || session == cluster.config.end() ||

@@ -11,50 +11,55 @@
 
 namespace assize::scenarios {
 
-/// The shortest faults phase of the swarm: clients start, join and leave within that time.
+/// The shortest faults phase that the swarm supports. Clients start, join and leave within this
+/// time.
 inline constexpr sim::Duration kShortestFaultsOfSwarm = sim::Duration::seconds(3);
 
 struct SwarmSettings {
-    /// The length of the faults phase, at least kShortestFaultsOfSwarm. A run exceeds it only if
-    /// its first episode does.
+    /// The length of the faults phase, which must be at least kShortestFaultsOfSwarm. The phase is
+    /// extended only if the run's first episode needs more time.
     sim::Duration faults = sim::Duration::seconds(20);
     FeatureChances features = {};
-    /// The size of the ensemble in all runs; 0 for KRaft. None: a fifth of the runs have one.
+    /// The number of ZooKeeper servers in every run, or 0 for KRaft. If this is empty, one run in
+    /// five uses ZooKeeper.
     std::optional<std::int32_t> zookeepers = std::nullopt;
-    /// Planted in all runs. If it needs KRaft or ZooKeeper, all runs have that mode.
-    /// Requires: `zookeepers` does not contradict it.
+    /// A bug to plant in every run. If the bug needs KRaft or ZooKeeper, every run uses that mode.
+    /// Requires: `zookeepers` does not select the other mode.
     std::optional<model::PlantedBug> bug = std::nullopt;
     std::int32_t first_broker_id = 1;  // 0 or 1.
 };
 
-/// Draws a random scenario: topology, configuration, topics, clients and kinds of faults. Each seed
-/// uses only some of the features, and each of them with another intensity ("swarm testing",
-/// Groce et al. 2012), because a run that does everything at once reaches few rare states.
-/// The scenario contains everything that was drawn; plan_of() then draws its records and faults.
+/// Draws a random scenario, including its topology, configuration, topics, clients and kinds of
+/// faults. Each seed enables only some features, and varies their intensity, because a run that
+/// does everything at once reaches few rare states ("swarm testing", Groce et al. 2012). The
+/// scenario contains all of these choices. plan_of() then draws the individual records and faults.
 Scenario draw_swarm(std::uint64_t seed, const SwarmSettings& settings = {});
-/// The same with the choices of `source`. The seed is only stored.
+/// Like the function above, but takes all choices from `source`. The seed is only stored in the
+/// scenario.
 Scenario draw_swarm(std::uint64_t seed, const SwarmSettings& settings, const Draws& source);
 
-/// Draws topics and clients for a cluster, without faults. Transactions need three brokers; groups
-/// also need group.min.session.timeout.ms <= 500.
+/// Draws topics and clients for a cluster, but no faults. Transactions and groups are drawn only if
+/// the cluster has at least three brokers. Groups also need group.min.session.timeout.ms <= 500.
 Scenario draw_workload_for(const ClusterScenario& cluster, const Draws& source);
 
-/// Returns the plan of a seed in the default hunt.
+/// Returns the plan that the default hunt runs for this seed.
 Plan draw_plan(std::uint64_t seed, const SwarmSettings& settings = {});
 
-// The hunt of a scenario file, with the bounds of its [hunt] table (docs/scenarios.md).
+// The following functions serve a hunt that is based on a scenario file. The file's [hunt] table
+// defines what may vary (see docs/scenarios.md).
 
-/// Returns the settings that a seed draws from HuntScenario::vary, in the form of `--set`. The file
-/// has to be read again with them.
+/// Draws one value for each key of HuntScenario::vary, and returns the settings in the "key=value"
+/// form of `--set`. The caller must read the file again with these settings.
 std::vector<std::string> draw_settings(const Scenario& scenario, std::uint64_t seed);
 
-/// Returns the plan of a seed: the random parts of the scenario itself, and those that its [hunt]
-/// table adds. Without that table this is plan_of().
+/// Returns the plan for a seed. It draws the scenario's own random parts, and the random parts that
+/// the [hunt] table adds. Without a [hunt] table, the result is the same as from plan_of().
 Plan draw_plan(const Scenario& scenario, std::uint64_t seed);
-/// The same, but `source` chooses what the [hunt] table adds.
+/// Like the function above, but takes the choices for the [hunt] table from `source`.
 Plan draw_plan(const Scenario& scenario, std::uint64_t seed, const Draws& source);
 
-/// Returns the plan of a seed outside of a hunt: see HuntScenario::in_runs.
+/// Returns the plan for a single run outside a hunt. The [hunt] table applies only if
+/// HuntScenario::in_runs is set.
 Plan plan_of_single_run(const Scenario& scenario, std::uint64_t seed);
 
 }  // namespace assize::scenarios

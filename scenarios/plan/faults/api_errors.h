@@ -13,30 +13,34 @@ namespace assize::scenarios::fault {
 /// An error in a response.
 struct ApiError {
     model::wire::ErrorCode code;
-    /// True if single topics or partitions have it. Other errors are about all that a request asks
-    /// for one group or transactional id, or about the whole request.
+    /// True if the error is reported for individual topics or partitions. Otherwise the error
+    /// applies to a whole group, a whole transactional id or the whole request.
     bool is_of_topic;
 };
 
-/// The errors with which a broker answers an API. Lists are names, separated by spaces.
-/// Source: the documentation of Kafka's response classes, and the errors that KafkaApis,
-/// ReplicaManager and the coordinators return beyond that.
+/// The errors that a broker can return for one API. Each list is a string of names separated by
+/// spaces.
+/// Source: The documentation of Kafka's response classes, plus the additional errors that
+/// KafkaApis, ReplicaManager and the coordinators return.
 struct ApiErrors {
     model::wire::ApiKey api;
-    std::string_view selectors;  // The keys of a message that its requests have a value for.
+    /// The keys of a `message` fault, such as "topic", that can select requests of this API.
+    std::string_view selectors;
     std::string_view of_topics;
-    std::string_view of_request;  // Without UNKNOWN_SERVER_ERROR, which each API has.
+    /// Errors for the whole request. UNKNOWN_SERVER_ERROR is not listed, because every API has it.
+    std::string_view of_request;
 
     bool has_selector(std::string_view key) const;
-    /// Returns none if Kafka never gives that error.
+    /// Looks up an error by name. Returns std::nullopt if Kafka never returns that error for this
+    /// API.
     std::optional<ApiError> find(std::string_view error) const;
-    /// Returns the names of all its errors, sorted.
+    /// Returns the sorted names of all errors of this API.
     std::vector<std::string_view> names() const;
 };
 
-/// Returns the APIs that a fault can answer with an error, or select by the names in a request.
+/// Returns the APIs for which a fault can inject an error, or select requests by their content.
 std::span<const ApiErrors> all_api_errors();
-/// Returns null for any other API.
+/// Returns the entry of all_api_errors() for this API, or null if there is no entry.
 const ApiErrors* find_api_errors(std::string_view api);
 
 }  // namespace assize::scenarios::fault

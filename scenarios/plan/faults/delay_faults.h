@@ -1,6 +1,6 @@
 #pragma once
 
-// Delays inside a node: docs/delays.md.
+// Delays inside a node. See docs/delays.md.
 
 #include <algorithm>
 #include <array>
@@ -31,7 +31,8 @@ struct Delay {
     Target target;
     model::DelayPoint point = model::DelayPoint::kRequestQueue;
     sim::Duration by = sim::Duration::zero();
-    std::optional<std::uint64_t> count = std::nullopt;  // In all targets together.
+    /// The maximum number of delays, counted over all targets together.
+    std::optional<std::uint64_t> count = std::nullopt;
     static void keys(auto add) {
         add(Key<&Delay::target, as::Target>{"target", "the broker or controller", kRequired});
         add(Key<&Delay::point, as::Word<model::DelayPoint, kDelayPointNames>>{

@@ -19,8 +19,8 @@ struct Disk {
         .lasting = Lasting::kUntilEnd};
     Target target;
     sim::DiskFault fault;
-    /// DiskTable (scenarios/format/action_tables.cpp) has the keys of `fault`, which depend on each
-    /// other.
+    /// Declares only the target. The keys for `fault` depend on each other, so DiskTable in
+    /// scenarios/format/action_tables.cpp defines them.
     static void keys(auto add) {
         add(Key<&Disk::target, as::Target>{"target", "the node with that disk", kRequired});
     }
@@ -48,7 +48,7 @@ struct RotLog {
         .area = FaultArea::kDisk,
         .lasting = Lasting::kAtOnce};
     Target target;
-    std::string partition;  // "orders-0"
+    std::string partition;  // For example "orders-0".
     static void keys(auto add) {
         add(Key<&RotLog::target, as::Target>{"target", "the broker with the replica", kRequired});
         add(Key<&RotLog::partition, as::Partition>{"partition", "a partition such as orders-0",

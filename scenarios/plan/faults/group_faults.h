@@ -36,7 +36,8 @@ struct ReadOffsets {
         .lasting = Lasting::kUntilEnd};
     std::string group;
     sim::Duration every = sim::Duration::seconds(1);
-    /// True if the coordinator must not answer while transactions with offsets are open.
+    /// If true, the coordinator must not return offsets while an open transaction has pending
+    /// offsets.
     bool require_stable = false;
     static void keys(auto add) {
         add(Key<&ReadOffsets::group, as::Group>{"group", "the group of a [[consumer]]", kRequired});

@@ -1,6 +1,7 @@
 #pragma once
 
-// The terms in which a type of fault describes itself: docs/architecture.md#adding-a-fault.
+// Each type of fault uses these types to describe its name and its keys. See
+// docs/architecture.md#adding-a-fault.
 
 #include <cstdint>
 #include <string>
@@ -14,28 +15,35 @@ namespace assize::scenarios {
 /// A type of fault or operator action. Scenario files, reports, `assize list faults`, the JSON
 /// Schema and docs/scenarios.md use this description.
 struct FaultKind {
-    std::string_view name;     // The key in a [[fault]].
-    std::string_view meaning;  // A sentence without capital letter and full stop.
-    std::string_view example;  // A line of a [[fault]].
+    std::string_view name;     // The key that selects this action in a [[fault]] table.
+    std::string_view meaning;  // One sentence, without an initial capital or a full stop.
+    std::string_view example;  // An example line for a [[fault]] table.
     model::FaultArea area;
     model::Lasting lasting;
 };
 
-/// The processes or hosts that a fault affects: "broker-1", "producer-1", "brokers", "controllers",
-/// "clients", "nodes", "controller" (the active one), "zookeepers", "zookeeper leader",
-/// "zookeeper followers", "leader(orders-0)", "followers(orders-0)",
-/// "isr(orders-0)", "follower(orders-0, 1)" (the nth by id, from 0), "coordinator(billing)" (of a
-/// group or a transactional id), "member(billing, 0)" (the nth consumer of the group), "rack(a)"
-/// (its nodes and clients), "client(my-id)" (those with that client.id), "app" (the copies
-/// of the application), "app-1". A role is resolved when
-/// the fault begins. Scenarios can also have
-/// "random broker", "random rack", "random follower of orders-0" etc.; plans cannot.
+/// The processes or hosts that a fault affects. A target has one of these forms:
+/// - A name, such as "broker-1", "producer-1" or "app-1".
+/// - A set: "brokers", "controllers", "clients", "nodes", "zookeepers", or "app" for all copies of
+///   the application.
+/// - A role in the cluster: "controller" (the active controller), "zookeeper leader" or
+///   "zookeeper followers".
+/// - A role in a partition: "leader(orders-0)", "followers(orders-0)", "isr(orders-0)" or
+///   "follower(orders-0, 1)". Followers are sorted by id and counted from 0.
+/// - "coordinator(billing)" is the coordinator of a group or a transactional id.
+/// - "member(billing, 0)" is the nth consumer of a group.
+/// - "rack(a)" selects the nodes and clients in a rack.
+/// - "client(my-id)" selects the clients with that client.id.
+///
+/// A role is resolved when the fault starts. A scenario may also use random targets, such as
+/// "random broker", "random rack" or "random follower of orders-0". A plan may not.
 using Target = std::string;
 
-/// Returns one target that selects all these: the value of `crash = ["broker-1", "rack(b)"]`.
-/// Only keys of the type as::Target and RandomFaults::targets can have it. Requires: not empty.
+/// Combines several targets into one Target, as in `crash = ["broker-1", "rack(b)"]`. A combined
+/// target is allowed only in keys of type as::Target and in RandomFaults::targets.
+/// Requires: `targets` is not empty.
 Target list_of(const std::vector<Target>& targets);
-/// The inverse of list_of(). A target that is no list is its own only part.
+/// Splits a target that list_of() has combined. For any other target, returns just that target.
 std::vector<Target> parts_of(const Target& target);
 
 namespace fault {
@@ -43,21 +51,22 @@ namespace fault {
 using model::FaultArea;
 using model::Lasting;
 
-/// Types of keys. The type determines how a value is read, written and checked, and what it refers
-/// to: random targets are drawn, and the shrinker drops references to what it removed.
+/// The types of keys. A key's type determines how its value is read, written and validated. The
+/// type also says what the value refers to. Assize uses that information to draw random targets,
+/// and to drop references to the parts that the shrinker has removed.
 namespace as {
 
 struct Target {};
 struct Targets {};
 struct TargetGroups {};  // At least two lists of targets.
-struct Broker {};        // An id.
-struct Brokers {};       // At least one id.
+struct Broker {};        // A broker id.
+struct Brokers {};       // At least one broker id.
 struct Topic {};
-struct Partition {};  // "orders-0"
+struct Partition {};  // For example "orders-0".
 struct Group {};
 struct TransactionalId {};
 
-/// The base of the types that refer to nothing in a plan.
+/// The base class of the key types that do not refer to any other part of a plan.
 struct Plain {};
 struct Flag : Plain {};
 struct Api : Plain {};  // Kafka's name for a request.
@@ -66,12 +75,13 @@ struct Chance : Plain {};
 struct PartitionCount : Plain {};
 struct User : Plain {};
 struct ScramUser : Plain {};
-/// `limits`: the minimum, and optionally the maximum; for durations in nanoseconds.
+/// `limits` is the minimum, optionally followed by the maximum. For Duration, the limits are in
+/// nanoseconds.
 template <class Integer, std::int64_t... limits>
 struct Number : Plain {};
 template <std::int64_t... limits>
 struct Duration : Plain {};
-/// `words`: an array with the name of each enumerator, in order.
+/// An enum value. `words` is an array that contains the name of each enumerator, in order.
 template <class Enum, const auto& words>
 struct Word : Plain {};
 template <class Config>
@@ -82,8 +92,8 @@ struct Settings : Plain {};
 inline constexpr std::int64_t kHour = 3'600'000'000'000;
 inline constexpr bool kRequired = true;
 
-/// A key of an action in a file, and the member that holds its value. The first key of an action
-/// can be given without a table if no other is required: crash = "broker-1".
+/// Connects a key of an action to the member that stores its value. If no other key is required, a
+/// file can give the value of the first key without a table, as in `crash = "broker-1"`.
 template <auto member, class Type>
 struct Key {
     std::string_view name;
@@ -91,9 +101,10 @@ struct Key {
     bool is_required = false;
 };
 
-/// A conflict between the values of an action, from its optional member function errors().
+/// A conflict between the values of an action. An action reports such conflicts from its optional
+/// member function errors().
 struct KeyError {
-    std::string_view key;  // Empty: the error is reported at the table.
+    std::string_view key;  // If this is empty, the error is reported for the whole table.
     std::string message;
 };
 using KeyErrors = std::vector<KeyError>;

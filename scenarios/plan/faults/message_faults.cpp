@@ -15,7 +15,8 @@ namespace assize::scenarios::fault {
 
 namespace {
 
-/// An empty key stands for any API of the table.
+/// Returns the names of the APIs whose requests can be selected by `key`. If `key` is empty,
+/// returns all APIs in all_api_errors().
 std::string apis_with_selector(std::string_view key) {
     std::vector<std::string_view> names;
     for (const ApiErrors& each : all_api_errors()) {
@@ -81,7 +82,8 @@ KeyErrors Message::errors() const {
         found.push_back({"error", "'error' is only allowed with fate = \"error\""});
     }
     if (topic && partition) found.push_back({"topic", "'partition' already names the topic"});
-    if (std::ranges::count(api_names(), api) == 0) return found;  // The key reports that.
+    // The codec of the key 'api' reports an unknown API.
+    if (std::ranges::count(api_names(), api) == 0) return found;
     const bool is_of_kafka = !api.starts_with(kZooKeeperApi) && !api.starts_with(kZabApi);
     if (client_id && !is_of_kafka) found.push_back({"client_id", api + " has no client.id"});
     const ApiErrors* own = find_api_errors(api);

@@ -1,6 +1,6 @@
 #pragma once
 
-// Faults of single requests and responses.
+// Faults that affect individual requests and responses.
 
 #include <array>
 #include <cstdint>
@@ -18,15 +18,16 @@ namespace assize::scenarios::fault {
 
 // Names of ZooKeeper's messages in Message::api.
 
-/// The client protocol. "ZooKeeper.setData" etc. select one operation.
+/// ZooKeeper's client protocol. A name such as "ZooKeeper.setData" selects a single operation.
 inline constexpr std::string_view kZooKeeperApi = "ZooKeeper";
-inline constexpr std::string_view kZooKeeperNotification = "notification";  // Only responses.
-/// Requests are the packets of a follower, responses those of its leader. "Zab.PROPOSAL" etc.
-/// select one type.
+/// A notification from a ZooKeeper server. It exists only as a response.
+inline constexpr std::string_view kZooKeeperNotification = "notification";
+/// ZooKeeper's replication protocol. A follower's packets count as requests, and the leader's
+/// packets count as responses. A name such as "Zab.PROPOSAL" selects a single type of packet.
 inline constexpr std::string_view kZabApi = "Zab";
 inline constexpr std::string_view kZabElectionApi = "ZabElection";
 
-/// Returns all values of Message::api.
+/// Returns all valid values of Message::api.
 const std::vector<std::string>& api_names();
 
 struct Message {
@@ -43,23 +44,26 @@ struct Message {
     static constexpr std::array<std::string_view, 2> kSides = {"request", "response"};
     static constexpr std::array<std::string_view, 5> kFates = {"drop", "delay", "hold", "corrupt",
                                                                "error"};
-    std::string api;  // "Produce"
+    std::string api;  // For example "Produce".
     Side side = Side::kRequest;
-    std::vector<Target> from = {};  // Empty: any sender.
+    std::vector<Target> from = {};  // If this is empty, any sender matches.
     std::vector<Target> to = {};
-    // The request must name these. None: any.
+    // Each of the next five filters, if it is set, selects only requests that contain its value.
     std::optional<std::string> client_id = std::nullopt;
     std::optional<std::string> topic = std::nullopt;
-    std::optional<std::string> partition = std::nullopt;  // "orders-0"
+    std::optional<std::string> partition = std::nullopt;  // For example "orders-0".
     std::optional<std::string> group = std::nullopt;
     std::optional<std::string> transactional_id = std::nullopt;
-    // From the nth selected message on, each is affected by `chance`, until `count` were.
-    std::optional<std::uint64_t> nth = std::nullopt;    // From 1.
-    std::optional<std::uint64_t> count = std::nullopt;  // None: 1 with `nth`, else no limit.
+    // Starting with the nth matching message, each message is affected with the probability
+    // `chance`. The fault stops after it has affected `count` messages.
+    std::optional<std::uint64_t> nth = std::nullopt;  // Counted from 1.
+    /// The default is 1 if `nth` is set, and unlimited otherwise.
+    std::optional<std::uint64_t> count = std::nullopt;
     std::optional<sim::Chance> chance = std::nullopt;
     Fate fate = Fate::kDrop;
-    sim::Duration by = sim::Duration::zero();         // The delay of Fate::kDelay.
-    std::optional<std::string> error = std::nullopt;  // Kafka's name, with Fate::kError.
+    sim::Duration by = sim::Duration::zero();  // The length of the delay, for Fate::kDelay.
+    /// Kafka's name of the error to return, for Fate::kError.
+    std::optional<std::string> error = std::nullopt;
     static void keys(auto add) {
         add(Key<&Message::api, as::Api>{
             "api", "Kafka's name for the request: Produce, Fetch ...; or a message of ZooKeeper",

@@ -20,7 +20,7 @@ struct Cut {
         .lasting = Lasting::kUntilEnd};
     std::vector<Target> from;
     std::vector<Target> to;
-    bool one_way = false;  // Only messages of `from` are lost.
+    bool one_way = false;  // If true, only the messages that `from` sends are lost.
     static void keys(auto add) {
         add(Key<&Cut::from, as::Targets>{"from", "one side", kRequired});
         add(Key<&Cut::to, as::Targets>{"to", "the other side", kRequired});
@@ -141,7 +141,7 @@ struct Corrupt {
         .lasting = Lasting::kUntilEnd};
     std::vector<Target> from;
     std::vector<Target> to;
-    std::int32_t per_mille = 10;  // Share of corrupted frames.
+    std::int32_t per_mille = 10;  // How many out of 1,000 frames are corrupted.
     static void keys(auto add) {
         add(Key<&Corrupt::from, as::Targets>{"from", "the senders", kRequired});
         add(Key<&Corrupt::to, as::Targets>{"to", "the receivers", kRequired});

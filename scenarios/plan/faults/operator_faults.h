@@ -66,7 +66,7 @@ struct CreateTopic {
         .area = FaultArea::kOperator,
         .lasting = Lasting::kAtOnce};
     TopicPlan topic;
-    static void keys(auto) {}  // It has the keys of a [[topic]].
+    static void keys(auto) {}  // This action uses the keys of a [[topic]].
     bool operator==(const CreateTopic&) const = default;
 };
 
@@ -130,7 +130,8 @@ struct AlterBrokers {
             R"(alter_brokers = { config = { "leader.replication.throttled.rate" = 100000 } })",
         .area = FaultArea::kOperator,
         .lasting = Lasting::kUntilEnd};
-    std::optional<std::int32_t> broker = std::nullopt;  // None: the cluster-wide default.
+    /// If this is empty, the action changes the cluster-wide default.
+    std::optional<std::int32_t> broker = std::nullopt;
     model::config::Settings config = {};
     static void keys(auto add) {
         add(Key<&AlterBrokers::broker, as::Broker>{"broker",
@@ -149,7 +150,7 @@ struct DeleteRecords {
         .area = FaultArea::kOperator,
         .lasting = Lasting::kAtOnce};
     std::string partition;
-    std::int64_t before = -1;  // -1: the high watermark.
+    std::int64_t before = -1;  // The first offset to keep. -1 means the high watermark.
     static void keys(auto add) {
         add(Key<&DeleteRecords::partition, as::Partition>{
             "partition", "a partition such as orders-0", kRequired});

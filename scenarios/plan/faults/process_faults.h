@@ -1,6 +1,6 @@
 #pragma once
 
-// Crashes, shutdowns and pauses of processes, and the end of their sessions.
+// Faults that crash, shut down or pause a process, or that expire its session.
 
 #include <variant>
 

@@ -1,6 +1,6 @@
 #pragma once
 
-// An operator's changes of rights, quotas and credentials.
+// Operator actions that change ACLs, quotas and credentials.
 
 #include <array>
 #include <cstdint>
@@ -13,7 +13,7 @@
 
 namespace assize::scenarios::fault {
 
-/// The base of the actions that have the keys of a table of [security].
+/// The base class of the actions that use the same keys as one of the tables in [security].
 template <class Table>
 struct WithTable {
     Table table;

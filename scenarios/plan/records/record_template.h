@@ -10,39 +10,46 @@
 
 namespace assize::scenarios {
 
-/// The content of the records of a producer. Key, value and the values of headers are templates:
-/// texts with placeholders. A placeholder is a word of letters and underscores in braces, so the
-/// braces of JSON need no escape.
-/// Invariant: all placeholders are in kPlaceholders, and {line} occurs only if there are lines.
+/// Defines the content of a producer's records. The key, the value and the header values are
+/// templates, which are strings with placeholders. A placeholder consists only of letters and
+/// underscores in braces, so the braces of JSON need no escaping.
+/// Invariant: Every placeholder is in kPlaceholders, and {line} is used only if `lines` is not
+/// empty.
 struct RecordTemplate {
-    std::optional<std::string> key = std::nullopt;    // None: that of the send.
-    std::optional<std::string> value = std::nullopt;  // None: as without a template.
+    /// If this is empty, the key from the SendPlan is used.
+    std::optional<std::string> key = std::nullopt;
+    /// If this is empty, the value is generated as for a producer without a template.
+    std::optional<std::string> value = std::nullopt;
     std::map<std::string, std::string> headers = {};
-    std::vector<std::string> lines = {};  // Used in turn. They are not templates.
+    /// The values for {line}, used in rotation. Placeholders in these lines are not expanded.
+    std::vector<std::string> lines = {};
     bool operator==(const RecordTemplate&) const = default;
 };
 
-/// The index of the record among those of its producer, the name of the producer, and the line.
+/// The valid placeholders. {n} is the index of the record within its producer, {producer} is the
+/// producer's name, and {line} is an entry of RecordTemplate::lines.
 inline constexpr std::array<std::string_view, 3> kPlaceholders{"{n}", "{producer}", "{line}"};
 
-/// The last header of a record from a template. Such records can be equal, so it has the name of
-/// the send.
+/// The header that identifies a record made from a template. It is needed because such records can
+/// otherwise be identical. It is always the last header, and contains the name of the send.
 inline constexpr std::string_view kSendHeader = "assize-send";
 
-/// Returns the words in braces of a text, with their braces, as views into it.
+/// Returns the placeholders in `text`, including their braces. The results point into `text`.
 std::vector<std::string_view> placeholders_in(std::string_view text);
 
-/// A record of a producer with a template.
+/// One record of a producer that uses a template.
 struct TemplatedRecord {
     const RecordTemplate& content;
     std::string_view producer;
     std::size_t index;
 
-    /// Returns a template of `content` with the values of this record.
+    /// Replaces the placeholders in `text`, which is a template from `content`, by this record's
+    /// values.
     std::string expand(std::string_view text) const;
 };
 
-/// Returns the approximate size of the largest value. Requires: there is a template for values.
+/// Returns the approximate size of the largest value that the template can produce.
+/// Requires: `content.value` is set.
 std::size_t largest_value_of(const RecordTemplate& content);
 
 }  // namespace assize::scenarios

@@ -52,7 +52,7 @@ void SendStream::draw() {
     if (rule.rate) {
         at_ += times_.exponential(mean_interval(rule));
     } else {
-        // The first interval is a random part of one, so that producers are not synchronized.
+        // Shorten the first interval by a random amount, so that producers do not send in lockstep.
         at_ += index_ == 0 ? times_.between(sim::Duration::zero(), *rule.every) : *rule.every;
     }
     drawn_.at = sim::Duration::microseconds(at_ / sim::Duration::microseconds(1));

@@ -10,20 +10,22 @@
 
 namespace assize::scenarios {
 
-/// The sends of a producer in the order of time, from its list or drawn from its rule. A rule
-/// always gives the same sends, also in a run with a `reseed`.
+/// Yields the sends of a producer in time order. The sends come from the producer's list, or are
+/// drawn from its rule. A rule always gives the same sends, even in a run with a `reseed`.
 class SendStream {
 public:
-    /// Requires: the plan outlives this.
+    /// Requires: `plan` outlives this object.
     explicit SendStream(const ProducerPlan& plan);
 
-    /// Returns the next send, which is valid until pop(); null after the last one.
+    /// Returns the next send, or null if no sends are left. The pointer is valid until pop() is
+    /// called.
     const SendPlan* peek() const;
-    /// Returns the number of sends before the next one.
+    /// Returns the index of the next send, counted from 0.
     std::size_t index() const { return index_; }
-    /// Requires: there is a next send.
+    /// Advances to the following send.
+    /// Requires: peek() does not return null.
     void pop();
-    /// Drops the sends that are due before that time.
+    /// Skips the sends that are due before `time`.
     void skip_to(sim::Duration time);
 
 private:
@@ -38,11 +40,12 @@ private:
     SendPlan drawn_{.at = sim::Duration::zero(), .topic = {}};
 };
 
-/// Returns the number of sends without drawing them: that of a rule is its average.
+/// Returns the total number of sends without drawing them. For a rule, it uses the expected number.
 std::int64_t expected_sends(const std::vector<ProducerPlan>& producers);
 
-/// Replaces the rules by lists of the same sends if they are few: about 10 000 in all. A list shows
-/// each record, and allows to remove single ones.
+/// Replaces the producers' rules by explicit lists of the same sends, if there are at most about
+/// 10,000 sends in total. A list shows every record, and makes it possible to remove single
+/// records.
 void list_sends_if_few(std::vector<ProducerPlan>& producers);
 
 }  // namespace assize::scenarios

@@ -40,7 +40,7 @@ bool is_sought(const checkers::PropertyVerdict& property, const AttemptLimits& l
                                              property.promise == checkers::Promise::kPromised);
 }
 
-/// Requires: the objection is not about a violation of a property.
+/// Requires: The objection is not about a violated guarantee.
 Failure failure_of(const checkers::Objection& objection) {
     if (const checkers::LimitVerdict* limit = objection.limit) {
         const auto name = fmt::format("{}{}", kLimitPrefix, to_string(limit->limit.measure));
@@ -70,7 +70,7 @@ struct EndingRow {
     std::string_view name;
     ExitCode code;
 };
-/// In the order of Outcome::Ending.
+/// The rows are in the order of Outcome::Ending.
 constexpr auto kEndings = std::to_array<EndingRow>({{"held", ExitCode::kHeld},
                                                     {"violated", ExitCode::kViolated},
                                                     {"undecided", ExitCode::kUndecided},
@@ -100,12 +100,13 @@ void set_ending(Outcome& outcome, const RunResult& result) {
     }
     if (!outcome.failures.empty()) return end(kViolated);
     if (result.interrupted) return end(kOverLimit, "it was interrupted");
-    // A search ignores a violation that the plan expects, and that is missing.
+    // If the plan expects a violation that did not occur, a search does not treat that as a
+    // failure.
     const std::string why = checkers::why_undecided(result.verdict);
     end(!outcome.idle_faults.empty() ? kIdleFault : why.empty() ? kHeld : kUndecided, why);
 }
 
-/// Adds an observer to a run. `observer` points to it from the start of the run to its verdict.
+/// Adds an observer to a run. `observer` is valid from the start of the run until its verdict.
 template <class Observer>
 void observe_with(const Observer*& observer, RunOptions& options) {
     options.observers.push_back([&observer](sim::Trace& trace) {
@@ -115,7 +116,8 @@ void observe_with(const Observer*& observer, RunOptions& options) {
     });
 }
 
-/// "process 3 failed at x.cpp:41; event #12" becomes "process # failed at x.cpp:#".
+/// Replaces numbers with '#' and drops the text after "; ". For example, "process 3 failed at
+/// x.cpp:41; event #12" becomes "process # failed at x.cpp:#".
 std::string without_numbers(std::string_view line) {
     std::string kept;
     for (const char c : line.substr(0, line.find("; "))) {

@@ -12,44 +12,51 @@
 
 namespace assize::scenarios {
 
-/// The failures of a run. Searches for a known failure must see it even if the plan expects it.
+/// Selects what counts as a failure of a run. A search for a known failure must see that failure
+/// even if the plan expects it.
 enum class Judged : std::uint8_t {
-    kAsRun,     // Those for which `assize run` fails: see checkers::objections_to().
-    kPromises,  // Also expected violations of promised guarantees, but no missing violation.
-    kAll,       // Also violations that no promise covers, such as losses with acks=1.
+    kAsRun,  // Whatever makes `assize run` fail (see checkers::objections_to()).
+    /// Also counts expected violations of promised guarantees. An expected violation that is
+    /// missing does not count.
+    kPromises,
+    /// Also counts violations of guarantees that were not promised, such as losses with acks=1.
+    kAll,
 };
 
-/// The start of Failure::property for a limit of the scenario.
+/// The prefix of Failure::property when a limit of the scenario is exceeded.
 inline constexpr std::string_view kLimitPrefix = "limit.";
-/// The end of the signature of an expectation that is not met.
+/// The suffix of Failure::signature when an expectation is not met.
 inline constexpr std::string_view kNotAsExpected = "-not-as-expected";
 
 /// Limits of one run of a hunt.
 struct AttemptLimits {
     std::uint64_t max_events = 5'000'000;
-    sim::Duration max_time = sim::Duration::seconds(1'800);  // Virtual.
+    sim::Duration max_time = sim::Duration::seconds(1'800);  // The limit in virtual time.
     Judged judged = Judged::kPromises;
-    /// Its ids take precedence over `judged`, and Judged::kAll over its `allows_all`.
+    /// Caveat ids that are listed here take precedence over `judged`. Judged::kAll takes precedence
+    /// over `allows_all`.
     checkers::CaveatPolicy caveats = {.allows_all = true};
     bool strict = false;  // See Verdict::is_strict.
 };
 
 using SignatureOf = std::function<std::string(const checkers::PropertyVerdict&)>;
 
-/// Returns the violations that count, the leading one first. Those with a known cause come last,
-/// and have its signature.
+/// Returns the violations that count as failures, most important first. Violations with a known
+/// cause come last, and their signature is derived from that cause.
 std::vector<Failure> failures_of(const checkers::Verdict& verdict, const AttemptLimits& limits,
                                  const SignatureOf& signature);
 
-/// Runs a plan in this process and sums up the result. Sets the limits, `caveats` and `on_verdict`
-/// of `options`. Requires: no other simulation exists in this thread.
+/// Runs a plan in this process and summarizes the result. Overwrites the limits, `caveats` and
+/// `on_verdict` in `options`.
+/// Requires: No other simulation exists in this thread.
 Outcome attempt(const Plan& plan, const AttemptLimits& limits = {}, RunOptions options = {});
 
-/// Returns the failure of a run in which the code under test crashed. `message` is the text that it
-/// left: the first line is the summary, and the rest, such as a backtrace, is `observed`.
+/// Returns the failure for a run in which the code under test crashed. `message` is the crash
+/// message. Its first line becomes the summary, and the rest, such as a backtrace, becomes
+/// `observed`.
 ///
-/// Crashes with the same first line are of one kind, whatever numbers it contains. Context after
-/// "; " does not count.
+/// Crashes with the same first line get the same signature. Numbers and any text after "; " are
+/// ignored in this comparison.
 Failure crash_failure(std::string_view message);
 
 }  // namespace assize::scenarios

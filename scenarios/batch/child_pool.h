@@ -13,27 +13,30 @@
 
 namespace assize::scenarios {
 
-/// Runs other programs, several at once. The destructor kills them, with all their descendants.
+/// Runs several child programs concurrently. The destructor kills them and all their descendants.
 class ChildPool {
 public:
-    /// `stagger` is the real time between two starts: programs need most CPU time while they start.
+    /// `stagger` is the real time between two starts. The starts are spread out because programs
+    /// use the most CPU while they start.
     ChildPool(int size, sim::Duration stagger) : size_(size), stagger_(stagger) {}
 
     struct Ended {
         std::uint64_t job;
-        std::optional<int> exit_status;  // None: the program was killed at its limit.
+        std::optional<int> exit_status;  // Empty if the program was killed at its time limit.
         std::int64_t wall_ns;
     };
 
     bool has_room() const;
     std::size_t running() const { return children_.size(); }
 
-    /// Starts a program. `job` is the caller's number for it. Fails: with the error of the system.
+    /// Starts a program. `job` is a number by which the caller identifies the program.
+    /// Fails: The operating system cannot start the program.
     sim::Result<void, std::string> start(
         std::uint64_t job, const std::vector<std::string>& command, const ChildOptions& options,
         std::int64_t limit_ns = std::numeric_limits<std::int64_t>::max());
 
-    /// Returns a program that has ended, or nothing after a short wait.
+    /// Returns a program that has ended. Returns std::nullopt if no program ends within a short
+    /// wait.
     std::optional<Ended> take();
 
     /// Sends SIGTERM to all programs, and kills those that have not ended after `patience`.
@@ -50,7 +53,7 @@ private:
 
     const int size_;
     const sim::Duration stagger_;
-    std::list<Child> children_;  // In the order of their starts.
+    std::list<Child> children_;  // Ordered by start time.
     Stopwatch since_start_;
 };
 

@@ -10,24 +10,27 @@ namespace assize::scenarios {
 
 /// One way in which a run failed.
 ///
-/// Two failures with equal signatures are of one kind: the same property broke, and the events that
-/// explain it are of the same kinds and happened in the same kinds of processes. Times, numbers and
-/// names do not count. With a known cause, only the property and that cause count.
+/// Two failures are of the same kind if their signatures are equal. That means that the same
+/// guarantee was violated, and that the violation is explained by the same kinds of events in the
+/// same kinds of processes. Times, numbers and names are ignored. If the cause is known, only the
+/// guarantee and that cause are compared.
 struct Failure {
-    /// "durability.acked-survives"; or "limit.write_outage", "impact.skipped", or "crash".
+    /// What failed, such as "durability.acked-survives", "limit.write_outage", "impact.skipped" or
+    /// "crash".
     std::string property;
-    /// The property and a hash of the witness: "durability.acked-survives-7b3e01c2". Or the
-    /// property and the caveat.
+    /// The property followed by a hash of the events that explain the violation, such as
+    /// "durability.acked-survives-7b3e01c2". If the cause is known, the caveat replaces the hash.
     std::string signature;
-    std::string summary = {};  // One sentence, in the words of the verdict.
+    std::string summary = {};  // One sentence, taken from the verdict.
     std::string expected = {};
     std::string observed = {};
-    std::string unpromised = {};  // Why no promise covers it. Empty if one does.
-    std::string caveat = {};      // The id of its known cause. Empty if it has none.
+    std::string unpromised = {};  // Why the guarantee was not promised. Empty if it was promised.
+    std::string caveat = {};      // The id of the known cause. Empty if the cause is unknown.
     bool operator==(const Failure&) const = default;
 };
 
-/// The result of a run as far as a hunt needs it. Small, because workers send it to the hunt.
+/// The part of a run's result that a hunt needs. It is kept small, because worker processes send it
+/// to the hunt.
 struct Outcome {
     enum class Ending : std::uint8_t {
         kHeld,        // No failure. Violations with a known cause are in `caveats`.
@@ -35,23 +38,24 @@ struct Outcome {
         kUndecided,   // The run shows no violation, but does not prove a guarantee either.
         kCrashed,     // The code under test crashed: see `failures`.
         kOverLimit,   // The run was stopped at a limit of time or events.
-        kNoVerdict,   // The plan is not possible, or the cluster did not start: see `why`.
+        kNoVerdict,   // The plan is invalid, or the cluster did not start (see `why`).
         kIdleFault,   // No failure, but a fault that the plan asks for had no effect.
         kNothingRan,  // No client had a record to send.
     };
     Ending ending = Ending::kNoVerdict;
-    std::string why = {};  // Why the run proves nothing, or less than its plan asked for.
+    std::string why = {};  // Why the run is inconclusive, or tested less than its plan specified.
     std::uint64_t trace_hash = 0;
-    std::vector<Failure> failures = {};    // The leading one first.
-    std::vector<std::string> probes = {};  // The coverage probes that it reached, sorted.
+    std::vector<Failure> failures = {};    // The most important failure comes first.
+    std::vector<std::string> probes = {};  // The coverage probes that the run reached, sorted.
     RunStats stats = {};
-    std::vector<std::string> caveats = {};      // The known causes of its violations, sorted.
+    std::vector<std::string> caveats = {};      // The known causes of the run's violations, sorted.
     bool has_unscoped_caveat = false;           // See Verdict.
-    checkers::RunImpact run_impact = {};        // The same.
-    std::vector<checkers::Advice> advice = {};  // The same.
-    /// The faults that hit nothing although they must (RunError), by their index in Plan::faults.
+    checkers::RunImpact run_impact = {};        // See Verdict.
+    std::vector<checkers::Advice> advice = {};  // See Verdict.
+    /// The indexes in Plan::faults of the required faults that had no effect (see RunError).
     std::vector<std::int64_t> idle_faults = {};
-    /// The properties that are undecided, whether or not they are promised. They have no signature.
+    /// The guarantees that are undecided, whether or not they are promised. These entries have no
+    /// signature.
     std::vector<Failure> doubts = {};
 
     /// Returns true if the run reached its end and was checked.
@@ -62,7 +66,7 @@ struct Outcome {
 };
 
 std::string_view to_string(Outcome::Ending ending);
-/// Returns the exit code that `assize run` has for such a run.
+/// Returns the exit code that `assize run` gives for a run with this ending.
 ExitCode exit_code_of(Outcome::Ending ending);
 
 }  // namespace assize::scenarios

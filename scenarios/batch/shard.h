@@ -7,32 +7,33 @@
 
 namespace assize::scenarios {
 
-/// The part of a hunt that one of several machines or processes does: every `count`th seed.
+/// The part of a hunt that one of several machines or processes runs. A shard takes one seed out of
+/// every `count` seeds.
 /// Invariant: 0 <= index < count.
 struct Shard {
     std::uint64_t index = 0;
     std::uint64_t count = 1;
 
-    /// Returns the number of the part from 1 to `count`: 0/4 is the same part as 4/4.
+    /// Returns the number of the shard, from 1 to `count`. Shard 0/4 is the same as shard 4/4.
     std::uint64_t number() const { return index == 0 ? count : index; }
     bool operator==(const Shard&) const = default;
 };
 
 inline constexpr std::uint64_t kUnknownShardCount = 65'536;
 
-/// Reads "2/4". The parts can be numbered from 1 to 4 or from 0 to 3: either way they cover all
-/// seeds. Returns none if it is no part.
+/// Parses a text such as "2/4". Four shards can be numbered from 1 to 4 or from 0 to 3, and both
+/// numberings cover all seeds. Returns std::nullopt if the text is not a valid shard.
 std::optional<Shard> parse_shard(std::string_view text);
 
-/// Returns the part that the environment names: GTEST_SHARD_INDEX of GTEST_TOTAL_SHARDS, the rank
-/// of Open MPI or Slurm, the task of a Slurm array, CI_NODE_INDEX of GitLab, or
-/// JOB_COMPLETION_INDEX of a Kubernetes job. Returns none if there is no such variable.
+/// Returns the shard that environment variables specify, or std::nullopt if none of them is set.
+/// The sources are GTEST_SHARD_INDEX with GTEST_TOTAL_SHARDS, the rank in Open MPI or Slurm, the
+/// task of a Slurm array, GitLab's CI_NODE_INDEX, and JOB_COMPLETION_INDEX of a Kubernetes job.
 ///
-/// Kubernetes does not tell a job the number of its parts. Without a variable JOB_COMPLETIONS it is
-/// kUnknownShardCount, so that no two parts have a seed in common.
+/// Kubernetes does not tell a job how many shards there are. Unless JOB_COMPLETIONS is set, the
+/// count is kUnknownShardCount, so that no two shards have a seed in common.
 std::optional<Shard> shard_of_environment();
 
-/// Returns "2of4" for 2/4, for names of folders.
+/// Returns a text for folder names, such as "2of4" for shard 2/4.
 std::string to_string(const Shard& shard);
 
 }  // namespace assize::scenarios

@@ -1,4 +1,4 @@
-// Faults of wall clocks.
+// Faults that affect wall clocks.
 
 #include <fmt/format.h>
 

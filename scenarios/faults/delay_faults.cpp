@@ -1,4 +1,4 @@
-// Delays inside a node.
+// Faults that add delays inside a node.
 
 #include <fmt/format.h>
 

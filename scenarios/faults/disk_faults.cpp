@@ -1,4 +1,4 @@
-// Faults of disks.
+// Faults that affect disks.
 
 #include <fmt/format.h>
 
@@ -14,15 +14,15 @@ namespace assize::scenarios {
 
 namespace {
 
-/// Injects faults into the disk of each target. At the end, nodes that shut down because of a disk
-/// failure are started again.
+/// Injects faults into the disk of each target. When the faults end, nodes that have shut down
+/// because of a disk failure are restarted.
 Effect of_faults(const FaultTools& tools, Names targets, std::string what,
                  std::vector<sim::DiskFault> faults) {
     const World& world = tools.world;
     DownCounts& down_counts = tools.down_counts;
     struct Installed {
         std::vector<sim::DiskFaultGuard> guards;
-        std::uint64_t struck = 0;  // By faults that have ended.
+        std::uint64_t struck = 0;  // The number of hits by faults that have already ended.
     };
     const auto installed = std::make_shared<Installed>();
     const auto hits = [installed] {
@@ -77,7 +77,7 @@ std::optional<LastByte> last_byte(const World& world, const std::string& name,
         for (const std::string& path : disk.paths_below(directory + "/" + partition)) {
             const auto status = disk.stat(path);
             if (!path.ends_with(".log") || !status || status->size == 0) continue;
-            last = LastByte{path, status->size - 1};  // Names are sorted by offset.
+            last = LastByte{path, status->size - 1};  // The sorted file names are in offset order.
         }
     }
     return last;

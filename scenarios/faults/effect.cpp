@@ -5,7 +5,7 @@
 namespace assize::scenarios {
 
 EffectResult effect_of(const FaultAction& action, const FaultTools& tools) {
-    // An action converts only to the variant of its own family.
+    // Each action converts only to the variant of its own family, which selects the overload.
     return std::visit([&](const auto& one) { return effect_in_family(one, tools); }, action);
 }
 

@@ -22,31 +22,33 @@ struct FaultTools {
     World& world;
     DownCounts& down_counts;
     Operator& by_operator;
-    const ResponseWatch* answers;  // Null if no fault of the plan needs it.
+    const ResponseWatch* answers;  // Null if no fault in the plan needs the watch.
     bool sees_nodes = true;        // See RunOptions.
 };
 
-/// A fault with known targets, ready to begin.
+/// A fault whose targets have been resolved, and which is ready to start.
 struct Effect {
     Names targets = {};
     std::string what;  // Description for the user.
     std::function<void()> act = {};
-    /// Empty if the fault has no duration.
+    /// Ends the fault. Empty if the fault has no duration.
     std::function<void()> revert = {};
-    /// Returns the number of times it had an effect. Empty if it always has one.
+    /// Returns how often the fault has had an effect. Empty if the fault always has an effect.
     std::function<std::uint64_t()> hits = {};
-    /// The result of an operator's request, which takes time. Faults with `ask` have no `act`.
+    /// The result of an operator's request. A request takes time, so a fault that sends one uses
+    /// `ask` instead of `act`.
     struct Answer {
         std::string error;  // Empty on success.
         std::string message;
     };
     std::function<Answer(sim::Fiber&, model::client::Admin&)> ask = {};
-    /// The operator's request at the end. If empty, the fault ends with the first response.
+    /// The operator's request that ends the fault. If this is empty, the fault ends as soon as
+    /// `ask` has received its response.
     std::function<Answer(sim::Fiber&, model::client::Admin&)> ask_back = {};
     /// The targets on each side. Empty if the fault has no sides.
     std::vector<Names> sides = {};
-    /// Takes the function that ends the fault, and calls it outside of all fibers once the fault
-    /// can have no more effect. Empty if that never happens.
+    /// Registers a callback that ends the fault. The callback runs outside of all fibers when the
+    /// fault can have no further effect. Empty if the fault never reaches that state.
     std::function<void(std::function<void()>)> when_used_up = {};
 };
 
@@ -62,10 +64,10 @@ Effect::Answer answer_of(const model::client::AdminResult<T>& result) {
     return {std::string(to_string(result.error().code)), result.error().message};
 }
 
-/// Fails: with a description, if there is no target at this time.
+/// The effect of a fault, or an error message if the fault currently has no target.
 using EffectResult = sim::Result<Effect, std::string>;
 
-// Each is defined in the file of its family, such as network_faults.cpp.
+// Each overload is defined in the file for its family of faults, such as network_faults.cpp.
 EffectResult effect_in_family(const fault::ProcessFault& action, const FaultTools& tools);
 EffectResult effect_in_family(const fault::NetworkFault& action, const FaultTools& tools);
 EffectResult effect_in_family(const fault::MessageFault& action, const FaultTools& tools);

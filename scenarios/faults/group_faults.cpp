@@ -1,4 +1,5 @@
-// Faults of consumer groups: slow applications, and operators that read committed offsets.
+// Faults that concern consumer groups. They slow down an application, or make an operator read the
+// committed offsets.
 
 #include <fmt/format.h>
 
@@ -18,10 +19,12 @@ namespace {
 struct OffsetReader {
     bool stopped = false;
     std::uint64_t answers = 0;
-    std::set<model::TopicPartition> seen = {};  // They had an offset in some answer.
+    /// The partitions that have had an offset in any response.
+    std::set<model::TopicPartition> seen = {};
 };
 
-/// States the fact of a coordinator that the checkers do not see. Its epoch is unknown.
+/// Emits the events that the coordinator would emit, for runs in which the checkers cannot see the
+/// coordinator. The coordinator's epoch is unknown.
 void state_offsets(sim::Fiber& fiber, const fault::ReadOffsets& read, OffsetReader& reader,
                    const model::client::Offsets& offsets) {
     for (const auto& each : offsets) reader.seen.insert(each.first);

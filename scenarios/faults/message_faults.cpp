@@ -1,4 +1,5 @@
-// Faults of single messages, selected by API, side, sender, receiver, content and occurrence.
+// Faults that affect individual messages. A fault can select messages by API, direction (request or
+// response), sender, receiver and content, and can select only the nth match.
 
 #include <fmt/format.h>
 
@@ -37,7 +38,8 @@ using Side = fault::Message::Side;
 /// Chooses the messages that one fault affects, and counts them.
 class MessageChoice {
 public:
-    /// Unset hosts stand for any. Requires: `world` outlives all calls.
+    /// An unset `from` or `to` matches any host.
+    /// Requires: `world` must exist whenever a method is called.
     MessageChoice(const World& world, fault::Message message, std::optional<sim::HostSet> from,
                   std::optional<sim::HostSet> to, sim::Random random)
         : world_(world),
@@ -48,24 +50,25 @@ public:
 
     const fault::Message& message() const { return message_; }
 
-    /// Each returns true if the keys of the fault allow its arguments.
+    /// Each overload returns true if its arguments match the filters of the fault.
     bool selects(sim::HostId from, sim::HostId to) const;
     bool selects(const model::wire::RequestHeader& header) const;
     bool selects(const RequestItem& item) const;
-    /// The same for the frame of a request: for its header, and for any of its items.
+    /// Returns true if the header of the request and at least one of its items match the filters.
     bool selects_request(std::span<const std::byte> frame) const;
 
-    /// Counts a selected message. Returns true if it is affected, by `nth`, `count` and `chance`.
+    /// Counts a matching message. Returns true if the fault affects this message, according to
+    /// `nth`, `count` and `chance`.
     bool takes();
     /// Returns true if takes() will never be true again.
     bool is_over() const;
-    /// Sets the function that takes() calls with the last message that it affects.
+    /// Sets a callback. takes() calls it when it accepts the last message that the fault affects.
     void on_last(std::function<void()> notify) { on_last_ = std::move(notify); }
     void end() { has_ended_ = true; }
     std::uint64_t hits() const { return hits_; }
 
-    /// Returns "orders-0" or "orders", or none if the item has no topic. An id that no running node
-    /// knows stands for the name.
+    /// Returns "orders-0" or "orders", or std::nullopt if the item has no topic. If no running node
+    /// knows the topic id, the id is used instead of the topic's name.
     std::optional<std::string> partition_of(const RequestItem& item) const;
 
 private:
@@ -134,18 +137,21 @@ std::optional<std::string> MessageChoice::topic_of(const RequestItem& item) cons
     return topic ? topic->name : to_string(*item.topic_id);
 }
 
-/// Makes brokers answer the chosen requests with an error: a model::rpc::Interceptor. It runs in
-/// the fiber of the connection, after the login, so responses stay in order. Emits AnswerInvented.
+/// A model::rpc::Interceptor that makes brokers respond to the chosen requests with an error, and
+/// emits AnswerInvented. It runs in the fiber of the connection, after the login, so the responses
+/// stay in order.
 ///
-/// On the side of requests, only the items without the error are executed. On the side of
-/// responses, all are. A Produce request with acks=0 has no response, so the error closes its
-/// connection. An incremental Fetch request does not name its partitions: until the fault is over,
-/// the brokers act as if they had evicted the session of the client, and had no room for a new one
-/// (KIP-227).
+/// If the fault applies to requests, the broker executes only the items that do not get the error.
+/// If the fault applies to responses, the broker executes all items. A Produce request with acks=0
+/// has no response, so the broker closes the connection instead.
+///
+/// An incremental Fetch request does not name its partitions. While the fault lasts, the brokers
+/// therefore act as if they had evicted the client's fetch session and had no room for a new
+/// session (KIP-227).
 class InventedAnswers {
 public:
-    /// `spared`: hosts whose requests are never affected.
-    /// Requires: `world` outlives all calls.
+    /// Requests from the hosts in `spared` are never affected.
+    /// Requires: `world` must exist whenever a method is called.
     InventedAnswers(const World& world, std::shared_ptr<MessageChoice> choice,
                     fault::ApiError error, sim::HostSet spared)
         : world_(world), choice_(std::move(choice)), error_(error), spared_(std::move(spared)) {}
@@ -157,7 +163,7 @@ public:
 
 private:
     bool is_for(const model::rpc::RequestContext& context, sim::HostId broker) const;
-    /// Returns the items that get the error.
+    /// Separates the items that get the error from the rest of the request.
     SplitRequest split(const model::wire::RequestHeader& header,
                        const model::wire::Reader& body) const;
     model::rpc::HandlerResult answer(sim::Fiber& fiber, const model::rpc::RequestContext& context,
@@ -174,7 +180,7 @@ private:
 namespace wire = model::wire;
 using model::rpc::HandlerResult;
 
-/// Returns none if it is a request of another API, or an invalid one.
+/// Decodes a request. Returns std::nullopt if the request belongs to another API or is invalid.
 template <class Request>
 std::optional<Request> request_if(const wire::RequestHeader& header, wire::Reader body) {
     if (header.api_key != Request::kApiKey || !wire::has_version<Request>(header.api_version))
@@ -227,7 +233,8 @@ SplitRequest InventedAnswers::split(const wire::RequestHeader& header,
 
 HandlerResult InventedAnswers::answer(sim::Fiber& fiber, const model::rpc::RequestContext& context,
                                       wire::Reader& body, const model::rpc::Handler& next) const {
-    // Decide, and execute what has to be. The fault may end while the handler waits.
+    // Decide which items get the error, and execute the request where necessary. The fault may end
+    // while the handler is waiting.
     SplitRequest parts = split(context.header, body);
     if (parts.taken.empty()) return next(fiber, context, body);
     const auto produce = request_if<wire::ProduceRequest>(context.header, body);
@@ -239,11 +246,12 @@ HandlerResult InventedAnswers::answer(sim::Fiber& fiber, const model::rpc::Reque
     } else if (!choice_->takes()) {
         return next(fiber, context, body);
     } else if (parts.has_rest || context.header.api_key == wire::ApiKey::kMetadata) {
-        wire::Reader rest(wire::Bytes(std::move(parts.rest)));  // Metadata also lists the brokers.
+        // A Metadata response also lists the brokers.
+        wire::Reader rest(wire::Bytes(std::move(parts.rest)));
         real = next(fiber, context, rest);
     }
 
-    // Answer. ApiVersions tells of an unsupported version in version 0.
+    // Build the response. ApiVersions reports UNSUPPORTED_VERSION in a response of version 0.
     model::rpc::RequestContext answered = context;
     std::vector<std::byte> frame = real.take_frame();
     if (context.header.api_key == wire::ApiKey::kApiVersions &&
@@ -328,11 +336,12 @@ sim::Result<Names, std::string> anybody_or(const World& world, const std::vector
     return targets.empty() ? Names() : resolve_all(world, targets);
 }
 
-/// Returns a fault that installs a rule of the network.
+/// Returns a fault that installs a network rule.
 Effect of_frames(Effect effect, const std::shared_ptr<MessageChoice>& choice,
                  const FaultTools& tools) {
     const fault::Message& message = choice->message();
-    // The rule counts by itself where it can, so that its description has the number.
+    // If only the nth message is affected, the network rule does the counting, so that the rule's
+    // description includes that number.
     const bool is_nth = message.nth && !message.count && !message.chance;
     const auto matches = [choice, is_nth,
                           answers = tools.answers](const sim::FrameInTransit& frame) {
@@ -354,7 +363,8 @@ Effect of_frames(Effect effect, const std::shared_ptr<MessageChoice>& choice,
     return effect;
 }
 
-/// Returns a fault that answers in place of the brokers. Nodes get errors only if they are named.
+/// Returns a fault that responds with errors instead of the brokers. Requests from other nodes are
+/// affected only if the fault names those nodes.
 Effect of_answers(Effect effect, const std::shared_ptr<MessageChoice>& choice, const World& world) {
     const fault::Message& message = choice->message();
     const bool names_clients =
@@ -393,7 +403,8 @@ EffectResult make_effect(const fault::Message& message, const FaultTools& tools)
         world, message, senders, receivers,
         world.simulation().random("faults.message").split(effect.what, now));
     effect.hits = [choice] { return choice->hits(); };
-    // A held message waits for the end of the fault.
+    // A fault with a `count` ends after its last message. A fault that holds messages is an
+    // exception, because ending it would release them.
     if (message.count && message.fate != Fate::kHold) {
         const sim::Duration rest =
             message.fate == Fate::kDelay ? message.by : sim::Duration::zero();

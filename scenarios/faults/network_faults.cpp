@@ -1,4 +1,4 @@
-// Faults of links between hosts: network rules that are installed while the fault lasts.
+// Faults that affect the links between hosts. Each fault installs network rules for its duration.
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -32,8 +32,8 @@ struct Sides {
     }
 };
 
-/// Resolves both sides. A side without targets contains all other hosts. A host on both sides only
-/// counts for the first.
+/// Resolves the targets of both sides. A side without targets contains all other hosts. A host that
+/// appears on both sides is kept only in `from`.
 sim::Result<Sides, std::string> sides_of(const World& world, const std::vector<Target>& from,
                                          const std::vector<Target>& to) {
     Names all = world.nodes();
@@ -78,7 +78,7 @@ MakeRules one_rule(Args... args) {
     };
 }
 
-/// Returns a fault that installs one rule between two sides. `args` are the further arguments of
+/// Returns a fault that installs one rule between two sides. `args` are additional arguments for
 /// the rule's constructor.
 template <class Rule, class... Args>
 Effect rule_between(const World& world, const Sides& sides, std::string what, Args... args) {
@@ -105,7 +105,7 @@ EffectResult make_effect(const fault::Partition& partition, const FaultTools& to
     std::vector<sim::HostSet> groups;
     for (const std::vector<Target>& group : partition.groups) {
         const auto names = TRY(resolve_all(tools.world, group));
-        // Hosts in several groups belong to the first of them.
+        // A host that appears in several groups belongs only to the first group.
         const Names members = without(names, all);
         all.insert(all.end(), members.begin(), members.end());
         sides.push_back(members);

@@ -9,7 +9,8 @@ namespace {
 constexpr sim::Duration kFirstPause = sim::Duration::milliseconds(500);
 constexpr sim::Duration kLongestPause = sim::Duration::seconds(16);
 
-/// With ZooKeeper a registration names no directories, but brokers know the offline replicas.
+/// Returns true if the broker has an offline replica. With ZooKeeper, a broker's registration does
+/// not list its log directories, but the brokers know which replicas are offline.
 bool has_offline_replica(const model::metadata::MetadataImage& image, model::BrokerId broker) {
     for (const auto& [id, topic] : image.topics.by_id()) {
         for (const auto& partition : topic->partitions) {
@@ -24,13 +25,14 @@ bool has_offline_replica(const model::metadata::MetadataImage& image, model::Bro
 
 /// Returns true if a broker runs without some of its log directories.
 bool has_given_up_a_disk(const World& world, const std::string& name) {
-    if (!world.cluster().model_cluster()) return false;  // The disks of real nodes have no faults.
+    // Disk faults are never injected into real nodes.
+    if (!world.cluster().model_cluster()) return false;
     const auto* view = world.model_cluster().view(name);
     const auto* image = world.model_cluster().image();
     if (!view || !image || view->broker_state() != model::BrokerState::kRunning) return false;
     const auto& config = world.model_cluster().config_of(name);
     if (world.model_cluster().has_zookeeper()) {
-        // The replicas of a broker without a registration are offline, too.
+        // Check the registration, because the replicas of an unregistered broker are also offline.
         return view->image().broker(config.node_id) &&
                has_offline_replica(view->image(), config.node_id);
     }

@@ -11,16 +11,16 @@
 
 namespace assize::scenarios {
 
-/// Restarts nodes that ended by themselves, and brokers that run without one of their log
-/// directories: Kafka only uses a repaired directory after a restart. The pause before each start
-/// of a node doubles from 500 ms to 16 s.
+/// Restarts nodes that have exited by themselves. It also restarts brokers that have an offline log
+/// directory, because Kafka uses a repaired directory only after a restart. The pause between
+/// restarts of a node starts at 500 ms and doubles up to 16 s.
 class NodeRestarts {
 public:
     /// Requires: the arguments outlive this object.
     NodeRestarts(World& world, DownCounts& down_counts)
         : world_(world), down_counts_(down_counts) {}
 
-    /// Called repeatedly while the cluster recovers. `living`: the nodes that must run.
+    /// Called repeatedly while the cluster recovers. `living` names the nodes that must be running.
     void tend(const std::set<std::string>& living);
     /// Lets the next start of each node happen without a pause.
     void reset() { next_starts_.clear(); }

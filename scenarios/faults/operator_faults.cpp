@@ -1,4 +1,4 @@
-// Requests of an operator.
+// Faults that consist of an operator's requests.
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -31,7 +31,7 @@ sim::Result<model::TopicPartition, std::string> partition_named(const std::strin
     return *partition;
 }
 
-/// Keys and values of a topic's configuration. Unset: the default.
+/// The keys and values of a topic's configuration. An unset value restores the default.
 using Wishes = std::map<std::string, std::optional<std::string>>;
 
 /// Returns the values that the keys had when the topic was created.
@@ -104,9 +104,9 @@ EffectResult make_effect(const fault::DeleteTopic& del, const FaultTools&) {
                   }};
 }
 
-/// Rewrites the znode of a topic like a tool that knows no topic ids.
-/// Source: Kafka 2.7, AdminZkClient.addPartitions. Departs: new partitions get the replicas of the
-/// partition before them, rotated by one.
+/// Rewrites the znode of a topic, as an old tool that does not know topic ids would do.
+/// Source: Kafka 2.7, AdminZkClient.addPartitions.
+/// Departs: Each new partition gets the replicas of the previous partition, rotated by one.
 Effect::Answer add_partitions_in_znode(sim::Fiber& fiber, model::zookeeper::Client& client,
                                        const fault::AddPartitions& add) {
     using model::zookeeper::Request;
@@ -151,7 +151,8 @@ EffectResult make_effect(const fault::AlterTopic& alter, const FaultTools& tools
     const auto undo = altering(ConfigResource::kTopic, alter.topic, as_made(tools.world, alter));
     const auto ask_back = [undo, topic = alter.topic, &world = tools.world](sim::Fiber& fiber,
                                                                             Admin& admin) {
-        // In a session the request would be repeated until it changed a later topic of that name.
+        // Do nothing if a real client has deleted the topic. Otherwise the request would be retried
+        // until it changed a new topic with the same name.
         const auto* image = world.cluster().image();
         const bool is_gone = world.external_clients() && image && !image->topics.find(topic);
         return is_gone ? Effect::Answer{} : undo(fiber, admin);

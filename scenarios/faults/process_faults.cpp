@@ -1,4 +1,4 @@
-// Crashes, shutdowns and pauses of processes, and the end of their sessions.
+// Faults that crash, shut down or pause processes, or expire their sessions.
 
 #include <fmt/format.h>
 

@@ -53,7 +53,7 @@ using RequestsWithItems = std::tuple<
     wire::DescribeGroupsRequest, wire::ConsumerGroupDescribeRequest, wire::DeleteGroupsRequest,
     wire::OffsetDeleteRequest>;
 
-/// Calls `visit` with an empty request of the API, if it is one of these.
+/// Calls `visit` with an empty request of the header's API, if the API is in RequestsWithItems.
 template <class Visit>
 void visit_request_of(const wire::RequestHeader& header, Visit visit) {
     const auto visit_if_asked = [&]<class Request>(Request& request) {
@@ -66,8 +66,9 @@ void visit_request_of(const wire::RequestHeader& header, Visit visit) {
 
 // --- Kafka's names for the members of messages.
 
-/// Calls `visit` with each list of entries in a struct. Some have one for old versions and one for
-/// new ones. The second argument is the meaning of the elements, in a list of strings.
+/// Calls `visit` with each list of entries in a struct. Some structs have one list for old versions
+/// and another for new versions. For a list of strings, the second argument of `visit` says which
+/// member of RequestItem the strings correspond to.
 template <class Node, class Visit>
 void for_each_entry_list(Node& node, Visit visit) {
     const auto entries = [&](auto& list) { visit(list, &RequestItem::group); };
@@ -97,7 +98,7 @@ void for_each_entry_list(Node& node, Visit visit) {
         visit(node.coordinator_keys, &RequestItem::coordinator_key);
 }
 
-/// Calls `visit` with each member that identifies an entry, and with its counterpart in an item.
+/// Calls `visit` with each member that identifies an entry, and with the matching member of `item`.
 template <class Node, class Item, class Visit>
 void for_each_entry_key(Node& node, Item& item, Visit visit) {
     if constexpr (requires { node.group_id; }) visit(node.group_id, item.group);
@@ -116,7 +117,8 @@ void for_each_entry_key(Node& node, Item& item, Visit visit) {
         visit(node.producer_id, item.producer_id);
 }
 
-/// Sets the error of a struct, and its results to "none" as Kafka does. Returns the earlier error.
+/// Sets the error code of a struct, and clears its result fields as Kafka does. Returns the
+/// previous error code.
 template <class Node>
 wire::ErrorCode set_error_in(Node& node, wire::ErrorCode error) {
     if constexpr (requires { node.base_offset; }) node.base_offset = -1;
@@ -136,8 +138,8 @@ wire::ErrorCode set_error_in(Node& node, wire::ErrorCode error) {
 
 // --- Trees of entries.
 
-/// Removes the items that `takes` returns true for, and the entries that become empty. Returns true
-/// if nothing is left of `node`. `item` has the names of the entries around it.
+/// Removes the items for which `takes` returns true, and any entries that become empty. Returns
+/// true if nothing is left of `node`. `item` holds the names of the entries that contain `node`.
 template <class Node, class Takes>
 bool take_items(Node& node, RequestItem item, const Takes& takes) {
     for_each_entry_key(node, item, [](const auto& member, auto& key) { key = member; });
@@ -158,8 +160,8 @@ bool take_items(Node& node, RequestItem item, const Takes& takes) {
     return has_entries ? !has_rest : takes(std::move(item));
 }
 
-/// Returns the entry for an item, which is added if it is missing. Returns null if the item has
-/// none of the names that identify such an entry.
+/// Returns the entry for an item, and adds the entry if it is missing. Returns null if the item has
+/// no name that identifies this type of entry.
 template <class Entry>
 Entry* entry_for(std::vector<Entry>& list, const RequestItem& item) {
     Entry added{};
@@ -179,7 +181,8 @@ Entry* entry_for(std::vector<Entry>& list, const RequestItem& item) {
     return found == list.end() ? &list.emplace_back(std::move(added)) : &*found;
 }
 
-/// Returns the earlier error of the item. Fills the lists of all versions: encode() picks one.
+/// Sets the error of an item, and returns the item's previous error. The lists of all versions are
+/// filled, because encode() later picks the right list.
 template <class Node>
 wire::ErrorCode put_error(Node& node, const RequestItem& item, fault::ApiError error) {
     auto earlier = wire::ErrorCode::kNone;

@@ -1,7 +1,8 @@
 #pragma once
 
-// Requests and responses of the APIs in fault::all_api_errors(), as lists of the things that they
-// are about. Their structs are told apart by the names of their members, so no API has own code.
+// Treats the requests and responses of the APIs in fault::all_api_errors() as lists of items, such
+// as partitions or groups. The code recognizes the message structs by the names of their members,
+// so it needs no special case for each API.
 
 #include <cstddef>
 #include <cstdint>
@@ -17,39 +18,44 @@
 
 namespace assize::scenarios {
 
-/// An innermost entry of a request, with the names of the entries around it: a partition of a topic
-/// of a group. A request without entries is its own item.
+/// An innermost entry of a request, together with the names of the entries that contain it. For
+/// example, an item can be a partition, with its topic and its group. A request without entries
+/// counts as one item.
 struct RequestItem {
     std::optional<std::string> group = std::nullopt;
     std::optional<std::string> transactional_id = std::nullopt;
-    std::optional<std::string> topic = std::nullopt;  // None if the request has only its id.
+    std::optional<std::string> topic = std::nullopt;  // Empty if the request has only the topic id.
     std::optional<model::Uuid> topic_id = std::nullopt;
     std::optional<std::int32_t> partition = std::nullopt;
     std::optional<std::string> coordinator_key = std::nullopt;  // The group or transactional id.
-    std::optional<std::int64_t> producer_id = std::nullopt;     // Of a transaction marker.
+    std::optional<std::int64_t> producer_id = std::nullopt;     // Set for a transaction marker.
 };
 
-/// A request from which some items were taken.
+/// A request from which some items have been removed.
 struct SplitRequest {
     std::vector<RequestItem> taken = {};
-    bool has_rest = false;             // True if any item is left.
-    std::vector<std::byte> rest = {};  // The body without the items, if some were taken.
+    bool has_rest = false;  // True if any item is left.
+    /// The request body without the removed items. Set only if items were removed.
+    std::vector<std::byte> rest = {};
 };
 
-/// Takes nothing from the request of another API, or from one that cannot be decoded.
+/// Removes the items for which `takes` returns true. Removes nothing if the API is not supported or
+/// the request cannot be decoded.
 SplitRequest split_request(const model::wire::RequestHeader& header, model::wire::Reader body,
                            const std::function<bool(const RequestItem&)>& takes);
 
 /// A response in which some items have an error.
 struct ResponseWithErrors {
     model::rpc::HandlerResult result;
-    std::vector<model::wire::ErrorCode> replaced;  // By item: the error that it had before.
+    /// The error that each item had before it was replaced.
+    std::vector<model::wire::ErrorCode> replaced;
 };
 
-/// Gives an error to the items in the frame of a response, and adds those that it lacks. An empty
-/// frame is a response without items. The entries around them get a wider error too.
-/// Requires: split_request() took the items from the request of `context`.
-/// Departs: an old version gets the error as it is, where Kafka would map it to an older one.
+/// Sets an error on the given items in a response frame, and adds any items that are missing. An
+/// empty frame counts as a response without items. An error with a wider scope than one item is
+/// also set on the enclosing entries.
+/// Requires: split_request() has taken the items from the request of `context`.
+/// Departs: Old versions of the API get the error unchanged. Kafka would map it to an older error.
 ResponseWithErrors with_errors(const model::rpc::RequestContext& context,
                                std::vector<std::byte> frame, const std::vector<RequestItem>& items,
                                fault::ApiError error);

@@ -1,4 +1,4 @@
-// Changes of rights, quotas and credentials.
+// Faults that change ACLs, quotas and credentials.
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -44,7 +44,7 @@ auto changing_acls(Bindings created, Bindings deleted) {
     };
 }
 
-/// Returns a request after which these ACLs exist exactly if they did at the start.
+/// Returns a request that restores the `changed` ACLs to their state at the start of the run.
 auto restoring_acls(const Plan& plan, const Bindings& changed) {
     const Bindings at_start = secured_cluster(plan).acls;
     Bindings created;
@@ -70,7 +70,8 @@ EffectResult make_effect(const fault::Revoke& revoke, const FaultTools& tools) {
         for (const auto& acl : acls) {
             const auto existed = admin.delete_acl(fiber, acl);
             if (!existed) return answer_of(existed);
-            // A request that is repeated finds nothing either.
+            // A retried request also finds nothing to delete. So the result counts as a miss only
+            // if the ACL did not exist at the start.
             if (!*existed && std::ranges::count(at_start, acl) == 0) *hits -= 1;
         }
         return Effect::Answer{};
@@ -110,7 +111,8 @@ EffectResult make_effect(const fault::RotatePassword& rotate, const FaultTools& 
         Logins& logins = world.logins();
         const std::string password = logins.new_password();
         const std::string mechanism = logins.security_of(rotate.user).sasl_mechanism;
-        // After a failure it is not known which password the cluster has.
+        // Retry until the request succeeds, because after a failure we do not know which password
+        // the cluster has.
         while (!admin.alter_scram_credential(fiber, rotate.user, mechanism, password)) {
             fiber.sleep(500_ms);
         }
@@ -135,7 +137,8 @@ EffectResult make_effect(const fault::RotateCertificate& rotate, const FaultTool
                   }};
 }
 
-/// Sends each request of an operator once. The checkers judge their effects, not their answers.
+/// Sends each kind of admin request once. The responses are ignored, because the checkers judge the
+/// effects of the requests.
 void try_to_administer(sim::Fiber& fiber, Admin& admin, const fault::LogIn& login,
                        const Bindings& acls) {
     using model::client::ConfigResource;

@@ -22,7 +22,8 @@ std::optional<std::string> node_with_newest_metadata(const model::Cluster& clust
     for (const std::string& name : cluster.names()) {
         const model::broker::NodeView* node = cluster.view(name);
         if (!node) continue;
-        // With ZooKeeper the offsets of images are not comparable between brokers.
+        // With ZooKeeper, the metadata offsets of different brokers cannot be compared, so the
+        // controller epoch is used instead.
         const std::int64_t version = cluster.has_zookeeper() ? node->quorum_leader().epoch.value()
                                                              : node->image().end_offset().value();
         if (version <= newest_version) continue;
@@ -106,8 +107,8 @@ TopicStatus status_of_topic(const ClusterView& view, const model::metadata::Topi
 
 // --- Groups and transactions.
 
-/// Calls `visit(broker, id, partition)` for the leader of each partition of an internal topic, so
-/// that a replaced coordinator, which may still run, is not asked.
+/// Calls `visit(broker, id, partition)` for the leader of each partition of an internal topic. Only
+/// the current leaders are visited, because a former coordinator may still be running.
 template <class Visit>
 void for_each_coordinator(const ClusterView& view, std::string_view topic, Visit visit) {
     const model::metadata::TopicImage* image = view.image().topics.find(topic);
@@ -122,7 +123,8 @@ std::vector<MemberStatus> members_in(const model::group::GroupShard& shard,
     std::vector<MemberStatus> members;
     for (const auto& member : shard.describe(group.group_id).members) {
         members.push_back({member.member_id, member.client_id});
-        if (group.protocol_type != "consumer") continue;  // Connect has its own assignments.
+        // Kafka Connect uses a different format for assignments.
+        if (group.protocol_type != "consumer") continue;
         const auto assignment = model::group::decode_assignment(member.member_assignment);
         if (assignment) members.back().assignment = model::group::partitions_of(*assignment);
     }
@@ -184,7 +186,8 @@ std::vector<TransactionStatus> transactions_in(const World& world, const Cluster
         const std::int64_t now_ms = wall.since_origin() / sim::Duration::milliseconds(1);
         for (const auto& listed : state->list(unfinished, now_ms)) {
             const auto each = state->describe(listed.transactional_id);
-            const std::int64_t began_ms = each.transaction_start_time_ms;  // -1 if it is empty.
+            // The start time is -1 if the transaction is empty.
+            const std::int64_t began_ms = each.transaction_start_time_ms;
             open.push_back({each.transactional_id, each.transaction_state, id, each.producer_id,
                             each.producer_epoch, began_ms < 0 ? 0 : now_ms - began_ms,
                             each.transaction_timeout_ms});
@@ -223,7 +226,7 @@ ClusterView::ClusterView(const World& world, Viewpoint viewpoint) : viewpoint_(v
     if (!source_) return;
     const model::broker::NodeView& node = *cluster.view(*source_);
     image_ = node.image();
-    // With ZooKeeper, settings reach the brokers without the controller.
+    // With ZooKeeper, the brokers receive configuration changes directly, not from the controller.
     if (cluster.has_zookeeper()) image_.configs = node.running_broker()->replicas().image().configs;
 }
 
@@ -286,7 +289,8 @@ std::vector<BlockedLink> read_blocked_links(const World& world) {
             if (from != to) add(from->name(), to->name(), network.passage(from->id(), to->id()));
         }
     }
-    // One client.id is listed where it differs from all real clients.
+    // A link of a single client.id is listed only if its state differs from the link that all real
+    // clients share.
     for (const auto& [id, number] : world.real_client_ids()) {
         const sim::HostId part = world.host_of_real_client(id);
         const sim::HostId whole = sim::whole_host(part);

@@ -26,29 +26,31 @@ class World;
 namespace assize::scenarios::monitor {
 
 enum class Viewpoint : std::uint8_t {
-    /// The metadata of the active controller, or else the newest of any node. Paused nodes count.
+    /// Uses the metadata of the active controller, or else the newest metadata of any node. Paused
+    /// nodes are included.
     kInside,
-    /// Only the answers that a client outside of the simulated network could get: the metadata of
-    /// the first broker that serves requests, and nothing from a paused one.
+    /// Uses only what a client outside the simulated network could see. The metadata comes from the
+    /// first broker that serves requests. Paused brokers provide no information.
     kClient,
 };
 
-/// The running brokers and one image of the metadata, from a viewpoint.
-/// Requires: made outside of all fibers, and not used after the next event.
+/// The running brokers and one metadata image, as seen from a Viewpoint.
+/// Requires: The view is created outside of all fibers, and is not used after the next event.
 class ClusterView {
 public:
     ClusterView(const World& world, Viewpoint viewpoint);
 
-    /// Returns the node whose metadata this is. Without one, the images are empty.
+    /// Returns the node that provided the metadata. If there is no such node, the image is empty.
     const std::optional<std::string>& source() const { return source_; }
     const model::metadata::MetadataImage& image() const { return image_; }
 
-    // These return null if the broker is not visible, or has no such replica with a log.
+    // Both functions return null if the broker is not visible. replica() also returns null if the
+    // broker has no log for the partition.
 
     const model::broker::Broker* broker(std::optional<model::BrokerId> id) const;
     const model::replication::Partition* replica(std::optional<model::BrokerId> id,
                                                  std::string_view topic, std::int32_t index) const;
-    /// Returns the replica that leads according to both the image and itself.
+    /// Returns the leader's replica, if the metadata and the replica agree that it is the leader.
     const model::replication::Partition* leader(std::string_view topic, std::int32_t index) const;
 
 private:
@@ -61,20 +63,22 @@ private:
 /// A node or a client.
 struct ProcessStatus {
     std::string name;
-    /// "up", "paused", "down", "without_power"; for a broker also "starting" and "stopping".
+    /// One of "up", "paused", "down" and "without_power". A broker can also be "starting" or
+    /// "stopping".
     std::string_view state;
 };
 
 struct ClientStatus : ProcessStatus {
-    std::optional<std::string> acks = {};  // Of a simulated producer: "0", "1" or "all".
+    std::optional<std::string> acks = {};  // "0", "1" or "all". Set only for a simulated producer.
 };
 
 struct NodeStatus : ProcessStatus {
-    std::optional<model::BrokerId> id = {};    // None for a ZooKeeper server.
+    std::optional<model::BrokerId> id = {};    // Empty for a ZooKeeper server.
     std::vector<std::string_view> roles = {};  // "broker", "controller", "zookeeper".
     std::optional<std::string> rack = {};
-    std::optional<std::string> address = {};  // For real clients.
-    /// True if the broker is fenced or not registered. None for other nodes, and without metadata.
+    std::optional<std::string> address = {};  // The address that real clients connect to.
+    /// True if the broker is fenced or not registered. Empty if the node is not a broker, or if no
+    /// metadata is available.
     std::optional<bool> fenced = {};
     bool is_active_controller = false;
     bool is_zookeeper_leader = false;
@@ -94,18 +98,21 @@ struct PartitionStatus {
     model::metadata::BrokerIds replicas;
     model::metadata::BrokerIds isr;
     model::metadata::BrokerIds elr;
-    // The offsets of the leader's log. None unless that broker runs and knows that it leads.
+    // The offsets of the leader's log. They are empty unless the leader is running and knows that
+    // it is the leader.
     std::optional<model::Offset> log_start = {};
     std::optional<model::Offset> high_watermark = {};
     std::optional<model::Offset> last_stable_offset = {};
-    /// For each of `replicas`. None if its broker is down or has no log of the partition.
+    /// The log end offset for each entry of `replicas`. An offset is empty if the broker is down or
+    /// has no log for the partition.
     std::vector<std::optional<model::Offset>> log_ends = {};
 };
 
 struct TopicStatus {
     std::string name;
-    model::config::Settings settings;                      // Only those set for this topic.
-    std::optional<std::int32_t> min_insync_replicas = {};  // Also if inherited, from a replica.
+    model::config::Settings settings;  // Only the settings that are set on the topic itself.
+    /// The effective value, which may be inherited from the broker. It is read from a replica.
+    std::optional<std::int32_t> min_insync_replicas = {};
     std::vector<PartitionStatus> partitions = {};
 };
 
@@ -118,14 +125,15 @@ struct MemberStatus {
 struct GroupOffset {
     model::TopicPartition partition;
     model::Offset committed;
-    /// The high watermark minus `committed`: negative after a loss of records that were consumed.
+    /// The high watermark minus `committed`. The lag is negative if consumed records have been
+    /// lost.
     std::optional<std::int64_t> lag = {};
 };
 
 struct GroupStatus {
     std::string name;
     std::string protocol;  // "classic" or "consumer".
-    std::string state;     // Kafka's name: "Stable".
+    std::string state;     // Kafka's name for the state, such as "Stable".
     model::BrokerId coordinator;
     std::vector<MemberStatus> members = {};
     std::vector<GroupOffset> offsets = {};  // Ordered by partition.
@@ -134,33 +142,35 @@ struct GroupStatus {
 /// A transaction that is ongoing, or whose markers are being written.
 struct TransactionStatus {
     std::string transactional_id;
-    std::string state;  // Kafka's name: "Ongoing".
+    std::string state;  // Kafka's name for the state, such as "Ongoing".
     model::BrokerId coordinator;
     std::int64_t producer_id;
     std::int16_t producer_epoch;
-    std::int64_t open_ms;  // By the coordinator's clock.
+    std::int64_t open_ms;  // How long the transaction has been open, by the coordinator's clock.
     std::int32_t timeout_ms;
     std::vector<model::TopicPartition> partitions = {};
 };
 
-/// The state of a cluster at one instant. It refers to nothing in the simulation, so another thread
-/// may use it. Topics, groups and transactions are ordered by name. A group or transaction is
-/// missing while its coordinator is down or loads its state.
-/// Departs: groups that keep their offsets in ZooKeeper are missing.
+/// A snapshot of the state of a cluster. It has no references into the simulation, so another
+/// thread may use it. Topics, groups and transactions are ordered by name. A group or transaction
+/// is missing while its coordinator is down or is loading its state.
+/// Departs: Groups that keep their offsets in ZooKeeper are missing.
 struct ClusterStatus {
     sim::Instant now;
-    /// The node whose metadata gives topics, leaders and ISRs. None if no node has any.
+    /// The node whose metadata provided the topics, leaders and ISRs. Empty if no node has
+    /// metadata.
     std::optional<std::string> metadata_from = {};
     std::vector<NodeStatus> nodes = {};
     std::vector<ClientStatus> clients = {};
-    std::vector<BlockedLink> blocked_links = {};  // Between nodes and clients.
+    std::vector<BlockedLink> blocked_links = {};  // Includes the links of both nodes and clients.
     std::vector<TopicStatus> topics = {};
     std::vector<GroupStatus> groups = {};
     std::vector<TransactionStatus> transactions = {};
 };
 
-// These have no effect on the simulation: no event, no random number, no time.
-// Requires: called outside of all fibers, after the cluster was started.
+// Returns the current state of the cluster. This function and the two below do not affect the
+// simulation. They emit no events, draw no random numbers and take no virtual time.
+// Requires: The function is called outside of all fibers, after the cluster has been started.
 
 ClusterStatus read_status(const World& world, Viewpoint viewpoint = Viewpoint::kInside);
 /// Returns only ClusterStatus::groups.

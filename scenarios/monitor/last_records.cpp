@@ -16,7 +16,8 @@ namespace assize::scenarios::monitor {
 
 namespace {
 
-constexpr std::size_t kTailBytesMax = 16 << 20;  // Read and decompressed by one call.
+/// The most bytes that one call reads and decompresses.
+constexpr std::size_t kTailBytesMax = 16 << 20;
 
 std::optional<ShownBytes> beginning_of(std::optional<std::span<const std::byte>> bytes) {
     if (!bytes) return std::nullopt;
@@ -45,7 +46,7 @@ ShownRecord shown_record(const model::wire::RecordBatchView& batch,
     return shown;
 }
 
-/// Reads a log backwards, from one entry of the offset index to the one before.
+/// Reads a log backwards. Each step reads the range between two entries of the offset index.
 class TailReader {
 public:
     TailReader(const model::log::PartitionLog& log, std::size_t count, LastRecords& last)

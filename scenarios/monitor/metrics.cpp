@@ -78,10 +78,11 @@ NodeReport report_of_node(const World& world, const NodeStatus& status, NodeCoun
 
 using Samples = std::vector<prometheus::ClientMetric>;
 using SampleLabels = std::vector<prometheus::ClientMetric::Label>;
-using SampleValue = std::optional<std::int64_t>;  // None: the series is absent.
+using SampleValue = std::optional<std::int64_t>;  // Empty if the series is absent.
 using Sampler = std::function<void(const Scrape&, Samples&)>;
 
-/// Sets the value for each type: the type of the family selects one.
+/// Adds a sample. Both its gauge value and its counter value are set, and the type of the metric
+/// family decides which is used.
 void add_sample(Samples& samples, SampleLabels labels, SampleValue value) {
     if (!value) return;
     prometheus::ClientMetric& sample = samples.emplace_back();
@@ -207,7 +208,7 @@ Sampler replicas_with(bool ReplicaReport::*flag) {
     });
 }
 
-/// The series without the label `topic` has the sum of all topics, as in Kafka.
+/// As in Kafka, the series without the label `topic` contains the sum over all topics.
 Sampler per_topic_and_all(std::int64_t AppendCounts::*count) {
     return per_node([=](const NodeReport& node, Samples& samples) {
         std::int64_t all = 0;
@@ -256,7 +257,9 @@ void sample_durations(const NodeReport& node, Samples& samples) {
 
 struct MetricRow {
     const char* name;
-    const char* help;  // Without quotes and backslashes, which the two formats escape differently.
+    /// Must not contain quotes or backslashes, because the Prometheus and OpenMetrics formats
+    /// escape them differently.
+    const char* help;
     Sampler sample;
     prometheus::MetricType type = prometheus::MetricType::Gauge;
 };

@@ -13,7 +13,8 @@ namespace assize::scenarios::monitor {
 
 namespace {
 
-/// Returns the lines before the samples. OpenMetrics names a counter without its suffix.
+/// Returns the header lines of a metric family. OpenMetrics omits the suffix "_total" from the name
+/// of a counter in these lines.
 std::string open_metrics_head(const prometheus::MetricFamily& family) {
     std::string_view name = family.name;
     std::string_view type = family.type == prometheus::MetricType::Gauge ? "gauge" : "histogram";
@@ -45,7 +46,8 @@ void MetricsHistory::add(std::int64_t second, const Scrape& scrape) {
     for (std::size_t i = 0; i < families_.size(); ++i) {
         for (prometheus::ClientMetric& sample : std::exchange(families_[i].metric, {})) {
             std::vector<Point>& points = series_[i][std::move(sample.label)];
-            // Names of groups can be equal once their invalid UTF-8 is replaced.
+            // Skip duplicates. Two group names can become equal when their invalid UTF-8 is
+            // replaced.
             if (!points.empty() && points.back().second == second) continue;
             auto& histogram = sample.histogram;
             const double value =
@@ -82,7 +84,8 @@ sim::Result<void, std::string> MetricsHistory::write(OutputFile& file) const {
                     sample.histogram = {point.buckets.back().cumulative_count, point.value,
                                         point.buckets};
                 }
-                // The lines of samples are the same in both formats, but for the unit of this.
+                // The Prometheus and OpenMetrics formats write samples in the same way, except that
+                // OpenMetrics expects the timestamp in seconds.
                 sample.timestamp_ms = epoch + point.second;
             }
             const std::string text = prometheus::TextSerializer().Serialize(one);

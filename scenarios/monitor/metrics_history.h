@@ -16,27 +16,29 @@
 
 namespace assize::scenarios::monitor {
 
-/// The metrics of a run over virtual time, for a file in the OpenMetrics format. That format keeps
-/// the samples of a series together, so all are in memory until the end.
+/// Records the metrics of a run over virtual time, and writes them to a file in the OpenMetrics
+/// format. The format keeps the samples of a series together, so all samples stay in memory until
+/// the end.
 ///
-/// It scrapes once in each interval, at first of a second. With more than kSamplesMax samples it
-/// doubles the interval and drops each second scrape.
-/// Requires: destroyed before the simulation.
+/// The metrics are scraped at an interval that starts at one second. When there are more than
+/// kSamplesMax samples, the interval is doubled and every second scrape is dropped.
+/// Requires: This object is destroyed before the simulation.
 class MetricsHistory {
 public:
     static constexpr std::size_t kSamplesMax = 1'000'000;
 
-    /// Scrapes if that is due. It begins when the cluster is up. See RunOptions::after_step.
+    /// Scrapes the metrics if a scrape is due. Scraping starts when the cluster is up. This
+    /// function is meant for RunOptions::after_step.
     void after_step(const World& world);
 
     std::int64_t interval_seconds() const { return interval_; }
-    /// The timestamps are sim::kWallEpoch plus the virtual time.
+    /// Writes the file. Each timestamp is sim::kWallEpoch plus the virtual time.
     sim::Result<void, std::string> write(OutputFile& file) const;
 
 private:
     struct Point {
         std::int64_t second;
-        double value;  // For a histogram its sum.
+        double value;  // For a histogram, this is the sum.
         std::vector<prometheus::ClientMetric::Bucket> buckets;
 
         std::size_t samples() const { return buckets.empty() ? 1 : buckets.size() + 2; }
@@ -47,11 +49,13 @@ private:
     void double_interval();
 
     std::optional<NodeCounters> counters_;
-    std::vector<prometheus::MetricFamily> families_;  // Without their samples.
-    std::vector<Series> series_;                      // For each of `families_`.
+    /// The families are stored without their samples.
+    std::vector<prometheus::MetricFamily> families_;
+    std::vector<Series> series_;  // One entry for each entry of `families_`.
     std::size_t samples_ = 0;
     std::int64_t interval_ = 1;  // In seconds.
-    std::int64_t next_ = 1;      // The second of the next scrape: a multiple of `interval_`.
+    /// The time of the next scrape in seconds. It is a multiple of `interval_`.
+    std::int64_t next_ = 1;
 };
 
 }  // namespace assize::scenarios::monitor

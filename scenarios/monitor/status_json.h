@@ -7,8 +7,8 @@
 
 namespace assize::scenarios::monitor {
 
-// The bodies of GET /api/cluster and GET /api/records: see docs/control.md. Always valid UTF-8.
-// Any thread may call these.
+// Return the response bodies of GET /api/cluster and GET /api/records (see docs/control.md). The
+// result is always valid UTF-8. Any thread may call these functions.
 
 std::string to_json(const ClusterStatus& status);
 std::string to_json(const LastRecords& last);

@@ -33,7 +33,8 @@ void create_internal_topics(sim::Fiber& fiber, const Plan& plan, model::client::
             has_group = has_transaction = true;
         }
     }
-    // The first question for a coordinator creates its topic. Neither question leaves a record.
+    // The first request for a coordinator creates the coordinator's internal topic. Neither of
+    // these requests writes a record.
     const model::config::BrokerConfig config = *model::config_of(plan.cluster, broker);
     if (has_group && config.offsets_topic_replication_factor <= brokers) {
         static_cast<void>(admin.describe_group(fiber, kFirstTopic));
@@ -43,7 +44,8 @@ void create_internal_topics(sim::Fiber& fiber, const Plan& plan, model::client::
     }
 }
 
-// The simulated clients would emit facts about this record, which is none of the plan.
+// Writes and reads one record over a real socket. The simulated clients are not used, because they
+// would emit events about a record that is not part of the plan.
 void write_and_read(sim::Fiber& fiber, RealSocket& leader, std::int32_t partition) {
     namespace wire = model::wire;
     wire::RecordBatchBuilder batch({});
@@ -81,7 +83,7 @@ void finish_cold_start(sim::Fiber& fiber, const Plan& plan, const ClusterUnderTe
     model::client::Admin admin(fiber, cluster.bootstrap(), config);
     create_internal_topics(fiber, plan, admin, brokers.front(), std::ssize(brokers));
 
-    // A broker creates the logs of this topic after those of the internal ones.
+    // A broker creates the logs of this topic after the logs of the internal topics.
     model::client::NewTopic topic{.name = kFirstTopic, .configs = {{"min.insync.replicas", "1"}}};
     for (std::size_t i = 0; i < brokers.size(); ++i) {
         topic.assignments.push_back({brokers[i].id});
@@ -97,7 +99,7 @@ void finish_cold_start(sim::Fiber& fiber, const Plan& plan, const ClusterUnderTe
         write_and_read(fiber, leader, partition++);
     }
     const bool is_deleted = admin.delete_topic(fiber, kFirstTopic).has_value();
-    // The first pause is longer than a round of polling, so that the image is of this moment.
+    // The first pause is longer than a round of polling, so the metadata is up to date afterwards.
     for (int i = 0; i < 200; ++i) {
         fiber.sleep(kLimitOfColdStep / 200);
         if (is_settled(cluster.image(), !is_deleted)) return;

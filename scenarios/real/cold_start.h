@@ -6,11 +6,14 @@
 
 namespace assize::scenarios::real {
 
-/// Does before a run the work for which new JVMs need seconds and the model does not, so that the
-/// times of the plan mean the same on both. It creates the internal topics that the clients would
-/// create when they start, and writes, reads and deletes a topic on all brokers. Then it waits
-/// until all replicas are in sync. A step that fails is left out: the plan may forbid it.
-/// Requires: all brokers serve.
+/// Warms up the JVMs before a run. A new JVM needs seconds for some first-time work that the model
+/// does much faster. Doing this work in advance gives the times in the plan the same meaning for
+/// real nodes as for the model.
+///
+/// The function creates the internal topics that the clients would create when they start. It also
+/// writes, reads and deletes a topic on all brokers, and then waits until all replicas are in sync.
+/// A step that fails is skipped, because the plan may forbid it.
+/// Requires: All brokers are serving requests.
 void finish_cold_start(sim::Fiber& fiber, const Plan& plan, const ClusterUnderTest& cluster,
                        RealTimeLoop& loop, const Addresses& addresses);
 

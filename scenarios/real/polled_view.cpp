@@ -27,8 +27,8 @@ bool has_replica_out_of_sync(const model::wire::MetadataResponse& metadata) {
 
 }  // namespace
 
-// --- Questions. They have no deadline, because a node that is starting responds late, and the
-// fiber ends with the node.
+// --- Requests. They have no deadline, because a starting node responds late, and because the fiber
+// ends when the node ends.
 
 void PolledView::poll(sim::Fiber& fiber, const std::string& node, Service service) {
     const auto ask = service == Service::kBroker       ? &PolledView::ask_broker
@@ -102,7 +102,7 @@ bool PolledView::ask_for_moves(sim::Fiber& fiber, RealSocket& socket, const std:
     return true;
 }
 
-// The server closes the connection after its answer to this command.
+// Sends ZooKeeper's command "srvr". The server closes the connection after its response.
 bool PolledView::ask_zookeeper(sim::Fiber& fiber, RealSocket& socket, const std::string& node) {
     constexpr std::string_view kCommand = "srvr";
     constexpr std::string_view kZxid = "Zxid: 0x";
@@ -208,8 +208,8 @@ const PolledView::BrokerAnswer* PolledView::choose_source() {
         const model::BrokerId id = id_of(broker);
         return cluster_.zookeepers > 0 ? id == active_controller() : follows_quorum(id);
     };
-    // Brokers are asked at different moments, so a needless change of the source can go back in
-    // time.
+    // Keep the same source as long as possible. Brokers are polled at different moments, so another
+    // broker's response may be older.
     for (const auto& each : brokers_) {
         if (!is_current(source_)) source_ = each.first;
     }
@@ -227,7 +227,7 @@ model::metadata::MetadataImage PolledView::image_of(const BrokerAnswer& answer) 
     }
     for (const auto& topic : answer.metadata.topics) {
         if (!topic.name || topic.partitions.empty()) continue;
-        // With ZooKeeper a topic can be without an id, but the image needs one.
+        // With ZooKeeper a topic may have no id, but the image needs an id.
         const model::Uuid spare(1, image.topics.size());
         model::metadata::TopicImage made{*topic.name,
                                          topic.topic_id.is_zero() ? spare : topic.topic_id};
@@ -241,7 +241,7 @@ model::metadata::MetadataImage PolledView::image_of(const BrokerAnswer& answer) 
             state.leader_epoch = model::LeaderEpoch(each.leader_epoch);
             const model::TopicPartition partition{*topic.name, each.partition_index};
             if (answer.elr.contains(partition)) {
-                // The ELR was asked for a moment after the ISR.
+                // The ELR was requested slightly later than the ISR, so the two lists may overlap.
                 state.elr = model::metadata::without(answer.elr.at(partition), state.isr);
             }
             if (!moves_.contains(partition)) continue;

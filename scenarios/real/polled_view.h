@@ -16,16 +16,19 @@
 
 namespace assize::scenarios::real {
 
-/// The state of a real cluster, from the answers of its nodes. Each node is asked five times a
-/// second, over a socket that no fault affects, and only for what it answers by itself.
+/// The state of a real cluster, assembled from the responses of its nodes. Each node is polled five
+/// times per second, over a socket that no fault affects. A node is asked only for information that
+/// it can provide without contacting other nodes.
 ///
-/// A node that is cut off or paused has old answers, so they are not merged. The image is that of
-/// one broker: with KRaft one that has the metadata log up to the high watermark of the last round,
-/// and with ZooKeeper the controller.
-/// Departs: if no such broker runs, the image stays as it was. The model's is the controller's own.
+/// A node that is disconnected or paused returns outdated information, so the responses are not
+/// merged. The metadata image comes from a single broker. With KRaft, this is a broker that has the
+/// metadata log up to the high watermark of the previous polling round. With ZooKeeper, it is the
+/// controller.
+/// Departs: If no such broker is running, the image stays unchanged. The model uses the
+/// controller's own image instead.
 class PolledView {
 public:
-    /// Requires: the arguments and this object outlive the fibers.
+    /// Requires: The arguments and this object must outlive the fibers.
     PolledView(RealTimeLoop& loop, const model::ClusterConfig& cluster,
                const Distribution& distribution, const Addresses& addresses)
         : loop_(loop),
@@ -33,19 +36,21 @@ public:
           addresses_(addresses),
           has_elr_(distribution.is_at_least(4, 0)) {}
 
-    /// Asks a service of a node again and again. Its answers are forgotten when the connection
-    /// fails or the fiber is killed. Requires: the fiber belongs to the process of the node.
+    /// Polls one service of a node forever. The responses are discarded when the connection fails
+    /// or the fiber is killed.
+    /// Requires: The fiber belongs to the node's process.
     void poll(sim::Fiber& fiber, const std::string& node, Service service);
-    /// Takes new answers into the image. Returns false if there were none.
+    /// Updates the image from new responses. Returns false if there were no new responses.
     bool update();
 
     const model::metadata::MetadataImage& image() const { return image_; }
     std::optional<model::BrokerId> active_controller() const;
     std::optional<std::string> zookeeper_leader() const;
-    /// Returns true if a broker answers and knows itself as active. It must also have the log of
-    /// the active controller, or with ZooKeeper name it: old metadata is no sign of a recovery.
+    /// Returns true if a broker responds and its own metadata lists it as active. Outdated metadata
+    /// does not prove a recovery, so the broker must also have the active controller's log. With
+    /// ZooKeeper, the broker must report the active controller instead.
     bool is_serving(std::string_view broker) const;
-    /// Returns true if each broker serves, and knows all others.
+    /// Returns true if every broker is serving and knows all other brokers.
     bool are_all_serving() const;
 
 private:
@@ -61,14 +66,15 @@ private:
     };
     struct LeaderAnswer {
         Quorum quorum;
-        std::int64_t earlier_high_watermark;  // That of its answer before.
+        /// The high watermark in the leader's previous response.
+        std::int64_t earlier_high_watermark;
     };
     struct Move {
         model::metadata::BrokerIds adding;
         model::metadata::BrokerIds removing;
     };
 
-    // These return false if the connection cannot be used again.
+    // Each of these functions returns false if the connection cannot be used again.
     bool ask_broker(sim::Fiber& fiber, RealSocket& socket, const std::string& node);
     bool ask_controller(sim::Fiber& fiber, RealSocket& socket, const std::string& node);
     bool ask_for_moves(sim::Fiber& fiber, RealSocket& socket, const std::string& node);
@@ -78,7 +84,8 @@ private:
     const model::NodeConfig* find_node(std::optional<model::BrokerId> id) const;
     model::BrokerId id_of(std::string_view node) const;
     const LeaderAnswer* quorum_leader() const;
-    /// Returns true if the leader of the quorum reports that a broker has its committed records.
+    /// Returns true if the quorum leader reports that the broker has fetched the committed
+    /// metadata.
     bool follows_quorum(model::BrokerId broker) const;
     /// Returns null if no broker has current metadata.
     const BrokerAnswer* choose_source();
@@ -90,15 +97,17 @@ private:
     const bool has_elr_;
 
     ByNode<BrokerAnswer> brokers_;
-    ByNode<LeaderAnswer> quorum_leaders_;     // The controllers that answer as the leader.
-    ByNode<std::int64_t> zookeeper_leaders_;  // The servers that do, with their last zxid.
-    /// With ZooKeeper: the controller in the answer that changed last. Only a controller causes
-    /// such a change, whereas a former one that is cut off goes on naming itself.
+    ByNode<LeaderAnswer> quorum_leaders_;  // The controllers that claim to be the leader.
+    /// The ZooKeeper servers that claim to be the leader, with their last zxid.
+    ByNode<std::int64_t> zookeeper_leaders_;
+    /// With ZooKeeper, the controller named in the Metadata response that changed most recently.
+    /// That response is the most reliable, because only a controller can cause a change. In
+    /// contrast, a disconnected former controller keeps naming itself.
     std::optional<model::BrokerId> named_last_;
     ByPartition<Move> moves_;
-    bool has_news_ = false;  // Since update().
+    bool has_news_ = false;  // True if there is new information since the last update().
 
-    std::string source_;  // The broker whose answer is the image.
+    std::string source_;  // The broker from whose response the image was built.
     model::metadata::MetadataImage image_;
 };
 

@@ -26,18 +26,19 @@ namespace assize::scenarios::real {
 
 namespace {
 
-/// A JVM needs some seconds of a core to start, and all start at once on a machine that may be
-/// busy.
+/// The time limit for starting the JVMs. It is long because each JVM needs several seconds of CPU
+/// time, and all of them start at once on a machine that may be busy.
 constexpr sim::Duration kStartOfJvms = sim::Duration::seconds(240);
 constexpr sim::Duration kLookAtJvmAfter = sim::Duration::milliseconds(20);
 
 /// With less idle time than this, the JVMs often have to wait for a processor.
 constexpr std::int64_t kIdlePercentLeast = 10;
 
-/// The simulated hosts and processes of real nodes. Each JVM follows its process.
+/// The simulated hosts and processes that represent real nodes. Whatever happens to a simulated
+/// process, such as a crash or a pause, is also done to its JVM.
 class RealCluster final : public ClusterUnderTest, private sim::TraceSubscriber {
 public:
-    /// `notes` gets sentences for the user when this object is destroyed.
+    /// Notes for the user are added to `notes` when this object is destroyed.
     RealCluster(sim::Simulation& simulation, const Plan& plan, const Distribution& distribution,
                 Nodes& nodes, std::vector<std::string>& notes);
     ~RealCluster() override;
@@ -96,11 +97,13 @@ private:
     std::unique_ptr<Proxy> proxy_;
     std::map<std::string, sim::Host*, std::less<>> hosts_;
     std::set<std::string, std::less<>> shutting_down_;
-    std::map<std::string, std::string> ended_by_itself_;  // By node: how, the last time.
+    /// For each node that exited by itself, a description of its last exit.
+    std::map<std::string, std::string> ended_by_itself_;
     bool has_had_zookeeper_ = false;
-    bool is_warm_ = false;  // finish_cold_start() has returned.
+    bool is_warm_ = false;  // True after finish_cold_start() has returned.
     ProcessorTicks ticks_when_warm_;
-    sim::Duration left_out_at_last_line_ = sim::Duration::zero();  // Of kClockFile.
+    /// The real time that had been skipped when the last line of kClockFile was written.
+    sim::Duration left_out_at_last_line_ = sim::Duration::zero();
 };
 
 RealCluster::RealCluster(sim::Simulation& simulation, const Plan& plan,
@@ -189,7 +192,8 @@ void RealCluster::run_node(sim::Fiber& fiber, const NodeServices& node) {
         jvm.kill();
         shutting_down_.erase(node.name);
     });
-    // A broker gives up after zookeeper.connection.timeout.ms, which an ensemble may need to start.
+    // A broker waits here for ZooKeeper. Otherwise it would give up after
+    // zookeeper.connection.timeout.ms, and the ensemble may need longer than that to start.
     const bool needs_zookeeper = config_.zookeepers > 0 && node.services[0] == Service::kBroker;
     while (jvm.is_running() || (needs_zookeeper && !has_had_zookeeper_))
         fiber.sleep(kLookAtJvmAfter);
@@ -231,7 +235,8 @@ void RealCluster::shut_down(std::string_view node) {
     nodes_.node(node).terminate();
 }
 
-// ZooKeeper has no command for this. But it ends a session for any client that has its password.
+// ZooKeeper has no command to expire a session. But any client that knows the session's password
+// can take over the session and close it.
 bool RealCluster::expire_session(std::string_view broker) {
     namespace zookeeper = model::zookeeper;
     const auto leader = zookeeper_leader();
@@ -291,7 +296,8 @@ std::vector<sim::Address> RealCluster::all_with(Service service) const {
     return all;
 }
 
-/// Returns the plan without those delays and orders of the model that a real machine has by itself.
+/// Returns the plan without the simulated default latency and scheduling, because a real machine
+/// has its own.
 Plan without_simulated_machine(Plan plan) {
     if (plan.link.latency == sim::LinkProfile().latency) {
         plan.link.latency = sim::LatencyDistribution::fixed(sim::Duration::zero());

@@ -28,8 +28,9 @@ constexpr std::string_view kNoLogins = "the nodes run without TLS, SASL and an a
 
 struct ActionRow {
     std::string_view action;
-    std::string_view refusal = {};  // Empty if real processes can be given the action.
-    bool suits_clients = false;     // True if the refusal is only about nodes.
+    /// The reason for rejecting the action. Empty if real nodes support it.
+    std::string_view refusal = {};
+    bool suits_clients = false;  // True if the action is rejected only when it targets nodes.
 };
 
 // clang-format off
@@ -57,7 +58,7 @@ constexpr bool has_row_for_each(std::type_identity<std::variant<Actions...>>) {
 static_assert(has_row_for_each(std::type_identity<FaultAction>()),
               "each fault needs a row, in the order of FaultAction");
 
-/// Returns an empty text if real processes can be given the action.
+/// Returns the reason why real nodes do not support the action, or an empty string if they do.
 std::string_view refusal_of_action(FaultAction action) {
     if (const auto* message = std::get_if<fault::Message>(&action)) {
         if (message->fate == fault::Message::Fate::kError)

@@ -1,6 +1,6 @@
 #pragma once
 
-// The parts of a plan that real processes cannot be given.
+// Finds the parts of a plan that cannot be applied to real nodes.
 
 #include <string>
 #include <string_view>
@@ -11,18 +11,21 @@
 
 namespace assize::scenarios::real {
 
-/// Returns each setting, fault and trigger that real processes cannot be given, with the reason:
-/// "fault 2 (power_loss) cannot be given to a real Kafka: ...". `path` is the file of the plan.
-/// Only faults have a line. Empty if the plan can run.
+/// Returns an error for each setting, fault and trigger that cannot be applied to real nodes, such
+/// as "fault 2 (power_loss) cannot be given to a real Kafka: ...". `path` is the plan's file. Only
+/// errors about faults have a line number. The list is empty if the plan can run.
 std::vector<FileError> refusals_of(const Plan& plan, std::string_view path);
 
-/// Returns a note for each setting of the plan that only the model's scheduling or hardware has.
+/// Returns a note for each setting that real nodes ignore, because it configures the model's
+/// scheduling or hardware.
 std::vector<std::string> notes_on_ignored_settings(const Plan& plan);
 
-/// Returns true if the target can select no node. Clients are simulated on both targets.
+/// Returns true if the target can never select a node. Clients are simulated even when the nodes
+/// are real.
 bool selects_only_clients(const Target& target);
 
-/// Returns true if a run on real processes has each event that the pattern matches in the model.
+/// Returns true if every event that the pattern matches in the model is also emitted in a run on
+/// real nodes.
 bool is_visible(const EventPattern& pattern);
 
 }  // namespace assize::scenarios::real

@@ -80,8 +80,10 @@ void ViewFacts::emit_partition(const model::metadata::TopicImage& topic, std::in
     const auto* old = known == topics_.end() ? nullptr : known->second.partition(index);
     if (old && *old == now && known->second.id == topic.id) return;
     const bool is_elected = now.leader && (!old || old->leader != now.leader);
-    // A replica can join the ISR and be elected within one round, but it is not alone in it then,
-    // unless that ends a reassignment. The controller can report this end before the brokers do.
+    // Polling cannot see an unclean election directly, because a replica can join the ISR and be
+    // elected within one round. In that case the replica is not the only ISR member, unless a
+    // reassignment has just finished. The controller can report the end of a reassignment before
+    // the brokers do, so the replica lists are also compared.
     const bool is_unclean = is_elected && old && now.isr.size() == 1 &&
                             !contains(old->isr, *now.leader) && !contains(old->elr, *now.leader) &&
                             !old->is_reassigning() && old->replicas == now.replicas;

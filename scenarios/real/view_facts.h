@@ -10,22 +10,23 @@
 
 namespace assize::scenarios::real {
 
-/// Turns the changes of a real cluster into the facts that a controller of the model emits: about
-/// itself, the fencing of brokers, partitions and deleted topics. They come up to a round of
-/// polling late, and a state that lasts less than that may be missing.
+/// Converts the observed changes of a real cluster into the events that a simulated controller
+/// would emit. The events cover the active controller, the fencing of brokers, partition changes
+/// and deleted topics. They can be up to one polling round late, and a state that lasts less than a
+/// round may be missed.
 ///
-/// Departs: the reason is always "polled". Offsets, and epochs other than the leader's, are -1,
-/// except that `epoch` counts the controllers seen. `min_isr` is that of the topic's creation. A
-/// broker counts as fenced if Metadata does not list it.
+/// Departs: The reason is always "polled". Offsets are -1. Epochs are also -1, except for the
+/// leader epoch and for `epoch`, which counts the controllers seen so far. `min_isr` is the value
+/// from the topic's creation. A broker counts as fenced if the Metadata response does not list it.
 class ViewFacts {
 public:
     /// Requires: the arguments outlive this object.
     ViewFacts(const Plan& plan, const ClusterUnderTest& cluster) : plan_(plan), cluster_(cluster) {}
 
-    /// Emits the differences to the last call, on behalf of the controller's process.
+    /// Emits the changes since the last call, on behalf of the controller's process.
     void emit();
-    /// Called when a fault of the plan begins. A topic counts as deleted only if one has asked for
-    /// that: the records of a topic that the cluster has lost must be reported as lost.
+    /// Called when a fault of the plan starts. A topic counts as deleted only if a fault has
+    /// requested its deletion. If the cluster loses a topic, its records must be reported as lost.
     void on_fault(const FaultPlan& planned);
 
 private:
@@ -36,10 +37,11 @@ private:
     const Plan& plan_;
     const ClusterUnderTest& cluster_;
     const model::NodeConfig* controller_ = nullptr;
-    std::optional<sim::Incarnation> by_;  // Of controller_.
+    std::optional<sim::Incarnation> by_;  // The process incarnation of controller_.
     std::int32_t epoch_ = 0;
     model::metadata::MetadataImage before_;
-    std::map<std::string, model::metadata::TopicImage> topics_;  // As last seen, unless deleted.
+    /// The last seen state of each topic that has not been deleted.
+    std::map<std::string, model::metadata::TopicImage> topics_;
     std::set<std::string> being_deleted_;
 };
 

@@ -8,7 +8,8 @@ namespace assize::scenarios {
 
 namespace {
 
-/// Returns true if clients and checkers are set up for this fault.
+/// Returns true if the fault changes a topic. Such a fault affects the setup of clients and
+/// checkers.
 bool changes_topics(const FaultPlan& plan) {
     return topic_changed_by(plan.action).has_value();
 }

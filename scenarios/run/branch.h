@@ -4,11 +4,12 @@
 
 namespace assize::scenarios {
 
-/// Returns true if a run of `trunk` can continue as a run of `branch` at its branch point: see
-/// RunOptions::branch. The trace is then that of a run of `branch` from the beginning.
+/// Returns true if a run of `trunk` can switch to the plan `branch` at the branch point (see
+/// RunOptions::branch). The resulting trace is the same as if `branch` had run from the start.
 ///
-/// Plans with Plan::reseed branch at its time, and can differ in its seed. Other plans branch at
-/// the end of the warm-up, and can differ in their faults, except those that the run prepares for.
+/// If the plans have Plan::reseed, the branch point is the time of the reseeding, and the plans may
+/// differ in the new seed. Otherwise the branch point is the end of the warm-up, and the plans may
+/// differ in their faults. Faults that change topics must be equal, because they affect the setup.
 bool can_branch(const Plan& trunk, const Plan& branch);
 
 }  // namespace assize::scenarios

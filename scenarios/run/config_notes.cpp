@@ -23,7 +23,7 @@ namespace {
 using model::config::Scope;
 using model::config::Settings;
 
-/// The settings of a plan by scope. One value of each key is kept.
+/// Returns the settings of a plan, grouped by scope. If a key has several values, only one is kept.
 using SettingsByScope = std::map<Scope, Settings>;
 
 SettingsByScope settings_in(const Plan& plan) {
@@ -91,7 +91,8 @@ std::vector<std::string> notes_on_heartbeats(const checkers::ClusterSetup& clust
                                           : "that misses one heartbeat")};
 }
 
-/// Says what secured_cluster() adds to security that is configured by Kafka's keys.
+/// Returns notes about what secured_cluster() adds when the plan configures security with Kafka's
+/// own keys.
 std::vector<std::string> notes_on_added_users(const Plan& plan) {
     Settings given = plan.cluster.settings;
     if (model::broker::secure_listener_names(given).empty() && !given.contains("super.users")) {
@@ -130,7 +131,7 @@ std::vector<std::string> notes_on_added_users(const Plan& plan) {
     return notes;
 }
 
-/// The reasons for which a key has no effect, by how much they can change the result of a run.
+/// The reasons why a key has no effect, ordered by how much they can change the result of a run.
 enum class NoteWeight : std::uint8_t { kOtherMode, kMisspelt, kChangesRecords, kSmall };
 
 NoteWeight weight_of_key(Scope scope, const Settings::value_type& setting, const Plan& plan) {

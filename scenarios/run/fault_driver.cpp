@@ -83,7 +83,7 @@ void FaultDriver::begin() {
     listen();
 }
 
-/// Subscribes to the trace if a fault waits for an event, and unsubscribes if none does.
+/// Subscribes to the trace if any fault is waiting for an event, and unsubscribes otherwise.
 void FaultDriver::listen() {
     waiting_.clear();
     for (FaultProgress& course : courses_) {
@@ -224,7 +224,8 @@ void FaultDriver::end(FaultProgress& course) {
     if (course.effect->revert) course.effect->revert();
 }
 
-/// Repeats the operator's request until it succeeds. After healing has begun, one failure ends it.
+/// Retries the operator's request that ends the fault until the request succeeds. Once healing has
+/// started, a failed request is not retried.
 void FaultDriver::ask_back(FaultProgress& course) {
     operator_.begin([this, &course](sim::Fiber& fiber, model::client::Admin& admin) {
         Effect::Answer answer;
@@ -377,8 +378,8 @@ void FaultDriver::heal(const std::set<std::string>& living) {
     answer_rule_.reset();
 }
 
-/// The last random faults of a run are usually cut short. They get a note only if their duration
-/// could not fit into the phase at any time.
+/// Adds a note if healing cuts the fault short. That is normal for the last random faults of a run,
+/// so a random fault gets a note only if its duration is longer than the whole faults phase.
 void FaultDriver::note_if_cut_short(const FaultProgress& course) {
     const FaultPlan& plan = *course.plan;
     if (!plan.lasts || !began(course) || course.withdrawn_at || course.ended_at) return;
@@ -402,7 +403,8 @@ bool FaultDriver::began(const FaultProgress& course) {
     return course.state == kAsked || course.state == kBegun || course.state == kOver;
 }
 
-/// Returns a sentence if a side of a fault that began has only ids that no client has used.
+/// Returns an explanation if one side of the fault consists only of client ids that no client has
+/// used. Otherwise returns an empty string. The fault must have started.
 std::string FaultDriver::absent_client(const FaultProgress& course) const {
     const auto is_absent = [&](const std::string& name) {
         return world_.is_absent_client(name, course.ended_at.value_or(world_.simulation().now()));
@@ -414,7 +416,7 @@ std::string FaultDriver::absent_client(const FaultProgress& course) const {
     return "";
 }
 
-/// Returns the reason for which a fault had no effect, or nothing if it had one.
+/// Returns the reason why a fault had no effect, or std::nullopt if it had an effect.
 std::optional<std::string> FaultDriver::why_idle(const FaultProgress& course) const {
     const char* const too_late = world_.external_clients()
                                      ? "the session or the fault was ended before it could begin"

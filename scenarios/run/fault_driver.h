@@ -21,23 +21,24 @@
 
 namespace assize::scenarios {
 
-/// A fault and its progress at one time.
+/// A snapshot of a fault and its progress.
 struct FaultStatus {
     enum class State : std::uint8_t { kWaiting, kActive, kOver };
     FaultPlan plan;
-    bool is_added;  // By a session.
+    bool is_added;  // True if the fault was added during a session with real clients.
     State state;
-    std::string reason;          // Why it has not begun, or has no client to affect.
-    std::string error;           // Of an operator's request.
-    std::uint64_t hits;          // Times that it had an effect; 1 if it has one whenever it begins.
-    bool awaits_answer = false;  // To an operator's first request.
-    std::string what = {};       // Empty, like the next two, until it begins.
+    std::string reason;  // Why the fault has not started, or why it affects no client.
+    std::string error;   // The error that the operator's request returned.
+    /// How often the fault had an effect. 1 for a fault that always has an effect when it starts.
+    std::uint64_t hits;
+    bool awaits_answer = false;  // True while the operator's first request awaits its response.
+    std::string what = {};       // `what`, `targets` and `sides` are empty until the fault starts.
     Names targets = {};
     std::vector<Names> sides = {};
-    std::optional<sim::Instant> armed_at;  // The origin of its times.
+    std::optional<sim::Instant> armed_at;  // The instant from which the fault's times are measured.
     std::optional<sim::Instant> began_at = std::nullopt;
     std::optional<sim::Instant> ended_at;
-    std::optional<sim::Instant> withdrawn_at;  // By a session, before its time.
+    std::optional<sim::Instant> withdrawn_at;  // When a session ended the fault early.
 };
 
 constexpr std::string_view to_string(FaultStatus::State state) {
@@ -45,49 +46,57 @@ constexpr std::string_view to_string(FaultStatus::State state) {
     return state == kWaiting ? "waiting" : state == kActive ? "active" : "over";
 }
 
-/// Runs the faults of a plan: starts each at its time or event, and ends it after its duration.
-/// Emits a fact for both.
+/// Runs the faults of a plan. It starts each fault at the planned time or event, and ends the fault
+/// after its duration. It emits an event at the start and at the end.
 ///
-/// If a target does not exist at that time (such as the leader of an offline partition), the fault
-/// is retried every 10 ms until the phase of faults ends. Its duration begins with its actual
-/// start. errors() and idle() list all faults that had no effect.
+/// A target may not exist at the planned time, for example the leader of an offline partition. The
+/// fault is then retried every 10 ms until the faults phase ends. The duration is measured from the
+/// actual start. errors() and idle() list all faults that had no effect.
 class FaultDriver final : public sim::TraceSubscriber {
 public:
-    /// Requires: the arguments outlive this object, which outlives the last run of the simulation.
+    /// Requires: The arguments must outlive this object, and this object must exist as long as the
+    /// simulation runs.
     FaultDriver(World& world, Operator& by, bool sees_nodes);
     ~FaultDriver() override;
     FaultDriver(const FaultDriver&) = delete;
     FaultDriver& operator=(const FaultDriver&) = delete;
 
-    /// Returns true if the driver has to watch all requests of this plan from the warm-up on.
+    /// Returns true if the plan requires the driver to watch all requests, starting with the
+    /// warm-up.
     static bool watches_answers(const Plan& plan);
 
-    /// Sets the faults. Those that wait for a message of the application count from now, unless
-    /// they have a `since`. Requires: called once, before begin(); `faults` outlive this object.
+    /// Sets the faults. A fault that waits for a message from the application starts waiting now,
+    /// unless the fault has a `since`.
+    /// Requires: This function is called once, before begin(). `faults` must outlive this object.
     void load(const std::vector<FaultPlan>& faults);
-    /// Called at the start of the phase of faults.
+    /// Called at the start of the faults phase.
     void begin();
-    /// Called at its end. Ends all faults, starts the nodes in `living`, and crashes all others.
+    /// Called at the end of the faults phase. Ends all faults, starts the nodes in `living`, and
+    /// crashes all other nodes.
     void heal(const std::set<std::string>& living);
     /// Restarts nodes in `living` that ended by themselves. Called repeatedly after heal().
     void tend(const std::set<std::string>& living);
 
-    // --- For a session, at any time between load() and heal(), outside of all fibers.
+    // --- Sessions with real clients. Call these between load() and heal(), outside of all fibers.
 
-    /// Adds a fault whose times count from now. Its number, from 0, is size() before the call.
+    /// Adds a fault whose times are measured from now. The fault's number is the value of size()
+    /// before the call.
     void add(FaultPlan fault);
-    /// Ends a fault, or keeps it from beginning. Requires: number < size().
+    /// Ends a fault, or prevents it from starting.
+    /// Requires: `number` is less than size().
     void withdraw(std::size_t number);
-    /// Does that for all faults, or for those of the plan, and restores certificates and passwords.
+    /// end_all() withdraws all faults, and end_planned() withdraws only the faults of the plan.
+    /// Both also restore certificates and passwords.
     void end_all();
     void end_planned();
-    /// Restarts nodes that ended by themselves, from the end of faults by one of these three until
-    /// the next fault of a disk. Removes a ResponseWatch that no fault needs. Called repeatedly.
+    /// Called repeatedly during a session. After withdraw(), end_all() or end_planned(), it
+    /// restarts nodes that have exited by themselves, until the next disk fault starts. It also
+    /// removes the ResponseWatch if no fault needs it.
     void tend_session();
-    /// Starts a client that is down, unless a fault keeps it so.
+    /// Restarts a client that is down, unless an active fault keeps the client down.
     void revive(const std::string& client) { down_counts_.revive_if_dead(client); }
-    /// Returns true if a fault will begin or end without a further event, or an operator is at
-    /// work.
+    /// Returns true if a fault is scheduled to start or end without waiting for an event, or if an
+    /// operator's job is running.
     bool has_timed_step() const;
     bool has_active_fault() const;
     std::size_t size() const { return courses_.size(); }
@@ -96,14 +105,16 @@ public:
     void on_event(const sim::Event& event) override;
     bool takes_run(const sim::Event&) override;
 
-    /// Returns the number of faults that began.
+    /// Returns the number of faults that have started.
     std::int64_t begun() const { return begun_; }
-    /// Returns the faults that never began or had no effect. Before heal(), it returns only those
-    /// that are due and have no target, and those that can no longer have an effect.
+    /// Returns an error for each fault that never started or had no effect. Before heal(), it
+    /// reports only faults that are due but have no target, and faults that can no longer have an
+    /// effect.
     std::vector<RunError> errors() const;
-    /// Returns the same for random faults, as notes: they are no errors.
+    /// Like errors(), but for random faults. A random fault without effect gets a note, not an
+    /// error.
     std::vector<std::string> idle() const;
-    /// Returns the number of random faults that began, but had no effect.
+    /// Returns the number of random faults that started but had no effect.
     std::int64_t begun_idle() const;
     /// Returns a note for each failed request of the operator, and for each fault that heal() ended
     /// before its time.
@@ -114,8 +125,8 @@ private:
     struct FaultProgress {
         enum class State : std::uint8_t {
             kToCome,
-            kForbidden,  // The event in `before` came first.
-            kTrying,     // It is due, but has no target.
+            kForbidden,  // The event in `before` happened first, so the fault will not start.
+            kTrying,     // The fault is due, but has no target.
             kAsked,      // An operator has sent a request.
             kBegun,
             kOver,
@@ -125,13 +136,14 @@ private:
         State state = State::kToCome;
         std::optional<PatternWatch> when = std::nullopt;
         std::optional<PatternWatch> before = std::nullopt;
-        sim::Instant since = sim::Instant::origin();  // Earlier facts do not count.
-        /// Replaces that of the plan, if "app" stands for the copy whose message began the fault.
+        sim::Instant since = sim::Instant::origin();  // Events before this time are ignored.
+        /// Replaces the plan's action if that action targets "app". The replacement targets the
+        /// copy of the application whose message triggered the fault.
         std::optional<FaultAction> action = std::nullopt;
         std::optional<Effect> effect = std::nullopt;
         sim::Instant began_at = sim::Instant::origin();
-        std::string why_not = {};  // The reason of the last failed attempt to begin.
-        std::string error = {};    // Of the operator's last request.
+        std::string why_not = {};  // Why the last attempt to start the fault failed.
+        std::string error = {};    // The error of the operator's last request.
         std::optional<sim::Instant> armed_at = std::nullopt;
         std::optional<sim::Instant> ended_at = std::nullopt;
         std::optional<sim::Instant> withdrawn_at = std::nullopt;
@@ -167,13 +179,15 @@ private:
     NodeRestarts node_restarts_;
     std::optional<sim::RuleGuard> answer_rule_;
     FaultTools tools_;
-    std::deque<FaultProgress> courses_;  // Those of the plan, then those of added_.
+    /// The faults of the plan, followed by the faults in added_.
+    std::deque<FaultProgress> courses_;
     std::deque<FaultPlan> added_;
-    std::vector<FaultProgress*> waiting_;  // Those that awaited an event at the last listen().
+    /// The faults that were waiting for an event at the last call of listen().
+    std::vector<FaultProgress*> waiting_;
     std::vector<std::string> notes_;
     std::int64_t begun_ = 0;
     bool listening_ = false;
-    bool restarts_nodes_ = false;  // In a session.
+    bool restarts_nodes_ = false;  // True while tend_session() restarts nodes.
     bool healed_ = false;
 };
 

@@ -14,8 +14,8 @@ using namespace sim::literals;
 
 namespace {
 
-/// Returns the configuration of both readers. Their responses are small, so that they arrive within
-/// request.timeout.ms on slow links, too.
+/// Returns the consumer configuration for FinalRead and CommittedRead. The fetch size is small, so
+/// that responses arrive within request.timeout.ms even on slow links.
 model::config::ConsumerConfig reader_config(const World& world,
                                             model::config::IsolationLevel isolation) {
     model::config::ConsumerConfig config;
@@ -23,7 +23,7 @@ model::config::ConsumerConfig reader_config(const World& world,
     config.security = world.logins().security_of(kOperatorUser);
     config.auto_offset_reset = model::config::AutoOffsetReset::kEarliest;
     config.isolation_level = isolation;
-    // FinalRead labels records by itself.
+    // Only CommittedRead needs the interceptor, because FinalRead labels the records itself.
     const bool is_committed = isolation == model::config::IsolationLevel::kReadCommitted;
     if (is_committed) config.interceptor = world.external_clients();
     config.fetch_max_bytes = 256 * 1024;
@@ -58,7 +58,8 @@ FinalRead::Spans FinalRead::ask_leaders(sim::Fiber& fiber) {
     for (const model::TopicPartition& partition : partitions) {
         const auto* state = world_.registration(partition);
         if (!state || !state->leader) continue;
-        // Unlike the request for all partitions, those for one are retried.
+        // If the request for all partitions missed this partition, ask for it separately. Only
+        // requests for a single partition are retried.
         const bool is_listed = begins.contains(partition) && ends.contains(partition);
         const auto begin = is_listed ? begins.at(partition) : admin.first_offset(fiber, partition);
         const auto end = is_listed ? ends.at(partition) : admin.end_offset(fiber, partition);
@@ -102,7 +103,7 @@ void FinalRead::read(sim::Fiber& fiber, Spans spans) {
     }
 }
 
-/// Emits a fact for each partition that was read to its end, and removes it from `spans`.
+/// Emits an event for each partition that has been read to its end, and removes it from `spans`.
 void FinalRead::drop_finished_spans(sim::Fiber& fiber, model::client::Consumer& consumer,
                                     Spans& spans) {
     for (auto it = spans.begin(); it != spans.end();) {
@@ -152,7 +153,7 @@ Drain::Drain(World& world, Operator& by, const Workloads& workload)
     });
 }
 
-/// Returns nothing if a leader does not respond. Omits partitions without a leader.
+/// Returns std::nullopt if a leader does not respond. Omits partitions without a leader.
 std::optional<Workloads::Ends> Drain::ask_for_ends(sim::Fiber& fiber, model::client::Admin& admin) {
     Workloads::Ends ends;
     for (const model::TopicPartition& partition : world_.partitions()) {

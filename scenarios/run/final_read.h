@@ -25,7 +25,8 @@ using checkers::kFinalReader;
 /// find the same log end offsets.
 class Drain {
 public:
-    /// Requires: the arguments outlive this object, which outlives the last run of the simulation.
+    /// Requires: The arguments must outlive this object, and this object must exist as long as the
+    /// simulation runs.
     Drain(World& world, Operator& by, const Workloads& workload);
 
     bool is_done() const { return done_; }
@@ -41,11 +42,13 @@ private:
     bool stopped_ = false;
 };
 
-/// The final check: a new consumer, "reader-1", reads each partition that has a leader from the log
-/// start offset to the end offset that the leader returns. Emits a fact for each.
+/// The final read. A new consumer, "reader-1", reads each partition that has a leader. It reads
+/// from the log start offset to the end offset that the leader reports, and emits an event for each
+/// partition.
 class FinalRead {
 public:
-    /// Requires: `world` outlives this object, which outlives the last run of the simulation.
+    /// Requires: `world` must outlive this object, and this object must exist as long as the
+    /// simulation runs.
     explicit FinalRead(World& world);
 
     /// Returns true if all available partitions were read.
@@ -69,14 +72,15 @@ private:
     bool done_ = false;
 };
 
-/// The final check of transactions: a new consumer with isolation.level=read_committed reads all
-/// partitions from their beginnings.
+/// The final read for transactions. A new consumer with isolation.level=read_committed reads all
+/// partitions from the start.
 class CommittedRead {
 public:
-    /// Requires: `world` outlives this object, which outlives the last run of the simulation.
+    /// Requires: `world` must outlive this object, and this object must exist as long as the
+    /// simulation runs.
     explicit CommittedRead(World& world);
 
-    /// Returns true if it has read up to these ends.
+    /// Returns true if the consumer has read up to these end offsets.
     bool is_done(const std::map<model::TopicPartition, model::Offset>& ends) const;
 
 private:

@@ -45,7 +45,8 @@ void HistoryRecorder::on_event(const sim::Event& event) {
     }
 }
 
-/// Takes new sends with a known partition, and the end of exactly such a run.
+/// Accepts a series of events as one unit in two cases. The series starts new sends with a known
+/// partition, or it ends exactly the sends of such a series.
 bool HistoryRecorder::takes_run(const sim::Event& run) {
     if (!is_whole()) return true;
     const auto& open = client_of(run).sends;
@@ -102,8 +103,8 @@ void HistoryRecorder::on(const sim::Event& event, const model::SendEnded& fact) 
     end_send(event, client, send, type);
 }
 
-/// A new producer of the same process counts its transactions from 1 again. The outcome of those
-/// with the same number remains unknown.
+/// A new producer in the same process numbers its transactions from 1 again. The outcome of an
+/// earlier transaction with the same number remains unknown.
 void HistoryRecorder::on(const sim::Event& event, const model::TransactionBegan& fact) {
     client_of(event).undecided.erase(fact.transaction);
 }
@@ -135,7 +136,7 @@ void HistoryRecorder::end_send(const sim::Event& event, Client& client, const Se
                                Type type) {
     const auto offset = type == Type::kOk ? send.offset : std::nullopt;
     add({event.at, 0, type, Kind::kSend, send.index, offset, send.count}, send.value);
-    // A Jepsen process with an unknown outcome is never used again.
+    // A Jepsen process is never reused after an operation with an unknown outcome.
     if (type == Type::kInfo) return;
     const std::uint32_t* processes = &processes_of_sends_[send.index];
     client.free_processes.insert(client.free_processes.end(), processes, processes + send.count);
@@ -163,7 +164,7 @@ void HistoryRecorder::on(const sim::Event& event, const model::RecordDelivered& 
     std::string& records = records_of_polls_[*reader.poll][std::string(fact.partition)];
     records += fmt::format(FMT_COMPILE("{}[{},{}]"), records.empty() ? "" : ",", fact.offset,
                            sim::json_quoted(fact.value));
-    // If the partition of a send is not known, the delivery of its record shows it.
+    // If the partition of the send was unknown, this delivery reveals it.
     const auto waiting = sends_without_key_.find(fact.value);
     if (waiting == sends_without_key_.end()) return;
     keys_of_sends_[waiting->second] = index_of_key(fact.partition);
@@ -176,7 +177,7 @@ void HistoryRecorder::on(const sim::Event& event, const model::PartitionAssigned
     assign_owned(event, reader, {std::string(fact.group), fact.generation});
 }
 
-/// Jepsen has no seek. A member that reads its records again continues as a new process.
+/// Jepsen has no seek operation, so a member that seeks backwards continues as a new process.
 void HistoryRecorder::on(const sim::Event& event, const model::ConsumerPositionSet& fact) {
     if (fact.reason != model::PositionReason::kSeek || !fact.position_before) return;
     Reader& reader = reader_of(event);
@@ -192,7 +193,8 @@ void HistoryRecorder::on(const sim::Event& event, const model::PartitionRevoked&
     assign_owned(event, reader, {std::string(fact.group), fact.generation});
 }
 
-/// Merges several changes at the same time into one operation, unless records came in between.
+/// Merges assignment changes at the same instant into one operation, unless records were delivered
+/// between the changes.
 void HistoryRecorder::assign_owned(const sim::Event& event, Reader& reader, Membership membership) {
     const std::vector<std::string> keys(reader.owned.begin(), reader.owned.end());
     const bool is_polling = reader.poll && !polls_ended_[*reader.poll];
@@ -302,7 +304,8 @@ void HistoryRecorder::write_lines(const std::function<void(std::string_view)>& w
     constexpr std::string_view kTypes[] = {"invoke", "ok", "fail", "info"};
     spool_recent();
     std::size_t index = 0;
-    // Jepsen's checks expect read_committed: with transactions only that final read counts.
+    // Jepsen's checks expect read_committed. So if the run has a read_committed final read, the
+    // other final read is left out.
     const auto hidden = process_of(kCommittedReader) ? process_of(kFinalReader) : std::nullopt;
     Operation operation{sim::Instant::origin(), 0, Type::kInfo, Kind::kNemesis};
     for (std::uint64_t at = 0; at < spool_.size(); at += sizeof operation + operation.text_bytes) {

@@ -16,22 +16,26 @@
 
 namespace assize::scenarios {
 
-/// The history of a run in Jepsen's format: requests of client applications and their results, as
-/// op maps (docs/reports.md).
+/// Records the history of a run in Jepsen's format. The history lists the requests of client
+/// applications and their results as op maps (see docs/reports.md).
 ///
 /// A Jepsen process runs one operation at a time, but a producer has many concurrent sends. So each
-/// send has a process, which the producer reuses once its outcome is known. Each incarnation of a
-/// consumer is a process. All records that a consumer returns at the same time form one poll. The
-/// assignment of a group's member is an `assign` operation with the group and generation. Commits
-/// of offsets have these, too, and processes of their own like sends. A send in a transaction
-/// succeeds if the transaction is committed, and fails if it is aborted.
+/// send gets its own Jepsen process, which the producer reuses once the outcome is known. Offset
+/// commits get their own processes in the same way. A consumer gets a new process each time it
+/// restarts.
 ///
-/// Later facts change earlier lines, so operations wait in a ScratchFile until the run has ended.
-/// Memory: the open operations, the assignments and faults, and eight bytes for each send.
+/// All records that a consumer returns at the same instant form one poll. The assignment of a group
+/// member is an `assign` operation. Assignments and offset commits include the group and the
+/// generation. A send in a transaction succeeds if the transaction is committed, and fails if the
+/// transaction is aborted.
+///
+/// Later events can change earlier lines, so the operations are kept in a ScratchFile until the run
+/// has ended. Only the open operations, the assignments, the faults and eight bytes for each send
+/// are kept in memory.
 class HistoryRecorder final : public sim::TraceSubscriber {
 public:
-    /// Subscribes to the trace, and gives up after `sends_max` sends.
-    /// Requires: `trace` outlives this object.
+    /// Subscribes to the trace. The recorder gives up after `sends_max` sends.
+    /// Requires: `trace` must outlive this object.
     explicit HistoryRecorder(sim::Trace& trace, std::size_t sends_max = SIZE_MAX);
     ~HistoryRecorder() override;
     HistoryRecorder(const HistoryRecorder&) = delete;
@@ -40,36 +44,39 @@ public:
     void on_event(const sim::Event& event) override;
     bool takes_run(const sim::Event& run) override;
 
-    /// Returns false if it has given up. A part of a history would show anomalies that are none.
+    /// Returns false if the recorder has given up. An incomplete history would show false
+    /// anomalies.
     bool is_whole() const { return keys_of_sends_.size() <= sends_max_; }
     /// Passes each op map to `write` as a line. Omits polls that returned no records.
-    /// Requires: is_whole(); no more facts follow.
+    /// Requires: is_whole() is true, and no more events will arrive.
     void write_lines(const std::function<void(std::string_view)>& write);
 
 private:
     enum class Type : std::uint8_t { kInvoke, kOk, kFail, kInfo };
     enum class Kind : std::uint8_t { kSend, kPoll, kAssign, kCommit, kNemesis };
-    /// An operation in spool_, where its text follows: the value of a send, or the JSON of the
-    /// records of a poll or of the offset of a commit.
+    /// An operation as it is stored in spool_, where it is followed by its text. The text is the
+    /// value of a send, the records of a poll as JSON, or the offset of a commit as JSON.
     struct Operation {
         sim::Instant at;
         std::int64_t process;
         Type type;
         Kind kind;
         std::size_t what = 0;  // Index in keys_of_sends_, polls_ended_, assigns_ or nemeses_.
-        std::optional<std::int64_t> offset = std::nullopt;  // Of a send that succeeded.
-        std::size_t count = 1;  // Of a run of sends, whose processes are in processes_of_sends_.
+        std::optional<std::int64_t> offset = std::nullopt;  // The offset of a successful send.
+        /// The number of consecutive sends that this entry represents. Their processes are in
+        /// processes_of_sends_.
+        std::size_t count = 1;
         std::size_t text_bytes = 0;
     };
-    /// A send, or a run of them, whose indexes, values and offsets count up.
+    /// A single send, or a series of sends with consecutive indexes, values and offsets.
     struct Send {
-        std::size_t index;  // In keys_of_sends_.
+        std::size_t index;  // The index in keys_of_sends_.
         std::string value;
         std::size_t count;
         std::optional<std::int64_t> transaction;
         std::optional<std::int64_t> offset = std::nullopt;
     };
-    /// The group and generation of a consumer; the group is empty if it is in none.
+    /// The group and generation of a consumer. `group` is empty if the consumer has no group.
     struct Membership {
         std::string group = {};
         std::int32_t generation = -1;
@@ -82,25 +89,29 @@ private:
         std::string text;
         std::int64_t process;
     };
-    /// The open operations of a client, in all its incarnations.
+    /// The open operations of a client, including operations from before a restart.
     struct Client {
-        std::map<std::int64_t, Send> sends;  // By the number of the first.
+        /// The key is the number of the first send in the series.
+        std::map<std::int64_t, Send> sends;
         /// Acknowledged sends of transactions that have not ended, by transaction.
         std::map<std::int64_t, std::vector<Send>> undecided;
-        std::map<std::pair<std::int64_t, std::string>, Commit> commits;  // By number, partition.
+        /// The key is the number of the commit and the partition.
+        std::map<std::pair<std::int64_t, std::string>, Commit> commits;
         std::vector<std::int64_t> free_processes;
     };
     struct Nemesis {
         std::string f;
         std::string value;
     };
-    /// One incarnation of a consumer.
+    /// The state of a consumer between two restarts of its process.
     struct Reader {
         std::int64_t process;
-        std::optional<std::size_t> poll = std::nullopt;    // In progress, or just ended.
-        std::optional<std::size_t> assign = std::nullopt;  // Just completed.
-        sim::Instant at = sim::Instant::origin();          // Time of that operation.
-        std::set<std::string> owned = {};                  // Assigned by its group.
+        /// The poll that is in progress or has just ended.
+        std::optional<std::size_t> poll = std::nullopt;
+        /// The assignment that has just completed.
+        std::optional<std::size_t> assign = std::nullopt;
+        sim::Instant at = sim::Instant::origin();  // The time of that poll or assignment.
+        std::set<std::string> owned = {};          // The partitions that the group has assigned.
     };
     using Incarnation = std::pair<std::string, std::uint32_t>;
 
@@ -118,7 +129,7 @@ private:
     void assign_owned(const sim::Event& event, Reader& reader, Membership membership);
     void add_assign(const sim::Event& event, Reader& reader, Assign assign);
     void on_fault(const sim::Event& event, std::string f, std::string value);
-    /// Replaces the open run that has this send, if any, by its single sends.
+    /// If `send` belongs to an open series of sends, splits that series into single sends.
     static void split_run(Client& client, std::int64_t send);
     void end_send(const sim::Event& event, Client& client, const Send& send, Type type);
     std::uint32_t index_of_key(std::string_view key);
@@ -130,26 +141,29 @@ private:
     void add(const Operation& operation, std::string text = {});
     void spool_recent();
 
-    /// Returns the process of the first incarnation of a consumer, if it has read.
+    /// Returns the first Jepsen process of a consumer, or std::nullopt if it has not read anything.
     std::optional<std::int64_t> process_of(std::string_view consumer) const;
-    /// Returns the fields of an operation after its type.
+    /// Returns the fields that follow the type in an operation's op map.
     std::string fields_of(const Operation& operation, std::string_view text) const;
     static std::string fields_of(const Membership& membership);
 
     sim::Trace& trace_;
     const std::size_t sends_max_;
     ScratchFile spool_;
-    /// The operations of the latest instant, whose polls can still get records.
+    /// The operations at the latest instant. Records can still be added to these polls.
     std::vector<std::pair<Operation, std::string>> recent_;
-    std::map<std::size_t, std::map<std::string, std::string>> records_of_polls_;  // JSON, by key.
+    /// The records of each poll as JSON, by partition.
+    std::map<std::size_t, std::map<std::string, std::string>> records_of_polls_;
     std::vector<bool> polls_ended_;
     std::vector<Assign> assigns_;
     std::vector<Nemesis> nemeses_;
-    std::vector<std::string> keys_;  // As JSON: "orders-0", or "orders-?" for no known partition.
+    /// The partitions as JSON strings, such as "orders-0". An unknown partition is "orders-?".
+    std::vector<std::string> keys_;
     std::map<std::string, std::uint32_t, std::less<>> indexes_of_keys_;
     std::vector<std::uint32_t> keys_of_sends_;  // Indexes in keys_.
     std::vector<std::uint32_t> processes_of_sends_;
-    std::map<std::string, std::size_t, std::less<>> sends_without_key_;  // By value.
+    /// The sends whose partition is not known yet, by record value.
+    std::map<std::string, std::size_t, std::less<>> sends_without_key_;
     std::map<std::string, Client, std::less<>> clients_;
     std::map<Incarnation, Reader> readers_;
     std::int64_t next_process_ = 0;

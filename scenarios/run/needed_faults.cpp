@@ -22,13 +22,14 @@ std::optional<std::vector<std::int64_t>> faults_needed_for(const Plan& plan,
                                                            std::int64_t events_most,
                                                            RunOptions options) {
     if (plan.faults.empty() || events * std::ssize(plan.faults) > events_most) return std::nullopt;
-    // Each fault can take a second run, and a run can be longer without a fault.
+    // Allow extra events, because each fault may need a second rerun, and a run may be longer
+    // without a fault.
     std::int64_t events_left = 3 * events_most;
     options.over_limit = [&](std::uint64_t so_far) {
         return static_cast<std::int64_t>(so_far) > events_left;
     };
     const auto happens_in = [&](Plan variation) -> std::optional<bool> {
-        // A fault that waits for an effect of the missing one may never start.
+        // A fault may never start if it waits for an effect of the removed fault.
         for (FaultPlan& each : variation.faults) each.optional = true;
         const RunResult result = run(variation, options);
         events_left -= static_cast<std::int64_t>(result.stats.events);
@@ -44,8 +45,8 @@ std::optional<std::vector<std::int64_t>> faults_needed_for(const Plan& plan,
         if (!*happens) needed.push_back(static_cast<std::int64_t>(i));
     }
     if (others.empty()) return needed;
-    // The other faults may stand in for one another, so they are removed one after another. The
-    // latest ones go first, because a story explains the first case.
+    // The remaining faults may be able to replace one another, so they are removed one at a time.
+    // The latest faults are removed first, because the report explains the first occurrence.
     sim::stable_sort(others, {}, [&](std::size_t fault) {
         const auto* time = std::get_if<AtTime>(&plan.faults[fault].begins);
         return time ? time->at : plan.phases.faults;

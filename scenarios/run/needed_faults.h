@@ -10,22 +10,23 @@
 
 namespace assize::scenarios {
 
-/// The number of events that the runs without each fault may have in all. They take a second or
-/// two.
+/// The total number of events that the reruns of faults_needed_for() may have. This many events
+/// take one or two seconds.
 inline constexpr std::int64_t kEventsOfReruns = 1'500'000;
 
-/// Returns the plan with one fault that never begins. All events before that fault are the same,
-/// because the other faults keep their numbers.
+/// Returns a copy of the plan in which one fault never starts. The other faults keep their numbers,
+/// so all events before the disabled fault stay the same.
 Plan without_fault(const Plan& plan, std::size_t fault);
 
-/// Finds the faults without which the headline of a run does not occur: it runs the plan again
-/// without each fault. Of several faults that can stand in for one another, it keeps the earliest,
-/// so the result is also sufficient. Returns their places in the plan, in order. The list is empty
-/// if the headline occurs without any fault.
+/// Finds the faults that are needed for the headline (the main effect) of a run, by rerunning the
+/// plan without each fault in turn. If several faults can replace one another, the earliest is
+/// kept, so that the returned faults are enough to cause the effect. Returns the indexes of the
+/// faults in the plan, in ascending order. The list is empty if the effect occurs without any
+/// fault.
 ///
-/// Returns none if the runs would need more than `events_most` events in all, or if one of them has
-/// no verdict. The limit counts events and not time, so the output is the same on every machine.
-/// `options` apply to the further runs, which should write no files.
+/// Returns std::nullopt if the reruns would need more than `events_most` events in total, or if a
+/// rerun has no verdict. The limit counts events instead of time, so that the output is the same on
+/// every machine. `options` apply to the reruns, and should not write any files.
 std::optional<std::vector<std::int64_t>> faults_needed_for(const Plan& plan,
                                                            const checkers::Verdict& verdict,
                                                            std::int64_t events,

@@ -32,16 +32,16 @@ using namespace sim::literals;
 
 namespace {
 
-/// The limit for the start of the cluster, without the start-up time of its processes, and for the
-/// creation of the topics.
+/// The time limit for starting the cluster, and also for creating the topics. It does not include
+/// the startup time of the processes.
 constexpr sim::Duration kBootLimit = 60_s;
-/// Limit for the operator's jobs after healing: see Operator.
+/// The time limit for the operator's jobs to finish after healing (see Operator).
 constexpr sim::Duration kOperatorLimit = 40_s;
-/// Time between the recovery of the cluster and the final check, in which followers and consumers
-/// can fetch the last high watermarks.
+/// The time between the recovery of the cluster and the final check. It lets followers and
+/// consumers fetch the latest high watermarks.
 constexpr sim::Duration kSettling = 1_s;
-/// Limit for the abort of a transaction after its timeout. Without the facts of nodes, only this
-/// wait tells a transaction that hangs from one that is still open.
+/// The time limit for a transaction to be aborted after its timeout. If the events of the nodes are
+/// not visible, only this wait can distinguish a hanging transaction from one that is still open.
 constexpr sim::Duration kAbortLimit = 30_s;
 constexpr sim::Duration kStep = 10_ms;
 
@@ -55,8 +55,8 @@ std::vector<checkers::Expectation> expectations(const Plan& plan) {
     return expectations;
 }
 
-/// Returns how long a member may wait for the answer to a JoinGroup, which never comes if its
-/// coordinator lost power.
+/// Returns how long a member may wait for a JoinGroup response. The response never arrives if the
+/// coordinator has lost power.
 sim::Duration longest_join(const checkers::RunConfig& setup) {
     sim::Duration longest = sim::Duration::zero();
     for (const checkers::ConsumerSetup& each : setup.consumers) {
@@ -65,8 +65,9 @@ sim::Duration longest_join(const checkers::RunConfig& setup) {
     return longest;
 }
 
-/// Returns how long a transaction coordinator may wait for a write. A leader that waited for a
-/// replica outside the ISR raises its high watermark only with the next append or ISR change.
+/// Returns how long a transaction coordinator may wait for a write. The wait can be long if the
+/// leader was waiting for a replica outside the ISR. Such a leader advances its high watermark only
+/// at the next append or ISR change.
 sim::Duration longest_transaction(const checkers::RunConfig& setup) {
     sim::Duration longest = sim::Duration::zero();
     for (const checkers::ProducerSetup& each : setup.producers) {
@@ -75,8 +76,8 @@ sim::Duration longest_transaction(const checkers::RunConfig& setup) {
     return longest;
 }
 
-/// Returns a note if a broker that crashed may still wait for the end of its old session after
-/// `within`. ZooKeeper expires sessions only at its ticks.
+/// Returns a note if `within` is so short that a crashed broker may still be waiting for its old
+/// session to expire. ZooKeeper expires sessions only once per tick, which adds to the wait.
 std::optional<std::string> note_on_short_healing(const Plan& plan,
                                                  const checkers::RunConfig& setup) {
     const sim::Duration within = plan.phases.healing.within;
@@ -107,7 +108,8 @@ sim::Duration date_shift_of(const RunOptions& options) {
     return options.external_clients ? options.external_clients->date_shift() : 0_s;
 }
 
-/// A run, from phase to phase. Each phase returns false if the run cannot continue.
+/// Executes the phases of a run. The method for each phase returns false if the run cannot
+/// continue.
 class Run final : public RunSoFar {
 public:
     Run(const Plan& plan, const RunOptions& options)
@@ -122,7 +124,7 @@ public:
           checkers_(options.sees_nodes ? run_config(plan) : run_config_without_nodes(plan),
                     simulation_.trace(),
                     {.on_violation = [this](checkers::Property) { violated_ = true; }}) {}
-    /// Ends the fibers first: in a run that was stopped, they still use the objects below.
+    /// Ends the fibers first. If the run was stopped early, the fibers still use the members below.
     ~Run() { simulation_.end(); }
     Run(const Run&) = delete;
     Run& operator=(const Run&) = delete;
@@ -176,10 +178,10 @@ private:
     const RunOptions& options_;
     RunResult result_;
     bool violated_ = false;
-    bool serves_after_plan_ = false;  // A session goes on after the faults phase.
+    bool serves_after_plan_ = false;  // True if a session continues after the faults phase.
     std::set<std::string> living_;    // The nodes that run after healing.
     std::optional<sim::Reseeding> reseeding_;
-    sim::Simulation simulation_;  // Outlives all objects that use it.
+    sim::Simulation simulation_;  // Must outlive all members that use it.
     checkers::CheckerSet checkers_;
     std::vector<std::unique_ptr<sim::TraceSubscriber>> observers_;
     std::unique_ptr<sim::TraceFile> trace_file_;
@@ -218,7 +220,8 @@ RunResult Run::go() {
     return std::move(result_);
 }
 
-/// A missing violation, and a limit with nothing to measure, count once the plan has had its time.
+/// An expected violation that is missing counts only after the faults phase of the plan has ended.
+/// The same applies to a limit that has had nothing to measure.
 checkers::VerdictSoFar Run::decide(const checkers::Verdict* earlier) {
     auto so_far = checkers_.so_far(expectations(plan_), options_.caveats, earlier);
     checkers::Verdict& verdict = so_far.verdict;
@@ -233,14 +236,15 @@ checkers::VerdictSoFar Run::decide(const checkers::Verdict* earlier) {
     return so_far;
 }
 
-/// Called before anything else happens, so that it precedes all events of that time.
+/// Schedules the reseeding. This is called first, so that the reseeding precedes all other events
+/// at the same instant.
 void Run::reseed_in_time() {
     if (!plan_.reseed) return;
     simulation_.at(simulation_.now() + plan_.reseed->at,
                    [this] { reseeding_.emplace(branch().reseed->seed); });
 }
 
-/// The run continues without its trace file, because the verdict does not need it.
+/// If the trace file cannot be created, the run continues, because the verdict does not need it.
 void Run::open_files() {
     if (options_.trace_file.empty()) return;
     auto file = sim::TraceFile::create(options_.trace_file, simulation_.trace());
@@ -286,7 +290,8 @@ bool Run::warm_up() {
     begin(model::Phase::kWarmUp);
     if (options_.external_clients) options_.external_clients->open(*world_, checkers_.setup());
     if (plan_.app) {
-        // An application can take long to start, so the times of the plan count from its request.
+        // An application can take a long time to start, so the times in the plan are measured from
+        // the application's first request.
         prepare_faults();
         while (is_serving() && options_.external_clients->requests() == 0 && go_on(kStep)) continue;
     }
@@ -314,14 +319,14 @@ bool Run::do_faults() {
     faults_->begin();
     if (!spend_phase(plan_.phases.faults)) return false;
     if (!is_serving()) return true;
-    // A session can add faults until it ends, so healing must not begin before that.
+    // A session can add faults at any time, so healing must wait until the session has ended.
     faults_->end_planned();
     serves_after_plan_ = true;
     while (is_serving() && go_on(kStep)) continue;
     return !has_to_stop();
 }
 
-/// Determines the nodes that run after healing: all, or a core of them.
+/// Determines which nodes run after healing. These are all nodes, or the core that the plan names.
 bool Run::find_living() {
     const HealingPlan& healing = plan_.phases.healing;
     if (healing.what == HealingPlan::What::kEverything) {
@@ -350,7 +355,7 @@ bool Run::heal() {
         faults_->tend(living_);
         return recovery_check.is_whole();
     });
-    // A wait that was cut short says nothing about the cluster or its clients.
+    // If the wait was interrupted, we cannot conclude anything about the cluster or its clients.
     if (has_to_stop()) return false;
     const model::HealingEnded healed = recovery_check.result();
     if (whole && !healed.lacks.empty()) result_.notes.push_back(healed.lacks);
@@ -369,13 +374,14 @@ bool Run::heal() {
     return !has_to_stop();
 }
 
-/// The final read ends at the high watermarks, so they must first reach the ends of the logs. A
-/// late effect of a fault, such as an election, must not make it miss partitions either.
+/// Waits until the high watermarks have reached the log end offsets, because the final read stops
+/// at the high watermarks. Also waits for late effects of faults, such as an election, which could
+/// make the final read miss a partition.
 void Run::await_replication(const RecoveryCheck& recovery_check, sim::Instant healed_at) {
     const checkers::RunConfig& setup = checkers_.setup();
     const auto awaits_no_follower = [](const auto& producer) { return producer.acks >= 0; };
-    // Real nodes do not show their log ends. After this time a follower has caught up, or has left
-    // the ISR.
+    // We cannot see the log end offsets of real nodes. So wait until every follower must have
+    // either caught up or left the ISR.
     if (options_.real_nodes && std::ranges::any_of(setup.producers, awaits_no_follower))
         go_on(healed_at + setup.cluster.replica_lag_time_max * 3 / 2 - simulation_.now());
     await(plan_.phases.healing.within,
@@ -408,7 +414,7 @@ bool Run::final_check() {
         return workload_->consumers_have_read(final_read_->ends()) &&
                (!committed_read_ || committed_read_->is_done(final_read_->ends()));
     });
-    // A commit is answered before its markers are written.
+    // The coordinator responds to a commit before the markers are written, so wait for the markers.
     if (has_late_input && caught_up) go_on(kSettling);
     if (has_to_stop()) return false;
     state(model::ConsumersAwaited{.caught_up = caught_up});
@@ -428,7 +434,8 @@ void Run::finish(bool is_complete) {
     conclude(result_.verdict, result_.errors);
     if (!is_complete) checkers::mark_incomplete(result_.verdict);
     result_.is_empty = is_empty_run(plan_, result_);
-    // A start that fails has no page, which would list the refusals.
+    // If the start fails, there is no report that lists the rejected logins and requests. So add
+    // the most frequent rejection to the error message.
     const auto& refusals = result_.verdict.run_impact.refusals;
     if (!workload_ && !result_.errors.empty() && !refusals.empty()) {
         const auto most = std::ranges::max_element(refusals, {}, &checkers::AccessRefusal::times);
@@ -438,7 +445,7 @@ void Run::finish(bool is_complete) {
     observers_.clear();
 }
 
-/// Adds what the checkers do not know, and decides the result.
+/// Adds information that the checkers do not have to the verdict, and decides the result.
 void Run::conclude(checkers::Verdict& verdict, const std::vector<RunError>& errors) const {
     verdict.is_strict = options_.strict;
     for (const RunError& each : errors) {
@@ -475,14 +482,14 @@ void Run::begin(model::Phase phase) {
     state(model::PhaseBegan{.phase = phase});
 }
 
-/// Like go_on(), but ends when real clients have finished.
+/// Like go_on(), but returns early when the real clients have finished.
 bool Run::spend_phase(sim::Duration duration) {
     if (!options_.external_clients) return go_on(duration);
     await(duration, [&] { return !is_serving(); });
     return !has_to_stop();
 }
 
-/// Returns false if the run has to stop earlier.
+/// Runs the simulation for `duration`. Returns false if the run has to stop before then.
 bool Run::go_on(sim::Duration duration) {
     const sim::Instant limit = simulation_.now() + duration;
     while (simulation_.now() < limit) {
@@ -498,7 +505,8 @@ bool Run::go_on(sim::Duration duration) {
     return !has_to_stop();
 }
 
-/// Continues until the condition holds. Returns false after the limit, or if the run has to stop.
+/// Runs the simulation until the condition holds. Returns false if the time limit is reached or the
+/// run has to stop.
 template <class Predicate>
 bool Run::await(sim::Duration limit, Predicate holds) {
     const sim::Instant end = simulation_.now() + limit;

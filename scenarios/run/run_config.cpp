@@ -20,7 +20,7 @@ namespace assize::scenarios {
 
 namespace {
 
-/// Returns the configuration of a broker with these settings of its own.
+/// Returns the configuration of a broker. `settings` override the cluster's settings.
 model::config::BrokerConfig broker_config(const Plan& plan, model::config::Settings settings = {}) {
     settings.insert(plan.cluster.settings.begin(), plan.cluster.settings.end());
     const auto defaults = model::config::broker_defaults(plan.cluster.release());
@@ -39,7 +39,8 @@ std::optional<std::int64_t> in_ms_or_unlimited(std::optional<sim::Duration> dura
 }
 
 checkers::TopicSetup topic_setup(const TopicPlan& plan, const model::config::BrokerConfig& broker) {
-    // The checkers must not share a mistake of topic_defaults().
+    // The broker's values are copied again here, so that a bug in topic_defaults() does not also
+    // mislead the checkers.
     model::config::TopicConfig defaults = model::config::topic_defaults(broker);
     defaults.min_insync_replicas = broker.min_insync_replicas;
     defaults.unclean_leader_election_enable = broker.unclean_leader_election_enable;
@@ -158,7 +159,7 @@ checkers::ConsumerSetup consumer_setup(const std::string& name, std::vector<std:
     return {
         .name = name,
         .topics = std::move(topics),
-        // Without a reset, a consumer skips nothing either.
+        // A consumer with auto.offset.reset=none does not skip any records either.
         .from_earliest = config.auto_offset_reset == model::config::AutoOffsetReset::kEarliest ||
                          config.auto_offset_reset == model::config::AutoOffsetReset::kNone,
         .reads_committed = config.isolation_level == model::config::IsolationLevel::kReadCommitted,
@@ -204,7 +205,7 @@ checkers::ConsumerSetup consumer_setup(const Plan& plan, const ConsumerPlan& con
     return setup;
 }
 
-/// Adds a pipeline, and both clients of each of its workers.
+/// Adds a pipeline, together with the consumer and the producer of each worker.
 void add_pipeline(checkers::RunConfig& setup, const PipelinePlan& plan,
                   const model::config::BrokerConfig& broker) {
     checkers::PipelineSetup pipeline{
@@ -226,7 +227,7 @@ void add_pipeline(checkers::RunConfig& setup, const PipelinePlan& plan,
     setup.pipelines.push_back(std::move(pipeline));
 }
 
-/// Returns the consumer of the final check that reads committed records: see CommittedRead.
+/// Describes the read_committed consumer of the final check (see CommittedRead).
 checkers::ConsumerSetup committed_reader(const Plan& plan) {
     checkers::ConsumerSetup reader{.name = std::string(kCommittedReader), .reads_committed = true};
     for (const TopicPlan& topic : topics_ever(plan.topics, plan.faults)) {
@@ -265,7 +266,7 @@ checkers::NodeSetup node_setup(const model::NodeConfig& node) {
             .rack = node.rack.value_or("")};
 }
 
-/// Replaces the features of KRaft by an ensemble.
+/// Adds a ZooKeeper ensemble to the setup, and turns off the features that need KRaft.
 void add_zookeepers(checkers::RunConfig& setup, const model::ClusterConfig& cluster) {
     setup.elr = false;
     setup.transaction_version = 1;
@@ -282,7 +283,7 @@ void add_zookeepers(checkers::RunConfig& setup, const model::ClusterConfig& clus
     }
 }
 
-/// The function RunConfig::value_of.
+/// The function object that implements RunConfig::value_of.
 class KeyValues {
 public:
     explicit KeyValues(const Plan& plan)
@@ -313,7 +314,7 @@ public:
         if (owner == kBrokers && name.empty())
             return config::value_at_broker(key, brokers).value_or("");
         const auto own = own_.find({owner, std::string(name)});
-        if (own == own_.end()) return "";  // Real clients do not show their settings.
+        if (own == own_.end()) return "";  // The settings of real clients are unknown.
         if (owner == kTopic) {
             const auto keys = config::describe_topic(own->second, brokers);
             const auto found = std::ranges::find(keys, key, &config::DescribedKey::name);
@@ -333,7 +334,8 @@ private:
     std::map<std::pair<checkers::KeyOwner, std::string>, model::config::Settings> own_;
 };
 
-/// `changed` has keys of a topic or of brokers, whose names end alike.
+/// Allows the topic to do whatever the `changed` settings enable. The keys can be topic keys or
+/// broker keys, because their names have the same endings.
 void permit_changes(checkers::TopicSetup& topic, const model::config::Settings& changed) {
     for (const auto& [key, value] : changed) {
         if (key == "unclean.leader.election.enable" && value == "true")
@@ -341,7 +343,8 @@ void permit_changes(checkers::TopicSetup& topic, const model::config::Settings& 
         if (key.ends_with("cleanup.policy") && value.find("compact") != std::string::npos)
             topic.compacts = true;
         if (key.ends_with("delete.retention.ms")) {
-            const auto ms = std::min(std::atoll(value.c_str()), 86'400'000LL);  // Or it overflows.
+            // The upper limit prevents an overflow.
+            const auto ms = std::min(std::atoll(value.c_str()), 86'400'000LL);
             topic.delete_retention =
                 std::min(topic.delete_retention, sim::Duration::milliseconds(ms));
         }

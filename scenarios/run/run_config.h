@@ -5,15 +5,16 @@
 
 namespace assize::scenarios {
 
-/// Returns the parts of a plan that determine which guarantees hold, with Kafka's defaults for all
-/// missing values. Invalid values (which World and Workloads reject) are replaced by defaults.
+/// Returns the parts of a plan that determine which guarantees hold. Missing values get Kafka's
+/// defaults. Invalid values also get the defaults here, because World and Workloads reject them.
 checkers::RunConfig run_config(const Plan& plan);
 
-/// Returns the same for a run whose nodes are not seen. No fact tells when a setting changes there,
-/// so each topic has all that any operation of the plan may permit: compaction, unclean elections.
+/// Like run_config(), for a run in which the events of the nodes are not visible. No event then
+/// shows when a setting changes. So a topic counts as allowing compaction or unclean elections if
+/// any operation in the plan may enable them.
 checkers::RunConfig run_config_without_nodes(const Plan& plan);
 
-/// Returns the same for a topic that a client has created in the cluster of a plan.
+/// Returns the checkers' description of a topic that a client has created in the plan's cluster.
 checkers::TopicSetup setup_of_topic(const Plan& plan, const TopicPlan& topic);
 
 }  // namespace assize::scenarios

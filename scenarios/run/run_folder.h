@@ -9,12 +9,13 @@
 
 namespace assize::scenarios {
 
-/// The folder of a run: `out/<scenario>-<seed>`. Its files are written atomically. Errors contain
-/// the name of the file and the error of the operating system.
+/// The folder of a run, `out/<scenario>-<seed>`. Its files are written atomically. Error messages
+/// contain the file name and the operating system's error.
 class RunFolder {
 public:
-    /// Creates the folder, and deletes the files of an earlier run. Fails: if it cannot be created
-    /// or is not writable. A full disk is no failure: see error().
+    /// Creates the folder, and deletes the files of an earlier run. A full disk does not make this
+    /// function fail, but is reported by error().
+    /// Fails: The folder cannot be created or is not writable.
     static sim::Result<RunFolder, std::string> create(const std::filesystem::path& out,
                                                       const std::string& name);
 
@@ -23,10 +24,10 @@ public:
 
     sim::Result<void, std::string> write(std::string_view file, std::string_view content);
 
-    /// Returns the first error of the other functions. The folder is incomplete if there is one.
+    /// Returns the first error that occurred, if any. After an error, the folder is incomplete.
     const std::optional<std::string>& error() const { return error_; }
 
-    /// Links `latest`, beside this folder, to it.
+    /// Makes the link `latest` in the parent folder point to this folder.
     sim::Result<void, std::string> become_latest();
 
 private:
@@ -45,11 +46,14 @@ inline constexpr std::string_view kTraceFile = "trace.jsonl.zst";
 inline constexpr std::string_view kTimelineSvgFile = "timeline.svg";
 inline constexpr std::string_view kTimelineTextFile = "timeline.txt";
 inline constexpr std::string_view kReportFile = "report.html";
-inline constexpr std::string_view kOutlineFile = "outline.json";      // Only of a long run.
-inline constexpr std::string_view kSessionFile = "session.bin";       // Only with real clients.
-inline constexpr std::string_view kAppReportFile = "app_report.txt";  // ASSIZE_REPORT, if used.
-inline constexpr std::string_view kMetricsFile = "metrics.txt";       // Only with --metrics.
-inline constexpr std::string_view kNodesFolder = "nodes";  // Only of a real Kafka: logs, settings.
+inline constexpr std::string_view kOutlineFile = "outline.json";  // Written only for long runs.
+/// Written only for runs with real clients.
+inline constexpr std::string_view kSessionFile = "session.bin";
+/// The application's report (ASSIZE_REPORT), if it wrote one.
+inline constexpr std::string_view kAppReportFile = "app_report.txt";
+inline constexpr std::string_view kMetricsFile = "metrics.txt";  // Written only with --metrics.
+/// The logs and settings of real Kafka nodes, if the run has any.
+inline constexpr std::string_view kNodesFolder = "nodes";
 
 /// Returns a name such as "leader_crash-5eed41".
 std::string run_name(std::string_view scenario, std::uint64_t seed);

@@ -14,26 +14,29 @@
 
 namespace assize::scenarios {
 
-/// The nodes of a run: the model, or real processes (scenarios/real/). In both cases each node has
-/// a simulated host and a process of its name, to which faults are applied: see docs/adr/0022.
-/// Functions without a comment are those of model::Cluster. No function waits for a node.
+/// The nodes of a run, which are either simulated by the model or real processes (scenarios/real/).
+/// In both cases each node has a simulated host and a simulated process with the node's name, and
+/// faults are applied to these (see docs/adr/0022).
+///
+/// Functions without a comment are documented in model::Cluster. No function waits for a node.
 class ClusterUnderTest {
 public:
     virtual ~ClusterUnderTest() = default;
 
     /// Returns null if the nodes are real.
     virtual model::Cluster* model_cluster() = 0;
-    /// Runs the simulation up to `limit`. With real nodes that takes as long on the wall clock.
+    /// Runs the simulation until `limit`. With real nodes, the simulation runs in real time.
     virtual void run_until(sim::Instant limit) = 0;
 
     // --- The first start.
 
-    /// Starts all nodes. Returns the longest time that one of their processes needs for that.
+    /// Starts all nodes. Returns the longest time that a node's process needs to start.
     virtual sim::Duration start() = 0;
     virtual bool is_up() const = 0;
     /// Returns true if it is certain that the cluster will not come up.
     virtual bool has_failed_to_start() const { return false; }
-    /// Returns a sentence for the user. Requires: not is_up().
+    /// Returns a sentence that tells the user why the cluster is not up.
+    /// Requires: is_up() is false.
     virtual std::string why_not_up() const { return "the cluster did not start"; }
 
     // --- Nodes.
@@ -45,22 +48,24 @@ public:
     virtual void shut_down(std::string_view node) = 0;
     virtual bool expire_session(std::string_view broker) = 0;
 
-    // --- Current state. That of real nodes is a little old: see real::PolledView.
+    // --- Current state. For real nodes the state may be slightly out of date (see
+    // real::PolledView).
 
     virtual std::optional<model::BrokerId> active_controller() const = 0;
     virtual std::optional<std::string> zookeeper_leader() const = 0;
-    /// The image of real nodes has only topics and active brokers.
+    /// Returns the cluster's metadata. For real nodes it contains only topics and active brokers.
     virtual const model::metadata::MetadataImage* image() const = 0;
-    /// Returns none if the broker is down.
+    /// Returns std::nullopt if the broker is down.
     virtual std::optional<model::BrokerState> broker_state(std::string_view broker) const = 0;
-    /// Returns null if no node knows the topic. Needs no active controller.
+    /// Returns null if no node knows the topic. Works even if there is no active controller.
     virtual const model::metadata::TopicImage* find_topic(const model::Uuid& id) const = 0;
 };
 
 using ClusterResult = sim::Result<std::unique_ptr<ClusterUnderTest>, std::string>;
 
-/// Adds the hosts of the model's nodes. Fails: with a description, if the plan has no valid
-/// cluster. Requires: the arguments outlive the result.
+/// Creates a simulated cluster and adds the hosts of its nodes to the simulation.
+/// Fails: The plan does not describe a valid cluster.
+/// Requires: The arguments must outlive the result.
 ClusterResult make_model_cluster(sim::Simulation& simulation, const Plan& plan);
 
 }  // namespace assize::scenarios

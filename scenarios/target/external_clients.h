@@ -24,57 +24,61 @@ class Workloads;
 class World;
 struct RunResult;
 
-/// The name of the host of all real clients, and of the process that has their connections.
+/// The name of the host on which all real clients appear. The process that holds their connections
+/// has the same name.
 inline constexpr std::string_view kExternalClients = "outside";
 
-/// Returns true for that name, and for "client(ID)": the real clients with one client.id.
+/// Returns true for kExternalClients and for names of the form "client(ID)". Such a name selects
+/// the real clients whose client.id is ID.
 constexpr bool is_external_client(std::string_view name) {
     return name == kExternalClients || name.starts_with("client(");
 }
 
-/// Returns false for the topics whose records checkers ignore: all with an internal name.
+/// Returns true if the checkers look at the records of the topic. They ignore internal topics.
 constexpr bool is_checked_topic(std::string_view name) {
     return !name.starts_with("__");
 }
 
-/// Real clients that take the place of a plan's own clients, or run beside them: see
-/// scenarios/tools/serve/. Simulated consumers get the records of real producers as labelled() has
-/// them.
+/// Real clients that replace the simulated clients of a plan, or run alongside them (see
+/// scenarios/tools/serve/). Before a simulated consumer receives a record from a real producer, the
+/// record is converted by labelled().
 class ExternalClients : public model::config::ConsumerInterceptor {
 public:
     /// Returns the time from sim::kWallEpoch to the date at which the run starts.
     virtual sim::Duration date_shift() const = 0;
     /// Called when the cluster is ready. Clients and topics are added to `setup` as they appear.
     virtual void open(World& world, checkers::RunConfig& setup) = 0;
-    /// Called after open(). The session may add faults and end them while it is open.
+    /// Called after open(). The session with the real clients may add and end faults while it is
+    /// open.
     virtual void begin(FaultDriver& faults) = 0;
-    /// Called when the clients of the plan have started.
+    /// Called when the simulated clients of the plan have started.
     virtual void run_beside(const Workloads& workloads) = 0;
-    /// Returns the number of requests so far.
+    /// Returns the number of requests that the real clients have sent so far.
     virtual std::int64_t requests() const = 0;
     /// Returns true from open() until the clients have finished.
     virtual bool is_open() const = 0;
-    /// Runs the simulation up to `limit` or less, with the requests of the clients.
-    /// Requires: is_open().
+    /// Runs the simulation until `limit` at most, and serves the requests of the clients.
+    /// Requires: is_open() is true.
     virtual void run_until(sim::Instant limit) = 0;
-    /// Called after the last event of the run, also of one that has failed.
+    /// Called after the last event of the run, even if the run has failed.
     virtual void close() = 0;
-    /// Returns a record of a log as checkers know it: its value is the name of its send.
+    /// Converts a record to the form that the checkers expect. In that form, the record's value is
+    /// the name of the send that produced the record.
     virtual model::wire::Record labelled(const model::TopicPartition& partition,
                                          const model::wire::Record& record) const = 0;
-    /// Called for each record of the final read. `send` is its name in facts.
+    /// Called for each record of the final read. `send` is the name that events use for the record.
     virtual void on_final_read(const std::string& topic, std::string_view send,
                                const model::wire::Record& record) const = 0;
-    /// Returns the "host:port" at which real clients reach a node, if they can.
+    /// Returns the "host:port" at which real clients reach a node, or std::nullopt if they cannot.
     virtual std::optional<std::string> address_of(const std::string& node) const = 0;
-    /// Returns the internal topic with the state of the group or transactional id of that name, or
-    /// an empty text if no client has used it.
+    /// Returns the internal topic that stores the state of the group or transactional id `name`.
+    /// Returns an empty string if no client has used that name.
     virtual std::string_view state_topic_of(std::string_view name) const = 0;
-    /// Returns a topic with the settings that it had at first, or null if it never existed.
+    /// Returns a topic with its initial settings, or null if the topic never existed.
     virtual const TopicPlan* topic_as_created(const std::string& name) const = 0;
-    /// Adds the properties of the application to the final verdict.
+    /// Adds the results of the application's own guarantees to the final verdict.
     virtual void judge(const checkers::RunState& run, checkers::Verdict& verdict) const = 0;
-    /// Adds the figures and notes of the clients to the result.
+    /// Adds statistics and notes about the clients to the result.
     virtual void report(RunResult& result) const = 0;
 };
 

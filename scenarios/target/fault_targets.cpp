@@ -28,7 +28,8 @@ Names names_of(const World& world, model::metadata::BrokerIds brokers) {
     return names;
 }
 
-/// Requires: the target is a role of a partition.
+/// Returns the brokers that have a role in a partition, such as its leader.
+/// Requires: `role` refers to a partition.
 NamesResult holders_of(const World& world, const format::TargetText& role) {
     using enum format::TargetText::Kind;
     const std::string partition = to_string(*role.partition);
@@ -91,7 +92,8 @@ NamesResult member_of(const World& world, std::string_view group, std::size_t nu
     return Names{name};
 }
 
-/// Real clients are selected by their id, whether or not one has connected yet.
+/// Returns the clients that have this client.id. The id also selects real clients, even if no real
+/// client has connected yet.
 Names clients_with_id(const World& world, const std::string& id) {
     Names names;
     const auto add = [&](const std::string& name, const model::config::Settings& settings,
@@ -146,7 +148,8 @@ NamesResult selected_by(const World& world, const format::TargetText& target, co
         case kMember: return member_of(world, target.name, static_cast<std::size_t>(target.nth));
         default: break;
     }
-    if (!world.runs_own_clients()) return world.clients();  // Real ones replace each of the plan.
+    // Real clients replace the plan's clients.
+    if (!world.runs_own_clients()) return world.clients();
     return nobody(fmt::format("there is no '{}'", text));
 }
 

@@ -13,26 +13,28 @@ namespace assize::scenarios {
 /// Names of nodes and clients, without duplicates.
 using Names = std::vector<std::string>;
 
-/// Returns the processes that a target selects at this time. The ISR and leader of a partition are
-/// those of the active controller.
-/// Fails: with a description, if there is no such process.
+/// Returns the processes that a target currently selects. The ISR and the leader of a partition are
+/// taken from the active controller.
+/// Fails: The target selects no process.
 sim::Result<Names, std::string> resolve(const World& world, const Target& target);
 
-/// Like resolve(), for a fault that only some processes can have: leaves out the others of a rack.
-/// Fails: also if none is left, with a name followed by `unfit`.
+/// Like resolve(), but for a fault that applies only to the processes that `fits` accepts. If the
+/// target is a rack, the other processes in the rack are skipped.
+/// Fails: No suitable process is selected. The message is then a name followed by `unfit`.
 sim::Result<Names, std::string> resolve_such(const World& world, const Target& target,
                                              std::string_view unfit,
                                              const std::function<bool(const std::string&)>& fits);
-/// The same for a fault of brokers.
+/// Like resolve_such(), for a fault that applies only to brokers.
 sim::Result<Names, std::string> resolve_brokers(const World& world, const Target& target);
 
-/// Returns the processes of several targets. Fails: if one of them selects none.
+/// Returns the processes that several targets select.
+/// Fails: One of the targets selects no process.
 sim::Result<Names, std::string> resolve_all(const World& world, const std::vector<Target>& targets);
 
 Names without(Names names, const Names& others);
-/// Example: `{broker-1 broker-2}`.
+/// Formats names as `{broker-1 broker-2}`.
 std::string in_braces(const Names& names);
-/// Example: `broker-1 broker-2`.
+/// Formats names as `broker-1 broker-2`.
 std::string in_words(const Names& names);
 
 }  // namespace assize::scenarios

@@ -16,19 +16,19 @@
 
 namespace assize::scenarios {
 
-/// The passwords and certificates that the users and nodes of a run have now.
+/// The current passwords and certificates of the users and nodes of a run.
 class Logins {
 public:
-    /// Gives out the first certificates of the plan. `start`: the date at which the run begins.
-    /// Requires: `cluster` is secured_cluster() of the plan, and outlives this object. It may be
-    /// null if the plan is not secure.
+    /// Issues the initial certificates of the plan. `start` is the date at which the run starts.
+    /// Requires: `cluster` was created from secured_cluster() of the plan, and outlives this
+    /// object. `cluster` may be null if the plan does not use security.
     Logins(const Plan& plan, model::Cluster* cluster, sim::WallInstant start);
 
     /// Returns true if a listener has TLS or SASL.
     bool is_secure() const { return !users_.empty(); }
 
-    /// Returns the configuration of a client of that user; an empty name is the default user. The
-    /// keys in `settings` take precedence.
+    /// Returns the configuration of a client that logs in as `user`. An empty `user` means the
+    /// default user. The keys in `settings` override the generated login settings.
     template <class Config>
     sim::Result<Config, model::config::ConfigError> config_of(
         std::string_view user, model::config::Settings settings) const {
@@ -47,24 +47,25 @@ public:
     }
     model::config::ClientSecurity security_of(std::string_view user) const;
 
-    /// Replaces the certificate of a user or node. `issued`: since the start of the run.
+    /// Replaces the certificate of a user or node. `issued` is measured from the start of the run.
     void issue(const CertificatePlan& certificate, sim::Duration issued);
 
     /// Returns a password that no user had before.
     std::string new_password();
-    /// Notes the password that the cluster has for a user. Its clients keep theirs until learn().
+    /// Records the password that the cluster now expects from a user. The user's clients keep their
+    /// old password until learn() is called.
     void note_password(const std::string& user, std::string password);
     void learn(const std::string& user);
 
-    /// Makes all certificates valid, and lets all clients learn their passwords.
+    /// Makes all certificates valid, and gives all clients their current passwords.
     void restore();
-    /// Does the same, and lets clients learn later passwords at once.
+    /// Like restore(). In addition, clients receive any later password immediately.
     void heal();
 
 private:
     struct User {
         std::shared_ptr<model::security::Credentials> held;
-        std::optional<std::string> password = std::nullopt;  // None: the first one.
+        std::optional<std::string> password = std::nullopt;  // Empty for the initial password.
     };
 
     const SecurityPlan security_;

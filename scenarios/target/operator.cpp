@@ -11,7 +11,7 @@ using namespace sim::literals;
 
 Operator::Operator(World& world)
     : world_(world), process_(world.add_helper("operator", [](sim::Fiber& fiber) {
-          // Jobs are fibers of this process, so it must not end.
+          // Jobs run as fibers of this process, so the process must never end.
           sim::Condition never;
           never.wait(fiber);
       })) {}

@@ -9,26 +9,29 @@
 
 namespace assize::scenarios {
 
-/// The administrator of the cluster: creates its topics, and runs the operator's actions of the
-/// plan. Runs on its own host, which no fault affects.
+/// The simulated administrator of the cluster. It creates the topics and performs the operator
+/// actions of the plan. It runs on its own host, which no fault affects.
 class Operator {
 public:
-    /// A job that uses an admin client. It may wait.
+    /// A job that uses an admin client. A job may block.
     using Job = std::function<void(sim::Fiber&, model::client::Admin&)>;
 
-    /// Requires: `world` outlives this object, which outlives the last run of the simulation.
+    /// Requires: `world` must outlive this object, and this object must exist as long as the
+    /// simulation runs.
     explicit Operator(World& world);
 
     /// Starts a job as soon as the simulation continues. Jobs run concurrently.
     void begin(Job job);
-    /// Held by a job that moves a partition. In Kafka 4.4.0 a move may never end if another one
-    /// begins between its cancellation and its replacement: see Admin::reassign_anew().
+    /// A job holds this mutex while it reassigns a partition. To replace a reassignment, the job
+    /// cancels it and then starts the new one. In Kafka 4.4.0, a reassignment may never finish if
+    /// another reassignment starts between these two steps (see Admin::reassign_anew()).
     sim::Mutex& moves() { return moves_; }
-    /// Held by a job that changes a password, so that the last one is known.
+    /// A job holds this mutex while it changes a password, so that we know which change came last.
     sim::Mutex& passwords() { return passwords_; }
     /// Starts jobs that set the quotas of the plan.
     void set_quotas();
-    /// The same to remove them, after all other jobs: consumers have to catch up at the end.
+    /// Starts jobs that remove the quotas after all other jobs have finished. The quotas are
+    /// removed because consumers have to catch up at the end of the run.
     void remove_quotas();
     /// Returns the number of jobs that have not ended.
     int jobs() const { return jobs_; }
@@ -41,7 +44,7 @@ private:
     int jobs_ = 0;
 };
 
-/// Sets the rates that a quota has, and removes the others.
+/// Sets the rate limits that `quota` specifies, and removes the limits that it does not specify.
 model::client::AdminResult<void> set_quota(sim::Fiber& fiber, model::client::Admin& admin,
                                            const Plan& plan, const QuotaPlan& quota);
 

@@ -14,7 +14,7 @@ namespace assize::scenarios {
 
 namespace {
 
-/// A follower that fetches is behind its leader for less than this.
+/// A follower that is still fetching catches up with its leader within this time.
 constexpr sim::Duration kFetchRound = sim::Duration::seconds(1);
 
 using model::metadata::to_wire;
@@ -23,18 +23,20 @@ std::string in_braces(const model::metadata::BrokerIds& brokers) {
     return fmt::format("{{{}}}", fmt::join(to_wire(brokers), " "));
 }
 
-/// Returns the partitions that must have a leader and a full ISR, also of internal topics.
+/// Returns the partitions that must have a leader and a full ISR, including internal partitions.
 std::vector<model::TopicPartition> all_partitions(const World& world) {
     std::vector<model::TopicPartition> all = world.partitions();
     std::ranges::move(world.internal_partitions(), std::back_inserter(all));
     return all;
 }
 
-/// Returns true if a broker knows of a later controller than the active one, and that one is down.
-/// With ZooKeeper a controller that has lost its session stays active until it can reconnect, and
-/// its image has leaders that were replaced. Requires: there is an active controller.
+/// Returns true if a broker knows of a newer controller than the active one, and the newer
+/// controller is down. With ZooKeeper, a controller that has lost its session stays active until it
+/// can reconnect. Its metadata then names leaders that have been replaced.
+/// Requires: There is an active controller.
 bool has_dead_successor(const World& world) {
-    // Real brokers count as running only if they name the active controller.
+    // No check is needed for real brokers. They count as running only if they report the active
+    // controller.
     if (!world.cluster().model_cluster()) return false;
     const model::Cluster& cluster = world.model_cluster();
     const auto* active = cluster.view(cluster.name_of(*cluster.active_controller()));
@@ -66,7 +68,8 @@ bool RecoveryCheck::has_a_quorum() const {
 }
 
 std::string_view RecoveryCheck::missing_in_control_plane() const {
-    // A leader without a majority may not have noticed yet that it cannot commit.
+    // Check the majority first. A quorum leader may not have noticed yet that it has lost its
+    // majority and cannot commit.
     if (!has_a_quorum()) {
         return has_zookeeper() ? "most of the ZooKeeper servers are down"
                                : "most of the controllers are down";
@@ -76,7 +79,7 @@ std::string_view RecoveryCheck::missing_in_control_plane() const {
     return has_zookeeper() && has_dead_successor(world_) ? "the last controller is down" : "";
 }
 
-// Asked every few milliseconds, so it stops at the first lack.
+// This function is called every few milliseconds, so it stops at the first problem that it finds.
 bool RecoveryCheck::is_whole() const {
     const auto* image = world_.cluster().image();
     const auto runs = [&](const std::string& broker) { return missing_in(broker, *image).empty(); };
@@ -145,7 +148,7 @@ model::HealingEnded RecoveryCheck::result() const {
             brokers.push_back(name);
         }
     }
-    // Partitions with the same lack share a sentence.
+    // Partitions that have the same problem are reported in one sentence.
     std::vector<std::vector<model::TopicPartition>> alike;
     std::map<std::string, std::size_t> index_of;
     for (const model::TopicPartition& partition : all_partitions(world_)) {

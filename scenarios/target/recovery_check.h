@@ -18,23 +18,27 @@ namespace assize::scenarios {
 /// Checks whether the cluster has recovered after healing.
 class RecoveryCheck {
 public:
-    /// `living`: the nodes that must run. Requires: `world` outlives this object.
+    /// `living` names the nodes that must be running.
+    /// Requires: `world` must outlive this object.
     RecoveryCheck(const World& world, std::set<std::string> living);
 
-    /// Returns true if there is a controller, all brokers in `living` run, and all partitions on
-    /// them have a leader and are in sync. A replica that has stopped fetching is not in sync, even
-    /// while it is still in the ISR.
+    /// Returns true if the cluster has recovered. That means that a controller is active, all
+    /// brokers in `living` are running, and all their partitions have a leader and are in sync. A
+    /// replica that has stopped fetching does not count as in sync, even if it is still in the ISR.
     bool is_whole() const;
-    /// Returns true if the leader of each partition of users knows that it leads, and has a high
-    /// watermark at the end of its log, or too few replicas to raise it. Always true for real
-    /// nodes. Requires: is_whole().
+    /// Returns true if all user partitions can be read completely. The leader of each partition
+    /// must know that it is the leader. Its high watermark must be at the log end offset, unless
+    /// there are too few replicas to advance the high watermark. Always returns true for real
+    /// nodes.
+    /// Requires: is_whole() is true.
     bool is_all_readable() const;
-    /// Returns the fact that says what has not recovered yet.
+    /// Returns an event that describes what has not recovered yet.
     model::HealingEnded result() const;
 
 private:
-    /// Describes the reassignments that cannot end because they add or keep nodes outside `living`.
-    /// Empty if there are none. The cluster may have recovered all the same.
+    /// Describes the reassignments that cannot finish because they add or keep nodes outside
+    /// `living`. Returns an empty string if there are no such reassignments. A stuck reassignment
+    /// does not prevent the cluster from counting as recovered.
     std::string stuck_moves() const;
     bool must_be_alive(model::BrokerId broker) const;
     bool has_zookeeper() const { return !world_.zookeepers().empty(); }
@@ -42,17 +46,19 @@ private:
     std::string_view missing_in_control_plane() const;
     std::string missing_in(const std::string& broker,
                            const model::metadata::MetadataImage& image) const;
-    /// `name` stands for the partition in the text.
+    /// Describes what has not recovered in the partition. The text calls the partition `name`.
     std::string missing_in(const model::TopicPartition& partition, std::string_view name) const;
-    /// Returns null unless the model has a broker that leads the partition in its current epoch.
+    /// Returns the leader's replica. Returns null if no simulated broker leads the partition in the
+    /// current leader epoch.
     const model::replication::Partition* leader_of(const model::TopicPartition& partition) const;
-    /// Returns a member of the ISR that has been behind its leader for longer than a fetch takes.
+    /// Returns an ISR member that has lagged behind the leader for longer than a fetch takes.
     std::optional<model::BrokerId> stalled_follower(const model::TopicPartition& partition) const;
     std::vector<std::string> names_of_dead(const model::metadata::BrokerIds& brokers) const;
 
     const World& world_;
     const std::set<std::string> living_;
-    /// The partition that is_whole() found lacking last. It is checked before the list is built.
+    /// The partition that made the last call of is_whole() fail. The next call checks this
+    /// partition first, before it builds the list of all partitions.
     mutable std::optional<model::TopicPartition> last_lack_;
 };
 

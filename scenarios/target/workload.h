@@ -5,20 +5,20 @@
 
 namespace assize::scenarios {
 
-/// The application that uses a Kafka client, through all incarnations of its process.
+/// An application that uses a Kafka client. The object survives restarts of its process.
 class Workload {
 public:
     virtual ~Workload() = default;
 
-    /// The main function of its process.
+    /// The main function of the application's process.
     virtual void run(sim::Fiber& fiber) = 0;
-    /// Asks the application to close its client and to end the process. Returns false if it cannot,
-    /// and must be killed.
+    /// Asks the application to close its client and to exit. Returns false if the application does
+    /// not support this, in which case the caller must kill the process.
     virtual bool shut_down() { return false; }
-    /// Returns true if it has ended for good, so that no fault may start it again.
+    /// Returns true if the application has ended permanently, so that no fault may restart it.
     virtual bool has_finished() const { return false; }
     /// Adds a duration, which may be negative, to the processing time of each record. Returns false
-    /// if it processes none.
+    /// if the application does not process records.
     virtual bool slow_down(sim::Duration) { return false; }
 };
 

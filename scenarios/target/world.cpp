@@ -121,7 +121,8 @@ sim::Process& World::add_client(const std::string& name, const ClientHost& host,
 
 sim::Process& World::add_helper(const std::string& name, sim::FiberBody body,
                                 const ClientHost& options) {
-    // The clocks of the cluster have run since the begin of the simulation.
+    // The clocks of the cluster have been running since the start of the simulation, so the new
+    // clock must be advanced by the same time.
     sim::ClockOptions clock = options.clock;
     clock.wall_at_start = clock.wall_at_start + simulation_.now().since_origin();
     sim::Host& host = simulation_.add_host({.name = name, .clock = clock});
@@ -157,7 +158,8 @@ sim::HostId World::host_of_real_connection(std::string_view client_id, sim::Host
 
 bool World::is_absent_client(std::string_view name, sim::Instant until) const {
     if (!is_external_client(name) || name == kExternalClients) return false;
-    // Asking must not give an id a part, which would change the trace.
+    // This query must not assign a host part to a new client id, because that would change the
+    // trace.
     const std::string id = format::parse_target(name)->name;
     if (!host_parts_.contains(id) && host_parts_.size() + 1 < sim::kHostPartsMax) return true;
     const auto first = first_requests_.find(host_of_real_client(id));

@@ -23,11 +23,11 @@ namespace assize::scenarios {
 
 class ExternalClients;
 
-/// The cluster of a plan and its clients, each on its own host, in a simulation. Hosts and
-/// processes are identified by name: "broker-1", "producer-1".
+/// The cluster and the clients of a plan within a simulation. Each node and each client has its own
+/// host. Hosts and processes are identified by names such as "broker-1" or "producer-1".
 class World {
 public:
-    /// `date_shift`: that of the simulation.
+    /// `date_shift` must be the date shift that the simulation was created with.
     World(sim::Simulation& simulation, const Plan& plan, std::unique_ptr<ClusterUnderTest> cluster,
           sim::Duration date_shift);
     World(const World&) = delete;
@@ -35,13 +35,13 @@ public:
 
     sim::Simulation& simulation() const { return simulation_; }
     ClusterUnderTest& cluster() const { return *cluster_; }
-    /// Requires: the nodes are not real.
+    /// Requires: The cluster is simulated, not real.
     model::Cluster& model_cluster() const;
     const Plan& plan() const { return plan_; }
     Logins& logins() const { return *logins_; }
-    /// Returns the addresses of all brokers for simulated clients.
+    /// Returns the addresses of all brokers, which simulated clients use as bootstrap servers.
     std::vector<sim::Address> bootstrap() const;
-    /// Returns the address of a broker's listener for the users of a secure cluster.
+    /// Returns the address of the broker's listener that the users of a secure cluster connect to.
     sim::Address address_of(const std::string& broker) const;
 
     // --- Nodes and clients, ordered by number.
@@ -49,13 +49,13 @@ public:
     const std::vector<std::string>& brokers() const { return brokers_; }
     const std::vector<std::string>& controllers() const { return controllers_; }
     const std::vector<std::string>& zookeepers() const { return zookeepers_; }
-    /// Brokers, controllers and ZooKeeper servers, each once.
+    /// Returns all brokers, controllers and ZooKeeper servers, without duplicates.
     const std::vector<std::string>& nodes() const { return nodes_; }
-    /// Returns the clients of the plan that were added.
+    /// Returns the clients of the plan that have been added so far.
     const std::vector<std::string>& clients() const { return clients_; }
-    /// Returns the nodes in a rack, followed by the clients in it that were added.
+    /// Returns the nodes in a rack, followed by the rack's clients that have been added so far.
     std::vector<std::string> in_rack(std::string_view rack) const;
-    /// Returns none if the node or client is in no rack.
+    /// Returns std::nullopt if the node or client has no rack.
     std::optional<std::string> rack_of(const std::string& name) const {
         const auto found = racks_.find(name);
         return found == racks_.end() ? std::nullopt : std::optional(found->second);
@@ -64,51 +64,57 @@ public:
     bool is_broker(std::string_view name) const;
     bool is_client(std::string_view name) const;
     std::string name_of(model::BrokerId broker) const { return names_.at(broker); }
-    /// Requires: a broker or controller has that name.
+    /// Requires: `node` is the name of a broker or a controller.
     model::BrokerId id_of(std::string_view node) const;
 
-    /// Adds a host with one process, and starts it. Helpers such as "operator" are not clients of
-    /// the plan. Requires: `user` outlives the last run of the simulation.
+    /// Adds a host with one process, and starts the process. A helper, such as "operator", does not
+    /// count as a client of the plan.
+    /// Requires: `user` must exist as long as the simulation runs.
     sim::Process& add_client(const std::string& name, const ClientHost& host, Workload& user);
     sim::Process& add_helper(const std::string& name, sim::FiberBody body,
                              const ClientHost& host = {});
 
-    /// Adds the host of real clients as a client. Requires: `external_clients` outlives this
-    /// object.
+    /// Adds the host that represents all real clients. The host counts as a client.
+    /// Requires: `external_clients` must outlive this object.
     sim::Process& add_external_clients(const ExternalClients& external_clients);
     /// Returns null if the run has no real clients.
     const ExternalClients* external_clients() const { return external_clients_; }
-    /// Returns the part of their host that has the connections of a client.id, for rules of the
-    /// network. If there are too many ids, further ones share a part. Requires: external_clients().
+    /// Returns the id that network rules use for the real clients with this client.id. The host of
+    /// the real clients is divided into parts, one for each client.id. If there are too many client
+    /// ids, the additional ones share a part.
+    /// Requires: The run has real clients.
     sim::HostId host_of_real_client(std::string_view client_id) const;
-    /// The same on the host `of`, which can also be that of a copy of the application.
+    /// Returns the part of the host `of` for this client.id. `of` may also be the host of a copy of
+    /// the application.
     sim::HostId host_of_real_client(std::string_view client_id, sim::HostId of) const;
-    /// The same, for the first request of a connection.
+    /// Like host_of_real_client(), but called for the first request of a connection.
     sim::HostId host_of_real_connection(std::string_view client_id, sim::HostId of) const;
-    /// Returns the copies of the application.
+    /// Returns the names of the copies of the application.
     const std::vector<std::string>& copies() const { return copies_; }
-    /// Returns the ids that faults or connections have named, with the numbers of their parts.
+    /// Returns the client ids that faults or connections have used, each with its host part number.
     const auto& real_client_ids() const { return host_parts_; }
-    /// Returns true for "client(ID)" if no real client has sent a request with that id until then.
+    /// Returns true if `name` has the form "client(ID)" and no real client has sent a request with
+    /// that client.id by the time `until`.
     bool is_absent_client(std::string_view name, sim::Instant until) const;
 
-    /// Returns false if real clients take the place of those of the plan.
+    /// Returns false if real clients replace the simulated clients of the plan.
     bool runs_own_clients() const { return !external_clients_ || has_traffic(plan_); }
 
-    /// Requires, for all functions below: a process has that name.
+    /// Requires: A process with that name exists. This also applies to all functions below.
     sim::Process& process(std::string_view name) const;
     sim::Host& host(std::string_view name) const;
-    /// Returns the id for rules of the network: for "client(ID)", that of a part of a host.
+    /// Returns the host id for network rules. For "client(ID)", the id refers to a part of a host.
     sim::HostId host_id(std::string_view name) const;
     sim::HostSet hosts(const std::vector<std::string>& names) const;
-    /// Returns the clock of a node or client in the plan.
+    /// Returns the clock options that the plan specifies for a node or client.
     sim::ClockOptions clock_of(std::string_view name) const;
     bool is_alive(std::string_view name) const { return process(name).alive(); }
     /// See Workload::has_finished().
     bool has_finished(std::string_view name) const {
         return user_of(name) && user_of(name)->has_finished();
     }
-    /// Restores the power of its host and starts it, if it is down and has not finished.
+    /// Restores the power of the host and starts the process. Does nothing if the process is
+    /// running or has finished permanently.
     void revive(std::string_view name);
     /// Starts the shutdown of a node or client. Returns false if it cannot shut down.
     bool shut_down(std::string_view name);
@@ -117,24 +123,25 @@ public:
 
     // --- State of the cluster.
 
-    /// Returns the partition of an internal topic that has the state of a group, or of a
-    /// transactional id, or nothing if the topic does not exist yet.
+    /// Returns the partition of the internal `topic` that stores the state of the group or
+    /// transactional id `of`. Returns std::nullopt if the topic does not exist yet.
     std::optional<model::TopicPartition> partition_with_state(std::string_view topic,
                                                               std::string_view of) const;
     /// Returns the partitions of the internal topics that exist now.
     std::vector<model::TopicPartition> internal_partitions() const;
-    /// Returns the active controller's state of a partition, or null if there is none.
+    /// Returns the active controller's state of a partition, or null if that state is not
+    /// available.
     const model::metadata::PartitionRegistration* registration(
         const model::TopicPartition& partition) const;
-    /// Returns the partitions that exist now: for topics that an operator creates, deletes or
-    /// extends those of the active controller, for all others those of the plan. Real clients can
-    /// change any topic.
+    /// Returns the partitions that currently exist. If an operator creates, deletes or extends a
+    /// topic, its partitions are taken from the active controller. The partitions of all other
+    /// topics are taken from the plan. With real clients, any topic may change.
     std::vector<model::TopicPartition> partitions() const;
-    /// Returns the partitions that a topic ever has in the run.
+    /// Returns all partitions that a topic has at any time during the run.
     std::vector<model::TopicPartition> partitions_ever(std::string_view topic) const;
 
 private:
-    /// Sets the links between a new host and those in other racks.
+    /// Configures the network links between a new host and the hosts in other racks.
     void link_racks(const std::string& name);
     std::vector<model::TopicPartition> partitions_now(std::string_view topic) const;
 
@@ -150,15 +157,18 @@ private:
     std::vector<std::string> nodes_;
     std::vector<std::string> clients_;
     std::vector<std::string> copies_;
-    std::map<std::string, std::string> racks_;                  // By host.
-    std::vector<std::string> placed_;                           // The hosts in racks that exist.
-    std::vector<model::TopicPartition> fixed_partitions_;       // Of all other topics.
-    std::set<std::string> changed_topics_;                      // By an operator.
-    std::map<std::string, sim::Process*, std::less<>> others_;  // Clients and helpers.
-    std::map<std::string, Workload*, std::less<>> users_;       // Of the clients.
-    std::map<std::string, sim::ClockOptions, std::less<>> clocks_;          // Of the clients.
-    mutable std::map<std::string, std::uint32_t, std::less<>> host_parts_;  // By client.id.
-    mutable std::map<sim::HostId, sim::Instant> first_requests_;            // By part.
+    std::map<std::string, std::string> racks_;  // The rack of each host.
+    std::vector<std::string> placed_;           // The hosts that have a rack and have been created.
+    /// The partitions of the topics that are not in changed_topics_.
+    std::vector<model::TopicPartition> fixed_partitions_;
+    std::set<std::string> changed_topics_;  // The topics that an operator changes.
+    std::map<std::string, sim::Process*, std::less<>> others_;      // Clients and helpers.
+    std::map<std::string, Workload*, std::less<>> users_;           // The workload of each client.
+    std::map<std::string, sim::ClockOptions, std::less<>> clocks_;  // The clock of each client.
+    /// The host part number for each client.id.
+    mutable std::map<std::string, std::uint32_t, std::less<>> host_parts_;
+    /// The time of the first request from each host part.
+    mutable std::map<sim::HostId, sim::Instant> first_requests_;
 };
 
 }  // namespace assize::scenarios

@@ -1,6 +1,6 @@
 #pragma once
 
-// RapidCheck generators of clusters, workloads and plans: see docs/library.md.
+// RapidCheck generators for clusters, workloads and plans (see docs/library.md).
 
 #include <rapidcheck.h>
 
@@ -21,12 +21,13 @@ namespace assize::scenarios {
 
 /// State that a generator shares with ASSIZE_RC_ASSERT_HOLDS, which shrinks plans itself.
 struct PropertyCase {
-    Fixed fixed = Fixed::kNothing;  // Of the plan that was generated last.
-    bool is_reported = false;       // True if Assize has shrunk and reported its failure.
+    /// The parts of the last generated plan that shrinking must not change.
+    Fixed fixed = Fixed::kNothing;
+    bool is_reported = false;  // True if Assize has shrunk the plan and reported its failure.
 };
 inline PropertyCase current_case;
 
-/// Shown for a counterexample.
+/// Prints a plan when RapidCheck shows it as a counterexample.
 inline void showValue(const Plan& plan, std::ostream& out) {
     if (current_case.is_reported) {
         out << "See the shrunk plan above.";
@@ -36,7 +37,8 @@ inline void showValue(const Plan& plan, std::ostream& out) {
         << to_toml(plan, Defaults::kOmitted);
 }
 
-/// Returns the valid candidates of a plan (candidates.h). Lazy, and never runs a plan.
+/// Returns the valid simpler variations of a plan (see candidates.h). The sequence is lazy, and
+/// never runs a plan.
 inline rc::Seq<Plan> shrinks(const Plan& plan, Fixed fixed = Fixed::kNothing) {
     return rc::Seq<Plan>([all = Candidates(plan, {.fixed = fixed})]() mutable -> rc::Maybe<Plan> {
         while (!current_case.is_reported) {
@@ -59,7 +61,8 @@ inline Scenario scenario_file(const std::string& path) {
 
 namespace gen {
 
-/// Picks from RapidCheck, uniformly at all sizes: the first cases would otherwise be the same.
+/// Picks a uniformly distributed number through RapidCheck. RapidCheck's size parameter is ignored,
+/// because otherwise the first test cases would all be the same.
 inline std::uint64_t pick_below(std::uint64_t bound) {
     return *rc::gen::resize(rc::kNominalSize, rc::gen::inRange<std::uint64_t>(0, bound));
 }
@@ -67,7 +70,7 @@ inline std::uint64_t pick_seed() {
     return pick_below(std::uint64_t{1} << 32);
 }
 
-/// Replaces the shrinking of a generator by shrinks().
+/// Returns a generator that shrinks its plans with shrinks().
 inline rc::Gen<Plan> shrinkable(rc::Gen<Plan> plans, Fixed fixed = Fixed::kNothing) {
     return [plans = std::move(plans), fixed](const rc::Random& random, int size) {
         current_case = {.fixed = fixed};
@@ -77,7 +80,8 @@ inline rc::Gen<Plan> shrinkable(rc::Gen<Plan> plans, Fixed fixed = Fixed::kNothi
     };
 }
 
-/// Picks a plan of a scenario, with faults of processes and links unless [hunt] names others.
+/// Picks a random plan for a scenario. The plan has process and network faults, unless [hunt] names
+/// other kinds of faults.
 inline Plan pick_faults(Scenario scenario) {
     if (!scenario.hunt) scenario.hunt = HuntScenario{};
     if (scenario.hunt->faults.empty()) {

@@ -1,6 +1,6 @@
 #pragma once
 
-// Assertions about plans, for GoogleTest and RapidCheck: see docs/library.md.
+// Assertions about plans, for GoogleTest and RapidCheck (see docs/library.md).
 
 #include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>
@@ -26,7 +26,7 @@ namespace gen = scenarios::gen;
 
 namespace scenarios::gtest {
 
-/// Keeps the state of the generators from passing to the next test. GoogleTest owns the listener.
+/// Resets the state of the generators before each test. GoogleTest owns the listener.
 inline const bool kResetsCase = [] {
     struct Reset : ::testing::EmptyTestEventListener {
         void OnTestStart(const ::testing::TestInfo&) override { current_case = {}; }
@@ -39,7 +39,7 @@ inline const ::testing::TestInfo& current_test() {
     return *::testing::UnitTest::GetInstance()->current_test_info();
 }
 
-/// Each failure of a test gets its own folder.
+/// Returns the options for the current test. Each failure of a test gets its own folder.
 inline PlanCheckOptions options_for(CaveatPolicy caveats = {}, std::string property = {}) {
     const char* out = std::getenv("ASSIZE_OUT");
     const ::testing::TestInfo& test = current_test();
@@ -67,7 +67,8 @@ inline bool has_reported_failure() {
 
 inline void assert_in_property(const char* file, int line, const Plan& plan, std::string property,
                                CaveatPolicy caveats = {}) {
-    // RapidCheck repeats a failed case and shrinks its arguments. Each try would shrink a plan.
+    // Discard the case if a failure has already been reported. RapidCheck repeats a failed case to
+    // shrink its arguments, and each repetition would shrink a plan again.
     current_case.is_reported = has_reported_failure();
     if (current_case.is_reported) RC_DISCARD("See the failure above.");
     if (::testing::Test::HasFailure()) {
@@ -82,7 +83,8 @@ inline void assert_in_property(const char* file, int line, const Plan& plan, std
     if (check.result == PlanCheck::Result::kFailed) RC_FAIL("See the failure above.");
 }
 
-/// By default random plans are judged as in a hunt: only unknown causes are failures.
+/// By default, random plans are judged as in a hunt, so only violations with an unknown cause count
+/// as failures.
 inline void assert_in_property(const char* file, int line, const Plan& plan,
                                CaveatPolicy caveats = {.allows_all = true}) {
     assert_in_property(file, line, plan, std::string(), std::move(caveats));
@@ -92,8 +94,9 @@ inline void assert_in_property(const char* file, int line, const Plan& plan,
 
 }  // namespace assize
 
-/// Asserts in a RapidCheck property that a plan keeps all promised guarantees, or the one that a
-/// second argument names. A last argument may be a CaveatPolicy. An undecided run is discarded.
+/// Asserts inside a RapidCheck property that a plan keeps all promised guarantees. An optional
+/// second argument names a single guarantee to check instead. An optional last argument is a
+/// CaveatPolicy. An undecided run is discarded.
 #define ASSIZE_RC_ASSERT_HOLDS(...) \
     ::assize::scenarios::gtest::assert_in_property(__FILE__, __LINE__, __VA_ARGS__)
 

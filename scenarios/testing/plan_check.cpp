@@ -28,8 +28,9 @@ PlanCheck failed_check(std::string message) {
     return {.result = PlanCheck::Result::kFailed, .message = std::move(message)};
 }
 
-/// Runs a plan file, which writes its report to the folder `latest` beside the file. Returns the
-/// explanation that the program prints. It is empty if the run has no result.
+/// Runs `assize run` on a plan file. The program writes its report to the folder `latest` next to
+/// the file. Returns the explanation that the program prints, or an empty string if the run has no
+/// result.
 std::string explain_by_program(const std::filesystem::path& plan, const PlanCheckOptions& options) {
     std::error_code ignored;
     std::filesystem::remove(plan.parent_path() / "latest", ignored);
@@ -40,7 +41,8 @@ std::string explain_by_program(const std::filesystem::path& plan, const PlanChec
     for (const std::string& id : options.caveats.denied) command.push_back("--deny=" + id);
     const auto finished = run_and_capture(command, StandardError::kDropped);
     if (!finished) return "";
-    // The last section has paths and commands, which the message gives with the program's path.
+    // Drop the last section, which lists paths and commands. The test's message lists them again
+    // with the program's full path.
     const std::size_t end = finished->standard_output.rfind("\n\n");
     return end == std::string::npos ? "" : finished->standard_output.substr(0, end + 2);
 }
@@ -69,7 +71,7 @@ PlanCheck keep_for_test(const Shrunk& shrunk, const std::string& note,
 PlanCheck check_without_failure(const Outcome& outcome) {
     using enum Outcome::Ending;
     if (outcome.ending == kNoVerdict) return failed_check("the plan cannot run: " + outcome.why);
-    // With one named guarantee, the violations of others do not count.
+    // If the test names one guarantee, violations of other guarantees do not count.
     if (outcome.ending == kHeld || outcome.ending == kViolated)
         return {.result = PlanCheck::Result::kHeld};
     return {.result = PlanCheck::Result::kUndecided, .message = "undecided: " + outcome.why};
@@ -94,7 +96,7 @@ PlanCheck check_plan(const Plan& plan, const PlanCheckOptions& options) {
         return wanted.empty() || each.property == wanted || each.property == kCrashProperty;
     });
     if (failure == outcome.failures.end()) return check_without_failure(outcome);
-    // An empty plan also lacks an expected violation, so that failure cannot be shrunk.
+    // A missing expected violation cannot be shrunk, because even an empty plan fails in that way.
     if (failure->signature.ends_with(kNotAsExpected)) {
         return keep_for_test({.plan = plan, .failure = *failure}, "", options);
     }

@@ -9,10 +9,10 @@
 namespace assize::scenarios {
 
 struct PlanCheckOptions {
-    /// A guarantee that must hold, even if the configuration does not promise it. Empty: all
-    /// promised guarantees, and the expectations of the plan.
+    /// A guarantee that must hold, even if the configuration does not promise it. If empty, all
+    /// promised guarantees and the expectations of the plan are checked.
     std::string property = {};
-    std::string folder;   // For the plan and the report of a failure.
+    std::string folder;   // The folder to which the plan and the report of a failure are written.
     std::string program;  // The path of `assize`, which writes the report.
     Fixed fixed = Fixed::kNothing;
     checkers::CaveatPolicy caveats = {};
@@ -22,16 +22,18 @@ struct PlanCheckOptions {
 struct PlanCheck {
     enum class Result : std::uint8_t { kHeld, kUndecided, kFailed };
     Result result;
-    std::string message = {};    // Includes the next two.
-    std::string report = {};     // The path of report.html. Empty if there is none.
-    std::string reproduce = {};  // A shell command. Empty if no plan was written.
+    std::string message = {};  // The text includes `report` and `reproduce`.
+    std::string report = {};   // The path of report.html. Empty if no report was written.
+    /// The shell command that repeats the failure. Empty if no plan was written.
+    std::string reproduce = {};
 };
 
-/// Runs a plan in a forked process, so that a crash is an ordinary failure. A plan that fails is
-/// shrunk, and written to the folder with its report. Invalid input is a failure, too.
+/// Runs a plan in a forked process, so that a crash becomes an ordinary test failure. A failing
+/// plan is shrunk, and is written to the folder together with its report. Invalid input also counts
+/// as a failure.
 PlanCheck check_plan(const Plan& plan, const PlanCheckOptions& options);
 
-/// Does the same for a scenario file with its own seed, or a plan file.
+/// Like check_plan(), for a plan file or a scenario file. A scenario runs with its own seed.
 PlanCheck check_plan_file(const std::string& path, const PlanCheckOptions& options);
 
 }  // namespace assize::scenarios

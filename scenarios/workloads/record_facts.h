@@ -11,34 +11,35 @@
 
 namespace assize::scenarios {
 
-// Facts about the records that applications read.
+// Functions that emit events about the records that applications read.
 
-/// Returns the name of the send of a record, which is unique in the run. Its value begins with
-/// that. A tombstone and a record from a template have it in their last header, and no other record
-/// has headers. Requires: a record of a real client is labelled (ExternalClients::labelled).
+/// Returns the name of the send that produced a record. The name is unique within the run. It is
+/// normally stored at the start of the value. Tombstones and records from a template store the name
+/// in their last header instead. Other records have no headers.
+/// Requires: A record from a real client has been converted by ExternalClients::labelled().
 std::string_view identity(const model::wire::Record& record);
 
 /// Returns the part of a record's value after its identity, up to the next space.
 std::string_view text_of(const model::wire::Record& record);
 
-/// Emits that an application assigns a partition to its consumer, which starts at `from`, or if
-/// unset as auto.offset.reset requires.
+/// Emits the event that an application has assigned a partition to its consumer. The consumer
+/// starts at offset `from`. If `from` is unset, auto.offset.reset determines the start.
 void emit_assigned(const sim::Incarnation& incarnation, const model::TopicPartition& partition,
                    std::optional<model::Offset> from);
-/// Emits that a consumer returned a record to its application.
+/// Emits the event that a consumer has returned a record to its application.
 void emit_delivered(const sim::Incarnation& incarnation, const model::TopicPartition& partition,
                     const model::wire::Record& record);
-/// Emits that poll() returned an error.
+/// Emits the event that poll() has returned an error.
 void emit_poll_failed(const sim::Incarnation& incarnation,
                       const model::client::ConsumerError& error);
-/// Emits that the application of a group has processed a record. `value`: its identity().
+/// Emits the event that a group member has processed a record. `value` is the record's identity().
 void emit_processed(const sim::Incarnation& incarnation, std::string_view group,
                     const model::TopicPartition& partition, model::Offset offset,
                     std::string_view value);
 
 /// A record that a pipeline created from an input record.
 struct Transformation {
-    std::string_view group;  // Of the pipeline.
+    std::string_view group;  // The consumer group of the pipeline.
     const model::TopicPartition& partition;
     const model::wire::Record& record;
     std::string_view output;  // See FoldedKeys.

@@ -33,8 +33,9 @@ std::vector<model::TopicPartition> partitions_of(const World& world, const Consu
     return some;
 }
 
-/// Creates a topic, a large one with several requests: Kafka refuses one of 10 000 partitions.
-/// The client repeats a request that takes long, and then finds that it has taken effect.
+/// Creates a topic. A large topic takes several requests, because Kafka rejects a request for 10
+/// 000 partitions. The client retries a slow request, and may then find that the first attempt has
+/// already succeeded.
 model::client::AdminResult<void> create_in_steps(sim::Fiber& fiber, model::client::Admin& admin,
                                                  const TopicPlan& plan) {
     using model::wire::ErrorCode;
@@ -215,7 +216,7 @@ Topics::Topics(World& world, Operator& by) : world_(world) {
     for (const TopicPlan& plan : world.plan().topics) {
         by.begin([this, &plan](sim::Fiber& fiber, model::client::Admin& admin) {
             auto made = create_in_steps(fiber, admin, plan);
-            // Another broker may have a valid certificate.
+            // Retry after a failed login, because another broker may have a valid certificate.
             while (!made &&
                    made.error().code == model::wire::ErrorCode::kSaslAuthenticationFailed) {
                 fiber.sleep(sim::Duration::milliseconds(100));

@@ -21,21 +21,22 @@ namespace assize::scenarios {
 /// The running producers, consumers and pipelines of a plan.
 class Workloads {
 public:
-    /// Fails: with a description, if a client's settings are invalid. Requires: `world` outlives
-    /// this object.
+    /// Fails: The settings of a client are invalid.
+    /// Requires: `world` must outlive the result.
     static sim::Result<std::unique_ptr<Workloads>, std::string> start(World& world);
 
-    /// Producers send no further records.
+    /// Tells all producers to send no more records.
     void stop_sending();
     bool sends_have_ended() const;
     /// Returns the longest time that any send can take.
     sim::Duration longest_send() const;
     /// The end offsets up to which consumers have to read.
     using Ends = std::map<model::TopicPartition, model::Offset>;
-    /// Returns true if each consumer got all records before these ends, and in each group with
-    /// members each partition is assigned to one that has processed all its records.
+    /// Returns true if all consumers have caught up with `ends`. A consumer without a group must
+    /// have received all records. In a group with members, each partition must be assigned to a
+    /// member that has processed all of the partition's records.
     bool consumers_have_read(const Ends& ends) const;
-    /// Returns the same for the groups of pipelines only.
+    /// Like consumers_have_read(), but checks only the groups of pipelines.
     bool pipelines_have_read(const Ends& ends) const;
 
     std::int64_t acknowledged() const;
@@ -43,14 +44,15 @@ public:
 
 private:
     struct Group {
-        std::vector<std::string> topics;  // Subscribed to by any member.
+        std::vector<std::string> topics;  // The topics that any member subscribes to.
         std::vector<RestartingMember*> members;
         bool is_of_pipeline = false;
     };
 
-    /// The start of a client, or the request that it leaves its group.
+    /// A scheduled action that starts a client or tells a client to leave its group.
     struct Step {
-        std::optional<sim::Duration> time;  // Since the start of the faults phase. None: at once.
+        /// The time since the start of the faults phase. If unset, the step runs immediately.
+        std::optional<sim::Duration> time;
         std::function<void()> act;
     };
 
@@ -68,18 +70,20 @@ private:
 
     World& world_;
     std::vector<Step>
-        steps_;  // They are taken once the settings of all clients are known to be valid.
+        steps_;  // The steps run only after the settings of all clients have been validated.
     std::vector<std::unique_ptr<SendingWorkload>> producers_;
     std::vector<std::unique_ptr<ConsumerWorkload>> consumers_;
     std::vector<std::unique_ptr<MemberWorkload>> members_;
-    std::vector<std::unique_ptr<PipelineWorkload>> workers_;  // Of all pipelines, in their order.
-    std::map<std::string, Group> groups_;                     // By group.id.
+    /// The workers of all pipelines, in the order of the pipelines.
+    std::vector<std::unique_ptr<PipelineWorkload>> workers_;
+    std::map<std::string, Group> groups_;  // By group.id.
 };
 
 /// The topics of a plan, which an operator creates concurrently.
 class Topics {
 public:
-    /// Requires: the arguments outlive this object, which outlives the last run of the simulation.
+    /// Requires: The arguments must outlive this object, and this object must exist as long as the
+    /// simulation runs.
     Topics(World& world, Operator& by);
 
     /// Returns true if all topics exist, and all their replicas are in sync.

@@ -10,7 +10,7 @@ namespace assize::scenarios {
 
 namespace {
 
-/// "broker-12" is a "broker".
+/// Removes the number from a process name. For example, "broker-12" becomes "broker".
 std::string_view kind_of_process(std::string_view name) {
     return name.substr(0, name.find_last_not_of("0123456789-") + 1);
 }

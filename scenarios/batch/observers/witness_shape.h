@@ -8,8 +8,8 @@
 
 namespace assize::scenarios {
 
-/// Records the kind and the process of each event, so that failures can be compared without their
-/// times and names. Memory: 16 bytes for each event.
+/// Records the kind and the process of each event, so that failures can be compared regardless of
+/// times and names. Uses 16 bytes of memory for each event.
 class WitnessShapes final : public sim::TraceSubscriber {
 public:
     explicit WitnessShapes(sim::Trace& trace);
@@ -19,21 +19,23 @@ public:
 
     void on_event(const sim::Event& event) override;
 
-    /// Returns the kinds of the events, each with the kind of its process: "batch_appended@broker".
-    /// Repeated steps and the names, numbers and times of the run are left out.
+    /// Returns the shape of a witness, which is the list of events that explain a violation. The
+    /// shape lists the kind of each event and of its process, such as "batch_appended@broker". It
+    /// omits repeated steps, and all names, numbers and times.
     std::string shape_of(const std::vector<checkers::WitnessStep>& witness) const;
-    /// Returns `property` and a hash of that shape: "durability.acked-survives-7b3e01c2".
+    /// Returns `property` followed by a hash of the witness's shape, such as
+    /// "durability.acked-survives-7b3e01c2".
     std::string signature(const std::string& property,
                           const std::vector<checkers::WitnessStep>& witness) const;
 
 private:
     struct EventSource {
         const sim::FactKind* kind;
-        std::int64_t process;  // -1: a host or the network.
+        std::int64_t process;  // -1 if the event came from a host or from the network.
     };
 
     sim::Trace& trace_;
-    std::vector<EventSource> places_;  // By id of the event, from 1.
+    std::vector<EventSource> places_;  // Ordered by event id. The ids start at 1.
 };
 
 }  // namespace assize::scenarios

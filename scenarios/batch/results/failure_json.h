@@ -5,7 +5,7 @@
 
 namespace assize::scenarios {
 
-/// Lists the members of a failure, for hunt.json and for the records of workers.
+/// Defines the JSON fields of a failure, for hunt.json and for the messages from workers.
 inline void members(reports::JsonMembers& json, Failure& failure) {
     json.required("property", failure.property);
     json.required("signature", failure.signature);

@@ -14,7 +14,7 @@ std::string as_option(const Shard& shard) {
     return fmt::format("{}/{}", shard.number(), shard.count);
 }
 
-/// Returns the value of --runs with which the part runs the same seeds.
+/// Returns the value of --runs that makes this shard run the same seeds again.
 std::uint64_t runs_of_whole_hunt(const HuntPart& part) {
     if (part.runs == 0) return 0;
     return static_cast<std::uint64_t>(part.runs - 1) * part.shard.count + part.shard.index + 1;
@@ -39,7 +39,8 @@ void merge_kind(FailureKind& into, const FailureKind& other) {
 
 std::string gaps_in(const std::vector<HuntPart>& parts) {
     std::vector<std::string> gaps;
-    using Whole = std::pair<std::string, std::uint64_t>;  // Its command and number of shards.
+    // A hunt's command and its number of shards.
+    using Whole = std::pair<std::string, std::uint64_t>;
     std::map<Whole, std::set<std::uint64_t>> indexes;
     for (const HuntPart& part : parts) {
         indexes[{part.command, part.shard.count}].insert(part.shard.index);
@@ -68,7 +69,7 @@ std::vector<std::string> commands_of(const std::vector<HuntPart>& parts) {
         const Shard& shard = std::ranges::find(parts, command, &HuntPart::command)->shard;
         const bool is_alone = std::ranges::count(parts, command, &HuntPart::command) == 1;
         if (is_alone && shard.count > 1) limits += " --shard " + as_option(shard);
-        // The words after " -- " are those of an application.
+        // The words after " -- " are the application's command line, so the limits go before them.
         const std::size_t end = std::min(command.find(" -- "), command.size());
         commands.push_back(std::string(command).insert(end, limits));
     }

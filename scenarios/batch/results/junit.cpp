@@ -16,8 +16,8 @@ namespace assize::scenarios {
 
 namespace {
 
-/// Replaces the characters that XML 1.0 does not allow, not even escaped, by '?'. pugixml would
-/// write them.
+/// Replaces the characters that XML 1.0 forbids, even in escaped form, with '?'. pugixml does not
+/// filter these characters.
 std::string legal_in_xml(std::string_view text) {
     const std::string valid = sim::replace_invalid_utf8(text, '?');
     std::string legal;
@@ -59,7 +59,7 @@ std::string body_of(const FailureKind& kind) {
     return text;
 }
 
-/// Failures of promises are <failure>, crashes and differences are <error>.
+/// A violated guarantee becomes a <failure>. A crash or a non-deterministic run becomes an <error>.
 JunitCase::Outcome junit_outcome_of(const FailureKind& kind) {
     const Failure& failure = kind.failure;
     const bool is_error =

@@ -10,11 +10,11 @@
 
 namespace assize::scenarios {
 
-/// A test case, which passed if it has no outcome but "system-out".
+/// A test case. It has passed if it has no outcome other than "system-out".
 struct JunitCase {
     struct Outcome {
         const char* element;  // "failure", "error", "skipped" or "system-out"
-        std::string message;  // Empty members are left out.
+        std::string message;  // Empty members are omitted from the XML.
         std::string type = {};
         std::string body = {};
     };
@@ -29,14 +29,16 @@ struct JunitSuite {
     std::optional<std::int64_t> wall_ns = std::nullopt;
 };
 
-/// Returns a JUnit file, as Jenkins, GitLab and GitHub actions read it.
+/// Returns a JUnit XML file that Jenkins, GitLab and GitHub Actions can read.
 std::string to_junit(const JunitSuite& suite);
 
-/// Returns that of a hunt: one test case for each property, and for "crash" and "determinism".
+/// Returns the JUnit file for a hunt. It has one test case for each guarantee, and the test cases
+/// "crash" and "determinism".
 ///
-/// `trouble` is why the hunt does not pass, apart from its failures; empty if nothing is wrong. It
-/// is the error of one more test case, "hunt". Properties without a failure are then skipped tests,
-/// so that a hunt that was killed or proves nothing does not look as if it had passed.
+/// `trouble` says why the hunt does not pass for a reason other than its failures, and is normally
+/// empty. If it is not empty, it becomes the error of an additional test case named "hunt".
+/// Guarantees without a failure are then reported as skipped, so that a killed or inconclusive hunt
+/// does not appear to have passed.
 std::string to_junit(const HuntResult& result, const std::vector<std::string>& properties,
                      const std::string& git, const std::string& trouble);
 

@@ -56,7 +56,7 @@ std::string when(const FaultPlan& fault, const NeededFault& needed) {
 std::string commented_plan(const Plan& plan, const Failure& failure, const std::string& note) {
     std::string text;
     for (const FailureLine& line : kFailureLines) {
-        // A backtrace is of no use with another build.
+        // Omit the backtrace, because it is useless with a different build.
         if (failure.property == kCrashProperty && line.field == &Failure::observed) continue;
         const std::string& value = failure.*line.field;
         if (!value.empty()) text += fmt::format("{}{}\n", line.prefix, reports::on_one_line(value));

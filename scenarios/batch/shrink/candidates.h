@@ -13,39 +13,45 @@ namespace assize::scenarios {
 enum class Fixed : std::uint8_t {
     kNothing,
     kCluster,
-    kClusterAndClients,  // Also the topics. The records that producers send can change.
+    kClusterAndClients,  // The topics are also fixed. The records that producers send can change.
 };
 
-/// The lazy sequence of simpler variations of a plan, for shrink() and for RapidCheck. Each
-/// differs from the plan, and can be invalid. Parts are removed all at once, then in halves,
-/// quarters and so on down to single ones.
+/// A lazy sequence of simpler variations of a plan, used by shrink() and by RapidCheck. Each
+/// candidate differs from the plan, and may be invalid. Parts such as faults are first removed all
+/// at once, then in halves, in quarters, and so on down to single parts.
 /// Source: Zeller and Hildebrandt, "Simplifying and isolating failure-inducing input" (2002).
 class Candidates {
 public:
     struct Options {
         Fixed fixed = Fixed::kNothing;
-        bool may_run_plan = false;  // In this process: see Simplification::runs_plan.
+        /// True if the plan may be run in this process (see Simplification::runs_plan).
+        bool may_run_plan = false;
     };
 
     Candidates(Plan plan, Options options);
 
-    /// Returns the next candidates, at most `most` and all of one kind. Empty at the end.
+    /// Returns up to `most` further candidates, all of the same kind. Returns an empty list when no
+    /// candidates are left.
     std::vector<Plan> next(std::size_t most);
-    /// Continues with variations of `plan`, which had that index in the last result of next().
-    /// The kinds of candidates before it are not repeated.
+    /// Continues with variations of `plan`, which was at position `index` in the last result of
+    /// next(). The kinds of candidates that have already been tried are not repeated.
     void accept(Plan plan, std::size_t index);
 
 private:
-    /// Returns the candidate at `position_` and advances. None at the end of its kind.
+    /// Returns the candidate at `position_` and advances. Returns std::nullopt if the current kind
+    /// has no more candidates.
     std::optional<Plan> generate();
 
     Plan plan_;
     Options options_;
-    std::size_t step_ = 0;      // Index in kShortenings, all_parts() and kClarifications, joined.
-    std::size_t chunk_ = 0;     // Number of parts to remove at once. 0: not set yet, or no parts.
+    /// An index into the concatenation of kShortenings, all_parts() and kClarifications.
+    std::size_t step_ = 0;
+    /// The number of parts to remove at once. 0 if it is not set yet or there are no parts.
+    std::size_t chunk_ = 0;
     std::size_t position_ = 0;  // The first part to remove, or the index in `simplified_`.
     std::optional<std::vector<Plan>> simplified_;
-    std::vector<std::size_t> positions_;  // Of the last result of next().
+    /// The position of each candidate in the last result of next().
+    std::vector<std::size_t> positions_;
 };
 
 }  // namespace assize::scenarios

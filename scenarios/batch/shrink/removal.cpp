@@ -24,7 +24,7 @@ void erase_range(std::vector<T>& list, std::size_t begin, std::size_t end) {
     list.erase(at(begin), at(end));
 }
 
-/// The elements of one list of the plan.
+/// Returns the Parts that consist of the elements of one list in the plan.
 template <auto member>
 constexpr Parts list_parts(std::string_view name) {
     return {.name = name,
@@ -33,7 +33,7 @@ constexpr Parts list_parts(std::string_view name) {
                          std::size_t end) { erase_range(plan.*member, begin, end); }};
 }
 
-/// The elements of one list of [security].
+/// Returns the Parts that consist of the elements of one list in [security].
 template <auto member>
 constexpr Parts security_parts(std::string_view name) {
     return {.name = name,
@@ -42,7 +42,7 @@ constexpr Parts security_parts(std::string_view name) {
                          std::size_t end) { erase_range(plan.security.*member, begin, end); }};
 }
 
-// --- Records: the sends of all producers, one after the other.
+// --- Records. The sends of all producers are numbered as one list.
 
 void remove_records(Plan& plan, std::size_t begin, std::size_t end) {
     for (ProducerPlan& producer : plan.producers) {
@@ -74,7 +74,7 @@ constexpr Parts node_parts(std::string_view name) {
                 }};
 }
 
-// An ensemble loses its last two servers at a time: from five to three to one.
+// ZooKeeper servers are removed in pairs from the end, so five servers become three and then one.
 
 std::size_t count_pairs_of_zookeepers(const Plan& plan) {
     return static_cast<std::size_t>(plan.cluster.zookeepers / 2);
@@ -90,7 +90,7 @@ void remove_pairs_of_zookeepers(Plan& plan, std::size_t begin, std::size_t end) 
 
 using SettingsVisitor = std::function<void(model::config::Settings&)>;
 
-/// Hides the keys that each plan file has, so that they cannot be removed.
+/// Calls `visit` without the keys that every plan file has, so that those keys cannot be removed.
 void visit_without(model::config::Settings& settings,
                    std::span<const format::ConsumerDefault> defaults,
                    const SettingsVisitor& visit) {
@@ -116,8 +116,9 @@ void each_settings(Plan& plan, const SettingsVisitor& visit) {
 
 constexpr std::string_view kBrokerSessionKey = "broker.session.timeout.ms";
 
-/// Takes out the heartbeat interval if it belongs to a session timeout. With the default interval
-/// and a short session, brokers would be fenced all the time.
+/// Extracts the heartbeat interval if the session timeout is also set, so that the interval is not
+/// removed on its own. With the default interval and a short session timeout, brokers would be
+/// fenced all the time.
 model::config::Settings::node_type take_heartbeat(model::config::Settings& settings) {
     if (!settings.contains(kBrokerSessionKey)) return {};
     return settings.extract("broker.heartbeat.interval.ms");
@@ -179,7 +180,8 @@ public:
         return std::ranges::find(topics_, name, &TopicPlan::name) != topics_.end();
     }
     bool has_partition(const std::string& topic, std::int32_t partition) const {
-        if (model::metadata::is_internal_topic(topic)) return true;  // The cluster creates it.
+        // The cluster creates internal topics itself.
+        if (model::metadata::is_internal_topic(topic)) return true;
         const auto found = std::ranges::find(topics_, topic, &TopicPlan::name);
         return found != topics_.end() && partition < found->partitions;
     }
@@ -207,7 +209,7 @@ public:
         return name == kDefaultUser || name == "*" || name == kDefaultEntity ||
                std::ranges::count(plan_.security.users, name, &UserPlan::name) > 0;
     }
-    /// Each returns true if the user or the node in the table is defined.
+    /// Each overload returns true if the plan defines the user or node that the argument refers to.
     bool has(const AclPlan& acl) const { return has_user(acl.user); }
     bool has(const QuotaPlan& quota) const { return has_user(quota.user.value_or("*")); }
     bool has(const CertificatePlan& one) const { return has_user(one.of) || has_process(one.of); }
@@ -249,7 +251,7 @@ bool Defined::has(const Target& target) const {
     }
 }
 
-/// Removes what is not defined from an action. Returns false if the rest makes no sense.
+/// Removes undefined names from an action. Returns false if the remaining action makes no sense.
 bool fit(FaultAction& action, const Defined& defined) {
     const FaultReferences used = references_of(action);
     const auto is_gone = [&](const Target& target) { return !defined.has(target); };
@@ -261,7 +263,7 @@ bool fit(FaultAction& action, const Defined& defined) {
         },
         action);
     for (auto* targets : used.target_lists) {
-        // An empty list would mean any target.
+        // The list must not become empty, because an empty list means any target.
         if (std::erase_if(*targets, is_gone) > 0) is_valid &= !targets->empty();
     }
     for (auto* groups : used.target_groups) {
@@ -368,7 +370,8 @@ Plan without(const Plan& plan, const Parts& parts, std::size_t begin, std::size_
 }
 
 void drop_dangling(Plan& plan) {
-    // Each removed fault or client may have defined names of its own.
+    // Repeat until nothing changes, because a removed fault or client may itself have defined
+    // names.
     std::size_t left = 0;
     do {
         left = plan.faults.size() + plan.consumers.size() + plan.pipelines.size();

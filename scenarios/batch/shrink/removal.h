@@ -8,25 +8,25 @@
 
 namespace assize::scenarios {
 
-/// One type of parts that a plan can do without, such as its faults. Numbered from 0.
+/// One type of removable parts of a plan, such as its faults. The parts are numbered from 0.
 struct Parts {
-    std::string_view name;  // "faults"
+    std::string_view name;  // For example "faults".
     std::size_t (*count)(const Plan& plan);
-    /// Removes the parts in [begin, end). References to them can remain.
+    /// Removes the parts in [begin, end). The plan may still contain references to them afterwards.
     void (*remove)(Plan& plan, std::size_t begin, std::size_t end);
 };
 
 /// Returns the number of records in the lists of all producers.
 std::size_t count_records(const Plan& plan);
 
-/// Returns all types of parts. Those whose removal saves the most time for later runs come first.
+/// Returns all types of parts. The types whose removal speeds up later runs the most come first.
 std::span<const Parts> all_parts();
 
 /// Returns the plan without the parts in [begin, end), and without references to them.
 Plan without(const Plan& plan, const Parts& parts, std::size_t begin, std::size_t end);
 
 /// Removes all references to clients, nodes, groups, topics and partitions that the plan does not
-/// have (any more): sends, subscriptions, replicas, and the faults that would have no target.
+/// contain. This removes sends, subscriptions, replicas, and faults that would have no target.
 void drop_dangling(Plan& plan);
 
 }  // namespace assize::scenarios

@@ -20,12 +20,14 @@ namespace {
 
 /// Runs variations of a plan, and reports which of them still fail in the same way.
 ///
-/// Results depend only on the plans, not on the number of workers. Outcomes are cached, so equal
-/// plans run once. Plans that a plan file could not contain are not run: they do not fail.
+/// The results depend only on the plans, not on the number of workers. Outcomes are cached, so
+/// equal plans run only once. A plan that would be invalid in a plan file is not run, and counts as
+/// not failing.
 class VariationRunner {
 public:
-    /// `kind`: the signature of the failure, or a property: then it may break in any way.
-    /// Requires: `options` outlive this.
+    /// `kind` is the signature of the failure, or the name of a guarantee. With a guarantee, any
+    /// violation of that guarantee counts as the same failure.
+    /// Requires: `options` must outlive this object.
     VariationRunner(std::string kind, const ShrinkOptions& options);
 
     /// A run that failed in the same way.
@@ -33,30 +35,31 @@ public:
         std::size_t index;
         Failure failure;
         std::uint64_t events;
-        std::vector<std::int64_t> idle_faults;  // As in Outcome.
+        std::vector<std::int64_t> idle_faults;  // See Outcome::idle_faults.
     };
-    /// Stops later runs that take far more events than that.
+    /// Sets the expected number of events. Later runs are stopped if they take far more events.
     void expect_events(std::uint64_t events);
-    /// Sets the share of the wall time that may be used from now on, counted from the beginning.
+    /// Sets the percentage of the real time limit that may be used, including the time used so far.
     void allow_percent_of_time(int percent) { percent_of_time_ = percent; }
 
-    /// Returns the first plan that fails in the same way, or none. Plans after it may not be run.
+    /// Returns the first plan that fails in the same way, or std::nullopt if there is no such plan.
+    /// The plans after the returned plan might not be run.
     std::optional<Hit> first_failing(std::span<const Plan> plans);
     /// Returns for each plan whether it fails in the same way.
     std::vector<bool> which_fail(std::span<const Plan> plans);
 
-    /// Returns true if the time is used up or the user has interrupted. Then no plan is run, and
-    /// unknown ones do not fail.
+    /// Returns true if the time is used up or the user has interrupted. After that, no more plans
+    /// are run, and a plan without a cached result counts as not failing.
     bool is_over() const;
     /// Returns the number of plans that first_failing() runs at once.
     std::size_t batch_size() const;
-    /// Returns the number of different plans that were needed so far.
+    /// Returns the number of different plans whose results have been used so far.
     std::int64_t count() const { return count_; }
 
 private:
     enum class Until : std::uint8_t { kFirstFailure, kEnd };
     struct Result {
-        std::optional<Hit> hit = std::nullopt;  // None: it does not fail in this way.
+        std::optional<Hit> hit = std::nullopt;  // Empty if the plan does not fail in the same way.
         bool is_counted = false;
     };
     using Key = std::uint64_t;  // A hash of the text of the plan.
@@ -73,8 +76,9 @@ private:
     std::int64_t count_ = 0;
 };
 
-constexpr std::int64_t kNanosecondsPerPercent = 10'000'000;  // Of a second.
-/// Plans whose texts are made at once. Texts of later ones are often not needed.
+constexpr std::int64_t kNanosecondsPerPercent = 10'000'000;  // One percent of a second.
+/// The number of plans for each worker that are converted to text at once. The number is small,
+/// because the later plans are often not needed.
 constexpr std::size_t kPlansPerWorker = 4;
 
 std::optional<VariationRunner::Hit> find_failure(const Outcome& outcome, const std::string& kind,
@@ -90,7 +94,7 @@ std::optional<VariationRunner::Hit> find_failure(const Outcome& outcome, const s
     return VariationRunner::Hit{0, *found, outcome.stats.events, outcome.idle_faults};
 }
 
-/// Returns none if a plan file could not contain the plan.
+/// Returns std::nullopt if the plan would be invalid in a plan file.
 std::optional<std::uint64_t> hash_of(const Plan& plan) {
     const std::string text = to_toml(plan);
     if (!read_plan(text, "")) return std::nullopt;
@@ -150,7 +154,7 @@ std::vector<std::optional<VariationRunner::Key>> VariationRunner::run(std::span<
     return keys;
 }
 
-/// Returns null if the plan does not fail in this way. Counts it.
+/// Returns null if the plan does not fail in the same way. Also adds the plan to count().
 const VariationRunner::Hit* VariationRunner::hit_of(const std::optional<Key>& key) {
     const auto found = key ? results_.find(*key) : results_.end();
     if (found == results_.end()) return nullptr;
@@ -184,12 +188,13 @@ using namespace sim::literals;
 
 constexpr int kBisections = 5;
 
-/// The search for the first, or the last, start of a fault with which the plan fails.
+/// The state of a search for the earliest or latest start time of a fault that makes the plan fail.
 struct BoundSearch {
     std::size_t fault;
-    Duration fails;      // The failure happens if the fault begins then.
+    Duration fails;      // A start time with which the failure occurs.
     Duration candidate;  // The next time to test.
-    Duration holds;      // The failure does not happen, or it is the end of the possible times.
+    /// A start time with which the failure does not occur, or the end of the possible range.
+    Duration holds;
     bool is_done = false;
 };
 
@@ -199,7 +204,7 @@ Plan with_start(const Plan& plan, std::size_t fault, Duration at) {
     return moved;
 }
 
-/// Returns the middle of two times. Whole milliseconds, so that people can read it.
+/// Returns the midpoint of two times, rounded down to whole milliseconds for readability.
 Duration middle(Duration a, Duration b) {
     return (a + b) / 2 / 1_ms * 1_ms;
 }
@@ -207,7 +212,8 @@ Duration middle(Duration a, Duration b) {
 void go_on(BoundSearch& search, bool has_failed) {
     if (search.is_done) return;
     if (has_failed) {
-        search.is_done = search.candidate == search.holds;  // The end of the possible times.
+        // The search has reached the end of the range.
+        search.is_done = search.candidate == search.holds;
         search.fails = search.candidate;
     } else {
         search.holds = search.candidate;
@@ -216,7 +222,7 @@ void go_on(BoundSearch& search, bool has_failed) {
     if (search.candidate == search.fails || search.candidate == search.holds) search.is_done = true;
 }
 
-/// Searches all bounds at once, so that workers can share the runs.
+/// Runs all searches together, so that the workers can run their plans in parallel.
 void bisect(const Plan& plan, std::vector<BoundSearch>& searches, VariationRunner& runner) {
     for (int i = 0; i <= kBisections && !runner.is_over(); ++i) {
         std::vector<Plan> plans;
@@ -243,8 +249,9 @@ std::vector<std::size_t> indispensable_faults(const Plan& plan, VariationRunner&
     return needed;
 }
 
-/// Returns the faults that the failure needs, each with the range of its start, found by bisection.
-/// Requires: the plan fails.
+/// Returns the faults that the failure needs. The range of start times of each fault is found by
+/// bisection.
+/// Requires: The plan fails.
 std::vector<NeededFault> needed_faults(const Plan& plan, VariationRunner& runner) {
     std::vector<NeededFault> needed;
     if (runner.is_over()) return needed;
@@ -269,7 +276,8 @@ std::vector<NeededFault> needed_faults(const Plan& plan, VariationRunner& runner
     return needed;
 }
 
-/// The share of the time for making the plan smaller. The rest is for the ranges of its faults.
+/// The percentage of the time that is spent on making the plan smaller. The rest is spent on
+/// finding the ranges of the faults' start times.
 constexpr int kPercentForShrinking = 85;
 
 class Shrinker {
@@ -314,9 +322,9 @@ bool Shrinker::fails_at_all() {
     return true;
 }
 
-/// Notes the run of the smallest plan. A fault that hits nothing may still be needed, for the order
-/// of events that it causes. It becomes optional, which changes no event, so that `assize run`
-/// accepts the plan.
+/// Records the run of the smallest plan so far. A fault without a direct effect may still be
+/// needed, because it changes the order of events. Such a fault is marked as optional so that
+/// `assize run` accepts the plan. Marking it does not change any event.
 void Shrinker::take(const VariationRunner::Hit& hit) {
     shrunk_.failure = hit.failure;
     shrunk_.events = hit.events;
@@ -326,9 +334,10 @@ void Shrinker::take(const VariationRunner::Hit& hit) {
 }
 
 void Shrinker::try_all_candidates() {
-    // A plan that crashes would end this process.
+    // Do not run a crashing plan in this process, because the crash would end the process.
     const bool may_run_plan = shrunk_.failure.property != kCrashProperty;
-    // A limit is about the user's cluster and clients. Others would exceed it for other reasons.
+    // A limit applies to the user's cluster and clients, so keep them unchanged. A different setup
+    // could exceed the limit for a different reason.
     const bool is_of_limit = shrunk_.failure.property.starts_with(kLimitPrefix);
     Candidates candidates(shrunk_.plan,
                           {.fixed = is_of_limit ? Fixed::kClusterAndClients : options_.fixed,

@@ -6,23 +6,25 @@
 
 namespace assize::scenarios {
 
-/// A way to make a plan shorter to run or easier to read, without removing parts.
+/// A way to make a plan faster to run or easier to read, without removing parts.
 ///
-/// Each returned plan is simpler than the given one, so that repeated steps end. The largest
-/// simplification comes first. Plans can be invalid, for example with a fault after the end.
+/// `candidates` returns variations of the plan, with the largest simplification first. Each
+/// variation is simpler than the original, so repeated simplification terminates. A variation may
+/// be invalid, for example because a fault starts after the end of the faults phase.
 struct Simplification {
     std::vector<Plan> (*candidates)(const Plan& plan);
-    /// True if the function itself runs the plan, to see what the cluster chose (choices.h).
+    /// True if `candidates` runs the plan to see which choices the cluster makes (see choices.h).
     bool runs_plan = false;
 };
 
 // --- Time. (simplify_time.cpp)
 
-/// Ends the faults phase earlier, without the faults and sends after that.
+/// Ends the faults phase earlier, and removes the faults and sends that come after the new end.
 std::vector<Plan> end_earlier(const Plan& plan);
-/// Removes time before the first fault, and from the warm-up.
+/// Shortens the warm-up and the time before the first fault.
 std::vector<Plan> begin_earlier(const Plan& plan);
-/// Lowers the rates of rules, and replaces rules by lists when they have few sends.
+/// Lowers the rates of the producers' send rules. Replaces a rule that generates only a few sends
+/// with a list of these sends.
 std::vector<Plan> send_less(const Plan& plan);
 /// Makes faults shorter, and rounds their times.
 std::vector<Plan> round_fault_times(const Plan& plan);
@@ -31,22 +33,25 @@ std::vector<Plan> round_send_times(const Plan& plan);
 
 // --- Faults. (simplify_faults.cpp)
 
-/// Replaces roles by the processes that had them, and events by the times at which they occurred.
+/// Replaces each role, such as leader, with the processes that had the role in a run. Replaces each
+/// triggering event with the time at which it occurred.
 std::vector<Plan> name_targets(const Plan& plan);
-/// Replaces rules for all messages or disk operations by rules for the nth one, and makes lists of
-/// targets shorter.
+/// Restricts faults that affect all messages or disk operations to only the nth one. Also shortens
+/// lists of targets.
 std::vector<Plan> narrow_rules(const Plan& plan);
-/// Removes faults and changes the seed. Without a fault all later latencies differ, so a failure
-/// that needs an unlikely coincidence can disappear with any fault, needed or not.
+/// Removes faults and also changes the seed. Removing a fault changes all later latencies. So a
+/// failure that depends on an unlikely coincidence can disappear even if the removed fault was not
+/// needed, and another seed may bring it back.
 std::vector<Plan> remove_faults_and_reseed(const Plan& plan);
 
 // --- Cluster and clients. (simplify_cluster.cpp, simplify_clients.cpp)
 
-/// Leaves one partition of a topic, with the records that were sent to it.
+/// Reduces a topic to one partition, and keeps only the records that were sent to that partition.
 std::vector<Plan> keep_one_partition(const Plan& plan);
-/// Resets hardware, clocks and features to their defaults, and assigned replicas to automatic ones.
+/// Resets hardware, clocks and features to their defaults. Replaces explicit replica assignments
+/// with automatic assignment.
 std::vector<Plan> reset_cluster(const Plan& plan);
-/// Makes records equal, without keys, and applications as simple as possible.
+/// Makes all records alike, removes their keys, and makes the applications as simple as possible.
 std::vector<Plan> simplify_clients(const Plan& plan);
 
 }  // namespace assize::scenarios

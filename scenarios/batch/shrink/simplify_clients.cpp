@@ -11,7 +11,7 @@ void each_send(Plan& plan, void (*change)(SendPlan& send)) {
     }
 }
 
-/// Changes that make all clients simpler. Those that change nothing are left out later.
+/// Changes that simplify all clients. A change that has no effect on the plan is skipped later.
 using ClientChange = void (*)(Plan& plan);
 constexpr ClientChange kClientChanges[] = {
     [](Plan& plan) {
@@ -27,7 +27,7 @@ constexpr ClientChange kClientChanges[] = {
     },
 };
 
-/// Changes of a single client.
+/// Changes that simplify a single client.
 constexpr void (*kProducerChanges[])(ProducerPlan& producer) = {
     [](ProducerPlan& producer) { producer.transactions.reset(); },
     [](ProducerPlan& producer) {

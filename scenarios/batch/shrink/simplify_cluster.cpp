@@ -16,7 +16,8 @@ namespace {
 
 // --- One partition of a topic.
 
-/// Renames a partition in the texts of a plan: "leader(orders-2)" becomes "leader(orders-0)".
+/// Renames a partition in the strings of a plan. For example, "leader(orders-2)" becomes
+/// "leader(orders-0)".
 class PartitionRenamer {
 public:
     PartitionRenamer(std::string from, std::string to)
@@ -57,7 +58,8 @@ public:
     }
 
 private:
-    /// "orders-1" is a part of "orders-10" and of "my-orders-1".
+    /// Returns true if the match is part of a longer name, as "orders-1" is part of "orders-10" and
+    /// of "my-orders-1".
     bool is_part_of_a_name(const std::string& text, std::size_t at) const {
         const auto is_letter = [](char c) {
             return std::string_view("(), ").find(c) == std::string_view::npos;
@@ -81,7 +83,7 @@ void rename_partition(Plan& plan, const std::string& from, const std::string& to
     }
 }
 
-/// Keeps the records that a run sent to that partition.
+/// Removes the sends that went to other partitions of the topic in the observed run.
 void keep_sends(Plan& plan, const std::string& topic, std::int32_t partition,
                 const Choices& choices) {
     for (ProducerPlan& producer : plan.producers) {
@@ -129,7 +131,7 @@ void reset_hardware(Plan& plan) {
     }
 }
 
-/// Changes that make a cluster simpler. Those that change nothing are left out later.
+/// Changes that simplify a cluster. A change that has no effect on the plan is skipped later.
 using ClusterChange = void (*)(Plan& plan);
 constexpr ClusterChange kClusterChanges[] = {
     [](Plan& plan) {

@@ -17,9 +17,11 @@ bool is_role(const Target& target) {
     return text && text->kind != format::TargetText::Kind::kName;
 }
 
-/// Replaces the roles in a fault by the processes on its sides. Returns false if there is none.
+/// Replaces the roles in a fault with the processes in `sides`. Returns false if nothing was
+/// replaced.
 bool replace_roles(FaultAction& action, const std::vector<std::vector<std::string>>& sides) {
-    if (std::holds_alternative<fault::Message>(action)) return false;  // It has no fixed sides.
+    // A message fault has no fixed sides.
+    if (std::holds_alternative<fault::Message>(action)) return false;
     const FaultReferences references = references_of(action);
     if (references.targets.size() == 1) {
         Target& target = *references.targets[0];
@@ -39,7 +41,8 @@ bool replace_roles(FaultAction& action, const std::vector<std::vector<std::strin
     return is_changed;
 }
 
-/// Names the targets and the time of one fault. Returns false if they were known.
+/// Replaces the roles and the trigger of one fault with the actual processes and the actual time.
+/// Returns false if the fault already named its processes and its time.
 bool name_targets_of(FaultPlan& fault, const Choices::BegunFault& begun) {
     bool is_changed = replace_roles(fault.action, begun.sides);
     if (std::holds_alternative<AtEvent>(fault.begins)) {
@@ -49,8 +52,8 @@ bool name_targets_of(FaultPlan& fault, const Choices::BegunFault& begun) {
     return is_changed;
 }
 
-/// Returns the fault with `nth` instead of all messages, or all operations of a disk. A delay
-/// keeps its first `nth` waits.
+/// Returns a copy of the fault that affects only the nth message or disk operation. A delay fault
+/// is restricted to its first `nth` delays instead.
 std::optional<FaultAction> only_nth(const FaultAction& action, std::uint64_t nth) {
     if (const auto* message = std::get_if<fault::Message>(&action); message && !message->nth) {
         fault::Message one = *message;
@@ -73,7 +76,7 @@ std::optional<FaultAction> only_nth(const FaultAction& action, std::uint64_t nth
     return std::nullopt;
 }
 
-/// Returns the fault without its chance: it affects all operations.
+/// Returns a copy of a disk fault that affects every operation instead of random operations.
 std::optional<FaultAction> always(const FaultAction& action) {
     const auto* disk = std::get_if<fault::Disk>(&action);
     if (!disk || disk->fault.when.only()) return std::nullopt;
@@ -83,7 +86,7 @@ std::optional<FaultAction> always(const FaultAction& action) {
     return all;
 }
 
-/// Returns the action without each one of the targets in its list.
+/// Returns variations of the action, each with one target removed from a list of targets.
 std::vector<FaultAction> with_fewer_targets(FaultAction action) {
     std::vector<FaultAction> actions;
     for (Target* target : references_of(action).targets) {

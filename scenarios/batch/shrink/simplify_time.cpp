@@ -29,7 +29,7 @@ Duration rounded(Duration duration, Duration unit) {
     return (duration + unit / 2) / unit * unit;
 }
 
-/// Returns similar durations with fewer digits, the roundest first.
+/// Returns nearby durations that have fewer digits. The roundest duration comes first.
 std::vector<Duration> rounder(Duration duration) {
     std::vector<Duration> all;
     for (const Duration unit : kRoundUnits) {
@@ -40,7 +40,8 @@ std::vector<Duration> rounder(Duration duration) {
     return all;
 }
 
-/// Returns a half or less, with at most two digits.
+/// Returns about an eighth and about half of the duration, each with at most two significant
+/// digits.
 std::vector<Duration> shorter(Duration duration) {
     std::vector<Duration> all;
     for (const int parts : {8, 2}) {
@@ -63,7 +64,7 @@ void drop_sends(Plan& plan, Duration begin, Duration end) {
     }
 }
 
-/// Moves all sends to an earlier time, without those that would begin before the start.
+/// Moves all sends earlier by `by`. Drops the sends whose time would become negative.
 void send_earlier(Plan& plan, Duration by) {
     drop_sends(plan, by, Duration::max());
     for (ProducerPlan& producer : plan.producers) {
@@ -74,7 +75,7 @@ void send_earlier(Plan& plan, Duration by) {
     }
 }
 
-/// Visits the times of clients that are relative to the start of the faults phase.
+/// Calls `visit` with each client time that is measured from the start of the faults phase.
 template <class Visit>
 void each_client_time(Plan& plan, Visit visit) {
     for (ProducerPlan& producer : plan.producers) {
@@ -101,7 +102,7 @@ Plan ended_at(Plan plan, Duration end) {
     return plan;
 }
 
-/// Returns the plan without the first `by` of its faults phase.
+/// Returns a copy of the plan in which the start of the faults phase is shortened by `by`.
 Plan begun_earlier(Plan plan, Duration by) {
     plan.phases.faults -= by;
     for (FaultPlan& fault : plan.faults) {
@@ -119,7 +120,7 @@ Plan with_warm_up(Plan plan, Duration warm_up) {
     return plan;
 }
 
-/// Returns the plan with its faults in order of time. Those that begin at an event are the last.
+/// Returns the plan with its faults sorted by time. Faults that an event triggers come last.
 Plan in_order(Plan plan) {
     const auto time_of = [](const FaultPlan& fault) {
         const auto* at = std::get_if<AtTime>(&fault.begins);
@@ -212,7 +213,7 @@ std::vector<Plan> round_send_times(const Plan& plan) {
         for (ProducerPlan& producer : round.producers) {
             for (SendPlan& send : producer.sends) send.at = rounded(send.at, unit);
         }
-        if (round == plan) break;  // Coarser units were tried before.
+        if (round == plan) break;  // Coarser units have already been tried.
         plans.push_back(std::move(round));
     }
     return plans;

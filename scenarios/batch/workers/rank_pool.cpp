@@ -56,7 +56,7 @@ private:
     Ranks& ranks_;
     JobPool& local_;
     const std::uint64_t workers_;
-    std::deque<std::uint64_t> seeds_;  // Those without a worker.
+    std::deque<std::uint64_t> seeds_;  // The seeds that are waiting for a worker.
     Stopwatch silent_;
     Stopwatch since_alive_;
     bool is_stopped_ = false;
@@ -88,7 +88,8 @@ std::optional<JobPool::Done> RankPool::take(const std::function<bool()>& interru
         if (auto done = local_.take(needs_early_heartbeat)) done_.push_back(std::move(*done));
         if (done_.empty()) poll(nullptr, 0, kRankPollMs);
     }
-    // With many ranks there is always a result, which must not hide an interruption.
+    // With many ranks a result is always available, so check for an interruption even if there is
+    // one.
     if (done_.empty() || (interrupted && interrupted())) return std::nullopt;
     Done first = std::move(done_.front());
     done_.pop_front();
@@ -114,7 +115,7 @@ void RankPool::on_message(const RankMessage& message) {
     if (message.kind == RankMessage::Kind::kAlive) remote.workers = message.number;
     if (message.kind != RankMessage::Kind::kOutcome) return;
     const auto job = remote.jobs.extract(message.number);
-    if (!job) return;  // Another worker got it while the rank was silent.
+    if (!job) return;  // The job was reassigned while the rank was silent.
     if (auto outcome = read_record(message.record)) {
         done_.push_back({.job = job.mapped(), .outcome = std::move(*outcome)});
     } else {
@@ -142,7 +143,7 @@ bool RankPool::try_to_start(std::uint64_t job) {
     const std::optional<std::uint64_t> seed = seed_of_(job);
     if (!seed) return false;
     for (auto& [rank, remote] : remotes_) {
-        // One job more than workers, so that no worker waits for the network.
+        // A rank gets one more job than it has workers, so that no worker waits for the network.
         if (remote.jobs.size() > remote.workers) continue;
         remote.jobs.emplace(*seed, job);
         ranks_.send({.peer = rank, .kind = RankMessage::Kind::kJob, .number = *seed});

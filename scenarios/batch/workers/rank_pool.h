@@ -12,16 +12,18 @@
 
 namespace assize::scenarios {
 
-/// The workers of all ranks, used by rank 0. The other ranks call serve_rank_zero().
+/// A pool of the workers of all ranks. A rank is one process of a distributed hunt. Rank 0 uses
+/// this class, and the other ranks call serve_rank_zero().
 ///
-/// A rank gets jobs after its first message. If it is silent for ten seconds, other workers get its
-/// jobs. Each job has exactly one result, also if that rank answers later.
+/// A rank gets jobs after it has sent its first message. If a rank is silent for ten seconds, its
+/// jobs are given to other workers. Each job has exactly one result, even if the silent rank
+/// responds later.
 class RankPool final : public JobPool {
 public:
-    /// Returns the seed of a job, or none if only this rank has its plan.
+    /// Returns the seed of a job, or std::nullopt if only this rank has the job's plan.
     using SeedOf = std::function<std::optional<std::uint64_t>(std::uint64_t job)>;
 
-    /// Requires: `ranks` and `local` outlive this; `local` polls every kRankPollMs.
+    /// Requires: `ranks` and `local` must outlive this object. `local` must poll every kRankPollMs.
     RankPool(Ranks& ranks, JobPool& local, SeedOf seed_of);
     /// Stops the other ranks.
     ~RankPool() override;
@@ -35,7 +37,7 @@ public:
 private:
     struct Remote {
         std::uint64_t workers = 0;
-        std::map<std::uint64_t, std::uint64_t> jobs = {};  // By seed.
+        std::map<std::uint64_t, std::uint64_t> jobs = {};  // The rank's jobs, by seed.
         Stopwatch silent = {};
     };
 
@@ -51,13 +53,14 @@ private:
     std::map<int, Remote> remotes_;
     std::deque<std::uint64_t> waiting_;  // Jobs without a worker.
     std::deque<Done> done_;
-    std::int64_t open_jobs_ = 0;  // Given and not taken.
+    /// The number of jobs that were passed to give() and not yet returned by take().
+    std::int64_t open_jobs_ = 0;
     Stopwatch since_alive_;
 };
 
-/// Runs the seeds that a RankPool sends, as jobs of a pool with so many workers. Returns true when
-/// rank 0 stops the hunt, and false if rank 0 is silent for a minute.
-/// Requires: `local` polls every kRankPollMs.
+/// Runs the seeds that a RankPool sends as jobs in `local`, which has `workers` workers. Returns
+/// true when rank 0 stops the hunt, and false if rank 0 is silent for a minute.
+/// Requires: `local` must poll every kRankPollMs.
 bool serve_rank_zero(Ranks& ranks, JobPool& local, int workers);
 
 }  // namespace assize::scenarios

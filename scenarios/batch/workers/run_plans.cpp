@@ -11,8 +11,9 @@ namespace assize::scenarios {
 
 namespace {
 
-/// A fork copies the pages that its run changes, which takes about as long as a short warm-up. So
-/// it only saves time if each worker has several plans with the same past.
+/// Decides whether the workers fork their runs at the branch point. A fork copies the memory pages
+/// that its run changes, which takes about as long as a short warm-up. So forking saves time only
+/// if each worker gets several plans that start with the same events.
 RunStart start_for(const std::vector<const Plan*>& plans, int workers) {
     const auto round = static_cast<std::size_t>(workers);
     const bool saves_time = plans.size() > 4 * round && can_branch(*plans[0], *plans[2 * round]);

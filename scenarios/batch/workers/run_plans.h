@@ -15,24 +15,25 @@ struct RunPlansOptions {
     int workers = 1;
     AttemptLimits limits = {};
     std::function<bool()> interrupted = {};
-    int wall_seconds = 60;  // A run that takes longer is stopped: kOverLimit.
+    int wall_seconds = 60;  // A run that takes longer is stopped, and ends with kOverLimit.
 };
 
-/// Receives the outcome of the plan with that index. Returns how many plans are still needed,
-/// counted from the first one.
+/// Receives the outcome of the plan with the given index. If it returns n, only the first n plans
+/// are still needed.
 using OnOutcome = std::function<std::size_t(std::size_t index, const Outcome& outcome)>;
 
-/// Runs plans, several at once, until all that are needed have ended or `interrupted` returns true.
-/// Outcomes arrive in any order; some can be of plans that are not needed any more.
-/// If many plans have the same past, each worker runs it once and forks it for each plan.
+/// Runs plans in parallel until all needed plans have finished or `interrupted` returns true.
+/// Outcomes arrive in any order, and may belong to plans that are no longer needed. If many plans
+/// start with the same events, each worker runs that common part once and then forks for each plan.
 void run_plans(const std::vector<const Plan*>& plans, const RunPlansOptions& options,
                const OnOutcome& on_outcome);
 
-/// The same for plans that are made in the workers, from their index. Each runs from its beginning.
+/// Like the overload above, but the workers create each plan from its index. Each plan runs from
+/// the start.
 void run_plans(std::size_t count, const std::function<Plan(std::uint64_t index)>& make_plan,
                const RunPlansOptions& options, const OnOutcome& on_outcome);
 
-/// Runs one plan in another process. The outcome is kNoVerdict if it was interrupted.
+/// Runs one plan in another process. The outcome is kNoVerdict if the run was interrupted.
 Outcome run_in_worker(const Plan& plan, const RunPlansOptions& options);
 
 }  // namespace assize::scenarios

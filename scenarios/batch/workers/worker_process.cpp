@@ -49,7 +49,7 @@ void write_all(int socket, std::string_view text) {
     while (!text.empty()) {
         const ssize_t count = write(socket, text.data(), text.size());
         if (count < 0 && errno == EINTR) continue;
-        if (count <= 0) _exit(0);  // The parent has gone.
+        if (count <= 0) _exit(0);  // The parent has exited.
         text.remove_prefix(static_cast<std::size_t>(count));
     }
 }
@@ -67,8 +67,8 @@ void share_fate_of(pid_t child) {
     _exit(WEXITSTATUS(status));
 }
 
-/// Reads job numbers from the socket and writes their outcomes to it. Ends this process when the
-/// socket is closed. Empties standard error, which is a file, before each job.
+/// Reads job numbers from the socket, and writes the outcomes back. Ends this process when the
+/// socket is closed. Standard error is a file, which is emptied before each job.
 class JobLoop {
 public:
     JobLoop(int socket, const WorkerJobs& jobs) : socket_(socket), jobs_(jobs) {}
@@ -97,8 +97,9 @@ private:
         if (!is_abandoned_) answer(outcome);
     }
 
-    /// Returns in a child for each job that can continue the run. Returns in this process at the
-    /// first job that cannot: the run is abandoned, and that job starts from the beginning.
+    /// Forks a child for each job that can continue the run, and returns the job's plan in that
+    /// child. In this process, the function returns at the first job that cannot continue the run.
+    /// The run is then abandoned, and that job starts from the beginning.
     const Plan& fork_branches(const Plan& trunk) {
         const pid_t parent = getpid();
         do {
@@ -135,25 +136,26 @@ private:
 
     const int socket_;
     const WorkerJobs& jobs_;
-    std::optional<Plan> plan_;  // Of the job that is not answered yet.
+    std::optional<Plan> plan_;  // The plan of the job whose outcome has not been sent yet.
     bool is_branch_ = false;
     bool is_abandoned_ = false;
 };
 
 struct WorkerEnds {
     int socket;    // Job numbers come in, outcomes go out.
-    int log;       // Receives standard output and standard error; emptied before each job.
-    pid_t parent;  // The process ends with it.
+    int log;       // Receives standard output and standard error. It is emptied before each job.
+    pid_t parent;  // The worker ends when this process ends.
 };
 
 constexpr std::array kFatalSignals{SIGABRT, SIGSEGV, SIGBUS, SIGFPE, SIGILL};
 /// Printed text above this size is dropped.
 constexpr rlim_t kLogBytes = 1 << 20;
-/// An endless loop that allocates must end before the machine is out of memory.
+/// The memory limit. It stops an endless loop of allocations before the machine runs out of memory.
 constexpr rlim_t kMemoryBytes = rlim_t{4} << 30;
 
 std::array<void*, 32> frames;
-alignas(16) std::array<std::byte, 256 * 1024> signal_stack;  // A fiber's stack can be full.
+/// Signal handlers need their own stack, because a fiber's stack may be full.
+alignas(16) std::array<std::byte, 256 * 1024> signal_stack;
 
 void set_handler(int signal, void (*handler)(int)) {
     struct sigaction action = {};
@@ -162,8 +164,8 @@ void set_handler(int signal, void (*handler)(int)) {
     sigaction(signal, &action, nullptr);
 }
 
-/// Prints the signal and a backtrace, then lets the signal end the process. An invariant has
-/// printed its own message before.
+/// Prints the signal and a backtrace, and then lets the signal end the process. If an invariant has
+/// failed, its message has already been printed.
 extern "C" void on_fatal_signal(int signal) {
     for (const int each : kFatalSignals) set_handler(each, SIG_DFL);
     const std::string_view name = signal == SIGABRT ? "aborted" : strsignal(signal);
@@ -175,7 +177,8 @@ extern "C" void on_fatal_signal(int signal) {
 }
 
 void report_fatal_signals() {
-    backtrace(frames.data(), 1);  // The first call loads a library, which a handler must not do.
+    // The first call of backtrace() loads a library, which must not happen in a signal handler.
+    backtrace(frames.data(), 1);
     const stack_t stack{
         .ss_sp = signal_stack.data(), .ss_flags = 0, .ss_size = signal_stack.size()};
     sigaltstack(&stack, nullptr);
@@ -191,13 +194,13 @@ void set_limits() {
     limit(RLIMIT_CORE, 0);
     limit(RLIMIT_FSIZE, kLogBytes);
     set_handler(SIGXFSZ, SIG_IGN);
-#ifndef ASSIZE_SANITIZED  // A sanitizer maps terabytes of shadow memory.
+#ifndef ASSIZE_SANITIZED  // Sanitizers map terabytes of memory.
     limit(RLIMIT_DATA, kMemoryBytes);
 #endif
 }
 
-/// Takes over the socket and the log. All other descriptors are closed: other workers must see the
-/// end of their sockets.
+/// Redirects the output to the log, and closes all other descriptors except the socket. If this
+/// process kept the sockets of other workers open, those workers would never see them close.
 void keep_only(const WorkerEnds& ends) {
     constexpr unsigned kFirst = 3;
     dup2(ends.log, STDOUT_FILENO);
@@ -211,7 +214,8 @@ void keep_only(const WorkerEnds& ends) {
 [[noreturn]] void serve_jobs(const WorkerEnds& ends, const WorkerJobs& jobs) {
     prctl(PR_SET_PDEATHSIG, SIGKILL);
     if (getppid() != ends.parent) _exit(0);
-    set_handler(SIGINT, SIG_IGN);  // Ctrl-C reaches the whole group: the parent decides.
+    // Ctrl-C is sent to the whole process group, but only the parent should handle it.
+    set_handler(SIGINT, SIG_IGN);
     set_handler(SIGTERM, SIG_DFL);
     keep_only(ends);
     set_limits();
@@ -219,7 +223,7 @@ void keep_only(const WorkerEnds& ends) {
     JobLoop(ends.socket, jobs).go();
 }
 
-/// A crash can print a lot: its beginning is kept.
+/// A crash can print a lot of text, so only this many bytes from the start are kept.
 constexpr std::size_t kMessageBytes = 4096;
 
 [[noreturn]] void fail(const char* what) {
@@ -266,7 +270,7 @@ WorkerProcess::WorkerProcess(const WorkerJobs& jobs) {
     const OwnedDescriptor of_child(ends[1]);
     log_ = OwnedDescriptor(memfd_create("worker", MFD_CLOEXEC));
     if (log_.get() < 0) fail("memfd_create");
-    std::fflush(stdout);  // Otherwise the child has the unwritten rest, too.
+    std::fflush(stdout);  // Otherwise the child would inherit the buffered output.
     const WorkerEnds worker{.socket = of_child.get(), .log = log_.get(), .parent = getpid()};
     process_ = fork();
     if (process_ < 0) fail("fork");

@@ -14,57 +14,61 @@
 
 namespace assize::scenarios {
 
-/// The start of the runs of a worker.
+/// The point at which a worker starts each run.
 enum class RunStart : std::uint8_t {
     kBeginning,
-    /// A run stops at its branch point, and is forked for each job that can continue it: see
-    /// scenarios/run/branch.h. The outcomes are the same as from the beginning.
+    /// A run stops at its branch point, and is forked for each job that can continue from that
+    /// point (see scenarios/run/branch.h). The outcomes are the same as with kBeginning.
     kBranchPoint,
 };
 
-/// The jobs of a worker.
+/// Describes how a worker creates and runs its jobs.
 struct WorkerJobs {
     std::function<Plan(std::uint64_t job)> make_plan;
     AttemptLimits limits = {};
     RunStart start = RunStart::kBeginning;
 };
 
-/// A forked process that runs jobs one after the other, and returns an Outcome for each. It dies
-/// with its parent, and ignores Ctrl-C.
+/// A forked process that runs jobs one after another, and returns an Outcome for each job. The
+/// process ends when its parent ends, and ignores Ctrl-C.
 class WorkerProcess {
 public:
-    /// Forks. Fails: throws std::system_error if the system has no process or memory left.
+    /// Forks the process.
+    /// Fails: Throws std::system_error if the system is out of processes or memory.
     explicit WorkerProcess(const WorkerJobs& jobs);
     /// Kills the process.
     ~WorkerProcess();
     WorkerProcess(const WorkerProcess&) = delete;
     WorkerProcess& operator=(const WorkerProcess&) = delete;
 
-    /// Returns false if the process has ended.
+    /// Sends a job to the process. Returns false if the process has ended.
     bool give(std::uint64_t job);
 
-    /// Readable when there is an outcome, or the process has ended.
+    /// Returns a descriptor that becomes readable when an outcome arrives or the process ends.
     int descriptor() const { return socket_.get(); }
 
     struct Answer {
         enum class Kind : std::uint8_t { kNotYet, kOutcome, kEnded };
         Kind kind = Kind::kNotYet;
-        std::optional<Outcome> outcome = std::nullopt;  // For kOutcome.
+        std::optional<Outcome> outcome = std::nullopt;  // Set only for kOutcome.
     };
-    /// Reads what there is, without waiting.
+    /// Reads the available data without blocking.
     Answer read();
 
-    /// The end of a process.
+    /// Describes how a process ended.
     struct Death {
-        std::string message;  // Its first line says why it ended.
-        bool from_outside;    // By a signal that no program sends to itself, such as SIGKILL.
+        std::string message;  // The first line says why the process ended.
+        /// True if the process was killed by a signal that no program sends to itself, such as
+        /// SIGKILL.
+        bool from_outside;
     };
-    /// Returns why the process ended. Requires: read() returned kEnded; called once.
+    /// Returns why the process ended.
+    /// Requires: read() has returned kEnded, and this function has not been called before.
     Death death();
 
 private:
     OwnedDescriptor socket_;
-    OwnedDescriptor log_;  // A file in memory: all that the current job printed.
+    OwnedDescriptor log_;  // An in-memory file that holds everything the current job has printed.
     pid_t process_ = -1;
     std::string received_;
 };

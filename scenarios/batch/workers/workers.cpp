@@ -12,8 +12,8 @@ namespace assize::scenarios {
 namespace {
 
 constexpr std::int64_t kSecondNs = 1'000'000'000;
-/// A job whose process was killed from outside is run again, but not for ever: it may be the job
-/// that exhausts the memory of the machine.
+/// If a job's process is killed from outside, the job is run again. The number of attempts is
+/// limited, because the job itself may be exhausting the machine's memory.
 constexpr int kMaxKills = 5;
 
 }  // namespace
@@ -41,7 +41,7 @@ void Workers::give(std::uint64_t job) {
     begin(*seat);
 }
 
-/// Sends the task to the process of this seat, or to a new one if that has ended.
+/// Sends the slot's task to the slot's process. Starts a new process if the old one has ended.
 void Workers::begin(WorkerSlot& seat) {
     seat.task->begun = Stopwatch();
     if (seat.process && seat.process->give(seat.task->job)) return;
@@ -75,7 +75,7 @@ void Workers::wait_for_news() const {
     poll(sockets.data(), sockets.size(), options_.poll_ms);
 }
 
-/// Returns none if the task is still running.
+/// Returns std::nullopt if the task is still running.
 std::optional<Outcome> Workers::look_at(WorkerSlot& seat) {
     WorkerProcess::Answer answer = seat.process->read();
     switch (answer.kind) {
@@ -86,7 +86,8 @@ std::optional<Outcome> Workers::look_at(WorkerSlot& seat) {
     return std::nullopt;
 }
 
-/// Returns none if the task was not the reason for the end of its process, and was begun again.
+/// Handles the end of a worker process. Returns std::nullopt if the process was killed from outside
+/// and the task has been restarted.
 std::optional<Outcome> Workers::bury(WorkerSlot& seat) {
     const WorkerProcess::Death death = seat.process->death();
     seat.process.reset();

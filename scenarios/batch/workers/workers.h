@@ -26,27 +26,28 @@ public:
 
     /// Returns true if a worker is free for another job.
     virtual bool has_room() const = 0;
-    /// Requires: has_room().
+    /// Starts a job.
+    /// Requires: has_room() is true.
     virtual void give(std::uint64_t job) = 0;
-    /// Waits for the next result, in the order in which runs end. None if there is no job, or
-    /// `interrupted` returned true.
+    /// Waits for the next result. Results arrive in the order in which the runs finish. Returns
+    /// std::nullopt if there are no jobs, or if `interrupted` returned true.
     virtual std::optional<Done> take(const std::function<bool()>& interrupted) = 0;
 };
 
-/// Runs plans in forked processes, several at once. A crash, an endless loop or a broken invariant
-/// of the code under test ends one worker: the job gets a kCrashed or kOverLimit outcome, and
-/// another worker continues with the next one. The destructor stops the runs that have not ended.
+/// Runs plans in parallel in forked processes. A crash, an endless loop or a failed invariant in
+/// the code under test ends only one worker. The job then gets the outcome kCrashed or kOverLimit,
+/// and a new worker continues with the next job. The destructor stops any unfinished runs.
 class Workers final : public JobPool {
 public:
     struct Options {
         int count = 1;
         AttemptLimits limits = {};
-        int wall_seconds = 60;  // A run that takes longer is stopped: kOverLimit.
+        int wall_seconds = 60;  // A run that takes longer is stopped, and ends with kOverLimit.
         int poll_ms = 100;      // The interval at which take() checks limits and interruptions.
         RunStart start = RunStart::kBeginning;
     };
-    /// Makes the plan of a job. Called in a worker, which has the memory of this process as it was
-    /// at the first give().
+    /// Creates the plan of a job. The function is called in a worker, which has a copy of this
+    /// process's memory from the time of the first give().
     using MakePlan = std::function<Plan(std::uint64_t job)>;
 
     Workers(const Options& options, MakePlan make_plan);
@@ -60,11 +61,11 @@ private:
     struct Task {
         std::uint64_t job;
         Stopwatch begun = {};
-        int kills = 0;  // Processes that were killed from outside while they ran it.
+        int kills = 0;  // How often a process was killed from outside while it ran this job.
     };
     struct WorkerSlot {
         std::unique_ptr<WorkerProcess> process = nullptr;
-        std::optional<Task> task = std::nullopt;  // None: free.
+        std::optional<Task> task = std::nullopt;  // Empty if the worker is free.
     };
 
     void begin(WorkerSlot& seat);

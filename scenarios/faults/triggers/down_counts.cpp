@@ -9,7 +9,7 @@ namespace assize::scenarios {
 
 namespace {
 
-/// The interval at which the end of an orderly shutdown is checked.
+/// The interval between checks of whether an orderly shutdown has finished.
 constexpr sim::Duration kLookAgainAfter = sim::Duration::milliseconds(10);
 constexpr sim::Duration kFirstRestartAfter = sim::Duration::milliseconds(300);
 constexpr sim::Duration kLongestRestartAfter = sim::Duration::seconds(5);
@@ -89,7 +89,8 @@ void DownCounts::heal(const std::set<std::string>& living) {
     for (const std::string& name : world_.clients()) {
         world_.process(name).resume();
         const auto found = were_dead.find(name);
-        // Clients that no fault has brought down have finished their work.
+        // Restart only the clients that a fault has brought down. Any other client that is down has
+        // finished its work.
         if (found != were_dead.end() && found->second > 0) revive_if_dead(name);
     }
     for (const std::string& name : world_.nodes()) {

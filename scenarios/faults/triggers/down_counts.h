@@ -9,8 +9,8 @@
 
 namespace assize::scenarios {
 
-/// Counts the reasons for which each process is down or paused. Faults can overlap: a process that
-/// two faults have killed restarts after both have ended.
+/// Counts the reasons why each process is down or paused. The counts are needed because faults can
+/// overlap. For example, a process that two faults have killed restarts only after both have ended.
 class DownCounts {
 public:
     enum class Death : std::uint8_t { kCrash, kPowerLoss, kWipe, kShutDown };
@@ -18,11 +18,12 @@ public:
     /// Requires: `world` outlives this object.
     explicit DownCounts(World& world) : world_(world) {}
 
-    /// Kills a process or starts its shutdown. Clients that cannot shut down are killed. A process
-    /// that is down already can still lose its power or its disk.
+    /// Kills a process or starts its shutdown. A client that cannot shut down is killed. A process
+    /// that is already down can still lose its power or its disk.
     void bring_down(const std::string& name, Death death);
-    /// Removes one reason. Restarts the process if none is left, as soon as an orderly shutdown has
-    /// ended.
+    /// Removes one reason for the process to be down. If no reason is left, restarts the process.
+    /// If an orderly shutdown is still in progress, the restart waits until the shutdown has
+    /// finished.
     void bring_up(const std::string& name);
     void freeze(const std::string& name);
     void thaw(const std::string& name);
@@ -31,21 +32,20 @@ public:
     void revive_if_dead(const std::string& name);
     /// Shuts down a running node and starts it again.
     void restart(const std::string& name);
-    /// Crashes all nodes but those in `living`. Faults that end later do not start them again.
+    /// Crashes all nodes that are not in `living`. They stay down even when other faults end.
     void crash_all_but(const std::set<std::string>& living);
-    /// Resumes all processes. Starts the nodes in `living` that are down, and the clients that a
-    /// fault has brought down. Call crash_all_but() before.
+    /// Resumes all paused processes. Restarts the nodes in `living` that are down, and the clients
+    /// that a fault has brought down. Call crash_all_but() first.
     void heal(const std::set<std::string>& living);
-    /// Restarts the nodes that have ended their orderly shutdown and are to run again.
+    /// Restarts the nodes that have finished their orderly shutdown and should be running again.
     void tend();
 
 private:
-    /// Calls tend() until each node that is to run again has ended its orderly shutdown and
-    /// restarted.
+    /// Calls tend() repeatedly until no node is waiting for a restart after its shutdown.
     void await_shutdowns();
-    /// Starts a process that is down. With ZooKeeper, a broker exits at its start while the session
-    /// of its last process exists, or while the ensemble is down. It is then started again, as a
-    /// service manager does, until it runs.
+    /// Starts a process that is down. With ZooKeeper, a broker exits during startup if its previous
+    /// session still exists or the ensemble is down. The broker is then restarted until it stays
+    /// up, as a service manager would do.
     void start(const std::string& name);
     void supervise(const std::string& name, sim::Duration pause);
     bool should_be_running(const std::string& name) const;
@@ -53,8 +53,8 @@ private:
     World& world_;
     std::map<std::string, int> reasons_to_be_dead_;
     std::map<std::string, int> reasons_to_be_frozen_;
-    std::set<std::string> supervised_;     // Started, and not running yet.
-    std::set<std::string> shutting_down_;  // To be restarted after their shutdown.
+    std::set<std::string> supervised_;     // Processes that were started but are not running yet.
+    std::set<std::string> shutting_down_;  // Processes to restart after their shutdown.
 };
 
 }  // namespace assize::scenarios

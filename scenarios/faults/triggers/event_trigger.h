@@ -10,14 +10,14 @@
 
 namespace assize::scenarios {
 
-/// Finds the nth fact that matches an EventPattern.
+/// Finds the nth event that matches an EventPattern.
 class PatternWatch {
 public:
     /// Requires: the arguments outlive this object.
     PatternWatch(const EventPattern& pattern, const World& world)
         : pattern_(pattern), world_(world) {}
 
-    /// Processes the next fact. Returns true if it is the nth match.
+    /// Processes the next event. Returns true if the event is the nth match.
     bool is_it(const sim::Event& event);
     /// Returns the number of matches so far.
     std::uint64_t matches() const { return matches_; }
@@ -32,7 +32,8 @@ private:
     const EventPattern& pattern_;
     const World& world_;
     std::uint64_t matches_ = 0;
-    /// The copies that have sent EventPattern::after since their last match.
+    /// The copies of the application that have sent the request EventPattern::after since their
+    /// last match.
     std::set<std::pair<sim::ProcessId, sim::IncarnationId>> prepared_;
 };
 

@@ -14,11 +14,11 @@ namespace {
 
 constexpr std::uint16_t kFirstPortOfClients = 32768;
 
-// A frame of ZooKeeper has its xid where a response of Kafka has its correlation id. Both frames of
-// the handshake have a 0 there.
+// A ZooKeeper frame has its xid at the position where a Kafka response has its correlation id. Both
+// frames of the ZooKeeper handshake have 0 at that position.
 constexpr std::int32_t kXidOfNotification = -1;
 
-/// Returns none unless the frame is between two of ZooKeeper's servers.
+/// Returns std::nullopt unless the frame travels between two ZooKeeper servers.
 std::optional<Asked> between_servers(const sim::FrameInTransit& frame) {
     namespace zab = model::zookeeper::zab;
     const sim::Port port = is_request(frame) ? frame.to.port : frame.from.port;
@@ -42,7 +42,7 @@ bool is_produce_without_acks(std::span<const std::byte> frame) {
     return produce && produce->acks == 0;
 }
 
-/// Returns none for a request that gets no response.
+/// Returns the correlation id or xid of a request, or std::nullopt if it will get no response.
 std::optional<std::int32_t> id_of_request(const sim::FrameInTransit& frame) {
     if (between_servers(frame)) return std::nullopt;
     if (frame.to.port == model::zookeeper::kClientPort) {

@@ -15,17 +15,18 @@ namespace assize::scenarios {
 
 /// The properties of a request that rules about messages can match.
 struct Asked {
-    std::string_view api;                 // "Produce", "ZooKeeper": see fault::Message.
-    std::string_view operation = {};      // With ZooKeeper: "setData", "PROPOSAL".
-    std::vector<std::byte> request = {};  // The frame; only ResponseWatch keeps it.
+    std::string_view api;             // For example "Produce" or "ZooKeeper" (see fault::Message).
+    std::string_view operation = {};  // The ZooKeeper operation, such as "setData" or "PROPOSAL".
+    std::vector<std::byte> request = {};  // The request's frame. Only ResponseWatch fills this in.
 
-    /// Returns true if a value of fault::Message::api selects it.
+    /// Returns true if `name`, a value of fault::Message::api, matches this request.
     bool is(std::string_view name) const;
 };
 
-/// Records the API of each request and response after its installation. Must be installed before
-/// the rules that use it, so that it sees each frame first. Does not change any traffic.
-/// Keeps a request until its response, or until the server's end of its connection is closed.
+/// A network rule that matches responses to their requests, so that other rules can tell the API of
+/// a response. It does not change any traffic. It must be installed before the rules that use it,
+/// so that it sees each frame first. It remembers a request until the response is sent or the
+/// server's end of the connection is closed.
 class ResponseWatch final : public sim::Rule, public sim::TraceSubscriber {
 public:
     /// Requires: `trace` outlives this object.
@@ -37,15 +38,18 @@ public:
     sim::Verdict on_frame(const sim::FrameInTransit& frame, sim::Random& random) override;
     std::string describe() const override { return "match responses to their requests"; }
 
-    /// Returns the request that the frame being sent responds to, or nothing if it is no response.
+    /// Returns the request that `frame` responds to, or std::nullopt if `frame` is not a response.
+    /// `frame` must be the frame that is currently being sent.
     std::optional<Asked> answered_by(const sim::FrameInTransit& frame) const;
 
 private:
     struct OpenCalls {
         sim::HostId server;
-        /// The ends on that host. Facts name only the host, so with two the last one counts.
+        /// The number of connection ends on the server's host. A close event names only the host,
+        /// so if both ends are on that host, the connection counts as closed after the second
+        /// event.
         int ends;
-        std::map<std::int32_t, Asked> by_id = {};  // A correlation id or xid.
+        std::map<std::int32_t, Asked> by_id = {};  // The open requests, by correlation id or xid.
     };
 
     void on_closed(sim::ConnectionId connection, sim::HostId host);
@@ -55,9 +59,9 @@ private:
     std::optional<std::pair<sim::MessageId, Asked>> answer_;  // The last response.
 };
 
-/// Returns true if a client sent the frame. Servers listen on ports below those of clients.
+/// Returns true if a client sent the frame. Servers use lower port numbers than clients.
 bool is_request(const sim::FrameInTransit& frame);
-/// Returns the matchable properties of a request.
+/// Returns the properties of a request that rules can match.
 std::optional<Asked> asked_by(const sim::FrameInTransit& frame);
 
 }  // namespace assize::scenarios

@@ -41,7 +41,8 @@ void NodeCounters::on_event(const sim::Event& event) {
         emitter_of(event).proposals[event.about.subjects[0].name] = {proposal->proposed,
                                                                      proposal->joining.has_value()};
     } else if (const auto* committed = event.as<model::IsrCommitted>()) {
-        // The leader learns the result from the response or from the metadata, whichever is first.
+        // The leader learns the result from the response or from the metadata, whichever arrives
+        // first.
         Counted& node = emitter_of(event);
         const auto asked = node.proposals.extract(event.about.subjects[0].name);
         if (!asked || !std::ranges::is_permutation(asked.mapped().isr, committed->isr)) return;
@@ -68,7 +69,8 @@ std::vector<NodeCounters::Arrival>::iterator NodeCounters::arrival_in(Counted& n
 void NodeCounters::count_request(const sim::Event& event, std::string_view api) {
     Counted& node = emitter_of(event);
     node.counts.apis[api].received += 1;
-    // The fiber's last request may have had no response: acks=0, or a closed connection.
+    // The fiber's previous request may have had no response, because of acks=0 or a closed
+    // connection.
     if (const auto earlier = arrival_in(node); earlier != node.arrivals.end()) {
         earlier->second = event.at;
     } else {
@@ -80,7 +82,7 @@ void NodeCounters::count_response(const sim::Event& event, std::string_view api,
                                   std::string_view error) {
     Counted& node = emitter_of(event);
     const auto arrival = arrival_in(node);
-    if (arrival == node.arrivals.end()) return;  // It arrived before the counting began.
+    if (arrival == node.arrivals.end()) return;  // The request arrived before the counting started.
     const sim::Duration took = event.at - arrival->second;
     *arrival = node.arrivals.back();
     node.arrivals.pop_back();

@@ -19,7 +19,8 @@ class Simulation;
 
 namespace assize::scenarios::monitor {
 
-/// The upper bounds of the buckets of request durations. A last bucket has all longer ones.
+/// The upper bounds of the histogram buckets for request durations. One more bucket holds all
+/// longer durations.
 inline constexpr std::array kDurationBounds{
     sim::Duration::microseconds(250), sim::Duration::milliseconds(1),
     sim::Duration::milliseconds(5),   sim::Duration::milliseconds(25),
@@ -30,7 +31,8 @@ inline constexpr std::array kDurationBounds{
 /// The requests of one API on one node.
 struct ApiCounts {
     std::int64_t received = 0;
-    std::map<std::string_view, std::int64_t> responses = {};  // By their first error, or "NONE".
+    /// The number of responses, by their first error code or "NONE".
+    std::map<std::string_view, std::int64_t> responses = {};
     std::array<std::uint64_t, kDurationBounds.size() + 1> durations = {};
     sim::Duration duration_sum = sim::Duration::zero();
 };
@@ -41,22 +43,22 @@ struct AppendCounts {
     std::int64_t bytes = 0;
 };
 
-/// The counters of one incarnation of a node.
+/// The counters of a node since its process last started.
 struct NodeCounts {
     std::map<std::string_view, ApiCounts> apis = {};
     std::map<sim::NameId, AppendCounts> appends = {};  // By partition.
-    /// Counts the changes that this leader asked for, as Kafka does: not those
-    /// that the controller makes when a broker is fenced.
+    /// The ISR changes that this leader requested. As in Kafka, changes that the controller makes
+    /// when it fences a broker are not counted.
     std::int64_t isr_shrinks = 0;
     std::int64_t isr_expands = 0;
-    /// Decided by this controller, without the first leader of a partition.
+    /// The elections that this controller decided. The first leader of a partition is not counted.
     std::int64_t clean_elections = 0;
     std::int64_t unclean_elections = 0;
 };
 
-/// Counts the facts of each node from its construction on. The counters of a node return to zero
-/// when its process ends.
-/// Requires: destroyed before the simulation.
+/// Counts the events of each node, starting when this object is constructed. The counters of a node
+/// are reset when its process ends.
+/// Requires: This object is destroyed before the simulation.
 class NodeCounters final : public sim::TraceSubscriber {
 public:
     explicit NodeCounters(sim::Simulation& simulation);
@@ -65,7 +67,7 @@ public:
     NodeCounters& operator=(const NodeCounters&) = delete;
 
     void on_event(const sim::Event& event) override;
-    /// Only sends come in runs, and they are not counted.
+    /// Accepts any series of events as one unit. Only sends form series, and sends are not counted.
     bool takes_run(const sim::Event&) override { return true; }
     NodeCounts of(sim::ProcessId process) const;
 
@@ -77,10 +79,12 @@ private:
     };
     struct Counted {
         NodeCounts counts = {};
-        /// The requests without a response yet. One fiber serves all requests of a connection in
-        /// order, so it links a response to its request, which no field of the facts does.
+        /// The requests that have no response yet. The events have no field that links a response
+        /// to its request. The fiber provides that link, because one fiber serves all requests of a
+        /// connection in order.
         std::vector<Arrival> arrivals = {};
-        std::map<sim::NameId, Proposal> proposals = {};  // Of a new ISR, by partition.
+        /// The ISR changes that the leader has requested, by partition.
+        std::map<sim::NameId, Proposal> proposals = {};
     };
     Counted& emitter_of(const sim::Event& event);
     std::vector<Arrival>::iterator arrival_in(Counted& node) const;
@@ -88,7 +92,7 @@ private:
     void count_response(const sim::Event& event, std::string_view api, std::string_view error);
 
     sim::Simulation& simulation_;
-    std::vector<Counted> processes_;  // By id.
+    std::vector<Counted> processes_;  // Indexed by process id.
 };
 
 }  // namespace assize::scenarios::monitor

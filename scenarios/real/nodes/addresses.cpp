@@ -18,7 +18,7 @@ namespace assize::scenarios::real {
 namespace {
 
 constexpr std::size_t kServices = static_cast<std::size_t>(Service::kZooKeeperElection) + 1;
-constexpr std::size_t kMostNodes = 254;  // The number of a node is one byte of an address.
+constexpr std::size_t kMostNodes = 254;  // A node's number must fit into one byte of an IP address.
 constexpr std::uint16_t kFirstPortOfNodes = 21'000;
 constexpr std::uint16_t kFirstEphemeralPort = 32'768;
 
@@ -71,7 +71,8 @@ std::string Addresses::hosts_file(std::string_view node) const {
     gethostname(machine.data(), machine.size() - 1);
     std::string text;
     for (const NodeServices& target : nodes_) {
-        // A ZooKeeper server listens at the name that it gives to the other servers.
+        // A ZooKeeper server listens on the name that it gives to the other servers, so that name
+        // must resolve to the server's own address.
         const bool binds_name =
             target.name == node && target.services.front() == Service::kZooKeeperClient;
         text +=

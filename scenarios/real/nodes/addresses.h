@@ -11,7 +11,7 @@
 
 namespace assize::scenarios::real {
 
-/// A kind of listener. The first two carry Kafka's frames.
+/// A kind of listener. kBroker and kController use Kafka's protocol.
 enum class Service : std::uint8_t {
     kBroker,
     kController,
@@ -21,29 +21,33 @@ enum class Service : std::uint8_t {
 };
 
 struct NodeServices {
-    std::string name;  // As in the model: "broker-1", "controller-101", "zookeeper-1".
+    /// The same name as in the model, such as "broker-1", "controller-101" or "zookeeper-1".
+    std::string name;
     std::vector<Service> services;
 };
 
 /// The loopback addresses and ports of one run. A service has the same port on all nodes. Nodes
-/// know each other only by name, and each resolves names with its own hosts file:
+/// know each other only by name, and each node resolves names with its own hosts file. A connection
+/// from node S to node T passes through the proxy as follows:
 ///
 ///     the JVM of S connects to      address_for(S, T) : port(service)     a socket of the proxy
 ///     the proxy connects to         own_address(T)    : port(service)     a socket of T's JVM
 ///
-/// This includes S = T for nodes of Kafka. ZooKeeper servers connect only to each other.
-/// While this object exists, no other run gets these ports, and no program can listen on them at
-/// all interfaces.
+/// A Kafka node also connects to itself in this way. ZooKeeper servers connect only to each other.
+/// While this object exists, no other run gets these ports, and no program can listen on them with
+/// the wildcard address.
 class Addresses {
 public:
-    /// Takes the first free ports below 32768. Fails: if there are none, or more than 254 nodes.
+    /// Reserves the first free ports below 32768.
+    /// Fails: No ports are free, or the cluster has more than 254 nodes.
     static sim::Result<Addresses, std::string> reserve(const model::ClusterConfig& cluster);
 
-    /// Returns the nodes of Kafka in the order of the plan, then the ZooKeeper servers.
+    /// Returns the Kafka nodes in the order of the plan, followed by the ZooKeeper servers.
     const std::vector<NodeServices>& nodes() const { return nodes_; }
     std::uint16_t port(Service service) const;
 
-    /// Requires, for these three: the nodes exist. Addresses are numeric, of IPv4.
+    /// The addresses are numeric IPv4 addresses.
+    /// Requires: The named nodes exist. This applies to the next three functions.
     std::string own_address(std::string_view node) const;
     std::string address_for(std::string_view source, std::string_view target) const;
     /// Returns the content of the node's file for -Djdk.net.hosts.file.
@@ -51,11 +55,11 @@ public:
 
 private:
     Addresses() = default;
-    /// Returns the position in nodes(), from 1.
+    /// Returns the node's position in nodes(), counted from 1.
     std::size_t number_of(std::string_view node) const;
 
     std::vector<NodeServices> nodes_;
-    std::vector<std::uint16_t> ports_;     // By Service.
+    std::vector<std::uint16_t> ports_;     // Indexed by Service.
     std::vector<OwnedDescriptor> claims_;  // A bound socket for each port.
 };
 

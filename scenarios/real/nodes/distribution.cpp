@@ -30,7 +30,7 @@ constexpr std::string_view kPomOfKafka =
 constexpr std::string_view kFolderInstead =
     "unpack a release from kafka.apache.org/downloads, and name it: --on kafka:FOLDER";
 
-/// Returns true for "4.4.0" and "4.5.0-rc1".
+/// Returns true for texts such as "4.4.0" and "4.5.0-rc1".
 bool is_version_of_kafka(const std::string& text) {
     int length = 0;
     std::sscanf(text.c_str(), "%*[0-9].%*[0-9].%*[0-9A-Za-z.-]%n", &length);
@@ -46,7 +46,7 @@ std::optional<std::filesystem::path> program_in_path(std::string_view name) {
     return std::nullopt;
 }
 
-/// Returns a distribution that has only Java.
+/// Returns a Distribution in which only the fields about Java are set.
 sim::Result<Distribution, std::string> find_java() {
     const char* home = std::getenv("JAVA_HOME");
     const auto java =
@@ -62,7 +62,7 @@ sim::Result<Distribution, std::string> find_java() {
         return sim::Failure(fmt::format(
             "Java is missing: {} cannot be started; correct JAVA_HOME or PATH", java->string()));
     }
-    // Warnings of the JVM, or the output of a wrapper script, can precede "openjdk 17.0.15".
+    // JVM warnings or the output of a wrapper script can precede the line "openjdk 17.0.15".
     std::istringstream lines(answer->exit_status == 0 ? answer->standard_output : "");
     for (std::string line; std::getline(lines, line);) {
         std::string product;
@@ -87,7 +87,7 @@ sim::Result<void, std::string> check_release(const Distribution& found,
             fmt::format("the plan has ZooKeeper, which Kafka {} no longer supports: use --on {}",
                         found.version, to_string(default_kafka_for(cluster))));
     }
-    // The simulated clients do not negotiate the versions of requests: see client::versions.
+    // The simulated clients do not negotiate request versions (see client::versions).
     if (cluster.zookeepers > 0 ? !found.is_at_least(3, 9) : !found.is_at_least(4, 1)) {
         return sim::Failure(
             fmt::format("Kafka {} does not have the versions of requests that our clients send: a "
@@ -118,7 +118,8 @@ sim::Result<void, std::string> fetch_jars(const std::string& version,
             version, kFolderInstead));
     }
     if (auto written = write_whole_file(folder / "pom.xml", kPomOfKafka); !written) return written;
-    // Unlike a node, Maven inherits the user's options of Java: they may name a proxy server.
+    // Unlike a node, Maven inherits the user's Java options, because they may configure a proxy
+    // server.
     const auto fetched =
         run_to_end({maven->string(), "--batch-mode", "--quiet", "-Dkafka.version=" + version,
                     "dependency:copy-dependencies", "-DoutputDirectory=" + folder.string()},
@@ -143,9 +144,9 @@ std::vector<std::filesystem::path> jars_in(std::filesystem::path folder) {
     return jars;
 }
 
-/// Returns the version in the name of the broker's jar, kafka_2.13-4.4.0.jar.
+/// Returns the version from the name of the broker's jar, such as kafka_2.13-4.4.0.jar.
 std::optional<std::string> version_of_jars(const std::vector<std::filesystem::path>& jars) {
-    // In this order, the jar comes after its -sources.jar and -test.jar.
+    // The last match is used, because the main jar sorts after its -sources.jar and -test.jar.
     std::optional<std::string> version;
     for (const std::filesystem::path& jar : jars) {
         const std::string name = jar.stem().string();
@@ -154,7 +155,8 @@ std::optional<std::string> version_of_jars(const std::vector<std::filesystem::pa
     return version;
 }
 
-/// The name changes with Java, and with the path or date of a jar, as an archive of classes must.
+/// Returns the cache folder for derived files. Its name depends on the Java version and on the path
+/// and date of each jar, because Java's class archive is valid only while these stay the same.
 std::filesystem::path derived_folder_of(const Distribution& found) {
     sim::RunningHash hash;
     hash.add(found.java_version);
@@ -263,7 +265,8 @@ sim::Result<void, std::string> make_once(const std::filesystem::path& folder,
     if (std::filesystem::exists(folder, error)) return {};
 
     const std::filesystem::path part = folder.string() + ".part";
-    std::filesystem::remove_all(part, error);  // A process was killed while it made the folder.
+    // Remove anything that a killed process has left behind.
+    std::filesystem::remove_all(part, error);
     std::filesystem::create_directory(part, error);
     if (error) return failure(error);
     if (auto filled = fill(part); !filled) {

@@ -38,7 +38,8 @@ sim::Result<void, std::string> run_storage_tool(const Distribution& distribution
 std::vector<std::string> feature_arguments(const model::ClusterConfig& cluster,
                                            const Distribution& distribution) {
     model::metadata::FeatureLevels levels = cluster.features;
-    // Kafka derives the other levels from metadata.version. The model does not.
+    // Kafka derives the other feature levels from metadata.version, but the model does not. So the
+    // model's levels are passed explicitly.
     if (levels.contains(model::metadata::kMetadataVersion)) {
         levels.merge(model::metadata::initial_levels(cluster.features));
     }

@@ -10,19 +10,22 @@
 
 namespace assize::scenarios::real {
 
-/// The result of `kafka-storage.sh format` for a node of a KRaft cluster. Kafka's tool runs once
-/// for a role and a set of features; all nodes get a copy of its files, with their own ids.
+/// The result of `kafka-storage.sh format` for a node of a KRaft cluster. Kafka's tool runs only
+/// once for each combination of role and features. Each node gets a copy of the resulting files,
+/// with the node's own ids.
 class FormattedDisk {
 public:
-    /// `settings`: the node's server.properties, whose folders are relative to `folder`.
-    /// Fails: with the output of the tool, if the release does not have these features.
+    /// `settings` is the node's server.properties. The paths in it are relative to `folder`.
+    /// Fails: The release does not support the cluster's features. The message contains the tool's
+    /// output.
     static sim::Result<FormattedDisk, std::string> prepare(const Distribution& distribution,
                                                            const model::ClusterConfig& cluster,
                                                            const model::NodeConfig& node,
                                                            const model::config::Settings& settings,
                                                            const std::filesystem::path& folder);
 
-    /// Makes the node's folders. Each `disk` has other directory ids. Fails: if a write fails.
+    /// Creates the node's folders. Each value of `disk` gives different directory ids.
+    /// Fails: A file cannot be written.
     sim::Result<void, std::string> write(int disk) const;
 
 private:
@@ -31,11 +34,11 @@ private:
 
     std::string cluster_id_;
     model::BrokerId node_;
-    std::filesystem::path original_;              // In the cache.
-    std::vector<std::filesystem::path> folders_;  // The first one has the metadata log.
+    std::filesystem::path original_;              // The tool's output in the cache.
+    std::vector<std::filesystem::path> folders_;  // The first folder holds the metadata log.
 };
 
-/// Returns the arguments of `kafka-storage.sh format` for the features that the model would have.
+/// Returns the arguments of `kafka-storage.sh format` that select the same features as the model.
 std::vector<std::string> feature_arguments(const model::ClusterConfig& cluster,
                                            const Distribution& distribution);
 

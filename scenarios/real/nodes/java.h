@@ -15,21 +15,24 @@ namespace assize::scenarios::real {
 inline const std::vector<std::string> kJavaOptionVariables{"JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS",
                                                            "_JAVA_OPTIONS"};
 
-/// Returns the command for a JVM with Kafka's jars that is cheap to start. `arguments` are further
-/// options, the main class and its arguments.
+/// Returns the command line for a JVM that has Kafka's jars and is tuned to start quickly.
+/// `arguments` contains additional JVM options, the main class and its arguments.
 std::vector<std::string> java_command(const Distribution& distribution,
                                       const std::vector<std::string>& arguments);
-/// Returns the options for a JVM that appends its output to `log`, and works in its folder.
+/// Returns the options for a JVM that appends its output to `log`. The JVM's working directory is
+/// the folder of `log`.
 ChildOptions logging_to(const std::filesystem::path& log);
-/// Writes the files with which a JVM of java_command() in that folder logs at INFO, with the date
-/// in UTC. Fails: like write_whole_file().
+/// Writes the Log4j configuration for a JVM that java_command() starts in `folder`. The JVM then
+/// logs at level INFO, with dates in UTC.
+/// Fails: write_whole_file() fails.
 sim::Result<void, std::string> write_logging_settings(const std::filesystem::path& folder);
 
-/// Runs a program, which ends at the latest with this process, and waits for it.
-/// Fails: with the end of its output, or the error of the system.
+/// Runs a program and waits for it to finish. The program is killed if this process ends first.
+/// Fails: The program fails or cannot be started. The message contains the end of the program's
+/// output, or the system's error.
 sim::Result<void, std::string> run_to_end(const std::vector<std::string>& command,
                                           const ChildOptions& options);
-/// Returns the last lines of a file, or nothing if it cannot be read.
+/// Returns the last lines of a file, or an empty string if the file cannot be read.
 std::string last_lines_of(const std::filesystem::path& file);
 
 }  // namespace assize::scenarios::real

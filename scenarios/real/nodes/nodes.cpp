@@ -39,7 +39,7 @@ void await_jvm(NodeProcess& jvm, const std::function<bool()>& is_done) {
 sim::Result<void, std::string> NodeProcess::start() {
     INVARIANT(!is_running(), "the last JVM of the node has ended");
     if (needs_blank_disk_) {
-        // Removing the files would take too long during a run.
+        // Rename the old data, because removing the files would take too long during a run.
         std::error_code error;
         const std::string old_disk = fmt::format("{}.disk-{}", setup_.data.string(), disks_);
         if (std::filesystem::exists(setup_.data, error))
@@ -88,8 +88,8 @@ sim::Result<std::unique_ptr<Nodes>, std::string> Nodes::prepare(const Distributi
     if (const auto refused = refused_settings(cluster); !refused.empty()) {
         return sim::Failure(fmt::to_string(fmt::join(refused, "\n")));
     }
-    // The archive halves the time of a start. Java ignores one that is missing or does not fit, so
-    // a failure here is none of the run.
+    // The class archive halves the startup time. Java ignores an archive that is missing or does
+    // not match, so a failure here does not fail the run.
     const std::filesystem::path archive = distribution.derived / "archive";
     if (distribution.java_release() >= 13) {
         std::ignore = make_once(archive, [&](const std::filesystem::path& part) {
@@ -131,7 +131,7 @@ sim::Result<std::unique_ptr<Nodes>, std::string> Nodes::make(const Distribution&
     for (const model::NodeConfig& node : cluster.nodes) {
         const auto settings = kafka_settings(cluster, node, addresses);
         if (cluster.zookeepers > 0) {
-            // Such a broker formats its folders itself.
+            // With ZooKeeper, a broker formats its folders itself.
             add(node.name(), "kafka.Kafka", settings,
                 [](int) { return sim::Result<void, std::string>(); });
             continue;
@@ -152,7 +152,8 @@ sim::Result<std::unique_ptr<Nodes>, std::string> Nodes::make(const Distribution&
     return nodes;
 }
 
-// Starts a cluster of one node and shuts it down. Java then writes the classes that it has loaded.
+// Creates the class archive by starting a cluster of one node and shutting it down. When the JVM
+// exits, it writes the classes that it has loaded.
 sim::Result<void, std::string> Nodes::archive_classes(const Distribution& distribution,
                                                       const std::filesystem::path& folder) {
     const auto nodes = TRY(make(distribution, model::ClusterConfig::combined(1), folder,
@@ -181,7 +182,8 @@ NodeProcess& Nodes::node(std::string_view name) {
 }
 
 void Nodes::stop() {
-    // No node may log errors about the end of the others.
+    // Kill all nodes before waiting for any, so that no node logs errors about the end of the
+    // others.
     for (auto& [name, process] : processes_) process.kill();
     for (auto& [name, process] : processes_) process.stop();
     std::error_code ignored;

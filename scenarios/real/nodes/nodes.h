@@ -19,27 +19,30 @@
 
 namespace assize::scenarios::real {
 
-/// The JVM of one node, over all its restarts. No function waits for the JVM. A signal to a JVM
-/// that does not run has no effect. The JVM is killed with this object, and when this process ends
-/// in any way.
+/// The JVM of one node. The object survives restarts of the JVM. Only stop() waits for the JVM. A
+/// signal has no effect if the JVM is not running. The JVM is killed when this object is destroyed,
+/// or when this process ends for any reason.
 class NodeProcess {
 public:
     struct Setup {
         std::vector<std::string> command;
-        /// Each start appends to it. Its folder is the working directory.
+        /// The log file, to which each start appends. Its folder is the JVM's working directory.
         std::filesystem::path log;
         std::filesystem::path data;
-        /// Makes `data` as on a new, formatted disk. Disks are counted from 1.
+        /// Creates `data` with the content of a newly formatted disk. Disks are numbered from 1.
         std::function<sim::Result<void, std::string>(int disk)> format;
     };
     explicit NodeProcess(Setup setup) : setup_(std::move(setup)) {}
 
-    /// Starts a JVM, which listens some seconds later. Requires: !is_running().
-    /// Fails: with the error of the system.
+    /// Starts a JVM, which opens its ports a few seconds later.
+    /// Requires: is_running() is false.
+    /// Fails: The operating system reports an error.
     sim::Result<void, std::string> start();
-    /// Returns true from start() until the JVM has ended, which is some milliseconds after kill().
+    /// Returns true from start() until the JVM has ended. After kill(), the JVM takes a few
+    /// milliseconds to end.
     bool is_running();
-    /// Returns the status of the last JVM as in a shell, or none if it runs or was never started.
+    /// Returns the exit status of the last JVM, as a shell reports it. Returns std::nullopt if the
+    /// JVM is running or was never started.
     std::optional<int> exit_status();
 
     void kill() { signal(SIGKILL); }
@@ -47,13 +50,13 @@ public:
     void resume() { signal(SIGCONT); }
     /// Starts an orderly shutdown.
     void terminate() { signal(SIGTERM); }
-    /// Kills the JVM. The next one starts with an empty disk that is formatted for the cluster.
+    /// Kills the JVM. The next JVM starts with an empty disk that is formatted for the cluster.
     void wipe();
-    /// Kills the JVM and, unlike all other functions, waits for its end.
+    /// Kills the JVM and waits until it has ended.
     void stop() { jvm_.reset(); }
 
     const std::filesystem::path& log() const { return setup_.log; }
-    /// Returns the last lines of the log, for the message about a node that ended by itself.
+    /// Returns the last lines of the log, for the error message about a node that exited by itself.
     std::string end_of_log() const;
 
 private:
@@ -65,14 +68,14 @@ private:
     int disks_ = 0;
 };
 
-/// The real nodes of one run. Their folder keeps NAME.properties, NAME.hosts and NAME.log of each
-/// node; its subfolder data/ exists only during the run.
+/// The real nodes of one run. Their folder contains NAME.properties, NAME.hosts and NAME.log for
+/// each node. The subfolder data/ exists only during the run.
 class Nodes {
 public:
-    /// Reserves addresses, and writes the settings. Starts no node. The
-    /// first call for a release or a set of features runs Java for some seconds, and later calls
-    /// use the cache. Files of an earlier run in `folder` are replaced.
-    /// Fails: refused_settings() is not empty, Kafka refuses the features, or a write fails.
+    /// Reserves addresses and writes the settings, but does not start any node. Replaces the files
+    /// of an earlier run in `folder`. The first call for a release or a set of features runs Java
+    /// for a few seconds. Later calls use the cache.
+    /// Fails: refused_settings() is not empty, Kafka rejects the features, or a write fails.
     static sim::Result<std::unique_ptr<Nodes>, std::string> prepare(
         const Distribution& distribution, const model::ClusterConfig& cluster,
         const std::filesystem::path& folder, const Progress& progress = {});
@@ -81,18 +84,20 @@ public:
     ~Nodes() { stop(); }
 
     const Addresses& addresses() const { return addresses_; }
-    /// Requires: addresses() has the node.
+    /// Requires: addresses() contains the node.
     NodeProcess& node(std::string_view name);
 
-    /// Kills all JVMs, waits for their end, and removes their data. Can be called again.
+    /// Kills all JVMs, waits until they have ended, and removes their data. May be called
+    /// repeatedly.
     void stop();
-    /// Returns the processor time, user and system, of the JVMs that have ended: all after stop().
-    /// Requires: this process has waited for no other child since prepare().
+    /// Returns the CPU time (user and system) of the JVMs that have ended. After stop(), this
+    /// includes all JVMs.
+    /// Requires: This process has not waited for any other child process since prepare().
     sim::Duration cpu_time() const;
 
 private:
     Nodes(Addresses addresses, std::filesystem::path folder);
-    /// Like prepare(), with the option that makes Java read or write an archive of classes.
+    /// Like prepare(). `archive_option` is the JVM option that reads or writes a class archive.
     static sim::Result<std::unique_ptr<Nodes>, std::string> make(
         const Distribution& distribution, const model::ClusterConfig& cluster,
         const std::filesystem::path& folder, const std::string& archive_option);

@@ -11,18 +11,20 @@ namespace assize::scenarios::real {
 
 namespace {
 
-/// Patterns as in model::config::matches(). The proxy makes all connections from one address, so
-/// limits for each address are withheld too.
+/// The keys that are never passed to real nodes, as patterns for model::config::matches(). They
+/// include the connection limits per address, because the proxy makes all connections from one
+/// address.
 constexpr std::string_view kWithheldKeys =
     "*listener* controller.quorum.voters controller.quorum.bootstrap.servers "
     "controller.quorum.auto.join.enable zookeeper.connect zookeeper.ssl.* zookeeper.set.acl "
     "zookeeper.clientCnxnSocket zookeeper.metadata.migration.enable broker.id max.connections* "
     "log.dir *log.dirs metadata.log.dir remote.* kafka.metrics.* metric.reporters config.providers "
     "ssl.* sasl.* security.* delegation.token.* *.class *.class.name *.assignors";
-/// The model accepts only classes of Kafka for these.
+/// For these keys, the model accepts only classes that come with Kafka.
 constexpr std::string_view kKeysWithKnownClasses = "authorizer.class.name replica.selector.class";
 
-/// Kafka's defaults are for a large machine. Each thread wakes several times in a second.
+/// Smaller values than Kafka's defaults, which are meant for a large machine. Even an idle thread
+/// wakes up several times per second.
 const model::config::Settings kCheaperDefaults = {{"background.threads", "4"},
                                                   {"log.cleaner.dedupe.buffer.size", "8388608"},
                                                   {"metric.reporters", ""},
@@ -103,7 +105,7 @@ model::config::Settings kafka_settings(const model::ClusterConfig& cluster,
     const model::config::BrokerConfig config = model::config_of(cluster, node).value();
     model::config::Settings file = config.settings_of_file();
     std::erase_if(file, [](const auto& each) { return is_withheld_from_nodes(each.first); });
-    // Kafka would look for a class with an empty name.
+    // Remove the key, because otherwise Kafka would look for a class with an empty name.
     if (config.replica_selector_class == model::config::ReplicaSelector::kLeader) {
         file.erase("replica.selector.class");
     }
@@ -142,8 +144,8 @@ model::config::Settings zookeeper_settings(const model::ClusterConfig& cluster, 
         {"clientPortAddress", addresses.own_address(name)},
         {"clientPort", std::to_string(addresses.port(Service::kZooKeeperClient))},
         {"maxClientCnxns", "0"},
-        {"admin.enableServer", "false"},  // It would listen at all interfaces.
-        {"standaloneEnabled", "false"}};  // A single server is a leader too, as in the model.
+        {"admin.enableServer", "false"},  // The admin server would listen on all interfaces.
+        {"standaloneEnabled", "false"}};  // As in the model, even a single server acts as a leader.
     for (std::int32_t other = 1; other <= cluster.zookeepers; ++other) {
         file[fmt::format("server.{}", other)] = fmt::format(
             "{}:{}:{}", model::zookeeper_name(other), addresses.port(Service::kZooKeeperQuorum),

@@ -10,25 +10,26 @@
 
 namespace assize::scenarios::real {
 
-/// Returns true for a key of brokers that is never taken from a plan: it names an address, a file
-/// or a class, or Kafka does not have it. The model ignores these too, except for listeners,
-/// security and the folders of logs.
+/// Returns true for a broker key that is never passed from a plan to a real node. Such a key names
+/// an address, a file or a class, or does not exist in Kafka. The model also ignores these keys,
+/// except for listeners, security and log directories.
 bool is_withheld_from_nodes(std::string_view key);
 
-/// Returns a sentence for each setting that the model would follow and a real node cannot: the
-/// listeners of a single broker. Empty if there is none.
+/// Returns a sentence for each setting that the model supports but a real node cannot use. This
+/// applies to listeners that are configured for an individual broker. Empty if there are no such
+/// settings.
 std::vector<std::string> refused_settings(const model::ClusterConfig& cluster);
 
 /// Returns the folder for all data of a node, relative to the folder of the nodes.
 std::string data_folder_of(std::string_view node);
 
-/// Returns the server.properties of a node: that of the model's node, with the addresses of the
-/// run, and with folders in data_folder_of(). A few keys that only cost processor time or memory
-/// are lower than Kafka's defaults, unless the plan sets them.
+/// Returns the server.properties of a node. They are the settings of the simulated node, with the
+/// addresses of this run and with directories inside data_folder_of(). To save CPU time and memory,
+/// a few keys get lower values than Kafka's defaults, unless the plan sets them.
 /// Requires: model::check() accepts the cluster.
 model::config::Settings kafka_settings(const model::ClusterConfig& cluster,
                                        const model::NodeConfig& node, const Addresses& addresses);
-/// Returns the zoo.cfg of a ZooKeeper server, counted from 1.
+/// Returns the zoo.cfg of a ZooKeeper server. Servers are numbered from 1.
 model::config::Settings zookeeper_settings(const model::ClusterConfig& cluster, std::int32_t server,
                                            const Addresses& addresses);
 

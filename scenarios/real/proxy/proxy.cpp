@@ -15,12 +15,15 @@ namespace assize::scenarios::real {
 
 namespace {
 
-/// The system does not report when a port is opened. No message waits for this.
+/// The interval for checking whether a node has opened its port. The operating system does not
+/// report this, so the proxy has to poll. The interval does not delay any message.
 constexpr sim::Duration kClosedPortInterval = sim::Duration::milliseconds(20);
 /// The default of `socket.connection.setup.timeout.ms`.
 constexpr sim::Duration kConnectionSetupLimit = sim::Duration::seconds(10);
-/// A follower of ZooKeeper repeats a refused attempt, since its leader opens the port only after
-/// the election. It sees no refusal here, so the proxy repeats. Source: Learner.LeaderConnector.
+/// A ZooKeeper follower retries a refused connection, because its leader opens the port only after
+/// the election. Behind the proxy the follower never sees the refusal, so the proxy retries
+/// instead.
+/// Source: Learner.LeaderConnector.
 constexpr int kAttemptsOfLearner = 5;
 constexpr sim::Duration kBackoffOfLearner = sim::Duration::milliseconds(100);
 
@@ -33,7 +36,8 @@ Relayed relayed_as(Service service, Relayed with_kafka) {
     return service == Service::kZooKeeperClient ? Relayed::kFrames : with_kafka;
 }
 
-/// The usual soft limit is 1024, and the number of sockets grows with the square of the nodes.
+/// Raises the limit on open files. The usual soft limit is 1024, and the number of sockets grows
+/// with the square of the number of nodes.
 void allow_all_descriptors() {
     rlimit files{};
     if (getrlimit(RLIMIT_NOFILE, &files) != 0) return;
@@ -75,7 +79,7 @@ void Proxy::serve(sim::Fiber& fiber, const std::string& node) {
     }
     for (Exit& exit : exits_) {
         if (exit.source != node) continue;
-        while (exit.port.accept()) continue;  // Those of the incarnation before.
+        while (exit.port.accept()) continue;  // Discard connections from before the restart.
         fiber.spawn([this, &exit](sim::Fiber& acceptor) { accept_real(acceptor, exit); });
     }
 }
@@ -139,8 +143,9 @@ void Proxy::forward(sim::Fiber& fiber, const Exit& exit, OwnedDescriptor accepte
         connection = simulation.network().connect(fiber, to, deadline);
     }
     if (!connection) return socket.reset_on_close();
-    // A client that gave up meanwhile would have sent nothing. But in an election, a server with
-    // the lower id sends its name and closes at once.
+    // Drop the connection if the client has given up in the meantime, because without the proxy it
+    // would have sent nothing. ZooKeeper elections are an exception, because the server with the
+    // lower id sends its name and then closes the connection immediately.
     if (socket.has_ended() && exit.service != Service::kZooKeeperElection) return;
 
     const auto note_session = [&](std::span<const std::byte> frame) {

@@ -17,43 +17,47 @@
 
 namespace assize::scenarios::real {
 
-/// The kinds of facts that the process of a real node emits, for Kafka's protocol only. The
-/// simulation adds those about processes and connections.
+/// The kinds of events that the proxy emits for a real node. It emits them only for Kafka's
+/// protocol. The simulation adds the events about processes and connections.
 inline constexpr std::array<std::string_view, 2> kFactsOfProxy = {model::MessageSent::kName,
                                                                   model::MessageReceived::kName};
 
-/// Puts the real nodes of a run behind simulated processes, so that all their bytes pass the
-/// simulated network. See relay.h for one connection.
+/// Puts each real node behind a simulated process, so that all traffic of the nodes passes through
+/// the simulated network. relay.h describes how one connection is handled.
 ///
-/// Departs: a node's own attempt to connect succeeds at once. It then gets a reset in place of a
-/// refusal, and after Kafka's default of 10 s in place of a timeout.
+/// Departs: When a node opens a connection, the attempt succeeds immediately. If the connection
+/// should have been refused, the node then gets a reset. If the attempt should have timed out, the
+/// node gets a reset after 10 s, which is Kafka's default timeout.
 class Proxy {
 public:
-    /// Listens on the real ports by which the nodes reach each other.
-    /// Requires: the arguments and this object outlive the fibers: see Simulation::end().
-    /// Fails: with the port and the error of the system.
+    /// Listens on the real ports through which the nodes reach each other.
+    /// Requires: The arguments and this object must outlive the fibers (see Simulation::end()).
+    /// Fails: A port cannot be opened. The message contains the port and the system's error.
     static sim::Result<std::unique_ptr<Proxy>, std::string> open(RealTimeLoop& loop,
                                                                  const Addresses& addresses);
 
-    /// Makes the process of `fiber` the proxy of a node, until its incarnation ends. Returns at
-    /// once. A simulated port refuses connections while that of the node is not open.
-    /// Requires: called before the node starts; each node has a host of its name.
+    /// Makes the process of `fiber` act as the proxy of a node until that process ends. Returns
+    /// immediately. A simulated port refuses connections while the node's real port is closed.
+    /// Requires: The node has not started yet, and each node has a host with the node's name.
     void serve(sim::Fiber& fiber, const std::string& node);
 
-    /// Returns the port on the simulated hosts: for Kafka the real number, which nodes advertise,
-    /// and for ZooKeeper that of the model, by which faults know the protocol.
+    /// Returns the port of a service on the simulated hosts. For Kafka this is the real port, which
+    /// the nodes advertise. For ZooKeeper it is the model's port, because faults recognize the
+    /// protocol by that port.
     sim::Port simulated_port(Service service) const;
-    /// Returns the last session that ZooKeeper has granted to a broker, or none.
+    /// Returns the last session that ZooKeeper has granted to a broker, or std::nullopt if there is
+    /// none.
     std::optional<model::zookeeper::ConnectResponse> session_of(const std::string& broker) const;
 
 private:
-    /// A real port that only `source` connects to, in place of a service of `target`.
+    /// A real port of the proxy that represents one service of `target`. Only `source` connects to
+    /// it.
     struct Exit {
         std::string source;
         std::string target;
         Service service;
         serve::ListeningPort port;
-        std::unique_ptr<RealTimeLoop::Watch> watch;  // For all incarnations.
+        std::unique_ptr<RealTimeLoop::Watch> watch;  // Kept across restarts of the node.
     };
 
     Proxy(RealTimeLoop& loop, const Addresses& addresses) : loop_(loop), addresses_(addresses) {}

@@ -12,7 +12,8 @@ namespace assize::scenarios::real {
 namespace {
 
 constexpr std::size_t kBytesPerReceive = 64 * 1024;
-/// Above all limits of Kafka and ZooKeeper, and below the size that any text seems to have.
+/// This limit is above all size limits of Kafka and ZooKeeper. It is also below any size that
+/// results from reading plain text as a size prefix.
 constexpr std::uint32_t kFrameSizeLimit = 256 * 1024 * 1024;
 
 }  // namespace

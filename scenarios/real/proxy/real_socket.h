@@ -21,29 +21,34 @@ struct RealAddress {
     std::uint16_t port;
 };
 
-/// A real TCP connection for fibers. The simulated network, its faults and the trace do not see it.
-/// One fiber may send while another receives. The destructor closes it.
+/// A real TCP connection that fibers can use. It bypasses the simulated network, so faults do not
+/// affect it and the trace does not show it. One fiber may send while another receives. The
+/// destructor closes the connection.
 class RealSocket {
 public:
     using Bytes = std::vector<std::byte>;
 
-    /// Takes an accepted connection.
+    /// Takes ownership of an accepted connection.
     RealSocket(RealTimeLoop& loop, OwnedDescriptor socket);
-    /// Begins to connect. If that fails, so does the first call that sends or receives.
+    /// Starts connecting. If the connection fails, the first call that sends or receives fails.
     RealSocket(RealTimeLoop& loop, const RealAddress& to);
 
-    /// Waits until the system has taken all bytes. Fails: kTimedOut, kReset.
+    /// Waits until the operating system has accepted all bytes.
+    /// Fails: The error is kTimedOut or kReset.
     sim::Result<void, sim::NetworkError> send(sim::Fiber& fiber, std::span<const std::byte> bytes,
                                               sim::Deadline deadline = sim::Deadline::never());
-    /// Returns the bytes that have arrived, at least one. Fails: kEnd, kTimedOut, kReset.
+    /// Waits for at least one byte, and returns the bytes that have arrived.
+    /// Fails: The error is kEnd, kTimedOut or kReset.
     sim::Result<Bytes, sim::NetworkError> receive(sim::Fiber& fiber,
                                                   sim::Deadline deadline = sim::Deadline::never());
-    /// Returns the next frame with its four bytes of size. Bytes that are no frame are returned as
-    /// by receive(): those before the end of the stream, and all from a size of 256 MiB or more on.
+    /// Returns the next frame, including its four-byte size prefix. Bytes that do not form a frame
+    /// are returned as receive() would return them. This applies to an incomplete frame at the end
+    /// of the stream, and to the rest of the stream once a size prefix is 256 MiB or more.
     sim::Result<Bytes, sim::NetworkError> receive_frame(
         sim::Fiber& fiber, sim::Deadline deadline = sim::Deadline::never());
 
-    /// Sends a request of Kafka, and returns its response. After none, the socket is unusable.
+    /// Sends a Kafka request and returns the response. Returns std::nullopt on failure, after which
+    /// the socket must not be used again.
     template <class Request, class Response = typename Request::Response>
     std::optional<Response> call(sim::Fiber& fiber, const Request& request,
                                  std::int16_t version = 0,
@@ -67,10 +72,13 @@ private:
 
     OwnedDescriptor socket_;
     RealTimeLoop::Watch watch_;
-    std::unique_ptr<std::byte[]> buffer_;  // For recv(): the stack of a fiber is too small.
-    Bytes received_;                       // Not yet returned.
+    /// The buffer for recv(). A fiber's stack is too small for it.
+    std::unique_ptr<std::byte[]> buffer_;
+    Bytes received_;  // The bytes that were received but not yet returned.
     bool has_frames_ = true;
-    std::optional<sim::NetworkError> end_;  // The system reports a reset only once.
+    /// The error that ended the connection. It is stored because the system reports a reset only
+    /// once.
+    std::optional<sim::NetworkError> end_;
     std::int32_t calls_ = 0;
 };
 

@@ -11,9 +11,10 @@ namespace assize::scenarios::real {
 
 namespace {
 
-/// Events that follow a poll so closely need no other one. No timeout is that short.
+/// If the next event is due this soon after a poll, the descriptors are not polled again. No
+/// timeout is that short.
 constexpr sim::Duration kPollIsFresh = sim::Duration::microseconds(100);
-/// Going to sleep and waking up takes longer than this.
+/// The loop does not sleep for shorter times, because going to sleep and waking up takes longer.
 constexpr sim::Duration kShortestSleep = sim::Duration::microseconds(20);
 
 }  // namespace
@@ -28,7 +29,7 @@ RealTimeLoop::RealTimeLoop(sim::Simulation& simulation)
 
 void RealTimeLoop::run_until(sim::Instant limit) {
     for (;;) {
-        simulation_.run_until(simulation_.now());  // The fibers that were notified.
+        simulation_.run_until(simulation_.now());  // Run the fibers that were notified.
         if (simulation_.now() >= limit) return;
         const sim::Instant next = std::min(simulation_.scheduler().next_time(), limit);
         if (next > polled_at_ + kPollIsFresh || next > due()) {
@@ -45,7 +46,8 @@ sim::Instant RealTimeLoop::due() const {
 
 void RealTimeLoop::poll_until(sim::Instant next) {
     if (const sim::Duration left = next - due(); left > kShortestSleep) {
-        // The timeout of epoll_wait() has only milliseconds.
+        // Use ppoll(), because the timeout of epoll_wait() has a resolution of only one
+        // millisecond.
         constexpr std::int64_t kSecond = 1'000'000'000;
         const timespec timeout{left.nanoseconds() / kSecond, left.nanoseconds() % kSecond};
         pollfd any{.fd = epoll_.get(), .events = POLLIN, .revents = 0};
@@ -56,7 +58,8 @@ void RealTimeLoop::poll_until(sim::Instant next) {
         left_out_ = left_out_ + lag;
         polled_at_ = next;
     }
-    // If an event is overdue, the data comes before it, at the current virtual time.
+    // If the next event is overdue, virtual time does not advance here, so that the data is
+    // delivered before the event.
     if (polled_at_ < next) simulation_.run_until(polled_at_);
 
     std::array<epoll_event, 64> events;

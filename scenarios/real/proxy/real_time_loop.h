@@ -7,36 +7,38 @@
 
 namespace assize::scenarios::real {
 
-/// Runs a simulation in step with the wall clock, and lets its fibers wait for real descriptors.
-/// The thread sleeps until the next event of either kind.
+/// Runs a simulation in real time, and lets its fibers wait for real file descriptors. The thread
+/// sleeps until the next simulated event is due or a descriptor is ready.
 ///
-/// Invariant: virtual time is never ahead of real time. If this thread was kept from running,
-/// fibers get the data that is waiting for them before virtual time goes on. A delay of more than
-/// kLagMax is left out: catching up would fire timeouts that gave a real process no time to answer.
+/// Virtual time is never ahead of real time. If this thread was delayed, the fibers receive the
+/// data that is waiting for them before virtual time advances. After a delay of more than kLagMax,
+/// virtual time does not catch up. Catching up would fire timeouts before the real processes had
+/// time to respond.
 class RealTimeLoop {
 public:
     static constexpr sim::Duration kLagMax = sim::Duration::milliseconds(50);
 
-    /// Requires: this object outlives the fibers that use it: see Simulation::end().
+    /// Requires: This object must outlive the fibers that use it (see Simulation::end()).
     explicit RealTimeLoop(sim::Simulation& simulation);
 
-    /// Like Simulation::run_until(), but returns no sooner than the wall clock reaches `limit`.
+    /// Like Simulation::run_until(), but does not return before real time has reached `limit`.
     void run_until(sim::Instant limit);
-    /// Returns the sum of the real time that was left out.
+    /// Returns the total real time that was skipped because of delays longer than kLagMax.
     sim::Duration left_out() const { return left_out_; }
 
-    /// The readiness of a descriptor that does not block. The loop sets the flags, and notifies
-    /// also when there is new room to write. The user clears `is_readable` when it has read all.
+    /// Tracks whether a non-blocking descriptor is ready. The loop sets the flags and notifies
+    /// `changed`. It also notifies `changed` when the descriptor becomes writable. The caller must
+    /// clear `is_readable` after it has read all available data.
     class Watch {
     public:
-        /// Requires: the descriptor outlives this object, and has no other Watch.
+        /// Requires: The descriptor must outlive this object, and must not have another Watch.
         Watch(RealTimeLoop& loop, int descriptor);
         ~Watch();
         Watch(const Watch&) = delete;
         Watch& operator=(const Watch&) = delete;
 
         bool is_readable = true;
-        bool has_ended = false;  // The other side has ended sending, or there is an error.
+        bool has_ended = false;  // True if the peer has finished sending, or an error has occurred.
         sim::Condition changed;
 
     private:
@@ -53,7 +55,7 @@ private:
     OwnedDescriptor epoll_;
     Stopwatch clock_;
     sim::Instant origin_;     // The virtual time at which clock_ read zero.
-    sim::Instant polled_at_;  // By due().
+    sim::Instant polled_at_;  // The value of due() at the last poll.
     sim::Duration left_out_ = sim::Duration::zero();
 };
 

@@ -59,10 +59,11 @@ namespace {
 
 namespace wire = model::wire;
 
-/// A Produce with acks=0 gets no response, and stays until a later request gets one.
+/// The maximum number of unanswered requests to remember. A Produce request with acks=0 gets no
+/// response, so it stays in the list until a later request gets a response.
 constexpr std::size_t kUnansweredMax = 4096;
 
-/// A fault can cut a frame short.
+/// Returns true if the frame has the length that its prefix states. A fault can truncate a frame.
 bool is_whole_frame(std::span<const std::byte> frame) {
     return frame.size() >= wire::kFramePrefixSize &&
            frame.size() - wire::kFramePrefixSize ==
@@ -107,12 +108,13 @@ wire::ErrorCode first_error_in(std::span<const std::byte> frame, const wire::Req
 
 }  // namespace
 
-/// Whether a response is decoded to find its first error. Those of APIs that only describe or list,
-/// and of those for security, never are.
+/// Whether a response is decoded to find its first error. Responses are never decoded for the
+/// security APIs, or for APIs that only describe or list things.
 enum class ErrorOfResponse : bool { kSkipped, kRead };
 
-/// Describes the frames of one connection with Kafka's protocol, for facts. Both functions take a
-/// frame with its size, and return none if it is cut short or its header is unknown.
+/// Describes the frames of one Kafka connection, so that events can be emitted for them. Both
+/// functions take a frame with its size prefix. They return std::nullopt if the frame is truncated
+/// or its header is unknown.
 class RelayedMessages {
 public:
     explicit RelayedMessages(sim::HostId peer) : peer_(peer) {}
@@ -154,7 +156,8 @@ std::optional<model::rpc::Message> RelayedMessages::on_response(std::span<const 
 
 namespace {
 
-/// The two directions of one connection. Each returns the error that ended it.
+/// Relays the two directions of one connection. The function for each direction returns the error
+/// that ended it.
 struct RelayDirections {
     RealSocket& node;
     sim::Connection& connection;

@@ -9,21 +9,21 @@
 
 namespace assize::scenarios::real {
 
-/// The protocol of a connection, and the part that the real node has in it.
+/// The protocol of a connection, and the role of the real node in it.
 enum class Relayed : std::uint8_t {
     kKafkaServer,
     kKafkaClient,
-    kFrames,  // Four bytes of size and the rest, as between ZooKeeper and its clients.
+    kFrames,  // Frames with a four-byte size prefix, as used between ZooKeeper and its clients.
     kBytes,
 };
 
-/// Passes the bytes of a real node to a simulated connection and back, until both streams have
-/// ended or one is broken. The end of a stream and a reset are passed on.
+/// Relays bytes in both directions between a real node and a simulated connection, until both
+/// streams have ended or one of them is broken. The end of a stream and a reset are also relayed.
 ///
-/// Each frame of the node becomes one simulated frame. No byte is changed, and a wrong size is left
-/// to its receiver. Each direction holds one frame, and reads no more until that is taken. Kafka's
-/// messages get the facts that a node of the model emits. `on_first_frame` may be empty; it is
-/// called with the first frame for the node.
+/// Each frame from the node becomes one simulated frame. No byte is changed, so the receiver has to
+/// handle a wrong size prefix. Each direction buffers one frame, and reads no more until that frame
+/// has been accepted. For Kafka's messages, the relay emits the same events as a simulated node. If
+/// `on_first_frame` is set, it is called with the first frame that is sent to the node.
 void relay(sim::Fiber& fiber, RealSocket& node, sim::Connection& connection, Relayed kind,
            std::function<void(std::span<const std::byte>)> on_first_frame = {});
 

@@ -26,7 +26,7 @@ void ConsumerWorkload::run(sim::Fiber& fiber) {
         const auto polled = consumer.poll(fiber, 1_s);
         if (!polled) {
             emit_poll_failed(fiber.incarnation(), polled.error());
-            fiber.sleep(100_ms);  // Most errors last for a while.
+            fiber.sleep(100_ms);  // Wait, because most errors last for a while.
             continue;
         }
         for (const model::client::PartitionRecords& some : *polled) {
@@ -39,11 +39,13 @@ void ConsumerWorkload::run(sim::Fiber& fiber) {
     }
 }
 
-/// Stores the positions. They also pass the markers of transactions, which are never delivered.
+/// Stores the consumer's positions. The offsets of the delivered records would not be enough,
+/// because a position also advances past transaction markers, which are never delivered.
 void ConsumerWorkload::note_positions(sim::Fiber& fiber, model::client::Consumer& consumer) {
     for (const model::TopicPartition& partition : partitions_) {
         const auto position = consumer.position(fiber, partition, fiber.after(0_s));
-        // During a reset there is none. The last one may be beyond the end of a new, shorter log.
+        // The consumer has no position during an offset reset. The previous position is then
+        // removed, because it may be beyond the end of a new, shorter log.
         if (position) {
             positions_.insert_or_assign(partition, *position);
         } else {

@@ -14,9 +14,9 @@
 
 namespace assize::scenarios {
 
-/// The application of a consumer without a group. It reads partitions until the simulation ends,
-/// and emits facts about them and the records that it gets.
-/// After a restart it begins at auto.offset.reset, since it has no committed offsets.
+/// The application of a consumer without a group. It reads its partitions until the simulation
+/// ends, and emits events for the assignment and for each record. It commits no offsets, so after a
+/// restart it starts at the position that auto.offset.reset selects.
 class ConsumerWorkload final : public Workload {
 public:
     ConsumerWorkload(std::vector<model::TopicPartition> partitions,
@@ -24,7 +24,7 @@ public:
 
     void run(sim::Fiber& fiber) override;
 
-    /// Returns true if its position in this incarnation of the process is `end` or later.
+    /// Returns true if the consumer has reached offset `end` since its process last started.
     bool has_read_up_to(const model::TopicPartition& partition, model::Offset end) const;
     const std::vector<model::TopicPartition>& partitions() const { return partitions_; }
     std::int64_t delivered() const { return delivered_; }
@@ -35,7 +35,8 @@ private:
     const std::vector<model::TopicPartition> partitions_;
     const model::config::ConsumerConfig config_;
     const std::vector<sim::Address> bootstrap_;
-    std::map<model::TopicPartition, model::Offset> positions_;  // After the last poll().
+    /// The consumer's positions after the last poll().
+    std::map<model::TopicPartition, model::Offset> positions_;
     std::int64_t delivered_ = 0;
 };
 

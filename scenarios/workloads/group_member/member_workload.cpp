@@ -26,11 +26,12 @@ using namespace sim::literals;
 
 namespace {
 
-/// Processes the records of a group member one by one, in the order of poll(), and emits
-/// record_processed for each. Stores the offsets that can be committed.
+/// Processes the records of a group member one by one, in the order in which poll() returned them.
+/// It emits a record_processed event for each record, and stores the offsets that can be committed.
 class RecordProcessor {
 public:
-    /// `slowed_by` is added to the time of each record. Requires: both outlive this object.
+    /// `slowed_by` is added to the processing time of each record.
+    /// Requires: The arguments must outlive this object.
     RecordProcessor(const MembershipPlan& plan, const sim::Duration& slowed_by)
         : plan_(plan), slowed_by_(slowed_by) {}
 
@@ -42,10 +43,12 @@ public:
 
     bool is_idle() const { return waiting_.empty() && !current_; }
     void wait_until_idle(sim::Fiber& fiber);
-    /// Removes the waiting records of these partitions, and waits for the one in progress.
+    /// Removes the waiting records of these partitions, and waits for the record that is in
+    /// progress.
     void drop(sim::Fiber& fiber, const std::vector<model::TopicPartition>& partitions);
 
-    /// The offset after the last processed record of each partition, without those of forget().
+    /// Returns the offset after the last processed record of each partition. Partitions that were
+    /// passed to forget() are not included.
     const model::client::Offsets& processed() const { return processed_; }
     void forget(const std::vector<model::TopicPartition>& partitions);
 
@@ -62,9 +65,10 @@ private:
     const MembershipPlan& plan_;
     const sim::Duration& slowed_by_;
     std::deque<Waiting> waiting_;
-    std::optional<model::TopicPartition> current_;  // Of the record in progress.
+    /// The partition of the record that is being processed.
+    std::optional<model::TopicPartition> current_;
     model::client::Offsets processed_;
-    sim::Condition changed_;  // Records were added, or one was processed.
+    sim::Condition changed_;  // Notified when records are added or a record has been processed.
 };
 
 bool is_among(const std::vector<model::TopicPartition>& partitions,
@@ -122,19 +126,19 @@ void RecordProcessor::forget(const std::vector<model::TopicPartition>& partition
     for (const model::TopicPartition& each : partitions) processed_.erase(each);
 }
 
-/// The application of a group member while it uses one consumer: polls, processes the records, and
-/// commits offsets as its MembershipPlan requires.
+/// The application of a group member for the lifetime of one consumer. It polls, processes the
+/// records, and commits offsets as its MembershipPlan specifies.
 ///
-/// Before a partition is revoked, it commits the offsets of all processed records, if it commits
-/// after processing. If a commit before processing fails, it does not process the records, but
-/// reads them again.
+/// A member that commits after processing also commits the offsets of all processed records before
+/// a partition is revoked. A member that commits before processing does not process the records if
+/// the commit fails. It reads them again instead.
 class GroupMember final : private model::client::RebalanceListener {
 public:
-    /// Requires: the arguments and the objects in `setup` outlive this object.
+    /// Requires: The arguments and the objects in `setup` must outlive this object.
     GroupMember(sim::Fiber& fiber, const MemberWorkload::Setup& setup, MemberState& state);
 
-    /// Returns after it has closed its consumer: it was asked to stop, or poll() returned an error
-    /// that does not concern a partition, such as FENCED_INSTANCE_ID.
+    /// Runs the member until it is asked to stop, or until poll() returns an error that does not
+    /// concern a partition, such as FENCED_INSTANCE_ID. Closes the consumer before it returns.
     void run(sim::Fiber& fiber);
 
 private:
@@ -155,16 +159,16 @@ private:
     const MembershipPlan& membership_;
     MemberState& state_;
     RecordProcessor processor_;
-    model::client::Offsets committed_;  // Including commits in progress.
+    model::client::Offsets committed_;  // Includes commits that are still in progress.
     bool has_failed_ = false;
     model::client::Consumer consumer_;
 };
 
 constexpr sim::Duration kPollTimeout = 200_ms;
-/// The pause after an error of a partition. Most of them last for a while.
+/// The pause after a partition error. Most of these errors last for a while.
 constexpr sim::Duration kPauseAfterError = 100_ms;
 
-/// The time between the last record and the commit, in which a fault can occur.
+/// The time between processing the last record and committing. It lets a fault occur in between.
 constexpr sim::Duration kBeforeCommit = 1_us;
 
 GroupMember::GroupMember(sim::Fiber& fiber, const MemberWorkload::Setup& setup, MemberState& state)
@@ -207,8 +211,9 @@ void GroupMember::poll(sim::Fiber& fiber) {
 
 // --- Commits.
 
-/// Returns false if the records must not be processed. A commit without a response is repeated:
-/// only a success guarantees that no other member gets the records, too.
+/// Commits the offsets of the records before they are processed. Returns false if the records must
+/// not be processed. A commit that gets no response is retried, because only a successful commit
+/// guarantees that no other member receives the same records.
 bool GroupMember::commit_first(sim::Fiber& fiber, const Records& records) {
     const RecordOffsets offsets(membership_.commit_leader_epoch);
     model::client::Offsets ends;
@@ -220,7 +225,7 @@ bool GroupMember::commit_first(sim::Fiber& fiber, const Records& records) {
         if (committed) return true;
         if (committed.error().code == model::wire::ErrorCode::kRequestTimedOut) continue;
         read_again(records);
-        // A rebalance can refuse commits for minutes.
+        // Wait, because the coordinator can reject commits for minutes during a rebalance.
         if (committed.error().code == model::wire::ErrorCode::kRebalanceInProgress)
             fiber.sleep(kPauseAfterError);
         return false;
@@ -240,7 +245,7 @@ bool GroupMember::commits_processed() const {
     return membership_.commits == Commits::kAfter || membership_.commits == Commits::kAsync;
 }
 
-/// Commits the new offsets. If that fails, the next commit contains them.
+/// Commits the new offsets. If the commit fails, the next commit includes these offsets.
 void GroupMember::commit_processed(sim::Fiber& fiber) {
     if (processor_.processed() == committed_) return;
     fiber.sleep(kBeforeCommit);
@@ -259,7 +264,8 @@ void GroupMember::on_partitions_revoked(sim::Fiber& fiber, const Partitions& par
     for (const model::TopicPartition& each : partitions) state_.reached.erase(each);
     if (!commits_processed()) return;
     processor_.drop(fiber, partitions);
-    // An asynchronous commit may have failed, and no other follows that would repeat it.
+    // An asynchronous commit may have failed. No later commit will include these partitions, so the
+    // offsets are committed again now.
     const model::client::Offsets processed = processor_.processed();
     const bool is_certain = membership_.commits == Commits::kAfter && processed == committed_;
     if (!processed.empty() && !is_certain) {

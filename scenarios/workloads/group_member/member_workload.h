@@ -13,17 +13,18 @@
 
 namespace assize::scenarios {
 
-/// The application of a consumer in a group: see GroupMember in the source file.
+/// The application of a consumer in a group. The class GroupMember in member_workload.cpp describes
+/// its behavior.
 class MemberWorkload final : public RestartingMember {
 public:
     struct Setup {
-        const ConsumerPlan& plan;  // With a membership.
+        const ConsumerPlan& plan;  // Must have a `membership`.
         model::config::ConsumerConfig config;
         std::vector<sim::Address> bootstrap;
         std::optional<model::PlantedBug> bug;
     };
 
-    /// Requires: the plan outlives this object.
+    /// Requires: `setup.plan` must outlive this object.
     explicit MemberWorkload(Setup setup) : setup_(std::move(setup)) {}
 
 private:

@@ -35,38 +35,42 @@ private:
     bool with_leader_epoch_;
 };
 
-/// Requests to the application of a group member, and its progress.
+/// The state of a group member's application. It holds commands for the application, and the
+/// application's progress.
 struct MemberState {
-    bool stops = false;  // Requests it to close its clients and to end.
+    bool stops = false;  // Tells the application to close its clients and exit.
     sim::Duration slowed_by = sim::Duration::zero();
     std::int64_t delivered = 0;
-    /// The positions of its partitions, if all records before them were processed.
+    /// The consumer's position in each assigned partition. A position is stored only when all
+    /// records before it have been processed.
     std::map<model::TopicPartition, model::Offset> reached = {};
 
-    /// Emits an event for each record, and counts it.
+    /// Emits an event for each record, and counts the records.
     void deliver(const sim::Incarnation& incarnation,
                  const std::vector<model::client::PartitionRecords>& records);
-    /// Stores the positions of the consumer in `reached`. Requires: all records were processed.
+    /// Stores the positions of the consumer in `reached`.
+    /// Requires: All polled records have been processed.
     void note_progress(sim::Fiber& fiber, model::client::Consumer& consumer);
 };
 
-/// The application of a group member, through all incarnations of its process. After an error of
-/// its clients it creates new ones.
+/// The application of a group member. The object survives restarts of its process. If a client
+/// fails, the application creates new clients.
 class RestartingMember : public Workload {
 public:
     void run(sim::Fiber& fiber) final;
     bool shut_down() final;
     bool slow_down(sim::Duration by) final;
-    /// Requests it to close its clients. Later incarnations of the process end at once.
+    /// Asks the application to close its clients. If the process is restarted, it exits
+    /// immediately.
     void leave();
 
     bool has_left() const { return has_left_; }
-    /// Returns true if it owns the partition, and has processed all its records before `end`.
+    /// Returns true if the member owns the partition and has processed all records before `end`.
     bool has_reached(const model::TopicPartition& partition, model::Offset end) const;
     std::int64_t delivered() const { return state_.delivered; }
 
 protected:
-    /// Creates clients and uses them until they fail or `state_.stops`, then closes them.
+    /// Creates clients and uses them until they fail or `state_.stops` is set, then closes them.
     virtual void use_clients(sim::Fiber& fiber) = 0;
 
     MemberState state_;

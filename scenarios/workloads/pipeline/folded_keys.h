@@ -11,33 +11,35 @@
 
 namespace assize::scenarios {
 
-/// The state of a pipeline for each key of an input partition: the number of records, and a digest
-/// that depends on their order. A missing, repeated or misplaced record therefore changes all later
-/// outputs of its key.
+/// The state that a pipeline keeps for each key of an input partition. The state consists of the
+/// number of records, and a digest that depends on their order. A missing, repeated or reordered
+/// record therefore changes all later outputs for its key.
 ///
-/// The digest after a record is FNV-1a (64 bits, as 16 hexadecimal digits) of the previous digest,
-/// which is empty for the first record, followed by the record's identity.
+/// Each new digest is the 64-bit FNV-1a hash of the previous digest followed by the record's
+/// identity, written as 16 hexadecimal digits. For the first record, the previous digest is empty.
 class FoldedKeys {
 public:
     struct Input {
         model::TopicPartition partition;
         model::Offset offset;
-        std::string key;  // Empty if it has none.
+        std::string key;  // Empty if the record has no key.
         std::string_view identity;
     };
 
     /// Adds a record within a transaction. Returns the text of its output:
     /// "<partition>@<offset>/<count>/<digest>", as in "orders-0@5/3/0123456789abcdef".
     std::string fold(const Input& input);
-    /// Called when the transaction has ended: keeps its changes, or discards them.
+    /// Called when the transaction has ended. commit() keeps its changes, and abort() discards
+    /// them.
     void commit();
     void abort() { open_.clear(); }
 
     /// Restores the state of a key from the text of an output, unless a later state is known.
-    /// Ignores outputs of inputs in other partitions.
+    /// Ignores the output if its input record came from a partition that is not in `partitions`.
     void restore(const std::vector<model::TopicPartition>& partitions, std::string_view key,
                  std::string_view output);
-    /// Removes the states of the keys in these partitions. Requires: no transaction is open.
+    /// Removes the states of the keys in these partitions.
+    /// Requires: No transaction is open.
     void forget(const std::vector<model::TopicPartition>& partitions);
 
 private:
@@ -48,7 +50,7 @@ private:
     using Key = std::pair<std::string, std::string>;  // Partition and key.
 
     std::map<Key, State> committed_;
-    std::map<Key, State> open_;  // Changed by the open transaction.
+    std::map<Key, State> open_;  // The states that the open transaction has changed.
 };
 
 }  // namespace assize::scenarios

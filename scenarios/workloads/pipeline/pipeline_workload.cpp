@@ -26,8 +26,8 @@ using namespace sim::literals;
 
 namespace {
 
-/// The progress of a pipeline worker in its input partitions: the offsets that its open transaction
-/// commits, and those to return to if that is aborted.
+/// The progress of a pipeline worker in its input partitions. It holds the offsets that the open
+/// transaction will commit, and the offsets to seek back to if the transaction is aborted.
 class InputPositions {
 public:
     explicit InputPositions(RecordOffsets offsets) : offsets_(offsets) {}
@@ -44,7 +44,7 @@ public:
 
     /// Returns the offsets to commit with the open transaction.
     const model::client::Offsets& done() const { return done_; }
-    /// Returns the offsets to return to after an abort.
+    /// Returns the offsets to seek back to after an abort.
     const model::client::Offsets& begin() const { return begin_; }
 
     void commit() {
@@ -65,12 +65,13 @@ private:
     model::client::Offsets done_;
 };
 
-/// A worker of a pipeline while it uses one consumer and one producer: polls, creates an output for
-/// each record (see FoldedKeys), and commits outputs and offsets in transactions.
+/// A pipeline worker for the lifetime of one consumer and one producer. It polls, creates an output
+/// for each record (see FoldedKeys), and commits outputs and offsets in transactions.
 ///
-/// It follows Kafka's rules for exactly once: it ends its transaction before partitions are
-/// revoked. It restores the states of keys after partitions are assigned and their committed
-/// offsets are stable. After an abort it reads the same records again.
+/// The worker follows Kafka's rules for exactly-once processing. It ends its transaction before
+/// partitions are revoked. After partitions are assigned, it waits until their committed offsets
+/// are stable, and then restores the states of their keys. After an abort it reads the same records
+/// again.
 class PipelineWorker final : private model::client::RebalanceListener {
 public:
     /// Objects that outlive the clients of the worker.
@@ -78,14 +79,15 @@ public:
         MemberState& state;
         SendJournal& journal;
         ChosenAborts& aborts;
-        std::int64_t& sends;  // The number of its next send.
+        std::int64_t& sends;  // The number of the worker's next send.
     };
 
-    /// Requires: the arguments and the objects in them outlive this object.
+    /// Requires: The arguments and the objects that they refer to must outlive this object.
     PipelineWorker(sim::Fiber& fiber, const PipelinePlan& plan,
                    const PipelineWorkload::Setup& setup, Lasting lasting);
 
-    /// Returns after it has closed its consumer: it was asked to stop, or a client failed.
+    /// Runs the worker until it is asked to stop or a client fails. Closes the consumer before it
+    /// returns.
     void run(sim::Fiber& fiber);
 
 private:
@@ -118,20 +120,22 @@ private:
     FoldedKeys keys_;
     InputPositions inputs_;
     OutputEpochs output_epochs_;
-    Partitions to_restore_;         // Assigned partitions without restored states.
-    std::int32_t transformed_ = 0;  // Records in the open transaction.
-    std::int32_t aborted_ = 0;      // Transactions since the last one that was committed.
+    Partitions to_restore_;         // Assigned partitions whose state has not been restored yet.
+    std::int32_t transformed_ = 0;  // The number of records in the open transaction.
+    std::int32_t aborted_ = 0;      // The number of transactions aborted since the last commit.
     bool has_failed_ = false;
     TransactionalWriter writer_;
     model::client::Consumer consumer_;
 };
 
 constexpr sim::Duration kWorkerPollTimeout = 200_ms;
-/// The pause after an error of a partition. Most of them last for a while.
+/// The pause after a partition error. Most of these errors last for a while.
 constexpr sim::Duration kPauseAfterPollError = 100_ms;
-/// After so many aborts in a row each poll has that pause: a leader may refuse an output for ever.
+/// After this many consecutive aborts, the worker pauses for kPauseAfterPollError at each poll. The
+/// pause is needed because a leader may reject an output forever.
 constexpr std::int32_t kAbortsWithoutPause = 20;
-/// The time between a transaction and a commit by the consumer, in which a fault can occur.
+/// The time between the end of a transaction and the consumer's offset commit. It lets a fault
+/// occur in between.
 constexpr sim::Duration kBeforeConsumerCommits = 1_us;
 
 PipelineWorker::PipelineWorker(sim::Fiber& fiber, const PipelinePlan& plan,
@@ -158,7 +162,8 @@ void PipelineWorker::poll(sim::Fiber& fiber) {
     if (!polled) {
         emit_poll_failed(fiber.incarnation(), polled.error());
         has_failed_ = has_failed_ || !polled.error().partition;
-        // If the error lasts, no empty poll ends the transaction.
+        // End the transaction now. An empty poll normally ends it, but there will be no empty poll
+        // while the error lasts.
         if (!has_failed_) end_transaction(fiber);
         return fiber.sleep(kPauseAfterPollError);
     }
@@ -167,15 +172,16 @@ void PipelineWorker::poll(sim::Fiber& fiber) {
     const Partitions to_restore = take_partitions_to_restore(fiber);
     const bool ends_transaction = polled->empty() || !to_restore.empty();
     const bool committed = !ends_transaction || end_transaction(fiber);
-    // The restorer would wait for an open transaction of this worker.
+    // The transaction had to be ended first, because the restorer waits for open transactions.
     if (!to_restore.empty()) restore(fiber, to_restore);
     if (committed && transform_all(fiber, *polled) && !writer_.transaction()) {
         lasting_.state.note_progress(fiber, consumer_);
     }
 }
 
-/// Returns the new partitions in which the consumer has a position. Before that, the previous owner
-/// may have an open transaction with pending offsets, whose outputs are incomplete.
+/// Returns the newly assigned partitions in which the consumer has a position. Until the consumer
+/// has a position, the previous owner may have an open transaction with pending offsets. The
+/// outputs of that transaction would be incomplete.
 PipelineWorker::Partitions PipelineWorker::take_partitions_to_restore(sim::Fiber& fiber) {
     Partitions ready;
     std::erase_if(to_restore_, [&](const model::TopicPartition& each) {
@@ -196,7 +202,7 @@ void PipelineWorker::restore(sim::Fiber& fiber, const Partitions& partitions) {
 
 // --- Transactions.
 
-/// Returns false if the transaction was aborted. Then the remaining records are read again.
+/// Returns false if the transaction was aborted. The remaining records are then read again.
 bool PipelineWorker::transform_all(sim::Fiber& fiber, const Records& records) {
     for (const model::client::PartitionRecords& some : records) {
         for (const model::wire::Record& record : some.records) {
@@ -269,8 +275,8 @@ PipelineWorker::Ending PipelineWorker::commit(sim::Fiber& fiber) {
 
 model::client::Offsets PipelineWorker::offsets_to_commit(sim::Fiber& fiber) {
     if (!plan_.commit_leader_epoch) return inputs_.done();
-    // Only then does the producer know the leaders that have the outputs. Kafka Streams also
-    // flushes before it sends offsets.
+    // Flush first, so that the producer knows which leaders have received the outputs. Kafka
+    // Streams also flushes before it sends offsets.
     writer_.producer().flush(fiber);
     if (const auto* leaders = writer_.producer().leaders_of(plan_.to)) {
         for (std::size_t i = 0; i < leaders->size(); ++i)
@@ -281,7 +287,7 @@ model::client::Offsets PipelineWorker::offsets_to_commit(sim::Fiber& fiber) {
     return offsets;
 }
 
-/// Keeps the changes of the transaction, or discards them.
+/// Keeps the changes of a committed transaction, and discards the changes of any other transaction.
 void PipelineWorker::settle(sim::Fiber& fiber, Ending ending) {
     transformed_ = 0;
     aborted_ = ending == Ending::kCommitted ? 0 : aborted_ + 1;
@@ -301,7 +307,8 @@ void PipelineWorker::settle(sim::Fiber& fiber, Ending ending) {
     [[maybe_unused]] const auto committed = consumer_.commit_sync(fiber, offsets);
 }
 
-/// Returns to the offsets before the aborted transaction. The consumer does not do so by itself.
+/// Seeks back to the offsets at which the aborted transaction started. The consumer does not do
+/// this automatically.
 void PipelineWorker::read_again() {
     const Partitions assigned = consumer_.assignment();
     for (const auto& [partition, offset] : inputs_.begin()) {
@@ -322,7 +329,7 @@ void PipelineWorker::on_partitions_revoked(sim::Fiber& fiber, const Partitions& 
     forget(partitions);
 }
 
-/// Aborts the open transaction: other members may own its partitions already.
+/// Aborts the open transaction, because other members may already own the lost partitions.
 void PipelineWorker::on_partitions_lost(sim::Fiber& fiber, const Partitions& partitions) {
     if (writer_.transaction()) settle(fiber, writer_.abort(fiber));
     forget(partitions);

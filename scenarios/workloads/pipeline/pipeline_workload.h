@@ -15,7 +15,8 @@
 
 namespace assize::scenarios {
 
-/// The application of one worker of a pipeline: see PipelineWorker in the source file.
+/// The application of one worker of a pipeline. The class PipelineWorker in pipeline_workload.cpp
+/// describes its behavior.
 class PipelineWorkload final : public RestartingMember {
 public:
     struct Setup {
@@ -24,7 +25,7 @@ public:
         model::config::ProducerConfig producer;
         std::vector<sim::Address> bootstrap;
         std::optional<model::PlantedBug> bug;
-        std::uint64_t seed;  // Of the run.
+        std::uint64_t seed;  // The seed of the run.
     };
 
     /// Requires: `plan` outlives this object.

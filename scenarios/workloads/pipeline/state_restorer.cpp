@@ -19,9 +19,10 @@ using namespace sim::literals;
 namespace {
 
 constexpr sim::Duration kPauseBeforeRetry = 100_ms;
-/// The epochs of a topic that was created again may never reach those of a checkpoint.
+/// The longest wait for the leader epochs of a checkpoint. If the topic was deleted and created
+/// again, its epochs may never reach those values.
 constexpr sim::Duration kWaitForEpochs = 30_s;
-/// An unclean election can remove the end that a restoration waits for.
+/// The longest wait for the end offsets. After an unclean election, the log may never reach them.
 constexpr sim::Duration kWaitForEnds = 30_s;
 
 std::optional<StateRestorer::Ends> ask_for_ends(sim::Fiber& fiber, model::client::Admin& admin,
@@ -133,7 +134,8 @@ StateRestorer::Ends StateRestorer::high_watermarks(sim::Fiber& fiber, OutputEpoc
             return *ends;
         }
         if (ends) {
-            // The client would go on asking the broker that it is connected to.
+            // Create a new client, because the old client would keep asking the broker that it is
+            // connected to.
             admin.reset();
             std::rotate(bootstrap.begin(), bootstrap.begin() + 1, bootstrap.end());
         }

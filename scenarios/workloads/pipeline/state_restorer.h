@@ -17,36 +17,38 @@
 
 namespace assize::scenarios {
 
-/// The checkpoint that a worker commits as the metadata of its input offsets: the highest leader
-/// epoch that it knows of each output partition. A broker that knows fewer partitions, or leads in
-/// a lower epoch, may lack outputs that the next owner needs for its state.
+/// The checkpoint that a worker commits as the metadata of its input offsets. It contains the
+/// highest leader epoch that the worker knows for each output partition. A broker that knows fewer
+/// partitions, or leads in a lower epoch, may be missing outputs. The next owner of the input
+/// partition needs those outputs to restore its state.
 class OutputEpochs {
 public:
-    /// Both only add partitions and raise epochs.
+    /// Both overloads add partitions and raise epochs. They never lower an epoch.
     void raise(std::size_t partition, std::optional<model::LeaderEpoch> epoch);
-    /// `text`: a result of to_text(). Ignores all from the first character that does not fit.
+    /// `text` must come from to_text(). Parsing stops at the first invalid character.
     void raise(std::string_view text);
 
-    /// Returns true if this has all partitions of `other`, and in none a lower epoch.
+    /// Returns true if this object has every partition of `other`, with an equal or higher epoch.
     bool covers(const OutputEpochs& other) const;
-    /// Returns "2,0,5" for three partitions. Cut at the default of offset.metadata.max.bytes.
+    /// Returns a text such as "2,0,5" for three partitions. The text is truncated to the default
+    /// value of offset.metadata.max.bytes.
     std::string to_text() const;
 
 private:
     std::vector<std::int32_t> epochs_;
 };
 
-/// Restores the states of keys from the outputs of a pipeline, as Kafka Streams reads a changelog
-/// topic when partitions are assigned.
+/// Restores the states of keys from the outputs of a pipeline. Kafka Streams reads a changelog
+/// topic in the same way when partitions are assigned.
 ///
-/// It reads with isolation.level=read_committed up to the high watermark. So it waits for open
-/// transactions, which an earlier owner of the partitions may still commit. Its consumer emits no
-/// facts about deliveries.
+/// The restorer reads with isolation.level=read_committed up to the high watermark. It therefore
+/// waits for open transactions, which an earlier owner of the partitions may still commit. Its
+/// consumer emits no events for the records that it receives.
 class StateRestorer {
 public:
     using Ends = std::map<model::TopicPartition, model::Offset>;
 
-    /// `like`: has the brokers' release and the login. `topic`: the topic with the outputs.
+    /// The Kafka release and the login are copied from `like`. `topic` is the output topic.
     StateRestorer(std::vector<sim::Address> bootstrap, const model::config::ConsumerConfig& like,
                   std::string topic)
         : bootstrap_(std::move(bootstrap)),
@@ -54,9 +56,9 @@ public:
           security_(like.security),
           topic_(std::move(topic)) {}
 
-    /// Restores the states of the keys in these input partitions. `epochs` has the checkpoints
-    /// of their last owners: end offsets of older leaders are not accepted. Afterwards it has the
-    /// epochs of the leaders that answered.
+    /// Restores the states of the keys in these input partitions. `epochs` must contain the
+    /// checkpoints of the previous owners. End offsets from leaders with older epochs are not
+    /// accepted. On return, `epochs` contains the epochs of the leaders that responded.
     void restore(sim::Fiber& fiber, const std::vector<model::TopicPartition>& inputs,
                  FoldedKeys& keys, OutputEpochs& epochs) const;
 

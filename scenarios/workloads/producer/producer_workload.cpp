@@ -8,7 +8,7 @@ namespace assize::scenarios {
 
 namespace {
 
-/// The pause before the application replaces a producer that was refused for good.
+/// The pause before the application replaces a producer that a security error has ended.
 constexpr sim::Duration kPauseAfterRefusal = sim::Duration::seconds(1);
 
 }  // namespace
@@ -26,11 +26,12 @@ sim::Duration ProducerWorkload::longest_send() const {
 
 void ProducerWorkload::run(sim::Fiber& fiber) {
     begin_incarnation(fiber);
-    resends_.clear();  // They were lost with the process.
+    resends_.clear();  // The pending resends were lost when the process ended.
     while (!use_producer(fiber)) fiber.sleep(kPauseAfterRefusal);
 }
 
-/// Returns false if the producer has failed for good because of its login or its rights.
+/// Returns false if the producer has failed permanently with an authentication or authorization
+/// error.
 bool ProducerWorkload::use_producer(sim::Fiber& fiber) {
     const sim::Simulation& world = fiber.process().simulation();
     model::client::Producer producer(fiber, bootstrap_, config_);
@@ -44,7 +45,7 @@ bool ProducerWorkload::use_producer(sim::Fiber& fiber) {
             }
             send(fiber, producer, take_next());
         } else if (due) {
-            // The wait uses the clock of the host, which may be wrong. So the time is checked
+            // The wait uses the host's clock, which may be wrong, so the loop checks the time
             // again.
             changed_.wait(fiber, fiber.after(*due - world.now()));
         } else if (plan_.resend && !journal_.is_idle()) {
@@ -82,7 +83,7 @@ void ProducerWorkload::send(sim::Fiber& fiber, model::client::Producer& producer
     const auto number = static_cast<std::int64_t>(sends_.index() + resent_ - 1);
     JournalSend send = send_of(plan_, attempt.send, attempt.record, number, fiber.wall_time());
     send.repeats = attempt.first_send;
-    // The value also contains the first send of the same record.
+    // The value of a resent record also names the first send of that record.
     if (attempt.first_send) send.text = "again " + journal_.identity_of(*attempt.first_send);
     SendJournal::Done done;
     if (plan_.resend) {

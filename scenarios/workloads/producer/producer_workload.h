@@ -10,13 +10,14 @@
 
 namespace assize::scenarios {
 
-/// The application that sends the records of a ProducerPlan without transactions, each at its time.
-/// It continues after a restart of its process.
+/// An application that sends the records of a ProducerPlan at their planned times, without
+/// transactions. It continues after a restart of its process.
 ///
-/// A send that waits for memory or metadata delays the following ones. Records that were due while
-/// the process was down are skipped. Sends in progress when the process crashed end with an unknown
-/// outcome (SendOutcome::kInfo) when it restarts. If the plan has a `resend`, a record whose send
-/// failed is sent again, as a new send. A producer that a refusal has ended is replaced.
+/// A send that waits for memory or metadata delays the following sends. Records that were due while
+/// the process was down are skipped. If the process crashes, the sends that were in progress get an
+/// unknown outcome (SendOutcome::kInfo) at the restart. If the plan has a `resend`, a record whose
+/// send failed is sent again as a new send. If the producer fails permanently because of a security
+/// error, the application creates a new producer.
 class ProducerWorkload final : public SendingWorkload {
 public:
     using SendingWorkload::SendingWorkload;
@@ -31,9 +32,9 @@ private:
     /// A send that was made or is due.
     struct Attempt {
         SendPlan send;
-        std::size_t record;                           // Its index in the plan.
+        std::size_t record;                           // The index of the record in the plan.
         std::int32_t retries = 0;                     // The number of earlier sends of the record.
-        std::optional<std::int64_t> first_send = {};  // The number of the first of them.
+        std::optional<std::int64_t> first_send = {};  // The number of the record's first send.
     };
     struct Resend {
         sim::Instant due;
@@ -46,7 +47,7 @@ private:
     void send(sim::Fiber& fiber, model::client::Producer& producer, const Attempt& attempt);
     void resend_later(const sim::Incarnation& incarnation, std::int64_t number, Attempt attempt);
 
-    std::size_t resent_ = 0;      // Retries so far. They have numbers among those of the sends.
+    std::size_t resent_ = 0;  // The number of resends so far. Each resend gets its own send number.
     std::deque<Resend> resends_;  // Ordered by `due`.
 };
 

@@ -25,7 +25,8 @@ model::wire::Bytes padded(std::string_view text, std::int32_t bytes) {
     return model::wire::Bytes(std::move(value));
 }
 
-/// Returns the timestamp of a record in ms since 1970. Unset: that of the producer's clock.
+/// Returns the timestamp of a record in milliseconds since 1970. Returns std::nullopt if the
+/// producer should use its own clock.
 std::optional<std::int64_t> timestamp_of(const ProducerPlan& plan, std::size_t record,
                                          sim::WallInstant now) {
     if (plan.timestamps.empty()) return std::nullopt;

@@ -18,41 +18,44 @@
 
 namespace assize::scenarios {
 
-/// A record that an application sends. Its value begins with "<process>/<number> ", unless a header
-/// has that name: see identity().
+/// A record that an application sends. The name of the send, "<process>/<number>", is stored at the
+/// start of the value, followed by a space, or else in a header (see identity()).
 struct JournalSend {
-    std::int64_t number;  // Counts the sends of all incarnations of the process.
+    std::int64_t number;  // The number of the send. The count continues across restarts.
     std::string topic;
-    std::optional<std::int32_t> partition = std::nullopt;  // Unset: chosen by the partitioner.
+    std::optional<std::int32_t> partition = std::nullopt;  // If unset, the partitioner chooses.
     std::optional<std::string> key = std::nullopt;
-    std::string text = {};         // Follows the identity in the value. The rest is dots.
-    std::int32_t value_bytes = 0;  // As in SendPlan.
-    std::optional<std::int64_t> timestamp_ms = std::nullopt;  // Unset: the producer's clock.
-    std::optional<std::int64_t> repeats = std::nullopt;       // As in model::SendInvoked.
-    std::optional<std::int64_t> transaction = std::nullopt;   // As in model::SendInvoked.
-    std::optional<TemplatedRecord> templated = std::nullopt;  // Gives the value and headers.
+    /// The text after the send's name in the value. The value is padded with dots.
+    std::string text = {};
+    std::int32_t value_bytes = 0;  // See SendPlan.
+    /// If unset, the producer's clock is used.
+    std::optional<std::int64_t> timestamp_ms = std::nullopt;
+    std::optional<std::int64_t> repeats = std::nullopt;       // See model::SendInvoked.
+    std::optional<std::int64_t> transaction = std::nullopt;   // See model::SendInvoked.
+    std::optional<TemplatedRecord> templated = std::nullopt;  // Provides the value and the headers.
 };
 
-/// Returns the send of a record of a plan, which has that index. `now`: the time of the producer's
-/// host.
+/// Builds the send for a planned record. `record` is the index of the record in the plan. `now` is
+/// the time on the producer's host.
 JournalSend send_of(const ProducerPlan& plan, const SendPlan& send, std::size_t record,
                     std::int64_t number, sim::WallInstant now);
 
-/// The sends of an application: passes records to a producer, and emits a fact for each send and
-/// for its outcome.
+/// Tracks the sends of an application. It passes records to a producer, and emits one event when a
+/// send starts and another when it ends.
 class SendJournal {
 public:
-    /// Called after the fact about the outcome.
+    /// A callback that runs after the outcome of the send has been emitted.
     using Done = std::function<void(const model::client::SendResult&)>;
 
-    /// `process`: the name. `acks`: the setting of its producers.
+    /// `process` is the name of the application's process. `acks` is the setting of its producers.
     SendJournal(std::string process, model::config::Acks acks)
         : process_(std::move(process)), acks_(acks) {}
 
-    /// Returns false if the producer rejected the record. Then its outcome has been emitted.
+    /// Returns false if the producer rejected the record. The outcome has then already been
+    /// emitted.
     bool send(sim::Fiber& fiber, model::client::Producer& producer, JournalSend send,
               Done done = {});
-    /// Ends the sends of an earlier incarnation of the process with an unknown outcome.
+    /// Emits an unknown outcome for each send that was in progress before the process restarted.
     void give_up_open(const sim::Incarnation& incarnation);
 
     /// Returns "<process>/<number>", the part of a record's value that is unique.
@@ -70,7 +73,8 @@ private:
 
     const std::string process_;
     const model::config::Acks acks_;
-    std::map<std::int64_t, std::string> open_;  // Partition by send number. Empty if unset.
+    /// The partition of each send in progress, by send number. Empty if no partition was chosen.
+    std::map<std::int64_t, std::string> open_;
     std::int64_t acknowledged_ = 0;
 };
 

@@ -21,7 +21,8 @@ namespace assize::scenarios {
 /// The application that sends the records of a ProducerPlan.
 class SendingWorkload : public Workload {
 public:
-    /// `begin` is the start of the warm-up. Requires: `plan` outlives this object.
+    /// `begin` is the time at which the warm-up starts.
+    /// Requires: `plan` must outlive this object.
     SendingWorkload(const ProducerPlan& plan, model::config::ProducerConfig config,
                     std::vector<sim::Address> bootstrap, sim::Instant begin)
         : plan_(plan),
@@ -38,12 +39,12 @@ public:
     /// Returns true if no send is in progress and none will follow.
     virtual bool is_done() const = 0;
     std::int64_t acknowledged() const { return journal_.acknowledged(); }
-    /// Returns the longest time until a record is acknowledged or fails.
+    /// Returns the longest time that a record can take to be acknowledged or to fail.
     virtual sim::Duration longest_send() const = 0;
 
 protected:
-    /// Ends the sends of the last incarnation of the process, and skips the records that were due
-    /// while the process was down.
+    /// Called each time the process starts. Ends the sends that were in progress before the
+    /// restart, and skips the records that were due while the process was down.
     void begin_incarnation(sim::Fiber& fiber) {
         journal_.give_up_open(fiber.incarnation());
         if (std::exchange(lived_before_, true))

@@ -27,7 +27,7 @@ bool TransactionalWorkload::is_done() const {
     return !has_work() && !is_writing_ && journal_.is_idle();
 }
 
-/// Includes the calls that begin and end the transaction.
+/// The time includes the calls that begin and end the transaction.
 sim::Duration TransactionalWorkload::longest_send() const {
     return config_.max_block * 2 + config_.delivery_timeout + config_.request_timeout;
 }
@@ -58,7 +58,7 @@ bool TransactionalWorkload::wait_for_next(sim::Fiber& fiber) {
     while (has_work()) {
         const sim::Instant due = begin_ + sends_.peek()->at;
         if (due <= world.now()) return true;
-        // The wait uses the clock of the host, which may be wrong. So the time is checked again.
+        // The wait uses the host's clock, which may be wrong, so the loop checks the time again.
         changed_.wait(fiber, fiber.after(due - world.now()));
     }
     return false;

@@ -9,16 +9,16 @@
 
 namespace assize::scenarios {
 
-/// The application that sends the records of a ProducerPlan in transactions, each record at its
-/// time, and emits a fact for each send and its outcome. Records of an aborted transaction are not
+/// An application that sends the records of a ProducerPlan in transactions, at their planned times.
+/// It emits events for each send and its outcome. The records of an aborted transaction are not
 /// sent again.
 ///
-/// It continues after a restart of its process, or a failure of its producer. If another producer
-/// uses its transactional id, it ends, as Kafka's documentation requires.
+/// The application continues after its process restarts or its producer fails. If another producer
+/// uses the same transactional id, the application stops, as Kafka's documentation requires.
 class TransactionalWorkload final : public SendingWorkload {
 public:
-    /// `begin` is the start of the warm-up. Requires: `plan` outlives this object, and has
-    /// transactions.
+    /// `begin` is the time at which the warm-up starts.
+    /// Requires: `plan` must use transactions, and must outlive this object.
     TransactionalWorkload(const ProducerPlan& plan, model::config::ProducerConfig config,
                           std::vector<sim::Address> bootstrap, sim::Instant begin,
                           ChosenAborts aborts);
@@ -35,7 +35,7 @@ private:
     bool send_next(sim::Fiber& fiber, TransactionalWriter& writer);
 
     ChosenAborts aborts_;
-    bool is_writing_ = false;  // A transaction is open.
+    bool is_writing_ = false;  // True while a transaction is open.
 };
 
 }  // namespace assize::scenarios

@@ -22,7 +22,8 @@ TransactionResult until_known(Call call) {
     }
 }
 
-/// Emits a timeout of a call. The producer has facts for all other results.
+/// Emits an event if the call has timed out. The producer itself emits events for all other
+/// results.
 TransactionResult noting_timeout(sim::Fiber& fiber, std::string_view call,
                                  TransactionResult result) {
     if (!result && result.error().kind == TransactionError::Kind::kUnknown) {

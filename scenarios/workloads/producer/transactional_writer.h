@@ -14,18 +14,19 @@
 
 namespace assize::scenarios {
 
-/// A transactional producer, used as Kafka's documentation requires: a call with an unknown outcome
-/// is repeated, and a transaction that cannot be committed is aborted.
+/// Uses a transactional producer as Kafka's documentation requires. It retries a call whose outcome
+/// is unknown, and aborts a transaction that cannot be committed.
 class TransactionalWriter {
 public:
-    /// The end of a transaction.
+    /// The ways in which a transaction can end.
     enum class Ending : std::uint8_t {
         kCommitted,
         kAborted,
-        kFailed,  // The producer failed: create a new one, unless is_fenced().
+        /// The producer failed. The caller should create a new one, unless is_fenced() is true.
+        kFailed,
     };
 
-    /// Requires: as for model::client::Producer.
+    /// Requires: The arguments meet the requirements of the constructor of model::client::Producer.
     TransactionalWriter(sim::Fiber& owner, std::vector<sim::Address> bootstrap,
                         model::config::ProducerConfig config);
 
@@ -43,7 +44,8 @@ public:
     Ending commit(sim::Fiber& fiber);
     Ending abort(sim::Fiber& fiber);
 
-    /// Returns the number of the open transaction, counted from 1, or nothing if none is open.
+    /// Returns the number of the open transaction, counted from 1. Returns std::nullopt if no
+    /// transaction is open.
     std::optional<std::int64_t> transaction() const { return open_; }
     /// Returns true if another producer uses the transactional id.
     bool is_fenced() const { return fenced_; }
@@ -66,7 +68,7 @@ public:
     ChosenAborts(std::uint64_t seed, const std::string& process, sim::Chance ratio)
         : random_(sim::Random(seed).split("aborts").split(process)), ratio_(ratio) {}
 
-    /// Returns true if the next transaction that could be committed is to be aborted.
+    /// Returns true if the application should abort the next transaction instead of committing it.
     bool next() { return random_.happens(ratio_); }
 
 private:

@@ -12,8 +12,8 @@
 
 namespace assize::scenarios::probes {
 
-/// Values by a small number, such as that of a name or a process. Numbers without a value have a
-/// default one.
+/// A map whose keys are small numbers, such as name ids or process ids. A key that was never set
+/// has a default-constructed value.
 template <class Key, class T>
 class Table {
 public:
@@ -34,13 +34,14 @@ private:
     std::vector<T> values_;
 };
 
-/// The parts of earlier events that rules refer to.
+/// The information from earlier events that the probe rules need.
 struct ProbeState {
     struct Partition {
-        std::vector<sim::ProcessId> leaders = {};  // Those that have not learned of another one.
-        std::int32_t leader_epoch = -1;            // The newest epoch in which a replica led.
-        std::int64_t consumed = 0;                 // The highest position of a consumer.
-        std::vector<std::int32_t> isr = {};        // By the last decision of a controller.
+        /// The processes that believe that they are the leader.
+        std::vector<sim::ProcessId> leaders = {};
+        std::int32_t leader_epoch = -1;      // The newest epoch in which a replica was the leader.
+        std::int64_t consumed = 0;           // The highest position of a consumer.
+        std::vector<std::int32_t> isr = {};  // As last decided by a controller.
         std::vector<std::int32_t> elr = {};
     };
     struct Transaction {
@@ -58,25 +59,26 @@ struct ProbeState {
     Table<sim::NameId, Partition> partitions = {};      // By "topic-partition".
     Table<sim::NameId, Transaction> transactions = {};  // By transactional id.
     Table<sim::ProcessId, Process> processes = {};
-    std::vector<std::int32_t> fenced_brokers = {};        // By the last decision of a controller.
-    std::vector<sim::HostId> power_losses = {};           // Hosts that lost power at any time.
-    std::vector<sim::ProcessId> active_controllers = {};  // Those that have not resigned.
-    std::int32_t metadata_epoch = 0;                      // The newest one with a leader.
+    std::vector<std::int32_t> fenced_brokers = {};  // As last decided by a controller.
+    std::vector<sim::HostId> power_losses = {};     // Hosts that lost power at any time.
+    /// The controllers that became active and have not resigned.
+    std::vector<sim::ProcessId> active_controllers = {};
+    std::int32_t metadata_epoch = 0;  // The newest epoch of the metadata quorum that had a leader.
 
     bool is_fenced(std::int32_t broker) const;
     bool has_lost_power(sim::ProcessId process) const;
-    /// Returns true if a consumer of the group waits for the end of an offset commit.
+    /// Returns true if a consumer of the group has an offset commit in progress.
     bool is_committing(sim::NameId group) const;
 };
 
-/// Adds one kind of events to the past.
+/// A function that updates the ProbeState for one kind of event.
 struct Memory {
     const sim::FactKind* kind;
     void (*add)(const sim::Event& event, ProbeState& probe_state);
 };
 std::span<const Memory> memories();
 
-/// Returns the name of the first subject of that kind, if any.
+/// Returns the name of the event's first subject of the given kind, if there is one.
 std::optional<sim::NameId> subject_of(const sim::Event& event, std::string_view kind);
 
 }  // namespace assize::scenarios::probes

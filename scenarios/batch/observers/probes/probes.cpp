@@ -31,7 +31,8 @@ ProbeRecorder::~ProbeRecorder() {
 void ProbeRecorder::on_event(const sim::Event& event) {
     for (Watch& watch : watches_[event.kind.name_hash % kSlots]) {
         if (watch.kind != &event.kind) continue;
-        // Rules compare the event with the past, so they come before it is remembered.
+        // The rules compare the event with the earlier state, so they run before the state is
+        // updated.
         std::erase_if(watch.rules, [&](const probes::Rule* rule) {
             if (!rule->holds(event, probe_state_)) return false;
             reached_.emplace_back(rule->name);

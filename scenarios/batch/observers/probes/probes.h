@@ -12,22 +12,23 @@
 
 namespace assize::scenarios {
 
-/// A coverage probe: a rare state that random runs should reach. A hunt counts the runs that
-/// reached each: states that no run reaches are not tested.
+/// A coverage probe, which is a rare state that random runs should reach. A hunt counts how many
+/// runs reached each probe. If no run reaches a probe, that state has not been tested.
 struct Probe {
-    std::string_view name;     // Its area and the state: "replication.two-leaders".
+    std::string_view name;     // The area and the state, such as "replication.two-leaders".
     std::string_view meaning;  // A sentence without a full stop.
     bool operator==(const Probe&) const = default;
 };
 
-/// Returns all probes, by name.
+/// Returns all probes, sorted by name.
 const std::vector<Probe>& all_probes();
 
-/// Records which probes a run reaches. Cost: one table look-up for each event, because the rules
-/// are found by the kind of the event, and a rule is dropped once its moment was reached.
+/// Records which probes a run reaches. Each event costs only one table lookup, because the rules
+/// are indexed by the kind of event. A rule is removed once its probe has been reached.
 class ProbeRecorder final : public sim::TraceSubscriber {
 public:
-    /// Subscribes. Requires: the trace outlives this.
+    /// Subscribes to the trace.
+    /// Requires: `trace` must outlive this object.
     explicit ProbeRecorder(sim::Trace& trace);
     ~ProbeRecorder() override;
     ProbeRecorder(const ProbeRecorder&) = delete;
@@ -39,10 +40,11 @@ public:
     std::vector<std::string> reached() const;
 
 private:
-    /// All that depends on one kind of events.
+    /// The rules and state updates for one kind of event.
     struct Watch {
         const sim::FactKind* kind;
-        std::vector<const probes::Rule*> rules = {};  // Those not reached yet.
+        /// The rules whose probes have not been reached yet.
+        std::vector<const probes::Rule*> rules = {};
         std::vector<const probes::Memory*> memories = {};
     };
     static constexpr std::size_t kSlots = 256;
@@ -51,8 +53,9 @@ private:
 
     sim::Trace& trace_;
     probes::ProbeState probe_state_;
-    std::array<std::vector<Watch>, kSlots> watches_;  // By the hash of the kind's name.
-    std::vector<std::string> reached_;                // In the order of time.
+    /// Indexed by the hash of the event kind's name.
+    std::array<std::vector<Watch>, kSlots> watches_;
+    std::vector<std::string> reached_;  // In the order in which they were reached.
 };
 
 }  // namespace assize::scenarios

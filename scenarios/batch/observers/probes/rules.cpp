@@ -10,7 +10,7 @@
 namespace assize::scenarios::probes {
 namespace {
 
-/// Makes a rule of a condition without captures: `bool(const F&)`, or
+/// Creates a rule from a lambda without captures. The lambda's signature is `bool(const F&)` or
 /// `bool(const F&, const sim::Event&, const ProbeState&)`.
 template <sim::Fact F, class Condition>
 constexpr Rule rule(std::string_view name, std::string_view meaning, Condition) {
@@ -25,7 +25,7 @@ constexpr Rule rule(std::string_view name, std::string_view meaning, Condition) 
             }};
 }
 
-/// Makes a rule that holds for each event of a kind.
+/// Creates a rule that matches every event of type F.
 template <sim::Fact F>
 constexpr Rule rule(std::string_view name, std::string_view meaning) {
     return rule<F>(name, meaning, [](const F&) { return true; });
@@ -43,7 +43,7 @@ bool is_elected_from_elr(const model::PartitionChanged& fact, const sim::Event& 
     return has(before.elr, *fact.leader) && !has(before.isr, *fact.leader);
 }
 
-/// Errors for a member that its group has replaced or removed.
+/// The errors that a member gets after its group has replaced or removed it.
 constexpr std::array<std::string_view, 5> kFencingErrors{"ILLEGAL_GENERATION", "UNKNOWN_MEMBER_ID",
                                                          "FENCED_INSTANCE_ID", "STALE_MEMBER_EPOCH",
                                                          "FENCED_MEMBER_EPOCH"};

@@ -9,7 +9,7 @@
 
 namespace assize::scenarios::probes {
 
-/// A probe as a condition on one kind of events, and on what happened before.
+/// The definition of a probe. It is a condition on one kind of event and on the earlier state.
 struct Rule {
     std::string_view name;
     std::string_view meaning;
